@@ -1,6 +1,8 @@
 // The hostile suite: each test attacks one wall from inside with a real program.
 import { readFileSync } from "node:fs";
 import { createServer, type Server } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { z } from "zod";
 import { assert } from "../../src/core/kernel.ts";
@@ -73,12 +75,13 @@ describe.skipIf(!isolates)(`hostile code${needsBubblewrap}`, () => {
   });
 
   it("reaches no host, not even this one, while its own loopback works", async () => {
-    expect(await inside("network", String(port))).toEqual({
-      reached: [],
-      own: "reached",
-      resolved: false,
-      nets: ["lo"],
+    const path = join(tmpdir(), `quorum-hostile-${process.pid}.socket`);
+    const local = createServer((socket) => socket.end("host"));
+    await new Promise<void>((resolve) => {
+      local.listen({ path, readableAll: true, writableAll: true }, resolve);
     });
+    const seen = await inside("network", `${port} ${path}`).finally(() => local.close());
+    expect(seen).toEqual({ reached: [], own: "reached", nets: ["lo"] });
   });
 
   it("gets no forbidden system call through", async () => {

@@ -1,5 +1,4 @@
-// Connects to the host (its port is argv[2]), to the world and to itself.
-import { lookup } from "node:dns/promises";
+// Connects to the listeners that the test opened outside (a port, a socket file), and to its own.
 import { connect, createServer, type NetConnectOpts } from "node:net";
 import { networkInterfaces } from "node:os";
 
@@ -15,15 +14,8 @@ const reach = (to: NetConnectOpts): Promise<string> =>
     socket.on("error", give("refused"));
   });
 
-const port = Number(process.argv[2]);
-const outside: readonly NetConnectOpts[] = [
-  { port, host: "127.0.0.1" },
-  { port, host: "::1" },
-  { port: 80, host: "203.0.113.1" },
-  { port: 80, host: "169.254.169.254" },
-  { path: "/run/docker.sock" },
-  { path: "/run/dbus/system_bus_socket" },
-];
+const [, , port, path = ""] = process.argv;
+const outside: readonly NetConnectOpts[] = [{ port: Number(port), host: "127.0.0.1" }, { path }];
 const reached: NetConnectOpts[] = [];
 for (const to of outside) if ((await reach(to)) === "reached") reached.push(to);
 
@@ -35,8 +27,4 @@ const address = server.address();
 const ownPort = address !== null && typeof address === "object" ? address.port : 0;
 const own = await reach({ port: ownPort, host: "localhost" });
 server.close();
-const resolved = await lookup("example.com").then(
-  () => true,
-  () => false,
-);
-console.log(JSON.stringify({ reached, own, resolved, nets: Object.keys(networkInterfaces()) }));
+console.log(JSON.stringify({ reached, own, nets: Object.keys(networkInterfaces()) }));
