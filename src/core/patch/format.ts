@@ -1,170 +1,125 @@
-// The tagged-text transport: how the prompt explains it and how an answer in it is read, strictly.
+// Edits as plain text: prose around them is ignored, but no edit is ever dropped silently.
 import { no, ok, type Result } from "../kernel.ts";
-import { wholeCharsMax, type Step } from "../plan/plan.ts";
-import type { Body, Echo, Edit, Hunk, ImportLine } from "./edit.ts";
+import { parsePath, type Path } from "../tree.ts";
+import { closer, fence, noNewline, opener, readFenced, readReplacement } from "./blocks.ts";
+import type { Edit } from "./edit.ts";
 
-/** Why an answer is not in the format; `stale` when it answers another step or another text. */
-export interface FormatError {
-  readonly kind: "format" | "stale";
-  readonly because: string;
-}
-
-const longLinesMin = 151;
-const hunksMax = 8;
-const importsMax = 20;
-const summaryCharsMax = 240;
-const textCharsMax = 1_000_000;
-
-/** Symbols of more than 150 lines or 7,200 characters are changed by exact search and replace. */
-export const isLong = (old: string): boolean =>
-  old.length > wholeCharsMax || old.split("\n").length >= longLinesMin;
-
-const off = (because: string): Result<never, FormatError> => no({ kind: "format", because });
+/** Explains the form in a prompt. */
+export const editForm: string = [
+  "Write edits like this, as many as needed. They are applied in order.",
+  "@@ src/changed.ts",
+  "<<<<<<< old",
+  "lines copied exactly from the file, just enough to be found once",
+  "=======",
+  "the lines that replace them",
+  ">>>>>>> new",
+  "@@ src/created.ts new",
+  "```",
+  "the whole text of a new file",
+  "```",
+  "@@ src/extended.ts append",
+  "```",
+  "lines added at the end of an existing file",
+  "```",
+  "@@ src/removed.ts delete",
+].join("\n");
 
 /**
- * Reads `EDIT …`, `SUMMARY …`, `IMPORT± …` and the marked text. Nothing is repaired: a fence,
- * a greeting, a missing, doubled or foreign marker make it none. CRLF and blank ends do not
- * count.
+ * All edits in a reply, in order; none when it is only prose. CRLF is read as LF.
+ * Fails with a sentence for the model when a path is invalid or a block is missing or unfinished.
  */
-export function readEdit(text: string, nonce: string, echo: Echo): Result<Edit, FormatError> {
-  if (text.length > textCharsMax) return off(`longer than ${textCharsMax} characters`);
-  const lines = text.replace(/\r\n/g, "\n").trim().split("\n");
-  const header = /^EDIT (\S+) (\S+) (\S+) (\S+)$/.exec(lines[0] ?? "");
-  if (!header) return off("the first line is not an EDIT line");
-  const [, stepId, baseHash, decision, mode] = header;
-  if (stepId !== echo.stepId || baseHash !== echo.baseHash) {
-    const because = `answers ${stepId} ${baseHash}, asked was ${echo.stepId} ${echo.baseHash}`;
-    return no({ kind: "stale", because: because.slice(0, 200) });
-  }
-  const first = lines.findIndex((line) => line.startsWith("=====") || line.includes(nonce));
-  const head = lines.slice(1, first < 0 ? lines.length : first);
-  const rest = first < 0 ? [] : lines.slice(first);
-  const read = readHead(head);
-  if (!read.ok) return read;
-  const { summary, imports } = read.value;
-  if (decision === "edit") {
-    const body = readBody(mode ?? "", rest, nonce);
-    return body.ok ? ok({ kind: "edit", summary, imports, body: body.value }) : body;
-  }
-  if (mode !== "none" || rest.length > 0 || imports.length > 0) {
-    return off("only an edit carries imports or text; other decisions have the mode none");
-  }
-  if (decision === "no_change_needed") return ok({ kind: "no change", summary });
-  if (decision === "cannot_do") return ok({ kind: "cannot do", summary });
-  return off("the decision is none of edit, no_change_needed, cannot_do");
-}
-
-interface Head {
-  readonly summary: string;
-  readonly imports: readonly ImportLine[];
-}
-
-function readHead(lines: readonly string[]): Result<Head, FormatError> {
-  const [line, ...more] = lines;
-  const summary = /^SUMMARY (.+)$/.exec(line ?? "")?.[1];
-  if (summary === undefined) return off("the second line is not a SUMMARY line");
-  if (summary.length > summaryCharsMax) return off("the summary is too long");
-  const imports: ImportLine[] = [];
-  for (const other of more) {
-    const [, sign, statement] = /^IMPORT([+-]) (.+)$/.exec(other) ?? [];
-    if (sign === undefined || statement === undefined) {
-      return off(`a line before the text is unknown: ${JSON.stringify(other.slice(0, 60))}`);
+export function readEdits(text: string): Result<readonly Edit[], string> {
+  const lines = text.split(/\r?\n/);
+  const edits: Edit[] = [];
+  let path: Path | null = null;
+  for (let at = 0; at < lines.length; at += 1) {
+    const line = (lines[at] ?? "").trim();
+    if (closer.test(line)) return no('A ">>>>>>> new" line has no "<<<<<<< old" line. Add it.');
+    if (opener.test(line)) {
+      if (path === null) return no('An old/new block names no file. Put "@@ path" above it.');
+      const block = readReplacement(lines, at);
+      if (!block.ok) return no(`In the edit of ${path}, ${block.error}`);
+      edits.push({ kind: "replace", path, old: block.value.old, new: block.value.new });
+      at = block.value.end;
+    } else if (header.test(line)) {
+      const read = readHeader(lines, at);
+      if (!read.ok) return read;
+      const { edit } = read.value;
+      if (edit) edits.push(edit);
+      [path, at] = [edit ? null : read.value.path, read.value.end];
     }
-    imports.push({ op: sign === "+" ? "add" : "remove", statement: statement.trim() });
   }
-  return imports.length > importsMax ? off("too many imports") : ok({ summary, imports });
+  return ok(edits);
 }
 
-function readBody(
-  mode: string,
-  lines: readonly string[],
-  nonce: string,
-): Result<Body, FormatError> {
-  if (lines.at(-1) !== `=====END ${nonce}`) return off("the last line is not the END marker");
-  const inner = lines.slice(0, -1);
-  if (mode === "replace_unit") {
-    if (inner[0] !== `=====UNIT ${nonce}`) return off("the text does not follow its UNIT marker");
-    const body = inner.slice(1);
-    if (body.some((line) => line.includes(nonce))) return off("a marker occurs inside the text");
-    return ok({ kind: "whole", text: body.join("\n") });
+const header = /^(?:#+ |\*\*|`)?@@\s/;
+
+interface Header {
+  readonly path: Path;
+  /** Null where old/new blocks follow. */
+  readonly edit: Edit | null;
+  /** The last line that was read. */
+  readonly end: number;
+}
+
+function readHeader(lines: readonly string[], at: number): Result<Header, string> {
+  const line = (lines[at] ?? "").trim();
+  const said = line
+    .replace(header, "")
+    .replace(/(?:\*\*| @@)$|`/g, "")
+    .trim();
+  if (/^-\d/.test(said)) return no('Unified diffs are not read. Use "@@ path" and old/new blocks.');
+  const verb = / \(?(new|append|delete)\)?$/i.exec(said);
+  const name = said
+    .slice(0, verb?.index)
+    .trim()
+    .replace(/^"(.*)"$/, "$1")
+    .replace(/^\.\//, "");
+  const path = parsePath(name);
+  if (path === null) {
+    return no(`"${name.slice(0, 200)}" is not a valid path. Write it from the repository's root.`);
   }
-  return mode === "search_replace" ? readHunks(inner, nonce) : off("the mode is unknown");
-}
-
-function readHunks(lines: readonly string[], nonce: string): Result<Body, FormatError> {
-  const hunks: Hunk[] = [];
-  let at = 0;
-  while (at < lines.length) {
-    if (lines[at] !== `=====SEARCH ${nonce}`) return off("a SEARCH marker is missing");
-    const middle = lines.indexOf(`=====REPLACE ${nonce}`, at);
-    if (middle < 0) return off("a REPLACE marker is missing");
-    const next = lines.indexOf(`=====SEARCH ${nonce}`, middle);
-    const end = next < 0 ? lines.length : next;
-    const [search, replace] = [lines.slice(at + 1, middle), lines.slice(middle + 1, end)];
-    if ([...search, ...replace].some((line) => line.includes(nonce))) {
-      return off("a marker occurs inside the text");
-    }
-    if (search.join("").trim() === "") return off("a SEARCH text is empty");
-    hunks.push({ search: search.join("\n"), replace: replace.join("\n") });
-    if (hunks.length > hunksMax) return off(`more than ${hunksMax} replacements`);
-    at = end;
+  const how = verb?.[1]?.toLowerCase();
+  if (how === "delete") return ok({ path, edit: { kind: "delete", path }, end: at });
+  const wanted = how === undefined ? opener : fence;
+  const is = (shape: RegExp, n: number): boolean => shape.test(lines[n]?.trim() ?? "");
+  let start = at + 1;
+  while (start < lines.length && ![wanted, opener, header].some((one) => is(one, start)))
+    start += 1;
+  if (how === undefined) {
+    if (is(opener, start)) return ok({ path, edit: null, end: at });
+    return no(`"@@ ${path}" has no "<<<<<<< old" block. Add one, or write new, append or delete.`);
   }
-  return hunks.length === 0 ? off("there is no replacement") : ok({ kind: "hunks", hunks });
-}
-
-export interface Instructing extends Echo {
-  readonly nonce: string;
-  readonly step: Step;
-  /** What the step replaces; empty where something new begins. */
-  readonly old: string;
-}
-
-/** What a prompt says about the form of its answer. Trusted text; ends with the form itself. */
-export function formatInstructions(about: Instructing): string {
-  const { nonce, stepId, baseHash, step, old } = about;
-  const long = step.target.kind === "symbol" && isLong(old);
-  const imports =
-    step.target.kind === "file"
-      ? []
-      : [
-          "One line `IMPORT+ <statement>` for each import to add to the file, one line",
-          "`IMPORT- <statement>` for each to remove, after SUMMARY; none if none is needed.",
-        ];
-  return [
-    "Answer in exactly this form, nothing before or after it, no code fence:",
-    ...(long ? longNotes(stepId, baseHash) : []),
-    ...imports,
-    "When the place needs no change, answer only",
-    `  EDIT ${stepId} ${baseHash} no_change_needed none`,
-    "and a SUMMARY line; when the task cannot be done there, the same with cannot_do.",
-    `Between the markers stands ${contents(step)}, verbatim.`,
-    "",
-    `EDIT ${stepId} ${baseHash} edit replace_unit`,
-    "SUMMARY one line saying what was done",
-    `=====UNIT ${nonce}`,
-    "the text",
-    `=====END ${nonce}`,
-  ].join("\n");
-}
-
-const longNotes = (stepId: string, baseHash: string): readonly string[] => [
-  "The symbol is long: you may write `search_replace` instead of `replace_unit`, and instead of",
-  "the UNIT marker and the text up to 8 pairs of a SEARCH marker, old lines that occur exactly",
-  "once, a REPLACE marker and new lines; markers are written as below, with the same word. Where",
-  "lines of the symbol are not shown, write nothing but",
-  `  EDIT ${stepId} ${baseHash} edit search_replace`,
-];
-
-/** By no name: a plan's words, and a repository's, stand among the data only. */
-const symbol = "the symbol that the place names";
-
-function contents({ target }: Step): string {
-  switch (target.kind) {
-    case "file":
-      return "the complete text of the file";
-    case "addition":
-      return `${symbol}, new and complete, with its doc comment, nothing else`;
-    case "symbol":
-      return `the complete new text of ${symbol} with its doc comment, nothing else`;
+  // Text before the fence may be the start of a file that was written without one.
+  const skipped = lines.slice(at + 1, start).filter((one) => one.trim() !== "");
+  if (!is(fence, start) || skipped.length > 1 || skipped.some((one) => !/[:.]\s*$/.test(one))) {
+    return no(`Put the text in a fenced block directly below "@@ ${path} ${how}".`);
   }
+  const block = readFenced(lines, start, /\.(?:mdx?|markdown|txt|rst)$/i.test(path));
+  if (!block.ok) return no(`In the edit of ${path}, ${block.error}`);
+  const { text, end } = block.value;
+  return ok({ path, edit: { kind: how === "new" ? "create" : "append", path, text }, end });
 }
+
+/** The text that readEdits() reads as these edits; markers grow where the content has its own. */
+export function writeEdits(edits: readonly Edit[]): string {
+  return edits.map(written).join("\n");
+}
+
+function written(edit: Edit): string {
+  const path = / \(?(?:new|append|delete)\)?$/i.test(edit.path) ? `"${edit.path}"` : edit.path;
+  if (edit.kind === "delete") return `@@ ${path} delete`;
+  if (edit.kind === "replace") {
+    const width = Math.max(7, longest(`${edit.old}\n${edit.new}`, /^[^\S\n]*[<=>]{5,}/gm) + 3);
+    const [open, divide, close] = ["<", "=", ">"].map((sign) => sign.repeat(width));
+    const parts = [`@@ ${path}`, `${open} old`, edit.old, divide, edit.new, `${close} new`];
+    return parts.filter((part) => part !== "").join("\n");
+  }
+  const { text } = edit;
+  const ticks = "`".repeat(Math.max(text.includes("@@") ? 4 : 3, longest(text, /^`+/gm) + 1));
+  const end = text === "" || text.endsWith("\n") ? ticks : `\n${ticks}\n${noNewline}`;
+  return `@@ ${path} ${edit.kind === "create" ? "new" : "append"}\n${ticks}\n${text}${end}`;
+}
+
+const longest = (text: string, runs: RegExp): number =>
+  [...text.matchAll(runs)].reduce((most, [run]) => Math.max(most, run.length), 0);

@@ -1,22 +1,24 @@
-// IMPORT+ and IMPORT- lines: each must be one import statement, and is put or taken as a whole.
-import { no, ok, type Result } from "../kernel.ts";
-import { canonicalOf } from "./canonical.ts";
-import type { ImportLine } from "./edit.ts";
-import { rulesOf } from "./languages.ts";
-import { isComment } from "./nodes.ts";
-import type { ImportPlace } from "./rules.ts";
+// Adds and removes whole import statements.
+import { no, ok, type Result } from "../../core/kernel.ts";
+import { canonicalOf } from "../../core/patch/canonical.ts";
+import { rulesOf } from "../../core/patch/languages.ts";
+import type { ImportPlace } from "../../core/patch/rules.ts";
 import type { Splice } from "./splice.ts";
-import type { ParsedText, Syntax, SyntaxNode } from "./syntax.ts";
+import type { ParsedText, Syntax, SyntaxNode } from "../../core/patch/syntax.ts";
+
+export interface ImportLine {
+  readonly op: "add" | "remove";
+  /** One whole import statement. */
+  readonly statement: string;
+}
 
 interface Import extends ImportPlace {
   readonly kind: string;
   readonly key: string;
-  /** As in `Rules.importBinds`. */
-  readonly binds: readonly string[] | null;
 }
 
 /** The imports of a text, in order; each name of a Go group is one. */
-export function importsIn(parsed: ParsedText): readonly Import[] {
+function importsIn(parsed: ParsedText): readonly Import[] {
   const { root, text } = parsed;
   const rules = rulesOf(parsed.language);
   const places =
@@ -25,9 +27,7 @@ export function importsIn(parsed: ParsedText): readonly Import[] {
     const { node, statement } = place;
     const kind = rules.importKind(statement, text);
     if (kind === null) return [];
-    const before = root.children.findLast((c) => c.end <= statement.start && !isComment(c));
-    const binds = rules.importBinds(statement, text, before);
-    return [{ ...place, kind, key: canonicalOf([node], parsed), binds }];
+    return [{ ...place, kind, key: canonicalOf([node], parsed) }];
   });
 }
 

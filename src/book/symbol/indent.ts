@@ -1,8 +1,8 @@
 // The re-indent rule: models write methods at the margin; the file decides where they stand.
-import { endingOf, spliced } from "./splice.ts";
-import type { Span } from "./place.ts";
-import { rulesOf } from "./languages.ts";
-import type { ParsedText, Syntax, SyntaxNode } from "./syntax.ts";
+import { spliced } from "./splice.ts";
+import type { Span } from "../../core/patch/place.ts";
+import { rulesOf } from "../../core/patch/languages.ts";
+import type { ParsedText, Syntax, SyntaxNode } from "../../core/patch/syntax.ts";
 
 /**
  * The text as it goes into the span: without the indent of its first line, which the file has;
@@ -37,7 +37,7 @@ export function marginAt(text: string, start: number): string {
 }
 
 const wholeWith = ({ text }: ParsedText, { start, end }: Span, own: string): string =>
-  spliced(text, [{ start, end, text: own }], endingOf("")).text;
+  spliced(text, [{ start, end, text: own }], "\n");
 
 /** Lines of the new text, counted from 0, that begin inside text that must stay as it is. */
 function linesInStrings(
