@@ -1,0 +1,120 @@
+// Module hooks that load a repository's sources as its bundler or test runner would, with no build.
+
+/** A CommonJS program for the tree's root; requiring it registers the hooks. */
+export const loader = String.raw`
+const { registerHooks, stripTypeScriptTypes } = require("node:module");
+const fs = require("node:fs"), path = require("node:path");
+const { fileURLToPath, pathToFileURL } = require("node:url");
+const attempt = (call) => { try { return call(); } catch { return undefined; } };
+const memo = (call, known = new Map()) => (key) =>
+  (known.has(key) ? known : known.set(key, attempt(() => call(key)))).get(key);
+const isFile = (file) => attempt(() => fs.statSync(file).isFile());
+const isOwn = (url) => url?.startsWith("file:") && !url.includes("/node_modules/");
+const tool = memo(require);
+const json = memo((file) => JSON.parse(fs.readFileSync(file, "utf8")));
+function nearest(file, name) {
+  const folder = path.dirname(file), found = path.join(folder, name);
+  return isFile(found) ? found : folder === file ? undefined : nearest(folder, name);
+}
+const optionsAt = memo((file) => {
+  const ts = file && tool("typescript");
+  if (!ts?.sys) return json(file).compilerOptions;
+  const host = { ...ts.sys, readDirectory: () => [] };
+  const { config } = ts.readConfigFile(file, ts.sys.readFile);
+  return ts.parseJsonConfigFileContent(config, host, path.dirname(file)).options;
+});
+
+const endings = [".js", ".ts", ".tsx", ".mts", ".cts", ".mjs", ".cjs", ".jsx", ".json"];
+const sourceAt = (base) => [
+  base, base.replace(/\.([cm]?)js(x?)$/, ".$1ts$2"), base.replace(/\.js$/, ".tsx"),
+  ...endings.map((one) => base + one), ...endings.map((one) => path.join(base, "index" + one)),
+].find(isFile);
+const entryOf = (folder) => [
+  json(path.join(folder, "package.json"))?.main ?? "index", "src/index", "source/index", "index",
+].map((one) => sourceAt(path.join(folder, one))).find(Boolean);
+
+function aliased(name, parent) {
+  const file = nearest(parent, "tsconfig.json"), options = optionsAt(file);
+  if (!options) return undefined;
+  const base = path.resolve(path.dirname(file), options.baseUrl ?? options.pathsBasePath ?? ".");
+  return Object.entries(options.paths ?? {}).flatMap(([pattern, targets]) => {
+    const [start, star] = pattern.split("*");
+    if (star === undefined ? name !== start : !name.startsWith(start)) return [];
+    return targets.map((one) => one.replace("*", name.slice(start.length)));
+  }).concat(name).map((one) => sourceAt(path.resolve(base, one))).find(Boolean);
+}
+
+function resolve(name, context, next) {
+  if (!isOwn(context.parentURL) || context.parentURL.endsWith(".quorum-loader.cjs")) {
+    return next(name, context);
+  }
+  const parent = fileURLToPath(context.parentURL);
+  const usual = attempt(() => next(name, context));
+  // An installed copy of this very package is not the code under test.
+  const self = name === json(__dirname + "/package.json")?.name;
+  if (usual && (!self || isOwn(usual.url))) return usual;
+  const base = path.resolve(path.dirname(parent), name);
+  const file = self ? entryOf(__dirname)
+    : /^[./]/.test(name) ? sourceAt(base) ?? entryOf(base) : aliased(name, parent);
+  if (file) return { url: pathToFileURL(file).href, shortCircuit: true };
+  return next(self ? __dirname : name, context);
+}
+
+// Node keeps imports that only name types; compilers drop them.
+function withoutUnusedImports(code) {
+  const pattern = /^import\s+([\w$]+\s*,\s*)?\{([^}]*)\}(\s*from\s*["'].*?["'])/gm;
+  const words = new Set(code.replace(pattern, "").match(/[\p{L}\d_$]+/gu));
+  return code.replace(pattern, (_, first = "", names, from) => {
+    const used = names.split(",").filter((one) => words.has(one.trim().split(/\s+/).pop()));
+    return used.length || first ? "import " + first + "{" + used + "}" + from : "";
+  });
+}
+
+// Exported types become undefined exports, so that re-exports without "type" link.
+function typeExports(text, code) {
+  const found = text.matchAll(/^export (?:declare )?(?:interface|type) (\w+)/gm);
+  const value = "(?:\\b(?:const|let|var|class|function)\\s+|export\\s*\\{[^}]*\\b)";
+  return [...new Set([...found].map((one) => one[1]))]
+    .filter((name) => !new RegExp(value + name + "\\b").test(code))
+    .map((name) => "\nvar $type" + name + "; export { $type" + name + " as " + name + " };")
+    .join("");
+}
+
+function compile(file, text) {
+  const isModule = !file.endsWith(".cts") && (file.endsWith(".mts") ||
+    json(nearest(file, "package.json"))?.type === "module" || /\bimport\.meta\b/.test(text));
+  const options = optionsAt(nearest(file, "tsconfig.json")) ?? {}, ts = tool("typescript");
+  const { experimentalDecorators, useDefineForClassFields, jsxFactory, jsxImportSource } = options;
+  const kept = { experimentalDecorators, useDefineForClassFields, jsxFactory, jsxImportSource };
+  if (ts?.transpileModule) {
+    const compilerOptions = {
+      ...kept, esModuleInterop: true, module: isModule ? "esnext" : "commonjs",
+      target: Math.max(Math.min(options.target ?? 9, 9), 7), // ES2020 to ES2022
+      jsx: options.jsx === ts.JsxEmit.React ? options.jsx : ts.JsxEmit.ReactJSX,
+    };
+    return [isModule, ts.transpileModule(text, { fileName: file, compilerOptions }).outputText];
+  }
+  if (tool("esbuild")) {
+    return [isModule, tool("esbuild").transformSync(text, {
+      loader: file.endsWith("x") ? "tsx" : "ts", format: isModule ? "esm" : "cjs",
+      target: "es2022", sourcefile: file, tsconfigRaw: { compilerOptions: kept },
+    }).code];
+  }
+  const code = withoutUnusedImports(stripTypeScriptTypes(text, { mode: "transform" }));
+  return [isModule || /^(?:import|export)\b/m.test(text), code];
+}
+
+function load(url, context, next) {
+  if (!isOwn(url)) return next(url, context);
+  const file = fileURLToPath(url);
+  if (file.endsWith(".json") && [...(context.conditions ?? [])].includes("import")) {
+    return next(url, { ...context, importAttributes: { type: "json" } });
+  }
+  if (!/\.(?:[cm]?ts|[jt]sx)$/.test(file)) return next(url, context);
+  const text = fs.readFileSync(file, "utf8"), [isModule, code] = compile(file, text);
+  const source = isModule ? code + typeExports(text, code) : code;
+  return { format: isModule ? "module" : "commonjs", source, shortCircuit: true };
+}
+
+registerHooks({ resolve, load });
+`;

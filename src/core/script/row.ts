@@ -1,0 +1,74 @@
+// What a script showed, read from the marked lines of its output.
+import { z } from "zod";
+import { digest } from "../digest.ts";
+
+export interface Row {
+  readonly input: string;
+  readonly result: string;
+}
+
+/** Starts each line of the protocol: `input "…"`, `result "…"` (JSON strings) and `end ""`. */
+export const mark = "@@quorum-row ";
+export const rowsMax = 60;
+export const timedOut = "did not end in time";
+export const crashed = "crashed the process";
+
+const inputLengthMax = 300;
+const resultLengthMax = 2000;
+const noiseLengthMax = 1200;
+const marked = new RegExp(`^${mark}(input|result|end) (".*")$`, "su");
+
+/**
+ * Reads the output of a harness's job, even one that the sandbox stopped.
+ * @returns at most 60 rows with unique inputs (a repeat ends in ` #2`), whether the script ran to
+ * its end, and the last 1,200 characters of other output.
+ */
+export function readRows(output: string): { rows: readonly Row[]; ended: boolean; noise: string } {
+  const results = new Map<string, string>();
+  const other: string[] = [];
+  let open: string | null = null;
+  let ended = false;
+  for (const line of output.split(/\r?\n/u)) {
+    const [, kind, json] = marked.exec(line) ?? [];
+    const text = json === undefined ? null : parseString(json);
+    if (text === null) {
+      if (isUseful(line)) other.push(line);
+    } else if (kind === "end") {
+      ended = true;
+    } else if (kind === "input") {
+      if (open !== null) results.set(open, crashed);
+      open = results.size < rowsMax ? unique(text.trim().replace(/\n\s*/gu, " "), results) : null;
+      if (open !== null) results.set(open, timedOut);
+    } else if (open !== null) {
+      const oneLine = text.replaceAll("\n", "\\n").replaceAll("\r", "\\r");
+      results.set(open, shorten(oneLine, resultLengthMax));
+      open = null;
+    }
+  }
+  const rows = [...results].map(([input, result]) => ({ input, result }));
+  return { rows, ended, noise: other.join("\n").slice(-noiseLengthMax).toWellFormed() };
+}
+
+const isUseful = (line: string): boolean =>
+  line.trim() !== "" && !line.startsWith(mark) && !/^\s+at .*(?:node:|\.quorum-)/u.test(line);
+
+function parseString(json: string): string | null {
+  try {
+    return z.string().parse(JSON.parse(json));
+  } catch {
+    return null;
+  }
+}
+
+function unique(input: string, taken: ReadonlyMap<string, string>): string {
+  for (let count = 1; ; count += 1) {
+    const name = shorten(count === 1 ? input : `${input} #${count}`, inputLengthMax);
+    if (!taken.has(name)) return name;
+  }
+}
+
+function shorten(text: string, max: number): string {
+  if (text.length <= max) return text;
+  const ending = `… (digest ${digest(text).slice(0, 12)})`;
+  return text.slice(0, max - ending.length).toWellFormed() + ending;
+}
