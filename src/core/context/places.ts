@@ -21,3 +21,9 @@ export function isVendored(path: string): boolean {
   if (parts.some((part) => made.has(part))) return true;
   return locks.has(name) || /\.(?:min\.(?:js|css)|map|snap|svg)$/.test(name);
 }
+
+const auxiliary = /(?:^|\/)(?:\.|(?:bench\w*|perf|examples?|docs?|scripts|fixtures)[/.])/i;
+
+/** True for what accompanies the product: benchmarks, examples, docs, tool settings, typings. */
+export const isAuxiliary = (path: string): boolean =>
+  auxiliary.test(path) || /\.(?:config|bench|d|test-d)\.\w+$/.test(path);

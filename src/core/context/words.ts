@@ -31,7 +31,7 @@ export function eachWord(text: string, visit: (start: number, end: number) => vo
       visit(start, end);
     }
   };
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     let end = at;
     let begun = at;
     for (let before: number = joint; end < text.length; end += 1) {

@@ -1,0 +1,247 @@
+// The code that a brief refers to, for those who write the change and its tests.
+import type { Path } from "../tree.ts";
+import { definitionsOf } from "./definitions.ts";
+import { contains, fileAt, folded, importsOf, leavesOf, textIn } from "./file.ts";
+import type { Definition, File, Range } from "./file.ts";
+import { lastPart, nearestFirst, type Sources } from "./look.ts";
+import { addRelevant, byRelevance, outlineOf, testsIn } from "./parts.ts";
+import { parseRef, rangesOf, similarPaths, type Ref } from "./refs.ts";
+import { docLine, shownAs } from "./signature.ts";
+import { fitting, openView, sharesOf, type View } from "./view.ts";
+
+/** The path of `path`, `path#symbol` or `path 10-80`; null when it is not a valid one. */
+export const refPath = (ref: string): Path | null => parseRef(ref)?.path ?? null;
+
+interface Target {
+  readonly file: File;
+  /** Empty where only new symbols are named. */
+  readonly ranges: readonly Range[];
+}
+
+/** Groups references by file, and notes those that don't exist. */
+function targetsOf(refs: readonly string[], sources: Sources, view: View): readonly Target[] {
+  const parsed = refs.flatMap((ref) => parseRef(ref) ?? []);
+  return [...new Set(parsed.map(({ path }) => path))].flatMap((path) => {
+    const file = fileAt(path, sources);
+    if (file === null) {
+      view.note(`${path} ${absence(path, sources)}`);
+      return [];
+    }
+    const resolve = (ref: Ref): readonly Range[] => {
+      const found = rangesOf(file, ref);
+      if (found.length > 0) return found;
+      view.note(`${path} has ${ref.range ? `only ${file.to} lines` : `no ${ref.symbol} yet`}.`);
+      return [];
+    };
+    return [{ file, ranges: [...new Set(parsed.filter((r) => r.path === path).flatMap(resolve))] }];
+  });
+}
+
+function absence(path: Path, { tree }: Sources): string {
+  if (tree.has(path)) return "is not a text file.";
+  const folder = [...tree.keys()].some((other) => other.startsWith(`${path}/`));
+  return folder ? `is a folder: LIST ${path}/` : "is a new file: it does not exist yet.";
+}
+
+const docCharsMax = 2000;
+
+/**
+ * The referenced code verbatim with its imports, then what it calls, in at most `charsMax`.
+ * @param words decide which parts are shown of what doesn't fit.
+ */
+export function excerpts(
+  refs: readonly string[],
+  sources: Sources,
+  words: string,
+  charsMax: number,
+): string {
+  const view = openView(charsMax);
+  const targets = targetsOf(refs, sources, view);
+  for (const { file } of targets) addImports(view, file, charsMax / 5 / targets.length);
+  const wanted = targets
+    .flatMap(({ file, ranges }) =>
+      (ranges.length > 0 ? ranges : [file]).map((range) => {
+        const symbol = file.symbols.find((one) => one === range);
+        const parts = symbol ? folded(file, symbol, docCharsMax) : [range];
+        const size = parts.reduce((sum, part) => sum + textIn(file, part).length, 0);
+        // Symbols and lines were chosen with more care than whole files.
+        return { file, range, parts, size, weight: range === file ? 1 : 3 };
+      }),
+    )
+    .sort((a, b) => a.size / a.weight - b.size / b.weight);
+  let weights = wanted.reduce((sum, { weight }) => sum + weight, 0);
+  for (const { file, range, parts, weight } of wanted) {
+    const share = (view.room() * weight) / weights;
+    weights -= weight;
+    if (view.add(file, parts, share, range)) continue;
+    addRelevant(view, file, range, words, range === file ? share * 0.88 : share);
+    if (range === file) view.note(outlineOf(file, words, share * 0.12));
+  }
+  const shown = targets.flatMap(({ file }) =>
+    leavesOf(file).flatMap((symbol) =>
+      view.has(file, { from: symbol.to, to: symbol.to }) ? [{ file, symbol }] : [],
+    ),
+  );
+  addCalled(view, shown, sources, Math.min(2500, view.room()));
+  return view.text();
+}
+
+function addImports(view: View, file: File, costMax: number): void {
+  const imports = importsOf(file);
+  if (view.add(file, imports, costMax)) return;
+  view.addStart(file, { from: imports[0]?.from ?? 1, to: imports.at(-1)?.to ?? 0 }, costMax);
+}
+
+export interface Located {
+  readonly file: File;
+  readonly symbol: Definition;
+}
+
+const namesMax = 40;
+
+/** Adds the functions, types and constants that symbols use: short ones whole, else signatures. */
+export function addCalled(
+  view: View,
+  callers: readonly Located[],
+  sources: Sources,
+  costMax: number,
+): void {
+  const floor = view.room() - costMax;
+  const files = new Map<Path, File | null>(callers.map(({ file }) => [file.path, file]));
+  const uses = callers.flatMap(({ file: { seen, symbols }, symbol: { span } }) => {
+    if (seen === null) return [];
+    const own = new Set(symbols.map(({ name }) => name));
+    return seen.skim.uses
+      .filter(({ start }) => span.start <= start && start < span.end)
+      .filter(({ kind, name }) => kind !== "name" || own.has(name))
+      .map(({ name }) => [`${seen.path}#${name}`, { name, seen }] as const);
+  });
+  const called = [...new Map(uses).values()].slice(0, namesMax).flatMap(({ name, seen }) => {
+    const [place] = definitionsOf(name, seen, sources);
+    if (place === undefined) return [];
+    const { path } = place.seen;
+    // `list.push()` doesn't mean the method of a class that the file never names.
+    if (!seen.text.includes(place.symbol.name.replace(/\..*/, ""))) return [];
+    const file = files.get(path) ?? fileAt(path, sources);
+    files.set(path, file);
+    const symbol = file?.symbols.find(({ span }) => span.start === place.symbol.start);
+    if (!file || !symbol || view.has(file, { from: symbol.to, to: symbol.to })) return [];
+    const short = `${path} ${symbol.from}-${symbol.to}: ${signatureOf(file, symbol)}`;
+    return [{ file, symbol, short }];
+  });
+  let reserved = called.reduce((sum, { short }) => sum + short.length, 0);
+  for (const { file, symbol, short } of called) {
+    reserved -= short.length;
+    const left = view.room() - floor;
+    const body = { from: symbol.declared, to: symbol.to };
+    if (view.add(file, [body], Math.min(600, left - reserved))) continue;
+    if (short.length < left && !view.has(file, body)) view.note(short);
+  }
+}
+
+function signatureOf({ seen }: File, { span }: Definition): string {
+  return seen ? [shownAs(seen, span), docLine(seen, span)].filter(Boolean).join(" — ") : "";
+}
+
+/** Declarations with the first line of their doc comments, without bodies, within `charsMax`. */
+export function signatures(refs: readonly string[], sources: Sources, charsMax: number): string {
+  const view = openView(charsMax);
+  const lists = targetsOf(refs, sources, view).flatMap(({ file, ranges }) => {
+    const rows = file.symbols
+      .filter((one) => ranges.some(({ from, to }) => from <= one.to && one.from <= to))
+      .map((one) => `${one.name.includes(".") ? "  " : ""}${signatureOf(file, one)}`);
+    const more = `[more: READ ${file.path}]`;
+    return rows.length > 0 ? [{ rows: [`Signatures in ${file.path}:`, ...rows], more }] : [];
+  });
+  const needs = lists.map(({ rows, more }) => [...rows, more, ""].join("  ").length);
+  const shares = sharesOf(needs, view.room());
+  for (const [i, { rows, more }] of lists.entries()) {
+    const kept = fitting(rows, (shares[i] ?? 0) - more.length - 1);
+    view.note((kept.length < rows.length ? [...kept, more] : rows).join("\n"));
+  }
+  return view.text();
+}
+
+/**
+ * Of each test file its imports and helpers, the tests most relevant to `words` and its last
+ * lines; for a new file the beginning of its nearest neighbour. At most `charsMax`.
+ */
+export function testExcerpts(
+  refs: readonly string[],
+  sources: Sources,
+  words: string,
+  charsMax: number,
+): string {
+  const view = openView(charsMax);
+  const targets = targetsOf(refs, sources, view).toSorted((a, b) => a.file.to - b.file.to);
+  const added = refs.flatMap((ref) => refPath(ref) ?? []).filter((path) => !sources.tree.has(path));
+  for (const path of new Set(added)) {
+    const file = neighbourOf(path, sources);
+    if (file === null || !view.note(`${file.path} is shown as an example for ${path}.`)) continue;
+    const share = Math.min(2500, charsMax / (targets.length + added.length));
+    view.addStart(file, { from: importsOf(file)[0]?.from ?? 1, to: file.to }, share);
+  }
+  for (const [i, target] of targets.entries()) {
+    addTests(view, target, words, view.room() / (targets.length - i));
+  }
+  return view.text();
+}
+
+function neighbourOf(path: Path, sources: Sources): File | null {
+  const tests = [...sources.tree.keys()].filter((one) => sources.isTest(one));
+  const alike = tests.filter((one) => lastPart(one) === lastPart(path));
+  const code = alike.length > 0 ? alike : tests.filter((one) => sources.syntax.languageOf(one));
+  const folder = nearestFirst(code, path)[0]?.replace(/[^/]*$/, "") ?? "";
+  const near = code.filter((one) => one.startsWith(folder));
+  const files = similarPaths(path, near)
+    .slice(0, 3)
+    .flatMap((one) => fileAt(one, sources) ?? []);
+  return files.find((file) => testsIn(file).length > 0) ?? files[0] ?? null;
+}
+
+const testsMax = 5;
+
+function addTests(view: View, { file, ranges }: Target, words: string, costMax: number): void {
+  if (view.add(file, [file], Math.min(3000, costMax))) return;
+  const floor = view.room() - costMax;
+  const left = (): number => view.room() - floor;
+  const all = testsIn(file);
+  addImports(view, file, costMax / 3);
+  view.add(file, [{ from: Math.max(1, file.to - 5), to: file.to }], left() / 2);
+  const tests = all.filter((one, i) => (all[i + 1]?.from ?? Infinity) > one.to);
+  if (tests.length === 0) return addRelevant(view, file, file, words, left());
+  const groups = all.filter((one, i) => (all[i + 1]?.from ?? Infinity) <= one.to);
+  const groupsOf = (test: Range) => groups.filter((group) => contains(group, test));
+  const titled = tests.map((test) => ({
+    ...test,
+    name: [...groupsOf(test), test].map(({ name }) => name.replaceAll(".", " ")).join(" "),
+  }));
+  const relevant = byRelevance(file, titled, words, 0.4).slice(0, testsMax);
+  const named = ranges.filter((range) => range !== file);
+  const best = [...named, ...(relevant.length > 0 ? relevant : tests.slice(-2))];
+  for (const [i, test] of best.entries()) {
+    const openings = groupsOf(test).map(({ from }) => ({ from, to: from }));
+    if (!view.add(file, [...openings, test], left())) {
+      if (i > 0) continue;
+      view.add(
+        file,
+        [...openings, { from: Math.max(test.from, test.to - 7), to: test.to }],
+        left(),
+      );
+      view.addStart(file, test, left() * 0.6);
+    }
+    const used = new Set(textIn(file, test).match(/[\w$]+/g));
+    for (const helper of file.symbols.filter(({ name }) => used.has(lastPart(name)))) {
+      view.add(file, [helper], left() / 2);
+    }
+    // Set-up and tables of cases stand between the start of a group and its first test.
+    for (const { from } of groupsOf(test).toReversed()) {
+      const to = (all.find((one) => one.from > from)?.from ?? from) - 1;
+      if (!view.add(file, [{ from, to }], left() / 2) && i === 0) {
+        view.addStart(file, { from, to }, left() / 3);
+      }
+    }
+    const head = { from: importsOf(file)[0]?.from ?? 1, to: (all[0]?.from ?? 1) - 1 };
+    if (i === 0) view.addStart(file, head, left() / 3);
+  }
+}

@@ -1,0 +1,143 @@
+// A text file as numbered lines, with the line ranges of its symbols, imports and doc comments.
+import type { SymbolSpan } from "../patch/syntax.ts";
+import { textAt, type Path } from "../tree.ts";
+import { lastPart, seenAt, type Seen, type Sources } from "./look.ts";
+
+/** Lines from 1, both ends included; empty where `to` is less than `from`. */
+export interface Range {
+  readonly from: number;
+  readonly to: number;
+}
+
+export interface Part extends Range {
+  readonly name: string;
+}
+
+export interface Definition extends Part {
+  readonly span: SymbolSpan;
+  /** The line of the declaration itself, below comments and decorators. */
+  readonly declared: number;
+}
+
+export interface File extends Range {
+  readonly path: Path;
+  readonly lines: readonly string[];
+  readonly symbols: readonly Definition[];
+  /** Null where no grammar reads the file. */
+  readonly seen: Seen | null;
+}
+
+/** The file at a path; null when it is missing or not text. */
+export function fileAt(path: Path, sources: Sources): File | null {
+  const text = textAt(sources.tree, path);
+  if (text === null) return null;
+  const lines = text.replace(/\n$/, "").split("\n");
+  const seen = seenAt(path, sources);
+  const lineAt = lineFinder(lines);
+  const symbols = (seen?.skim.symbols ?? []).map((span) => {
+    const own = text.slice(span.start, span.end).trimEnd();
+    const declared = lineAt(span.start + Math.max(0, own.indexOf(span.signature)));
+    const to = lineAt(span.start + own.length - 1);
+    return { name: span.name, from: lineAt(span.start), to, declared, span };
+  });
+  return { path, lines, symbols, seen, from: 1, to: lines.length };
+}
+
+function lineFinder(lines: readonly string[]): (offset: number) => number {
+  let sum = 0;
+  const ends = lines.map((line) => (sum += line.length + 1));
+  return (offset) => {
+    let [low, high] = [0, ends.length - 1];
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      if ((ends[middle] ?? 0) <= offset) low = middle + 1;
+      else high = middle;
+    }
+    return low + 1;
+  };
+}
+
+/** The exact text of a range. */
+export const textIn = (file: File, { from, to }: Range): string =>
+  file.lines.slice(from - 1, to).join("\n");
+
+/** Whether the first range covers the second. */
+export const contains = (outer: Range, inner: Range): boolean =>
+  outer.from <= inner.from && inner.to <= outer.to;
+
+/** What remains of a range without others, which must be in ascending order. */
+export function without(range: Range, others: readonly Range[]): readonly Range[] {
+  const left: Range[] = [];
+  let { from } = range;
+  for (const other of others) {
+    left.push({ from, to: Math.min(range.to, other.from - 1) });
+    from = Math.max(from, other.to + 1);
+  }
+  return [...left, { from, to: range.to }].filter((one) => one.from <= one.to);
+}
+
+/** The symbols of that name, overloads included; else those with the same last part. */
+export function symbolsNamed(file: File, name: string): readonly Definition[] {
+  const exact = file.symbols.filter((one) => one.name === name);
+  const bare = (text: string): string => lastPart(text).replace(/^#/, "");
+  return exact.length > 0 ? exact : file.symbols.filter((one) => bare(one.name) === bare(name));
+}
+
+/** Symbols that hold no others: a class is represented by its members. */
+export const leavesOf = ({ symbols }: File): readonly Definition[] =>
+  symbols.filter((one, i) => {
+    const next = symbols[i + 1];
+    return next === undefined || !contains(one, next);
+  });
+
+/** The block that a line opens, by indentation, with its closing brackets. */
+export function blockAt({ lines }: File, from: number): Range {
+  const own = (lines[from - 1] ?? "").search(/\S/);
+  let to = from;
+  for (let at = from; at < lines.length; at += 1) {
+    const line = lines[at] ?? "";
+    const indent = line.search(/\S/);
+    if (indent < 0) continue;
+    if (indent < own || (indent === own && !/^\s*(?:[)\]}`]|end\b)/.test(line))) break;
+    to = at + 1;
+  }
+  return { from, to };
+}
+
+const importing = /^\s*(?:(?:import|use|package|#include)\b|from \S+ import\b|require\w* ['"])/;
+
+/** The import statements above the first function or class. */
+export function importsOf(file: File): readonly Range[] {
+  const first = file.symbols.find(({ span }) => span.kind === "function" || span.kind === "class");
+  const found: Range[] = [];
+  const last = file.seen ? Math.min(200, (first?.from ?? file.to + 1) - 1) : 0;
+  for (let at = 1; at <= last; at += 1) {
+    if (!/^[a-z#]/.test(file.lines[at - 1] ?? "")) continue;
+    const block = blockAt(file, at);
+    const lines = textIn(file, block).split("\n");
+    const requires = [lines[0], lines.at(-1)].some((line) => line?.includes("require("));
+    if (requires || lines.slice(0, 2).some((line) => importing.test(line))) found.push(block);
+  }
+  return found;
+}
+
+/** The comment above a declaration, or its docstring; empty where it has neither. */
+export function docOf(file: File, symbol: Definition): Range {
+  const body = symbol.declared + symbol.span.signature.trimEnd().split("\n").length;
+  const lines = file.lines.slice(body - 1, symbol.to);
+  const quote = /^\s*[rRuU]?("""|''')/.exec(lines[0] ?? "")?.[1];
+  if (quote !== undefined) {
+    const end = lines.findIndex((line, i) => line.split(quote).length > (i === 0 ? 2 : 1));
+    return { from: body, to: body + end };
+  }
+  const above = file.lines.slice(symbol.from - 1, symbol.declared - 1);
+  const code = above.findIndex((line) => !/^\s*(?:\/[/*]|\*|#(?!\[))/.test(line));
+  return { from: symbol.from, to: symbol.from + (code < 0 ? above.length : code) - 1 };
+}
+
+/** A symbol without the middle of a doc comment that is longer than `docCharsMax`. */
+export function folded(file: File, symbol: Definition, docCharsMax: number): readonly Range[] {
+  const doc = docOf(file, symbol);
+  const long = doc.to - doc.from > 5 && textIn(file, doc).length > docCharsMax;
+  return long ? without(symbol, [{ from: doc.from + 2, to: doc.to - 1 }]) : [symbol];
+}

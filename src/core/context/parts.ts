@@ -1,0 +1,146 @@
+// The named parts of a file (symbols, tests, sections), and which of them a text is about.
+import { wordsOf } from "./facts.ts";
+import { blockAt, contains, folded, leavesOf, textIn } from "./file.ts";
+import type { File, Part, Range } from "./file.ts";
+import { lastPart } from "./look.ts";
+import { rank } from "./rank.ts";
+import { fitting, type View } from "./view.ts";
+
+const testCall =
+  /^\s*(?:(?:\w{1,5}\.)?(?:test|describe)|it|suite|context)(?:\.\w+)*(?:[(`]| ["'A-Z])/;
+const testMark = /^\s*(?:@\w*Test\b|#\[(?:\w+::)?test)/;
+
+/** Tests and groups of tests in file order, decorators included. */
+export function testsIn(file: File): readonly Part[] {
+  const declared = file.symbols.filter(
+    (one) =>
+      one.span.kind !== "variable" &&
+      (/^[Tt]est|Test(?:s|Case)?$/.test(lastPart(one.name)) ||
+        file.lines.slice(one.from - 1, one.declared).some((line) => testMark.test(line))),
+  );
+  const called = file.lines.flatMap((line, i) => {
+    if (!file.seen || !testCall.test(line) || /\.(?:py|go|rs|java)$/.test(file.path)) return [];
+    const block = blockAt(file, i + 1);
+    const title = /\(\s*(["'`])(.{1,200}?)\1/.exec(textIn(file, block))?.[2];
+    return [{ ...block, name: (title ?? line.trim()).slice(0, 90) }];
+  });
+  return [...declared, ...called].sort((a, b) => a.from - b.from);
+}
+
+/** Symbols and tests of code, or sections of Markdown, in file order. */
+export function partsOf(file: File): readonly Part[] {
+  if (!/\.mdx?$/i.test(file.path)) {
+    return [...new Set([...file.symbols, ...testsIn(file)])].sort((a, b) => a.from - b.from);
+  }
+  let fenced = false;
+  const headings = file.lines.flatMap((line, i) => {
+    if (line.startsWith("```")) fenced = !fenced;
+    if (fenced || !/^#+ /.test(line)) return [];
+    return [{ from: i + 1, name: line.replace(/^#+|`/g, "").trim().slice(0, 90) }];
+  });
+  return headings.map((one, i) => ({ ...one, to: (headings[i + 1]?.from ?? file.to + 1) - 1 }));
+}
+
+const filler = new Set(
+  (
+    "an and are as at be but by can could did do does for from has have how if import in is it " +
+    "its like my no not of on or our should so that the then there they this to was we what " +
+    "when which who will with would you also same expect expected"
+  ).split(" "),
+);
+
+/** A text without the English words that are rare in code and yet say nothing. */
+export const keywords = (words: string): string =>
+  words.replace(/\w+/g, (word) => (filler.has(word.toLowerCase()) ? "" : word));
+
+/** BM25 of each item's text and name for `words`, from 0 to 1 for the best. */
+export function relevance(
+  items: readonly { readonly name: string; readonly text: string }[],
+  words: string,
+): readonly number[] {
+  const files = items.map(({ name, text }, i) => ({
+    path: String(i),
+    facts: wordsOf(text),
+    named: wordsOf(name),
+  }));
+  const ranked = rank({ files, unread: 0 }, keywords(words));
+  const scores = new Map(ranked.map(({ path, score }) => [path, score / (ranked[0]?.score ?? 1)]));
+  return files.map(({ path }) => scores.get(path) ?? 0);
+}
+
+/** The parts that score at least `scoreMin` of the best, the most relevant first. */
+export function byRelevance(
+  file: File,
+  parts: readonly Part[],
+  words: string,
+  scoreMin = 0,
+): readonly Part[] {
+  const texts = parts.map((part) => ({ name: lastPart(part.name), text: textIn(file, part) }));
+  const scores = relevance(texts, words);
+  return parts
+    .map((part, i) => ({ part, score: scores[i] ?? 0 }))
+    .filter(({ score }) => score >= scoreMin)
+    .sort((a, b) => b.score - a.score)
+    .map(({ part }) => part);
+}
+
+/** Names with line ranges; where not all fit, those relevant to `words`, or else the largest. */
+export function outlineOf(
+  file: File,
+  words: string,
+  charsMax: number,
+  range: Range = file,
+): string {
+  const parts = partsOf(file).filter((one) => contains(range, one));
+  const entry = ({ name, from, to }: Part): string =>
+    `${name.replace(/^\w+(?=\.\S+$)/, "")} ${from}${to > from ? `-${to}` : ""}`;
+  const heading = `Outline of ${file.path} (${file.to} lines): `;
+  const largest = parts.toSorted((a, b) => b.to - b.from - (a.to - a.from));
+  const best = words === "" ? largest : byRelevance(file, largest, words);
+  const count = fitting(best.map(entry), charsMax - heading.length - 20).length;
+  if (count === 0) return "";
+  const kept = best.slice(0, count).sort((a, b) => a.from - b.from);
+  const more = count < parts.length ? `, and ${parts.length - count} more` : "";
+  return `${heading}${kept.map(entry).join(", ")}${more}`;
+}
+
+const windowLines = 12;
+const triedMax = 30;
+
+/**
+ * Adds a range for at most `costMax` characters: whole, else with its doc comment folded, else its
+ * head and the symbols or lines in it that are most relevant to `words`.
+ */
+export function addRelevant(
+  view: View,
+  file: File,
+  range: Range,
+  words: string,
+  costMax: number,
+): void {
+  if (view.add(file, [range], costMax)) return;
+  const symbol = file.symbols.find((one) => one.from === range.from && one.to === range.to);
+  const code = symbol ? folded(file, symbol, 300) : [range];
+  if (view.add(file, code, costMax, range)) return;
+  const floor = view.room() - costMax;
+  const left = (): number => view.room() - floor;
+  const inner = leavesOf(file).filter((one) => one !== symbol && contains(range, one));
+  const windows = code.flatMap(({ from, to }) =>
+    Array.from({ length: Math.ceil((to - from + 1) / windowLines) }, (_, i) => {
+      const start = from + i * windowLines;
+      return { name: "", from: start, to: Math.min(to, start + windowLines - 1) };
+    }),
+  );
+  view.add(file, [], left(), range);
+  const head = windows.find(({ to }) => to >= (symbol?.declared ?? 0));
+  if (head) view.addStart(file, head, left() / 2);
+  const best = byRelevance(file, inner, words, 0.3).slice(0, triedMax);
+  for (const [i, part] of best.entries()) {
+    const own = inner.flatMap((one) => (one === part ? folded(file, one, 600) : []));
+    if (!view.add(file, own, left()) && i === 0) addRelevant(view, file, part, words, left() / 2);
+  }
+  if (best.length > 0) return;
+  for (const one of byRelevance(file, windows, words).slice(0, triedMax)) {
+    view.add(file, [one], left());
+  }
+}

@@ -1,0 +1,202 @@
+// Look-ups that a model asks for in plain text, answered from the tree within a size limit.
+import { parsePath } from "../tree.ts";
+import { shortened } from "./excerpt.ts";
+import { contains, fileAt, folded, symbolsNamed, textIn, type File, type Range } from "./file.ts";
+import { defining } from "./index.ts";
+import { lastPart, type Sources } from "./look.ts";
+import { outlineOf } from "./parts.ts";
+import { parseRef, rangesOf, similarPaths } from "./refs.ts";
+import { entriesOf, matchesOf, pathsUnder, showMatches, sourceFirst } from "./search.ts";
+import { cutLine, fitting, headingOf, openView, sharesOf } from "./view.ts";
+
+const requestsMax = 8;
+/** A common word matches without end, and every result is sent again with each later call. */
+const matchesCharsMax = 3000;
+
+/** What a prompt says about look-ups. */
+export const requestForm = `To look something up, reply only with requests, one per line, at most 8:
+READ path
+READ path 120-260
+READ path#symbol
+SYMBOL name (its definition and uses)
+FIND literal text
+FIND literal text IN path
+LIST folder`;
+
+const requestLine =
+  /^(?:[-*+•>] +|\d+[.)] +)?([`*]{0,3})(READ|SYMBOL|FIND|LIST)([`*:]*)(?: (.*))?$/;
+
+/** The first 8 distinct request lines of a reply, without their Markdown. */
+export function readRequests(reply: string): readonly string[] {
+  const requests = reply.split("\n").flatMap((line) => {
+    const [, opened = "", verb, closed = "", rest = ""] = requestLine.exec(line.trim()) ?? [];
+    if (verb === undefined || line.length > 600) return [];
+    const end = opened === "" || closed.includes(opened) ? -1 : rest.indexOf(opened);
+    const text = (end < 0 ? rest : rest.slice(0, end)).trim();
+    const argument =
+      verb === "FIND"
+        ? text.replace(/(^| IN )`([^`]+)`(?=$| IN )/g, "$1$2")
+        : text.replaceAll("`", "").replace(/ +(?:\(.*\)|(?:#|\/\/|[-–—]) \D.*)$/, "");
+    if (argument.startsWith("= ") && verb !== "FIND") return [];
+    return argument === "" && verb !== "LIST" ? [] : [`${verb} ${argument || "."}`];
+  });
+  return [...new Set(requests)].slice(0, requestsMax);
+}
+
+/** A result at any size. */
+type Result = (charsMax: number) => string;
+
+/** Results in order, together at most `charsMax`; a request that fails gets a sentence. */
+export function lookUp(requests: readonly string[], sources: Sources, charsMax: number): string {
+  const results = requests.map((request) => {
+    const result = resultOf(request, sources);
+    return { request, result, whole: result(charsMax) };
+  });
+  const needs = results.map(({ whole }) => whole.length || charsMax);
+  const shares = sharesOf(needs, charsMax - 2 * (requests.length - 1));
+  return results
+    .flatMap(({ request, result, whole }, i) => {
+      const share = shares[i] ?? 0;
+      const texts = [whole.length <= share ? whole : result(share), `[not shown: ${request}]`];
+      return texts.find((text) => text !== "" && text.length <= share) ?? [];
+    })
+    .join("\n\n");
+}
+
+function resultOf(request: string, sources: Sources): Result {
+  const [verb, ...rest] = request.split(" ");
+  const argument = rest.join(" ").trim();
+  if (verb === "READ") return read(argument, sources);
+  if (verb === "LIST") return list(argument, sources);
+  if (verb === "FIND") return find(argument, sources);
+  if (verb === "SYMBOL") return symbol(argument.replace(/\(\)$/, ""), sources);
+  return () => `Not a request: ${shortened(request)}`;
+}
+
+function missing(name: string, { tree }: Sources): Result {
+  const nearest = similarPaths(name, tree.keys()).slice(0, 3).join(", ");
+  return () => `${shortened(name)} does not exist.${nearest && ` Nearest: ${nearest}`}`;
+}
+
+function read(argument: string, sources: Sources): Result {
+  const literal = parsePath(argument);
+  const exists = literal !== null && sources.tree.has(literal);
+  const ref = exists ? { path: literal, symbol: null, range: null } : parseRef(argument);
+  if (ref === null || !sources.tree.has(ref.path)) return list(argument, sources);
+  const file = fileAt(ref.path, sources);
+  if (file === null) return () => `${ref.path} is not a text file.`;
+  const ranges = rangesOf(file, ref);
+  const [first] = ranges;
+  return (charsMax) => {
+    if (first === undefined) {
+      if (ref.range) return `${file.path} has only ${file.to} lines.`;
+      const said = `${file.path} has no symbol ${ref.symbol}.\n`;
+      const room = Math.min(1000, charsMax - said.length);
+      return (said + outlineOf(file, ref.symbol ?? "", room)).trim();
+    }
+    if (ref.range && first.from === first.to) {
+      const heading = headingOf(file, first);
+      return `${heading}\n${cutLine(textIn(file, first), charsMax - heading.length - 45)}`;
+    }
+    const places = ranges.map((range) => ({ file, range }));
+    return show(places, charsMax, ref.range !== null);
+  };
+}
+
+/** @param exact lines were asked for by number: nothing is folded or replaced by an outline. */
+function show(
+  places: readonly { readonly file: File; readonly range: Range }[],
+  charsMax: number,
+  exact: boolean,
+): string {
+  const view = openView(charsMax);
+  const large = places.filter(
+    ({ file, range }) => !view.add(file, [range], charsMax / places.length),
+  );
+  for (const [i, { file, range }] of large.entries()) {
+    const share = view.room() / (large.length - i);
+    if (view.add(file, [range], share)) continue;
+    const own = file.symbols.find((one) => one === range);
+    const outlined = !exact && (range === file || own?.span.kind === "class");
+    if (outlined && view.note(outlineOf(file, "", share * 0.75, range))) {
+      view.addStart(file, range, Math.min(1000, share / 4));
+      continue;
+    }
+    const floor = view.room() - share;
+    view.add(file, [], share, range);
+    for (const part of own ? folded(file, own, 300) : [range]) {
+      view.addStart(file, part, view.room() - floor);
+    }
+  }
+  return view.text();
+}
+
+function symbol(name: string, sources: Sources): Result {
+  if (/\/|\.\w+#/.test(name)) return read(name, sources);
+  const dotted = name.replace(/::|\b#/g, ".");
+  const word = lastPart(dotted);
+  const owners = new Set(defining(sources.index, dotted.split(".").at(-2) ?? word));
+  const all = sourceFirst(defining(sources.index, word), sources)
+    .toSorted((a, b) => Number(owners.has(b)) - Number(owners.has(a)))
+    .slice(0, 4)
+    .flatMap((path) => fileAt(path, sources) ?? [])
+    .flatMap((file) => symbolsNamed(file, dotted).map((range) => ({ file, range })));
+  const exact = all.filter(({ range }) => range.name === dotted);
+  const places = (exact.length > 0 ? exact : all).slice(0, 4);
+  const uses = matchesOf(word, sources.tree.keys(), sources, (line, at, path) => {
+    const here = { from: at, to: at };
+    if (places.some(({ file, range }) => file.path === path && contains(range, here))) return false;
+    return /[^\w$]/.test(word) || line.split(/[^\w$]+/).includes(word);
+  });
+  return (charsMax) => {
+    const room = Math.min(matchesCharsMax / 2, charsMax * (places.length > 0 ? 0.3 : 0.7));
+    const used = `Uses of ${word}:\n${showMatches(word, uses, room) || "none"}`;
+    if (places.length === 0) return `No definition of ${name} was found.\n${used}`;
+    return `${show(places, charsMax - used.length - 1, false)}\n${used}`;
+  };
+}
+
+/** A file or folder, "" for the root, with a range of its lines or entries. */
+function scopeOf(text: string): { readonly name: string; readonly range: Range } {
+  const root = /^\.?\/?(?= |$)/;
+  const ref = parseRef(text.replace(root, "root"));
+  const name = root.test(text) ? "" : (ref?.path ?? text);
+  return { name, range: ref?.range ?? { from: 1, to: Infinity } };
+}
+
+function find(argument: string, sources: Sources): Result {
+  const [, before, where = ""] = /^(.+) IN (.+)$/.exec(argument) ?? [];
+  const { name, range } = scopeOf(where);
+  const paths = pathsUnder(sources.tree, name);
+  // `IN` may be part of the text, as in SQL.
+  const scoped = before !== undefined && paths.length > 0;
+  const search = (text: string) =>
+    scoped
+      ? matchesOf(text, paths, sources, (_, at) => range.from <= at && at <= range.to)
+      : matchesOf(text, sources.tree.keys(), sources);
+  const written = scoped ? before : argument;
+  for (const text of new Set([written, written.replace(/^(["'])(.+)\1$/, "$2")])) {
+    const matches = search(text);
+    if (matches.length === 0) continue;
+    const heading = `FIND ${argument}\n`;
+    return (charsMax) =>
+      heading + showMatches(text, matches, Math.min(matchesCharsMax, charsMax - heading.length));
+  }
+  if (!scoped && /^\S+$/.test(where)) return missing(name, sources);
+  return () => `FIND ${argument}\nNo matches (the search is literal and case-sensitive).`;
+}
+
+function list(argument: string, sources: Sources): Result {
+  const { name, range } = scopeOf(argument);
+  const paths = pathsUnder(sources.tree, name);
+  if (paths.length === 0) return missing(name || ".", sources);
+  if (paths[0] === name) return () => `${name} is a file: READ ${name}`;
+  const entries = entriesOf(paths, name).slice(range.from - 1, range.to);
+  const heading = `LIST ${name || "."}/`;
+  return (charsMax) => {
+    const kept = fitting(entries, charsMax - 2 * heading.length - 30);
+    const rest = `${range.from + kept.length}-${range.from + entries.length - 1}`;
+    const more = kept.length < entries.length ? [`[not shown: ${heading} ${rest}]`] : [];
+    return [heading, ...kept, ...more].join("\n");
+  };
+}

@@ -1,0 +1,126 @@
+// Lines chosen from files: verbatim, in file order, none twice, and never above a size limit.
+import type { Path } from "../tree.ts";
+import { textIn, without, type File, type Range } from "./file.ts";
+
+export interface View {
+  /** Characters that are left. */
+  room(): number;
+  has(file: File, range: Range): boolean;
+  /**
+   * Adds all ranges, or none if they cost more than `costMax` or the room that is left.
+   * @param of what they are taken from: its missing lines are replaced by a request for them.
+   */
+  add(file: File, ranges: readonly Range[], costMax?: number, of?: Range): boolean;
+  /** Adds as many of the first lines as fit; false if none does. */
+  addStart(file: File, range: Range, costMax?: number): boolean;
+  /** Adds text below all files if it fits. */
+  note(text: string): boolean;
+  text(): string;
+}
+
+interface Chosen {
+  readonly shown: readonly Range[];
+  readonly wanted: readonly Range[];
+  readonly text: string;
+}
+
+/** An empty view whose text never exceeds `charsMax`. */
+export function openView(charsMax: number): View {
+  const files = new Map<Path, Chosen>();
+  const notes = new Set<string>();
+  let room = charsMax;
+  const priced = (file: File, ranges: readonly Range[], of: Range | undefined) => {
+    const before = files.get(file.path) ?? { shown: [], wanted: [], text: "" };
+    const shown = merged(file, [...before.shown, ...ranges]);
+    const wanted = of ? merged(file, [...before.wanted, of]) : before.wanted;
+    const text = render(file, shown, wanted);
+    return { shown, wanted, text, cost: text.length - before.text.length };
+  };
+  const add: View["add"] = (file, ranges, costMax = room, of) => {
+    const next = priced(file, ranges, of);
+    if (next.cost > Math.min(room, costMax)) return false;
+    files.set(file.path, next);
+    room -= next.cost;
+    return true;
+  };
+  return {
+    add,
+    room: () => room,
+    has: (file, range) => without(range, files.get(file.path)?.shown ?? []).length === 0,
+    addStart(file, range, costMax = room) {
+      if (add(file, [range], costMax)) return true;
+      const { from } = range;
+      let [low, high] = [from - 1, Math.min(range.to, from + charsMax)];
+      while (low < high) {
+        const to = Math.ceil((low + high) / 2);
+        if (priced(file, [{ from, to }], range).cost <= Math.min(room, costMax)) low = to;
+        else high = to - 1;
+      }
+      return add(file, [{ from, to: low }], costMax, range) && low >= from;
+    },
+    note(text) {
+      if (text === "" || notes.has(text) || text.length >= room) return false;
+      notes.add(text);
+      room -= text.length + 1;
+      return true;
+    },
+    text: () =>
+      [...Array.from(files.values(), (one) => one.text), ...Array.from(notes, (one) => `${one}\n`)]
+        .join("")
+        .slice(0, -1),
+  };
+}
+
+/** A gap that is shorter than a heading is shown rather than skipped. */
+function merged(file: File, ranges: readonly Range[]): readonly Range[] {
+  const all: Range[] = [];
+  for (const range of ranges.filter((r) => r.from <= r.to).sort((a, b) => a.from - b.from)) {
+    const last = all.at(-1);
+    const gap = { from: (last?.to ?? 0) + 1, to: range.from - 1 };
+    if (last && gap.to - gap.from < 5 && textIn(file, gap).length < 40) {
+      all[all.length - 1] = { from: last.from, to: Math.max(last.to, range.to) };
+    } else all.push(range);
+  }
+  return all;
+}
+
+/** The line above a file's text. */
+export const headingOf = (file: File, { from, to }: Range): string =>
+  `--- ${file.path} ${from}-${to}${to === file.to ? " (to the end)" : ""}`;
+
+function render(file: File, shown: readonly Range[], wanted: readonly Range[]): string {
+  const texts = shown.map((range) => {
+    const lines = file.lines.slice(range.from - 1, range.to);
+    const body = lines.map((line) => (line.length > 1000 ? cutLine(line, 200) : line)).join("\n");
+    return { from: range.from, text: `${headingOf(file, range)}\n${body}\n` };
+  });
+  const gaps = wanted
+    .flatMap((range) => without(range, shown))
+    .map(({ from, to }) => ({ from, text: `[not shown: READ ${file.path} ${from}-${to}]\n` }));
+  const ordered = [...texts, ...gaps].sort((a, b) => a.from - b.from);
+  return ordered.map((one) => one.text).join("");
+}
+
+/** The start of a line, with the number of characters that are missing. */
+export function cutLine(line: string, charsMax: number): string {
+  if (line.length <= charsMax) return line;
+  const start = line.slice(0, Math.max(0, charsMax)).replace(/\p{Cs}$/u, "");
+  return `${start}[… line shortened by ${line.length - start.length} characters]`;
+}
+
+/** The first items that fit into `charsMax`, with two characters for each separator. */
+export function fitting(items: readonly string[], charsMax: number): readonly string[] {
+  let room = charsMax;
+  return items.filter((item) => (room -= item.length + 2) >= 0);
+}
+
+/** Equal shares of `total`, where small needs leave their rest to large ones. */
+export function sharesOf(needs: readonly number[], total: number): readonly number[] {
+  let left = Math.max(0, total);
+  for (const [i, need] of needs.toSorted((a, b) => a - b).entries()) {
+    const share = Math.floor(left / (needs.length - i));
+    if (need > share) return needs.map((one) => Math.min(one, share));
+    left -= need;
+  }
+  return needs;
+}
