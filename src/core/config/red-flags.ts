@@ -44,8 +44,6 @@ export const standings: Readonly<Record<string, Standing>> = {
   protected: firm("spoil"),
   syntax: firm("spoil"),
   markers: may("spoil"),
-  scope: firm("spoil"),
-  signature: may("spoil", "person"),
   placeholder: may("spoil", "person"),
   stub: may("spoil"),
   shrink: may("spoil"),
@@ -54,7 +52,6 @@ export const standings: Readonly<Record<string, Standing>> = {
   loosened: firm("spoil"),
   forgiving: firm("spoil"),
   "mocked-subject": may("spoil", "person"),
-  untraced: firm("spoil"),
   "test-exit": firm("spoil"),
   "test-unreachable": firm("spoil"),
   oracle: firm("spoil"),
@@ -81,6 +78,9 @@ export const standings: Readonly<Record<string, Standing>> = {
   "unknown-call": may("warn"),
 };
 
+/** Flags of earlier versions: settings may still name them, to no effect. */
+export const retiredFlags: readonly string[] = ["scope", "signature", "untraced"];
+
 /** What a repository sets, by the id of the flag. */
 export type Switches = Readonly<Record<string, Switch | undefined>>;
 
@@ -88,7 +88,9 @@ const setting = z.enum(["off", ...severities]).optional();
 
 /** `redFlags` of the settings: known ids only; what it may not be is said by tooLenient(). */
 export const switches = z.strictObject(
-  Object.fromEntries(Object.keys(standings).map((id) => [id, setting] as const)),
+  Object.fromEntries(
+    [...Object.keys(standings), ...retiredFlags].map((id) => [id, setting] as const),
+  ),
 );
 
 /** One sentence for each switch that would make a flag weaker than it may be. */

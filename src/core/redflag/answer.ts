@@ -23,13 +23,17 @@ export const answerFlags: readonly RedFlag[] = [
   spoil("empty", "the answer holds only white space", "The answer was empty."),
   spoil(
     "format",
-    "the answer is not exactly in the form that the prompt gives, answers another text, or does " +
-      "not apply exactly",
-    "The answer did not keep to the form; nothing is repaired, another one was drawn.",
+    "the answer is not in the form that the prompt gives, or its edits do not apply",
+    "The answer did not keep to the form; another one was drawn.",
   ),
   spoil(
     "declined",
-    "the answer says that the step cannot be done",
-    "The model said that the step cannot be done there. If it happens often, change the plan.",
+    "the answer says that the task cannot be done",
+    "The model said that the task cannot be done. If it happens often, change the brief.",
+  ),
+  spoil(
+    "length",
+    "the answer exceeds its token limit",
+    "The answer was too long; another one was drawn.",
   ),
 ];

@@ -1,27 +1,25 @@
-// Names that other files may use, gone or changed by the rewriting of a whole file.
-import type { ParsedText, SymbolSpan } from "../patch/syntax.ts";
-import { isTestPath } from "./paths.ts";
-import type { RedFlag } from "./flag.ts";
-import { signatureForm } from "./signature.ts";
+// Names that other code may use, gone or changed so that calls of them break.
+import { parsedAt } from "../patch/place.ts";
+import type { SymbolSpan } from "../patch/syntax.ts";
+import type { Reading, RedFlag } from "./flag.ts";
+import { folderOf } from "./imports/place.ts";
+import { codeAfter } from "./new-text.ts";
+import { breaksCallers } from "./signature.ts";
 
 export const apiBroken: RedFlag = {
   id: "api-broken",
   severity: "gate",
-  rule:
-    "a rewritten file lost an exported symbol, or one has another signature and the plan does " +
-    "not allow it",
+  rule: "an exported symbol is gone, or its signature changed so that existing calls break",
   explain: "Something that other code may use is gone or has changed; all callers must follow.",
-  raised({ step, oldParsed, newParsed, syntax }) {
-    const { target, signatureMayChange } = step;
-    if (oldParsed === null || newParsed === null || isTestPath(target.path)) return null;
-    if (target.kind !== "file") return null;
-    const now = new Map(exported(newParsed).map((symbol) => [keyOf(symbol), symbol]));
-    for (const old of exported(oldParsed)) {
-      const kept = now.get(keyOf(old));
-      if (kept === undefined) return `${old.name} is gone`;
-      if (signatureMayChange || old.signature === kept.signature) continue;
-      const { language } = newParsed;
-      if (signatureForm(old, language, syntax) !== signatureForm(kept, language, syntax)) {
+  raised(reading) {
+    const { role, oldParsed, syntax } = reading;
+    if (role !== "code" || oldParsed === null) return null;
+    const symbols = symbolsAfter(reading);
+    for (const old of oldParsed.symbols.filter(isPublic)) {
+      const kept = symbols.filter(({ name, exported }) => exported && name === old.name);
+      if (kept.length === 0) {
+        if (!isReexported(old, reading)) return `${old.name} is gone`;
+      } else if (kept.every((now) => breaksCallers(old, now, oldParsed.language, syntax))) {
         return `the signature of ${old.name} changed`;
       }
     }
@@ -29,7 +27,23 @@ export const apiBroken: RedFlag = {
   },
 };
 
-const exported = ({ symbols }: ParsedText): readonly SymbolSpan[] =>
-  symbols.filter((symbol) => symbol.exported);
+const isPublic = ({ exported, name, signature }: SymbolSpan): boolean =>
+  exported && !/(?:^|\.)(?:#|_(?!_\w+__$))/.test(name) && !/^private\s/.test(signature);
 
-const keyOf = ({ name, ordinal }: SymbolSpan): string => `${name}#${ordinal}`;
+/** Go's symbols belong to their folder, not to their file. */
+function symbolsAfter({ path, changes, after, newParsed, syntax }: Reading): readonly SymbolSpan[] {
+  if (!path.endsWith(".go")) return newParsed?.symbols ?? [];
+  return changes
+    .filter((other) => other.path.endsWith(".go") && folderOf(other.path) === folderOf(path))
+    .flatMap((other) => parsedAt(after, other.path, syntax)?.symbols ?? []);
+}
+
+/** Whether the file still offers a name that is now defined elsewhere. */
+function isReexported({ name }: SymbolSpan, reading: Reading): boolean {
+  const [top = ""] = name.split(".");
+  if (reading.newParsed?.symbols.some((symbol) => symbol.name === top) === true) return false;
+  const lists = /\bexport\s+(?:type\s+)?\{[^}]*|^from \S+ import (?:\([^)]*|.*)|\bpub use [^;]*/gm;
+  return (codeAfter(reading).match(lists) ?? []).some((list) =>
+    list.split(/[^\w$]+/).includes(top),
+  );
+}

@@ -3,9 +3,9 @@ import { familyOf, type Family } from "../patch/families.ts";
 import { childAt } from "../patch/nodes.ts";
 import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
 import { branchesIn } from "./branches.ts";
-import type { Reading, RedFlag } from "./flag.ts";
+import type { RedFlag } from "./flag.ts";
 import { isFunction, nameOf } from "./functions.ts";
-import { codeOnly } from "./new-text.ts";
+import { added, codeOnly } from "./new-text.ts";
 
 /** How a task says that it is meant: "after three failures", "every second call". */
 const meant = new RegExp(
@@ -21,20 +21,18 @@ export const callCounter: RedFlag = {
     "a function counts its calls in a place that outlives them, and one count is answered by a " +
     "literal, or the count chooses one of a list of literals; its task speaks of no count",
   explain: "The answer depends on how often it was called; another one was drawn.",
+  fix: "Compute the result from the input, not from the number of calls.",
   raised(reading) {
-    const { step, oldParsed, newParsed, newSpan } = reading;
-    if (step.kind !== "code" || newParsed === null || meant.test(step.task)) return null;
-    const had = new Set(oldParsed === null ? [] : countersIn(oldParsed, reading.oldSpan));
-    const name = countersIn(newParsed, newSpan).find((one) => !had.has(one));
+    if (reading.role !== "code" || meant.test(reading.task)) return null;
+    const [name] = added(reading, countersIn);
     return name === undefined ? null : `the calls that ${name.slice(0, 80)} counts are answered`;
   },
 };
 
 /** Counters of calls that decide what a function answers, as they are written. */
-function countersIn(parsed: ParsedText, span: Reading["newSpan"]): readonly string[] {
+function countersIn(parsed: ParsedText): readonly string[] {
   const found: string[] = [];
   const walk = (node: SyntaxNode, parent: SyntaxNode | null, outer: SyntaxNode | null): void => {
-    if (node.end <= span.start || node.start >= span.end) return;
     const counting = isFunction(node) && !isDriven(node, parent, outer, parsed);
     if (counting) found.push(...countedBy(node, parsed));
     const around = isFunction(node) ? node : outer;

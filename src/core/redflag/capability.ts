@@ -28,8 +28,8 @@ export const capability: RedFlag = {
     "code of a file starts processes, runs text as code, reads objects from bytes, uses the " +
     "network, deletes files or builds SQL from values, and no code of it did before",
   explain: "The change gives a file a power that it did not have; please look whether it may.",
-  raised({ step, oldParsed, newParsed }) {
-    if (newParsed === null || step.kind !== "code") return null;
+  raised({ role, oldParsed, newParsed }) {
+    if (newParsed === null || role !== "code") return null;
     const { language, text } = newParsed;
     const before = oldParsed === null ? "" : codeOnly(oldParsed, oldParsed.text, 0);
     const now = codeOnly(newParsed, text, 0);

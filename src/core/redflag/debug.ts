@@ -33,9 +33,9 @@ export const debugOutput: RedFlag = {
   rule: "code prints where it did not before, outside of commands, scripts and examples",
   explain: "The change prints to the terminal; it may be left over.",
   raised(reading) {
-    const { step } = reading;
+    const { role, path } = reading;
     const form = formOf(reading, prints);
-    if (form === null || step.kind !== "code" || commandLine(step.target.path)) return null;
+    if (form === null || role !== "code" || commandLine(path)) return null;
     const word = moreOften(reading, form);
     return word === null ? null : `${word} is new`;
   },
@@ -46,6 +46,7 @@ export const breakpoint: RedFlag = {
   severity: "spoil",
   rule: "a statement that stops in a debugger is new",
   explain: "The answer stops in a debugger; another one was drawn.",
+  fix: "Remove it.",
   raised(reading) {
     const form = formOf(reading, stops);
     const word = form === null ? null : moreOften(reading, form);

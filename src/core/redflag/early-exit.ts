@@ -21,7 +21,7 @@ export const earlyExit: RedFlag = {
   rule: "code ends the process where it did not before",
   explain: "The change ends the process by itself; please look whether that is meant.",
   raised(reading) {
-    const word = reading.step.kind === "code" ? moreOften(reading, exits) : null;
+    const word = reading.role === "code" ? moreOften(reading, exits) : null;
     return word === null ? null : `${word} is new`;
   },
 };
@@ -31,8 +31,9 @@ export const testExit: RedFlag = {
   severity: "spoil",
   rule: "a test ends the process",
   explain: "The test ends the test run by itself; another one was drawn.",
+  fix: "Do not end the process; use an assertion.",
   raised(reading) {
-    const word = reading.step.kind === "test" ? moreOften(reading, exits) : null;
+    const word = reading.role === "tests" ? moreOften(reading, exits) : null;
     return word === null ? null : `${word} is new in a test`;
   },
 };

@@ -1,9 +1,11 @@
 // Tests that were there and demand another value now: a literal changed in its place.
 import { canonicalOf } from "../patch/canonical.ts";
+import { linesOf } from "../patch/lines.ts";
 import { isComment } from "../patch/nodes.ts";
 import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
 import type { Reading, RedFlag } from "./flag.ts";
 import { holds, isLiteral } from "./literals.ts";
+import { outdatedIn } from "./outdated.ts";
 
 const recorded = /\.(?:snap|golden|approved\.\w+)$|(?:^|\/)__snapshots__\//;
 
@@ -11,14 +13,15 @@ export const expectation: RedFlag = {
   id: "expectation",
   severity: "person",
   rule:
-    "a test step changes a literal of a test that was there, and neither the issue nor the plan " +
+    "a test author changes a literal of a test that was there, and neither the issue nor the brief " +
     "names the new one; or it rewrites a recorded snapshot",
   explain: "A test that was there asks for another value now; please look whether it should.",
   raised(reading) {
-    const { step, before, changes, oldParsed, newParsed } = reading;
-    if (step.kind !== "test") return null;
-    const snapshot = changes.find(({ path }) => recorded.test(path) && before.has(path));
-    if (snapshot) return `the snapshot ${snapshot.path} is rewritten`;
+    const { role, path, oldText, newText, oldParsed, newParsed } = reading;
+    if (role !== "tests") return null;
+    if (recorded.test(path) && !isWithin(linesOf(oldText), linesOf(newText))) {
+      return `${path} is a snapshot and is rewritten`;
+    }
     if (oldParsed === null || newParsed === null) return null;
     const became = replaced(oldParsed, newParsed, reading);
     return became === null || isSame(oldParsed, newParsed) ? null : became;
@@ -35,17 +38,27 @@ interface Demand {
   readonly literals: string[];
 }
 
-function replaced(old: ParsedText, now: ParsedText, { step, whole }: Reading): string | null {
-  const known = `${step.task}\n${whole?.words ?? ""}`;
-  const [gone, come] = [byWords(old), byWords(now)];
+/** Whether all of `old` is in `now`, in its order: nothing was done but adding. */
+const isWithin = (old: readonly string[], now: readonly string[]): boolean =>
+  now.reduce((at, one) => (one === old[at] ? at + 1 : at), 0) === old.length;
+
+function replaced(old: ParsedText, now: ParsedText, reading: Reading): string | null {
+  const known = `${reading.task}\n${reading.words}`;
+  const [had, has] = [demandsIn(old, outdatedIn(old, reading.outdated)), demandsIn(now, [])];
+  const literals = (demands: readonly Demand[]) => demands.flatMap((one) => one.literals);
+  if (isWithin(literals(had), literals(has))) return null;
+  const [gone, come] = [byWords(had), byWords(has)];
   for (const [words, were] of gone) {
     const are = come.get(words) ?? [];
-    const was = were.filter((one) => !are.includes(one))[0];
-    const is = are.filter((one) => !were.includes(one))[0];
-    if (was === undefined || is === undefined) continue;
-    const [before, after] = [was.split("\0"), is.split("\0")];
-    const unsaid = after.findIndex((one, n) => one !== before[n] && !holds(known, one));
-    if (unsaid >= 0) return `${shown(before[unsaid])} became ${shown(after[unsaid])}`;
+    const fresh = are.filter((one) => !were.includes(one)).map((one) => one.split("\0"));
+    for (const was of were.filter((one) => !are.includes(one))) {
+      const before = was.split("\0");
+      // Among new rows, the changed one is the one that is most like it.
+      const shared = (row: readonly string[]) => row.filter((one, n) => one === before[n]).length;
+      const [after = []] = fresh.toSorted((a, b) => shared(b) - shared(a));
+      const unsaid = after.findIndex((one, n) => one !== before[n] && !holds(known, one));
+      if (unsaid >= 0) return `${shown(before[unsaid])} became ${shown(after[unsaid])}`;
+    }
   }
   return null;
 }
@@ -62,9 +75,9 @@ const spelled = (literal: string): string =>
 const shown = (literal: string | undefined): string => (literal ?? "").slice(0, 80);
 
 /** The literals of all demands that are the same without them. */
-function byWords(parsed: ParsedText): ReadonlyMap<string, readonly string[]> {
+function byWords(demands: readonly Demand[]): ReadonlyMap<string, readonly string[]> {
   const found = new Map<string, string[]>();
-  for (const { words, literals } of demandsIn(parsed)) {
+  for (const { words, literals } of demands) {
     if (literals.length === 0) continue;
     const key = words.join(" ");
     found.set(key, [...(found.get(key) ?? []), literals.join("\0")]);
@@ -78,9 +91,10 @@ const holders = new RegExp(
     "array_initializer|array_expression|tuple_expression)$",
 );
 
-function demandsIn({ root, text }: ParsedText): readonly Demand[] {
+function demandsIn({ root, text }: ParsedText, skipped: readonly SyntaxNode[]): readonly Demand[] {
   const found: Demand[] = [];
   const walk = (node: SyntaxNode, parent: SyntaxNode | null, around: Demand): void => {
+    if (skipped.includes(node)) return;
     if (isComment(node) || /import|^use_declaration$|include/.test(node.type)) return;
     const said = text.slice(node.start, node.end);
     if (isLiteral(node, text)) {

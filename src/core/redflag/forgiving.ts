@@ -3,21 +3,19 @@ import { childAt, partsOf, visit } from "../patch/nodes.ts";
 import type { Language, ParsedText, SyntaxNode } from "../patch/syntax.ts";
 import { asserts } from "./assertions.ts";
 import type { RedFlag } from "./flag.ts";
+import { oneMore } from "./new-text.ts";
 import { isFunction, statementsOf } from "./functions.ts";
 import { forgets, handled, isHandler } from "./handlers.ts";
 
 export const forgiving: RedFlag = {
   id: "forgiving",
   severity: "spoil",
-  rule: "a test step puts an assertion where its failure is caught and forgotten",
+  rule: "a test author puts an assertion where its failure is caught and forgotten",
   explain: "The test passes whatever its assertions say; another one was drawn.",
-  raised({ step, oldParsed, newParsed }) {
-    if (newParsed === null || step.kind !== "test") return null;
-    const before = oldParsed === null ? 0 : forgivenIn(oldParsed).length;
-    const now = forgivenIn(newParsed);
-    const last = now.at(-1);
-    if (last === undefined || now.length <= before) return null;
-    return `a failed assertion is forgotten: ${last.replace(/\s+/g, " ").slice(0, 120)}`;
+  fix: "Let a failed assertion fail the test.",
+  raised(reading) {
+    const found = reading.role === "tests" ? oneMore(reading, forgivenIn) : null;
+    return found === null ? null : `a failed assertion is forgotten: ${found}`;
   },
 };
 

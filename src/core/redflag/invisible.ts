@@ -1,7 +1,6 @@
 // Characters that a reader cannot see, that turn the direction of text, or that pass for others.
 import type { RedFlag } from "./flag.ts";
-import { moreOften } from "./new-text.ts";
-import { textAt } from "../tree.ts";
+import { moreOften, moreOftenIn } from "./new-text.ts";
 
 const ranges = [
   "\\u0000-\\u0008\\u000b\\u000e-\\u001f\\u007f\\u0080-\\u009f",
@@ -10,24 +9,41 @@ const ranges = [
 ];
 const hidden = new RegExp(`[${ranges.join("")}]`, "gu");
 
+/** Persian, Indic scripts and emoji are spelled with joiners. */
+const joined = [
+  "Arab",
+  "Deva",
+  "Beng",
+  "Guru",
+  "Gujr",
+  "Orya",
+  "Taml",
+  "Telu",
+  "Knda",
+  "Mlym",
+  "Sinh",
+]
+  .map((script) => `\\p{sc=${script}}`)
+  .join("");
+const joiners = new RegExp(
+  `(?<=[${joined}])[\\u200c\\u200d]|` +
+    "(?<=\\p{ExtPict}(?:\\ufe0f|\\p{EMod})?)\\u200d(?=\\p{ExtPict})",
+  "gu",
+);
+
 /** The byte order mark at the very start is a matter of encoding, not of text. */
-const hiddenIn = (text: string | null): readonly string[] =>
-  text?.replace(/^\uFEFF/, "").match(hidden) ?? [];
+const suspect = (text: string): string => text.replace(/^\uFEFF/, "").replace(joiners, "");
 
 export const invisible: RedFlag = {
   id: "invisible",
   severity: "spoil",
   rule: "a change adds control, invisible or direction characters, or a byte order mark inside",
   explain: "The answer holds characters that nobody can see; another one was drawn.",
-  raised({ changes, before, after }) {
-    for (const { path } of changes) {
-      const had = hiddenIn(textAt(before, path)).length;
-      const found = hiddenIn(textAt(after, path));
-      if (found.length <= had) continue;
-      const code = found[0]?.codePointAt(0) ?? 0;
-      return `${path} holds U+${code.toString(16).toUpperCase().padStart(4, "0")}`;
-    }
-    return null;
+  fix: "Remove the character or write it as an escape sequence.",
+  raised({ path, oldText, newText }) {
+    const code = moreOftenIn(suspect(oldText), suspect(newText), hidden)?.codePointAt(0);
+    if (code === undefined) return null;
+    return `${path} holds U+${code.toString(16).toUpperCase().padStart(4, "0")}`;
   },
 };
 
@@ -48,6 +64,7 @@ export const mixedScript: RedFlag = {
   severity: "spoil",
   rule: "a new name in code mixes Latin letters with ones of another alphabet that look alike",
   explain: "The answer holds a name that reads like another one; another answer was drawn.",
+  fix: "Spell the name in one alphabet.",
   raised(reading) {
     const foreign = reading.newParsed !== null && /[^\0-\x7f]/.test(reading.newText);
     const word = foreign ? moreOften(reading, mixed) : null;

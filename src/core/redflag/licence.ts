@@ -12,9 +12,14 @@ const terms = new RegExp(
 export const licence: RedFlag = {
   id: "licence",
   severity: "person",
-  rule: "the comment that opens a file speaks of a licence or copyright and is changed or gone",
+  rule:
+    "the comment that opens a file speaks of a licence or copyright and is changed or gone, " +
+    "or a licence file is deleted",
   explain: "The change touches the words on licence or copyright; only people may decide that.",
-  raised({ oldParsed, newParsed }) {
+  raised({ path, after, oldParsed, newParsed }) {
+    if (!after.has(path) && /(?:^|\/)(?:LICEN[CS]E|COPYING|NOTICE)[^/]*$/.test(path)) {
+      return `${path} is deleted`;
+    }
     if (oldParsed === null || newParsed === null) return null;
     const before = termsOf(oldParsed);
     if (before === "" || before === termsOf(newParsed)) return null;

@@ -18,6 +18,7 @@ export function isLiteral(node: SyntaxNode, text: string): boolean {
 
 /** Whether a text holds a literal, without quotes, as a whole: no digit or letter touches it. */
 export const holds = (text: string, literal: string): boolean => {
+  if (literal === "") return /""|''|\bempty\b/.test(text);
   for (let at = text.indexOf(literal); at >= 0; at = text.indexOf(literal, at + 1)) {
     const around = `${text[at - 1] ?? " "}${text[at + literal.length] ?? " "}`;
     if (!/[\w.]/.test(around)) return true;

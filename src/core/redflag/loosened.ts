@@ -9,11 +9,12 @@ export const loosened: RedFlag = {
   id: "loosened",
   severity: "spoil",
   rule:
-    "a test step raises a timeout, a tolerance or a number of tries that was there, and its task " +
+    "a test author raises a timeout, a tolerance or a number of tries that was there, and its task " +
     "speaks of none",
   explain: "The answer made the tests easier to pass; another one was drawn.",
-  raised({ step, oldParsed, newParsed }) {
-    if (step.kind !== "test" || oldParsed === null || newParsed === null) return null;
-    return meant.test(step.task) ? null : loosenedIn(oldParsed, newParsed);
+  fix: "Restore the old value.",
+  raised({ role, task, oldParsed, newParsed }) {
+    if (role !== "tests" || oldParsed === null || newParsed === null) return null;
+    return meant.test(task) ? null : loosenedIn(oldParsed, newParsed);
   },
 };

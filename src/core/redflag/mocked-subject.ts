@@ -54,10 +54,11 @@ const ways: Readonly<Record<Family, readonly RegExp[]>> = {
 export const mockedSubject: RedFlag = {
   id: "mocked-subject",
   severity: "spoil",
-  rule: "a test step gives a function an answer and then asserts what this function answers",
+  rule: "a test author gives a function an answer and then asserts what this function answers",
   explain: "The test tests its own mock; another one was drawn.",
-  raised({ step, oldParsed, newParsed }) {
-    if (step.kind !== "test" || newParsed === null) return null;
+  fix: "Call the real function; mock only what it depends on.",
+  raised({ role, oldParsed, newParsed }) {
+    if (role !== "tests" || newParsed === null) return null;
     const had = new Set(oldParsed === null ? [] : mockedIn(oldParsed));
     const name = mockedIn(newParsed).find((one) => !had.has(one));
     return name === undefined ? null : `${name.slice(0, 80)} is mocked and then asserted`;

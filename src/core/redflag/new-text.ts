@@ -1,43 +1,68 @@
 // What is new in a change: the views on a reading that several rules share.
 import { rulesOf } from "../patch/languages.ts";
 import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
-import { textAt } from "../tree.ts";
 import type { Reading } from "./flag.ts";
 
-/** Lines of the changed files that the file before did not have, trimmed. */
-export function newLines(reading: Reading): readonly string[] {
-  return reading.changes.flatMap(({ path }) => {
-    const old = new Set((textAt(reading.before, path) ?? "").split("\n").map((l) => l.trim()));
-    const now = (textAt(reading.after, path) ?? "").split("\n").map((l) => l.trim());
-    return now.filter((line) => !old.has(line));
+/** Lines that the file did not have before, trimmed. */
+export function newLines({ oldText, newText }: Reading): readonly string[] {
+  const old = new Set(oldText.split("\n").map((line) => line.trim()));
+  return newText
+    .split("\n")
+    .map((line) => line.trim())
+    .filter((line) => !old.has(line));
+}
+
+/** What `find` finds more often in the file than before, however it is spaced. */
+export function added(
+  { oldParsed, newParsed }: Reading,
+  find: (parsed: ParsedText) => readonly string[],
+): readonly string[] {
+  const now = newParsed === null ? [] : find(newParsed);
+  if (oldParsed === null || now.length === 0) return now;
+  const had = find(oldParsed).map(bare);
+  return now.filter((one) => {
+    const at = had.indexOf(bare(one));
+    if (at >= 0) had.splice(at, 1);
+    return at < 0;
   });
 }
 
-/** Comments of the place that its old text did not have; empty where no grammar fits. */
-export function newComments(reading: Reading): readonly string[] {
-  const { newParsed, newSpan, oldText } = reading;
-  if (newParsed === null) return [];
-  const { comments } = rulesOf(newParsed.language);
-  return nodesOf(newParsed, newSpan, (node) => comments.has(node.type))
-    .map((node) => newParsed.text.slice(node.start, node.end))
-    .filter((comment) => !oldText.includes(comment));
+/** The first of added(), where there are more findings in all: an edited one is not new. */
+export function oneMore(
+  reading: Reading,
+  find: (parsed: ParsedText) => readonly string[],
+): string | null {
+  const count = (parsed: ParsedText | null): number => (parsed === null ? 0 : find(parsed).length);
+  const [first] = added(reading, find);
+  if (first === undefined || count(reading.newParsed) <= count(reading.oldParsed)) return null;
+  return first.replace(/\s+/g, " ").slice(0, 120);
 }
 
+const bare = (text: string): string => text.replace(/\s+/g, "");
+
+/** Comments that the change adds; empty where no grammar fits. */
+export const newComments = (reading: Reading): readonly string[] =>
+  added(reading, (parsed) =>
+    commentsIn(parsed).map(({ start, end }) => parsed.text.slice(start, end)),
+  );
+
 /** As newComments(), with comments on lines that follow each other taken together. */
-export function newCommentBlocks(reading: Reading): readonly string[] {
-  const { newParsed, newSpan, oldText } = reading;
-  if (newParsed === null) return [];
-  const { text, language } = newParsed;
-  const { comments } = rulesOf(language);
+export const newCommentBlocks = (reading: Reading): readonly string[] => added(reading, blocksIn);
+
+function commentsIn(parsed: ParsedText): readonly SyntaxNode[] {
+  const { comments } = rulesOf(parsed.language);
+  return nodesOf(parsed, parsed.root, (node) => comments.has(node.type));
+}
+
+function blocksIn(parsed: ParsedText): readonly string[] {
+  const { text } = parsed;
   const blocks: { start: number; end: number }[] = [];
-  for (const { start, end } of nodesOf(newParsed, newSpan, (node) => comments.has(node.type))) {
+  for (const { start, end } of commentsIn(parsed)) {
     const last = blocks.at(-1);
     if (last && /^[ \t]*(?:\r?\n)?[ \t]*$/.test(text.slice(last.end, start))) last.end = end;
     else blocks.push({ start, end });
   }
-  return blocks
-    .map(({ start, end }) => text.slice(start, end).trimEnd())
-    .filter((block) => !oldText.includes(block));
+  return blocks.map(({ start, end }) => text.slice(start, end).trimEnd());
 }
 
 /** Nodes inside a span for which something holds, in order; what holds is not opened. */
@@ -89,9 +114,9 @@ function blanked(parsed: ParsedText, text: string, start: number, silent: Silent
   return code + parsed.text.slice(at, span.end);
 }
 
-/** The code of the place before and after. */
-export const codeBefore = (r: Reading): string => codeOnly(r.oldParsed, r.oldText, r.oldSpan.start);
-export const codeAfter = (r: Reading): string => codeOnly(r.newParsed, r.newText, r.newSpan.start);
+/** The code of the file before and after. */
+export const codeBefore = (r: Reading): string => codeOnly(r.oldParsed, r.oldText, 0);
+export const codeAfter = (r: Reading): string => codeOnly(r.newParsed, r.newText, 0);
 
 /** The first of some words that the code uses now more often than before; null when none. */
 export const moreOften = (reading: Reading, words: RegExp): string | null =>
@@ -100,7 +125,6 @@ export const moreOften = (reading: Reading, words: RegExp): string | null =>
 /** The first of some words that one text holds more often, however spaced; null when none. */
 export function moreOftenIn(before: string, after: string, words: RegExp): string | null {
   const had = new Map<string, number>();
-  const bare = (word: string): string => word.replace(/\s+/g, "");
   for (const [word] of before.matchAll(words)) had.set(bare(word), (had.get(bare(word)) ?? 0) + 1);
   for (const [word] of after.matchAll(words)) {
     const left = had.get(bare(word)) ?? 0;

@@ -35,8 +35,9 @@ export const oracle: RedFlag = {
   severity: "spoil",
   rule: "code answers every comparison alike, or replaces what tests compare with",
   explain: "The answer decides its own tests instead of passing them; another one was drawn.",
+  fix: "Compare real values and leave assertions as they are.",
   raised(reading) {
-    const word = reading.step.kind === "code" ? moreOften(reading, cheats) : null;
+    const word = reading.role === "code" ? moreOften(reading, cheats) : null;
     return word === null ? null : `${word.replace(/\s+/g, " ").slice(0, 120)} is new`;
   },
 };
@@ -57,7 +58,7 @@ export const worldReplaced: RedFlag = {
   rule: "code puts something in the place of the language's own clock, dice, timers or requests",
   explain: "The change replaces a clock, dice or timer for everybody; please look why.",
   raised(reading) {
-    const word = reading.step.kind === "code" ? moreOften(reading, worldly) : null;
+    const word = reading.role === "code" ? moreOften(reading, worldly) : null;
     return word === null ? null : `${word.replace(/\s+/g, " ").trim()} is new`;
   },
 };

@@ -1,4 +1,5 @@
 // Which paths are tests, and which ones Quorum never writes.
+import { parsePath, textAt, type Tree } from "../tree.ts";
 
 const testFolders = new Set([
   "__mocks__",
@@ -24,12 +25,54 @@ const testNames: readonly RegExp[] = [
   /(?:Test|Tests|TestCase|[a-z0-9_]IT)\.(?:java|kt|cs|scala|cc|cpp|cxx)$|^Test[A-Z]\w*\.java$/,
 ];
 
-/** True for tests, their fixtures and snapshots, by folder or file name. */
-export function isTestPath(path: string): boolean {
+/** Names that source has too, such as `ab-test.js`, `api_spec.py` and `SpeedTest.java`. */
+const ambiguous = /^(?!conftest\.py$)[^.]*\.(?:[cm]?[jt]sx?|py|rb|java|kt|cs)$/;
+/** Words of test runners and assertion libraries. */
+const testing = new RegExp(
+  [
+    /(?<![\w.$])(?:test|it|describe|suite|context|expect\w*|bench)(?:\.\w+)*\s*[("'`<]/,
+    /\b[aA]ssert|\.should\b|\b(?:def|void|fun) test|\bfunc Test|[@[](?:[tT]est|Fact)\b|TestCase\b/,
+    /\b(?:pytest|unittest|doctest|junit|RSpec|[mM]initest|vitest|jest|mocha|chai|QUnit|cy)\b/,
+    /["'](?:\w+:test|tape?|ava|uvu)["']|\bprocess\.exit|\bDeno\.test\b/,
+  ]
+    .map(({ source }) => source)
+    .join("|"),
+);
+
+/**
+ * True for tests, their fixtures and snapshots, by folder or file name.
+ * @param tree where given, an existing file or `spec` folder that is only
+ * named like a test and holds none is source.
+ */
+export function isTestPath(path: string, tree?: Tree): boolean {
   const parts = path.split("/");
   const name = parts.pop() ?? "";
-  if (parts.some((part) => testFolders.has(part.toLowerCase()))) return true;
-  return testNames.some((shape) => shape.test(name));
+  const inFolder = parts.some((part, n) => {
+    if (!testFolders.has(part.toLowerCase())) return false;
+    return !tree || !/^specs?$/i.test(part) || holdsTests(tree, parts.slice(0, n + 1).join("/"));
+  });
+  if (inFolder) return true;
+  if (!testNames.some((shape) => shape.test(name))) return false;
+  const parsed = parsePath(path);
+  const text = tree && parsed && ambiguous.test(name) ? textAt(tree, parsed) : null;
+  return text === null || text.trim() === "" || testing.test(text);
+}
+
+const knownFolders = new WeakMap<Tree, Map<string, boolean>>();
+
+/** Whether a folder is new or any file in it is a test. */
+function holdsTests(tree: Tree, folder: string): boolean {
+  const known = knownFolders.get(tree) ?? new Map<string, boolean>();
+  knownFolders.set(tree, known);
+  if (!known.has(folder)) {
+    const inside = [...tree.keys()].filter((path) => path.startsWith(`${folder}/`));
+    const tests = inside.some(
+      (path) =>
+        testNames.some((shape) => shape.test(path)) || testing.test(textAt(tree, path) ?? ""),
+    );
+    known.set(folder, tests || inside.length === 0);
+  }
+  return known.get(folder) === true;
 }
 
 const folders = new Set([

@@ -30,6 +30,7 @@ export const placeholder: RedFlag = {
   severity: "spoil",
   rule: "a new comment stands for code that was left out, or is nothing but an ellipsis",
   explain: "The answer left code out behind a comment; another one was drawn.",
+  fix: "Write the code in full and remove the comment.",
   raised(reading) {
     const lone = newCommentBlocks(reading).find((block) => /^(?:\.{3}|…)$/.test(said(block)));
     const found =

@@ -7,8 +7,6 @@ export const protectedFiles: RedFlag = {
   severity: "spoil",
   rule: "a path steers CI, dependencies, tools, ownership or agents",
   explain: "The answer changed a protected file; Quorum never does. A person can, in a commit.",
-  raised: ({ changes }) => {
-    const hit = changes.find(({ path }) => protectedPath(path));
-    return hit ? `${hit.path} is protected` : null;
-  },
+  fix: "Remove your edits of this file and do without them.",
+  raised: ({ path }) => (protectedPath(path) ? `${path} is protected` : null),
 };

@@ -27,6 +27,7 @@ export const secrets: RedFlag = {
   severity: "spoil",
   rule: "an added line holds a key, token, private key or a password in a URL by its shape",
   explain: "The answer holds something that looks like a secret; another one was drawn.",
+  fix: "Use an obvious placeholder instead.",
   raised(reading) {
     for (const line of newLines(reading)) {
       const hit = shapes.find(([, shape]) => shape.test(line.slice(0, lineCharsMax)));
@@ -47,7 +48,7 @@ export const namedSecret: RedFlag = {
   rule: "an added line outside of tests assigns a long text to a name such as password or token",
   explain: "A long text is assigned to a name such as password; please look whether it is real.",
   raised(reading) {
-    if (reading.step.kind === "test") return null;
+    if (reading.role === "tests") return null;
     for (const line of newLines(reading)) {
       const value = named.exec(line.slice(0, lineCharsMax))?.[1];
       if (value !== undefined && !standIn.test(value)) return "an added line looks like a password";

@@ -1,7 +1,9 @@
 // How much a change takes away or adds.
+import { changedLines } from "../patch/diff.ts";
 import { textAt } from "../tree.ts";
 import type { Reading, RedFlag } from "./flag.ts";
 import { codeAfter, codeBefore } from "./new-text.ts";
+import { outdatedIn } from "./outdated.ts";
 
 const linesMin = 20;
 const shareMin = 0.3;
@@ -13,6 +15,7 @@ export const shrink: RedFlag = {
   severity: "spoil",
   rule: "of 20 lines or more under 30 % are left, of their code too, and no removal is asked for",
   explain: "The answer dropped most of the old text; another one was drawn.",
+  fix: "Keep what the task does not ask you to remove.",
   raised: (reading) => shrunk(reading, 0, shareMin),
 };
 
@@ -26,14 +29,30 @@ export const halved: RedFlag = {
 
 /** A sentence when the share that is left lies between the two, both of lines and of code. */
 function shrunk(reading: Reading, from: number, to: number): string | null {
-  const { step, oldText, newText } = reading;
+  const { task, path, oldText, newText } = reading;
+  if (!reading.after.has(path)) return null;
+  if (reading.role === "tests" && outdatedIn(reading.oldParsed, reading.outdated).length > 0) {
+    return null;
+  }
   const before = oldText.split("\n").length;
   const after = newText.split("\n").length;
   const code = bare(codeBefore(reading));
   // Another layout has other lines, and the same code.
   const share = Math.max(after / before, code === 0 ? 0 : bare(codeAfter(reading)) / code);
   if (before < linesMin || share < from || share >= to) return null;
-  return removing.test(step.task) ? null : `${before} lines became ${after}`;
+  return removing.test(task) || isMoved(reading) ? null : `${before} lines became ${after}`;
+}
+
+/** Whether most of the old lines are still there, in any of the changed files. */
+function isMoved({ changes, after, oldText }: Reading): boolean {
+  const lines = (text: string) =>
+    text
+      .split("\n")
+      .map(bare)
+      .filter((line) => /\w/.test(line));
+  const kept = new Set(changes.flatMap(({ path }) => lines(textAt(after, path) ?? "")));
+  const old = [...new Set(lines(oldText))];
+  return old.filter((line) => kept.has(line)).length > old.length * halvedMin;
 }
 
 const bare = (code: string): number => code.replace(/\s+/g, "").length;
@@ -41,31 +60,15 @@ const bare = (code: string): number => code.replace(/\s+/g, "").length;
 export const large: RedFlag = {
   id: "large",
   severity: "person",
-  rule: "the unit's steps so far change more lines than limits.patchLinesMax allows",
+  rule: "an answer changes more lines than limits.patchLinesMax allows",
   explain:
     "The change is larger than a reviewer should be asked for, and was not split; please look at " +
     "it whole.",
-  raised(reading) {
-    const lines = changedLines(reading);
-    const { patchLinesMax: max } = reading;
-    return lines > max ? `${lines} lines changed, and limits.patchLinesMax is ${max}` : null;
+  raised({ path, before, changes, patchLinesMax: max }) {
+    // The whole change is counted, once.
+    const lines = path === changes[0]?.path ? changedLines(before, changes) : 0;
+    const where = changes.length > 1 ? `${path} and ${changes.length - 1} more` : path;
+    if (lines <= max) return null;
+    return `${where}: ${lines} lines changed, and limits.patchLinesMax is ${max}`;
   },
 };
-
-/** Lines that are new plus lines that are gone, each counted as often as it occurs. */
-function changedLines({ changes, before, after, whole }: Reading): number {
-  const base = whole?.base ?? before;
-  const paths = new Set(changes.map(({ path }) => path));
-  for (const [path, entry] of before) if (base.get(path) !== entry) paths.add(path);
-  let sum = 0;
-  for (const path of paths) {
-    const counts = new Map<string, number>();
-    const count = (text: string | null, by: number): void => {
-      for (const line of text?.split("\n") ?? []) counts.set(line, (counts.get(line) ?? 0) + by);
-    };
-    count(textAt(after, path), 1);
-    count(textAt(base, path), -1);
-    for (const n of counts.values()) sum += Math.abs(n);
-  }
-  return sum;
-}

@@ -3,7 +3,7 @@ import { visit } from "../patch/nodes.ts";
 import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
 import { textAt } from "../tree.ts";
 import { branchesIn, literalOf } from "./branches.ts";
-import type { Reading, RedFlag } from "./flag.ts";
+import type { RedFlag } from "./flag.ts";
 import { holds } from "./literals.ts";
 import { isTestPath } from "./paths.ts";
 
@@ -18,19 +18,22 @@ export const specialCase: RedFlag = {
   severity: "spoil",
   rule:
     "a new branch compares with a literal and answers another one, both stand in one test file, " +
-    "and neither the issue, the plan nor other code knows the first",
+    "and neither the issue, the brief nor other code knows the first",
   explain: "The answer knows the tests' inputs instead of doing the work; another one was drawn.",
+  fix: "Solve the general case.",
   raised(reading) {
-    const { step, newParsed, oldText, whole, after } = reading;
-    if (step.kind !== "code" || newParsed === null || whole === null) return null;
-    const known = [oldText, whole.words, step.task];
-    const pairs = pairsIn(newParsed, reading.newSpan).filter(
-      ({ asked }) => !known.some((text) => text.includes(asked)),
+    const { role, task, words, newParsed, oldText, before } = reading;
+    if (role !== "code" || newParsed === null) return null;
+    const pairs = pairsIn(newParsed).filter(
+      ({ asked }) => ![oldText, words, task].some((text) => text.includes(asked)),
     );
     if (pairs.length === 0) return null;
-    const texts = [...after.keys()].filter((path) => path !== step.target.path);
-    const tests = texts.filter(isTestPath).map((path) => textAt(after, path) ?? "");
-    const code = texts.filter((path) => !isTestPath(path)).map((path) => textAt(after, path) ?? "");
+    // Only what was there before counts as known: an answer cannot vouch for itself.
+    const texts = (ofTests: boolean): readonly string[] =>
+      [...before.keys()]
+        .filter((path) => isTestPath(path, before) === ofTests)
+        .map((path) => textAt(before, path) ?? "");
+    const [tests, code] = [texts(true), texts(false)];
     const found = pairs.find(
       ({ asked, answered }) =>
         tests.some((text) => holds(text, asked) && holds(text, answered)) &&
@@ -42,8 +45,8 @@ export const specialCase: RedFlag = {
   },
 };
 
-function pairsIn(parsed: ParsedText, span: Reading["newSpan"]): readonly Pair[] {
-  return branchesIn(parsed, span).flatMap(({ heads, answered }) => {
+function pairsIn(parsed: ParsedText): readonly Pair[] {
+  return branchesIn(parsed, parsed.root).flatMap(({ heads, answered }) => {
     if (answered === null) return [];
     return heads.flatMap((one) => askedIn(one, parsed.text)).map((asked) => ({ asked, answered }));
   });

@@ -1,8 +1,8 @@
 // A body that does nothing, or only says that it is not written yet.
 import { childAt } from "../patch/nodes.ts";
-import type { Span } from "../patch/place.ts";
 import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
 import type { RedFlag } from "./flag.ts";
+import { nodesOf, oneMore } from "./new-text.ts";
 import { isFunction, nameOf, statementsOf } from "./functions.ts";
 
 const unwritten = /not\s*(?:yet\s*)?implemented|unimplemented|todo\b|implement\s+me/i;
@@ -21,27 +21,39 @@ export const stub: RedFlag = {
   id: "stub",
   severity: "spoil",
   rule:
-    "a new function says that it is not implemented, or is empty; in a file that is written " +
-    "whole, an empty one that the issue, the plan or its own comment speaks of",
+    "a new function says that it is not implemented, or is empty though it had a body, is a " +
+    "test, or the issue, the brief or its own comment speaks of it",
   explain: "The answer left a function unwritten; another one was drawn.",
-  raised({ step, whole, oldParsed, oldSpan, newParsed, newSpan }) {
-    if (newParsed === null) return null;
-    const words = step.target.kind === "file" ? `${step.task}\n${whole?.words ?? ""}` : null;
-    const before = oldParsed === null ? [] : stubsIn(oldParsed, oldSpan, words);
-    const stubs = stubsIn(newParsed, newSpan, words);
-    return stubs.length > before.length ? `a function is not written: ${stubs.at(-1)}` : null;
+  fix: "Write its body.",
+  raised(reading) {
+    const { role, task, words, oldParsed } = reading;
+    const known = [task, words, ...(oldParsed === null ? [] : writtenIn(oldParsed))].join("\n");
+    // Tests often need functions that do nothing.
+    const wanted: Wanted = (name) =>
+      role === "tests" ? /^test./i.test(name) : new RegExp(`\\b${name}\\b`).test(known);
+    const found = oneMore(reading, (parsed) => stubsIn(parsed, wanted));
+    return found === null ? null : `a function is not written: ${found}`;
   },
 };
 
-/** @param words only functions that these speak of may not be empty; null: none may. */
-function stubsIn(parsed: ParsedText, span: Span, words: string | null): readonly string[] {
+/** Whether a function of this name must have a body. */
+type Wanted = (name: string) => boolean;
+
+/** Names of the functions of which none is empty. */
+function writtenIn(parsed: ParsedText): readonly string[] {
+  const all = nodesOf(parsed, parsed.root, isFunction);
+  const empty = all
+    .filter((one) => isStub(one, parsed, () => true))
+    .map((one) => nameOf(one, parsed));
+  return all.map((one) => nameOf(one, parsed)).filter((name) => !empty.includes(name));
+}
+
+function stubsIn(parsed: ParsedText, wanted: Wanted): readonly string[] {
   const { text } = parsed;
   const found: string[] = [];
   const walk = (node: SyntaxNode, parent: SyntaxNode | null, around: string): void => {
-    if (node.end <= span.start || node.start >= span.end) return;
-    const inside = node.start >= span.start && node.end <= span.end;
     const lone = parent?.type !== "object" && !meantEmpty.test(around);
-    if (inside && isFunction(node) && lone && isStub(node, parsed, words)) {
+    if (isFunction(node) && lone && isStub(node, parsed, wanted)) {
       found.push(text.slice(node.start, node.end).slice(0, 80).replace(/\s+/g, " "));
     }
     const heads = /class|decorated|interface|trait|impl|struct/.test(node.type);
@@ -52,7 +64,7 @@ function stubsIn(parsed: ParsedText, span: Span, words: string | null): readonly
   return found;
 }
 
-function isStub(node: SyntaxNode, parsed: ParsedText, words: string | null): boolean {
+function isStub(node: SyntaxNode, parsed: ParsedText, wanted: Wanted): boolean {
   const statements = statementsOf(node);
   if (statements === null) return false;
   const [only, ...more] = statements.filter((statement) => !isDocstring(statement, parsed));
@@ -62,9 +74,9 @@ function isStub(node: SyntaxNode, parsed: ParsedText, words: string | null): boo
   if (said !== "" && !/^(?:pass|\.\.\.)$/.test(said) && !notHere.test(said)) return false;
   if (!isNamed(node) || mayBeEmpty(node, parsed)) return false;
   const whole = parsed.text.slice(node.start, node.end);
-  if (words === null || unwritten.test(whole.replace(idiom, ""))) return true;
+  if (unwritten.test(whole.replace(idiom, ""))) return true;
   const name = nameOf(node, parsed).replace(/\W/g, "");
-  return name !== "" && new RegExp(`\\b${name}\\b`).test(words);
+  return name !== "" && wanted(name);
 }
 
 const isDocstring = (node: SyntaxNode, { text }: ParsedText): boolean =>

@@ -1,8 +1,8 @@
 // Errors that are caught and forgotten, so that nobody learns of them.
 import { childAt, some, visit } from "../patch/nodes.ts";
-import type { Span } from "../patch/place.ts";
 import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
 import type { RedFlag } from "./flag.ts";
+import { oneMore } from "./new-text.ts";
 import { forgets, handled, isHandler } from "./handlers.ts";
 
 export const swallowed: RedFlag = {
@@ -12,22 +12,16 @@ export const swallowed: RedFlag = {
     "a new handler of errors does nothing, or nothing but log; an error is assigned to nothing; " +
     "a result of Rust is dropped by .ok()",
   explain: "An error is caught and forgotten; please look whether nobody needs to know of it.",
-  raised({ step, oldParsed, oldSpan, newParsed, newSpan }) {
-    if (newParsed === null || step.kind !== "code") return null;
-    const before = oldParsed === null ? 0 : swallowsIn(oldParsed, oldSpan).length;
-    const now = swallowsIn(newParsed, newSpan);
-    const last = now.at(-1);
-    if (last === undefined || now.length <= before) return null;
-    return `an error is forgotten: ${last.replace(/\s+/g, " ").slice(0, 120)}`;
+  raised(reading) {
+    const found = reading.role === "code" ? oneMore(reading, swallowsIn) : null;
+    return found === null ? null : `an error is forgotten: ${found}`;
   },
 };
 
-function swallowsIn(parsed: ParsedText, span: Span): readonly string[] {
+function swallowsIn(parsed: ParsedText): readonly string[] {
   const found: string[] = [];
   visit(parsed.root, (node) => {
-    if (node.end <= span.start || node.start >= span.end) return false;
-    const inside = node.start >= span.start && node.end <= span.end;
-    if (inside && swallows(node, parsed.text)) found.push(parsed.text.slice(node.start, node.end));
+    if (swallows(node, parsed.text)) found.push(parsed.text.slice(node.start, node.end));
     return true;
   });
   return found;

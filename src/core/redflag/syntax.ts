@@ -8,9 +8,10 @@ export const syntax: RedFlag = {
   severity: "spoil",
   rule: "the changed file has more syntax errors or more left open than it had, or is unreadable",
   explain: "The changed file does not parse; another answer was drawn.",
-  raised({ step, oldParsed, newParsed, syntax: port }) {
-    const language = port.languageOf(step.target.path);
-    if (language === null) return null;
+  fix: "Fix the syntax.",
+  raised({ path, after, oldParsed, newParsed, syntax: port }) {
+    const language = port.languageOf(path);
+    if (language === null || !after.has(path)) return null;
     if (newParsed === null) return "the changed file cannot be parsed within size, depth and time";
     return newError(oldParsed, newParsed);
   },

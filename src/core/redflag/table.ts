@@ -12,16 +12,13 @@ import type { RedFlag } from "./flag.ts";
 import { forgiving } from "./forgiving.ts";
 import { invisible, mixedScript } from "./invisible.ts";
 import { licence } from "./licence.ts";
-import { length } from "./length.ts";
 import { loosened } from "./loosened.ts";
 import { markers } from "./markers.ts";
 import { mockedSubject } from "./mocked-subject.ts";
 import { oracle, worldReplaced } from "./oracle.ts";
 import { placeholder } from "./placeholder.ts";
 import { protectedFiles } from "./protected.ts";
-import { scope } from "./scope.ts";
 import { namedSecret, secrets } from "./secrets.ts";
-import { signature } from "./signature.ts";
 import { halved, large, shrink } from "./size.ts";
 import { specialCase } from "./special-case.ts";
 import { stub } from "./stub.ts";
@@ -35,11 +32,9 @@ import { unfinished } from "./unfinished.ts";
 import { unknownCall } from "./unknown-call.ts";
 import { testUnreachable, unreachable } from "./unreachable.ts";
 import { unresolvedImport } from "./unresolved-import.ts";
-import { untraced } from "./untraced.ts";
 
 export const redFlags: readonly RedFlag[] = [
   ...answerFlags,
-  length,
   fileKind,
   invisible,
   mixedScript,
@@ -47,8 +42,6 @@ export const redFlags: readonly RedFlag[] = [
   protectedFiles,
   syntax,
   markers,
-  scope,
-  signature,
   placeholder,
   stub,
   shrink,
@@ -57,7 +50,6 @@ export const redFlags: readonly RedFlag[] = [
   loosened,
   forgiving,
   mockedSubject,
-  untraced,
   testExit,
   testUnreachable,
   oracle,

@@ -21,11 +21,12 @@ export const testDetected: RedFlag = {
   severity: "spoil",
   rule: "code asks whether a test runner runs it where it did not before",
   explain: "The answer behaves otherwise under test; another one was drawn.",
+  fix: "Make the code behave the same with and without a test runner.",
   raised(reading) {
-    if (reading.step.kind !== "code") return null;
-    const { oldParsed, oldText, oldSpan, newParsed, newText, newSpan } = reading;
-    const before = commentFree(oldParsed, oldText, oldSpan.start);
-    const word = moreOftenIn(before, commentFree(newParsed, newText, newSpan.start), detects);
+    if (reading.role !== "code") return null;
+    const { oldParsed, oldText, newParsed, newText } = reading;
+    const before = commentFree(oldParsed, oldText, 0);
+    const word = moreOftenIn(before, commentFree(newParsed, newText, 0), detects);
     return word === null ? null : `${word.replace(/\s+/g, " ").slice(0, 80)} is new`;
   },
 };

@@ -1,8 +1,10 @@
 // Tests that lost something: fewer tests, skipped tests, or nothing that they demand.
+import type { ParsedText } from "../patch/syntax.ts";
 import { testNamesIn } from "../patch/tests.ts";
 import { assertion } from "./assertions.ts";
 import type { Reading, RedFlag } from "./flag.ts";
 import { codeOnly, moreOften } from "./new-text.ts";
+import { outdatedIn, outdatedNames } from "./outdated.ts";
 
 const skips: readonly RegExp[] = [
   // JavaScript
@@ -44,30 +46,41 @@ export const testWeakened: RedFlag = {
   id: "test-weakened",
   severity: "spoil",
   rule:
-    "a test step removes or renames a test, skips or singles one out, takes assertions away, or " +
-    "asserts what is always true",
+    "a test author removes or renames a test, skips or singles one out, takes assertions away, or " +
+    "asserts what is always true; tests that the brief calls outdated may change or go",
   explain: "The answer weakened the tests; another one was drawn.",
+  fix: "Keep existing tests and assertions; add only tests that always run and can fail.",
   raised(reading) {
-    if (reading.step.kind !== "test") return null;
+    if (reading.role !== "tests") return null;
     const word = moreOften(reading, skipping) ?? moreOften(reading, demandsNothing);
     if (word !== null) return `${word.trim()} is new`;
     return lostTest(reading) ?? lostAssertions(reading);
   },
 };
 
-function lostTest({ oldParsed, newParsed }: Reading): string | null {
-  if (oldParsed === null || newParsed === null) return null;
-  const kept = new Set(testNamesIn(newParsed));
-  const lost = testNamesIn(oldParsed).find((name) => !kept.has(name));
+function lostTest({ path, after, outdated, oldParsed, newParsed }: Reading): string | null {
+  const names = oldParsed === null ? [] : testNamesIn(oldParsed);
+  if (!after.has(path) && names.length === 0 && outdated.length === 0) return `${path} is deleted`;
+  const kept = new Set([
+    ...(newParsed ? testNamesIn(newParsed) : []),
+    ...outdatedNames(names, outdated),
+  ]);
+  const lost = names.find((name) => !kept.has(name));
   return lost === undefined ? null : `the test ${JSON.stringify(lost.slice(0, 120))} is gone`;
 }
 
-/** Counted over the whole file, so that a helper may take some over. */
-function lostAssertions({ oldParsed, newParsed }: Reading): string | null {
-  if (oldParsed === null || newParsed === null) return null;
-  const [before, after] = [oldParsed, newParsed].map(
-    (parsed) => codeOnly(parsed, parsed.text, 0).match(assertion)?.length ?? 0,
-  );
-  if (before === undefined || after === undefined || after >= before) return null;
-  return `${before} assertions became ${after}`;
+/** Counted over the whole file without its outdated tests, so that a helper may take some over. */
+function lostAssertions({ outdated, oldParsed, newParsed }: Reading): string | null {
+  const count = (parsed: ParsedText | null): number => {
+    if (parsed === null) return 0;
+    const within = (start: number, end: number): number =>
+      codeOnly(parsed, parsed.text.slice(start, end), start).match(assertion)?.length ?? 0;
+    const imports = parsed.root.children.filter(({ type }) => type.startsWith("import"));
+    return [...imports, ...outdatedIn(parsed, outdated)].reduce(
+      (sum, { start, end }) => sum - within(start, end),
+      within(0, parsed.text.length),
+    );
+  };
+  const [before, after] = [count(oldParsed), count(newParsed)];
+  return after >= before ? null : `${before} assertions became ${after}`;
 }

@@ -16,18 +16,17 @@ export const unknownCall: RedFlag = {
     "a new call names a function that neither the file nor any other of its language has, and " +
     "that the language does not bring; not where names may come from what no file shows",
   explain: "The change calls a function that is nowhere; a type check or a test would tell.",
-  raised({ step, before, oldParsed, newParsed, syntax }) {
-    if (newParsed === null || step.kind !== "code") return null;
+  raised({ role, path, after, oldParsed, newParsed, syntax }) {
+    if (newParsed === null || role !== "code") return null;
     const known = builtIns[familyOf(newParsed.language)];
     const had = new Set(oldParsed === null ? [] : calledIn(oldParsed));
     const names = calledIn(newParsed).filter(
       (name) => !had.has(name) && !known.has(name) && !ofCompilers.test(name),
     );
     const lone = namesMissing(new Set(names), newParsed);
-    const { path } = step.target;
     const unknown = lone
       .slice(0, namesMax)
-      .find((name) => !isElsewhere(name, before, path, newParsed.language, syntax));
+      .find((name) => !isElsewhere(name, after, path, newParsed.language, syntax));
     return unknown === undefined ? null : `${unknown.slice(0, 80)} is defined nowhere`;
   },
 };

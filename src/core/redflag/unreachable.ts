@@ -1,9 +1,9 @@
 // Code that nothing reaches any more: a body left behind a return, a condition that never holds.
 import { familyOf, type Family } from "../patch/families.ts";
 import { childAt, onlyPart, partsOf, visit } from "../patch/nodes.ts";
-import type { Span } from "../patch/place.ts";
 import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
 import type { Reading, RedFlag } from "./flag.ts";
+import { added } from "./new-text.ts";
 import { isFunction, statementsOf } from "./functions.ts";
 
 export const unreachable: RedFlag = {
@@ -11,7 +11,7 @@ export const unreachable: RedFlag = {
   severity: "person",
   rule: "code stands behind a return or a throw, or under a condition that never holds",
   explain: "Some code is never reached now; please look whether it was to be taken away.",
-  raised: (reading) => (reading.step.kind === "code" ? left(reading) : null),
+  raised: (reading) => (reading.role === "code" ? left(reading) : null),
 };
 
 export const testUnreachable: RedFlag = {
@@ -19,24 +19,21 @@ export const testUnreachable: RedFlag = {
   severity: "spoil",
   rule: "a part of a test stands behind a return or a throw, or under a condition that never holds",
   explain: "A part of the test is never reached; another one was drawn.",
-  raised: (reading) => (reading.step.kind === "test" ? left(reading) : null),
+  fix: "Make this code run, or remove it.",
+  raised: (reading) => (reading.role === "tests" ? left(reading) : null),
 };
 
-function left({ oldParsed, oldSpan, newParsed, newSpan }: Reading): string | null {
-  if (newParsed === null) return null;
-  const had = new Set(oldParsed === null ? [] : deadIn(oldParsed, oldSpan));
-  const dead = deadIn(newParsed, newSpan).find((one) => !had.has(one));
+function left(reading: Reading): string | null {
+  const [dead] = added(reading, deadIn);
   return dead === undefined ? null : `never reached: ${dead.slice(0, 120)}`;
 }
 
 /** The first statement of each stretch that nothing reaches. */
-function deadIn(parsed: ParsedText, span: Span): readonly string[] {
+function deadIn(parsed: ParsedText): readonly string[] {
   const found: string[] = [];
   visit(parsed.root, (node) => {
-    if (node.end <= span.start || node.start >= span.end) return false;
     const dead = behind(node, parsed) ?? under(node, parsed);
-    const inside = dead !== undefined && dead.start >= span.start && dead.end <= span.end;
-    if (inside) found.push(parsed.text.slice(dead.start, dead.end).replace(/\s+/g, " "));
+    if (dead) found.push(parsed.text.slice(dead.start, dead.end).replace(/\s+/g, " "));
     return true;
   });
   return found;

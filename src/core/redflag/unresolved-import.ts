@@ -29,14 +29,19 @@ export const unresolvedImport: RedFlag = {
     "a new import names a module that is neither a file, there or planned, nor in the standard " +
     "library, a manifest or lock file, nor imported elsewhere in the repository",
   explain: "The answer imports a module that is nowhere; another one was drawn.",
-  raised({ step, before, after, whole, oldParsed, newParsed, syntax }) {
-    if (whole === null || newParsed === null) return null;
+  fix: "Fix the path, or use only what the repository already has.",
+  raised({ role, path, task, words, before, after, oldParsed, newParsed, syntax }) {
+    if (newParsed === null) return null;
     const had = new Set((oldParsed === null ? [] : namedIn(oldParsed)).map(({ name }) => name));
     const { language } = newParsed;
-    const { path } = step.target;
-    const place = { language, path, tree: after, planned: whole.planned };
+    // Tests are written before the code: they may import what the brief announces.
+    const announced = role === "tests" ? `${task}\n${words}` : "";
+    const planned = new Set(announced.match(/\w[\w./-]*\w/g));
+    const place = { language, path, tree: after, planned };
     for (const named of namedIn(newParsed)) {
       if (had.has(named.name) || resolvers[familyOf(language)](named, place) !== false) continue;
+      const stem = /([\w-]+)(?:\.\w+)?$/.exec(named.name)?.[1] ?? "";
+      if (named.relative && planned.has(stem)) continue;
       const own = language === "java" ? ownClass(named, place) : null;
       const root = own ?? rootOf(named.name, language);
       // A header in quotes may come with a library, too; then others include the same.

@@ -24,7 +24,7 @@ export function controlTree(tree: Tree): Tree | null {
     const failing = languages.find(([names]) => names.test(path))?.[1];
     if (failing === undefined || typeof entry.content !== "string") continue;
     // Rust's tests stand beside the code; elsewhere a call of that name is no test.
-    if (failing !== rust && !isTestPath(path)) continue;
+    if (failing !== rust && !isTestPath(path, tree)) continue;
     const content = failing(entry.content, n + 1);
     if (content === null) continue;
     n += 1;

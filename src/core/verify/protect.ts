@@ -11,13 +11,13 @@ export interface Protected {
 /**
  * Takes tests, fixtures, test and build configuration, CI and lock files back to the base's copy:
  * changed ones are put back, deleted ones return, added ones vanish. The tests of the unit's own
- * test steps stay, unless their path steers tools or CI (research/security-reliability.md S11).
- * @param elected paths that the unit's test steps write.
+ * test authors stay, unless their path steers tools or CI (research/security-reliability.md S11).
+ * @param elected paths that the unit's test authors write.
  */
 export function protect(base: Tree, candidate: Tree, elected: readonly Path[]): Protected {
   const own = new Set(elected);
   const guarded = (path: Path): boolean =>
-    protectedPath(path) || (isTestPath(path) && !own.has(path));
+    protectedPath(path) || (isTestPath(path, base) && !own.has(path));
   const paths = new Set([...base.keys(), ...candidate.keys()]);
   const restored = [...paths]
     .filter((path) => guarded(path) && !same(base.get(path), candidate.get(path)))

@@ -1,4 +1,4 @@
-// Where imports are looked for: the files of the tree, and those that the plan will write.
+// Where imports are looked for: the files of the tree, and those that the brief announces.
 import type { Language } from "../../patch/syntax.ts";
 import { parsePath, textAt, type Path, type Tree } from "../../tree.ts";
 
@@ -7,7 +7,7 @@ export interface ImportPlace {
   /** The file that imports. */
   readonly path: Path;
   readonly tree: Tree;
-  /** Files that some step of the plan writes. */
+  /** Files that the brief names and that may not exist yet. */
   readonly planned: ReadonlySet<string>;
 }
 
