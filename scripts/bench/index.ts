@@ -1,4 +1,4 @@
-// `npm run bench:index [-- --only python,go]`: index, recall and packs on real code, as JSON.
+// `npm run bench:index [-- --only python,go]`: index and recall on real code, as JSON.
 import { performance } from "node:perf_hooks";
 import { setImmediate as breathe } from "node:timers/promises";
 import { parseArgs } from "node:util";
@@ -6,7 +6,6 @@ import { rank } from "../../src/core/context/rank.ts";
 import { openIndexes } from "../../src/engine/indexes.ts";
 import { openSyntax } from "../../src/syntax/open.ts";
 import { corpus } from "./packages.ts";
-import { packsOf } from "./packs.ts";
 import { recallOf } from "./recall.ts";
 
 const { values: options } = parseArgs({
@@ -15,9 +14,7 @@ const { values: options } = parseArgs({
     kilobytes: { type: "string", default: "128" },
     /** Languages of the indexed files: those of the installed packages, or of what Debian has. */
     only: { type: "string", default: "javascript,typescript,tsx" },
-    /** Folders whose functions are packed, in place of the installed packages. */
-    packs: { type: "string", default: "" },
-    /** The index alone: no recall, no packs. */
+    /** The index alone: no recall. */
     index: { type: "boolean", default: false },
   },
 });
@@ -55,11 +52,6 @@ const again = performance.now();
 await indexes.of(new Map([...tree].map(([path, entry]) => [path, { ...entry }])));
 const againSeconds = (performance.now() - again) / 1000;
 
-async function shown() {
-  const folders = options.packs.split(",").filter((folder) => folder !== "");
-  return { recall: await recallOf(syntax), packs: await packsOf(syntax, folders) };
-}
-
 const round = (value: number): number => Math.round(value * 100) / 100;
 console.log(
   JSON.stringify({
@@ -72,6 +64,6 @@ console.log(
     rssBeforeMb: round(rssBefore / 1e6),
     againSeconds: round(againSeconds),
     queryMs: round(queryMs),
-    ...(options.index ? {} : await shown()),
+    ...(options.index ? {} : { recall: await recallOf(syntax) }),
   }),
 );

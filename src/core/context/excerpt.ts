@@ -18,23 +18,6 @@ export function ends(text: string, charsMax: number): string {
   return `${text.slice(0, half)}\n[${left} characters left out]\n${text.slice(text.length - half)}`;
 }
 
-/** The number of the line, from 1, that an offset stands in. */
-export function lineAt(text: string, offset: number): number {
-  let line = 1;
-  for (let at = text.indexOf("\n"); at >= 0 && at < offset; at = text.indexOf("\n", at + 1)) {
-    line += 1;
-  }
-  return line;
-}
-
-/** Lines `from` to `to`, from 1, moved left as far as they go together. */
-export function linesOf(text: string, from: number, to: number): readonly string[] {
-  const lines = text.split("\n").slice(Math.max(0, from - 1), to);
-  const indents = lines.filter((line) => line.trim() !== "").map((line) => line.search(/\S/));
-  const common = indents.length === 0 ? 0 : Math.min(...indents);
-  return lines.map((line) => shortened(line.slice(common).trimEnd()));
-}
-
 const headLines = 12;
 const tailLines = 4;
 const aroundLines = 3;

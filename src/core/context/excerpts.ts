@@ -3,8 +3,9 @@ import type { Path } from "../tree.ts";
 import { definitionsOf } from "./definitions.ts";
 import { contains, fileAt, folded, importsOf, leavesOf, textIn } from "./file.ts";
 import type { Definition, File, Range } from "./file.ts";
-import { lastPart, nearestFirst, type Sources } from "./look.ts";
+import { lastPart, nearestFirst, type Place, type Seen, type Sources } from "./look.ts";
 import { addRelevant, byRelevance, outlineOf, testsIn } from "./parts.ts";
+import { isAuxiliary } from "./places.ts";
 import { parseRef, rangesOf, similarPaths, type Ref } from "./refs.ts";
 import { docLine, shownAs } from "./signature.ts";
 import { fitting, openView, sharesOf, type View } from "./view.ts";
@@ -44,6 +45,8 @@ function absence(path: Path, { tree }: Sources): string {
 }
 
 const docCharsMax = 2000;
+/** Of a file that only gets a new symbol, the most similar ones are enough. */
+const surroundingsCharsMax = 4000;
 
 /**
  * The referenced code verbatim with its imports, then what it calls, in at most `charsMax`.
@@ -64,14 +67,15 @@ export function excerpts(
         const symbol = file.symbols.find((one) => one === range);
         const parts = symbol ? folded(file, symbol, docCharsMax) : [range];
         const size = parts.reduce((sum, part) => sum + textIn(file, part).length, 0);
+        const most = ranges.length > 0 ? charsMax : surroundingsCharsMax;
         // Symbols and lines were chosen with more care than whole files.
-        return { file, range, parts, size, weight: range === file ? 1 : 3 };
+        return { file, range, parts, size, most, weight: range === file ? 1 : 3 };
       }),
     )
     .sort((a, b) => a.size / a.weight - b.size / b.weight);
   let weights = wanted.reduce((sum, { weight }) => sum + weight, 0);
-  for (const { file, range, parts, weight } of wanted) {
-    const share = (view.room() * weight) / weights;
+  for (const { file, range, parts, most, weight } of wanted) {
+    const share = Math.min(most, (view.room() * weight) / weights);
     weights -= weight;
     if (view.add(file, parts, share, range)) continue;
     addRelevant(view, file, range, words, range === file ? share * 0.88 : share);
@@ -114,19 +118,24 @@ export function addCalled(
     return seen.skim.uses
       .filter(({ start }) => span.start <= start && start < span.end)
       .filter(({ kind, name }) => kind !== "name" || own.has(name))
-      .map(({ name }) => [`${seen.path}#${name}`, { name, seen }] as const);
+      .map(({ name, kind, start }) => {
+        const receiver = /\w*(?:\.|->|::)$/.exec(seen.text.slice(Math.max(0, start - 40), start));
+        return [`${seen.path}#${name}`, { name, kind, seen, receiver: receiver?.[0] }] as const;
+      });
   });
-  const called = [...new Map(uses).values()].slice(0, namesMax).flatMap(({ name, seen }) => {
-    const [place] = definitionsOf(name, seen, sources);
+  const distinct = [...new Map(uses).values()]
+    .sort((a, b) => Number(b.kind === "call") - Number(a.kind === "call"))
+    .slice(0, namesMax);
+  const called = distinct.flatMap(({ name, seen, receiver }) => {
+    const place = definitionsOf(name, seen, sources).find((one) => isMeant(one, seen, receiver));
     if (place === undefined) return [];
     const { path } = place.seen;
-    // `list.push()` doesn't mean the method of a class that the file never names.
-    if (!seen.text.includes(place.symbol.name.replace(/\..*/, ""))) return [];
     const file = files.get(path) ?? fileAt(path, sources);
     files.set(path, file);
     const symbol = file?.symbols.find(({ span }) => span.start === place.symbol.start);
     if (!file || !symbol || view.has(file, { from: symbol.to, to: symbol.to })) return [];
-    const short = `${path} ${symbol.from}-${symbol.to}: ${signatureOf(file, symbol)}`;
+    if (callers.some((one) => one.file === file && contains(symbol, one.symbol))) return [];
+    const short = `Declared at ${path} ${symbol.from}-${symbol.to}: ${signatureOf(file, symbol)}`;
     return [{ file, symbol, short }];
   });
   let reserved = called.reduce((sum, { short }) => sum + short.length, 0);
@@ -137,6 +146,15 @@ export function addCalled(
     if (view.add(file, [body], Math.min(600, left - reserved))) continue;
     if (short.length < left && !view.has(file, body)) view.note(short);
   }
+}
+
+/** Without types, `list.pop()` or `str(x)` must not be taken for some class's method. */
+function isMeant({ seen, symbol }: Place, from: Seen, receiver: string | undefined): boolean {
+  if (seen.path !== from.path && isAuxiliary(seen.path)) return false;
+  const [owner = "", member] = symbol.name.split(".");
+  if (member === undefined || /[A-Z_]/.test(member)) return true;
+  if (receiver === undefined) return false;
+  return seen.path === from.path || ["this", "self", owner].includes(receiver.replace(/\W+/, ""));
 }
 
 function signatureOf({ seen }: File, { span }: Definition): string {
@@ -181,9 +199,11 @@ export function testExcerpts(
     const share = Math.min(2500, charsMax / (targets.length + added.length));
     view.addStart(file, { from: importsOf(file)[0]?.from ?? 1, to: file.to }, share);
   }
-  for (const [i, target] of targets.entries()) {
-    addTests(view, target, words, view.room() / (targets.length - i));
-  }
+  const wanted = targets.flatMap((target, i) => {
+    const tests = addTests(view, target, words, view.room() / (targets.length - i));
+    return tests.map((test) => ({ file: target.file, test }));
+  });
+  for (const { file, test } of wanted) view.add(file, [test]);
   return view.text();
 }
 
@@ -201,15 +221,19 @@ function neighbourOf(path: Path, sources: Sources): File | null {
 
 const testsMax = 5;
 
-function addTests(view: View, { file, ranges }: Target, words: string, costMax: number): void {
-  if (view.add(file, [file], Math.min(3000, costMax))) return;
+/** Returns the tests worth showing, which may fit into room that other files leave. */
+function addTests(view: View, { file, ranges }: Target, words: string, costMax: number): Range[] {
+  if (view.add(file, [file], Math.min(3000, costMax))) return [];
   const floor = view.room() - costMax;
   const left = (): number => view.room() - floor;
   const all = testsIn(file);
   addImports(view, file, costMax / 3);
   view.add(file, [{ from: Math.max(1, file.to - 5), to: file.to }], left() / 2);
   const tests = all.filter((one, i) => (all[i + 1]?.from ?? Infinity) > one.to);
-  if (tests.length === 0) return addRelevant(view, file, file, words, left());
+  if (tests.length === 0) {
+    addRelevant(view, file, file, words, left());
+    return [];
+  }
   const groups = all.filter((one, i) => (all[i + 1]?.from ?? Infinity) <= one.to);
   const groupsOf = (test: Range) => groups.filter((group) => contains(group, test));
   const titled = tests.map((test) => ({
@@ -244,4 +268,5 @@ function addTests(view: View, { file, ranges }: Target, words: string, costMax: 
     const head = { from: importsOf(file)[0]?.from ?? 1, to: (all[0]?.from ?? 1) - 1 };
     if (i === 0) view.addStart(file, head, left() / 3);
   }
+  return best;
 }

@@ -1,4 +1,4 @@
-// A repository as a step looks at it: files with their symbols, and which files know each other.
+// A repository as an agent looks at it: files with their symbols, and which files know each other.
 import type { Skim, SymbolSpan, Syntax } from "../patch/syntax.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
 import type { Index } from "./index.ts";
@@ -33,9 +33,6 @@ export function seenAt(path: Path, { tree, syntax }: Sources): Seen | null {
 
 /** `member` of `Class.member`: the word that code uses. */
 export const lastPart = (name: string): string => name.slice(name.lastIndexOf(".") + 1);
-
-export const textOf = ({ seen, symbol }: Place): string =>
-  seen.text.slice(symbol.start, symbol.end);
 
 /** No more than this is taken for the start of a file that has no functions and no types. */
 const headCharsMax = 20_000;

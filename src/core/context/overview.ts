@@ -11,7 +11,9 @@ import { entriesOf, pathsUnder, tierOf } from "./search.ts";
 import { fitting, openView, type View } from "./view.ts";
 
 const filesMax = 10;
-const symbolsMax = 10;
+const symbolsMax = 8;
+/** A longer symbol that is not among the two likeliest is left to a look-up. */
+const minorCharsMax = 2200;
 /** A symbol that scores less than this part of the best is not worth its tokens. */
 const scoreShareMin = 0.4;
 
@@ -37,6 +39,14 @@ export function overview(
   for (const file of [...outlined].slice(0, 4)) {
     view.note(outlineOf(file, query, (charsMax * 0.14) / Math.min(4, outlined.size + 1)));
   }
+  const others = files.filter(
+    ({ file, score }) => !outlined.has(file) && score > (files[0]?.score ?? 0) / 2,
+  );
+  const related = others
+    .slice(0, 4)
+    .map(({ file }) => file.path)
+    .join(", ");
+  view.note(related && `Possibly related: ${related}`);
   for (const file of likelyTests(sources, scores, symbols)) {
     view.note(testNames(file, query, charsMax * 0.035));
   }
@@ -130,7 +140,7 @@ function likelySymbols(files: readonly Scored[], query: string, names: Scores): 
 /** Returns those that are shown whole; only the first two are worth showing in part. */
 function addBodies(view: View, symbols: readonly Located[], query: string): readonly Located[] {
   return symbols.filter(({ file, symbol }, i) => {
-    const share = view.room() * (i < 2 && i < symbols.length - 1 ? 0.65 : 1);
+    const share = i < 2 ? view.room() * (i < symbols.length - 1 ? 0.65 : 1) : minorCharsMax;
     if (view.add(file, folded(file, symbol, i < 2 ? 1000 : 300), share, symbol)) return true;
     if (i < 2) addRelevant(view, file, symbol, query, share * 0.6);
     return false;
@@ -157,9 +167,10 @@ function likelyTests(sources: Sources, scores: Scores, symbols: readonly Located
   }));
   const ranked = tests
     .map((path) => {
-      const uses = Number(subjects.some(({ users }) => users.has(path)));
-      const mirrors = Number(subjects.some(({ stem }) => stemOf(path).includes(stem)));
-      return { path, score: (scores.get(path) ?? 0) / top + uses / 2 + mirrors / 4 };
+      const ties = subjects.map(
+        ({ users, stem }) => Number(users.has(path)) + Number(stemOf(path).includes(stem)),
+      );
+      return { path, score: (scores.get(path) ?? 0) / top + Math.max(0, ...ties) / 2 };
     })
     .filter(({ path }) => !isAuxiliary(path) && !/bench/i.test(path))
     .sort((a, b) => b.score - a.score);
@@ -170,7 +181,8 @@ function likelyTests(sources: Sources, scores: Scores, symbols: readonly Located
 }
 
 function testNames(file: File, query: string, charsMax: number): string {
-  const tests = byRelevance(file, testsIn(file), query, 0.4).slice(0, 5);
+  const readable = testsIn(file).filter(({ from, to }) => to - from < 300);
+  const tests = byRelevance(file, readable, query, 0.4).slice(0, 5);
   const names = tests.map(({ name, from, to }) => `${name} ${from}-${to}`);
   const kept = fitting(names, charsMax - file.path.length - 25).join("; ");
   return `Tests in ${file.path} (${file.to} lines)${kept && `: ${kept}`}`;

@@ -23,13 +23,14 @@ FIND literal text
 FIND literal text IN path
 LIST folder`;
 
-const requestLine =
-  /^(?:[-*+•>] +|\d+[.)] +)?([`*]{0,3})(READ|SYMBOL|FIND|LIST)([`*:]*)(?: (.*))?$/;
+const bullet = /^(?:[-*+•>]|\d+[.)]) +/;
+const requestLine = /^([`*]{0,3})(READ|SYMBOL|FIND|LIST)([`*:]*)(?: (.*))?$/;
 
 /** The first 8 distinct request lines of a reply, without their Markdown. */
 export function readRequests(reply: string): readonly string[] {
   const requests = reply.split("\n").flatMap((line) => {
-    const [, opened = "", verb, closed = "", rest = ""] = requestLine.exec(line.trim()) ?? [];
+    const [, opened = "", verb, closed = "", rest = ""] =
+      requestLine.exec(line.trim().replace(bullet, "")) ?? [];
     if (verb === undefined || line.length > 600) return [];
     const end = opened === "" || closed.includes(opened) ? -1 : rest.indexOf(opened);
     const text = (end < 0 ? rest : rest.slice(0, end)).trim();
@@ -182,7 +183,7 @@ function find(argument: string, sources: Sources): Result {
     return (charsMax) =>
       heading + showMatches(text, matches, Math.min(matchesCharsMax, charsMax - heading.length));
   }
-  if (!scoped && /^\S+$/.test(where)) return missing(name, sources);
+  if (!scoped && /^[\w./-]+$/.test(where)) return missing(name, sources);
   return () => `FIND ${argument}\nNo matches (the search is literal and case-sensitive).`;
 }
 

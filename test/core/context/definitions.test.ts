@@ -1,9 +1,8 @@
-// Which definition a name means, and who uses a symbol: same file, then imports, then the sole one.
+// Which definition a name means: same file, then imports, then the sole one.
 import { describe, expect, it } from "vitest";
-import { docLine } from "../../../src/core/context/container.ts";
+import { docLine } from "../../../src/core/context/signature.ts";
 import { definitionsOf } from "../../../src/core/context/definitions.ts";
 import { knowing, stemOf } from "../../../src/core/context/look.ts";
-import { callersOf, testsOf } from "../../../src/core/context/usage.ts";
 import { named, pathOf, placeIn, repository, seenIn } from "./repository.ts";
 
 const files = {
@@ -101,12 +100,6 @@ describe("other languages", () => {
     const { seen, symbol } = placeIn(repo, place);
     expect(docLine(seen, symbol)).toBe(said);
   });
-
-  it("have callers", () => {
-    const used = callersOf(placeIn(go, "store/store.go#Put"), 3, go);
-    expect(used.map(({ path, line }) => `${path}:${line}`)).toEqual(["main.go:3"]);
-    expect(callersOf(placeIn(python, "pkg/b.py#trim"), 3, python)).toHaveLength(1);
-  });
 });
 
 describe("stemOf and knowing", () => {
@@ -146,47 +139,5 @@ describe("stemOf and knowing", () => {
     const known = knowing(seenIn(repo, "a/rows.ts"), repo);
     expect(known(pathOf("b/one.ts"))).toBe(2);
     expect(known(pathOf("b/k1999.ts"))).toBe(0);
-  });
-});
-
-describe("usage", () => {
-  const add = placeIn(sources, "src/store.ts#Store.add");
-
-  it("shows a caller with two lines around the call, and no file that means another name", () => {
-    expect(callersOf(add, 3, sources)).toEqual([
-      {
-        path: "lib/user.js",
-        line: 5,
-        lines: [
-          "export function fill() {",
-          "  // add(1) in a comment is no use",
-          '  s.add("one");',
-          "}",
-          "",
-        ],
-      },
-    ]);
-  });
-
-  it("finds calls of the same file, outside the symbol itself", () => {
-    const put = placeIn(sources, "src/store.ts#Store.put");
-    expect(callersOf(put, 3, sources).map((u) => [u.path, u.line])).toEqual([["src/store.ts", 6]]);
-  });
-
-  it("shows a test from the line that opens its block, unless it is shown anyway", () => {
-    const [test, ...more] = testsOf(add, 2, sources, new Set());
-    expect(more).toEqual([]);
-    expect(test?.lines[0]).toBe('it("keeps rows", () => {');
-    expect(test?.lines).toContain('  expect(s.add("x")).toBe(1);');
-    expect(testsOf(add, 2, sources, new Set([pathOf("test/store.test.ts")]))).toEqual([]);
-  });
-
-  it("shows no more than is asked for", () => {
-    const users = Array.from({ length: 20 }, (_, i) => [
-      `src/u${i}.js`,
-      `import { f } from "./f.js";\nf(${i});\n`,
-    ]);
-    const many = repository({ "src/f.js": "export function f() {}", ...Object.fromEntries(users) });
-    expect(callersOf(placeIn(many, "src/f.js#f"), 3, many)).toHaveLength(3);
   });
 });

@@ -1,7 +1,7 @@
 // Parts of long texts: within their size, in order, and saying what is missing.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { ends, focused, lineAt, linesOf, oneLine } from "../../../src/core/context/excerpt.ts";
+import { ends, focused, oneLine } from "../../../src/core/context/excerpt.ts";
 
 describe("focused", () => {
   const lines = Array.from({ length: 400 }, (_, i) => `line ${i}`);
@@ -49,14 +49,9 @@ describe("focused", () => {
 });
 
 describe("lines", () => {
-  it("are moved left together and cut when they are very long", () => {
-    expect(linesOf("a\n    b\n\n      c\n", 2, 4)).toEqual(["b", "", "  c"]);
-    expect(linesOf("x".repeat(300), 1, 1)[0]).toHaveLength(204);
+  it("are joined, and cut when they are very long", () => {
+    expect(oneLine("x".repeat(300))).toHaveLength(204);
     expect(oneLine("  a\n  b ")).toBe("a b");
-  });
-
-  it("are counted from 1", () => {
-    expect([lineAt("a\nb\n", 0), lineAt("a\nb\n", 1), lineAt("a\nb\n", 2)]).toEqual([1, 1, 2]);
   });
 
   it("of both ends are kept, with a count of what is left out", () => {

@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { guidesIn } from "../../../src/core/context/guides.ts";
-import { treeOf } from "../plan/plans.ts";
+import { treeOf } from "./repository.ts";
 
 const pathsOf = (files: Readonly<Record<string, string>>): string[] =>
   guidesIn(treeOf(files)).map(({ path }) => path);

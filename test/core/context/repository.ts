@@ -1,11 +1,10 @@
-// A small repository with its index, for tests of what a step is shown of it.
+// A small repository with its index, for tests of what an agent is shown of it.
 import { factsOf } from "../../../src/core/context/facts.ts";
 import { indexOf } from "../../../src/core/context/index.ts";
 import { seenAt, type Place, type Seen, type Sources } from "../../../src/core/context/look.ts";
 import { isTestPath } from "../../../src/core/redflag/paths.ts";
-import { parsePath, textAt, type Path } from "../../../src/core/tree.ts";
+import { parsePath, textAt, type Path, type Tree } from "../../../src/core/tree.ts";
 import { openSyntax } from "../../../src/syntax/open.ts";
-import { treeOf } from "../plan/plans.ts";
 
 export const syntax = await openSyntax();
 
@@ -14,6 +13,11 @@ export function pathOf(name: string): Path {
   if (path === null) throw new Error(`not a path: ${name}`);
   return path;
 }
+
+export const treeOf = (files: Readonly<Record<string, string>>): Tree =>
+  new Map(
+    Object.entries(files).map(([name, content]) => [pathOf(name), { mode: "100644", content }]),
+  );
 
 /** Every file is indexed, as the engine would. */
 export function repository(files: Readonly<Record<string, string>>): Sources {

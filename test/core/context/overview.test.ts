@@ -1,0 +1,33 @@
+// An overview holds the code and tests that an issue concerns, and little else.
+import { expect, it } from "vitest";
+import { overview } from "../../../src/core/context/overview.ts";
+import { repository } from "./repository.ts";
+import { shop, total } from "./shop.ts";
+
+it("shows the named symbol, its outline and its tests, but no benchmark", () => {
+  const { text, paths } = overview(shop, "`total` is wrong", 10_000);
+  expect(paths[0]).toBe("src/cart.js");
+  expect(text).toContain(total);
+  expect(text).toMatch(/Outline of src\/cart.js.*Tests in test\/cart.test.js.*total \d+/s);
+  expect(text).not.toMatch(/bench|step1/);
+});
+
+it("folds a long docstring visibly", () => {
+  const { text } = overview(shop, "tax is wrong", 10_000);
+  expect(text).toMatch(/Adds tax.*\[not shown: READ src\/tax.py 4-302\].*return 2/s);
+});
+
+it("shows a document that the issue names", () => {
+  expect(overview(shop, "Typo in the README", 10_000).text).toContain("Run npm.");
+});
+
+it("names source files without a matching word or a grammar", () => {
+  expect(overview(shop, "", 10_000).paths).toHaveLength(4);
+  const php = repository({ "a.php": "<?php echo 1;", "README.md": "Hello" });
+  expect(overview(php, "Hello", 10_000).paths).toEqual(["a.php"]);
+  expect(overview(repository({}), "Hello", 10_000).paths).toEqual([]);
+});
+
+it.each([0, 50, 400, 1500])("stays within %i characters", (size) => {
+  expect(overview(shop, "total, tax, step7", size).text.length).toBeLessThanOrEqual(size);
+});
