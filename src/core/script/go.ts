@@ -22,7 +22,7 @@ export function goHarness(path: Path, tree: Tree): Harness | null {
     language: "Go",
     setupExample,
     instructions: [
-      `The script is a Go main package that sees ${isCommand ? "the command's" : "exported"} names:`,
+      `The script is a Go program that sees ${isCommand ? "the command's" : "exported"} names:`,
       setupExample,
       "func main() {",
       '  show(`F("a")`, func() any { return values(F("a")) })',

@@ -5,6 +5,7 @@ import { javascriptHarness } from "./javascript.ts";
 import type { Harness } from "./language.ts";
 import { pythonHarness } from "./python.ts";
 import { rubyHarness } from "./ruby.ts";
+import { rustHarness } from "./rust.ts";
 
 export type { Harness } from "./language.ts";
 
@@ -13,6 +14,7 @@ const languages = [
   [/\.py$/u, pythonHarness],
   [/\.go$/u, goHarness],
   [/\.rb$/u, rubyHarness],
+  [/\.rs$/u, rustHarness],
 ] as const;
 
 /** The harness of the first path whose language has one, or null. A path need not exist yet. */

@@ -46,6 +46,12 @@ function clock(pid) {
   catch { return now; }
 }
 
+// A loop that allocates must be stopped before the sandbox stops the whole job.
+function isTooLarge(pid) {
+  try { return /VmRSS:\s*(\d+)/.exec(readFileSync("/proc/" + pid + "/status", "utf8"))[1] > 7e5; }
+  catch { return false; }
+}
+
 function run() {
   const child = spawn("/bin/sh", ["-c", 'exec "$@" 2>&1', "sh", ...process.argv.slice(2)], {
     env: { ...process.env, QUORUM_SKIP: "," + skipped + "," },
@@ -55,8 +61,9 @@ function run() {
   let rest = "", printed = "", noise = "";
   const timer = setInterval(() => {
     const limitMs = !open ? 20000 : timeouts < 2 ? 3000 : 1000;
-    if (clock(child.pid) - since > limitMs) late = child.kill("SIGKILL") || late;
-  }, 100);
+    if (clock(child.pid) - since < limitMs && !isTooLarge(child.pid)) return;
+    late = child.kill("SIGKILL") || late;
+  }, 50);
   const other = (text) => {
     if (!open) noise = (noise + text).slice(-8000);
     else if (printed.length < 1e6) printed = (printed + text).slice(0, 1e6);

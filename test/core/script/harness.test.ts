@@ -1,0 +1,220 @@
+// Scripts of every language run in the sandbox on tiny repositories.
+import { spawnSync } from "node:child_process";
+import { describe, expect, it, type TestContext } from "vitest";
+import { assert } from "../../../src/core/kernel.ts";
+import { harnessFor } from "../../../src/core/script/harness.ts";
+import { readRows } from "../../../src/core/script/row.ts";
+import { job, treeOf } from "../../sandbox/job.ts";
+import { finished, isolates, opened } from "../../sandbox/opened.ts";
+
+function toolchainOf(tool: string) {
+  const ask = (program: string, ...words: string[]) => {
+    const { status, stdout } = spawnSync(program, words, { encoding: "utf8" });
+    return status === 0 ? stdout.trim() : "";
+  };
+  const go = tool === "go" && ask("go", "env", "GOROOT");
+  const rust = tool === "cargo" && ask("rustc", "--print", "sysroot");
+  return { slots: 1, ...(go ? { go } : {}), ...(rust ? { rust } : {}) };
+}
+
+async function lacks(tool: string): Promise<boolean> {
+  if (!isolates) return true;
+  const sandbox = await opened(toolchainOf(tool));
+  const outcome = await sandbox.run(job(`command -v ${tool}`));
+  await sandbox.close();
+  return finished(outcome).code !== 0;
+}
+
+/** Runs the example import of the first file, then the statements, then the calls. */
+const runner =
+  (tool: string, files: Readonly<Record<string, string>>) =>
+  async (test: TestContext, statements: readonly string[], calls: readonly string[] = []) => {
+    const tree = treeOf(files);
+    const harness = harnessFor(tree, Object.keys(files));
+    assert(harness !== null, "the language has a harness");
+    const script = harness.scriptOf([harness.setupExample, ...statements].join("\n"), calls);
+    const sandbox = await opened(toolchainOf(tool));
+    test.onTestFinished(() => sandbox.close());
+    const outcome = await sandbox.run({ ...harness.job(tree, script), limitMs: 150_000 });
+    const read = readRows(finished(outcome).output);
+    return { ...read, rows: read.rows.map(({ input, result }) => `${input} → ${result}`) };
+  };
+
+const typescript = runner("node", {
+  "src/a.ts": `import { Kind, Size } from "./b"; export { Size } from "./b.js";
+export function f(n: Size) { return { n, kind: Kind.B }; }`,
+  "src/b.ts": "export enum Kind { A, B }\nexport type Size = number;",
+});
+const commonjs = runner("node", { "a.js": "let n = 0;\nmodule.exports = () => ++n;" });
+const python = runner("python3", { "src/a/__init__.py": "def f(n): return {'n': {1: 1}[n]}" });
+const ruby = runner("ruby", { "lib/a.rb": "def f(n)\n  [1 / n]\nend" });
+const go = runner("go", {
+  "a.go": "package a\nfunc F(n int) (int, error) { return 1 / n, nil }\nfunc V() {}",
+  "go.mod": "module example.test/a\ngo 1.12",
+});
+const rust = runner("cargo", {
+  "src/lib.rs": "pub fn f(n: i32) -> Option<i32> { Some(1 / n) }",
+  "Cargo.toml": '[package]\nname = "a-b"\nversion = "0.1.0"',
+});
+
+it("chooses the first path that has a harness, and keeps scripts out of the command", () => {
+  const tree = treeOf({});
+  const harness = harnessFor(tree, ["README.md", "a.d.ts", "new.py", "b.js"]);
+  expect(harness?.language).toBe("Python");
+  expect(harness?.job(tree, "a").command).toBe(harnessFor(tree, ["b/c.py"])?.job(tree, "").command);
+  expect(harnessFor(tree, ["README.md", "../a.py"])).toBeNull();
+});
+
+describe.skipIf(!isolates)("a script", { timeout: 180_000 }, async () => {
+  it("loads TypeScript, awaits in order, and survives missing imports", async (test) => {
+    const script = [
+      'import { g } from "./src/a"; import { h } from "./new";',
+      'const { k } = require("./new");',
+      'const { m } = await import("./new");',
+      "show(async () => f(1 as number));",
+      "show(() => `import a from 'b'`);",
+      'show("print", () => console.log("hi"));',
+    ];
+    const calls = ["g()", "h()", "k", "m()", "f(", "await new Map([[1n, [-0]]])"];
+    expect(await typescript(test, script, calls)).toMatchInlineSnapshot(`
+      {
+        "ended": true,
+        "noise": "Error: Cannot find module './new'
+      Error: Cannot find module './new'
+      Error: Cannot find module './new'",
+        "rows": [
+          "f(1 as number) → { n: 1, kind: 1 }",
+          "\`import a from 'b'\` → "import a from 'b'"",
+          "print → undefined, prints "hi\\n"",
+          "g() → throws TypeError: g is not a function",
+          "h() → throws Error: Cannot find module './new'",
+          "k → throws Error: Cannot find module './new'",
+          "m() → throws Error: Cannot find module './new'",
+          "f( → throws SyntaxError: Expression expected",
+          "await new Map([[1n, [-0]]]) → Map([[1n, [-0]]])",
+        ],
+      }
+    `);
+  });
+
+  it("keeps later rows and earlier effects after a loop, an exit and a crash", async (test) => {
+    const calls = ["lib()", "for (;;);", "process.exit(3)", "process.abort()", "lib()"];
+    expect(await commonjs(test, [], calls)).toMatchInlineSnapshot(`
+      {
+        "ended": true,
+        "noise": "",
+        "rows": [
+          "lib() → 1",
+          "for (;;); → did not end in time",
+          "process.exit(3) → exits with code 3",
+          "process.abort() → crashed the process",
+          "lib() #2 → 2",
+        ],
+      }
+    `);
+  });
+
+  it("reports an error outside of its rows", async (test) => {
+    expect(await commonjs(test, ["show(() => 1); nope();"])).toMatchObject({
+      rows: ["1 → 1"],
+      ended: false,
+      noise: expect.stringContaining("nope is not defined"),
+    });
+  });
+
+  it.skipIf(await lacks("python3"))("runs in Python", async (test) => {
+    const script = ["from a import g, f", "async def h(): return object()", "show(lambda: f( 1 ))"];
+    const calls = [
+      "f(0)",
+      "g()",
+      "f(",
+      "[[0] * 999 for _ in iter(int, 1)]",
+      "h()",
+      "print(1)",
+      "set('ba')",
+      "exit(2)",
+    ];
+    expect(await python(test, script, calls)).toMatchInlineSnapshot(`
+      {
+        "ended": true,
+        "noise": "script, line 2: ImportError: cannot import name 'g' from 'a' (/w/src/a/__init__.py)",
+        "rows": [
+          "f( 1 ) → {'n': 1}",
+          "f(0) → throws KeyError: 0",
+          "g() → throws NameError: name 'g' is not defined",
+          "f( → throws SyntaxError: '(' was never closed (call, line 1)",
+          "[[0] * 999 for _ in iter(int, 1)] → did not end in time",
+          "h() → object()",
+          "print(1) → None, prints "1\\n"",
+          "set('ba') → {'a', 'b'}",
+          "exit(2) → exits with code 2",
+        ],
+      }
+    `);
+  });
+
+  it.skipIf(await lacks("ruby"))("runs in Ruby", async (test) => {
+    const script = ['require "new"', "show { f(1) }"];
+    const calls = ["f(0)", "New", "exit!(2)", "Object.new", "puts 'é'"];
+    expect(await ruby(test, script, calls)).toMatchInlineSnapshot(`
+      {
+        "ended": true,
+        "noise": "cannot load such file -- new",
+        "rows": [
+          "f(1) → [1]",
+          "f(0) → throws ZeroDivisionError: divided by 0",
+          "New → throws NameError: uninitialized constant New",
+          "exit!(2) → exits with code 2",
+          "Object.new → #<Object>",
+          "puts 'é' → nil, prints "é\\n"",
+        ],
+      }
+    `);
+  });
+
+  it.skipIf(await lacks("go"))("runs in Go", async (test) => {
+    const script = [
+      'import "example.test/a/missing"',
+      "n := 1 // unused once its row is replaced",
+      'for _, s := range []string{"é"} { show("loop", func() any { return a.G(s) }) }',
+      'show("two", func() any { return a.F(1) })',
+    ];
+    const calls = ["a.F(0)", "a.G(n)", "a.F(", "a.F(1 1)", "a.V()", "os.Exit(2)", "missing.F()"];
+    expect(await go(test, script, [...calls, "&map[int]int{2: 1, 1: 2}"])).toMatchInlineSnapshot(`
+      {
+        "ended": true,
+        "noise": "no required module provides package example.test/a/missing; to add it:",
+        "rows": [
+          "loop → does not compile: undefined: a.G",
+          "two → (1, nil)",
+          "a.F(0) → panics: runtime error: integer divide by zero",
+          "a.G(n) → does not compile: undefined: a.G",
+          "a.F( → does not compile: syntax error",
+          "a.F(1 1) → does not compile: syntax error: unexpected literal 1 in argument list; possibly missing comma or )",
+          "a.V() → nil",
+          "os.Exit(2) → exits with code 2",
+          "missing.F() → does not compile: undefined: missing",
+          "&map[int]int{2: 1, 1: 2} → &{1: 2, 2: 1}",
+        ],
+      }
+    `);
+  });
+
+  it.skipIf(await lacks("cargo"))("runs in Rust", async (test) => {
+    const script = ["use a_b::{f, g};", "use std::collections::HashSet;"];
+    const calls = ["f(1)", "f(0)", 'g("é")', "std::process::exit(2)", "HashSet::from([3, 1, 2])"];
+    expect(await rust(test, script, calls)).toMatchInlineSnapshot(`
+      {
+        "ended": true,
+        "noise": "",
+        "rows": [
+          "f(1) → Some(1)",
+          "f(0) → panics: attempt to divide by zero",
+          "g("é") → does not compile: cannot find function \`g\` in this scope",
+          "std::process::exit(2) → exits with code 2",
+          "HashSet::from([3, 1, 2]) → {1, 2, 3}",
+        ],
+      }
+    `);
+  });
+});
