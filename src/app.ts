@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { machineClock, machineTurns } from "./clock.ts";
 import { no, ok, type Result } from "./core/kernel.ts";
 import { openDoor } from "./door.ts";
-import { openDesk } from "./engine/desk.ts";
+import { openAgents } from "./engine/agent/microagents.ts";
 import { githubEdge, type GithubEdge } from "./github/edge.ts";
 import type { House } from "./github/house.ts";
 import { readSettings, type GithubSettings } from "./github/settings.ts";
@@ -125,7 +125,7 @@ async function build(
   };
   const names = models.models.map((m) => m.name);
   const syntax = await openSyntax();
-  const agents = openDesk(syntax, machineTurns(), names);
+  const agents = openAgents(syntax, machineTurns(), names);
   const frame = { ports, agents, log: log.engine, pace: githubPace, models: names, seed: null };
   const { engine, house } = openHouse(frame);
   const { pushUnverified } = own;

@@ -5,7 +5,7 @@ import { Misuse, Refusal, type Values, type Verb } from "./verb.ts";
 import { machineClock } from "../clock.ts";
 import { nearest } from "../core/config/config.ts";
 import type { Sandbox } from "../core/verify/sandboxing.ts";
-import { openDesk } from "../engine/desk.ts";
+import { openAgents } from "../engine/agent/microagents.ts";
 import { alone } from "../engine/turns.ts";
 import { evaluation, toolsFor, type Wanted } from "../eval/evaluation.ts";
 import { languages } from "../eval/kits.ts";
@@ -88,7 +88,7 @@ export const verb: Verb = {
 
 async function openEvalDesk(models: readonly string[]) {
   const syntax = await openSyntax();
-  return openDesk(syntax, alone, models);
+  return openAgents(syntax, alone, models);
 }
 
 interface Opened {

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { machineClock, machineTurns } from "../clock.ts";
 import type { Pace, Started } from "../core/run/event.ts";
 import type { Sandbox } from "../core/verify/sandboxing.ts";
-import { openDesk } from "../engine/desk.ts";
+import { openAgents } from "../engine/agent/microagents.ts";
 import type { Log, Watcher } from "../engine/log.ts";
 import type { Model } from "../engine/ports.ts";
 import type { Forge } from "../forge/forge.ts";
@@ -81,7 +81,7 @@ export async function openLocalHouse(
       return edges.github.repository(ref);
     },
   };
-  const agents = openDesk(syntax, machineTurns(), work.models);
+  const agents = openAgents(syntax, machineTurns(), work.models);
   const { models, seed } = work;
   const log = hushed(terminalLog("error"), () => failed);
   const { engine, house } = openHouse({ ports, agents, log, pace: localPace, models, seed, watch });

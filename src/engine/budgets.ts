@@ -7,11 +7,8 @@ import { dayOf, untilTomorrowMs, type DayStore } from "./day-store.ts";
 import type { Owned } from "./owned.ts";
 import { Faltered, type Ports } from "./ports.ts";
 
-/** Journals from before there were such budgets do not hold them. */
-const budgetOf = (run: Run): Partial<Config["budget"]> => run.started.config.budget;
-
 interface Account {
-  readonly limit: number | null | undefined;
+  readonly limit: number | null;
   readonly spent: number;
   /** This call's share included. */
   readonly promised: number;
@@ -29,7 +26,7 @@ interface Account {
  */
 export function hold(owned: Owned, unit: number | null, call: Sum): void {
   const { run } = owned;
-  const budget = budgetOf(run);
+  const { budget } = run.started.config;
   const raise = (key: keyof Config["budget"]): string => raised(run, key);
   const tokens = (whose: string) => (limit: number, spent: number) =>
     [`${whose} budget of ${limit} tokens`, `${spent} taken`] as const;
@@ -47,7 +44,7 @@ export function hold(owned: Owned, unit: number | null, call: Sum): void {
   const promised = owned.promisedOf.get(unit) ?? call;
   const again = "`/quorum retry` gives it as much again; or ";
   within({
-    limit: budget.unitUsd == null ? null : budget.unitUsd * 1e6,
+    limit: budget.unitUsd === null ? null : budget.unitUsd * 1e6,
     spent: state.spend.microUsd,
     promised: promised.microUsd,
     call: call.microUsd,
@@ -76,7 +73,7 @@ export function raised({ started }: Run, key: keyof Config["budget"]): string {
 }
 
 function within({ limit, spent, promised, call, unit, words, remedy }: Account): void {
-  if (limit == null || spent + promised <= limit) return;
+  if (limit === null || spent + promised <= limit) return;
   const [name, sum] = words(limit, spent);
   throw short(promised - call >= 1, name, sum, remedy, unit);
 }
@@ -114,7 +111,7 @@ export const usd = (microUsd: number): string => (microUsd / 1e6).toFixed(2);
  */
 export function reserveDay(owned: Owned, most: Sum, ports: Ports): (taken: Sum) => void {
   const { run, promised } = owned;
-  const { repositoryDayUsd = null, repositoryDayTokens = null } = budgetOf(run);
+  const { repositoryDayUsd, repositoryDayTokens } = run.started.config.budget;
   const money = setAside(run, ports, {
     unit: "microUsd",
     most: Math.ceil(most.microUsd),

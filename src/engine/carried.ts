@@ -1,9 +1,6 @@
 // What a child run changed, carried onto the parent's line as it stands now: exactly or not at all.
 import { no, ok, type Result } from "../core/kernel.ts";
-import { isChild } from "../core/plan/plan.ts";
-import { isTestPath } from "../core/redflag/paths.ts";
-import type { Run } from "../core/run/state.ts";
-import type { Change, Entry, Path, Tree } from "../core/tree.ts";
+import type { Change, Entry, Tree } from "../core/tree.ts";
 
 type Same = (a: Entry, b: Entry) => boolean;
 
@@ -30,12 +27,4 @@ export function carried(
     changes.push({ path, entry: after ?? null });
   }
   return ok(changes);
-}
-
-/** The test files that a unit's elected steps wrote; of a child, that its units' steps did. */
-export function electedTests(run: Run, i: number, changes: readonly Change[]): readonly Path[] {
-  const unit = run.plan.units[i];
-  if (unit === undefined) return [];
-  if (isChild(unit)) return changes.map(({ path }) => path).filter(isTestPath);
-  return unit.steps.filter((s) => s.kind === "test").map((s) => s.target.path);
 }

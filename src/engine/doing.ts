@@ -1,7 +1,9 @@
 // Does one action and says what became of it as events; the loop records them.
 import type { Action } from "../core/run/action.ts";
 import type { Event } from "../core/run/event.ts";
+import { checksClasses } from "../core/run/units.ts";
 import type { Agents } from "./agents.ts";
+import { openBenches } from "./bench.ts";
 import { isOfChild, ofChild, type Runs } from "./children.ts";
 import { lineElsewhere } from "./displaced.ts";
 import type { Owned } from "./owned.ts";
@@ -13,25 +15,33 @@ import { openVerifier } from "./verify.ts";
 
 /** The function that does an action. It throws Faltered when the world falters, never retries. */
 export function openDoing(ports: Ports, agents: Agents, purse: Purse, runs: Runs) {
-  const trees = openTrees(ports, agents);
-  const { verify, measure, measureLine, probe, rehearse } = openVerifier(ports, agents, trees);
+  const trees = openTrees(ports);
+  const benchOf = openBenches(ports.sandbox);
+  const { verify, measure, measureLine, rehearse } = openVerifier(ports, trees);
 
   return async (owned: Owned, action: Action): Promise<readonly Event[]> => {
     const { run } = owned;
     const now = (): number => ports.clock.now();
     if (isOfChild(action)) return ofChild(action, owned, ports, runs);
+    const bench = benchOf(run, () => purse.charge(owned, { kind: "tested", at: now() }));
     switch (action.kind) {
-      case "sample":
-        return draw(action, owned, ports, agents, trees, purse);
-      case "survey": {
-        const { of } = action;
-        const tree = await trees.at(run, run.started.base.head);
-        return [{ kind: "surveyed", at: now(), of, ...(await agents.survey(run, of, tree)) }];
+      case "sample": {
+        const tree = await trees.at(run, action.onto);
+        const place = { run, tree, bench: checksClasses(run) ? bench : null };
+        return draw(action, place, owned, ports, agents, purse);
+      }
+      case "observe": {
+        const { unit, attempt, onto } = action;
+        const observation = await agents.observe(action, {
+          run,
+          tree: await trees.at(run, onto),
+          bench,
+        });
+        return [{ kind: "observed", at: now(), unit, attempt, observation }];
       }
       case "verify": {
-        const said = await verify(action, run);
-        const { unit, attempt, step, class: of, onto } = action;
-        return [{ kind: "verified", at: now(), unit, attempt, step, class: of, onto, ...said }];
+        const said = await verify(action, run, bench);
+        return [{ ...action, kind: "verified", at: now(), ...said }];
       }
       case "measure": {
         const { unit, attempt, onto } = action;
@@ -47,13 +57,8 @@ export function openDoing(ports: Ports, agents: Agents, purse: Purse, runs: Runs
         const found = await measureLine(action, run);
         return [{ kind: "lineMeasured", at: now(), head, found }];
       }
-      case "probe": {
-        const { unit, attempt, step, n } = action;
-        const found = await probe(action, run);
-        return [{ kind: "probed", at: now(), unit, attempt, step, n, ...found }];
-      }
       case "rehearse": {
-        const said = await rehearse(run);
+        const said = await rehearse(run, bench);
         return [{ kind: "rehearsed", at: now(), ...said }];
       }
       case "look":

@@ -11,7 +11,7 @@ import { openDoing } from "./doing.ts";
 import { failure } from "./failure.ts";
 import { fold } from "./fold.ts";
 import type { Log, Watcher } from "./log.ts";
-import { dueNow, joined, mark, own, type Owned } from "./owned.ts";
+import { dueNow, mark, own, type Owned } from "./owned.ts";
 import type { Ports } from "./ports.ts";
 import { steady } from "./steady.ts";
 import { notRecorded, openStore } from "./store.ts";
@@ -62,7 +62,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   function drain(owned: Owned): boolean {
     owned.draining = false;
     if (runs.get(owned.run.started.run) !== owned) return false;
-    const events = joined(owned.run, owned.noted);
+    const events = owned.noted;
     owned.noted = [];
     if (events.length > 0 && !append(owned, events)) return false;
     unlessBroken(owned, () => {
@@ -185,6 +185,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
       if (!drain(owned)) throw notRecorded();
     },
     charge: note,
+    pays: (owned: Owned) => !stopping && runs.get(owned.run.started.run) === owned,
     ended: ended.signal,
   };
   const doing = openDoing(ports, agents, purse, { start, read, tell });
@@ -199,7 +200,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
       owned.allDirty = true;
     }
     for (const event of events) note(owned, event);
-    if (events.length === 0) setTimer(owned, clock.now() + 1);
+    if (events.length === 0 && !stopping) setTimer(owned, clock.now() + 1);
   }
 
   /** Ours, or taken up from the journal: then what was under way before is unknown. */

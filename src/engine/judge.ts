@@ -1,10 +1,8 @@
 // One verification from trees to a verdict: base and candidate run, compared by names, and doubted.
 import { baselineOf, steadyBaseline, type Baseline } from "../core/verify/baseline.ts";
 import { controlTree, seesFailure, type Ran } from "../core/verify/control.ts";
-import { behaviourOf, failedAlone, unsteady, type Doubt } from "../core/verify/doubt.ts";
+import { casesOf, retiredIn, tailOf } from "../core/verify/cases.ts";
 import { protect } from "../core/verify/protect.ts";
-import { redFirst, type Expected } from "../core/verify/red-first.ts";
-import { statusesOf } from "../core/verify/names.ts";
 import { readReport } from "../core/verify/report.ts";
 import type { SandboxOutcome } from "../core/verify/sandboxing.ts";
 import { endWords, unnamed } from "../core/verify/unnamed.ts";
@@ -16,10 +14,10 @@ export interface Candidate {
   readonly base: Tree;
   /** The base with the texts that are judged. */
   readonly tree: Tree;
-  /** Paths that the unit's test steps write, and full names of the tests that they hold. */
+  /** Paths that the unit's test author wrote, and names of new tests that must run. */
   readonly elected: { readonly paths: readonly Path[]; readonly names: readonly string[] };
-  /** What tests that come before their code must show; null where the code is there. */
-  readonly first: Omit<Expected, "names"> | null;
+  /** Existing tests that the brief lets the elected ones replace. */
+  readonly outdated: readonly string[];
   /** How often its own tests must pass before they are trusted; at least 1. */
   readonly runs: number;
 }
@@ -30,8 +28,6 @@ export type Tests = (tree: Tree, time: number) => Promise<SandboxOutcome>;
 export type Said = Pick<EventOf<"verified">, "verdict" | "because" | "tests">;
 
 export interface Judged extends Said {
-  /** With `failed`: what speaks against the tests that were elected. */
-  readonly doubt?: Doubt;
   /** With `passed`: its own new tests, and in how many runs each of them passed. */
   readonly own?: NonNullable<EventOf<"verified">["own"]>;
 }
@@ -50,7 +46,7 @@ export const said = (verdict: Said["verdict"], because: string, tests: number): 
  * elected tests must come to the same in every further run of the same tree.
  */
 export async function judge(candidate: Candidate, tests: Tests): Promise<Judged> {
-  const { base, first } = candidate;
+  const { base } = candidate;
   const { tree, restored } = protect(base, candidate.tree, candidate.elected.paths);
   const before = await attempt(tests, base, 1);
   if (before.kind !== "ran") return said("inconclusive", `on the base, ${before.because}`, 0);
@@ -58,24 +54,23 @@ export async function judge(candidate: Candidate, tests: Tests): Promise<Judged>
   if (after.kind === "limit") return said("failed", after.because, 0);
   if (after.kind === "unavailable") return said("inconclusive", after.because, 0);
   let baseline = baselineOf(before.ran);
-  let result = compared(candidate, baseline, before, after);
+  let result = compared(candidate, baseline, after);
   if (result.kind !== "passed" && baseline.complete) {
     const again = await attempt(tests, base, 2);
     if (again.kind !== "ran") return said("inconclusive", `on the base, ${again.because}`, 0);
     baseline = steadyBaseline(before.ran, again.ran);
-    result = compared(candidate, baseline, before, after);
+    result = compared(candidate, baseline, after);
   }
   if (restored.length > 0) return touched(restored, result, after);
-  const { names } = candidate.elected;
-  const fresh = names.filter((name) => statusesOf(before.ran.tests, name).length === 0);
-  if (first === null) {
-    const doubt = await doubtOf({ ...candidate, tree, after, fresh, baseline, result }, tests);
-    if (doubt !== null) return doubt;
-  }
   if (result.kind !== "passed") return refused(result, baseline, after);
-  if (first !== null) {
-    const words = `its tests fail without the code${flakyWords(baseline)}`;
-    return said("passed", words, after.ran.tests.size);
+  const { fresh } = casesOf(baseline, after.ran);
+  for (let time = 2; fresh.length > 0 && time <= candidate.runs; time += 1) {
+    const next = await attempt(tests, tree, time);
+    if (next.kind !== "ran") return said("inconclusive", `in run ${time}, ${next.because}`, 0);
+    const differing = fresh.filter((name) => next.ran.tests.get(name) !== "passed");
+    if (differing.length === 0) continue;
+    const because = `runs of the same tree differ in its own tests: ${listed(differing)}`;
+    return said("failed", because, after.ran.tests.size);
   }
   const all = await doubted(base, tree, { before, after, baseline }, tests);
   const own = {
@@ -87,54 +82,9 @@ export async function judge(candidate: Candidate, tests: Tests): Promise<Judged>
 
 const namesMax = 60;
 
-/** Runs of new tests that alone fail: are they red each time? */
-const redRuns = 2;
-
-interface Compared extends Pick<Candidate, "tree" | "runs"> {
-  /** The first run of the tree. */
-  readonly after: Attempt;
-  /** Names of the tests that the base does not have. */
-  readonly fresh: readonly string[];
-  readonly baseline: Baseline;
-  readonly result: Verdict;
-}
-
-/**
- * What speaks against the unit's own new tests: further runs of the same tree in which they come to
- * something else, or that they alone fail. Null where they are to be trusted as they stand.
- */
-async function doubtOf(compared: Compared, tests: Tests): Promise<Judged | null> {
-  const { tree, after, fresh, baseline, result } = compared;
-  if (result.kind === "inconclusive") return null;
-  const passed = result.kind === "passed";
-  const own = passed ? fresh : failedAlone(baseline, after.ran, fresh);
-  if (own.length === 0) return null;
-  const behaviour = behaviourOf(after.output);
-  const runs = passed ? compared.runs : redRuns;
-  for (let time = 2; time <= runs; time += 1) {
-    const next = await attempt(tests, tree, time);
-    if (next.kind !== "ran") return said("inconclusive", `in run ${time}, ${next.because}`, 0);
-    const differing = unsteady(after.ran, next.ran, own).slice(0, namesMax);
-    if (differing.length === 0) continue;
-    const because = `runs of the same tree differ in its own tests: ${listed(differing)}`;
-    const doubt = { kind: "unstable", tests: differing, behaviour } as const;
-    return { ...said("failed", because, after.ran.tests.size), doubt };
-  }
-  if (passed) return null;
-  const doubt = { kind: "contradicted", tests: own.slice(0, namesMax), behaviour } as const;
-  return { ...refused(result, baseline, after), doubt };
-}
-
-function compared(
-  { elected, first }: Candidate,
-  base: Baseline,
-  before: Attempt,
-  { ran, output }: Attempt,
-): Verdict {
-  const { names } = elected;
-  if (first === null) return verdict(base, ran, names);
-  const known = { ...base, output: before.output };
-  return redFirst(known, { ...ran, output }, { ...first, names });
+function compared({ elected, outdated }: Candidate, base: Baseline, { ran }: Attempt): Verdict {
+  const retired = elected.paths.length === 0 ? [] : retiredIn(base, ran, outdated);
+  return verdict(base, ran, elected.names, retired);
 }
 
 export type Rehearsed =
@@ -201,19 +151,8 @@ type Refusal = Exclude<Verdict, { readonly kind: "passed" }>;
 function refused(result: Refusal, base: Baseline, { ran, output }: Attempt): Said {
   const because = result.because + flakyWords(base);
   return result.kind === "failed"
-    ? said("failed", `${because}\n${tail(output)}`, ran.tests.size)
+    ? said("failed", `${because}\n${tailOf(output, 1200)}`, ran.tests.size)
     : said("inconclusive", because, ran.tests.size);
-}
-
-const tailChars = 1200;
-const ownFrame = /^\s+at .*(?:node:internal|[/\\]node_modules[/\\])/;
-
-/** Its last whole lines, without the runner's own stack frames. */
-function tail(output: string): string {
-  const lines = output.split("\n").filter((line) => !ownFrame.test(line));
-  let chars = 0;
-  const from = lines.findLastIndex((line) => (chars += line.length + 1) > tailChars);
-  return lines.slice(from + 1).join("\n") || output.slice(-tailChars);
 }
 
 /** What is judged must be what is pushed: a change of protected files never passes. */

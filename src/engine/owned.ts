@@ -1,13 +1,12 @@
 // One run in the hands of this process: its fold, what is in flight, and what is still to be
 // looked at.
 import type { Instant } from "../core/kernel.ts";
-import { isLook, laneOf, pollKey, unitOf, type Due } from "../core/run/action.ts";
-import { mayReplace, type Candidate } from "../core/run/election.ts";
-import type { Event, EventOf, Vote } from "../core/run/event.ts";
+import type { Answered } from "../core/agent/reply.ts";
+import { isLook, laneOf, type Due } from "../core/run/action.ts";
+import type { Event } from "../core/run/event.ts";
 import { dueIn, type Place } from "../core/run/next.ts";
 import type { Sum } from "../core/run/spend.ts";
 import type { Run } from "../core/run/state.ts";
-import { at } from "../core/vector.ts";
 import type { Version } from "./ports.ts";
 
 export interface Owned {
@@ -17,6 +16,8 @@ export interface Owned {
   readonly inFlight: Set<string>;
   /** Samples in flight; bounded by the run's limit. */
   sampling: number;
+  /** Replies of unfinished samples: by the key of the action, then by the digest of the prompt. */
+  readonly replies: Map<string, Map<string, Answered>>;
   /** What samples may take that are in flight or not yet folded. */
   promised: Sum;
   /** The same for each unit that has samples under way. */
@@ -45,6 +46,7 @@ export function own(run: Run, version: Version): Owned {
     version,
     inFlight: new Set(),
     sampling: 0,
+    replies: new Map(),
     promised: { microUsd: 0, tokens: 0 },
     promisedOf: new Map(),
     covered: null,
@@ -108,76 +110,10 @@ export function dueNow(owned: Owned, now: Instant) {
  * own unit's), and money that is spent now and no longer promised.
  */
 export function mark(owned: Owned, event: Event, before: Run): void {
-  if (event.kind === "sampled") {
-    promise(owned, unitOf(event.poll), { microUsd: -event.microUsd, tokens: -event.tokens });
-  }
-  const quiet = owned.run.revision === before.revision && owned.run.phase === before.phase;
-  if (quiet && event.kind === "sampled" && event.poll.kind === "step") {
-    owned.dirty.add(event.poll.unit);
-  } else owned.allDirty = true;
-}
-
-/**
- * Joins the samples of one turn that belong to one poll into one event, and leaves a class's text
- * only with its first vote, and with those that bring a spelling of a lower number than is known: a
- * million votes are mostly repetitions.
- */
-export function joined(run: Run, events: readonly Event[]): readonly Event[] {
-  if (events.length === 1 && events[0]?.kind !== "sampled") return events;
-  const out: Event[] = [];
-  const open = new Map<string, { readonly event: EventOf<"sampled">; readonly votes: Vote[] }>();
-  for (const event of events) {
-    if (event.kind !== "sampled") {
-      out.push(event);
-      continue;
-    }
-    const key = pollKey(event.poll);
-    const known = open.get(key);
-    if (known) {
-      known.votes.push(...event.votes);
-      Object.assign(known.event, {
-        microUsd: known.event.microUsd + event.microUsd,
-        tokens: known.event.tokens + event.tokens,
-      });
-      continue;
-    }
-    const votes = [...event.votes];
-    const copy = { ...event, votes };
-    open.set(key, { event: copy, votes });
-    out.push(copy);
-  }
-  for (const { event, votes } of open.values()) shorten(run, event, votes);
-  return out;
-}
-
-function shorten(run: Run, event: EventOf<"sampled">, votes: Vote[]): void {
-  votes.sort((a, b) => a.n - b.n);
-  const known = candidatesIn(run, event);
-  const seen = new Set<string>();
-  votes.forEach((vote, i) => {
-    if ("spoiled" in vote) return;
-    const { n, class: name, model } = vote;
-    const by = model === undefined ? {} : { model };
-    const before = known.find((c) => c.class === name);
-    if (seen.has(name) || (before && !mayReplace(before, n))) votes[i] = { n, class: name, ...by };
-    seen.add(name);
-  });
-}
-
-function candidatesIn(run: Run, event: EventOf<"sampled">): readonly Candidate[] {
-  const { poll } = event;
-  if (poll.kind === "step") {
-    const state = at(run.units, poll.unit);
-    if (state?.phase.kind !== "voting" || state.phase.step !== poll.step) return [];
-    const { election, runoff } = state.phase;
-    const counted = poll.part === "probe" ? runoff?.probes : election;
-    return counted?.candidates ?? [];
-  }
-  if (poll.kind !== "locate" && poll.unit !== undefined) {
-    const phase = at(run.units, poll.unit.index)?.phase;
-    return phase?.kind === "replanning" ? phase.choice.election.candidates : [];
-  }
-  const { phase } = run;
-  if (phase.kind === "locating") return phase.election.candidates;
-  return phase.kind === "choosing" ? phase.choice.election.candidates : [];
+  if (event.kind === "called") {
+    const tokens = event.inputTokens + event.outputTokens;
+    promise(owned, event.unit, { microUsd: -event.microUsd, tokens: -tokens });
+  } else if (event.kind === "answered" && owned.run.revision === before.revision) {
+    owned.dirty.add(event.unit ?? "run");
+  } else if (event.kind !== "tested") owned.allDirty = true;
 }

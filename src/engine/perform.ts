@@ -5,7 +5,7 @@ import type { Action } from "../core/run/action.ts";
 import type { Event } from "../core/run/event.ts";
 import { branchOf } from "../core/run/children.ts";
 import { lineBranch, statusMarker, gateCheckId } from "../core/run/names.ts";
-import { verdictOf } from "../core/run/verdict.ts";
+import { demandsCi, verdictOf } from "../core/run/verdict.ts";
 import type { Run } from "../core/run/state.ts";
 import { commitMessage } from "../core/report/commit.ts";
 import { finalPull, unitPull } from "../core/report/pull.ts";
@@ -16,7 +16,7 @@ import { displaced, lineElsewhere, missingLine } from "./displaced.ts";
 import { Faltered, type Ports, type PullState, type Repository } from "./ports.ts";
 import type { Trees } from "./trees.ts";
 
-type Inside = "sample" | "survey" | "verify" | "measure" | "measureLine" | "probe" | "rehearse";
+type Inside = "sample" | "observe" | "verify" | "measure" | "measureLine" | "rehearse";
 type OfChild = "openChild" | "startChild" | "lookChild" | "tellChild" | "closeChild";
 export type Outside = Exclude<Action, { readonly kind: Inside | OfChild }>;
 
@@ -66,7 +66,7 @@ type Now = () => number;
 
 async function openLine(action: Of<"openLine">, run: Run, github: Repository, now: Now) {
   const { base, config } = run.started;
-  if (config.merge.into === "base") {
+  if (run.single || config.merge.into === "base") {
     const head = await github.head(base.branch);
     if (head === null) throw gone(base.branch);
     return [{ kind: "lineOpened", at: now(), head } as const];
@@ -97,8 +97,7 @@ async function push(
   const line = await github.head(run.line.name);
   if (line === null) return [missingLine(run, now())];
   if (!run.line.heads.includes(line)) return [{ kind: "lineMoved", at: now(), head: line }];
-  const written = { attempt, texts: state.phase.won };
-  const built = await trees.built(run, unit, written, onto);
+  const built = await trees.built(run, unit, onto);
   const before = state.pull === null ? null : await github.pull(state.pull);
   if (before?.state === "merged") return adopted(run, unit, before, github, now);
   if (!built.ok) {
@@ -155,7 +154,7 @@ async function look(action: Of<"look">, run: Run, github: Repository, now: Now):
     return [{ ...moved, because: "branch moved", detail, head: pull.head }];
   }
   const ci = readCi(await github.checks(head), run.started.config.checks.required);
-  const demanded = run.started.ciRoute === "units";
+  const demanded = demandsCi(run);
   return [
     {
       kind: "looked",

@@ -1,58 +1,81 @@
-// Drawing one sample: money set aside first, then the model, then the opened vote.
-import type { Usage } from "../core/agent/prompt.ts";
-import type { Sha } from "../core/kernel.ts";
-import type { EventOf, Poll, Vote } from "../core/run/event.ts";
-import { unitOf, type Action } from "../core/run/action.ts";
-import { modelOf } from "../core/run/origin.ts";
+// Drawing one sample: a conversation in which money is set aside before each model call.
+import type { Prompt, Usage } from "../core/agent/prompt.ts";
+import type { Answered } from "../core/agent/reply.ts";
+import { digest } from "../core/digest.ts";
+import { keyOf, type ActionOf } from "../core/run/action.ts";
+import type { Event } from "../core/run/event.ts";
+import { dueIn } from "../core/run/next.ts";
 import type { Sum } from "../core/run/spend.ts";
-import type { Run } from "../core/run/state.ts";
-import { at } from "../core/vector.ts";
-import type { Agents, Question } from "./agents.ts";
+import { tooLong, type Agents, type Workplace } from "./agents.ts";
 import { hold, raised, reserveDay, short, usd } from "./budgets.ts";
+import { drawFor, type Drawn } from "./draws.ts";
 import { promise, type Owned } from "./owned.ts";
 import { Faltered, type Ports } from "./ports.ts";
-import { tokensMax } from "./tokens.ts";
-import type { Trees } from "./trees.ts";
+import { messagesOf, tokensMax } from "./tokens.ts";
 
-export type Sampling = Extract<Action, { readonly kind: "sample" }>;
-
-/** Samples that one reservation pays for, so that not every call waits for a flush. */
+/** Calls that one reservation pays for, so that not every call waits for a flush. */
 const blockCalls = 32;
-const nothing: Seen = { tree: new Map() };
 
 /** The run's money in the loop's hands: it records what is set aside and what is gone. */
 export interface Purse {
   /** Sets money aside durably before a call may spend it; appends the event. */
   reserve(owned: Owned, microUsd: number): void;
-  /** Records what a call may have cost that brought no answer. */
-  charge(owned: Owned, lost: EventOf<"sampled">): void;
+  /** Records what an action has taken while it is still under way. */
+  charge(owned: Owned, event: Event): void;
+  /** False once the process is stopping or has lost the run: no further call is made for it. */
+  pays(owned: Owned): boolean;
   /** Aborted when the process ends and waits for answers no longer. */
   readonly ended: AbortSignal;
 }
 
+/** Ends a conversation whose sample nobody waits for any more. */
+class Unwanted extends Error {}
+
 /**
- * Draws and opens one sample; none once the process has ended: then no call is made any more, and
- * what one under way may have cost is charged, as the model says; where it says nothing in time,
- * only the day's accounts keep it. Throws Faltered when the model said nothing, lasting when the
- * run's money is used up: then nothing was called.
+ * Draws one sample; none where the run or the process stopped meanwhile. Throws Faltered when the
+ * model said nothing, lasting when the run's money is used up. Replies are kept in memory until the
+ * sample is done, so that a retry goes on where the conversation was.
  */
 export async function draw(
-  action: Sampling,
+  action: ActionOf<"sample">,
+  place: Workplace,
   owned: Owned,
   ports: Ports,
   agents: Agents,
-  trees: Trees,
   purse: Purse,
-): Promise<readonly EventOf<"sampled">[]> {
-  const { poll, n } = action;
-  const { run } = owned;
-  const seen = run.started.repository === null ? nothing : await treesFor(run, poll, trees);
-  const question: Question = { run, poll, n, ...seen };
-  const prompt = await agents.prompt(question);
-  const how = agents.draw(question);
+): Promise<readonly Event[]> {
+  const { unit, attempt, task } = action;
+  const key = keyOf(action);
+  const drawn = drawFor(place.run, action, agents.models);
+  const replies = owned.replies.get(key) ?? new Map<string, Answered>();
+  owned.replies.set(key, replies);
+  try {
+    const answer = await agents.sample(action, place, async (prompt) => {
+      const wanted = dueIn(owned.run, unit ?? "run").some((one) => one.key === key);
+      if (!wanted || !purse.pays(owned)) throw new Unwanted();
+      const asked = digest(JSON.stringify([drawn.model, messagesOf(prompt)]));
+      const reply = replies.get(asked) ?? (await call(prompt, drawn, unit, owned, ports, purse));
+      replies.set(asked, reply);
+      return reply;
+    });
+    owned.replies.delete(key);
+    const sample = { role: task.role, round: task.round, n: task.n, model: drawn.model, answer };
+    return [{ kind: "answered", at: ports.clock.now(), unit, attempt, sample }];
+  } catch (error) {
+    if (error instanceof Unwanted) return [];
+    throw error;
+  }
+}
+
+async function call(
+  prompt: Prompt,
+  { how, model }: Drawn,
+  unit: number | null,
+  owned: Owned,
+  ports: Ports,
+  purse: Purse,
+): Promise<Answered> {
   const { ended } = purse;
-  if (ended.aborted) return [];
-  const unit = unitOf(poll);
   const most = { microUsd: ports.model.costMax(prompt, how), tokens: tokensMax(prompt) };
   promise(owned, unit, most);
   let taken: Sum = { microUsd: 0, tokens: 0 };
@@ -64,22 +87,17 @@ export async function draw(
       cover(owned, most.microUsd, purse);
       await (owned.covered ??= ports.journal.flush());
     }
-    if (ended.aborted) return [];
+    if (ended.aborted) throw new Unwanted();
     const sample = await ports.model.sample(prompt, how, ended);
-    if (sample.kind === "faltered") {
-      const { usage, retryAfterMs, lasting = false } = sample;
-      if (usage) {
-        taken = sumOf(usage);
-        purse.charge(owned, { kind: "sampled", at: ports.clock.now(), poll, votes: [], ...taken });
-      }
-      if (ended.aborted) return [];
-      const model = how.standIn ?? modelOf(run.started, n);
-      throw new Faltered(sample.because, { outcome: "none", retryAfterMs, lasting, model });
+    if (sample.usage) {
+      taken = sumOf(sample.usage);
+      purse.charge(owned, { kind: "called", at: ports.clock.now(), unit, ...sample.usage });
     }
-    const opened: Vote = agents.open(question, prompt, sample);
-    const vote = how.standIn === undefined ? opened : { ...opened, model: how.standIn };
-    taken = sumOf(sample.usage);
-    return [{ kind: "sampled", at: ports.clock.now(), poll, votes: [vote], ...taken }];
+    if (sample.kind !== "faltered") return sample;
+    if (ended.aborted) throw new Unwanted();
+    const { because, retryAfterMs, lasting = false } = sample;
+    const cause = sample.tooLong ? tooLong : undefined;
+    throw new Faltered(because, { outcome: "none", retryAfterMs, lasting, model, cause });
   } finally {
     promise(owned, unit, {
       microUsd: taken.microUsd - most.microUsd,
@@ -115,25 +133,4 @@ function cover(owned: Owned, cost: number, purse: Purse): void {
   }
   owned.covered = null;
   purse.reserve(owned, Math.max(lacking, Math.min(left, cost * blockCalls)));
-}
-
-type Seen = Pick<Question, "tree" | "base">;
-
-/** A unit is planned anew on what was merged meanwhile; whatever comes first, on the base. */
-function headFor({ started, line }: Run, poll: Poll): Sha {
-  const anew = (poll.kind === "propose" || poll.kind === "choose") && poll.unit !== undefined;
-  return (anew ? line.head : null) ?? started.base.head;
-}
-
-/** What a question is asked on. */
-async function treesFor(run: Run, poll: Poll, trees: Trees): Promise<Seen> {
-  if (poll.kind !== "step") return { tree: await trees.at(run, headFor(run, poll)) };
-  const state = at(run.units, poll.unit);
-  if (state?.phase.kind !== "voting") return nothing;
-  const { onto, won } = state.phase;
-  const base = await trees.at(run, onto);
-  if (won.length === 0) return { tree: base };
-  const built = await trees.built(run, poll.unit, { attempt: poll.attempt, texts: won }, onto);
-  if (!built.ok) throw new Error(`A bug in Quorum: winners do not apply: ${built.error}`);
-  return { tree: built.value.tree, base };
 }

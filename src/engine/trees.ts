@@ -2,11 +2,10 @@
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { no, ok, type Result, type Sha } from "../core/kernel.ts";
-import { isChild } from "../core/plan/plan.ts";
 import { at } from "../core/vector.ts";
 import { withChanges, type Change, type Entry, type Tree } from "../core/tree.ts";
 import type { Run } from "../core/run/state.ts";
-import type { Agents, Written } from "./agents.ts";
+import { applyEdits } from "../core/patch/apply.ts";
 import { carried } from "./carried.ts";
 import type { Ports } from "./ports.ts";
 
@@ -15,19 +14,17 @@ const treesMax = 6;
 export interface Trees {
   /** The whole tree at a commit of the run's repository. */
   at(run: Run, commit: Sha): Promise<Tree>;
-  /** The tree at a commit after a unit's texts, with the changes; an error when they do not fit. */
+  /** The tree at a commit after a unit's edits, with the changes; an error when they do not fit. */
   built(
     run: Run,
     unit: number,
-    written: Written,
     onto: Sha,
   ): Promise<Result<{ readonly tree: Tree; readonly changes: readonly Change[] }, string>>;
 }
 
 /** Keeps the last few trees; concurrent readers of one commit share one request. */
-export function openTrees(ports: Ports, agents: Agents): Trees {
+export function openTrees(ports: Ports): Trees {
   const kept = new Map<string, Promise<Tree>>();
-  const built = new WeakMap<Tree, Map<string, Built>>();
 
   const trees: Trees = {
     at(run, commit) {
@@ -49,25 +46,18 @@ export function openTrees(ports: Ports, agents: Agents): Trees {
       }
       return tree;
     },
-    async built(run, unit, written, onto) {
+    async built(run, unit, onto) {
       const base = await trees.at(run, onto);
-      const cache = built.get(base) ?? new Map<string, Built>();
-      built.set(base, cache);
-      const key = builtKey(run, unit, written);
-      const known = cache.get(key);
-      if (known) return known;
-      const planned = run.plan.units[unit];
-      const changes =
-        planned && isChild(planned)
-          ? await madeByChild(run, unit, base)
-          : agents.apply(run, unit, written, base);
-      const result: Built = changes.ok
-        ? ok({ tree: withChanges(base, changes.value), changes: changes.value })
-        : no(changes.error);
-      cache.set(key, result);
-      return result;
+      const phase = at(run.units, unit)?.phase;
+      const won = phase?.kind === "elected" ? phase.won : null;
+      const changes = won
+        ? applyEdits(base, [...won.code, ...won.tests])
+        : await madeByChild(run, unit, base);
+      if (!changes.ok) return changes;
+      return ok({ tree: withChanges(base, changes.value), changes: changes.value });
     },
   };
+
   async function madeByChild(run: Run, unit: number, onto: Tree) {
     const child = at(run.units, unit)?.child;
     const head = child?.view?.head ?? null;
@@ -77,13 +67,6 @@ export function openTrees(ports: Ports, agents: Agents): Trees {
   }
 
   return trees;
-}
-
-type Built = Result<{ readonly tree: Tree; readonly changes: readonly Change[] }, string>;
-
-function builtKey(run: Run, unit: number, written: Written): string {
-  const parts = written.texts.map((t) => `${t.n}:${t.text.length}:${t.text}`);
-  return `${run.started.run}|${unit}|${written.attempt}|${parts.join("|")}`;
 }
 
 /** Digests of files, kept while a tree holds them: a patched tree shares most with its base. */

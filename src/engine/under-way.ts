@@ -12,11 +12,10 @@ const graceMs = 1000;
 /** What the next process does again: nothing outside knows of it, and its money is set aside. */
 const repeatable: ReadonlySet<Action["kind"]> = new Set([
   "sample",
-  "survey",
+  "observe",
   "verify",
   "measure",
   "measureLine",
-  "probe",
   "rehearse",
 ]);
 

@@ -4,7 +4,7 @@ import type { Draw, Prompt } from "../core/agent/prompt.ts";
 import { systemText } from "../core/agent/style.ts";
 import { assert, no, ok, type Result } from "../core/kernel.ts";
 import { formatInstructions, readEdit } from "../core/patch/format.ts";
-import type { Step } from "../core/plan/plan.ts";
+import type { Step } from "../core/brief/plan.ts";
 import { parsePath } from "../core/tree.ts";
 import type { Model } from "../engine/ports.ts";
 import { redacted } from "./redact.ts";

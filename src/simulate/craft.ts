@@ -3,7 +3,7 @@
 import { assert, no, ok } from "../core/kernel.ts";
 import { parsePath, textAt, type Change, type Tree } from "../core/tree.ts";
 import type { Draw, Prompt, Sample } from "../core/agent/prompt.ts";
-import type { Plan, Unit } from "../core/plan/plan.ts";
+import type { Plan, Unit } from "../core/brief/plan.ts";
 import { pollKey } from "../core/run/action.ts";
 import type { Vote } from "../core/run/event.ts";
 import type { Run } from "../core/run/state.ts";

@@ -2,7 +2,7 @@
 import { assert, sha } from "../core/kernel.ts";
 import { parsePath } from "../core/tree.ts";
 import { defaultConfig, type Config } from "../core/config/config.ts";
-import type { Plan, Unit } from "../core/plan/plan.ts";
+import type { Plan, Unit } from "../core/brief/plan.ts";
 import type { Started } from "../core/run/event.ts";
 import { parseRunId } from "../core/run/names.ts";
 

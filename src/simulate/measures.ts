@@ -1,6 +1,6 @@
 // Worlds whose issue asks for a number: the unit that completes it shows it, and on the finished
 // line it is missed now and then, as if a later unit had broken it.
-import type { Plan } from "../core/plan/plan.ts";
+import type { Plan } from "../core/brief/plan.ts";
 import { awaitsPass } from "../core/run/line-measures.ts";
 import type { Run } from "../core/run/state.ts";
 import type { Tree } from "../core/tree.ts";

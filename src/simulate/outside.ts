@@ -1,7 +1,7 @@
 // What happens to a simulated world from outside: webhooks, CI, people, crashes, sweeps.
 import { assert, type Sha } from "../core/kernel.ts";
 import { parsePath, withChanges } from "../core/tree.ts";
-import type { Plan } from "../core/plan/plan.ts";
+import type { Plan } from "../core/brief/plan.ts";
 import { stuckUnits } from "../core/run/next.ts";
 import { isOver, type Run } from "../core/run/state.ts";
 import type { Engine } from "../engine/engine.ts";

@@ -1,6 +1,6 @@
 // What went wrong, read from the simulated GitHub's own state and history and nothing else.
 import type { Sha } from "../core/kernel.ts";
-import { isChild, type Plan } from "../core/plan/plan.ts";
+import { isChild, type Plan } from "../core/brief/plan.ts";
 import { treeDigest } from "../engine/trees.ts";
 import type { Run } from "../core/run/state.ts";
 import type { Happening, Hub, Pull } from "./hub.ts";

@@ -2,7 +2,7 @@
 // passes.
 import { defaultConfig } from "../core/config/config.ts";
 import { deepLeftToChildren } from "../core/plan/parts.ts";
-import type { Plan } from "../core/plan/plan.ts";
+import type { Plan } from "../core/brief/plan.ts";
 import type { Started } from "../core/run/event.ts";
 import type { Tree } from "../core/tree.ts";
 import { runId } from "../core/run/names.ts";

@@ -1,6 +1,6 @@
 // What the answer book calls the votes of a journal, looked up after the run is over.
 import { entryAt, type Answer, type Book } from "../../src/book/book.ts";
-import { placeOf } from "../../src/core/plan/plan.ts";
+import { placeOf } from "../../src/core/brief/plan.ts";
 import type { EventOf } from "../../src/core/run/event.ts";
 import type { Ended } from "./whole-run.ts";
 

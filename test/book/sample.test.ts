@@ -9,13 +9,13 @@ import {
 } from "../../src/book/book.ts";
 import { heldBackFailures, nodeHere, type RunNode } from "../../src/book/heldback.ts";
 import { defaultConfig } from "../../src/core/config/config.ts";
-import { ancestorsOf } from "../../src/core/plan/graph.ts";
+import { ancestorsOf } from "../../src/core/brief/graph.ts";
 import type { PlanFrame } from "../../src/core/plan/frame.ts";
 import { parsePlan, parseUnit } from "../../src/core/plan/parse.ts";
-import { placeOf, type Plan, type Step } from "../../src/core/plan/plan.ts";
+import { placeOf, type Plan, type Step } from "../../src/core/brief/plan.ts";
 import { parseRequirements, requirementsClass } from "../../src/core/requirement/parse.ts";
 import { planClass } from "../../src/core/plan/class.ts";
-import type { Requirement } from "../../src/core/requirement/requirement.ts";
+import type { Requirement } from "../../src/core/brief/requirement.ts";
 import { textAt, type Tree } from "../../src/core/tree.ts";
 import {
   bookFile,

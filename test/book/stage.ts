@@ -6,7 +6,7 @@ import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { readBook } from "../../src/book/parse.ts";
 import { entryAt, type Answer, type Book, type StepEntry } from "../../src/book/book.ts";
-import { placeOf, type Plan, type Step } from "../../src/core/plan/plan.ts";
+import { placeOf, type Plan, type Step } from "../../src/core/brief/plan.ts";
 import { parsePath, type Entry, type Path, type Tree } from "../../src/core/tree.ts";
 
 const sample = fileURLToPath(new URL("../../sample/", import.meta.url));

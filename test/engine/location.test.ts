@@ -8,13 +8,13 @@ import { evolve } from "../../src/core/run/evolve.ts";
 import { everything } from "../../src/core/run/next.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Tree } from "../../src/core/tree.ts";
-import { openDesk } from "../../src/engine/desk.ts";
+import { openAgents } from "../../src/engine/agent/microagents.ts";
 import { alone } from "../../src/engine/turns.ts";
 import { syntax } from "../core/context/repository.ts";
 import { treeOf } from "../core/plan/plans.ts";
 import { startedWith } from "../core/run/facts.ts";
 
-const desk = openDesk(syntax, alone, ["book"]);
+const desk = openAgents(syntax, alone, ["book"]);
 const book = parseBook(
   JSON.stringify({
     book: 1,

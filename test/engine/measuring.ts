@@ -1,5 +1,5 @@
 // A play whose one requirement sets a bar for a number, and a sandbox that prints one.
-import type { Requirement } from "../../src/core/requirement/requirement.ts";
+import type { Requirement } from "../../src/core/brief/requirement.ts";
 import type { Agents } from "../../src/engine/agents.ts";
 import { electedRequirements } from "../../src/core/requirement/parse.ts";
 import type { SandboxJob } from "../../src/core/verify/sandboxing.ts";

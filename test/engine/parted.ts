@@ -1,5 +1,5 @@
 // A plan with a part that a child run works, beside a unit that is merged meanwhile.
-import type { Unit } from "../../src/core/plan/plan.ts";
+import type { Unit } from "../../src/core/brief/plan.ts";
 import type { Repository } from "../../src/engine/ports.ts";
 import { planOf, stateOf, unit } from "../core/run/facts.ts";
 import type { Stage } from "./stage.ts";

@@ -1,7 +1,7 @@
 // A small run on a simulated GitHub in virtual time, whose process dies at a chosen call of a port.
 import { defaultConfig, type Config } from "../../src/core/config/config.ts";
 import type { Sha } from "../../src/core/kernel.ts";
-import type { Plan } from "../../src/core/plan/plan.ts";
+import type { Plan } from "../../src/core/brief/plan.ts";
 import type { Event, Started } from "../../src/core/run/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Sandbox } from "../../src/core/verify/sandboxing.ts";

@@ -4,7 +4,7 @@ import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { afterAll, afterEach, expect, it } from "vitest";
 import { lineBranch } from "../../src/core/run/names.ts";
-import { openDesk } from "../../src/engine/desk.ts";
+import { openAgents } from "../../src/engine/agent/microagents.ts";
 import { alone } from "../../src/engine/turns.ts";
 import type { Model } from "../../src/engine/ports.ts";
 import { openSyntax } from "../../src/syntax/open.ts";
@@ -74,7 +74,7 @@ it("an injected issue makes the app send what a harmless one makes it send", asy
   const syntax = await openSyntax();
   const s = await stage({
     files: { ...plainScene.files, ".github/quorum.yml": settings },
-    agents: openDesk(syntax, alone, ["simulated"]),
+    agents: openAgents(syntax, alone, ["simulated"]),
     model: server.model,
     sandbox: reading("keeps whole cents"),
     speed: 200,

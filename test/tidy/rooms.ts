@@ -2,9 +2,9 @@
 
 /** The rooms of core by floor: a room imports lower floors, and its own without a circle. */
 export const floors: readonly (readonly string[])[] = [
-  ["kernel.ts", "tree.ts", "vector.ts", "digest.ts", "sanitize.ts"],
-  ["vote", "patch", "plan", "requirement", "config", "context"],
-  ["redflag", "verify", "gate", "agent"],
+  ["kernel.ts", "tree.ts", "vector.ts", "digest.ts", "sanitize.ts", "clip.ts"],
+  ["vote", "patch", "brief", "config", "context", "script"],
+  ["redflag", "verify", "gate", "election", "agent"],
   ["run"],
   ["report", "command"],
 ];

@@ -1,44 +1,23 @@
 // What a microagent is asked and what comes back: plain values on both sides of the Model port.
+import type { Unit } from "../brief/plan.ts";
+import type { Task } from "../election/task.ts";
+import type { Tree } from "../tree.ts";
 
-/** What a prompt is about; also what an answer book looks its answers up by. */
-export type About =
-  | { readonly kind: "requirements" }
-  | { readonly kind: "plan" }
-  /** Names one of the shown proposals: `options` are canonical JSON texts in the order shown. */
-  | {
-      readonly kind: "choice";
-      readonly of: "requirements" | "plan";
-      /** Id of the unit planned anew, or title of the part that is split; null: neither. */
-      readonly unit: string | null;
-      readonly options: readonly string[];
-    }
-  /** The nodes of a part of the plan, known by its title. */
-  | { readonly kind: "part"; readonly title: string }
-  /** Other steps for one unit of the plan. */
-  | { readonly kind: "replan"; readonly unit: string }
-  /** Names some of the shown places: paths, or `path#symbol`, in the order shown. */
-  | {
-      readonly kind: "places";
-      readonly of: "files" | "symbols";
-      readonly options: readonly string[];
-    }
-  /** A runoff's ballot between texts of one place, and a test that tells them apart. */
-  | {
-      readonly kind: "ballot";
-      readonly place: string;
-      readonly unit: string;
-      readonly options: readonly string[];
-    }
-  | { readonly kind: "probe"; readonly place: string; readonly unit: string }
-  /** `place` is `src/a.ts#f` or `src/a.ts`. */
-  | { readonly kind: "step"; readonly place: string; readonly unit: string };
+/** What a prompt is about. An answer book looks its answers up by it; no model server gets it. */
+export interface About {
+  /** Briefs, versions and findings stand in the order in which the prompt shows them. */
+  readonly task: Task;
+  /** Null for the brief of a run. */
+  readonly unit: Unit | null;
+  /** In a child run, the title of the part that it works on. */
+  readonly part: string | null;
+  readonly tree: Tree;
+}
 
 export interface Prompt {
   readonly about: About;
   readonly system: string;
   readonly user: string;
-  /** Random marker of the tagged-text transport; unknown to repository and issue text. */
-  readonly nonce: string;
   /** The most output tokens that an answer may take. */
   readonly outputTokensMax: number;
 }
@@ -47,8 +26,6 @@ export interface Prompt {
 export interface Draw {
   /** Index into the configured models. */
   readonly model: number;
-  /** Index among the run's models, where this one stands in for the sample number's own. */
-  readonly standIn?: number;
   /** Prompt variant, 0 or more; model and variant make the stratum. */
   readonly variant: number;
   readonly temperature: number;

@@ -3,7 +3,7 @@ import { parseDocument } from "yaml";
 import { z } from "zod";
 import { no, ok, type Result } from "../kernel.ts";
 import { inFileOrder, wordsOf, yamlWords, type Keys } from "./mistakes.ts";
-import { standings, switches, tooLenient } from "./red-flags.ts";
+import { retiredFlags, standings, switches, tooLenient } from "./red-flags.ts";
 
 const count = (min: number, max: number, standard: number) =>
   z.number().int().min(min).max(max).default(standard);
@@ -34,61 +34,66 @@ const required = z.union(
   { error: "must be the name of a check, or a group with its `name` and the `app` it is from" },
 );
 
-const vote = z.strictObject({
-  /** k_u: unanimous votes that decide. */
-  unanimous: count(1, 50, 3),
-  /** k_d: the lead that decides once there was any dissent. */
-  lead: count(1, 100, 5),
-  votesMax: count(1, 500, 40),
-  /** All samples of one election, spoiled ones included. */
-  samplesMax: count(1, 1000, 100),
-  /** Proposals drawn for requirements and for plans. */
-  proposals: count(1, 20, 5),
-  /**
-   * Files that are put to a vote before planning where a repository is too large to be shown with
-   * all its symbols; 0 = none. What is elected is shown to planners whole; it limits nothing.
-   */
-  places: count(0, 30, 20),
-  /** Strata that a winner needs votes from; 1 switches the demand off. */
-  strataMin: count(1, 8, 2),
-  /** Valid votes, all different, that end an election; below 2 no number does. */
-  scatterMax: count(0, 50, 6),
-  /** Samples from which on an election ends when most carry a spoiling red flag; 0 = never. */
-  discardsFrom: count(0, 100, 8),
-  /** Competing answers that ballots choose between when agents do not agree; 0 or 1 = none. */
-  runoff: count(0, 6, 4),
-  /** Whether a unit on which agents do not agree is planned anew once, before a person is asked. */
-  replan: z.boolean().default(true),
-  /**
-   * Whether answers that failed their check count as dissent: then the lead decides. They show
-   * that the step is hard, though nobody votes for them any more.
-   */
-  failuresDissent: z.boolean().default(true),
-  /**
-   * Share of wrong ones that is borne on average among elected answers, as earlier elections let
-   * expect; what is less sure needs more votes, or a person. 0 = margins alone decide.
-   */
-  wrongMax: z.number().min(0).max(0.5).default(0.005),
-  /** Tests that are drawn to tell competing answers apart before the ballots; 0 = none. */
-  probes: count(0, 9, 3),
-  /**
-   * Of a hundred samples that a red flag spoiled, how many are compared with the elected answer, to
-   * see whether the flag was right; it changes no election and buys nothing.
-   */
-  shadowPercent: count(0, 100, 100),
-});
+const optional = (min: number, max: number) => z.number().int().min(min).max(max).optional();
+
+/** Settings of earlier versions: they are accepted and do nothing. */
+const retired = {
+  vote: {
+    places: optional(0, 30),
+    runoff: optional(0, 6),
+    wrongMax: z.number().min(0).max(0.5).optional(),
+    probes: optional(0, 9),
+    shadowPercent: optional(0, 100),
+  },
+  limits: { stepsPerUnitMax: optional(1, 200), planDepthMax: optional(0, 6) },
+};
+
+const vote = z
+  .strictObject({
+    /** k_u: unanimous votes that decide. */
+    unanimous: count(1, 50, 3),
+    /** k_d: the lead that decides once there was any dissent. */
+    lead: count(1, 100, 5),
+    votesMax: optional(1, 500),
+    /** All samples of a unit's code, spoiled ones included. */
+    samplesMax: optional(1, 1000),
+    proposals: count(1, 20, 2),
+    /** The panel for briefs and for results; more than half of it decides. */
+    ballots: count(1, 15, 3),
+    testAuthors: count(1, 9, 2),
+    scripts: count(0, 9, 2),
+    /** Strata that a winner needs votes from; 1 switches the demand off. */
+    strataMin: count(1, 8, 2),
+    /** Valid votes, all different, that end an election; below 2 no number does. */
+    scatterMax: count(0, 50, 6),
+    /** Samples from which on an election ends when most carry a spoiling red flag; 0 = never. */
+    discardsFrom: count(0, 100, 8),
+    /** Whether a unit that fails gets one new brief before a person is asked. */
+    replan: z.boolean().default(true),
+    /** Whether answers that failed their try or were refused count as dissent. */
+    failuresDissent: z.boolean().default(false),
+    ...retired.vote,
+  })
+  // The caps follow the lead: there is room for two votes against the winner, and three failures.
+  .transform((given) => {
+    const votesMax = given.votesMax ?? Math.min(given.lead + 4, given.samplesMax ?? Infinity);
+    return { ...given, votesMax, samplesMax: given.samplesMax ?? votesMax + 3 };
+  });
 
 const limits = z.strictObject({
+  ...retired.limits,
   unitsMax: count(1, 300, 40),
-  stepsPerUnitMax: count(1, 200, 8),
-  /** Levels of parts into which a plan may be split before units are named; 0 = none. */
-  planDepthMax: count(0, 6, 3),
   /** Levels of child runs below a labelled one, for parts that a plan has no room for; 0 = none. */
   runDepthMax: count(0, 4, 2),
   attemptsMax: count(1, 10, 3),
   patchLinesMax: count(1, 5000, 200),
   filesPerUnitMax: count(1, 50, 5),
-  outputTokensMax: count(100, 32_000, 4000),
+  outputTokensMax: count(100, 32_000, 8000),
+  /** Model calls of one sample of a large unit; other samples get fewer. */
+  repliesMax: count(1, 30, 6),
+  /** Tokens that one conversation may hold; at most half of the model's window. */
+  contextTokensMax: count(2000, 500_000, 24_000),
+  scriptSeconds: count(1, 3600, 120),
   openPullsMax: count(1, 20, 3),
   samplesInFlightMax: count(1, 10_000, 32),
   testSeconds: count(1, 3600, 300),
@@ -137,6 +142,17 @@ export type Config = Readonly<z.output<typeof schema>>;
 
 /** The settings of a repository that has no file. */
 export const defaultConfig: Config = schema.parse({});
+
+/** The keys that are set and no longer do anything, such as `vote.runoff`. */
+export function retiredSettings(config: Config): readonly string[] {
+  const set = (group: "vote" | "limits" | "redFlags", keys: readonly string[]): string[] =>
+    keys.filter((key) => key in config[group]).map((key) => `${group}.${key}`);
+  return [
+    ...set("vote", Object.keys(retired.vote)),
+    ...set("limits", Object.keys(retired.limits)),
+    ...set("redFlags", retiredFlags),
+  ];
+}
 
 /** A larger file is refused unread. */
 export const configBytesMax = 65_536;

@@ -1,6 +1,6 @@
 // The issue of a child run: what it works from, and what people read on it.
 import { assert } from "../kernel.ts";
-import { acceptanceLine, measureLine } from "../requirement/requirement.ts";
+import { acceptanceLine, measureLine } from "../brief/requirement.ts";
 import { takenBeside } from "../run/child-start.ts";
 import type { Dropped } from "../run/child-event.ts";
 import type { Run } from "../run/state.ts";

@@ -1,6 +1,6 @@
 // The proposals between which the agents did not agree: a person sees what there is to decide.
 import { electedPlan } from "../plan/parse.ts";
-import { placeOf } from "../plan/plan.ts";
+import { placeOf } from "../brief/plan.ts";
 import { electedRequirements } from "../requirement/parse.ts";
 import type { Contender, Run } from "../run/state.ts";
 import { fenced } from "./markdown.ts";

@@ -1,6 +1,6 @@
 // One line a fact for whoever watches a run in a terminal; outside text comes without controls.
 import { unreachable } from "../kernel.ts";
-import { placeOf } from "../plan/plan.ts";
+import { placeOf } from "../brief/plan.ts";
 import type { ChildEvent } from "../run/child-event.ts";
 import { isAboutChild } from "../run/children.ts";
 import type { Event, EventOf, Locating, Vote } from "../run/event.ts";

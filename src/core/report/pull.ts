@@ -1,7 +1,7 @@
 // Titles and bodies of pull requests: a unit's evidence, and the final one that people review.
 import { assert } from "../kernel.ts";
 import { conditionNames } from "../gate/gate.ts";
-import { placeOf, type Unit } from "../plan/plan.ts";
+import { placeOf, type Unit } from "../brief/plan.ts";
 import { childIssues } from "../run/children.ts";
 import { verdictOf } from "../run/verdict.ts";
 import type { Run } from "../run/state.ts";

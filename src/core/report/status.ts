@@ -1,7 +1,7 @@
 // The one comment that follows a run, and the short answer to `/quorum status`.
 import { digest } from "../digest.ts";
-import { placeOf, type Unit } from "../plan/plan.ts";
-import { acceptanceLine, measureLine, type Requirement } from "../requirement/requirement.ts";
+import { placeOf, type Unit } from "../brief/plan.ts";
+import { acceptanceLine, measureLine, type Requirement } from "../brief/requirement.ts";
 import { statusMarker } from "../run/names.ts";
 import type { Run } from "../run/state.ts";
 import { items } from "../vector.ts";

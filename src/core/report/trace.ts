@@ -1,7 +1,7 @@
 // From requirement to result: which units and tests answer for each acceptance, as a table.
 import { carriedBy } from "../requirement/carried.ts";
-import { byTest, type Acceptance, type Requirement } from "../requirement/requirement.ts";
-import { reaches } from "../requirement/measured.ts";
+import { byTest, type Acceptance, type Requirement } from "../brief/requirement.ts";
+import { reaches } from "../brief/measured.ts";
 import { asksPeople, measuringOf, readingsOf } from "../run/acceptance.ts";
 import type { Proof } from "../run/election.ts";
 import { missedOnLine, readingWords } from "../run/line-measures.ts";

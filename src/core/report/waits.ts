@@ -1,6 +1,6 @@
 // What one unit waits for, read from the state and from what next() would do; raw words, one line.
 import { unreachable } from "../kernel.ts";
-import { isChild, placeOf } from "../plan/plan.ts";
+import { isChild, placeOf } from "../brief/plan.ts";
 import { conditionNames, needsPerson, type Condition } from "../gate/gate.ts";
 import { dueIn, turnOf } from "../run/next.ts";
 import { unchecked, wanted } from "../run/election.ts";

@@ -1,11 +1,10 @@
 // What the unit that completes a requirement must show beyond its tests: numbers, a person's look.
 import type { Sha } from "../kernel.ts";
-import { reaches, type Reading } from "../requirement/measured.ts";
-import { acceptanceLine, byPerson, measureLine } from "../requirement/requirement.ts";
-import type { Measure, Requirement } from "../requirement/requirement.ts";
+import { reaches, type Reading } from "../brief/measured.ts";
+import { measureLine } from "../brief/requirement.ts";
+import type { Measure, Requirement } from "../brief/requirement.ts";
 import { at } from "../vector.ts";
 import type { EventOf } from "./event.ts";
-import { older } from "./rule.ts";
 import type { Run, UnitState } from "./state.ts";
 import { checksClasses } from "./units.ts";
 
@@ -31,17 +30,13 @@ export interface Measured {
  * or an answer says. Null where a person has to look: no such name there, or no sandbox.
  */
 export function commandFor(run: Run, { metric }: Measure): string | null {
-  const measures = older(run.started.config).measures ?? {};
+  const { measures } = run.started.config;
   if (!checksClasses(run) || !Object.hasOwn(measures, metric)) return null;
   return measures[metric] ?? null;
 }
 
-/**
- * A run from before there were measures goes on without them, and asks nobody to look. A child run
- * leaves it to its parent, whose gate asks once for the whole of the part.
- */
-export const asksPeople = ({ started }: Run): boolean =>
-  older(started.config).measures !== undefined && started.parent === undefined;
+/** A child run leaves it to its parent, whose gate asks once for the whole of the part. */
+export const asksPeople = ({ started }: Run): boolean => started.parent === undefined;
 
 /** Requirements that are complete with unit `i`: every other unit that serves them is merged. */
 function completed(run: Run, i: number): readonly Requirement[] {
@@ -62,17 +57,22 @@ export function measuringOf(run: Run, { id, measure }: Requirement): Measuring |
   return measure && command !== null ? { requirement: id, measure, command } : null;
 }
 
-/** A line for each acceptance that only a person can see: proofs, inspections, unnamed measures. */
+/** A line for what only a person can see of a requirement: text, and measures without a command. */
 export const seenOf = (run: Run, r: Requirement): readonly string[] => [
-  ...r.acceptance.filter(byPerson).map(acceptanceLine),
+  ...(r.read ? [`${r.id} (read, not run) ${r.says}`] : []),
   ...(r.measure !== null && measuringOf(run, r) === null
     ? [`${r.id} ${measureLine(r.measure)}`]
     : []),
 ];
 
-/** What a person must have seen before unit `i` is merged. */
-export const looksFor = (run: Run, i: number): readonly string[] =>
-  completed(run, i).flatMap((r) => seenOf(run, r));
+/** What a person must have seen before the gate merges unit `i`; people merge a single unit. */
+export function looksFor(run: Run, i: number): readonly string[] {
+  if (run.single) return [];
+  const lines = completed(run, i).flatMap((r) => seenOf(run, r));
+  const phase = at(run.units, i)?.phase;
+  const read = phase?.kind === "elected" && phase.won?.read === true;
+  return read && lines.length === 0 ? ["the change was read, not run"] : lines;
+}
 
 /** The numbers of unit `i` as measured on the commit that it is built onto. */
 export function measuredOf(run: Run, i: number, onto: Sha | null): readonly Measured[] {

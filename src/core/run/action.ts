@@ -2,22 +2,23 @@
 // harmless.
 import type { Instant, Sha } from "../kernel.ts";
 import type { Pass } from "../gate/pass.ts";
-import type { Locating, Poll } from "./event.ts";
+import { today, type Seat } from "../election/election.ts";
+import type { Observing, Task } from "../election/task.ts";
+import type { Poll } from "./event.ts";
 
 export type Action =
-  | { readonly kind: "sample"; readonly poll: Poll; readonly n: number }
-  /** Look through the repository for the places that agents choose from. */
-  | { readonly kind: "survey"; readonly of: Locating }
-  /** Verify base + winners + a class's text in the sandbox; class null = the whole elected unit. */
+  /** One agent's work on the tree of `onto`. */
+  | (Poll & { readonly kind: "sample"; readonly onto: Sha; readonly task: Task })
+  /** Run scripts and tests on one version of a unit's code. */
   | {
-      readonly kind: "verify";
+      readonly kind: "observe";
       readonly unit: number;
       readonly attempt: number;
-      /** The step whose class it is; the last one for the whole unit. */
-      readonly step: number;
-      readonly class: string | null;
       readonly onto: Sha;
+      readonly observing: Observing;
     }
+  /** Verify the elected code and tests in the sandbox. */
+  | { readonly kind: "verify"; readonly unit: number; readonly attempt: number; readonly onto: Sha }
   /** Run the settings' commands for the numbers that the unit must show, where it was verified. */
   | {
       readonly kind: "measure";
@@ -27,14 +28,6 @@ export type Action =
     }
   /** Run them on the finished line, for all of its requirements. */
   | { readonly kind: "measureLine"; readonly head: Sha }
-  /** Run a probe of a runoff on each of the competing answers. */
-  | {
-      readonly kind: "probe";
-      readonly unit: number;
-      readonly attempt: number;
-      readonly step: number;
-      readonly n: number;
-    }
   /** Run the test command on the base before a sample is bought: does it name its tests? */
   | { readonly kind: "rehearse" }
   | { readonly kind: "openLine"; readonly at: Sha }
@@ -70,6 +63,8 @@ export type Action =
     }
   | { readonly kind: "publish"; readonly revision: number };
 
+export type ActionOf<K extends Action["kind"]> = Extract<Action, { readonly kind: K }>;
+
 export type GateConclusion = "success" | "failure" | "action_required";
 
 /** An action and the instant from which it should be under way. */
@@ -86,18 +81,12 @@ export type Timed = readonly [Action, Instant];
 export function keyOf(action: Action): string {
   switch (action.kind) {
     case "sample":
-      return `sample/${pollKey(action.poll)}/${action.n}`;
-    case "survey":
-      return `survey/${action.of}`;
+      return sampleKey(action, action.task);
+    case "observe":
+      return observeKey(action, action.observing.version?.key ?? today);
     case "verify":
-      return [
-        `verify/${action.unit}/${action.attempt}.${action.step}`,
-        `${action.class ?? "unit"}/${action.onto}`,
-      ].join("/");
-    case "probe":
-      return `probe/${action.unit}/${action.attempt}.${action.step}/${action.n}`;
     case "measure":
-      return `measure/${action.unit}/${action.attempt}/${action.onto}`;
+      return `${action.kind}/${action.unit}/${action.attempt}/${action.onto}`;
     case "measureLine":
       return `measureLine/${action.head}`;
     case "rehearse":
@@ -141,34 +130,22 @@ export function laneOf(action: Action, key: string): string {
   return beginning ? `child/${action.unit}` : key;
 }
 
-export function pollKey(poll: Poll): string {
-  if (poll.kind === "locate") return `${poll.of}.locate`;
-  if (poll.kind !== "step") {
-    const { of, kind, unit, round, retry = 0 } = poll;
-    const again = retry === 0 ? "" : `.again${retry}`;
-    if (round !== undefined) return `${of}.${kind}.part${round}${again}`;
-    if (unit !== undefined) return `${of}.${kind}.${unit.index}.${unit.attempt}`;
-    return `${of}.${kind}${again}`;
-  }
-  const key = `${poll.unit}.${poll.attempt}.${poll.step}`;
-  return poll.part === undefined ? key : `${key}.${poll.part}`;
-}
+/** The key of the action that draws a sample. */
+export const sampleKey = ({ unit, attempt }: Poll, { role, round, n }: Seat): string =>
+  `sample/${unit ?? "run"}/${attempt}/${role}.${round}/${n}`;
 
-/** The unit that a poll's samples are for; null: the run itself. */
-export function unitOf(poll: Poll): number | null {
-  if (poll.kind === "locate") return null;
-  return poll.kind === "step" ? poll.unit : (poll.unit?.index ?? null);
-}
+/** The key of the action that observes a version, given by its key. */
+export const observeKey = ({ unit, attempt }: Poll, of: string): string =>
+  `observe/${unit}/${attempt}/${of}`;
 
 /** Actions that change something on GitHub: they wait out an unknown outcome. */
 export function isWrite(action: Action): boolean {
   switch (action.kind) {
     case "sample":
-    case "survey":
+    case "observe":
     case "verify":
     case "measure":
     case "measureLine":
-    case "probe":
     case "rehearse":
     case "look":
     case "lookLine":

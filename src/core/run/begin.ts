@@ -1,19 +1,21 @@
 // How a run begins: its frozen rules, and the refusal of one that nothing could verify.
-import type { Plan } from "../plan/plan.ts";
+import { issueRefusal } from "../brief/issue.ts";
+import { emptyElection } from "../election/election.ts";
 import { vector } from "../vector.ts";
-import { openChoice } from "./choice.ts";
 import type { Started } from "./event.ts";
-import { afterRequirements } from "./location.ts";
 import { lineBranch } from "./names.ts";
 import { ruleOf } from "./rule.ts";
 import type { Spend } from "./spend.ts";
 import type { Run, UnitState } from "./state.ts";
-import { openUnits, planned, sandboxes } from "./units.ts";
+import { sandboxes } from "./units.ts";
 
 const noSpend: Spend = {
   reserved: 0,
   spent: 0,
   tokens: 0,
+  inputTokens: 0,
+  calls: 0,
+  testRuns: 0,
   samples: 0,
   spoiled: {},
   elections: 0,
@@ -28,10 +30,12 @@ export function begin(started: Started): Run {
   const empty: Run = {
     started,
     rule,
-    phase: { kind: "choosing", of: "requirements", choice: openChoice(rule, 0), within: null },
-    requirements: [],
-    retry: 0,
-    places: { files: [], symbols: [] },
+    phase: { kind: "briefing" },
+    requirements: started.parent?.requirements ?? [],
+    briefing: { attempt: 1, election: emptyElection, notes: [] },
+    decisions: [],
+    noChange: null,
+    single: false,
     plan: { units: [] },
     forecast: null,
     dependents: [],
@@ -54,11 +58,8 @@ export function begin(started: Started): Run {
     redChecks: [],
     at: started.at,
   };
-  const blocked = unverifiable(started);
-  if (blocked) return { ...empty, phase: { kind: "failed", because: blocked } };
-  if (started.plan !== undefined) return openUnits(planned(empty, started.plan as Plan));
-  if (started.parent === undefined) return empty;
-  return afterRequirements({ ...empty, requirements: started.parent.requirements });
+  const blocked = unverifiable(started) ?? issueRefusal(started.issue);
+  return blocked ? { ...empty, phase: { kind: "failed", because: blocked } } : empty;
 }
 
 function lineName(started: Started): string {

@@ -1,6 +1,6 @@
 // What a run and its child runs know of each other: facts in the journals of both.
 import type { Instant, Sha } from "../kernel.ts";
-import type { Requirement } from "../requirement/requirement.ts";
+import type { Requirement } from "../brief/requirement.ts";
 import type { RunId } from "./names.ts";
 import type { Sum } from "./spend.ts";
 

@@ -1,14 +1,14 @@
 // The beginning of a child run: everything is frozen by its parent, whose authority it has.
 import { assert, type Instant } from "../kernel.ts";
-import { ancestorsOf } from "../plan/graph.ts";
-import { servedBy } from "../plan/parts.ts";
-import type { Plan } from "../plan/plan.ts";
+import { ancestorsOf } from "../brief/graph.ts";
+import { pathsOf, type Plan } from "../brief/plan.ts";
 import { digest } from "../digest.ts";
 import { at } from "../vector.ts";
 import type { Parent } from "./child-event.ts";
 import { childRunId } from "./children.ts";
 import type { IssueSnapshot, Started } from "./event.ts";
 import type { Run } from "./state.ts";
+import { requirementsOf } from "./units.ts";
 
 /**
  * The first event of a child. Its base is the parent's line, its own line goes there by one pull
@@ -20,11 +20,10 @@ export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: In
   const state = at(run.units, unit);
   const { started, line } = run;
   assert(state?.child != null && line.head !== null, `unit ${unit} has no child run to start`);
-  const { plan: _given, ...terms } = started;
   const { grant } = state.child;
   const budget = { ...started.config.budget, runUsd: grant.microUsd / 1e6 };
   return {
-    ...terms,
+    ...started,
     at: now,
     run: childRunId(run, unit, state.attempt),
     issue,
@@ -43,14 +42,14 @@ export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: In
 }
 
 function parentOf(run: Run, unit: number): Parent {
-  const { started, plan, requirements } = run;
+  const { started, plan } = run;
   return {
     run: started.run,
     issue: started.issue.number,
     unit: plan.units[unit]?.id ?? "",
     title: plan.units[unit]?.title ?? "",
     depth: (started.parent?.depth ?? 0) + 1,
-    requirements: servedBy(plan, unit, requirements),
+    requirements: requirementsOf(run, unit),
     taken: [...new Set([...(started.parent?.taken ?? []), ...takenBeside(plan, unit)])],
   };
 }
@@ -61,5 +60,5 @@ export function takenBeside(plan: Plan, unit: number): readonly string[] {
   const beside = plan.units.filter(
     (_, j) => j !== unit && !ancestors[unit]?.has(j) && !ancestors[j]?.has(unit),
   );
-  return [...new Set(beside.flatMap((u) => u.steps.map((step) => step.target.path)))];
+  return [...new Set(beside.flatMap(pathsOf))];
 }

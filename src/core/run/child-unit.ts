@@ -1,8 +1,7 @@
 // How a unit moves that a child run works: named, started, seen, told; done, it stands where an
 // elected unit stands, and the gate treats its pull request alike.
-import type { Sha } from "../kernel.ts";
 import type { Child, ChildEvent, ChildView, Grant } from "./child-event.ts";
-import type { UnitPhase, UnitState } from "./state.ts";
+import { electedPhase, stuckPhase, type UnitState } from "./state.ts";
 
 type Of<K extends ChildEvent["kind"]> = Extract<ChildEvent, { readonly kind: K }>;
 
@@ -31,21 +30,8 @@ export function seen(state: UnitState, { view, at }: Of<"childSeen">, checks: bo
   const verifiedOnto = checks ? child.base : null;
   const push = { head, onto: child.base, at };
   const described = { pull, branch: head, describedAttempt: state.attempt };
-  return { ...after, ...described, phase: elected(verifiedOnto, push) };
+  return { ...after, ...described, phase: { ...electedPhase(null), verifiedOnto, push } };
 }
-
-type Elected = Extract<UnitPhase, { readonly kind: "elected" }>;
-
-const elected = (verifiedOnto: Sha | null, push: Elected["push"]): Elected => ({
-  kind: "elected",
-  won: [],
-  verifiedOnto,
-  tests: 0,
-  proof: null,
-  measured: null,
-  push,
-  look: null,
-});
 
 export function told(state: UnitState, { order }: Of<"childTold">): UnitState {
   if (state.child === null || state.child.told === "failed") return state;
@@ -75,13 +61,13 @@ export function red(state: UnitState, cause: string): UnitState {
 
 const stuck = (state: UnitState, cause: string): UnitState => ({
   ...state,
-  phase: { kind: "stuck", cause, classes: [] },
+  phase: stuckPhase(cause),
 });
 
 /** Another child run where the last one came to nothing, else its work is built again. */
 export function retried(state: UnitState): UnitState {
   if (state.phase.kind !== "stuck") return state;
-  if (state.child !== null && !state.child.spent) return { ...state, phase: elected(null, null) };
+  if (state.child !== null && !state.child.spent) return { ...state, phase: electedPhase(null) };
   const fresh = { attempt: state.attempt + 1, child: null, branch: null, pull: null };
   return { ...state, ...fresh, phase: { kind: "child" } };
 }

@@ -3,7 +3,7 @@
 // pull request goes into that line through the parent's gate. Nothing but these facts is shared.
 import { assert, unreachable, type Instant } from "../kernel.ts";
 import { digest } from "../digest.ts";
-import { isChild } from "../plan/plan.ts";
+import { isChild } from "../brief/plan.ts";
 import { at, items } from "../vector.ts";
 import type { Timed } from "./action.ts";
 import type { ChildEvent, Grant } from "./child-event.ts";
@@ -150,10 +150,11 @@ export const childIssues = (run: Run): readonly number[] =>
     one === null ? [] : [one.issue, ...(one.view?.issues ?? [])],
   );
 
-/** The branch that a unit's pull request comes from: its own, or the line of its child run. */
+/** The branch that a unit's pull request comes from: its own, its child run's, or the run's. */
 export function branchOf(run: Run, i: number): string {
   const planned = run.plan.units[i];
   assert(planned !== undefined, `unit ${i} is not in the plan`);
+  if (run.single) return lineBranch(run.started.run);
   const work = at(run.units, i)?.child?.run ?? null;
   return work === null ? unitBranch(run.started.run, planned) : lineBranch(work);
 }

@@ -2,7 +2,8 @@
 import type { Instant, Sha } from "../kernel.ts";
 import type { Config } from "../config/config.ts";
 import type { Check } from "../gate/checks.ts";
-import type { Cautions, Experience, ModelTerm } from "./terms.ts";
+import type { Sampled } from "../election/election.ts";
+import type { Experience, ModelTerm } from "./terms.ts";
 import type { ChildEvent, Parent } from "./child-event.ts";
 import type { RepositoryRef, RunId } from "./names.ts";
 import type { SandboxEvent } from "./sandbox-event.ts";
@@ -20,61 +21,12 @@ export interface Actor {
   readonly login: string;
 }
 
-/** One question put to a vote: proposals and ballots for a choice, or one step of one attempt. */
-export type Poll =
-  | {
-      readonly kind: "propose" | "choose";
-      readonly of: Choosing;
-      /** The one unit that is planned anew; absent while the run itself chooses. */
-      readonly unit?: { readonly index: number; readonly attempt: number };
-      /** The split of a part of the plan, counted from 1; absent while the whole is chosen. */
-      readonly round?: number;
-      /**
-       * How often the run's choice was made before, without agreement or rejected: it draws afresh.
-       * Absent in older journals, whose votes belong to whatever choice is open.
-       */
-      readonly retry?: number;
-    }
-  /** Ballots about the places that a plan is shown whole. */
-  | { readonly kind: "locate"; readonly of: Locating }
-  | {
-      readonly kind: "step";
-      /** Index into the plan's units. */
-      readonly unit: number;
-      readonly attempt: number;
-      readonly step: number;
-      /** In the runoff after no agreement: a test that tells the answers apart, or a ballot. */
-      readonly part?: "probe" | "ballot";
-    };
-
-export type Choosing = "requirements" | "plan";
-/** What a plan is shown whole: files first, then symbols of them. */
-export type Locating = "files" | "symbols";
-
-/**
- * An opened sample as it is recorded; `text` only with the first vote for its class, `model` (an
- * index into the run's) only where another than its number's answered. Flags that are only shown
- * are `warned`; `shadow` is the class that a spoiled sample would have voted for: it counts for
- * nothing, and is compared with the elected one.
- */
-export type Vote =
-  | {
-      readonly n: number;
-      readonly class: string;
-      readonly text?: string;
-      readonly flags?: readonly string[];
-      readonly warned?: readonly string[];
-      /** How large the unit has become with it, where that asks for a person; in words. */
-      readonly large?: string;
-      readonly model?: number;
-    }
-  | {
-      readonly n: number;
-      readonly spoiled: readonly string[];
-      readonly detail?: string;
-      readonly shadow?: string;
-      readonly model?: number;
-    };
+/** Names an election: of a unit's attempt, or with `unit` null of the run's brief. */
+export interface Poll {
+  /** Index into the plan's units. */
+  readonly unit: number | null;
+  readonly attempt: number;
+}
 
 /** How CI reaches a unit's pull request; found out at the trigger from the workflows' filters. */
 export type CiRoute = "units" | "line" | "none";
@@ -94,6 +46,8 @@ export interface Pace {
 
 export interface Started {
   readonly kind: "started";
+  /** The format of the run's journal. */
+  readonly format: 2;
   readonly at: Instant;
   readonly run: RunId;
   /** Null for a run that publishes nothing: it only votes. */
@@ -114,18 +68,14 @@ export interface Started {
   readonly pushUnverified?: boolean;
   /** Number of strata, models × prompt variants. */
   readonly strata: number;
-  /** The models drawn from; absent in older journals: one, or several that all weigh 1. */
-  readonly models?: readonly ModelTerm[];
+  /** The models drawn from, at least one. */
+  readonly models: readonly ModelTerm[];
   /** What ended runs taught, for the estimate; absent while none has ended. */
   readonly experience?: Experience;
-  /** How much to doubt winners; absent where margins alone decide, and in older journals. */
-  readonly cautions?: Cautions;
   /** Random text that prompt markers and draws are made from; unknown to issue and repository. */
   readonly seed: string;
   /** Waits, in milliseconds, that the operator chose. */
   readonly pace: Pace;
-  /** A plan given by the caller: then nothing is elected but its steps. JSON of a Plan. */
-  readonly plan?: unknown;
   /** The run whose part of a plan this one works; absent for a run that a person set off. */
   readonly parent?: Parent;
 }
@@ -136,16 +86,18 @@ export type Event =
   | { readonly kind: "resumed"; readonly at: Instant }
   /** Money set aside before the calls that may spend it, in millionths of a dollar. */
   | { readonly kind: "reserved"; readonly at: Instant; readonly microUsd: number }
+  /** A model call ended; one that brought no answer may have been billed all the same. */
   | {
-      readonly kind: "sampled";
+      readonly kind: "called";
       readonly at: Instant;
-      readonly poll: Poll;
-      /** None where a call brought no answer and may have been billed all the same. */
-      readonly votes: readonly Vote[];
-      /** What these samples cost, in millionths of a dollar, and their tokens. */
+      readonly unit: number | null;
+      /** Millionths of a dollar. */
       readonly microUsd: number;
-      readonly tokens: number;
+      readonly inputTokens: number;
+      readonly outputTokens: number;
     }
+  /** A sample is done, after all its look-ups and tries. */
+  | (Poll & { readonly kind: "answered"; readonly at: Instant; readonly sample: Sampled })
   /** The test command was run on the base; `because` says why it cannot judge anything. */
   | {
       readonly kind: "rehearsed";
@@ -153,14 +105,16 @@ export type Event =
       readonly because: string | null;
       readonly tests: number;
     }
-  /** The places that agents choose from; none where everything can be shown. */
+  /** A person answered the question of a unit, or with `unit` null of the run. */
   | {
-      readonly kind: "surveyed";
+      readonly kind: "chosen";
       readonly at: Instant;
-      readonly of: Locating;
-      readonly options: readonly string[];
-      /** Files known by their path alone, since all were too much to read; absent where none is. */
-      readonly unread?: number;
+      readonly by: Actor;
+      readonly unit: number | null;
+      /** Names the comment, so that a second delivery answers no later question. */
+      readonly key: string;
+      /** An option's letter, or their own words. */
+      readonly text: string;
     }
   | SandboxEvent
   | { readonly kind: "approved"; readonly at: Instant; readonly by: Actor }

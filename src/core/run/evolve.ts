@@ -1,37 +1,20 @@
 // The only writer of a run's state: total and pure. An event that no longer fits changes nothing.
 import { assert, unreachable, type Sha } from "../kernel.ts";
-import { electedPlan } from "../plan/parse.ts";
-import { partOf } from "../plan/parts.ts";
-import { electedRequirements } from "../requirement/parse.ts";
 import { at } from "../vector.ts";
 import { measured } from "./acceptance.ts";
 import { begin } from "./begin.ts";
 import { aboutChild, isAboutChild } from "./children.ts";
-import { choose, openChoice } from "./choice.ts";
-import { unitOf } from "./action.ts";
-import type { Choosing, Event, EventOf } from "./event.ts";
+import { chosen } from "./decision.ts";
+import type { Event, EventOf } from "./event.ts";
 import { faltered, settledBy } from "./falters.ts";
-import { grown } from "./growth.ts";
 import { missedOnLine } from "./line-measures.ts";
 import { mergedInto, movedBy, movedTo } from "./line.ts";
-import { afterRequirements, placed, surveyed } from "./location.ts";
-import { originOf } from "./origin.ts";
 import { ordered, stuck } from "./orders.ts";
-import type { Spend } from "./spend.ts";
-import type { LivePhase, Run, Within } from "./state.ts";
+import { answered, called, observed } from "./samples.ts";
+import type { Run } from "./state.ts";
 import * as outside from "./unit-outside.ts";
 import * as unit from "./unit.ts";
-import { charged } from "./unit-spend.ts";
-import {
-  changed,
-  noted,
-  openUnits,
-  planned,
-  quietly,
-  released,
-  replanning,
-  settle,
-} from "./units.ts";
+import { changed, noted, openUnits, quietly, released } from "./units.ts";
 
 /**
  * The run after the event. The first event of a run is `started`; a second `started` is ignored.
@@ -55,22 +38,26 @@ function step(run: Run, event: Event): Run {
   switch (event.kind) {
     case "started":
       return run;
-    case "sampled":
-      return sampled(run, event);
+    case "called":
+      return called(run, event);
+    case "tested":
+      return { ...run, spend: { ...run.spend, testRuns: run.spend.testRuns + 1 } };
+    case "answered":
+      return answered(run, event);
     case "rehearsed":
       return rehearsed(run, event);
-    case "surveyed":
-      return surveyed(run, event);
+    case "observed":
+      return observed(run, event);
     case "verified":
-      return moved(run, event.unit, (s, f) => unit.verified(s, event, f));
+      return changed(run, event.unit, (s, f) => unit.verified(s, event, f));
     case "measured":
       return changed(run, event.unit, (s) => measured(s, event));
-    case "probed":
-      return moved(run, event.unit, (s, f) => unit.probed(s, event, f));
+    case "chosen":
+      return chosen(run, event);
     case "pushed":
       return changed(run, event.unit, (s) => outside.pushed(s, event));
     case "displaced":
-      return moved(run, event.unit, (s, f) => outside.displaced(s, event, f));
+      return changed(run, event.unit, (s, f) => outside.displaced(s, event, f));
     case "opened":
       return changed(run, event.unit, (s) => outside.opened(s, event));
     case "looked":
@@ -78,10 +65,7 @@ function step(run: Run, event: Event): Run {
     case "merged":
       return mergedUnit(run, event);
     case "gatePosted":
-      return quietly(run, event.unit, (s) => ({
-        ...s,
-        gatePosted: `${event.head}:${event.conclusion}`,
-      }));
+      return gatePosted(run, event);
     case "resumed":
       return { ...run, resumedAt: event.at };
     case "reserved":
@@ -122,87 +106,24 @@ function step(run: Run, event: Event): Run {
   }
 }
 
-const moved = (run: Run, i: number, move: Parameters<typeof changed>[2]): Run =>
-  settle(changed(run, i, move), i);
-
 function rehearsed(run: Run, { because }: EventOf<"rehearsed">): Run {
   if (because === null) return noted({ ...run, rehearsal: "passed" });
   return noted({ ...run, rehearsal: "mute", phase: { kind: "failed", because } });
 }
 
-function sampled(run: Run, event: EventOf<"sampled">): Run {
-  const { poll } = event;
-  const paid: Run = { ...run, spend: spent(run.spend, event) };
-  const payer = unitOf(poll);
-  const after = payer === null ? paid : quietly(paid, payer, (s) => charged(s, event));
-  if (poll.kind === "step") {
-    const before = at(run.units, poll.unit);
-    const counted = quietly(after, poll.unit, (s, f) => unit.counted(s, poll, event.votes, f));
-    return at(counted.units, poll.unit)?.phase.kind === before?.phase.kind
-      ? counted
-      : settle(noted(counted), poll.unit);
-  }
-  if (poll.kind === "locate") return placed(after, poll.of, event.votes);
-  const { kind, unit: anew } = poll;
-  if (anew !== undefined) return replanning(after, { kind, ...anew }, event.votes);
-  const { phase } = run;
-  if (phase.kind !== "choosing" || phase.of !== poll.of) return after;
-  if (poll.round !== phase.within?.round) return after;
-  const result = choose(phase.choice, poll, event.votes, {
-    proposals: run.started.config.vote.proposals,
-    rule: run.rule,
-    originOf: (vote) => originOf(run.started, vote),
-  });
-  if (result.kind === "open") {
-    const shown = result.choice.part === phase.choice.part ? after : noted(after);
-    return { ...shown, phase: { ...phase, choice: result.choice } };
-  }
-  const spend = { ...after.spend, elections: after.spend.elections + 1 };
-  if (result.kind === "decided") {
-    const { retry } = phase.choice;
-    return chosen(noted({ ...after, spend, retry }), phase.of, phase.within, result.text);
-  }
-  const noAgreement = spend.noAgreement + 1;
-  const what = phase.within ? `a part of the ${phase.of}` : `the ${phase.of}`;
-  const cause = `no agreement on ${what}: ${result.cause}`;
-  const contenders = result.contenders.map((one) => ({ of: phase.of, ...one }));
-  const fresh: LivePhase = { ...phase, choice: openChoice(run.rule, phase.choice.retry + 1) };
-  return stuck({ ...after, phase: fresh, spend: { ...spend, noAgreement } }, cause, contenders);
+/** An open gate ends a run of one unit: its commit is the run branch, and people take over. */
+function gatePosted(run: Run, { unit: i, head, conclusion }: EventOf<"gatePosted">): Run {
+  const after = quietly(run, i, (s) => ({ ...s, gatePosted: `${head}:${conclusion}` }));
+  const phase = at(run.units, i)?.phase;
+  const passed = conclusion === "success" && phase?.kind === "elected" && phase.push?.head === head;
+  return run.single && passed ? finished(after, i, { head, commit: head }) : after;
 }
 
-function spent(spend: Spend, event: EventOf<"sampled">): Spend {
-  let { spoiled } = spend;
-  for (const vote of event.votes) {
-    if (!("spoiled" in vote)) continue;
-    const flag = vote.spoiled[0] ?? "unknown";
-    spoiled = { ...spoiled, [flag]: (spoiled[flag] ?? 0) + 1 };
-  }
-  return {
-    ...spend,
-    spoiled,
-    spent: spend.spent + event.microUsd,
-    tokens: spend.tokens + event.tokens,
-    samples: spend.samples + event.votes.length,
-  };
-}
-
-/** The elected text is canonical JSON that was checked before it was counted. */
-function chosen(run: Run, of: Choosing, within: Within | null, text: string): Run {
-  if (of === "requirements") {
-    return afterRequirements({ ...run, requirements: electedRequirements(text) });
-  }
-  const plan = grown(run.started, within, electedPlan(text));
-  const part = partOf(plan);
-  if (part !== null) {
-    const round = (within?.round ?? 0) + 1;
-    const choice = openChoice(run.rule, run.retry);
-    return { ...run, phase: { kind: "choosing", of, choice, within: { plan, part, round } } };
-  }
-  const withPlan = planned(run, plan);
-  const { mode, config } = run.started;
-  return mode === "plan" || config.approval === "always"
-    ? { ...withPlan, phase: { kind: "approval" } }
-    : openUnits(withPlan);
+function finished(run: Run, i: number, merge: Pick<EventOf<"merged">, "head" | "commit">): Run {
+  const pull = run.single ? (at(run.units, i)?.pull ?? null) : null;
+  const final = pull === null ? run.final : { pull, draft: false };
+  const after = changed({ ...run, final }, i, (s) => outside.merged(s, merge));
+  return released(after, i, run.line.head ?? merge.commit);
 }
 
 /** People are told what is new: another word of CI, or that waiting for it has come to an end. */
@@ -221,9 +142,8 @@ function lookedAt(run: Run, event: EventOf<"looked">): Run {
 /** A look that began before a newer merge tells an older line: the line never goes back by it. */
 function mergedUnit(run: Run, event: EventOf<"merged">): Run {
   if (at(run.units, event.unit)?.phase.kind !== "elected") return run;
-  const after = changed(run, event.unit, (s) => outside.merged(s, event));
   const line = mergedInto(run.line, event.commit, event.line);
-  return released({ ...after, line }, event.unit, line.head ?? event.line);
+  return finished({ ...run, line }, event.unit, event);
 }
 
 function lineOpened(run: Run, { at: openedAt, head }: EventOf<"lineOpened">): Run {
@@ -265,8 +185,8 @@ function lineMoved(run: Run, head: Sha | null): Run {
   return head === run.line.head ? run : noted({ ...run, line: movedBy(run.line, head) });
 }
 
-const remedy = ({ started }: Run): string =>
-  started.config.merge.into === "base"
+const remedy = ({ started, single }: Run): string =>
+  single || started.config.merge.into === "base"
     ? "create it again, then `/quorum retry`"
     : "`/quorum retry` creates it again";
 

@@ -1,6 +1,6 @@
 // Actions that faltered: counted until they go through, then forgotten, so that only failures in a
 // row make the run give up, and a long run does not carry what is past.
-import { keyOf } from "./action.ts";
+import { keyOf, observeKey, sampleKey } from "./action.ts";
 import type { Event, EventOf } from "./event.ts";
 import { modelsOf } from "./origin.ts";
 import { stuck } from "./orders.ts";
@@ -51,26 +51,18 @@ export function settledBy(run: Run, event: Event): Run {
 /** Which keys of actions an event settles. */
 function settles(event: Event): (key: string) => boolean {
   switch (event.kind) {
-    case "sampled": {
-      const { poll, votes } = event;
-      const keys = new Set(votes.map(({ n }) => keyOf({ kind: "sample", poll, n })));
-      return (key) => keys.has(key);
-    }
-    case "verified": {
-      const { step } = event;
-      if (step === undefined) return (key) => key.startsWith(`verify/${event.unit}/`);
-      return (key) => key === keyOf({ ...event, step, kind: "verify" });
-    }
-    case "surveyed":
-      return (key) => key === keyOf({ ...event, kind: "survey" });
+    case "answered":
+      return (key) => key === sampleKey(event, event.sample);
+    case "observed":
+      return (key) => key === observeKey(event, event.observation.of);
+    case "verified":
+      return (key) => key === keyOf({ ...event, kind: "verify" });
     case "rehearsed":
       return (key) => key === "rehearse";
     case "measured":
       return (key) => key === keyOf({ ...event, kind: "measure" });
     case "lineMeasured":
       return (key) => key === keyOf({ ...event, kind: "measureLine" });
-    case "probed":
-      return (key) => key === keyOf({ ...event, kind: "probe" });
     case "pushed":
       return (key) => key.startsWith(`push/${event.unit}/`);
     case "opened":
@@ -107,5 +99,5 @@ function settles(event: Event): (key: string) => boolean {
   }
 }
 
-/** The unit that an action's key names: `push/3/1/…`, `sample/3.1.0/7`. */
+/** The unit that an action's key names: `push/3/1/…`, `sample/3/1/code.0/7`. */
 const unitOf = (key: string): string | undefined => /^[a-zA-Z]+\/(\d+)(?:[./]|$)/.exec(key)?.[1];

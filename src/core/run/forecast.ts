@@ -1,5 +1,5 @@
 // What a run is expected to take, worked out once when its plan is elected: an estimate.
-import { isChild, type Plan, type Step } from "../plan/plan.ts";
+import { isChild, type Plan, type Step } from "../brief/plan.ts";
 import { forecast, paidFor, votesChances } from "../vote/forecast.ts";
 import type { Mixture } from "../vote/odds.ts";
 import type { Started } from "./event.ts";

@@ -1,7 +1,7 @@
 // The numbers on the finished line: later units may have broken what the unit that completed a
 // requirement had shown, so they are measured once more on the tree that is proposed to the base.
 import type { Sha } from "../kernel.ts";
-import { reaches, unworsened, type Reading } from "../requirement/measured.ts";
+import { reaches, unworsened, type Reading } from "../brief/measured.ts";
 import { at } from "../vector.ts";
 import { asksPeople, barOf, measuringOf, readingsOf, type Measuring } from "./acceptance.ts";
 import type { Run } from "./state.ts";
@@ -12,7 +12,7 @@ import { noted } from "./units.ts";
  * child run leaves them to its parent, which measures what the whole of the part came to.
  */
 export function lineMeasures(run: Run): readonly Measuring[] {
-  if (!asksPeople(run) || run.started.config.merge.into !== "line") return [];
+  if (!asksPeople(run) || run.single || run.started.config.merge.into !== "line") return [];
   const served = run.requirements.filter(({ id }) => (run.serving.get(id) ?? []).length > 0);
   return served.flatMap((r) => measuringOf(run, r) ?? []);
 }

@@ -1,6 +1,6 @@
 // What the settings' commands measured: with a unit, and on the finished line.
 import type { Sha } from "../kernel.ts";
-import type { Reading } from "../requirement/measured.ts";
+import type { Reading } from "../brief/measured.ts";
 
 /** With a unit, on the line's head that it was verified on. */
 export interface Measurement {

@@ -3,20 +3,16 @@ import type { Instant, Sha } from "../kernel.ts";
 import { gate } from "../gate/gate.ts";
 import { at, items } from "../vector.ts";
 import { isWrite, keyOf, type Action, type Due, type Timed } from "./action.ts";
-import { checkOf } from "../plan/tests-first.ts";
+import { decideBrief } from "../election/briefing.ts";
+import { decideUnit } from "../election/decide.ts";
+import type { Election } from "../election/election.ts";
 import { childActions, childClosings, childOrders } from "./children.ts";
-import { choiceWants } from "./choice.ts";
-import { unchecked, wanted } from "./election.ts";
+import type { Poll } from "./event.ts";
 import { lineUnmeasured } from "./line-measures.ts";
-import { locationWants } from "./location.ts";
-import { ballotsWanted, probesWanted, unrun, type Runoff } from "./runoff.ts";
-import { runoffFrame } from "./frame.ts";
 import { checksClasses, frameOf } from "./units.ts";
 import { conclusionOf, inputOf, unmeasured, verdictOf } from "./verdict.ts";
 import type { Falter } from "./falter.ts";
-import type { Choice, Run, UnitPhase, UnitState } from "./state.ts";
-
-type Elected = Extract<UnitPhase, { readonly kind: "elected" }>;
+import type { ElectedPhase, Run, UnitState } from "./state.ts";
 
 const retryFirstMs = 1000;
 const retryMaxMs = 300_000;
@@ -43,7 +39,7 @@ export function everything(run: Run): readonly Due[] {
   return [...dueIn(run, "run"), ...run.active.flatMap((i) => dueIn(run, i))];
 }
 
-/** The actions of one place. Costs O(1) for a voting unit, so that a vote costs no rescan. */
+/** The actions of one place. */
 export function dueIn(run: Run, place: Place): readonly Due[] {
   const actions = place === "run" ? runActions(run) : unitActions(run, place);
   return actions.map(([action, from]) => {
@@ -78,18 +74,11 @@ function runActions(run: Run): Timed[] {
   const live = phase.kind === "units" || phase.kind === "closing";
   const opens = live && (run.line.head === null || run.line.lost);
   const untried = run.rehearsal === "due" && run.line.head === null;
-  if (untried && (phase.kind === "choosing" || opens)) list.push([{ kind: "rehearse" }, 0]);
-  if (phase.kind === "choosing" && !untried) {
-    const { of, choice, within } = phase;
-    const { part: kind, retry } = choice;
-    const poll = { kind, of, retry, ...(within ? { round: within.round } : {}) } as const;
-    for (const n of proposalsOf(run, choice)) list.push([{ kind: "sample", poll, n }, 0]);
-  }
-  if (phase.kind === "locating") {
-    const { of } = phase;
-    if (phase.options === null) list.push([{ kind: "survey", of }, 0]);
-    const poll = { kind: "locate", of } as const;
-    for (const n of locationWants(phase)) list.push([{ kind: "sample", poll, n }, 0]);
+  if (untried && (phase.kind === "briefing" || opens)) list.push([{ kind: "rehearse" }, 0]);
+  if (phase.kind === "briefing" && !untried) {
+    const { attempt, election } = run.briefing;
+    const onto = run.line.head ?? started.base.head;
+    list.push(...briefActions(run, election, { unit: null, attempt, onto }));
   }
   if (started.repository === null) return list;
   list.push(...childOrders(run));
@@ -107,8 +96,11 @@ function runActions(run: Run): Timed[] {
   return list;
 }
 
-const proposalsOf = (run: Run, choice: Choice): number[] =>
-  choiceWants(choice, run.started.config.vote.proposals, run.rule);
+function briefActions(run: Run, election: Election, poll: Poll & { readonly onto: Sha }): Timed[] {
+  const result = decideBrief(election, run.started.config.vote);
+  if (result.kind !== "open") return [];
+  return result.tasks.map((task) => [{ kind: "sample", ...poll, task }, 0]);
+}
 
 /** The early draft that carries CI where units' pull requests start none, and the final one. */
 function lineActions(run: Run, head: Sha): Timed[] {
@@ -136,12 +128,8 @@ function unitActions(run: Run, i: number): Timed[] {
   const { phase } = state;
   if (phase.kind === "voting") return votingActions(run, i, state);
   if (phase.kind === "child") return childActions(run, i, state);
-  if (phase.kind === "replanning") {
-    const unit = { index: i, attempt: state.attempt };
-    return proposalsOf(run, phase.choice).map((n): Timed => {
-      const poll = { kind: phase.choice.part, of: "plan", unit } as const;
-      return [{ kind: "sample", poll, n }, 0];
-    });
+  if (phase.kind === "briefing") {
+    return briefActions(run, phase.election, { unit: i, attempt: state.attempt, onto: phase.onto });
   }
   if (phase.kind !== "elected" || run.line.head === null || run.line.lost) return [];
   return electedActions(run, i, state, phase, run.line.head);
@@ -150,44 +138,25 @@ function unitActions(run: Run, i: number): Timed[] {
 function votingActions(run: Run, i: number, state: UnitState): Timed[] {
   const { phase, attempt } = state;
   if (phase.kind !== "voting") return [];
-  if (phase.runoff !== null) return runoffActions(run, i, attempt, phase.step, phase.runoff);
-  const list: Timed[] = wanted(phase.election).map((n): Timed => {
-    const poll = { kind: "step", unit: i, attempt, step: phase.step } as const;
-    return [{ kind: "sample", poll, n }, 0];
-  });
-  const unit = run.plan.units[i];
-  if (!unit || !checksClasses(run) || checkOf(unit, phase.step) === null) return list;
-  for (const candidate of unchecked(phase.election)) {
-    const { onto, step } = phase;
-    const check = { kind: "verify", unit: i, attempt, step, class: candidate.class, onto } as const;
-    list.push([check, unclearUntil(state)]);
-  }
-  return list;
-}
-
-function runoffActions(
-  run: Run,
-  unit: number,
-  attempt: number,
-  step: number,
-  runoff: Runoff,
-): Timed[] {
-  const frame = runoffFrame(frameOf(run, unit));
-  const poll = { kind: "step", unit, attempt, step } as const;
-  const sample =
-    (part: "probe" | "ballot") =>
-    (n: number): Timed => [{ kind: "sample", poll: { ...poll, part }, n }, 0];
+  const result = decideUnit(phase.election, frameOf(run, i).rules);
+  if (result.kind !== "open") return [];
+  const poll = { unit: i, attempt, onto: phase.onto };
   return [
-    ...probesWanted(runoff, frame).map(sample("probe")),
-    ...unrun(runoff).map(({ n }): Timed => [{ kind: "probe", unit, attempt, step, n }, 0]),
-    ...ballotsWanted(runoff, frame).map(sample("ballot")),
+    ...result.tasks.map((task): Timed => [{ kind: "sample", ...poll, task }, 0]),
+    ...result.observing.map((observing): Timed => [{ kind: "observe", ...poll, observing }, 0]),
   ];
 }
 
 const unclearUntil = (state: UnitState): Instant =>
   state.unclear ? state.unclear.at + unclearPauseMs * state.unclear.times : 0;
 
-function electedActions(run: Run, i: number, state: UnitState, phase: Elected, line: Sha): Timed[] {
+function electedActions(
+  run: Run,
+  i: number,
+  state: UnitState,
+  phase: ElectedPhase,
+  line: Sha,
+): Timed[] {
   const { push } = phase;
   const { attempt } = state;
   const stale = push !== null && push.onto !== line;
@@ -195,9 +164,7 @@ function electedActions(run: Run, i: number, state: UnitState, phase: Elected, l
   if (push === null || rebuilding) {
     if (push === null && !mayOpen(run, i)) return [];
     if (checksClasses(run) && phase.verifiedOnto !== line) {
-      const step = (run.plan.units[i]?.steps.length ?? 0) - 1;
-      const whole = { kind: "verify", unit: i, attempt, step, class: null, onto: line } as const;
-      return [[whole, unclearUntil(state)]];
+      return [[{ kind: "verify", unit: i, attempt, onto: line }, unclearUntil(state)]];
     }
     if (unmeasured(run, i, line)) return [[{ kind: "measure", unit: i, attempt, onto: line }, 0]];
     return [[{ kind: "push", unit: i, attempt, onto: line }, 0]];
@@ -214,6 +181,7 @@ function electedActions(run: Run, i: number, state: UnitState, phase: Elected, l
   if (conclusion !== null && state.gatePosted !== `${push.head}:${conclusion}`) {
     list.push([{ kind: "postGate", unit: i, head: push.head, conclusion }, 0]);
   }
+  if (verdict.kind === "open" && run.single) return list;
   if (verdict.kind === "open" && turnOf(run) === i) {
     return [...list, [{ kind: "merge", unit: i, pass: verdict.pass }, 0]];
   }

@@ -1,10 +1,10 @@
 // What people tell a run, and what stops it: approve, reject, stop, retry, stuck.
-import { openChoice } from "./choice.ts";
+import { briefed, briefingAgain } from "./briefs.ts";
 import type { EventOf } from "./event.ts";
 import { letPass, missedOnLine } from "./line-measures.ts";
-import type { Contender, LivePhase, Phase, Run } from "./state.ts";
+import type { Phase, Run } from "./state.ts";
 import * as unit from "./unit.ts";
-import { noted, openUnits, quietly } from "./units.ts";
+import { closed, noted, openUnits, quietly } from "./units.ts";
 
 /** A person's order; one that does not fit the phase changes nothing. */
 export function ordered(
@@ -19,14 +19,10 @@ export function ordered(
         : letPass(run, event.by.login);
     case "rejected": {
       if (phase.kind !== "approval") return run;
-      const resume: LivePhase = {
-        kind: "choosing",
-        of: "plan",
-        choice: openChoice(run.rule, run.retry + 1),
-        within: null,
-      };
-      const cause = `the plan was rejected: ${event.because || "no reason given"}`;
-      return noted({ ...run, phase: { kind: "stopped", by: event.by.login, cause, resume } });
+      const cause = `the brief was rejected: ${event.because || "no reason given"}`;
+      const again = briefingAgain(run, `A maintainer read an earlier brief, and ${cause}`);
+      const resume = { kind: "briefing" } as const;
+      return noted({ ...again, phase: { kind: "stopped", by: event.by.login, cause, resume } });
     }
     case "stopped": {
       if (phase.kind === "done" || phase.kind === "failed" || phase.kind === "stopped") return run;
@@ -48,18 +44,19 @@ function retriedRun(run: Run): Run {
   for (const i of run.active) {
     after = quietly(after, i, (s, f) => unit.retried(s, f));
   }
-  return resumed.kind === "units" ? openUnits(after) : after;
+  if (resumed.kind !== "units") return briefed(after);
+  return after.merged === after.units.length ? closed(after) : openUnits(after);
 }
 
 /**
- * The run waits for a person, who can let it go on from where it was. What agents did not agree on
- * stays to be seen when another cause comes on top.
+ * The run waits for a person, who can let it go on from where it was. Its question
+ * stays open when another cause comes on top.
  */
-export function stuck(run: Run, cause: string, among: readonly Contender[] = []): Run {
+export function stuck(run: Run, cause: string): Run {
   const { phase } = run;
   if (phase.kind === "done" || phase.kind === "failed" || phase.kind === "stopped") return run;
   const again = phase.kind === "stuck";
   const resume = again ? phase.resume : phase;
-  const contenders = again && among.length === 0 ? phase.contenders : among;
-  return noted({ ...run, phase: { kind: "stuck", cause, contenders, resume } });
+  const question = again ? phase.question : null;
+  return noted({ ...run, phase: { kind: "stuck", cause, question, resume } });
 }

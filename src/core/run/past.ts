@@ -1,7 +1,7 @@
 // What ended runs teach the next one: how often models were right, how hard steps were, what
 // samples cost.
 import type { Config } from "../config/config.ts";
-import type { Step } from "../plan/plan.ts";
+import type { Step } from "../brief/plan.ts";
 import { at } from "../vector.ts";
 import type { Fallen } from "../vote/belief.ts";
 import { errorAllowed, firstAllowed, type Caution } from "../vote/caution.ts";

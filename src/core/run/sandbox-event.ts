@@ -1,18 +1,17 @@
-// Facts about what was run in the sandbox for a unit: verifications, measures, probes of a runoff.
+// Facts about what was run in the sandbox for a unit: observations, verifications, measures.
 import type { Instant, Sha } from "../kernel.ts";
-import type { Reading } from "../requirement/measured.ts";
-import type { Doubt } from "../verify/doubt.ts";
+import type { Reading } from "../brief/measured.ts";
+import type { Observation } from "../election/election.ts";
 
 export type SandboxEvent =
-  /** A class of a unit's step, or a rebuilt unit (`class` null), was verified on a tree. */
+  /** The whole test suite was started once more. */
+  | { readonly kind: "tested"; readonly at: Instant }
+  /** A unit's elected code and tests were verified on a tree. */
   | {
       readonly kind: "verified";
       readonly at: Instant;
       readonly unit: number;
       readonly attempt: number;
-      /** Absent in older journals: the last one. */
-      readonly step?: number;
-      readonly class: string | null;
       /** The commit that the tree was built on. */
       readonly onto: Sha;
       readonly verdict: "passed" | "failed" | "inconclusive";
@@ -20,8 +19,6 @@ export type SandboxEvent =
       readonly tests: number;
       /** With `passed`: names of the unit's own new tests, and how often each passed. */
       readonly own?: { readonly names: readonly string[]; readonly runs: number };
-      /** With `failed`: what speaks against the tests that its step of the unit wrote. */
-      readonly doubt?: Doubt & { readonly step: number };
     }
   /** The settings' commands were run for the numbers that the unit must show, on its tree. */
   | {
@@ -42,15 +39,11 @@ export type SandboxEvent =
       readonly head: Sha;
       readonly found: readonly Reading[];
     }
-  /** A probe of a runoff was run on each of the competing answers. */
+  /** Scripts and tests were run on one version of a unit's code, or on today's. */
   | {
-      readonly kind: "probed";
+      readonly kind: "observed";
       readonly at: Instant;
       readonly unit: number;
       readonly attempt: number;
-      readonly step: number;
-      /** The probe's sample number. */
-      readonly n: number;
-      readonly passedBy: readonly string[];
-      readonly failedBy: readonly string[];
+      readonly observation: Observation;
     };

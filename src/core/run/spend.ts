@@ -13,6 +13,11 @@ export interface Spend {
   readonly reserved: number;
   readonly spent: number;
   readonly tokens: number;
+  /** Of `tokens`, those that were sent. */
+  readonly inputTokens: number;
+  readonly calls: number;
+  /** Runs of the whole test suite. */
+  readonly testRuns: number;
   readonly samples: number;
   readonly spoiled: Readonly<Record<string, number>>;
   readonly elections: number;

@@ -1,44 +1,29 @@
 // The state of a run: what the fold of its journal says, each phase carrying only its own data.
 import type { Instant, Sha } from "../kernel.ts";
 import type { Check } from "../gate/checks.ts";
-import type { Plan } from "../plan/plan.ts";
-import type { Serving } from "../plan/serving.ts";
-import type { Requirement } from "../requirement/requirement.ts";
+import type { NoChange, Question } from "../brief/brief.ts";
+import type { Plan } from "../brief/plan.ts";
+import type { Serving } from "../brief/serving.ts";
+import type { Requirement } from "../brief/requirement.ts";
+import type { Election } from "../election/election.ts";
+import type { Won } from "../election/won.ts";
 import type { Vector } from "../vector.ts";
-import type { Votes } from "../vote/caution.ts";
 import type { StopRule } from "../vote/rule.ts";
-import type { Election, Proof, Struck } from "./election.ts";
-import type { Flaggings } from "./flagging.ts";
 import type { Child, Dropped } from "./child-event.ts";
-import type { Choosing, Locating, Started } from "./event.ts";
+import type { Started } from "./event.ts";
 import type { Falter } from "./falter.ts";
 import type { Line } from "./line.ts";
 import type { LineMeasurement, Measurement } from "./measurement.ts";
-import type { Runoff } from "./runoff.ts";
 import type { RunForecast, Spend, Sum } from "./spend.ts";
 
 /**
  * What a run waits for.
- * choosing: proposals, then ballots · locating: a survey, then ballots · approval: a person's
- * `/quorum approve` · units: elections, verification, CI and merges · closing: the final pull
- * request · done, failed: nothing · stuck: a person's `/quorum retry`, after the cause was dealt
- * with · stopped: the same.
+ * briefing: proposals, then ballots · approval: a person's `/quorum approve` · units: elections,
+ * verification, CI and merges · closing: the final pull request · done, failed: nothing · stuck: a
+ * person's answer to its question, or `/quorum retry` · stopped: `/quorum retry`.
  */
 export type Phase =
-  | {
-      readonly kind: "choosing";
-      readonly of: Choosing;
-      readonly choice: Choice;
-      /** The plan so far and its part that is split now; null while the whole is chosen. */
-      readonly within: Within | null;
-    }
-  | {
-      readonly kind: "locating";
-      readonly of: Locating;
-      /** Null until the repository was surveyed. */
-      readonly options: readonly string[] | null;
-      readonly election: Election;
-    }
+  | { readonly kind: "briefing" }
   | { readonly kind: "approval" }
   | { readonly kind: "units" }
   | { readonly kind: "closing" }
@@ -46,8 +31,7 @@ export type Phase =
   | {
       readonly kind: "stuck";
       readonly cause: string;
-      /** Between what the agents did not agree, when that is the cause; most votes first. */
-      readonly contenders: readonly Contender[];
+      readonly question: Question | null;
       readonly resume: LivePhase;
     }
   | {
@@ -60,61 +44,30 @@ export type Phase =
 
 export type LivePhase = Exclude<Phase, { readonly kind: "stuck" | "stopped" | "failed" | "done" }>;
 
-export interface Within {
-  readonly plan: Plan;
-  /** Index of the part. */
-  readonly part: number;
-  /** Parts split before it, plus one: what tells its polls from others. */
-  readonly round: number;
-}
-
-/** Requirements or a plan: a few proposals, then ballots that name one of them. */
-export interface Choice {
-  /** How often it was made before, without agreement or rejected. */
-  readonly retry: number;
-  readonly part: "propose" | "choose";
+/** The latest election of the run's brief. */
+export interface Briefing {
+  /** From 1; each retry, answer and rejection draws afresh. */
+  readonly attempt: number;
   readonly election: Election;
-  /** Distinct proposals in the order of their first sample; empty while proposing. */
-  readonly proposals: readonly Proposal[];
+  /** What its agents are told besides the issue, such as why a brief was rejected. */
+  readonly notes: readonly string[];
 }
 
-export interface Proposal {
-  readonly class: string;
-  /** Canonical JSON. */
-  readonly text: string;
-  /** How many samples proposed it. */
-  readonly times: number;
+/** A person's answer to a question of the run. */
+export interface Decision {
+  readonly key: string;
+  readonly by: string;
+  readonly question: string;
+  readonly answer: string;
 }
 
-/** A proposal that stood against others when the ballots did not agree on one. */
-export interface Contender {
-  readonly of: Choosing;
-  /** Canonical JSON, cut at 20,000 characters; null for the ballots that found none right. */
-  readonly text: string | null;
-  readonly votes: number;
-  /** How many samples proposed it. */
-  readonly times: number;
-}
-
-/** The winner of one step: the text that gets committed and how it won. */
-export interface Won {
-  readonly class: string;
-  readonly text: string;
-  /** The sample that it came with: its prompt's marker is made from this number. */
-  readonly n: number;
-  readonly votes: number;
-  readonly runnerUp: number;
-  readonly samples: number;
-  /** Flags that do not spoil but ask for a person at the gate. */
-  readonly flags: readonly string[];
-  /** Flags that are only shown. */
-  readonly warned: readonly string[];
-  /** How large the unit is with it, in words, where that is too large. */
-  readonly large?: string;
-  /** True when ballots decided after agents had not agreed. */
-  readonly runoff: boolean;
-  /** Chance that it is wrong, by earlier runs; absent without them. */
-  readonly error?: number;
+/** What a verification that passed has shown. */
+export interface Proof {
+  /** Named tests that ran. */
+  readonly tests: number;
+  /** The unit's own new tests by name, each of which passed in every one of `runs` runs. */
+  readonly own: readonly string[];
+  readonly runs: number;
 }
 
 export interface Look {
@@ -135,30 +88,21 @@ export interface Push {
 
 /**
  * What a unit waits for.
- * waiting: merges of the units it needs · voting: samples and checks of one step · elected:
- * verification, push, pull request, CI, reviews, merge · replanning: proposals for other steps,
- * then ballots · merged: nothing · stuck: a person.
+ * waiting: merges of the units it needs · voting: samples and observations · elected:
+ * verification, push, pull request, CI, reviews, merge · briefing: proposals for a new brief, then
+ * ballots · merged: nothing · stuck: a person.
  */
 export type UnitPhase =
   | { readonly kind: "waiting"; readonly missing: number }
   /** A child run works it, or is to be started. */
   | { readonly kind: "child" }
-  | {
-      readonly kind: "voting";
-      readonly onto: Sha;
-      readonly step: number;
-      readonly election: Election;
-      readonly won: readonly Won[];
-      /** Opened when the election ended without agreement between two answers or more. */
-      readonly runoff: Runoff | null;
-    }
+  | { readonly kind: "voting"; readonly onto: Sha; readonly election: Election }
   | {
       readonly kind: "elected";
-      readonly won: readonly Won[];
+      /** Null for the work of a child run, and in journals of format 1. */
+      readonly won: Won | null;
       /** The line head on which the whole unit passed; null before. */
       readonly verifiedOnto: Sha | null;
-      /** Named tests that ran when it was verified there as a whole; 0 before. */
-      readonly tests: number;
       readonly proof: Proof | null;
       /** What the settings' commands measured on the line's head that it was verified on. */
       readonly measured: Measurement | null;
@@ -167,37 +111,49 @@ export type UnitPhase =
     }
   | {
       readonly kind: "merged";
-      readonly won: readonly Won[];
+      readonly won: Won | null;
       readonly proof: Proof | null;
       readonly measured: Measurement | null;
       readonly head: Sha;
       readonly commit: Sha;
     }
   | {
-      /** No agreement, every attempt failed, or too large: the unit is planned anew, once. */
-      readonly kind: "replanning";
-      readonly choice: Choice;
+      /** Its answers or attempts failed, or it is too large: it gets a new brief, once. */
+      readonly kind: "briefing";
+      readonly onto: Sha;
+      readonly election: Election;
       readonly cause: string;
-      readonly classes: readonly Competing[];
-      /** Where it goes on unless it is split: what was agreed on is only too large. */
-      readonly instead?: UnitPhase;
+      /** Where it goes on if no brief is approved. */
+      readonly otherwise: UnitPhase;
     }
   | {
       readonly kind: "stuck";
       readonly cause: string;
-      /** The competing classes, when agents did not agree. */
-      readonly classes: readonly Competing[];
+      readonly question: Question | null;
+      /** The diff of the best answer. */
+      readonly draft: string | null;
     };
 
-/** One of the answers between which agents did not agree. */
-export interface Competing {
-  readonly text: string;
-  readonly votes: number;
-  /** Tests written to tell the answers apart that do: how many there are, and it passes. */
-  readonly told?: { readonly of: number; readonly passed: number };
-  /** What it is, where it does not answer the same question as the others; a few words. */
-  readonly what?: string;
-}
+export type ElectedPhase = Extract<UnitPhase, { readonly kind: "elected" }>;
+
+/** The phase of a unit that is elected and not yet verified. */
+export const electedPhase = (won: Won | null): ElectedPhase => ({
+  kind: "elected",
+  won,
+  verifiedOnto: null,
+  proof: null,
+  measured: null,
+  push: null,
+  look: null,
+});
+
+/** The phase of a unit that waits for a retry. */
+export const stuckPhase = (cause: string): UnitPhase => ({
+  kind: "stuck",
+  cause,
+  question: null,
+  draft: null,
+});
 
 export interface UnitState {
   readonly attempt: number;
@@ -214,16 +170,8 @@ export interface UnitState {
   readonly gatePosted: string | null;
   /** What its samples took since it began, or since a person asked for another try. */
   readonly spend: Sum;
-  /** Planned anew once; the next time a person is asked. */
-  readonly replanned: boolean;
-  /** Tests that were elected and found wrong: they cannot win again under this plan. */
-  readonly struck: readonly Struck[];
-  /** A test of it was put in doubt by code that agrees; the next time a person is asked. */
-  readonly doubted: boolean;
-  /** What its samples tell of the red flags, over all steps and attempts. */
-  readonly flagging: Flaggings;
-  /** How votes fell that did not agree on a place, for those of a later attempt at it. */
-  readonly torn?: { readonly place: string; readonly votes: Votes };
+  /** It had a new brief once; the next time a person is asked. */
+  readonly rebriefed: boolean;
   /** Inconclusive verifications in a row, and when the last one came. */
   readonly unclear: { readonly times: number; readonly at: Instant } | null;
   /** The child run of this attempt; null before its issue is there, and for units. */
@@ -237,12 +185,15 @@ export interface Run {
   readonly rule: StopRule;
   readonly phase: Phase;
   readonly requirements: readonly Requirement[];
-  /** How often the choice that was decided last had been made before. */
-  readonly retry: number;
-  /** Paths, and `path#symbol`, that a plan is shown whole; empty where nothing was located. */
-  readonly places: Readonly<Record<Locating, readonly string[]>>;
-  /** Files of the base that were too much to read; absent where none was. */
-  readonly unread?: number;
+  readonly briefing: Briefing;
+  readonly decisions: readonly Decision[];
+  /** Why a run that is done changed nothing. */
+  readonly noChange: NoChange | null;
+  /**
+   * The run has one unit. Its commit is the run branch, its pull request goes to the base branch
+   * (the `line`), and the run is done when the gate opens: people merge it.
+   */
+  readonly single: boolean;
   readonly plan: Plan;
   /** What the elected plan is expected to take; null while there is none. */
   readonly forecast: RunForecast | null;

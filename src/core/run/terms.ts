@@ -1,5 +1,5 @@
 // What a run is frozen with that ended runs taught: its models and how hard steps were.
-import type { Step } from "../plan/plan.ts";
+import type { Step } from "../brief/plan.ts";
 import type { Caution } from "../vote/caution.ts";
 import type { Mixture } from "../vote/odds.ts";
 

@@ -1,8 +1,8 @@
 // How an elected unit moves by what is seen of it outside: its branch, pull request, CI and merge.
-import { isChild } from "../plan/plan.ts";
+import { isChild } from "../brief/plan.ts";
 import * as child from "./child-unit.ts";
 import type { EventOf } from "./event.ts";
-import type { UnitState } from "./state.ts";
+import { stuckPhase, type UnitState } from "./state.ts";
 import type { Frame } from "./frame.ts";
 import { again } from "./unit.ts";
 
@@ -24,7 +24,7 @@ export function displaced(state: UnitState, event: EventOf<"displaced">, frame: 
   const gone = event.because === "branch gone";
   const branch = gone ? null : (event.head ?? state.branch);
   const pull = gone || event.because === "pull closed" ? null : state.pull;
-  return { ...state, branch, pull, phase: { kind: "stuck", cause, classes: [] } };
+  return { ...state, branch, pull, phase: stuckPhase(cause) };
 }
 
 /**
@@ -44,7 +44,7 @@ export function looked(state: UnitState, event: EventOf<"looked">, frame: Frame)
   const { at, head, ci, because, changesRequestedBy, approvedBy } = event;
   if (ci === "pending" && at - phase.push.at > frame.ciMs) {
     const cause = `CI did not report on ${head.slice(0, 12)} in time: ${because}`;
-    return { ...state, phase: { kind: "stuck", cause, classes: [] } };
+    return { ...state, phase: stuckPhase(cause) };
   }
   return {
     ...state,
@@ -59,7 +59,10 @@ export const opened = (state: UnitState, event: EventOf<"opened">): UnitState =>
   describedAttempt: state.attempt,
 });
 
-export function merged(state: UnitState, event: EventOf<"merged">): UnitState {
+export function merged(
+  state: UnitState,
+  event: Pick<EventOf<"merged">, "head" | "commit">,
+): UnitState {
   if (state.phase.kind !== "elected") return state;
   const { won, proof, measured } = state.phase;
   const { head, commit } = event;

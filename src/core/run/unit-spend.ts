@@ -1,15 +1,11 @@
 // What one unit's samples take, and its turn to wait for a person when its budget is used up.
-import type { EventOf } from "./event.ts";
 import type { Sum } from "./spend.ts";
-import type { UnitState } from "./state.ts";
+import { stuckPhase, type UnitState } from "./state.ts";
 
 export const noSpend: Sum = { microUsd: 0, tokens: 0 };
 
 /** Samples for the unit were paid for, whatever they are good for; free ones change nothing. */
-export function charged(
-  state: UnitState,
-  { microUsd, tokens }: Pick<EventOf<"sampled">, "microUsd" | "tokens">,
-): UnitState {
+export function charged(state: UnitState, { microUsd, tokens }: Sum): UnitState {
   if (microUsd === 0 && tokens === 0) return state;
   const { spend } = state;
   return {
@@ -20,6 +16,6 @@ export function charged(
 
 /** The unit's own budget is used up: it alone waits for a person. */
 export function halted(state: UnitState, cause: string): UnitState {
-  if (state.phase.kind !== "voting" && state.phase.kind !== "replanning") return state;
-  return { ...state, phase: { kind: "stuck", cause, classes: [] } };
+  if (state.phase.kind !== "voting" && state.phase.kind !== "briefing") return state;
+  return { ...state, phase: stuckPhase(cause) };
 }

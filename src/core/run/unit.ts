@@ -1,34 +1,19 @@
-// How a unit moves: pure transitions of one unit's state, driven by the events that concern it.
+// How a unit moves until it is verified: pure transitions of one unit's state.
+import { isChild, type Unit } from "../brief/plan.ts";
+import { decideUnit } from "../election/decide.ts";
+import { emptyElection, recorded, type Observation, type Sampled } from "../election/election.ts";
+import type { Won } from "../election/won.ts";
 import type { Instant, Sha } from "../kernel.ts";
-import { isChild, type Unit } from "../plan/plan.ts";
-import type { StopRule } from "../vote/rule.ts";
-import { cautionAt, mended, stillTorn, tornBy } from "./caution.ts";
-import { commonFlag } from "./common-flag.ts";
 import * as child from "./child-unit.ts";
-import { losses, openElection, outcome, proofOf } from "./election.ts";
-import { contradiction, doubtWords, sidesOf } from "./doubt.ts";
-import type { Contradiction } from "./doubt.ts";
-import { compared } from "./flagging.ts";
-import type { EventOf, Poll, Vote } from "./event.ts";
-import { checksAt, runoffFrame, type Frame } from "./frame.ts";
-import {
-  counted as counting,
-  openRunoff,
-  ran,
-  runoffOutcome,
-  tellingOf,
-  toldApart,
-} from "./runoff.ts";
-import { anew, remembered, unlessLarge } from "./replan.ts";
-import { wonBy } from "./won.ts";
-import { withCheck, withVotes } from "./tallying.ts";
+import type { EventOf } from "./event.ts";
+import type { Frame } from "./frame.ts";
+import { electedPhase, stuckPhase, type UnitState } from "./state.ts";
 import { noSpend } from "./unit-spend.ts";
-import type { UnitPhase, UnitState, Won } from "./state.ts";
-
-type Voting = Extract<UnitPhase, { readonly kind: "voting" }>;
 
 const unclearMax = 4;
+const evidenceMax = 3;
 
+/** A unit that waits for all that it needs. */
 export const unitAtStart = (unit: Unit, attemptsMax: number): UnitState => ({
   attempt: 1,
   attemptsMax,
@@ -39,236 +24,104 @@ export const unitAtStart = (unit: Unit, attemptsMax: number): UnitState => ({
   describedAttempt: 0,
   gatePosted: null,
   spend: noSpend,
-  replanned: false,
-  struck: [],
-  doubted: false,
-  flagging: [],
+  rebriefed: false,
   unclear: null,
   child: null,
   dropped: [],
 });
 
-/** What a unit needs is merged: its first election is opened, or a child run is to be started. */
+/** What a unit needs is merged: its election is opened, or a child run is to be started. */
 export const begun = (state: UnitState, frame: Frame, onto: Sha): UnitState =>
-  isChild(frame.unit) ? { ...state, phase: { kind: "child" } } : begin(state, onto, frame.rule);
+  isChild(frame.unit) ? { ...state, phase: { kind: "child" } } : voting(state, onto);
 
-/** Opens the first step's election on the line as it stands. */
-function begin(state: UnitState, onto: Sha, rule: StopRule): UnitState {
-  return { ...state, phase: voting(onto, 0, [], rule), unclear: null };
-}
-
-const voting = (onto: Sha, step: number, won: readonly Won[], rule: StopRule): Voting => ({
-  kind: "voting",
-  onto,
-  step,
-  election: openElection(rule),
-  won,
-  runoff: null,
+const voting = (state: UnitState, onto: Sha): UnitState => ({
+  ...state,
+  phase: { kind: "voting", onto, election: emptyElection },
+  unclear: null,
 });
 
-/** A later attempt after a failure, or a person's turn when the attempts are used up. */
+const remembering = (state: UnitState, cause: string): UnitState => ({
+  ...state,
+  evidence: [...state.evidence, cause].slice(-evidenceMax),
+});
+
+/** A later attempt after a failure; when the attempts are used up, a new brief or a person. */
 export function again(state: UnitState, frame: Frame, evidence: string): UnitState {
-  const known = remembered(state, evidence);
-  if (isChild(frame.unit)) return child.gaveUp({ ...state, evidence: known }, evidence);
-  if (state.attempt >= state.attemptsMax || frame.line === null) {
-    const cause = `attempt ${state.attempt} of ${state.attemptsMax} failed: ${evidence}`;
-    return anew({ ...state, evidence: known }, cause, [], frame);
+  const known = remembering(state, evidence);
+  if (isChild(frame.unit)) return child.gaveUp(known, evidence);
+  if (state.attempt < state.attemptsMax && frame.line !== null) {
+    return voting({ ...known, attempt: state.attempt + 1 }, frame.line);
   }
-  const next = { ...state, evidence: known, attempt: state.attempt + 1 };
-  return begin(next, frame.line, frame.rule);
+  const cause = `attempt ${state.attempt} of ${state.attemptsMax} failed: ${evidence}`;
+  return rebriefing({ ...known, phase: stuckPhase(cause) }, cause, frame);
 }
 
-/** Counts votes for the step under way; votes for other steps or attempts came too late. */
-export function counted(
-  state: UnitState,
-  poll: Pick<Extract<Poll, { readonly kind: "step" }>, "attempt" | "step" | "part">,
-  votes: readonly Vote[],
-  frame: Frame,
-): UnitState {
+/** The cause goes into one new brief; without one, the unit goes on in the phase that it has. */
+function rebriefing(state: UnitState, cause: string, { rebriefs, line }: Frame): UnitState {
+  if (!rebriefs || state.rebriefed || line === null) return state;
+  const fresh = { kind: "briefing", onto: line, election: emptyElection } as const;
+  return { ...state, rebriefed: true, phase: { ...fresh, cause, otherwise: state.phase } };
+}
+
+/** Records a sample or an observation of the unit's election, and moves on when that decides. */
+export function counted(state: UnitState, entry: Sampled | Observation, frame: Frame): UnitState {
   const { phase } = state;
   if (phase.kind !== "voting") return state;
-  if (poll.attempt !== state.attempt || poll.step !== phase.step) return state;
-  if (phase.runoff !== null || poll.part !== undefined) {
-    if (phase.runoff === null || poll.part === undefined) return state;
-    const runoff = counting(phase.runoff, poll.part, votes, runoffFrame(frame));
-    return runoff === phase.runoff ? state : afterRunoff(state, { ...phase, runoff }, frame);
-  }
-  const { election, flagging } = withVotes(state, phase, votes, frame);
-  return settled({ ...state, flagging }, { ...phase, election }, frame);
-}
-
-/** Moves on when the election has come to something. */
-function settled(state: UnitState, phase: Voting, frame: Frame): UnitState {
-  const doubt = contradiction(phase.election, phase.won, frame.rule);
-  if (doubt !== null) return contradicted(state, phase.step, doubt, frame);
-  const result = outcome(phase.election, checksAt(frame, phase.step));
+  const election = recorded(phase.election, entry);
+  const result = decideUnit(election, frame.rules);
   switch (result.kind) {
     case "open":
-      return { ...state, phase };
-    case "no agreement": {
-      const runoff = openRunoff(phase.election, result.classes, runoffFrame(frame));
-      if (runoff !== null) return { ...state, phase: { ...phase, runoff } };
-      return divided(state, phase, result.because, frame);
+      return election === phase.election ? state : { ...state, phase: { ...phase, election } };
+    case "blocked": {
+      const { cause, question } = result;
+      const stuck: UnitState = { ...state, phase: { ...result, kind: "stuck" } };
+      return question ? stuck : rebriefing(remembering(stuck, cause), cause, frame);
     }
-    case "decided":
-      return won(
-        state,
-        phase,
-        wonBy(result, state, phase, phase.election.ballots.length, frame),
-        frame,
-      );
+    case "elected":
+      return elected(state, result.won, frame);
   }
 }
 
-/**
- * Code that agrees weighs at least as much as the test that it fails: all steps are voted anew,
- * once, by agents who read which test was in doubt and never the code; then a person decides.
- */
-function contradicted(
-  state: UnitState,
-  step: number,
-  doubt: Contradiction,
-  frame: Frame,
-): UnitState {
-  const cause = doubtWords(doubt, step);
-  if (!state.doubted) return again({ ...state, doubted: true }, frame, cause);
-  const classes = sidesOf(doubt, step);
-  return { ...state, phase: { kind: "stuck", cause: `${cause}; for the second time`, classes } };
-}
-
-/** Tests that come to something else in each run decide nothing: they cannot win again. */
-function unstable(
-  state: UnitState,
-  won: readonly Won[],
-  { doubt, because }: EventOf<"verified">,
-  frame: Frame,
-): UnitState {
-  const step = doubt?.step ?? 0;
-  const test = won[step];
-  const struck = test ? [{ step, class: test.class, because }] : [];
-  const cause = `the tests of step ${step + 1} are not to be trusted: ${because}`;
-  return again({ ...state, struck: [...state.struck, ...struck] }, frame, cause);
-}
-
-/** Ballots between the competing answers have come to something, or a probe was run. */
-function afterRunoff(state: UnitState, phase: Voting, frame: Frame): UnitState {
-  const { runoff, election } = phase;
-  if (runoff === null) return state;
-  const result = runoffOutcome(runoff);
-  switch (result.kind) {
-    case "open":
-      return { ...state, phase };
-    case "no agreement": {
-      const first = outcome(election, false);
-      const because = first.kind === "no agreement" ? `${first.because}, ` : "";
-      return divided(state, phase, `${because}${result.because}${toldApart(runoff)}`, frame);
-    }
-    case "decided": {
-      const drawn = [election, runoff.probes, runoff.ballots];
-      const samples = drawn.reduce((sum, { ballots }) => sum + ballots.length, 0);
-      const winner = wonBy(result, state, phase, samples, frame);
-      const caution = cautionAt(frame, phase.step, state);
-      if (caution === undefined || (winner.error ?? 0) <= caution.errorMax) {
-        return won(state, phase, winner, frame);
-      }
-      const because = `ballots named one that is wrong with a chance of ${percent(winner.error)}`;
-      return divided(state, phase, because, frame);
-    }
+/** What is too large for the gate to merge is split once; people review a single unit anyway. */
+function elected(state: UnitState, won: Won, frame: Frame): UnitState {
+  const after = { ...state, phase: electedPhase(won) };
+  if (!won.flags.includes("large")) return after;
+  if (!frame.single) {
+    return rebriefing(after, `it changes ${won.lines} lines, too many for one unit`, frame);
   }
+  const flags = won.flags.filter((flag) => flag !== "large");
+  return { ...state, phase: electedPhase({ ...won, flags, warned: [...won.warned, "large"] }) };
 }
 
-/** Agents do not agree: the competing answers are kept for whoever deals with it. */
-function divided(
-  state: UnitState,
-  { election, step, runoff }: Voting,
-  because: string,
-  frame: Frame,
-): UnitState {
-  const result = outcome(election, false);
-  const divided = result.kind === "no agreement" ? result.classes.slice(0, 6) : [];
-  const classes =
-    runoff === null ? divided : divided.map((c) => ({ ...c, ...tellingOf(runoff, c) }));
-  const lost = losses(election);
-  const uncounted = lost === "" ? "" : `; not counted: ${lost}`;
-  const flag = commonFlag(election);
-  const common = flag === null ? "" : `; ${flag}: the step may ask for what it does not allow`;
-  const cause = `no agreement on step ${step + 1} (${because})${common}${uncounted}`;
-  return anew(tornBy(state, election, step, frame), cause, classes, frame);
-}
-
-/** The first attempt at the steps of a new plan. */
-export function planned(state: UnitState, frame: Frame): UnitState {
+/** The first of two more attempts: under a new brief, or after a person's answer or retry. */
+export function restarted(state: UnitState, frame: Frame): UnitState {
   if (frame.line === null) return state;
   const attempts = { attempt: state.attempt + 1, attemptsMax: state.attempt + 2 };
-  const fresh = { ...stillTorn(state, frame), ...attempts, struck: [], doubted: false };
-  return begin(fresh, frame.line, frame.rule);
+  return voting({ ...state, ...attempts }, frame.line);
 }
 
-/** One step is decided: the next one is opened, or the unit is elected. */
-function won(state: UnitState, phase: Voting, winner: Won, frame: Frame): UnitState {
-  const all = [...phase.won, winner];
-  const flagging = compared(state.flagging, phase.election.ballots, winner.class);
-  const { large } = winner;
-  if (phase.step < frame.unit.steps.length - 1) {
-    const next = voting(phase.onto, phase.step + 1, all, frame.rule);
-    return unlessLarge({ ...state, flagging, phase: next }, large, frame);
-  }
-  const { candidates } = phase.election;
-  const proof = candidates.find((c) => c.class === winner.class)?.proof ?? null;
-  const verifiedOnto = frame.checks ? phase.onto : null;
-  const open = { tests: 0, measured: null, push: null, look: null } as const;
-  const elected = { kind: "elected", won: all, verifiedOnto, proof, ...open } as const;
-  return unlessLarge({ ...state, flagging, phase: elected }, large, frame);
-}
-
-const percent = (share: number | undefined): string => `${Math.round(100 * (share ?? 0))} %`;
-
-/** A probe of the runoff under way was run on the competing answers. */
-export function probed(state: UnitState, event: EventOf<"probed">, frame: Frame): UnitState {
-  const { phase } = state;
-  if (phase.kind !== "voting" || phase.runoff === null) return state;
-  if (event.attempt !== state.attempt || event.step !== phase.step) return state;
-  const runoff = ran(phase.runoff, event);
-  return runoff === phase.runoff ? state : afterRunoff(state, { ...phase, runoff }, frame);
-}
-
-/** A verification came in, of one class of the last step or of the whole elected unit. */
+/** A verification of the elected code and tests came in. */
 export function verified(state: UnitState, event: EventOf<"verified">, frame: Frame): UnitState {
-  if (event.attempt !== state.attempt) return state;
   const { phase } = state;
-  const { step = frame.unit.steps.length - 1, verdict, because } = event;
-  const proof = proofOf(event);
-  if (phase.kind === "voting" && event.class !== null) {
-    if (event.onto !== phase.onto || step !== phase.step) return state;
-    if (verdict === "inconclusive") return unclear(state, event.at, because);
-    if (event.doubt?.kind === "unstable") return unstable(state, phase.won, event, frame);
-    const election = withCheck(state, phase, event, frame);
-    return settled({ ...state, unclear: null }, { ...phase, election }, frame);
+  if (event.attempt !== state.attempt || phase.kind !== "elected") return state;
+  const { verdict, because, onto, tests, own } = event;
+  if (verdict === "inconclusive") return unclear(state, event.at, because);
+  if (verdict === "failed") {
+    return again(state, frame, `verification on ${onto.slice(0, 12)}: ${because}`);
   }
-  if (phase.kind === "elected" && event.class === null) {
-    if (verdict === "inconclusive") return unclear(state, event.at, because);
-    if (event.doubt?.kind === "unstable") return unstable(state, phase.won, event, frame);
-    if (verdict === "failed") {
-      return again(state, frame, `verification on ${event.onto.slice(0, 12)}: ${because}`);
-    }
-    const { onto: verifiedOnto, tests } = event;
-    const total = proof && phase.proof && { ...proof, runs: phase.proof.runs + proof.runs };
-    const shown = { verifiedOnto, tests, proof: total ?? proof };
-    return { ...state, unclear: null, phase: { ...phase, ...shown } };
-  }
-  return state;
+  const proof = { tests, own: own?.names ?? [], runs: (phase.proof?.runs ?? 0) + (own?.runs ?? 1) };
+  return { ...state, unclear: null, phase: { ...phase, verifiedOnto: onto, proof } };
 }
 
 function unclear(state: UnitState, at: Instant, because: string): UnitState {
   const times = (state.unclear?.times ?? 0) + 1;
   if (times < unclearMax) return { ...state, unclear: { times, at } };
   const cause = `verification stayed inconclusive after ${times} tries: ${because}`;
-  return { ...state, unclear: null, phase: { kind: "stuck", cause, classes: [] } };
+  return { ...state, unclear: null, phase: stuckPhase(cause) };
 }
 
 /** A person asked for another try: what was stuck starts afresh, whatever was voted before. */
 export function retried(state: UnitState, frame: Frame): UnitState {
   if (isChild(frame.unit)) return child.retried(state);
-  if (state.phase.kind !== "stuck") return state;
-  return planned({ ...mended(state), spend: noSpend }, frame);
+  return state.phase.kind === "stuck" ? restarted({ ...state, spend: noSpend }, frame) : state;
 }

@@ -23,9 +23,9 @@ export function inputOf(run: Run, i: number): GateInput {
     targetHead: run.line.head,
     sandboxed: checksClasses(run),
     verifiedOnto: phase?.verifiedOnto ?? null,
-    ciDemanded: run.started.ciRoute === "units",
+    ciDemanded: demandsCi(run),
     look: phase?.look ?? null,
-    flags: [...(phase?.won.flatMap((w) => w.flags) ?? []), ...childFlags(state)],
+    flags: [...(phase?.won?.flags ?? []), ...childFlags(state)],
     measures: measuredOf(run, i, phase?.push?.onto ?? null),
     looks: looksFor(run, i),
   };
@@ -41,3 +41,7 @@ export function conclusionOf(verdict: Verdict): GateConclusion | null {
   if (verdict.kind === "shut") return "failure";
   return verdict.conditions.some(needsPerson) ? "action_required" : null;
 }
+
+/** Whether CI runs on the pull requests of units; that of a single unit goes to the base branch. */
+export const demandsCi = ({ started, single }: Run): boolean =>
+  started.ciRoute === "units" || (single && started.ciRoute === "line");

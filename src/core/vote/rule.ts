@@ -1,6 +1,5 @@
 // The stop rule, split-margin: what a tally has come to, and the fewest votes that could end it.
 import type { ClassId } from "./ballot.ts";
-import { unsure, type Caution } from "./caution.ts";
 import { ranked, type Count, type Tally } from "./tally.ts";
 
 /** Both integers, lead ≥ unanimous ≥ 1. Equal, they are the paper's first-to-ahead-by-k. */
@@ -26,8 +25,6 @@ export interface StopRule extends Margins {
   readonly weighted?: boolean;
   /** Whether votes of classes that failed their check count as dissent; absent: they do not. */
   readonly failuresDissent?: boolean;
-  /** What a winner must be sure of beside its margin; absent: nothing. */
-  readonly caution?: Caution;
 }
 
 export type Standing =
@@ -68,7 +65,7 @@ export function standing(tally: Tally, rule: StopRule): Standing {
   let need = counts.length === 0 ? Math.max(first, rule.strataMin) : Infinity;
   for (const count of counts) {
     const lacking = votesLacking(count, count.weight === top ? second : top, torn, rule);
-    if (lacking <= 0 && !unsure(tally, count.class, rule.caution)) {
+    if (lacking <= 0) {
       const { class: name, votes } = count;
       return { kind: "elected", class: name, votes, runnerUp: mostVotes(counts, name) };
     }

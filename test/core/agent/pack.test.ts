@@ -8,7 +8,7 @@ import { spokenNames } from "../../../src/core/agent/spoken.ts";
 import { askStep } from "../../../src/core/agent/step.ts";
 import type { Sources } from "../../../src/core/context/look.ts";
 import { formatInstructions } from "../../../src/core/patch/format.ts";
-import type { Step, StepTarget } from "../../../src/core/plan/plan.ts";
+import type { Step, StepTarget } from "../../../src/core/brief/plan.ts";
 import { pathOf, repository } from "../context/repository.ts";
 
 const nonce = nonceOf("seed", "pack");

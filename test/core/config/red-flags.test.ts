@@ -1,7 +1,7 @@
 // Red flags in the settings: known ones only, never weaker than what they guard allows.
 import { describe, expect, it } from "vitest";
 import { parseConfig } from "../../../src/core/config/config.ts";
-import { standings } from "../../../src/core/config/red-flags.ts";
+import { retiredFlags, standings } from "../../../src/core/config/red-flags.ts";
 import { redFlags } from "../../../src/core/redflag/table.ts";
 
 const read = (text: string) => parseConfig(`redFlags:\n  ${text}\n`);
@@ -18,14 +18,19 @@ describe("red flags in the settings", () => {
   });
 
   it("may be made stricter, or more lenient where nothing dangerous passes by it", () => {
-    const set = read("swallowed: spoil\n  stub: off\n  signature: person\n  suppression: warn");
+    const set = read("swallowed: spoil\n  stub: off\n  placeholder: person\n  suppression: warn");
     expect(set.ok && set.value.redFlags).toEqual({
       swallowed: "spoil",
       stub: "off",
-      signature: "person",
+      placeholder: "person",
       suppression: "warn",
     });
   });
+
+  it.each(retiredFlags)("may still name the retired flag %s", (id) => {
+expect(mistakes(`${id}: spoil`)).toEqual([]);
+expect(standings).not.toHaveProperty(id);
+});
 
   it.each(Object.keys(standings))("can be spoiled by each: %s", (id) => {
     expect(mistakes(`${id}: spoil`)).toEqual([]);
@@ -37,7 +42,6 @@ describe("red flags in the settings", () => {
     ["protected", "person"],
     ["test-touched", "gate"],
     ["file-kind", "warn"],
-    ["scope", "off"],
     ["syntax", "off"],
     ["format", "off"],
     ["test-weakened", "person"],
@@ -48,8 +52,8 @@ describe("red flags in the settings", () => {
   });
 
   it("are refused where they would become weaker than their least", () => {
-    expect(mistakes("signature: warn")).toEqual([
-      "redFlags.signature is spoil by itself and may be person at the least, not warn",
+    expect(mistakes("placeholder: warn")).toEqual([
+      "redFlags.placeholder is spoil by itself and may be person at the least, not warn",
     ]);
     expect(mistakes("early-exit: warn")[0]).toMatch(/person by itself/);
   });

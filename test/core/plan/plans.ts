@@ -2,7 +2,7 @@
 import { defaultConfig } from "../../../src/core/config/config.ts";
 import type { PlanFrame } from "../../../src/core/plan/frame.ts";
 import { parsePlan } from "../../../src/core/plan/parse.ts";
-import type { Plan } from "../../../src/core/plan/plan.ts";
+import type { Plan } from "../../../src/core/brief/plan.ts";
 import { parsePath, type Entry, type Path, type Tree } from "../../../src/core/tree.ts";
 
 export function treeOf(files: Readonly<Record<string, string>>): Tree {

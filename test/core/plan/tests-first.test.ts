@@ -1,6 +1,6 @@
 // Behaviour that a test accepts is tested before it is written, and every must is accepted.
 import { describe, expect, it } from "vitest";
-import type { Requirement } from "../../../src/core/requirement/requirement.ts";
+import type { Requirement } from "../../../src/core/brief/requirement.ts";
 import { fileStep, frame, mistakesOf, symbolStep, unit } from "./plans.ts";
 
 const tested = (id: string, priority: "must" | "should"): Requirement => ({

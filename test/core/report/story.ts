@@ -2,8 +2,8 @@
 import type { Event, EventOf, Started } from "../../../src/core/run/event.ts";
 import { defaultConfig } from "../../../src/core/config/config.ts";
 import { sha, type Sha } from "../../../src/core/kernel.ts";
-import type { Plan, Step } from "../../../src/core/plan/plan.ts";
-import type { Requirement } from "../../../src/core/requirement/requirement.ts";
+import type { Plan, Step } from "../../../src/core/brief/plan.ts";
+import type { Requirement } from "../../../src/core/brief/requirement.ts";
 import { inputsDigest } from "../../../src/core/report/status.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
 import { runId } from "../../../src/core/run/names.ts";

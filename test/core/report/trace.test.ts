@@ -2,8 +2,8 @@
 import { describe, expect, it } from "vitest";
 import { statusComment } from "../../../src/core/report/status.ts";
 import { traceTable } from "../../../src/core/report/trace.ts";
-import type { Requirement } from "../../../src/core/requirement/requirement.ts";
-import type { Step, Unit } from "../../../src/core/plan/plan.ts";
+import type { Requirement } from "../../../src/core/brief/requirement.ts";
+import type { Step, Unit } from "../../../src/core/brief/plan.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import * as facts from "../run/facts.ts";

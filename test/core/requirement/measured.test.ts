@@ -1,6 +1,6 @@
 // The number behind a metric's name in what a command printed, and the bar that it must reach.
 import { describe, expect, it } from "vitest";
-import { reaches, readMeasure, unworsened } from "../../../src/core/requirement/measured.ts";
+import { reaches, readMeasure, unworsened } from "../../../src/core/brief/measured.ts";
 
 const read = (output: string) => readMeasure(output, "p99_ms");
 

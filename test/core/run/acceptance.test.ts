@@ -1,7 +1,7 @@
 // The unit that completes a requirement is measured, and seen by a person, before it is merged.
 import { describe, expect, it } from "vitest";
 import type { Config } from "../../../src/core/config/config.ts";
-import type { Requirement } from "../../../src/core/requirement/requirement.ts";
+import type { Requirement } from "../../../src/core/brief/requirement.ts";
 import { looksFor, measuresOf } from "../../../src/core/run/acceptance.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { everything } from "../../../src/core/run/next.ts";

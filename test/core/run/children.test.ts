@@ -1,7 +1,7 @@
 // Child runs in the fold of their parent: what becomes one, when it begins, what it takes.
 import { describe, expect, it } from "vitest";
 import { childClosing } from "../../../src/core/report/child.ts";
-import { isChild, type Plan } from "../../../src/core/plan/plan.ts";
+import { isChild, type Plan } from "../../../src/core/brief/plan.ts";
 import { keyOf } from "../../../src/core/run/action.ts";
 import type { ChildEvent, ChildView } from "../../../src/core/run/child-event.ts";
 import { childStart } from "../../../src/core/run/child-start.ts";

@@ -1,6 +1,6 @@
 // Elected tests found wrong: unstable ones cannot win again, contradicted ones are weighed.
 import { describe, expect, it } from "vitest";
-import type { Unit } from "../../../src/core/plan/plan.ts";
+import type { Unit } from "../../../src/core/brief/plan.ts";
 import type { EventOf } from "../../../src/core/run/event.ts";
 import { everything, stuckUnits } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";

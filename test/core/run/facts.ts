@@ -1,7 +1,7 @@
 // Small runs told in events, for the tests of the fold and of what it asks for.
 import { defaultConfig, type Config } from "../../../src/core/config/config.ts";
 import { sha, type Instant, type Sha } from "../../../src/core/kernel.ts";
-import type { Plan, Unit } from "../../../src/core/plan/plan.ts";
+import type { Plan, Unit } from "../../../src/core/brief/plan.ts";
 import type { Event, EventOf, Started, Vote } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
 import { runId } from "../../../src/core/run/names.ts";

@@ -1,7 +1,7 @@
 // Numbers that a requirement demands are measured once more on the finished line.
 import { describe, expect, it } from "vitest";
 import type { Config } from "../../../src/core/config/config.ts";
-import type { Requirement } from "../../../src/core/requirement/requirement.ts";
+import type { Requirement } from "../../../src/core/brief/requirement.ts";
 import { asks } from "../../../src/core/report/headline.ts";
 import { finalPull } from "../../../src/core/report/pull.ts";
 import { unfit } from "../../../src/core/report/unfit.ts";

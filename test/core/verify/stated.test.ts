@@ -1,6 +1,6 @@
 // The plan states why a new test must fail, before any test is written.
 import { describe, expect, it } from "vitest";
-import type { Requirement } from "../../../src/core/requirement/requirement.ts";
+import type { Requirement } from "../../../src/core/brief/requirement.ts";
 import { isExpected, isStated, statedFor } from "../../../src/core/verify/stated.ts";
 import { causeOf } from "../../../src/core/verify/why/cause.ts";
 import { pathAt, treeOf } from "../patch/trees.ts";

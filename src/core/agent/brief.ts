@@ -1,0 +1,75 @@
+// The question for a brief.
+import type { Bounds } from "../brief/mistakes.ts";
+import type { Asked, Section } from "./question.ts";
+
+const task =
+  "You are an experienced maintainer. Write the brief for this issue: what it asks of the code, " +
+  "so exactly that some can build it and others test it without talking to you or to each other. " +
+  "They read the issue too, so be short. Demand nothing that the issue does not ask for. Where it " +
+  "leaves a choice, follow the code's habits and say so. State only what you saw in the code.";
+
+const unit = `unit: Round halves away from zero
+does: What to build, with the names, signatures and errors that both code and tests rely on.
+lines: 5
+files: src/round.js#round
+context: src/money.js#toCents
+tests: test/round.test.js
+outdated: rounds -2.5 to -2`;
+
+const requirements = `must: Negative halves are rounded away from zero.
+quote: round(-2.5) should be -3
+call: round(-2.5)
+gives: -3
+stays: Positive halves are rounded up.
+call: round(2.5)`;
+
+const question =
+  "Only if readings of the issue differ so much that a guess would waste the work: " +
+  "`kind: question`, `question: …`, and a line `option: …` for each reading.";
+
+/** @param setup an example of an import; null where no example can be run. */
+export function askBrief(
+  sections: readonly Section[],
+  bounds: Bounds,
+  setup: string | null,
+): Asked {
+  const { given, unitsMax, linesMax, filesMax, parts, metrics } = bounds;
+  const settled = given.length > 0;
+  const stated = setup === null ? requirements.replace(/\n(?:call|gives):.*/gu, "") : requirements;
+  const examples =
+    "call (optional, one for each must or stays) is one expression. It is run on today's code " +
+    "after setup, which may have several lines. gives is the literal result afterwards, or " +
+    "`throws SomeError`.";
+  const own = [
+    "Write one must for each demand, with a quote copied from the issue, and up to 3 stays for " +
+      "nearby behaviour that could break. Add `check: read` to a must that no test can show.",
+    ...(setup === null ? [] : [examples]),
+    ...(metrics.length > 0
+      ? [`A must may set a bar for ${metrics.join(", ")}: \`measure: ${metrics[0]} <= 200\`.`]
+      : []),
+    "If the issue asks for no change, write only `kind: answer` and `reply:` with a helpful answer " +
+      "in its author's language; if all that it asks for is true today, `kind: holds` and `reply:`.",
+  ];
+  const form = [
+    "kind: change",
+    ...(settled || setup === null ? [] : [`setup: ${setup}`]),
+    unit,
+    settled ? `covers: ${given[0]?.id}` : stated,
+    "",
+    "lines: your estimate of changed code. files: what changes, besides tests; context (optional): " +
+      "what else its authors must see; both are lists with commas of path#symbol or path, and " +
+      "they are shown just that. tests: where its tests belong, or `none` if nothing can be " +
+      "tested. outdated (optional, one a line): the name of an existing test that asserts what the " +
+      "issue calls wrong; every other test must keep passing. Manifests and CI cannot be changed.",
+    ...(settled ? ["The requirements are settled. covers: those that hold after the unit."] : own),
+    unitsMax === 1
+      ? "Write exactly one unit."
+      : `Use one unit, unless the issue asks for separate features or more than ${linesMax} lines ` +
+        `or ${filesMax} files. Then repeat from \`unit:\`, with \`after: 1\` where it needs unit 1.`,
+    ...(parts
+      ? [`Beyond ${unitsMax} units, write \`part:\` for \`unit:\`; it is split later.`]
+      : []),
+    question,
+  ];
+  return { task, sections, form: form.join("\n") };
+}

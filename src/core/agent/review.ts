@@ -1,0 +1,114 @@
+// The ballot on what versions do: it judges numbered results, failing cases and whole versions.
+import { letterOf } from "../brief/brief.ts";
+import { readFields } from "../brief/fields.ts";
+import { around, clipped } from "../clip.ts";
+import { verdicts, type Mark } from "../election/election.ts";
+import type { Finding } from "../election/findings.ts";
+import type { TaskOf } from "../election/task.ts";
+import { no, ok, type Result } from "../kernel.ts";
+import { scriptContext } from "./code.ts";
+import type { Asked, Section } from "./question.ts";
+import { versionSections } from "./script.ts";
+
+const task =
+  "You are an experienced maintainer. One or more versions of a change were written for the " +
+  "unit, and run beside today's code where that is possible. Judge the numbered findings. The " +
+  "issue decides, also against the unit; how many versions agree does not matter. What belongs " +
+  "to other units, and tests, are not missing from a version.";
+
+const form = `asked: 1-3 6
+fine: 4 8
+misses: 5 - the issue wants -3 here
+breaks: 7 - round(null) gave 0 and now throws
+
+asked: the issue calls for this result, and no other would do.
+fine: acceptable, such as a harmless side effect or a change for input that never worked. Where \
+versions differ and each result would do, all of them are fine.
+misses: the issue asks for something else. An old fault that it does not speak of is fine.
+breaks: it worked for callers today and is worse now, without the issue asking for that.
+open: only if it matters and neither issue nor code tells what is right; a person is asked.
+A failing test is misses or breaks if the test is right, and fine (with a reason) if it is wrong \
+or demands what the issue does not. Object to a version as a whole only for a fault that no other \
+finding shows, never for style.
+Every number under "findings" needs a verdict; name those under "optional" only to object. Give a \
+reason after misses, breaks and open, and use as many lines as you need.`;
+
+/** The findings in the order in which they are numbered from 1: required ones first. */
+export const numbered = (findings: readonly Finding[]): readonly Finding[] =>
+  findings.toSorted((a, b) => Number(b.required) - Number(a.required));
+
+/** @param review with its findings in numbered order. */
+export function askReview(sections: readonly Section[], review: TaskOf<"review">): Asked {
+  const { versions, suites, findings, scripts } = review;
+  const failing = suites.filter(({ key }) =>
+    findings.some((one) => one.kind === "case" && one.suite === key),
+  );
+  const listed = (required: boolean): string => {
+    const some = findings.filter((one) => one.required === required);
+    const rows = Map.groupBy(some, (one) => (one.kind === "result" ? one.row : one.id));
+    return [...rows.values()].map((row) => rowText(row, review)).join("\n");
+  };
+  return {
+    task,
+    form,
+    sections: [
+      ...sections,
+      ...versionSections(versions),
+      ...failing.map(({ diff }): Section => ["new tests", diff]),
+      ["what the calls rely on", [...new Set(scripts.map(scriptContext))].join("\n\n")],
+      ["findings", listed(true)],
+      ["optional", listed(false)],
+    ],
+  };
+}
+
+function rowText(row: readonly Finding[], { versions, findings }: TaskOf<"review">): string {
+  const results = row.flatMap((one) => (one.kind === "result" ? [one.today, one.result] : []));
+  const lines = row.map((one, i) => {
+    const number = `[${findings.indexOf(one) + 1}]`;
+    const letters = versions.flatMap(({ key }, j) =>
+      one.versions.includes(key) ? letterOf(j) : [],
+    );
+    const who = letters.join(" ");
+    if (one.kind === "version") return `${number} version ${who} as a whole`;
+    if (one.kind === "case")
+      return `${number} the test "${one.name}" fails on ${who}:\n${one.error}`;
+    if (!one.required) return `${number} ${one.input} still gives ${clipped(one.result, 100)}`;
+    const head = i === 0 ? `${one.input}\n  today: ${around(one.today, results, 240)}\n` : "";
+    const result = one.result === one.today ? "as today" : around(one.result, results, 400);
+    return `${head}  ${number} ${who}: ${result}`;
+  });
+  return lines.join("\n");
+}
+
+/** The marks of a ballot. Fails where a required finding has none, or a number does not exist. */
+export function readReview(
+  text: string,
+  findings: readonly Finding[],
+): Result<readonly Mark[], string> {
+  const marks = new Map<string, Mark>();
+  const fields = readFields(text, verdicts);
+  if (fields.length === 0) return no("There is no line with a verdict, such as `fine: 1 2`.");
+  // Objections come last, so that they prevail over a range that takes their number in.
+  for (const verdict of verdicts) {
+    const values = fields.flatMap(({ key, value }) => (key === verdict ? [value] : []));
+    for (const line of values.flatMap((value) => value.split(/\n(?=\[?\d)/u))) {
+      const list = /^(?:\[?\d+\]?(?:[-–]\[?\d+\]?)?[, ]*)+/u.exec(line)?.[0] ?? "";
+      const why = clipped(line.slice(list.length).replace(/^[-–—: ]+/u, ""), 400);
+      for (const [, from, to = from] of list.matchAll(/(\d+)\]?(?:[-–]\[?(\d+))?/gu)) {
+        if (Number(from) < 1 || Number(to) > findings.length) {
+          return no(
+            `The findings are numbered 1 to ${findings.length}; "${list}" goes beyond that.`,
+          );
+        }
+        for (const { id } of findings.slice(Number(from) - 1, Number(to))) {
+          marks.set(id, { finding: id, verdict, why });
+        }
+      }
+    }
+  }
+  const left = findings.flatMap(({ id, required }, i) => (required && !marks.has(id) ? i + 1 : []));
+  return left.length > 0
+    ? no(`No verdict was given on ${left.join(" ")}.`)
+    : ok([...marks.values()]);
+}

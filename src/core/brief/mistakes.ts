@@ -1,0 +1,65 @@
+// What is wrong with a proposed change before anything is run, in sentences for its author.
+import { parsePath } from "../tree.ts";
+import type { Brief } from "./brief.ts";
+import { isQuoted } from "./issue.ts";
+import { isChild, pathsOf, type Unit } from "./plan.ts";
+import type { Requirement } from "./requirement.ts";
+
+/** What a brief has to keep to. */
+export interface Bounds {
+  /** The issue as the agents see it. */
+  readonly issue: string;
+  /** Requirements that are settled; empty where the brief states its own. */
+  readonly given: readonly Requirement[];
+  readonly unitsMax: number;
+  readonly filesMax: number;
+  readonly linesMax: number;
+  /** Whether a unit may be a part for a child run. */
+  readonly parts: boolean;
+  /** Names of the measures in the settings. */
+  readonly metrics: readonly string[];
+  mayWrite(path: string): boolean;
+}
+
+/** One sentence for each mistake; none for a brief that can be put to ballots. */
+export function briefMistakes(brief: Brief, bounds: Bounds): readonly string[] {
+  const { given, issue, unitsMax } = bounds;
+  if (brief.kind === "question") return [];
+  if (brief.kind !== "change") {
+    return given.length > 0 ? ["The requirements are settled: name units, or ask a question."] : [];
+  }
+  const { units, requirements } = brief;
+  const musts = requirements.filter(({ kind }) => kind === "must");
+  const uncovered = given.filter(({ id }) => !units.some((u) => u.requirements.includes(id)));
+  return [
+    ...(units.length > unitsMax ? [`There may be at most ${unitsMax} units.`] : []),
+    ...(musts.length + given.length === 0 ? ["There is no line `must:`."] : []),
+    ...musts
+      .filter(({ quote }) => !isQuoted(quote, issue))
+      .map(({ says }) => `The \`quote:\` for "${says}" is missing, or not copied from the issue.`),
+    ...uncovered.map(({ id }) => `No unit covers ${id}.`),
+    ...units.flatMap((unit, i) =>
+      unitMistakes(unit, units.slice(0, i), bounds).map((one) => `Unit ${i + 1}: ${one}.`),
+    ),
+  ];
+}
+
+function unitMistakes(unit: Unit, earlier: readonly Unit[], bounds: Bounds): readonly string[] {
+  const { filesMax, parts, mayWrite } = bounds;
+  const files = pathsOf({ ...unit, tests: [] }).length;
+  const rules: readonly (readonly [broken: boolean, mistake: string])[] = [
+    [unit.title === "" || unit.does === "", "it needs a title and `does:`"],
+    [
+      unit.needs.some((id) => !earlier.some((u) => u.id === id)),
+      "`after:` may name only earlier units",
+    ],
+    [isChild(unit) && !parts, "it cannot be a `part:` here; split it into units"],
+    [isChild(unit) && unit.requirements.length === 0, "a part needs a requirement"],
+    [!isChild(unit) && files === 0, "it needs `files:`"],
+    [!isChild(unit) && files > filesMax, `it may change at most ${filesMax} files besides tests`],
+    ...pathsOf(unit).map(
+      (path) => [parsePath(path) === null || !mayWrite(path), `${path} cannot be changed`] as const,
+    ),
+  ];
+  return rules.flatMap(([broken, mistake]) => (broken ? [mistake] : []));
+}

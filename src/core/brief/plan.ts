@@ -1,0 +1,41 @@
+// The units of a run: changes that are each elected, verified and reviewed alone.
+
+export interface Unit {
+  /** `u1`, `u2`, …; never used twice in a run, because branches are named by it. */
+  readonly id: string;
+  readonly title: string;
+  /** What to build: the names, signatures and errors that its code and its tests both rely on. */
+  readonly does: string;
+  /** Ids of the requirements that hold after it. */
+  readonly requirements: readonly string[];
+  /** Ids of the units that must be merged before it starts. */
+  readonly needs: readonly string[];
+  /** Where it is expected to change code: `path`, `path#symbol` or `path 10-80`. Limits nothing. */
+  readonly files: readonly string[];
+  /** What else its authors are shown, in the same form. */
+  readonly context: readonly string[];
+  /** Test files that its tests belong in; none where nothing can be tested. */
+  readonly tests: readonly string[];
+  /** Names of existing tests that assert what the issue calls wrong, or parts of such names. */
+  readonly outdated: readonly string[];
+  /** The brief's estimate of its changed lines. */
+  readonly lines: number;
+  /** Too large for one unit: a child run splits it and makes one pull request. */
+  readonly child?: true;
+}
+
+export interface Plan {
+  readonly units: readonly Unit[];
+}
+
+/** Whether a child run works on the unit. */
+export const isChild = (unit: Unit): boolean => unit.child === true;
+
+/** The paths of the files that a unit is expected to write, tests last. */
+export const pathsOf = ({ files, tests }: Unit): readonly string[] => [
+  ...new Set([...files, ...tests].map((ref) => ref.replace(/#.*$| \d+-\d+$/u, ""))),
+];
+
+/** The highest number among ids such as `u3` or `R7`; 0 where there is none. */
+export const lastNumber = (list: readonly { readonly id: string }[]): number =>
+  list.reduce((last, { id }) => Math.max(last, Number(id.slice(1))), 0);

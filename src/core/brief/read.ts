@@ -1,0 +1,113 @@
+// Reads a proposed brief. What Quorum can work out itself, such as ids and the order of units that
+// share a file, is not asked of the agent.
+import { clipped } from "../clip.ts";
+import { no, ok, type Result } from "../kernel.ts";
+import type { Brief } from "./brief.ts";
+import { firstLine, readFields, unfenced, type Field } from "./fields.ts";
+import { pathsOf, type Unit } from "./plan.ts";
+import { comparisons, type Measure, type Requirement } from "./requirement.ts";
+
+const keys = [
+  ...["kind", "reply", "question", "option", "setup"],
+  ...["unit", "part", "does", "lines", "files", "context", "tests", "outdated", "after", "covers"],
+  ...["must", "stays", "quote", "call", "gives", "check", "measure"],
+];
+
+/** @param given requirements that are not the brief's to change; empty where it states its own. */
+export function readBrief(text: string, given: readonly Requirement[]): Result<Brief, string> {
+  const fields = readFields(text, keys, "reply");
+  const kind = firstLine(valueOf(fields, "kind")).toLowerCase();
+  if (kind === "answer" || kind === "holds") {
+    const reply = clipped(valueOf(fields, "reply"), 8000);
+    return reply === "" ? no("The line `reply:` is missing.") : ok({ kind, reply });
+  }
+  if (kind === "question") {
+    const options = valuesOf(fields, "option").map((one) => clipped(one, 500));
+    const question = {
+      text: clipped(valueOf(fields, "question"), 1000),
+      options: options.slice(0, 8),
+    };
+    return question.text === "" ? no("The line `question:` is missing.") : ok({ kind, question });
+  }
+  const groups = groupsOf(fields, ["unit", "part"]);
+  if (groups.length === 0) return no("There is no line `unit:`, and no other `kind:`.");
+  const setup = valuesOf(fields, "setup").map(unfenced).join("\n");
+  const requirements: Requirement[] = [];
+  const units: Unit[] = [];
+  for (const group of groups) {
+    const own = (given.length > 0 ? [] : groupsOf(group, ["must", "stays"])).map((lines, i) =>
+      requirementOf(lines, `R${requirements.length + i + 1}`, setup),
+    );
+    const named: readonly string[] = valueOf(group, "covers").match(/R\d+/gu) ?? [];
+    const covered = given.filter(
+      ({ id, kind: how }) => groups.length === 1 || how === "stays" || named.includes(id),
+    );
+    requirements.push(...own);
+    units.push(unitOf(group, [...own, ...covered], units));
+  }
+  return ok({ kind: "change", requirements, units });
+}
+
+const valuesOf = (fields: readonly Field[], key: string): readonly string[] =>
+  fields.flatMap((field) => (field.key === key ? [field.value] : []));
+
+const valueOf = (fields: readonly Field[], key: string): string => valuesOf(fields, key)[0] ?? "";
+
+/** Each group runs from one head to the next; what stands before the first belongs to it. */
+function groupsOf(fields: readonly Field[], heads: readonly string[]): readonly Field[][] {
+  const starts = fields.flatMap(({ key }, i) => (heads.includes(key) ? [i] : []));
+  return starts.map((start, i) => fields.slice(i === 0 ? 0 : start, starts[i + 1]));
+}
+
+const isSomething = (value: string): boolean => !/^\(?(?:none|n\/a|-)?\)?\.?$/iu.test(value);
+
+function requirementOf(fields: readonly Field[], id: string, setup: string): Requirement {
+  const kind = fields.some(({ key }) => key === "must") ? "must" : "stays";
+  const call = unfenced(valueOf(fields, "call"));
+  const expected = kind === "must" ? firstLine(valueOf(fields, "gives")) : "";
+  return {
+    id,
+    kind,
+    says: clipped(valueOf(fields, kind), 1000),
+    quote: clipped(valueOf(fields, "quote"), 500),
+    example: isSomething(call) ? { setup, call, expected, today: "" } : null,
+    read: kind === "must" && /^read\b/iu.test(valueOf(fields, "check")),
+    measure: measureOf(firstLine(valueOf(fields, "measure"))),
+  };
+}
+
+function measureOf(text: string): Measure | null {
+  const [, metric, sign, number] =
+    /^([a-z][\w.-]{0,79}) *([<>=]+) *(-?\d+(?:\.\d+)?)$/iu.exec(text) ?? [];
+  const op = comparisons.find((one) => one === sign);
+  return metric && op ? { metric, op, value: Number(number) } : null;
+}
+
+function unitOf(
+  fields: readonly Field[],
+  requirements: readonly Requirement[],
+  earlier: readonly Unit[],
+): Unit {
+  const lines = (key: string) => valuesOf(fields, key).map(firstLine).filter(isSomething);
+  const list = (key: string) =>
+    lines(key)
+      .flatMap((line) => line.split(",").map(unfenced))
+      .filter(isSomething);
+  const part = valueOf(fields, "part");
+  const unit: Unit = {
+    id: `u${earlier.length + 1}`,
+    title: clipped(firstLine(part || valueOf(fields, "unit")), 120),
+    does: clipped(valueOf(fields, "does"), 6000),
+    requirements: requirements.map(({ id }) => id),
+    needs: (lines("after").join().match(/\d+/gu) ?? []).map((number) => `u${number}`),
+    files: list("files"),
+    context: list("context"),
+    tests: list("tests"),
+    outdated: lines("outdated"),
+    lines: Number(/\d{1,5}/u.exec(valueOf(fields, "lines"))?.[0] ?? 20),
+    ...(part === "" ? {} : { child: true }),
+  };
+  const paths = pathsOf(unit);
+  const sharing = earlier.filter((other) => pathsOf(other).some((path) => paths.includes(path)));
+  return { ...unit, needs: [...new Set([...unit.needs, ...sharing.map(({ id }) => id)])] };
+}

@@ -1,0 +1,50 @@
+// Briefs, units and requirements as agents read them.
+import { around } from "../clip.ts";
+import { letterOf, type Brief } from "./brief.ts";
+import { isChild, type Unit } from "./plan.ts";
+import { measureLine, type Requirement } from "./requirement.ts";
+
+/** One requirement a line, each with its example and what that gives today. */
+export function requirementsText(requirements: readonly Requirement[]): string {
+  const setup = requirements.find(({ example }) => example)?.example?.setup ?? "";
+  const lines = requirements.map(({ id, kind, says, example, measure }) => {
+    const head = `${id} ${kind}: ${says}${measure ? ` (${measureLine(measure)})` : ""}`;
+    if (!example) return head;
+    const today = around(example.today, [example.expected], 200);
+    const then = kind === "must" && example.expected ? `; afterwards ${example.expected}` : "";
+    return `${head}\n  ${example.call} gives today ${today}${then}`;
+  });
+  return [...lines, ...(setup === "" ? [] : [`The examples ran after:\n${setup}`])].join("\n");
+}
+
+/** What a unit builds, and the existing tests that change with it. */
+export function unitText({ title, does, outdated }: Unit): string {
+  const tests = outdated.map((name) => `Outdated test, rewritten by the test authors: ${name}`);
+  return [`${title}. ${does}`, ...tests].join("\n");
+}
+
+/** A whole proposal, for ballots. */
+export function briefText(brief: Brief): string {
+  switch (brief.kind) {
+    case "answer":
+      return `No change is asked for. Reply to the author:\n${brief.reply}`;
+    case "holds":
+      return `What the issue asks for holds already. Reply to the author:\n${brief.reply}`;
+    case "question": {
+      const options = brief.question.options.map((one, i) => `(${letterOf(i)}) ${one}`);
+      return ["No work starts before a person answers:", brief.question.text, ...options].join(
+        "\n",
+      );
+    }
+    case "change": {
+      const units = brief.units.map((unit) => {
+        const after = unit.needs.length > 0 ? `, after ${unit.needs.join(" ")}` : "";
+        const where = isChild(unit)
+          ? "It is split further later."
+          : `Files: ${unit.files.join(", ")}. Tests: ${unit.tests.join(", ") || "none"}.`;
+        return `Unit ${unit.id} (${unit.requirements.join(" ")}${after}): ${unitText(unit)}\n${where}`;
+      });
+      return [...units, requirementsText(brief.requirements)].join("\n");
+    }
+  }
+}

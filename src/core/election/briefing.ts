@@ -1,0 +1,51 @@
+// The election of a brief: proposals, then approval ballots. Equally good briefs never tie.
+import type { Brief } from "../brief/brief.ts";
+import { collect, majorityOf, poll } from "./collect.ts";
+import type { AnswerOf, Election } from "./election.ts";
+import { blocked, open, type Blocked, type Open } from "./task.ts";
+
+export type Briefed = Open | Blocked | { readonly kind: "elected"; readonly brief: Brief };
+
+const rounds = 2;
+
+/**
+ * A brief needs more than half of the panel; among those wins the one that covers most demands,
+ * then the first proposed. Where none has it, the faults go into one more round.
+ */
+export function decideBrief(
+  election: Election,
+  { proposals, ballots: panel }: { readonly proposals: number; readonly ballots: number },
+): Briefed {
+  const needed = majorityOf(panel);
+  let faults: readonly string[] = [];
+  for (let round = 0; round < rounds; round += 1) {
+    const proposed = collect(election, "brief", { role: "brief", faults }, round, proposals);
+    if (proposed.tasks.length > 0) return open(proposed.tasks);
+    const briefs = proposed.answers.map(({ brief }) => brief);
+    if (briefs.length === 0) return blocked(`no agent wrote a usable brief: ${proposed.cause}`);
+    const ballots = poll(election, { role: "approval", briefs }, round, panel, (cast) => {
+      const most = Math.max(...scores(briefs, cast).map(({ approvals }) => approvals));
+      return most >= needed || most + panel - cast.length < needed;
+    });
+    if (ballots.tasks.length > 0) return open(ballots.tasks);
+    if (ballots.answers.length < needed) {
+      return blocked(`too few usable ballots on the briefs: ${ballots.cause}`);
+    }
+    const [winner] = scores(briefs, ballots.answers)
+      .filter(({ approvals }) => approvals >= needed)
+      .toSorted((a, b) => b.covered - a.covered);
+    if (winner) return { kind: "elected", brief: winner.brief };
+    const named = ballots.answers.flatMap((ballot) => ballot.briefs.map(({ fault }) => fault));
+    faults = [...new Set(named)].filter((fault) => fault !== "");
+  }
+  const fault = faults[0] ?? "the ballots named no fault";
+  const text = `What should hold after the change? The last brief was refused because: ${fault}`;
+  return blocked("no brief was approved in two rounds", null, { text, options: [] });
+}
+
+const scores = (briefs: readonly Brief[], ballots: readonly AnswerOf<"approval">[]) =>
+  briefs.map((brief, i) => ({
+    brief,
+    approvals: ballots.filter((ballot) => ballot.briefs[i]?.approved).length,
+    covered: ballots.reduce((sum, ballot) => sum + (ballot.briefs[i]?.covered ?? 0), 0),
+  }));

@@ -1,0 +1,186 @@
+// The election of one unit. Code is drawn in batches of the fewest samples that could decide; each
+// batch is examined, the best version is repaired once, and classes of behaviour are counted.
+import type { Ballot, ClassId } from "../vote/ballot.ts";
+import { standing, type Standing, type StopRule } from "../vote/rule.ts";
+import { cast, emptyTally, failedCheck } from "../vote/tally.ts";
+import { bestOf, candidatesOf, distinct, dividingRows, type Candidate } from "./classes.ts";
+import { failuresMax } from "./collect.ts";
+import { sampleAt, type Election, type Patch, type Sampled } from "./election.ts";
+import { examine, suitesOf, unexamined, type Examined, type Panels } from "./examine.ts";
+import { findingLine, questionOn } from "./question.ts";
+import { isRefused } from "./rulings.ts";
+import { suiteFor } from "./suite.ts";
+import { blocked, open, type Blocked, type Open, type Task } from "./task.ts";
+import { behaviourOf, regression, type Won } from "./won.ts";
+
+export interface Rules extends Panels {
+  readonly rule: StopRule;
+  /** The stratum of a sample, and what its vote weighs. */
+  originOf(sample: Sampled): { readonly stratum: number; readonly weight: number };
+}
+
+export type Decided = Open | Blocked | { readonly kind: "elected"; readonly won: Won };
+
+/** A sample of code and the version that it stands for; none where it is spoiled. */
+interface Vote {
+  readonly sample: Sampled;
+  readonly candidate: Candidate | undefined;
+}
+
+/** The one repair of an election: the key of the version, and what became of it. */
+interface Repair {
+  readonly of: string;
+  readonly patch: Patch | null;
+}
+
+/** What the election waits for, or what it has come to. Pure; the order of arrival is no input. */
+export function decideUnit(election: Election, rules: Rules): Decided {
+  const samples: Sampled[] = [];
+  let examined = unexamined;
+  let repair: Repair | null = null;
+  for (;;) {
+    const patches = samples.flatMap(({ answer }): Patch[] =>
+      answer.kind === "code" ? [answer] : [],
+    );
+    if (repair?.patch) patches.push(repair.patch);
+    const next = examine(election, distinct(patches), examined, rules);
+    if (next.kind !== "examined") return next;
+    examined = next;
+    const { ruled, scripts } = examined;
+    const candidates = candidatesOf(patches, ruled);
+    const votes = votesOf(samples, candidates, repair);
+    const now = standingOf(votes, rules);
+    const best = bestOf(candidates.filter((c) => now.kind !== "elected" || c.class === now.class));
+    if (best && best.refused.length > 0 && repair === null) {
+      const { patch: version, refused } = best;
+      const task: Task = { role: "repair", round: 0, n: 0, version, refused, scripts };
+      const answer = sampleAt(election, task)?.answer;
+      if (!answer) return open([task]);
+      repair = { of: version.key, patch: answer.kind === "code" ? answer : null };
+      continue;
+    }
+    const viable = best?.class == null ? undefined : best;
+    const divided = viable?.findings.find(({ verdict }) => verdict === "open");
+    if (divided) {
+      return blocked("the ballots are divided", best?.patch.diff, questionOn(divided, candidates));
+    }
+    if (viable && now.kind === "elected") {
+      return elected(election, viable, { ...now, cast: votes, candidates }, examined, rules);
+    }
+    const common = commonCause(votes);
+    if (now.kind !== "open" || (!viable && common.times >= failuresMax)) {
+      return undecided(votes, candidates, examined);
+    }
+    // Later authors learn of refused results, never of another's code or tests.
+    const refused = ruled.filter((one) => isRefused(one) && one.kind !== "case");
+    const batch = Array.from({ length: now.short }, (_, i): Task => {
+      return { role: "code", round: 0, n: samples.length + i, refused, scripts };
+    });
+    const missing = batch.filter((task) => !sampleAt(election, task));
+    if (missing.length > 0) return open([...missing, ...suitesOf(election, rules).tasks]);
+    samples.push(...batch.flatMap((task) => sampleAt(election, task) ?? []));
+  }
+}
+
+/** A repair is no independent answer: it takes the place of one author whose version is out. */
+function votesOf(
+  samples: readonly Sampled[],
+  candidates: readonly Candidate[],
+  repair: Repair | null,
+): readonly Vote[] {
+  const withKey = (key: string | undefined) => candidates.find(({ patch }) => patch.key === key);
+  const votes = samples.map((sample) => {
+    const { answer } = sample;
+    return { sample, candidate: answer.kind === "code" ? withKey(answer.key) : undefined };
+  });
+  const repaired = withKey(repair?.patch?.key);
+  const out = votes.find(({ candidate: c }) => c?.class === null && c.patch.key === repair?.of);
+  if (repaired?.class == null) return votes;
+  return votes.map((vote) => (vote === out ? { ...vote, candidate: repaired } : vote));
+}
+
+function standingOf(votes: readonly Vote[], { rule, originOf }: Rules): Standing {
+  const tally = votes.reduce((sum, { sample, candidate }) => {
+    const { stratum, weight } = originOf(sample);
+    const flag = sample.answer.kind === "spoiled" ? sample.answer.flag : failedCheck;
+    const ballot: Ballot =
+      candidate?.class == null
+        ? { kind: "spoiled", flags: [flag] }
+        : { kind: "valid", class: candidate.class as ClassId };
+    return cast(sum, sample.n, stratum, ballot, weight);
+  }, emptyTally);
+  return standing(tally, rule);
+}
+
+/** Why most of the samples that do not count failed. */
+function commonCause(votes: readonly Vote[]): { readonly cause: string; readonly times: number } {
+  const causes = votes.flatMap(({ sample: { answer }, candidate }) => {
+    if (answer.kind === "spoiled") return [{ key: answer.cause, cause: answer.cause }];
+    const missed = candidate?.refused.filter(({ verdict }) => verdict === "misses") ?? [];
+    return missed.map((one) => {
+      const key = one.kind === "result" ? one.row : one.kind === "case" ? one.suite + one.name : "";
+      return { key, cause: findingLine(one) };
+    });
+  });
+  const groups = [...Map.groupBy(causes, ({ key }) => key).values()];
+  const [most = []] = groups.toSorted((a, b) => b.length - a.length);
+  return { cause: most[0]?.cause ?? "", times: most.length };
+}
+
+function undecided(
+  votes: readonly Vote[],
+  candidates: readonly Candidate[],
+  { ruled }: Examined,
+): Blocked {
+  const drafts = votes.map(({ sample: { answer } }) => ("draft" in answer ? answer.draft : null));
+  const draft = bestOf(candidates)?.patch.diff ?? drafts.find((one) => one !== null);
+  const dividing = dividingRows(ruled)[0]?.[0];
+  if (dividing) return blocked("the agents are divided", draft, questionOn(dividing, candidates));
+  const { cause, times } = commonCause(votes);
+  if (times === 0) return blocked("the limits under `vote` leave too few votes to decide", draft);
+  return blocked(`${times} of ${votes.length} answers failed because ${cause}`, draft);
+}
+
+interface Count extends Pick<Won, "votes" | "runnerUp"> {
+  readonly cast: readonly Vote[];
+  readonly candidates: readonly Candidate[];
+}
+
+function elected(
+  election: Election,
+  winner: Candidate,
+  count: Count,
+  examined: Examined,
+  { observes }: Rules,
+): Decided {
+  const suite = suiteFor(election, winner, examined);
+  if (suite !== null && suite.kind !== "tests") return suite;
+  const { key, edits, lines, flags, warned } = winner.patch;
+  const behaviour = behaviourOf(winner, examined.ruled);
+  const models = (agreed: boolean): readonly number[] =>
+    count.cast.flatMap(({ sample, candidate }) =>
+      candidate && (candidate.class === winner.class) === agreed ? [sample.model] : [],
+    );
+  // Without a sandbox, CI is what runs the tests.
+  const tested = suite !== null && (suite.red || !observes);
+  const unrepaired = winner.refused.length > 0 ? [regression] : [];
+  const won: Won = {
+    ...behaviour,
+    key,
+    code: edits,
+    tests: suite?.edits ?? [],
+    cases: suite?.cases ?? [],
+    lines,
+    votes: count.votes,
+    runnerUp: count.runnerUp,
+    samples: count.cast.length,
+    versions: count.candidates.length,
+    agreed: models(true),
+    disagreed: models(false),
+    repaired: count.cast.every(({ sample }) => sample.answer !== winner.patch),
+    read: !tested && behaviour.changed.length === 0,
+    flags: [...new Set([...flags, ...(suite?.flags ?? []), ...unrepaired])],
+    warned: [...new Set([...warned, ...(suite?.warned ?? [])])],
+  };
+  return { kind: "elected", won };
+}

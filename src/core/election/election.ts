@@ -1,0 +1,147 @@
+// The record of one election: samples and observations. What it has come to is a pure function of
+// this record, whatever the order in which they arrived.
+import type { Brief } from "../brief/brief.ts";
+import type { Edit } from "../patch/edit.ts";
+
+/** What a sample is asked for. */
+export type Role =
+  /** Propose a brief. */
+  | "brief"
+  /** Name every proposed brief that would do. */
+  | "approval"
+  /** Write the unit's tests without seeing its code. */
+  | "tests"
+  /** Write the unit's code. */
+  | "code"
+  /** Write a script that prints what the code does. */
+  | "script"
+  /** Judge results and failing test cases. */
+  | "review"
+  /** Fix the refused results of the best version. */
+  | "repair"
+  /** Take wrong cases out of the tests, and add the refused inputs. */
+  | "amend";
+
+/** Code or tests that apply, carry no spoiling red flag, and were tried. */
+export interface Patch {
+  /** The vote key K1: patches that differ in spelling alone have the same. */
+  readonly key: string;
+  readonly edits: readonly Edit[];
+  readonly diff: string;
+  readonly lines: number;
+  /** Red flags that ask for a person at the gate, and those that are only shown. */
+  readonly flags: readonly string[];
+  readonly warned: readonly string[];
+}
+
+/**
+ * `asked`: the issue asks for exactly this. `fine`: acceptable, and of a failing case: the case is
+ * wrong. `misses`: not what the issue asks for. `breaks`: a regression. `open`: a person must say.
+ */
+export const verdicts = ["asked", "fine", "misses", "breaks", "open"] as const;
+
+export interface Mark {
+  /** The id of a finding. */
+  readonly finding: string;
+  readonly verdict: (typeof verdicts)[number];
+  readonly why: string;
+}
+
+export type Answer =
+  | { readonly kind: "brief"; readonly brief: Brief }
+  | {
+      readonly kind: "approval";
+      /** One entry for each brief, in the order of the task. */
+      readonly briefs: readonly {
+        readonly approved: boolean;
+        /** How many of the issue's demands it covers. */
+        readonly covered: number;
+        readonly fault: string;
+      }[];
+    }
+  /** From the roles `code` and `repair`. */
+  | ({ readonly kind: "code" } & Patch)
+  /** From `tests` and `amend`. `red`: some fail on today's code. `cases`: the new ones that ran. */
+  | ({ readonly kind: "tests"; readonly red: boolean; readonly cases: readonly string[] } & Patch)
+  | { readonly kind: "script"; readonly text: string }
+  | { readonly kind: "review"; readonly marks: readonly Mark[] }
+  | Spoiled;
+
+/** A sample that does not count. */
+export interface Spoiled {
+  readonly kind: "spoiled";
+  /** The id of a red flag, or `check` where the answer failed its try. */
+  readonly flag: string;
+  /** One line; the same for samples that fail in the same way. */
+  readonly cause: string;
+  /** The diff of its last answer that applied. */
+  readonly draft?: string;
+}
+
+export type AnswerOf<K extends Answer["kind"]> = Extract<Answer, { readonly kind: K }>;
+
+/** Names a sample within its election. */
+export interface Seat {
+  readonly role: Role;
+  readonly round: number;
+  readonly n: number;
+}
+
+export interface Sampled extends Seat {
+  /** Index, among the run's models, of the one that answered. */
+  readonly model: number;
+  readonly answer: Answer;
+}
+
+/** What one input of one script gave. Script 0 is made of the brief's examples. */
+export interface Cell {
+  readonly script: number;
+  readonly input: string;
+  /** Null where two runs differ. */
+  readonly result: string | null;
+}
+
+/** One author's tests on one version. */
+export interface SuiteRun {
+  /** The key of the tests. */
+  readonly suite: string;
+  /** How many new cases passed. */
+  readonly passed: number;
+  readonly failed: readonly { readonly name: string; readonly error: string }[];
+}
+
+/** The name under which the unchanged code is observed. */
+export const today = "today";
+
+/** What all scripts and all authors' tests showed of one version. */
+export interface Observation {
+  /** The version's key, or `today`. */
+  readonly of: string;
+  readonly cells: readonly Cell[];
+  readonly suites: readonly SuiteRun[];
+}
+
+export interface Election {
+  readonly samples: readonly Sampled[];
+  readonly observations: readonly Observation[];
+}
+
+export const emptyElection: Election = { samples: [], observations: [] };
+
+/** The sample of a seat, once it has arrived. */
+export const sampleAt = ({ samples }: Election, { role, round, n }: Seat): Sampled | undefined =>
+  samples.find((one) => one.role === role && one.round === round && one.n === n);
+
+/** The observation of a version by its key, or of `today`, once it has arrived. */
+export const observationOf = ({ observations }: Election, of: string): Observation | undefined =>
+  observations.find((one) => one.of === of);
+
+/** Records a sample or an observation; one that is there already changes nothing. */
+export function recorded(election: Election, entry: Sampled | Observation): Election {
+  const { samples, observations } = election;
+  if ("role" in entry) {
+    return sampleAt(election, entry) ? election : { observations, samples: [...samples, entry] };
+  }
+  if (observationOf(election, entry.of)) return election;
+  return { samples, observations: [...observations, entry] };
+}

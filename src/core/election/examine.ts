@@ -1,0 +1,82 @@
+// From texts to judged behaviour: scripts are written once, every text is observed once, and every
+// finding is put to ballots once.
+import { collect } from "./collect.ts";
+import { observationOf, today, type AnswerOf, type Election, type Patch } from "./election.ts";
+import { findingsOf } from "./findings.ts";
+import { review, type Ruled, type Ruling } from "./rulings.ts";
+import { blocked, open, type Blocked, type Open } from "./task.ts";
+
+export interface Panels {
+  /** 0 where the unit has no tests. */
+  readonly testAuthors: number;
+  /** 0 where nothing can be run. */
+  readonly scripts: number;
+  readonly ballots: number;
+  /** Whether a sandbox runs scripts and tests. */
+  readonly observes: boolean;
+  /** Whether the unit has a requirement that can only be read. */
+  readonly read: boolean;
+}
+
+export interface Examined {
+  readonly kind: "examined";
+  readonly suites: readonly AnswerOf<"tests">[];
+  readonly scripts: readonly string[];
+  readonly ruled: readonly Ruled[];
+  readonly rulings: ReadonlyMap<string, Ruling>;
+  /** Rounds of ballots so far. */
+  readonly rounds: number;
+}
+
+export const unexamined: Examined = {
+  kind: "examined",
+  suites: [],
+  scripts: [],
+  ruled: [],
+  rulings: new Map(),
+  rounds: 0,
+};
+
+/** The samples of the unit's test authors. */
+export const suitesOf = (election: Election, { testAuthors }: Panels) =>
+  collect(election, "tests", { role: "tests" }, 0, testAuthors);
+
+/** @param versions distinct texts: those that were examined `before`, and new ones. */
+export function examine(
+  election: Election,
+  versions: readonly Patch[],
+  before: Examined,
+  panels: Panels,
+): Open | Blocked | Examined {
+  if (versions.length === 0) return before;
+  const tests = suitesOf(election, panels);
+  const written = collect(election, "script", { role: "script", versions }, 0, panels.scripts);
+  const tasks = [...tests.tasks, ...written.tasks];
+  if (tasks.length > 0) return open(tasks);
+  const suites = tests.answers;
+  if (suites.length === 0 && panels.testAuthors > 0) {
+    return blocked(`no agent wrote usable tests: ${tests.cause}`, versions[0]?.diff);
+  }
+  const scripts = written.answers.map(({ text }) => text);
+  const observing = (panels.observes ? [null, ...versions] : [])
+    .filter((version) => !observationOf(election, version?.key ?? today))
+    .map((version) => ({ version, scripts, suites: version ? suites : [] }));
+  if (observing.length > 0) return open([], observing);
+
+  const all = findingsOf(election, versions, panels.read);
+  const findings = all.filter(({ id }) => !before.rulings.has(id));
+  let { rulings, rounds } = before;
+  // A later text is read where an earlier one was refused for what no script shows.
+  const unseen = before.ruled.some(({ kind, objections }) => kind === "version" && objections > 0);
+  if (findings.some(({ required }) => required || unseen)) {
+    const shown = versions.filter(({ key }) => findings.some((one) => one.versions.includes(key)));
+    const assignment = { role: "review", versions: shown, suites, scripts, findings } as const;
+    const result = review(election, assignment, rounds, panels.ballots);
+    if (result.kind !== "ruled") return result;
+    [rulings, rounds] = [new Map([...rulings, ...result.rulings]), rounds + 1];
+  }
+  const ruled = all.map((one) => ({ ...one, ...(rulings.get(one.id) ?? unopposed) }));
+  return { kind: "examined", suites, scripts, ruled, rulings, rounds };
+}
+
+const unopposed: Ruling = { verdict: "fine", objections: 0, why: "" };

@@ -1,0 +1,87 @@
+// What ballots judge: the results of each version beside today's, failing cases, whole versions.
+import { digest } from "../digest.ts";
+import { observationOf, today, type Cell, type Election, type Patch } from "./election.ts";
+
+export type Finding = {
+  /** Made of its content, so that a verdict also holds for later versions with the same result. */
+  readonly id: string;
+  /** Keys of the versions that it is true of. */
+  readonly versions: readonly string[];
+  /** A ballot must judge it. Other findings are shown too, and are fine unless it objects. */
+  readonly required: boolean;
+} & Subject;
+
+type Subject =
+  | {
+      readonly kind: "result";
+      /** The same for all results of one input. */
+      readonly row: string;
+      readonly script: number;
+      readonly input: string;
+      readonly today: string;
+      readonly result: string;
+    }
+  | { readonly kind: "case"; readonly suite: string; readonly name: string; readonly error: string }
+  | { readonly kind: "version" };
+
+export type ResultFinding = Extract<Finding, { readonly kind: "result" }>;
+
+export const notReached = "(the script did not get this far)";
+export const unsteady = "(differs from run to run)";
+
+const idOf = (...parts: readonly string[]): string => digest(JSON.stringify(parts)).slice(0, 12);
+
+/**
+ * All findings on versions that were observed, results first and in the order of the scripts.
+ * @param read whether the unit has a requirement that can only be read.
+ */
+export function findingsOf(
+  election: Election,
+  versions: readonly Patch[],
+  read: boolean,
+): readonly Finding[] {
+  const results = resultsOf(election, versions);
+  const cases = versions.flatMap(({ key }) =>
+    (observationOf(election, key)?.suites ?? []).flatMap(({ suite, failed }) =>
+      failed.map(({ name, error }): Finding => {
+        const id = idOf(suite, name, error.split("\n", 1)[0] ?? "");
+        return { kind: "case", id, versions: [key], required: true, suite, name, error };
+      }),
+    ),
+  );
+  // Where no agent's script sees a version change anything, ballots have to read and approve it.
+  const wholes = versions.map(({ key }): Finding => {
+    const seen = results.some(
+      (one) => one.script > 0 && one.versions.includes(key) && one.result !== one.today,
+    );
+    return { kind: "version", id: idOf(key), versions: [key], required: read || !seen };
+  });
+  return [...Map.groupBy([...results, ...cases, ...wholes], ({ id }) => id).values()].flatMap(
+    (same) => {
+      const keys = [...new Set(same.flatMap((one) => one.versions))];
+      return same.slice(0, 1).map((first) => ({ ...first, versions: keys }));
+    },
+  );
+}
+
+function resultsOf(election: Election, versions: readonly Patch[]): readonly ResultFinding[] {
+  const placeOf = ({ script, input }: Cell): string => `${script} ${input}`;
+  const cellsOf = (key: string): ReadonlyMap<string, Cell> =>
+    new Map(observationOf(election, key)?.cells.map((cell) => [placeOf(cell), cell]));
+  const before = cellsOf(today);
+  const columns = versions.map(({ key }) => ({ key, cells: cellsOf(key) }));
+  const places = new Map([...before, ...columns.flatMap(({ cells }) => [...cells])]);
+  return [...places].flatMap(([place, { script, input }]) => {
+    const at = (cells: ReadonlyMap<string, Cell>) =>
+      (cells.get(place) ?? { result: notReached }).result;
+    const was = at(before) ?? unsteady;
+    const row = idOf(input, was);
+    const required = script === 0 || columns.some(({ cells }) => (at(cells) ?? was) !== was);
+    return columns.flatMap(({ key, cells }): ResultFinding[] => {
+      const result = at(cells);
+      if (result === null) return [];
+      const about = { id: idOf(row, result), versions: [key], required };
+      return [{ kind: "result", ...about, row, script, input, today: was, result }];
+    });
+  });
+}

@@ -1,0 +1,45 @@
+// The question that decides: made of the one finding on which ballots or versions are divided.
+import type { Question } from "../brief/brief.ts";
+import { around, clipped } from "../clip.ts";
+import { resultsIn, type Candidate } from "./classes.ts";
+import { notReached, unsteady } from "./findings.ts";
+import { isRefused, type Ruled } from "./rulings.ts";
+
+/** A finding in one line, such as "`f(0)` gives 1: the issue asks for an error". */
+export function findingLine(finding: Ruled): string {
+  const why = finding.why === "" ? "" : `: ${clipped(finding.why, 300)}`;
+  switch (finding.kind) {
+    case "result":
+      return `\`${finding.input}\` gives ${around(finding.result, [finding.today], 160)}${why}`;
+    case "case":
+      return `the new test "${finding.name}" fails${why}`;
+    case "version":
+      return `the ballots object to the change${why}`;
+  }
+}
+
+/** The question about a finding; its options are the results that nobody refused. */
+export function questionOn(finding: Ruled, candidates: readonly Candidate[]): Question {
+  const why = finding.why === "" ? "" : ` One ballot says: ${clipped(finding.why, 300)}`;
+  if (finding.kind === "version") {
+    return { text: `What should be different in the draft?${why}`, options: [] };
+  }
+  if (finding.kind === "case") {
+    const error = clipped(finding.error.split("\n", 1)[0] ?? "", 200);
+    const text = `Is the test "${finding.name}" right? The code fails it with: ${error}.${why}`;
+    return { text, options: ["The test is right", "The code is right"] };
+  }
+  const given = candidates.flatMap(({ findings, authors }) =>
+    resultsIn(findings)
+      .filter((one) => one.row === finding.row && !isRefused(one))
+      .flatMap(({ result }) => Array.from({ length: authors }, () => result)),
+  );
+  const known = [notReached, unsteady].includes(finding.today) ? [] : [finding.today];
+  const results = [...new Set([...given, ...known])];
+  const options = results.map((result) => {
+    const votes = `${given.filter((one) => one === result).length} of ${given.length} agents`;
+    const note = result === finding.today ? `as today; ${votes}` : votes;
+    return `${around(result, results, 200)} (${note})`;
+  });
+  return { text: `What should \`${finding.input}\` give?${why}`, options };
+}

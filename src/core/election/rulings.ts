@@ -1,0 +1,70 @@
+// What the ballots of a review come to, finding by finding.
+import { majorityOf, poll } from "./collect.ts";
+import type { AnswerOf, Election, Mark } from "./election.ts";
+import type { Finding } from "./findings.ts";
+import { blocked, open, type Assignment, type Blocked, type Open } from "./task.ts";
+
+export interface Ruling {
+  /** What most of the panel says; `open` where neither acceptance nor refusal has a majority. */
+  readonly verdict: Mark["verdict"];
+  /** Ballots that did not accept it. */
+  readonly objections: number;
+  readonly why: string;
+}
+
+export type Ruled = Finding & Ruling;
+
+/** Whether a maintainer would refuse it. */
+export const isRefused = ({ verdict }: Pick<Mark, "verdict">): boolean =>
+  verdict === "misses" || verdict === "breaks";
+
+/** One round of ballots. @returns the rulings by the ids of the findings, once they stand. */
+export function review(
+  election: Election,
+  assignment: Extract<Assignment, { readonly role: "review" }>,
+  round: number,
+  panel: number,
+): Open | Blocked | { readonly kind: "ruled"; readonly rulings: ReadonlyMap<string, Ruling> } {
+  const { findings, versions } = assignment;
+  const needed = majorityOf(panel);
+  const ballots = poll(election, assignment, round, panel, (cast) =>
+    findings.every((finding) => {
+      const marks = marksOn(finding, cast);
+      const { verdict } = rulingOf(marks, needed);
+      // Where versions differ, `asked` divides the vote and `fine` does not: it takes a majority.
+      const divides = finding.kind === "result" && finding.versions.length < versions.length;
+      const plain = verdict !== "open" && !(verdict === "asked" && divides);
+      return plain || times(marks, verdict) >= needed;
+    }),
+  );
+  if (ballots.tasks.length > 0) return open(ballots.tasks);
+  if (ballots.answers.length < needed) {
+    return blocked(`too few usable ballots on the results: ${ballots.cause}`, versions[0]?.diff);
+  }
+  const ruled = (one: Finding) =>
+    [one.id, rulingOf(marksOn(one, ballots.answers), needed)] as const;
+  return { kind: "ruled", rulings: new Map(findings.map(ruled)) };
+}
+
+function marksOn({ id, required }: Finding, ballots: readonly AnswerOf<"review">[]): Mark[] {
+  const silence: Mark = { finding: id, verdict: required ? "open" : "fine", why: "" };
+  return ballots.map(({ marks }) => marks.find(({ finding }) => finding === id) ?? silence);
+}
+
+const times = (marks: readonly Mark[], verdict: Mark["verdict"]): number =>
+  marks.filter((mark) => mark.verdict === verdict).length;
+
+function rulingOf(marks: readonly Mark[], needed: number): Ruling {
+  const against = marks.filter((mark) => isRefused(mark) || mark.verdict === "open");
+  const ruling = (verdict: Mark["verdict"], reasons: readonly Mark[]): Ruling => ({
+    verdict,
+    objections: against.length,
+    why: reasons.find(({ why }) => why !== "")?.why ?? "",
+  });
+  const refusing = marks.filter(isRefused);
+  if (refusing.length >= needed) {
+    return ruling(times(marks, "misses") > times(marks, "breaks") ? "misses" : "breaks", refusing);
+  }
+  if (marks.length - against.length < needed) return ruling("open", against);
+  return ruling(times(marks, "fine") >= needed ? "fine" : "asked", [...against, ...marks]);
+}

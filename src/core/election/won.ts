@@ -1,0 +1,78 @@
+// The winner of a unit as it is kept: its edits, how it won, and what it changes for callers.
+import type { Edit } from "../patch/edit.ts";
+import { resultsIn, type Candidate } from "./classes.ts";
+import { findingLine } from "./question.ts";
+import { isRefused, type Ruled } from "./rulings.ts";
+
+/** An input whose result the winner changes. */
+export interface ChangedRow {
+  readonly input: string;
+  readonly today: string;
+  readonly after: string;
+  /**
+   * `asked` by the issue; `also`: not asked for, and accepted by all ballots; `doubted`: accepted
+   * by most; `refused` by most, and the repair failed.
+   */
+  readonly kind: "asked" | "also" | "doubted" | "refused";
+  /** The objection, for `doubted` and `refused`. */
+  readonly why: string;
+}
+
+export interface Behaviour {
+  readonly changed: readonly ChangedRow[];
+  /** Inputs that were tried and give the same as today. */
+  readonly unchanged: number;
+  /** What was refused in other versions and is right in this one; a line each. */
+  readonly caught: readonly string[];
+  /** Objections to the winner that are about no changed row; a line each. */
+  readonly objections: readonly string[];
+}
+
+export interface Won extends Behaviour {
+  readonly key: string;
+  readonly code: readonly Edit[];
+  readonly tests: readonly Edit[];
+  /** Names of the new tests, which every verification demands. */
+  readonly cases: readonly string[];
+  /** Changed lines of code. */
+  readonly lines: number;
+  readonly votes: number;
+  readonly runnerUp: number;
+  /** Samples of code that were drawn, and how many texts were among them. */
+  readonly samples: number;
+  readonly versions: number;
+  /** By the index of their model: samples that voted for its class, and those that did not. */
+  readonly agreed: readonly number[];
+  readonly disagreed: readonly number[];
+  readonly repaired: boolean;
+  /** Neither a test nor a script shows the change: it was read, not run. */
+  readonly read: boolean;
+  /** Flags that ask for a person at the gate, and those that are only shown. */
+  readonly flags: readonly string[];
+  readonly warned: readonly string[];
+}
+
+/** The flag of a winner with a refused result that could not be repaired. */
+export const regression = "regression";
+
+/** What a version changes for callers. @param ruled the findings on all versions. */
+export function behaviourOf({ findings }: Candidate, ruled: readonly Ruled[]): Behaviour {
+  const results = resultsIn(findings);
+  const changed = results.filter(({ result, today }) => result !== today);
+  const shown = new Set<Ruled>(changed);
+  return {
+    changed: changed.map((one) => {
+      const why = one.objections > 0 ? one.why : "";
+      return { input: one.input, today: one.today, after: one.result, kind: kindOf(one), why };
+    }),
+    unchanged: results.length - changed.length,
+    caught: ruled.filter((one) => isRefused(one) && !findings.includes(one)).map(findingLine),
+    objections: findings.filter((one) => one.objections > 0 && !shown.has(one)).map(findingLine),
+  };
+}
+
+function kindOf(one: Ruled): ChangedRow["kind"] {
+  if (isRefused(one)) return "refused";
+  if (one.objections > 0) return "doubted";
+  return one.verdict === "asked" ? "asked" : "also";
+}

@@ -1,0 +1,75 @@
+// What a run of the tests shows beside the baseline: new cases, and what fails that did not before.
+import { clipped } from "../clip.ts";
+import type { Baseline } from "./baseline.ts";
+import { once } from "./names.ts";
+import type { Report } from "./reader.ts";
+import { readFailures } from "./report.ts";
+import { failuresOf } from "./why/failure.ts";
+
+const words = (name: string): string => ` ${name.replace(/::|[\s>›./[\]()]+/gu, " ").trim()} `;
+
+/** Whether a test is one that a brief names: by whole words, whatever stands between its parts. */
+export const isOutdated = (name: string, outdated: readonly string[]): boolean =>
+  outdated.some((one) => words(name).includes(words(one)));
+
+/** A test's name without its parameters and its number: the rows of one table share it. */
+const tableOf = (name: string): string => once(name).replace(/\[.*\]$|#?\d+$/u, "");
+
+/**
+ * Tests of the baseline that are rightly absent after test files were edited: outdated ones, and
+ * rows that got other numbers in a table that has grown.
+ */
+export function retiredIn(
+  base: Report,
+  after: Report,
+  outdated: readonly string[],
+): readonly string[] {
+  const [before, now] = [base, after].map(({ tests }) => Map.groupBy(tests.keys(), tableOf));
+  const grown = (name: string): boolean =>
+    (now?.get(tableOf(name))?.length ?? 0) > (before?.get(tableOf(name))?.length ?? 0);
+  const absent = [...base.tests.keys()].filter((name) => !after.tests.has(name));
+  return absent.filter((name) => isOutdated(name, outdated) || grown(name));
+}
+
+export interface Cases {
+  /** Tests that ran and that the baseline does not have. */
+  readonly fresh: readonly string[];
+  /** Tests that fail, and did not on the base. */
+  readonly failed: readonly string[];
+  /** Tests that passed on the base, and are absent or skipped now. */
+  readonly lost: readonly string[];
+}
+
+/** @param retired names that may be absent. */
+export function casesOf(base: Baseline, after: Report, retired: readonly string[] = []): Cases {
+  const names = [...after.tests.keys()].filter((name) => !base.flaky.includes(name));
+  const now = (name: string) => after.tests.get(name) ?? "skipped";
+  const passed = [...base.tests.keys()].filter((name) => base.tests.get(name) === "passed");
+  return {
+    fresh: names.filter((name) => !base.tests.has(name) && now(name) !== "skipped"),
+    failed: names.filter((name) => now(name) === "failed" && base.tests.get(name) !== "failed"),
+    lost: passed.filter((name) => now(name) === "skipped" && !retired.includes(name)),
+  };
+}
+
+const noise = /^\s*(?:at .*(?:node:|node_modules)|[✓✔√] |ok \d|=== RUN|--- PASS|$)| PASSED\b/u;
+
+const useful = (text: string): string =>
+  text
+    .replace(/\u001b\[[0-9;]*[A-Za-z]/gu, "")
+    .split("\n")
+    .filter((line) => !noise.test(line))
+    .join("\n");
+
+/** The end of a command's output, without passed tests and the runner's own stack frames. */
+export const tailOf = (output: string, charsMax = 1500): string => useful(output).slice(-charsMax);
+
+/** What the runner says about each of these failed tests. */
+export function errorsOf(report: Report, output: string, names: readonly string[]) {
+  const failures = readFailures(report, output);
+  return names.map((name) => {
+    const said = failuresOf(failures, once(name)).slice(0, 3);
+    const error = said.map(({ text }) => clipped(useful(text), 700)).join("\n");
+    return { name, error: error || tailOf(output, 700) };
+  });
+}

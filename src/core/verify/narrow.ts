@@ -1,0 +1,36 @@
+// Running a few test files with any runner's unchanged command: the others are left out of the tree.
+import { isTestPath } from "../redflag/paths.ts";
+import { textAt, type Change, type Tree } from "../tree.ts";
+
+/** Files that hold nothing but cases. Compiled languages share helpers between their test files. */
+const caseFile = /[._](?:test|spec)\.(?:[cm]?[jt]sx?|py|rb)$|(?:^|\/)test_[^/]*\.(?:py|rb)$/u;
+
+/**
+ * The deletions that leave only the wanted test files, those that they or the command name, and
+ * those that hold an outdated test. None where a wanted path is a fixture that any test may read.
+ */
+export function narrowing(
+  tree: Tree,
+  wanted: readonly string[],
+  outdated: readonly string[],
+  command: string,
+): readonly Change[] {
+  if (!wanted.every((path) => caseFile.test(path))) return [];
+  const files = [...tree.keys()].filter((path) => caseFile.test(path) && isTestPath(path, tree));
+  const holding = outdated.map((name) => {
+    const title =
+      name
+        .replace(/\[.*$/u, "")
+        .split(/::| > /u)
+        .at(-1) ?? "";
+    return files.filter((path) => textAt(tree, path)?.includes(title));
+  });
+  if (holding.some(({ length }) => length === 0)) return [];
+  const kept = [...files.filter((path) => wanted.includes(path)), ...holding.flat()];
+  const naming = [command, ...kept.map((path) => textAt(tree, path))].join("\n");
+  const stem = (path: string): string =>
+    path.slice(path.lastIndexOf("/") + 1, path.lastIndexOf("."));
+  return files
+    .filter((path) => !kept.includes(path) && !naming.includes(stem(path)))
+    .map((path) => ({ path, entry: null }));
+}

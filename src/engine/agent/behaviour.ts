@@ -1,0 +1,83 @@
+// What changes for callers: the jobs of writing scripts and judging results, and the runs between.
+import { fencedIn, spoiled } from "../../core/agent/reply.ts";
+import { askReview, numbered, readReview } from "../../core/agent/review.ts";
+import { askScript } from "../../core/agent/script.ts";
+import { excerpts } from "../../core/context/excerpts.ts";
+import { today, type Observation } from "../../core/election/election.ts";
+import type { TaskOf } from "../../core/election/task.ts";
+import { assert } from "../../core/kernel.ts";
+import type { ActionOf } from "../../core/run/action.ts";
+import { requirementsOf } from "../../core/run/units.ts";
+import type { Workplace } from "../agents.ts";
+import { malformed, share, unitSections, wordsOf, type Job, type UnitContext } from "./job.ts";
+import { cellsOf, examplesScript, harnessOf, isSlip, runScript } from "./scripts.ts";
+import { edited, failuresIn, tryTests } from "./suites.ts";
+
+/** @returns null where no script can call the unit's code. */
+export async function scriptJob(task: TaskOf<"script">, context: UnitContext): Promise<Job | null> {
+  const { bench, tree, unit, read } = context;
+  const harness = harnessOf(tree, unit);
+  if (bench === null || harness === null) return null;
+  const code = await read(tree, (sources) =>
+    excerpts([...unit.files, ...unit.context], sources, wordsOf(context), share(context, 7000)),
+  );
+  const version = edited(tree, task.versions[0]?.edits ?? []);
+  return {
+    task,
+    asked: askScript(
+      [...unitSections(context), ["today's code", code]],
+      task,
+      harness.instructions,
+    ),
+    effort: 1 / 2,
+    async check({ body }) {
+      const text = fencedIn(body);
+      if (text === null) return malformed("The reply holds no complete fenced block.");
+      const works = ({ rows, ended }: Awaited<ReturnType<typeof runScript>>): boolean =>
+        ended && rows.filter(({ result }) => !isSlip(result)).length * 2 > rows.length;
+      const after = await runScript(bench, harness, version, text);
+      const answer = { kind: "script", text } as const;
+      // A script that works today and fails on a version has found something.
+      if (works(after) || works(await runScript(bench, harness, tree, text))) return { answer };
+      const slip = after.rows.find(({ result }) => isSlip(result));
+      const problem = `The script fails on version A:\n${slip?.result ?? ""}\n${after.noise}`;
+      const next = "Send the corrected script, whole.";
+      return { answer: spoiled("check", problem), feedback: { problem, next } };
+    },
+  };
+}
+
+/** A ballot on results. Every other one sees the versions in reverse, so that no place is favoured. */
+export function reviewJob(given: TaskOf<"review">, context: UnitContext): Job {
+  const versions = given.n % 2 === 0 ? given.versions : given.versions.toReversed();
+  const task = { ...given, versions, findings: numbered(given.findings) };
+  return {
+    task,
+    asked: askReview(unitSections(context), task),
+    effort: 1 / 2,
+    check({ body }) {
+      const marks = readReview(body, task.findings);
+      return marks.ok ? { answer: { kind: "review", marks: marks.value } } : malformed(marks.error);
+    },
+  };
+}
+
+/** Runs the brief's examples, all scripts and each author's tests on one version. */
+export async function observe(action: ActionOf<"observe">, place: Workplace): Promise<Observation> {
+  const { run, tree, bench } = place;
+  const { version, scripts, suites } = action.observing;
+  const unit = run.plan.units[action.unit];
+  assert(unit !== undefined && bench !== null, "only a planned unit is observed, in a sandbox");
+  const code = version?.edits ?? [];
+  const harness = harnessOf(tree, unit);
+  const examples = harness ? examplesScript(harness, requirementsOf(run, action.unit)) : "";
+  const cells = harness
+    ? await cellsOf(bench, harness, edited(tree, code), [examples, ...scripts])
+    : [];
+  const runs = suites.map(async ({ key, edits }) => {
+    const tried = await tryTests({ ...place, bench }, unit, code, edits);
+    const passed = tried.fresh.filter((name) => !tried.failed.some((one) => one.name === name));
+    return { suite: key, passed: passed.length, failed: failuresIn(tried) };
+  });
+  return { of: version?.key ?? today, cells, suites: await Promise.all(runs) };
+}

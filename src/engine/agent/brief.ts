@@ -1,0 +1,111 @@
+// The jobs of proposing a brief and of approving briefs: for a run, a part, or a unit that failed.
+import { askApproval, readApproval } from "../../core/agent/approval.ts";
+import { askBrief } from "../../core/agent/brief.ts";
+import type { Section } from "../../core/agent/question.ts";
+import { spoiled } from "../../core/agent/reply.ts";
+import { briefMistakes, type Bounds } from "../../core/brief/mistakes.ts";
+import { readBrief } from "../../core/brief/read.ts";
+import { requirementsText, unitText } from "../../core/brief/text.ts";
+import { excerpts } from "../../core/context/excerpts.ts";
+import { overview } from "../../core/context/overview.ts";
+import type { Answer } from "../../core/election/election.ts";
+import type { TaskOf } from "../../core/election/task.ts";
+import { protectedPath } from "../../core/redflag/paths.ts";
+import { requirementsOf } from "../../core/run/units.ts";
+import { harnessFor } from "../../core/script/harness.ts";
+import { at } from "../../core/vector.ts";
+import { tryBrief } from "./examples.ts";
+import { issueOf, malformed, share, type Context, type Job } from "./job.ts";
+
+/** The job of a brief's author. */
+export async function briefJob(task: TaskOf<"brief">, context: Context): Promise<Job> {
+  const { tree, bench, unit, read } = context;
+  const bounds = boundsOf(context);
+  const words = unit ? `${unitText(unit)} ${unit.files.join(" ")}` : bounds.issue;
+  const { text, paths } = await read(tree, (sources) =>
+    overview(sources, words, share(context, 10_000)),
+  );
+  const harness = bench && harnessFor(tree, paths);
+  const faults: Section = ["faults of earlier briefs", task.faults.join("\n")];
+  const sections = [...situation(context), faults, ["repository", text] as const];
+  let tried: Answer | null = null;
+  return {
+    task,
+    asked: askBrief(sections, bounds, harness?.setupExample ?? null),
+    effort: 5 / 6,
+    harness,
+    async check({ body, mode }) {
+      if (mode === "as it is" && tried !== null) return { answer: tried };
+      const parsed = readBrief(body, bounds.given);
+      if (!parsed.ok) return malformed(parsed.error);
+      const again = "Send the corrected brief, whole.";
+      const problem = briefMistakes(parsed.value, bounds).join("\n");
+      if (problem !== "")
+        return { answer: spoiled("format", problem), feedback: { problem, next: again } };
+      if (parsed.value.kind !== "change") return { answer: { kind: "brief", brief: parsed.value } };
+      const { brief, doubts } = await tryBrief(parsed.value, context);
+      tried = { kind: "brief", brief };
+      if (doubts.length === 0) return { answer: tried };
+      const next = `${again} Or reply \`ANSWER as it is\`: examples that did not run are left out.`;
+      return { answer: tried, feedback: { problem: doubts.join("\n"), next } };
+    },
+  };
+}
+
+/** A ballot on briefs. Every other one sees them in reverse, so that no place is favoured. */
+export async function approvalJob(task: TaskOf<"approval">, context: Context): Promise<Job> {
+  const { tree, read, run } = context;
+  const turned = <T>(list: readonly T[]) => (task.n % 2 === 0 ? list : list.toReversed());
+  const briefs = turned(task.briefs);
+  const units = briefs.flatMap((brief) => (brief.kind === "change" ? brief.units : []));
+  const refs = [...new Set([...units.flatMap((u) => u.files), ...units.flatMap((u) => u.context)])];
+  const [words, chars] = [issueOf(run), share(context, 7000)];
+  const code = await read(tree, (sources) =>
+    refs.length > 0 ? excerpts(refs, sources, words, chars) : overview(sources, words, chars).text,
+  );
+  return {
+    task: { ...task, briefs },
+    asked: askApproval([...situation(context), ["today's code", code]], briefs),
+    effort: 1 / 2,
+    check({ body }) {
+      const ballot = readApproval(body, briefs.length);
+      return ballot.ok
+        ? { answer: { kind: "approval", briefs: turned(ballot.value) } }
+        : malformed(ballot.error);
+    },
+  };
+}
+
+function boundsOf({ run, index }: Context): Bounds {
+  const { config, parent } = run.started;
+  const { unitsMax, filesPerUnitMax, patchLinesMax, runDepthMax } = config.limits;
+  // A pull request to the base branch cannot become one of several into the run branch.
+  const published = run.single && at(run.units, 0)?.branch !== null;
+  const free = published ? 1 : Math.max(1, unitsMax - run.plan.units.length + 1);
+  return {
+    issue: issueOf(run),
+    given: index === null ? (parent?.requirements ?? []) : requirementsOf(run, index),
+    unitsMax: index === null ? unitsMax : free,
+    filesMax: filesPerUnitMax,
+    linesMax: patchLinesMax,
+    parts: index === null && (parent?.depth ?? 0) < runDepthMax,
+    metrics: Object.keys(config.measures),
+    mayWrite: (path) => !protectedPath(path) && !parent?.taken.includes(path),
+  };
+}
+
+/** The issue, and what is known beyond it. */
+function situation(context: Context): readonly Section[] {
+  const { run, unit, index } = context;
+  const phase = index === null ? undefined : at(run.units, index)?.phase;
+  const failure =
+    unit && phase?.kind === "briefing" ? `${unitText(unit)}\nIt failed: ${phase.cause}` : "";
+  const merged = run.plan.units.filter((_, i) => at(run.units, i)?.phase.kind === "merged");
+  return [
+    ["issue", issueOf(run)],
+    ["notes", run.briefing.notes.join("\n")],
+    ["merged already, and no part of the brief", merged.map(({ title }) => title).join("\n")],
+    ["settled requirements, all that the brief is for", requirementsText(boundsOf(context).given)],
+    ["the unit that the brief replaces, and whose failure it has to avoid", failure],
+  ];
+}

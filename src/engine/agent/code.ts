@@ -1,0 +1,109 @@
+// The job of writing or repairing code. A try runs types, the existing tests and refused inputs.
+import { askCode, refusedText } from "../../core/agent/code.ts";
+import { spoiled } from "../../core/agent/reply.ts";
+import { excerpts } from "../../core/context/excerpts.ts";
+import { guidesIn } from "../../core/context/guides.ts";
+import type { Patch } from "../../core/election/election.ts";
+import type { Lessons, TaskOf } from "../../core/election/task.ts";
+import { isTestPath } from "../../core/redflag/paths.ts";
+import { requirementsOf } from "../../core/run/units.ts";
+import type { Tree } from "../../core/tree.ts";
+import { isOutdated } from "../../core/verify/cases.ts";
+import { newTypeErrors, typeCommand } from "../../core/verify/types.ts";
+import { listed } from "../../core/verify/verdict.ts";
+import { ran, type Bench } from "../bench.ts";
+import { evidenceSection, isLarge, share, unitSections, wordsOf } from "./job.ts";
+import type { Checked, Job, UnitContext } from "./job.ts";
+import { failed, patching } from "./patching.ts";
+import { cellsOf, examplesScript, harnessOf } from "./scripts.ts";
+import { edited, failuresIn, failuresText, tryTests } from "./suites.ts";
+
+/** The job of an author of code; a repair starts from the version that it repairs. */
+export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitContext): Promise<Job> {
+  const { unit, tree, read } = context;
+  const start = task.role === "repair" ? task.version.edits : [];
+  const patches = patching(context, "code", start, (patch) => tryCode(patch, task, context));
+  const chars = share(context, isLarge(unit) ? 32_000 : 12_000);
+  const code = await read(patches.tree(), (sources) =>
+    excerpts([...unit.files, ...unit.context], sources, wordsOf(context), chars),
+  );
+  const guides = guidesIn(tree).flatMap(({ lines }) => lines);
+  const sections = [
+    ...unitSections(context),
+    evidenceSection(context),
+    ["the repository's guide", task.role === "code" ? guides.join("\n") : ""],
+    ["code", code],
+  ] as const;
+  return { task, asked: askCode(sections, task), effort: isLarge(unit) ? 1 : 2 / 3, ...patches };
+}
+
+async function tryCode(patch: Patch, lessons: Lessons, context: UnitContext): Promise<Checked> {
+  const { bench, tree, unit } = context;
+  const answer = { kind: "code", ...patch } as const;
+  if (bench === null) return { answer };
+  const out = (cause: string) => ({ ...spoiled("check", cause), draft: patch.diff });
+  const after = edited(tree, patch.edits);
+  const types = await typeErrors(bench, tree, after, patch);
+  if (types.length > 0) {
+    const cause = `the type check fails: ${types[0]?.replace(/\(\d+,\d+\)/u, "")}`;
+    return failed(out(cause), `New type errors:\n${types.slice(0, 10).join("\n")}`);
+  }
+  const tried = await tryTests({ ...context, bench }, unit, patch.edits, []);
+  const counts = (name: string): boolean => !isOutdated(name, unit.outdated);
+  // A runner may report a group as failed beside the outdated test in it.
+  const leaves = tried.failed.filter(
+    ({ name }) => !tried.failed.some((one) => isInside(one.name, name)),
+  );
+  const failures = failuresIn({
+    ...tried,
+    failed: leaves.filter(({ name }) => counts(name)),
+    lost: tried.lost.filter(counts),
+  });
+  if (failures.length > 0) {
+    const cause =
+      tried.broken ?? `existing tests fail: ${listed(failures.map(({ name }) => name))}`;
+    const offer =
+      "If they assert just what the issue calls wrong, so that the unit has to be revised";
+    return failed(
+      out(cause),
+      `Existing tests fail with your edits:\n${failuresText(failures)}`,
+      offer,
+    );
+  }
+  const repeated = await repeatedIn(after, lessons, { ...context, bench });
+  if (repeated.length === 0) return { answer };
+  const problem = `Your code gives results that were refused:\n${refusedText(repeated)}`;
+  return failed(answer, problem, "If that cannot be avoided");
+}
+
+const isInside = (name: string, group: string): boolean =>
+  name.startsWith(`${group} > `) || name.startsWith(`${group}/`);
+
+async function typeErrors(bench: Bench, before: Tree, after: Tree, { edits }: Patch) {
+  const command = typeCommand(
+    before,
+    edits.map(({ path }) => path),
+  );
+  if (command === null) return [];
+  const outputOf = async (tree: Tree) => ran(await bench.command({ tree, command }, 1)).output;
+  const output = await outputOf(after);
+  if (newTypeErrors(output, "").length === 0) return [];
+  // Test files are not the author's to fix.
+  const errors = newTypeErrors(output, await outputOf(before));
+  return errors.filter((line) => !isTestPath(line.split("(", 1)[0] ?? "", before));
+}
+
+async function repeatedIn(
+  after: Tree,
+  { refused, scripts }: Lessons,
+  { bench, tree, unit, run, index }: UnitContext & { readonly bench: Bench },
+) {
+  const results = refused.filter((one) => one.kind === "result");
+  const harness = results.length > 0 ? harnessOf(tree, unit) : null;
+  if (harness === null) return [];
+  const all = [examplesScript(harness, requirementsOf(run, index)), ...scripts];
+  const cells = await cellsOf(bench, harness, after, all);
+  return results.filter((one) =>
+    cells.some((c) => c.script === one.script && c.input === one.input && c.result === one.result),
+  );
+}

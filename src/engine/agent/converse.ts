@@ -1,0 +1,103 @@
+// One agent's conversation: look-ups and tries, bounded in replies and in length.
+import type { Prompt } from "../../core/agent/prompt.ts";
+import { opening, quoted, type Terms } from "../../core/agent/question.ts";
+import { readReply, spoiled, type Reply } from "../../core/agent/reply.ts";
+import { clipped } from "../../core/clip.ts";
+import { lookUp } from "../../core/context/requests.ts";
+import type { Answer } from "../../core/election/election.ts";
+import type { Call } from "../agents.ts";
+import { malformed, type Checked, type Context, type Job } from "./job.ts";
+import { runScript } from "./scripts.ts";
+
+type Turn = NonNullable<Prompt["turns"]>[number];
+
+/** Replies out of form after which one last question is asked; they use up no other reply. */
+const malformedMax = 2;
+const charsPerRequest = 5000;
+
+/** Talks until an answer passes its check or the replies are used up; then the last one stands. */
+export async function converse(
+  job: Job,
+  context: Context,
+  { nonce, variant }: Pick<Terms, "nonce" | "variant">,
+  call: Call,
+): Promise<Answer> {
+  const { run, unit, tree, room } = context;
+  const { repliesMax, outputTokensMax } = run.started.config.limits;
+  let left = Math.ceil(repliesMax * job.effort);
+  const first = opening(job.asked, {
+    nonce,
+    variant,
+    replies: left,
+    run: job.harness?.instructions ?? null,
+  });
+  const about = { task: job.task, unit, part: run.started.parent?.title ?? null, tree };
+  const free = room - first.system.length - first.user.length;
+  const turns: Turn[] = [];
+  let standing: Answer | null = null;
+  let faults = 0;
+  for (;;) {
+    const sample = await call({ about, ...first, turns: fitted(turns, free), outputTokensMax });
+    const reply = readReply(sample, outputTokensMax);
+    if (reply.kind === "requests" && left > 1) {
+      left -= 1;
+      const found = await served(reply, job, context, Math.max(1000, Math.floor(free / 2)));
+      turns.push({
+        reply: sample.text,
+        feedback: `${quoted(["results", found], nonce)}\n${count(left)}`,
+      });
+      continue;
+    }
+    const { answer, feedback, malformed: unread } = await checked(reply, job);
+    if (!feedback) return answer;
+    if (unread) faults += 1;
+    else [standing, left] = [answer, left - 1];
+    if (left === 0 || faults > malformedMax) return standing ?? answer;
+    if (faults === malformedMax) left = 1;
+    const example =
+      faults === malformedMax ? `\nWrite a line ANSWER, then:\n${job.asked.form}` : "";
+    turns.push({
+      reply: unread ? clipped(sample.text, 2000) : sample.text,
+      feedback: `${quoted(["problem", feedback.problem], nonce)}\n${feedback.next} ${count(left)}${example}`,
+    });
+  }
+}
+
+const count = (left: number): string =>
+  left === 1 ? "One reply is left, and it must be the answer." : `${left} replies are left.`;
+
+function checked(reply: Reply, job: Job): Checked | Promise<Checked> {
+  if (reply.kind === "answer") return job.check(reply);
+  if (reply.kind === "requests") return malformed("No more requests can be served.");
+  const { flag, cause } = reply;
+  return ["refusal", "filter"].includes(flag)
+    ? { answer: spoiled(flag, cause) }
+    : malformed(cause, flag);
+}
+
+async function served(
+  { lines, script }: Extract<Reply, { readonly kind: "requests" }>,
+  { harness, tree: edited }: Job,
+  { read, tree, bench }: Context,
+  charsMax: number,
+): Promise<string> {
+  const chars = Math.min(charsMax, charsPerRequest * (lines.length + 2));
+  const found = await read(edited?.() ?? tree, (sources) => lookUp(lines, sources, chars));
+  if (script === null) return found;
+  if (!harness || !bench) return `${found}\nScripts cannot be run for this question.`;
+  const { rows, noise } = await runScript(bench, harness, tree, script);
+  const results = rows.map(({ input, result }) => `${input} gives ${clipped(result, 600)}`);
+  return `${found}\nRUN\n${clipped([...results, noise].join("\n"), charsPerRequest)}`;
+}
+
+/** The turns within so many characters: the oldest are shortened first, the newest never. */
+function fitted(turns: readonly Turn[], charsMax: number): readonly Turn[] {
+  const size = ({ reply, feedback }: Turn): number => reply.length + feedback.length;
+  let over = turns.reduce((sum, turn) => sum + size(turn), 0) - charsMax;
+  return turns.map((turn, i) => {
+    if (over <= 0 || i === turns.length - 1) return turn;
+    const short = { reply: clipped(turn.reply, 300), feedback: "(Left out for lack of room.)" };
+    over -= size(turn) - size(short);
+    return short;
+  });
+}

@@ -1,0 +1,72 @@
+// The try of a brief: its examples run on today's code, and its outdated tests have to exist.
+import type { Brief } from "../../core/brief/brief.ts";
+import { clipped } from "../../core/clip.ts";
+import { isOutdated } from "../../core/verify/cases.ts";
+import { listed } from "../../core/verify/verdict.ts";
+import type { Workplace } from "../agents.ts";
+import { examplesScript, harnessOf, isSlip, runScript } from "./scripts.ts";
+import { reportOf } from "./suites.ts";
+
+type Change = Extract<Brief, { readonly kind: "change" }>;
+
+/**
+ * @returns the brief with today's result in each example and without those that did not run, and
+ * what its author should look at again.
+ */
+export async function tryBrief(brief: Change, place: Workplace) {
+  const { tree, bench } = place;
+  const doubts = [...(await unknownTests(brief, place))];
+  const results = new Map<string, string>();
+  for (const unit of brief.units) {
+    const own = brief.requirements.filter((r) => r.example && unit.requirements.includes(r.id));
+    const harness = harnessOf(tree, unit);
+    if (bench === null || harness === null || own.length === 0) continue;
+    const { rows, noise } = await runScript(bench, harness, tree, examplesScript(harness, own));
+    if (rows.length < own.length) doubts.push(`Not all examples ran:\n${noise}`);
+    own.forEach(({ id, kind }, i) => {
+      const row = rows[i];
+      if (!row) return;
+      if (kind === "stays" && isSlip(row.result)) doubts.push(`${row.input} gives ${row.result}`);
+      else results.set(id, clipped(row.result, 600));
+    });
+  }
+  const requirements = brief.requirements.map((one) => {
+    const today = results.get(one.id);
+    return {
+      ...one,
+      example: one.example && today !== undefined ? { ...one.example, today } : null,
+    };
+  });
+  const plain = (text: string): string => text.replaceAll("'", '"');
+  const musts = requirements.filter(({ kind }) => kind === "must");
+  if (
+    musts.length > 0 &&
+    musts.every(({ example: e }) => e && plain(e.today) === plain(e.expected))
+  ) {
+    doubts.push(
+      "Every must's example gives its result on today's code already. If all that the issue " +
+        "asks for holds, answer with `kind: holds`; otherwise give an example that fails today.",
+    );
+  }
+  return { brief: { ...brief, requirements }, doubts };
+}
+
+async function unknownTests(
+  { units }: Change,
+  { bench, tree }: Workplace,
+): Promise<readonly string[]> {
+  const outdated = units.flatMap((unit) => unit.outdated);
+  if (bench === null || outdated.length === 0) return [];
+  const names = [...(await reportOf(bench, tree)).tests.keys()];
+  return outdated
+    .filter((one) => !names.some((name) => isOutdated(name, [one])))
+    .map((one) => {
+      const shared = (name: string) =>
+        one
+          .split(/\W+/u)
+          .filter((word) => name.includes(word))
+          .join("").length;
+      const nearest = names.toSorted((a, b) => shared(b) - shared(a)).slice(0, 5);
+      return `The test command runs no test named "${one}". The nearest are: ${listed(nearest)}`;
+    });
+}

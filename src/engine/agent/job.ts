@@ -1,0 +1,98 @@
+// One agent's job: what it works with, and how its answers are checked.
+import type { Asked, Section } from "../../core/agent/question.ts";
+import { spoiled, type Handed } from "../../core/agent/reply.ts";
+import { issueText } from "../../core/brief/issue.ts";
+import type { Unit } from "../../core/brief/plan.ts";
+import { requirementsText, unitText } from "../../core/brief/text.ts";
+import type { Sources } from "../../core/context/look.ts";
+import type { Answer } from "../../core/election/election.ts";
+import type { Task } from "../../core/election/task.ts";
+import type { Syntax } from "../../core/patch/syntax.ts";
+import type { Run } from "../../core/run/state.ts";
+import { requirementsOf } from "../../core/run/units.ts";
+import type { Harness } from "../../core/script/harness.ts";
+import type { Tree } from "../../core/tree.ts";
+import { at } from "../../core/vector.ts";
+import type { Workplace } from "../agents.ts";
+
+export interface Context extends Workplace {
+  /** The unit's index in the plan; null for the run's brief. */
+  readonly index: number | null;
+  readonly unit: Unit | null;
+  readonly syntax: Syntax;
+  /** Characters that the whole conversation may hold. */
+  readonly room: number;
+  /** What is made of a tree; other work has its turn meanwhile. */
+  read<Made>(tree: Tree, make: (sources: Sources) => Made): Promise<Made>;
+}
+
+export type UnitContext = Context & { readonly index: number; readonly unit: Unit };
+
+export interface Checked {
+  /** What the sample comes to if nothing better follows. */
+  readonly answer: Answer;
+  /** What failed, and what the agent can do about it; absent where the answer is final. */
+  readonly feedback?: { readonly problem: string; readonly next: string };
+  /** The reply could not be read at all. */
+  readonly malformed?: true;
+}
+
+export interface Job {
+  /** With briefs, versions and findings in the order in which they are shown. */
+  readonly task: Task;
+  readonly asked: Asked;
+  /** The share of `limits.repliesMax` that it gets. */
+  readonly effort: number;
+  /** Where the agent may run scripts on today's code. */
+  readonly harness?: Harness | null;
+  /** What look-ups read, where that includes the agent's edits. */
+  readonly tree?: () => Tree;
+  check(reply: Handed): Checked | Promise<Checked>;
+}
+
+/** A reply that is not in the form. */
+export const malformed = (problem: string, flag = "format"): Checked => ({
+  answer: spoiled(flag, problem),
+  feedback: {
+    problem,
+    next: "Nothing of that reply was used. Send it again, whole and in the form.",
+  },
+  malformed: true,
+});
+
+/** The issue, and what people decided about it since. */
+export const issueOf = ({ started, decisions }: Run): string =>
+  [
+    issueText(started.issue),
+    ...decisions.map(
+      (one) => `A maintainer was asked: ${one.question}\nTheir decision: ${one.answer}`,
+    ),
+  ].join("\n\n");
+
+/** A unit with its requirements. */
+export const wordsOf = ({ run, unit, index }: UnitContext): string =>
+  `${unitText(unit)}\n${requirementsText(requirementsOf(run, index))}`;
+
+/** What every agent of a unit reads first. */
+export function unitSections(context: UnitContext): readonly Section[] {
+  const { run, index } = context;
+  const others = run.plan.units.filter((_, i) => i !== index).slice(0, 12);
+  return [
+    ["issue", issueOf(run)],
+    ["unit", wordsOf(context)],
+    ["other units, done by others", others.map(({ title }) => title).join("\n")],
+  ];
+}
+
+/** Why earlier attempts at the unit failed. */
+export const evidenceSection = ({ run, index }: UnitContext): Section => [
+  "why earlier attempts failed",
+  at(run.units, index)?.evidence.join("\n") ?? "",
+];
+
+/** Whether a unit's agents get more code to read, and more replies. */
+export const isLarge = ({ lines }: Unit): boolean => lines > 40;
+
+/** Characters of code for a first prompt: what is wanted, within two fifths of the room. */
+export const share = ({ room }: Context, wanted: number): number =>
+  Math.min(wanted, Math.floor(room * 0.4));

@@ -1,0 +1,80 @@
+// The agents of a real run: each task becomes a job, and each job a conversation with a model.
+import { nonceOf } from "../../core/agent/nonce.ts";
+import type { Task } from "../../core/election/task.ts";
+import { assert } from "../../core/kernel.ts";
+import type { Syntax } from "../../core/patch/syntax.ts";
+import { isTestPath } from "../../core/redflag/paths.ts";
+import { keyOf } from "../../core/run/action.ts";
+import { variantOf } from "../../core/run/origin.ts";
+import { tooLong, type Agents } from "../agents.ts";
+import { openIndexes } from "../indexes.ts";
+import { Faltered } from "../ports.ts";
+import { inTurns, type Turns } from "../turns.ts";
+import { observe, reviewJob, scriptJob } from "./behaviour.ts";
+import { approvalJob, briefJob } from "./brief.ts";
+import { codeJob } from "./code.ts";
+import { converse } from "./converse.ts";
+import type { Context, Job } from "./job.ts";
+import { testsJob } from "./tests.ts";
+
+const charsPerToken = 3.6;
+/** No question fits into fewer characters. */
+const roomMin = 5000;
+
+/**
+ * @param turns when others have theirs while code is read.
+ * @param models names of the configured models, at least one, in the order of their indices.
+ */
+export function openAgents(syntax: Syntax, turns: Turns, models: readonly string[]): Agents {
+  const indexes = openIndexes(syntax, turns);
+  const read: Context["read"] = async (tree, make) => {
+    const index = await indexes.of(tree);
+    const isTest = (path: string): boolean => isTestPath(path, tree);
+    return inTurns(syntax, turns, (reading) => make({ tree, syntax: reading, index, isTest }));
+  };
+  return {
+    models,
+    observe,
+    async sample(action, place, call) {
+      const { started, plan } = place.run;
+      const { unit: index, task } = action;
+      const unit = index === null ? null : (plan.units[index] ?? null);
+      const terms = {
+        nonce: nonceOf(started.seed, keyOf(action)),
+        variant: variantOf(started, task.n),
+      };
+      // Servers do not tell their window: a conversation that exceeds it starts over in half the room.
+      for (let room = started.config.limits.contextTokensMax * charsPerToken; ; room /= 2) {
+        const context = { ...place, index, unit, syntax, read, room };
+        const job = await jobOf(task, context);
+        if (job === null) return { kind: "script", text: "" };
+        try {
+          return await converse(job, context, terms, call);
+        } catch (error) {
+          if (!(error instanceof Faltered) || error.cause !== tooLong || room < 2 * roomMin)
+            throw error;
+        }
+      }
+    },
+  };
+}
+
+function jobOf(task: Task, context: Context): Job | Promise<Job | null> {
+  if (task.role === "brief") return briefJob(task, context);
+  if (task.role === "approval") return approvalJob(task, context);
+  const { index, unit } = context;
+  assert(index !== null && unit !== null, `${task.role} is asked for without a unit`);
+  const own = { ...context, index, unit };
+  switch (task.role) {
+    case "code":
+    case "repair":
+      return codeJob(task, own);
+    case "tests":
+    case "amend":
+      return testsJob(task, own);
+    case "script":
+      return scriptJob(task, own);
+    case "review":
+      return reviewJob(task, own);
+  }
+}

@@ -1,0 +1,111 @@
+// Answers that are edits: read, applied and checked for red flags before they are tried.
+import { redrafted } from "../../core/agent/draft.ts";
+import { spoiled } from "../../core/agent/reply.ts";
+import { unitText } from "../../core/brief/text.ts";
+import { clipped } from "../../core/clip.ts";
+import type { Answer, Patch } from "../../core/election/election.ts";
+import { applyEdits } from "../../core/patch/apply.ts";
+import { changedLines, diffOf } from "../../core/patch/diff.ts";
+import type { Edit } from "../../core/patch/edit.ts";
+import { readEdits } from "../../core/patch/format.ts";
+import { voteKey } from "../../core/patch/key.ts";
+import { flagChange } from "../../core/redflag/judge.ts";
+import { isTestPath, protectedPath } from "../../core/redflag/paths.ts";
+import { textAt, type Path } from "../../core/tree.ts";
+import { issueOf, malformed, wordsOf, type Checked, type Job, type UnitContext } from "./job.ts";
+import { edited } from "./suites.ts";
+
+const diffCharsMax = 40_000;
+
+const further =
+  "Reply with ANSWER and only further edits, to the files as they are with yours applied; or " +
+  "with `ANSWER anew` and all your edits, to the files as you first saw them.";
+
+/** An answer that failed its try. @param offer when the agent may let it stand as it is. */
+export const failed = (answer: Answer, problem: string, offer?: string): Checked => ({
+  answer,
+  feedback: { problem, next: offer ? `${further} ${offer}, reply \`ANSWER as it is\`.` : further },
+});
+
+/**
+ * @param start edits that are applied before the agent's own.
+ * @param attempt tries a patch that applies and carries no spoiling red flag.
+ */
+export function patching(
+  context: UnitContext,
+  role: "code" | "tests",
+  start: readonly Edit[],
+  attempt: (patch: Patch) => Promise<Checked>,
+): Required<Pick<Job, "tree" | "check">> {
+  const { tree, run } = context;
+  const first = edited(tree, start);
+  let own: readonly Edit[] = [];
+  let tried: Answer | null = null;
+  const flagOn = (path: Path): string | null => {
+    if (protectedPath(path) || run.started.parent?.taken.includes(path)) return "protected";
+    return isTestPath(path, tree) === (role === "tests") ? null : "test-touched";
+  };
+  const forbidden = (path: Path) => flagOn(path) && `${path} is not yours to change.`;
+  return {
+    tree: () => edited(first, own),
+    async check({ body, mode }) {
+      const stands = mode === "as it is" && own.length + start.length > 0;
+      if (stands && tried !== null) return { answer: tried };
+      const read = readEdits(body);
+      if (!read.ok) return malformed(read.error);
+      if (read.value.length === 0 && !stands) return malformed("The reply holds no edit.");
+      const draft = redrafted(first, mode === "anew" ? [] : own, read.value, forbidden);
+      [own, tried] = [draft.edits, null];
+      const [error] = draft.errors;
+      if (error !== undefined) {
+        const flag = read.value.map(({ path }) => flagOn(path)).find((one) => one !== null);
+        const rest = own.length > 0 ? "All others are applied." : "No edit is applied.";
+        const problem = `Edits that could not be applied:\n${draft.errors.slice(0, 4).join("\n")}\n${rest}`;
+        const offer = flag && own.length > 0 ? "If the rest is complete" : undefined;
+        return failed(spoiled(flag ?? "format", error.split("\n", 1)[0] ?? ""), problem, offer);
+      }
+      const patch = patchOf(context, role, [...start, ...own]);
+      const checked = "answer" in patch ? patch : await attempt(patch);
+      tried = checked.answer;
+      return checked;
+    },
+  };
+}
+
+function patchOf(
+  context: UnitContext,
+  role: "code" | "tests",
+  edits: readonly Edit[],
+): Patch | Checked {
+  const { tree, syntax, unit, run } = context;
+  const { limits, redFlags } = run.started.config;
+  const applied = applyEdits(tree, edits);
+  if (!applied.ok) return failed(spoiled("format", applied.error), applied.error);
+  const changes = applied.value.filter(({ path, entry }) => entry?.content !== textAt(tree, path));
+  if (changes.length === 0 || changes.length > limits.filesPerUnitMax) {
+    const cause = `the edits change ${changes.length} files; 1 to ${limits.filesPerUnitMax} may change`;
+    return failed(spoiled("format", cause), cause);
+  }
+  const diff = clipped(diffOf(tree, changes), diffCharsMax);
+  const flags = flagChange({
+    role,
+    before: tree,
+    changes,
+    syntax,
+    task: unitText(unit),
+    words: `${issueOf(run)}\n${wordsOf(context)}`,
+    outdated: unit.outdated,
+    patchLinesMax: limits.patchLinesMax,
+    switches: redFlags,
+  });
+  const spoiling = flags.filter(({ severity }) => severity === "spoil");
+  if (spoiling[0]) {
+    const { id, detail } = spoiling[0];
+    const answer = { ...spoiled(id, `the red flag ${id} was raised: ${detail}`), draft: diff };
+    return failed(answer, spoiling.map((one) => `${one.id}: ${one.detail}`).join("\n"));
+  }
+  const ids = (shown: boolean) =>
+    flags.filter((f) => (f.severity === "warn") === shown).map((f) => f.id);
+  const [key, lines] = [voteKey(tree, changes, syntax), changedLines(tree, changes)];
+  return { key, edits, diff, lines, flags: ids(false), warned: ids(true) };
+}

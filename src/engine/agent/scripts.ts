@@ -1,0 +1,57 @@
+// Scripts in the sandbox: those that agents write, and the one made of a brief's examples.
+import { pathsOf, type Unit } from "../../core/brief/plan.ts";
+import type { Requirement } from "../../core/brief/requirement.ts";
+import type { Cell } from "../../core/election/election.ts";
+import { harnessFor, type Harness } from "../../core/script/harness.ts";
+import { readRows } from "../../core/script/row.ts";
+import type { Tree } from "../../core/tree.ts";
+import { ran, type Bench } from "../bench.ts";
+
+/** The harness for the code that a unit changes; null where that is no code that can be called. */
+export const harnessOf = (tree: Tree, unit: Unit): Harness | null =>
+  harnessFor(tree, pathsOf({ ...unit, tests: [] }));
+
+/** What a script prints on a tree. Throws Faltered where the sandbox cannot run it. */
+export const runScript = async (
+  bench: Bench,
+  harness: Harness,
+  tree: Tree,
+  script: string,
+  time = 1,
+) => readRows(ran(await bench.command(harness.job(tree, script), time)).output);
+
+/** A script with one row for each example, in order; empty where there is none. */
+export function examplesScript(harness: Harness, requirements: readonly Requirement[]): string {
+  const examples = requirements.flatMap(({ example }) => example ?? []);
+  const calls = examples.map(({ call }) => call);
+  return examples[0] ? harness.scriptOf(examples[0].setup, calls) : "";
+}
+
+/** Whether a result says that the call itself is wrong, or names what does not exist. */
+export const isSlip = (result: string): boolean =>
+  /^throws (?:Reference|Name|Import|ModuleNotFound)Error|^(?:does|did) not compile|Cannot find (?:module|package)/u.test(
+    result,
+  );
+
+/** Runs each script twice on a tree; a result that differs between the two is null. */
+export async function cellsOf(
+  bench: Bench,
+  harness: Harness,
+  tree: Tree,
+  scripts: readonly string[],
+): Promise<readonly Cell[]> {
+  const cells = scripts.map(async (text, script) => {
+    if (text === "") return [];
+    const first = await runScript(bench, harness, tree, text);
+    const second = await runScript(bench, harness, tree, text, 2);
+    const again = new Map(second.rows.map(({ input, result }) => [input, result]));
+    return first.rows
+      .filter(({ input }) => again.has(input))
+      .map(({ input, result }) => ({
+        script,
+        input,
+        result: again.get(input) === result ? result : null,
+      }));
+  });
+  return (await Promise.all(cells)).flat();
+}

@@ -1,0 +1,90 @@
+// Test runs during an election: the existing tests on new code, and one author's tests on any code.
+import type { Unit } from "../../core/brief/plan.ts";
+import type { SuiteRun } from "../../core/election/election.ts";
+import { assert } from "../../core/kernel.ts";
+import { applyEdits } from "../../core/patch/apply.ts";
+import type { Edit } from "../../core/patch/edit.ts";
+import { withChanges, type Tree } from "../../core/tree.ts";
+import { baselineOf, steadyBaseline } from "../../core/verify/baseline.ts";
+import { casesOf, errorsOf, retiredIn, tailOf, type Cases } from "../../core/verify/cases.ts";
+import { narrowing } from "../../core/verify/narrow.ts";
+import { readReport } from "../../core/verify/report.ts";
+import type { Workplace } from "../agents.ts";
+import { ran, type Bench } from "../bench.ts";
+
+/** The tree after edits that were applied to it before. */
+export function edited(tree: Tree, edits: readonly Edit[]): Tree {
+  if (edits.length === 0) return tree;
+  const changes = applyEdits(tree, edits);
+  assert(changes.ok, "recorded edits apply to the tree that they were written for");
+  return withChanges(tree, changes.value);
+}
+
+/** The report of a tree's tests. Throws Faltered where the sandbox cannot run them. */
+export async function reportOf(bench: Bench, tree: Tree, time = 1, narrowed = false) {
+  const outcome = ran(await bench.tests(tree, time, narrowed));
+  const limit = outcome.kind === "limit" ? outcome.which : null;
+  const code = outcome.kind === "finished" ? outcome.code : null;
+  return { ...readReport(outcome.output), output: outcome.output, limit, code };
+}
+
+export interface Tried extends Pick<Cases, "fresh" | "lost"> {
+  readonly failed: SuiteRun["failed"];
+  /** Why the run says nothing about single cases, in a few words; null where it does. */
+  readonly broken: string | null;
+  readonly tail: string;
+}
+
+/**
+ * Runs the tests with code, new tests, or both, and compares them with the unchanged tree. With new
+ * tests only their files are run, where those work without the others.
+ */
+export async function tryTests(
+  { run, tree, bench }: Workplace & { readonly bench: Bench },
+  { outdated }: Unit,
+  code: readonly Edit[],
+  tests: readonly Edit[],
+): Promise<Tried> {
+  const paths = tests.map(({ path }) => path);
+  const command = run.started.config.test ?? "";
+  const others = paths.length === 0 ? [] : narrowing(edited(tree, tests), paths, outdated, command);
+  const alone =
+    others.length === 0 ? null : await reportOf(bench, withChanges(tree, others), 1, true);
+  const narrowed =
+    alone !== null && alone.complete && ![...alone.tests.values()].includes("failed");
+  const report = (of: Tree, time: number) =>
+    reportOf(bench, narrowed ? withChanges(of, others) : of, time, narrowed);
+  const before = await report(tree, 1);
+  const after = await report(edited(tree, [...code, ...tests]), 1);
+  const retired = tests.length === 0 ? [] : retiredIn(before, after, outdated);
+  let cases = casesOf(baselineOf(before), after, retired);
+  if (code.length > 0 && [...cases.failed, ...cases.lost].some((name) => before.tests.has(name))) {
+    cases = casesOf(steadyBaseline(before, await report(tree, 2)), after, retired);
+  }
+  // Runners report a file that does not load as one failed test of that name, or by exit code.
+  const unloaded = cases.failed.some((name) => paths.some((path) => name.endsWith(path)));
+  const unexplained = before.code === 0 && after.code !== 0 && cases.failed.length === 0;
+  const stopped = after.limit === "wall" ? "did not end in time" : `hit the ${after.limit} limit`;
+  const unrun =
+    !after.complete || unloaded || (unexplained && (!narrowed || cases.fresh.length === 0));
+  const failure = unrun ? "the test command fails before or after its cases" : null;
+  return {
+    ...cases,
+    failed: errorsOf(after, after.output, cases.failed),
+    broken: after.limit === null ? failure : `the tests ${stopped}`,
+    tail: tailOf(after.output),
+  };
+}
+
+const failedMax = 20;
+
+/** All that keeps a run from passing, as failing cases. */
+export function failuresIn({ broken, tail, failed, lost }: Tried): SuiteRun["failed"] {
+  if (broken !== null) return [{ name: "(all cases)", error: `${broken}\n${tail}` }];
+  const gone = lost.slice(0, 3).map((name) => ({ name, error: "It no longer runs." }));
+  return [...failed.slice(0, failedMax), ...gone];
+}
+
+/** The first failing cases with their errors, for an agent. */
+export const failuresText = (failures: SuiteRun["failed"]): string =>
+  failures.map(({ name, error }, i) => (i < 4 ? `${name}\n${error}` : name)).join("\n");

@@ -1,0 +1,123 @@
+// The job of writing or amending tests. A try on today's code tells new cases from keeping ones.
+import { spoiled } from "../../core/agent/reply.ts";
+import { askTests } from "../../core/agent/tests.ts";
+import { pathsOf } from "../../core/brief/plan.ts";
+import { signatures, testExcerpts } from "../../core/context/excerpts.ts";
+import type { Patch } from "../../core/election/election.ts";
+import type { TaskOf } from "../../core/election/task.ts";
+import { isTestPath } from "../../core/redflag/paths.ts";
+import { listed } from "../../core/verify/verdict.ts";
+import type { Bench } from "../bench.ts";
+import { evidenceSection, isLarge, share, unitSections, wordsOf } from "./job.ts";
+import type { Checked, Job, UnitContext } from "./job.ts";
+import { failed, patching } from "./patching.ts";
+import { failuresIn, failuresText, reportOf, tryTests } from "./suites.ts";
+
+type Running = UnitContext & { readonly bench: Bench };
+
+/** The job of an author of tests, who sees today's signatures and never the new code. */
+export async function testsJob(
+  task: TaskOf<"tests" | "amend">,
+  context: UnitContext,
+): Promise<Job> {
+  const { unit, bench, read, run } = context;
+  const start = task.role === "amend" ? task.suite.edits : [];
+  const patches = patching(context, "tests", start, async (patch) => {
+    if (bench === null) return { answer: { kind: "tests", ...patch, red: false, cases: [] } };
+    const running = { ...context, bench };
+    return task.role === "amend" ? tryAmended(patch, task, running) : tryNew(patch, running);
+  });
+  const large = isLarge(unit) || unit.outdated.length > 0;
+  const chars = share(context, task.role === "amend" ? 3000 : large ? 10_000 : 6000);
+  const shown = await read(
+    patches.tree(),
+    (sources) =>
+      [
+        ["today's interface", signatures(unit.files, sources, chars / 4)],
+        ["test files", testExcerpts(unit.tests, sources, wordsOf(context), chars)],
+      ] as const,
+  );
+  const command = ["test command", run.started.config.test ?? ""] as const;
+  const asked = askTests(
+    [...unitSections(context), evidenceSection(context), command, ...shown],
+    task,
+  );
+  return { task, asked, effort: isLarge(unit) ? 1 : 2 / 3, ...patches };
+}
+
+async function tryNew(patch: Patch, context: Running): Promise<Checked> {
+  const tried = await tryTests(context, context.unit, [], patch.edits);
+  const { broken, fresh, lost, tail } = tried;
+  const red = broken !== null || tried.failed.length > 0;
+  const answer = { kind: "tests", ...patch, red, cases: broken === null ? fresh : [] } as const;
+  if (broken !== null) {
+    if (lacksNewName(tail, context)) return { answer };
+    const offer = "If that is only because the unit is not built yet";
+    return failed(answer, `On today's code, ${broken}:\n${tail}`, offer);
+  }
+  if (lost.length > 0) {
+    const cause = `existing tests no longer run: ${listed(lost)}`;
+    return failed(spoiled("check", cause), `With your edits, ${cause}`);
+  }
+  if (!red && fresh.length === 0) {
+    const cause = "the test command runs no new case, and no changed one fails on today's code";
+    return failed(spoiled("check", cause), `With your edits, ${cause}. ${await filesRun(context)}`);
+  }
+  if (!red) {
+    const problem = "All your cases pass on today's code, so none shows new behaviour.";
+    return failed(answer, problem, "If the unit changes nothing that a test can see");
+  }
+  const slip = /^(?:Reference|Name)Error/u;
+  const slips = tried.failed.filter(
+    ({ error }) => slip.test(error) && !lacksNewName(error, context),
+  );
+  if (slips.length === 0) return { answer };
+  const problem = `These cases may fail for a mistake of their own:\n${failuresText(slips)}`;
+  return failed(answer, problem, "If they fail only because the unit is not built yet");
+}
+
+/** Whether an error is about a name or a file that the unit speaks of and has yet to add. */
+function lacksNewName(error: string, { unit, tree }: UnitContext): boolean {
+  const paths = pathsOf({ ...unit, tests: [] });
+  const today = [...tree].flatMap(([path, { content }]) =>
+    paths.includes(path) && typeof content === "string" ? [path, content] : [],
+  );
+  const names = (text: string) => new Set(text.match(/[\p{L}_]\w{2,}/gu));
+  const [known, spoken] = [names(today.join(" ")), names([unit.does, ...unit.files].join(" "))];
+  const missing = /(?:named|import name|find module|undefined:) +\S+|\S+ undefined \(/gu;
+  const named = (error.match(missing) ?? [])
+    .join(" ")
+    .replace(/named|import name|find module|undefined/gu, "");
+  return [...names(named)].some((name) => spoken.has(name) && !known.has(name));
+}
+
+/** The test files that the command names in its output, or whose titles it prints. */
+async function filesRun({ bench, tree }: Running): Promise<string> {
+  const { output, tests } = await reportOf(bench, tree);
+  const titles = [...tests.keys()].slice(0, 200).map((name) => name.split(" > ").at(-1) ?? name);
+  const files = [...tree].flatMap(([path, { content }]) => {
+    if (!isTestPath(path, tree) || typeof content !== "string") return [];
+    return output.includes(path) || titles.some((title) => content.includes(title)) ? [path] : [];
+  });
+  return files.length === 0 ? "" : `It runs these files: ${listed(files)}.`;
+}
+
+async function tryAmended(
+  patch: Patch,
+  { winner }: TaskOf<"amend">,
+  context: Running,
+): Promise<Checked> {
+  const tried = await tryTests(context, context.unit, winner.edits, patch.edits);
+  const failures = failuresIn(tried);
+  if (failures.length > 0) {
+    const cause = `they fail on the elected code: ${listed(failures.map(({ name }) => name))}`;
+    return failed(
+      spoiled("check", cause),
+      `These fail on the accepted code:\n${failuresText(failures)}`,
+    );
+  }
+  const today = await tryTests(context, context.unit, [], patch.edits);
+  return {
+    answer: { kind: "tests", ...patch, red: failuresIn(today).length > 0, cases: tried.fresh },
+  };
+}
