@@ -7,18 +7,34 @@ import type { ModelSetting } from "./settings.ts";
 
 const tokens = z.number().int().min(0).max(1e9);
 
+/** A text, or parts of which only those of text are the answer. */
+const content = z.union([
+  z.string(),
+  z
+    .array(z.object({ type: z.string().default("text"), text: z.string().catch("") }))
+    .transform((parts) => parts.map((one) => (textual.has(one.type) ? one.text : "")).join("")),
+]);
+const textual = new Set(["text", "output_text"]);
+
 const completion = z.object({
   choices: z.array(
     z.object({
       finish_reason: z.string().nullish(),
-      message: z.object({ content: z.string().nullish(), refusal: z.string().nullish() }),
+      message: z.object({ content: content.nullish(), refusal: z.string().nullish() }),
     }),
   ),
   usage: z.object({ prompt_tokens: tokens, completion_tokens: tokens }).nullish().catch(null),
 });
 
 /** Words for "the model came to its end by itself" among compatible servers. */
-const complete = new Set(["stop", "end_turn", "eos", "tool_calls", "function_call"]);
+const complete =
+  /^(stop(_sequence)?|end(_turn)?|eos(_token)?|completed?|tool_calls|function_call)$/i;
+const withheld = /^(content_filter(ed)?|safety|recitation|prohibited_content|refusal)$/i;
+
+/** Reasoning before the answer, closed or cut off. */
+const thoughts = /^\s*(?:<(think|thinking|thought|reasoning)>[^]*?(?:<\/\1>\s*|$))+/;
+/** Some chat templates open the tag themselves. After a fence or a marker it is part of code. */
+const unopened = /^(?:(?!<think>|```|=====)[^])*?(?:^|\n)<\/think>\n\s*/;
 
 /**
  * @param value what the client parsed, or the text where it was no JSON.
@@ -41,10 +57,11 @@ export function readCompletion(
   if (!choice) return { kind: "answered", text: "", finish: "stop", usage };
   const { refusal } = choice.message;
   if (refusal) return { kind: "refused", text: refusal, usage };
-  return { kind: "answered", text, finish: finishOf(choice.finish_reason ?? null), usage };
+  const answer = text.replace(thoughts.test(text) ? thoughts : unopened, "");
+  return { kind: "answered", text: answer, finish: finishOf(choice.finish_reason ?? ""), usage };
 }
 
-function finishOf(reason: string | null): "stop" | "length" | "filter" {
-  if (reason === "content_filter") return "filter";
-  return reason !== null && complete.has(reason) ? "stop" : "length";
+function finishOf(reason: string): "stop" | "length" | "filter" {
+  if (withheld.test(reason)) return "filter";
+  return complete.test(reason) ? "stop" : "length";
 }

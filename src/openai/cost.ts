@@ -1,6 +1,6 @@
 // Tokens and money of one call: what it can cost at most, and what it did cost.
 import type { Prompt, Usage } from "../core/agent/prompt.ts";
-import { inputTokensMax } from "../engine/tokens.ts";
+import { inputTokensMax, messagesOf } from "../engine/tokens.ts";
 import type { ModelSetting } from "./settings.ts";
 
 /** The most that a call can cost, in millionths of a dollar, rounded up. */
@@ -9,7 +9,8 @@ export const costMax = (prompt: Prompt, model: ModelSetting): number =>
 
 /** A fair guess of all tokens of a call, for the rate limit: 3.6 characters each. */
 export const tokensGuess = (prompt: Prompt): number =>
-  Math.ceil((prompt.system.length + prompt.user.length) / 3.6) + prompt.outputTokensMax;
+  Math.ceil(messagesOf(prompt).reduce((sum, one) => sum + one.content.length, 0) / 3.6) +
+  prompt.outputTokensMax;
 
 /** Usage as the server counted it, priced. */
 export function usageOf(inputTokens: number, outputTokens: number, model: ModelSetting): Usage {

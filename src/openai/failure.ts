@@ -1,5 +1,6 @@
 // A call that failed: what is recorded, how long to wait, and what to do otherwise next time.
 import { APIConnectionError, APIError } from "openai";
+import { z } from "zod";
 import type { Instant } from "../core/kernel.ts";
 import { AnswerTooLarge } from "./fetch.ts";
 
@@ -13,6 +14,8 @@ export interface Falter {
   readonly retryAfterMs: number | null;
   /** No retry helps before a person acts. */
   readonly lasting: boolean;
+  /** The prompt does not fit the model's context. */
+  readonly tooLong?: true;
   /** Whether it may have cost money all the same. */
   readonly billed: "no" | "unknown";
   /** Concerns the server or the account, not this prompt: other calls wait too. */
@@ -25,7 +28,12 @@ export type Failure =
   | { readonly kind: "filtered" }
   | { readonly kind: "too large" };
 
-const tooLongWords = /context.?length|maximum context|too long|too many (input )?tokens/i;
+const contextWords = new RegExp(
+  "context.?(length|size|window|limit)|maximum (context|(model|prompt) length)|" +
+    "(prompt|input) (is )?too long|input token count|`inputs` (tokens|must have less)",
+  "i",
+);
+const tooLongWords = /too long|too many (input )?tokens/i;
 const unsupportedWords =
   /unsupported|not supported|does not support|unrecogni[sz]ed|unknown|extra (input|field)/i;
 const quotaWords = /insufficient_quota|current quota|billing|spend(ing)? limit|credit/i;
@@ -46,6 +54,42 @@ export function failureOf(error: unknown, now: Instant): Failure {
   return faltered(`the model server's answer could not be read (${what})`, { billed: "unknown" });
 }
 
+const reported = z.union([
+  z.string().min(1).transform((message) => ({ message, code: null, type: null })),
+  z.looseObject({
+    message: z.string().min(1),
+    code: z.union([z.string(), z.number()]).nullish(),
+    type: z.string().nullish(),
+  }),
+]);
+const inBody = z.object({ error: reported });
+const inChoice = z.object({ choices: z.tuple([inBody], z.unknown()) });
+
+const statusByWords: readonly (readonly [RegExp, number])[] = [
+  [/rate.?limit|too many requests|quota/i, 429],
+  [/invalid.api.key|authentication/i, 401],
+  [/model_not_found/i, 404],
+  [/overloaded/i, 503],
+  [/invalid_request|content_filter|unsupported_/i, 400],
+];
+
+/**
+ * Gateways send status 200 before the model has answered, and a failure in the body after it.
+ * @returns the failure as with the status that it names or describes; null when there is none.
+ * One inside a choice broke off an answer, which may have cost money.
+ */
+export function failureIn(body: unknown, headers: Headers, now: Instant): Failure | null {
+  const midway = inChoice.safeParse(body).data?.choices[0].error;
+  const error = midway ?? inBody.safeParse(body).data?.error;
+  if (error === undefined) return null;
+  const words = `${error.code ?? ""} ${error.type ?? ""} ${error.message}`;
+  const status = /^[45]\d\d$/.test(String(error.code))
+    ? Number(error.code)
+    : (statusByWords.find(([pattern]) => pattern.test(words))?.[1] ?? 200);
+  const failure = refusedBy(new APIError(status, error, undefined, headers), now);
+  return midway && failure.kind === "faltered" ? { ...failure, billed: "unknown" } : failure;
+}
+
 export function faltered(
   because: string,
   more: Partial<Omit<Falter, "kind" | "because">> = {},
@@ -59,6 +103,7 @@ function refusedBy(error: APIError, now: Instant): Failure {
   const { code } = error;
   const said = `${status ?? "no status"}: ${error.message.replace(/^\d{3} /, "")}`;
   const words = `${code ?? ""} ${error.type ?? ""} ${error.message}`;
+  if (status !== 429 && contextWords.test(words)) return tooLong(said);
   switch (status) {
     case 400:
     case 413:
@@ -86,14 +131,17 @@ function refusedBy(error: APIError, now: Instant): Failure {
 
 const lasting = (because: string): Falter => faltered(because, { lasting: true, everybody: true });
 
+function tooLong(said: string): Falter {
+  const advice = "choose a model with a larger context";
+  const because = `the prompt is too long for the model (${said}); ${advice}`;
+  return faltered(because, { lasting: true, tooLong: true });
+}
+
 function badRequest(error: APIError, status: number, words: string, said: string): Failure {
   const field = unsupportedField(error, words);
   if (status !== 413 && field !== null) return { kind: "unsupported", field, because: said };
   if (/content_filter|content_policy|content management/i.test(words)) return { kind: "filtered" };
-  if (status === 413 || tooLongWords.test(words)) {
-    const advice = "choose a model with a larger context, or split the step";
-    return faltered(`the prompt is too long for the model (${said}); ${advice}`, { lasting: true });
-  }
+  if (status === 413 || tooLongWords.test(words)) return tooLong(said);
   return faltered(`the model server refused the request (${said})`, { lasting: true });
 }
 

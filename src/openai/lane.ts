@@ -27,6 +27,12 @@ class Bucket {
     this.#level -= Math.min(amount, this.#perMinute);
   }
 
+  /** Returns what was taken and not used. */
+  giveBack(taken: number, used: number): void {
+    const unused = Math.max(0, Math.min(taken, this.#perMinute) - used);
+    this.#level = Math.min(this.#perMinute, this.#level + unused);
+  }
+
   /** A clock that jumps back fills nothing. */
   #fill(now: Instant): void {
     const gained = (Math.max(0, now - this.#at) * this.#perMinute) / minuteMs;
@@ -68,14 +74,15 @@ export class Lane {
   /**
    * Resolves when the call may start, or when it is wanted no more, without a place then.
    * @param ended aborted: no call that waits is wanted any more.
-   * @returns what is to be called, once, when it has ended.
+   * @returns what is to be called, once, when it has ended, with the tokens that it used.
    */
-  async enter(tokens: number, ended?: AbortSignal): Promise<() => void> {
+  async enter(tokens: number, ended?: AbortSignal): Promise<(used?: number) => void> {
     let inside = !ended?.aborted;
     if (inside) inside = await this.#waited(tokens, ended);
-    return () => {
+    return (used = tokens) => {
       if (!inside) return;
       inside = false;
+      this.#tokens.giveBack(tokens, used);
       this.#underWay -= 1;
       this.#move();
     };

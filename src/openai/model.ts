@@ -6,7 +6,7 @@ import type { Clock, Model } from "../engine/ports.ts";
 import { tokensMax } from "../engine/tokens.ts";
 import { readCompletion } from "./answer.ts";
 import { costMax, tokensGuess } from "./cost.ts";
-import { failureOf, faltered } from "./failure.ts";
+import { failureIn, failureOf, faltered } from "./failure.ts";
 import { cappedFetch } from "./fetch.ts";
 import { reserveOn, type DayAccount } from "./account.ts";
 import { blockOf, failed, requestOf, sampleOf, serverOf } from "./server.ts";
@@ -36,16 +36,7 @@ export function openModel(
   account: DayAccount | null,
 ): Model {
   const { apiKey, baseUrl, deadlineMs } = settings;
-  const client = new OpenAI({
-    apiKey,
-    baseURL: baseUrl,
-    maxRetries: 0,
-    timeout: clientTimeoutMs,
-    logLevel: "off",
-    organization: null,
-    project: null,
-    fetch: cappedFetch(answerBytesMax),
-  });
+  const client = clientOf(settings);
   const servers = settings.models.map((setting) => serverOf(setting, apiKey, clock));
   const serverFor = (draw: Draw): Server => {
     const server = servers[draw.model % servers.length];
@@ -61,8 +52,11 @@ export function openModel(
     try {
       const body = requestOf(prompt, draw, server.setting.name, without, baseUrl);
       const { signal } = given;
-      const value: unknown = await client.chat.completions.create(body, { signal });
-      const sample = readCompletion(value, prompt, server.setting);
+      const asked = client.chat.completions.create(body, { signal });
+      const { data, response } = await asked.withResponse();
+      const failure = failureIn(data, response.headers, clock.now());
+      if (failure) return failed(failure, server, prompt, without, clock.now());
+      const sample = readCompletion(data, prompt, server.setting);
       if (sample) {
         const { microUsd, inputTokens, outputTokens } = sample.usage;
         return { sample, microUsd, tokens: inputTokens + outputTokens };
@@ -86,6 +80,18 @@ export function openModel(
     },
   };
 }
+
+const clientOf = ({ apiKey, baseUrl }: OpenaiSettings): OpenAI =>
+  new OpenAI({
+    apiKey,
+    baseURL: baseUrl,
+    maxRetries: 0,
+    timeout: clientTimeoutMs,
+    logLevel: "off",
+    organization: null,
+    project: null,
+    fetch: cappedFetch(answerBytesMax),
+  });
 
 const stopped = "Quorum was stopped before an answer came";
 
@@ -115,7 +121,7 @@ async function drawOne(
     taken = { microUsd, tokens };
     return sample;
   } finally {
-    leave();
+    leave(taken.tokens);
     reserved.settle(taken);
   }
 }

@@ -3,7 +3,7 @@ import type OpenAI from "openai";
 import type { Draw, Prompt, Sample } from "../core/agent/prompt.ts";
 import type { Instant } from "../core/kernel.ts";
 import type { Clock } from "../engine/ports.ts";
-import { tokensMax } from "../engine/tokens.ts";
+import { messagesOf, tokensMax } from "../engine/tokens.ts";
 import { usageMax } from "./cost.ts";
 import { faltered, type Failure, type Falter, type Field } from "./failure.ts";
 import { Lane } from "./lane.ts";
@@ -54,10 +54,7 @@ export function requestOf(
   const named = own !== without.has("max_tokens");
   return {
     model,
-    messages: [
-      { role: "system", content: prompt.system },
-      { role: "user", content: prompt.user },
-    ],
+    messages: messagesOf(prompt),
     ...(named ? { max_completion_tokens: limit } : { max_tokens: limit }),
     ...(without.has("temperature") ? {} : { temperature: draw.temperature }),
     ...(without.has("seed") ? {} : { seed: draw.seed }),
@@ -117,6 +114,7 @@ const nothing = { microUsd: 0, tokens: 0 } as const;
 
 type Faltered = Extract<Sample, { readonly kind: "faltered" }>;
 
-export function sampleOf({ because, retryAfterMs, lasting }: Falter): Faltered {
-  return { kind: "faltered", because, retryAfterMs, ...(lasting ? { lasting } : {}) };
+export function sampleOf({ because, retryAfterMs, lasting, tooLong }: Falter): Faltered {
+  const marks = { ...(lasting ? { lasting } : {}), ...(tooLong ? { tooLong } : {}) };
+  return { kind: "faltered", because, retryAfterMs, ...marks };
 }

@@ -211,3 +211,80 @@ describe("several models", () => {
     expect(model().costMax(prompt, draw)).toBeGreaterThanOrEqual(bytes * 2 + 100 * 10);
   });
 });
+
+describe("a compatible server", () => {
+  const parts = [{ type: "thinking", text: "Hm." }, { type: "text", text: "hi" }];
+  const code = "```\n</think>\n<think>a</think>\n```";
+
+  it.each([
+    [saying(parts), "hi", "stop"],
+    [saying("hi", "STOP"), "hi", "stop"],
+    [saying("hi", "eos_token"), "hi", "stop"],
+    [saying("hi", "MAX_TOKENS"), "hi", "length"],
+    [saying("", "SAFETY"), "", "filter"],
+    [saying("<think>\nHm.\n</think>\n\nhi"), "hi", "stop"],
+    [saying("Hm.\n</think>\n\nhi"), "hi", "stop"],
+    [saying("<think>Hm", "length"), "", "length"],
+    [saying(code), code, "stop"],
+  ])("is understood when it says %j", async (choice, text, finish) => {
+    const body = completion(choice, { error: null });
+    expect(await sampleFor(200, body)).toMatchObject({ kind: "answered", text, finish });
+  });
+
+  it.each([
+    [429, { message: "Slow down", code: 429 }],
+    [429, { message: "Slow down", code: "rate_limit_exceeded" }],
+    [402, { message: "No credit", code: "402" }],
+  ])("may report a %i in a body with status 200", async (status, error) => {
+    const headers = { ...json, "retry-after": "7" };
+    const plain = await sampleFor(status, { error }, headers);
+    expect(await sampleFor(200, { error }, headers)).toEqual(plain);
+  });
+
+  it("may break off an answer with an error, at a cost", async () => {
+    const choice = { ...saying("h", "error"), error: { message: "Gone", code: 502 } };
+    const sample = await sampleFor(200, completion(choice));
+    expect(sample).toMatchObject({ kind: "faltered", usage: { outputTokens: 100 } });
+  });
+
+  it.each([
+    [400, refusal("context_length_exceeded", "Too much")],
+    [400, { object: "error", message: "This model's maximum context length is 4096 tokens" }],
+    [500, { error: { message: "the request exceeds the available context size" } }],
+    [200, { error: "prompt is too long" }],
+    [413, "too large"],
+  ])("says with %i %j that the prompt is too long", async (status, body) => {
+    expect(await sampleFor(status, body)).toMatchObject({ tooLong: true, lasting: true });
+  });
+
+  it("does not mean the prompt when something else took too long", async () => {
+    expect(await sampleFor(504, refusal(null, "took too long"))).not.toHaveProperty("tooLong");
+  });
+});
+
+describe("a conversation", () => {
+  it("is sent in order and counted in what it may cost", async () => {
+    const turns = [{ reply: "read a", feedback: "x".repeat(1000) }];
+    const messages = [
+      { role: "system", content: prompt.system },
+      { role: "user", content: prompt.user },
+      { role: "assistant", content: "read a" },
+      { role: "user", content: "x".repeat(1000) },
+    ];
+    const sent = { model: "small", messages, max_tokens: 100, temperature: 0.4, seed: 7 };
+    nock(host).post(path, sent).reply(200, completion(saying("hi")), json);
+    expect(await model().sample({ ...prompt, turns }, draw)).toMatchObject({ text: "hi" });
+    const more = model().costMax({ ...prompt, turns }, draw) - model().costMax(prompt, draw);
+    expect(more).toBeGreaterThan(2 * 1006);
+  });
+
+  it("of 90 KB waits only for tokens that were used: seven pass on a standing clock", async () => {
+    const usage = { prompt_tokens: 24_000, completion_tokens: 200 };
+    nock(host).post(path).times(7).reply(200, completion(saying("hi"), { usage }), json);
+    const turns = [{ reply: "a", feedback: "x".repeat(90_000) }];
+    const long = { ...prompt, turns, outputTokensMax: 12_000 };
+    const one = model();
+    const samples = await Promise.all(Array.from({ length: 7 }, () => one.sample(long, draw)));
+    expect(samples.filter(({ kind }) => kind === "answered")).toHaveLength(7);
+  });
+});

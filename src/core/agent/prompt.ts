@@ -37,6 +37,8 @@ export interface Prompt {
   readonly about: About;
   readonly system: string;
   readonly user: string;
+  /** The conversation after `user`, oldest first: what the model replied, then what it was told. */
+  readonly turns?: readonly { readonly reply: string; readonly feedback: string }[];
   /** Random marker of the tagged-text transport; unknown to repository and issue text. */
   readonly nonce: string;
   /** The most output tokens that an answer may take. */
@@ -72,6 +74,8 @@ export type Sample =
       readonly retryAfterMs: number | null;
       /** True when asking again cannot help before a person acts: key, quota, too long a prompt. */
       readonly lasting?: boolean;
+      /** The prompt does not fit the model's context; `lasting` too, but a shorter one may do. */
+      readonly tooLong?: true;
       /** The most that it may have taken all the same; absent: nothing. */
       readonly usage?: Usage;
     };
