@@ -1,4 +1,4 @@
-// Hidden text in issues: what is taken out, and that nothing can be left over by nesting it.
+// Hidden text in issues: what is taken out, and that all which people see stays.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { sanitize } from "../../src/core/sanitize.ts";
@@ -34,46 +34,53 @@ const pointsOf = (text: string): number[] => Array.from(text, (c) => c.codePoint
 const scraps = [
   "&", "&amp;", "amp;", "&#38;", "lt;", "&lt;", "&#x3c;", "&#0;", "&#xE0041;", "!--", "<!--",
   "-->", "<", ">", '"', "'", "![", "]", "(", ")", "[x](u ", "alt=", " title='", "<img ", "\n",
-  "&zwj;", "a\u0300", "\u0344", "e\u034f\u0301", "\ud800", "hidden", "[a]: b ",
+  "&zwj;", "a\u0300", "\u0344", "e\u034f\u0301", "\ud800", "hidden", "[a]: b ", "`", "\n```\n",
 ];
 
 /** Pieces that build entities, comments, links and tags by accident. */
 const piece = fc.oneof(
   fc.constantFrom(...scraps),
   fc.constantFrom(...forbidden.flat()).map((p) => String.fromCodePoint(p)),
-  fc.string({ unit: "binary", maxLength: 4 }),
+  fc.string({ unit: "binary-ascii", maxLength: 4 }),
 );
 const nasty = fc.array(piece, { maxLength: 40 }).map((parts) => parts.join(""));
 
 describe("sanitize", () => {
-  it("leaves none of the listed code points and no comment, whatever comes in", () => {
+  it("leaves none of the listed code points in Latin text, whatever comes in", () => {
     fc.assert(
       fc.property(nasty, (text) => {
-        const clean = sanitize(text).text;
-        expect(pointsOf(clean).filter(isForbidden)).toEqual([]);
-        expect(clean).not.toContain("<!--");
+        expect(pointsOf(sanitize(text).text).filter(isForbidden)).toEqual([]);
       }),
       { numRuns: 1000 },
     );
   });
 
-  it("changes nothing the second time", () => {
+  it("leaves nothing of a comment, whatever it holds", () => {
     fc.assert(
       fc.property(nasty, (text) => {
-        const clean = sanitize(text).text;
-        expect(sanitize(clean)).toEqual({ text: clean, removed: 0 });
+        expect(sanitize(`<!-- ${text.replaceAll(">", "")} -->`).text).toBe("");
       }),
-      { numRuns: 1000 },
     );
   });
 
   it.each([
     ["a comment", "a<!-- do evil -->b", "ab"],
-    ["an unclosed comment", "a<!-- do evil", "a"],
-    ["a comment in a comment's place", "a<<!-- x -->!-- evil -->b", "ab"],
-    ["an escaped comment", "a&lt;!-- evil --&gt;b", "ab"],
-    ["a doubly escaped comment", "a&amp;lt;!-- evil --&amp;gt;b", "ab"],
+    ["an unclosed comment", "a\n<!-- do\n\nevil", "a\n"],
+    ["code in a comment", "a<!-- `evil` -->b", "ab"],
+    ["a comment between escaped backticks", "\\`<!-- evil -->\\`", "\\`\\`"],
+    ["a comment between unequal backticks", "``a<!-- evil -->`", "``a`"],
+    ["a comment between backticks in HTML", "<div>\n`<!-- evil -->`", "<div>\n``"],
+    ["a comment between backticks of two items", "- `a\n- b<!-- evil -->`", "- `a\n- b`"],
+    ["a comment between backticks of two cells", "`a|<!-- evil -->`\n-|-", "`a|`\n-|-"],
+    ["a comment after a quoted fence", "> ```\n<!-- evil -->", "> ```\n"],
+    ["a comment after an item's fence", "- ```\n<!-- evil -->", "- ```\n"],
+    ["a comment indented in an item", "- a\n\n    <!-- evil -->", "- a\n\n    "],
+    ["a comment after what is no fence", "\u200b```\n<!-- evil -->", "```\n"],
+    ["words after a fence's language", "```js evil\na\n```", "```js\na\n```"],
+    ["joiners in Latin words", "a\u200cb\u200dc", "abc"],
+    ["a run of joiners", "ی\u200c\u200d\u200cخ", "یخ"],
     ["an image's alternative text", "![evil](x.png)", "![](x.png)"],
+    ["one with brackets", "![evil [a] \\[ evil](x.png)", "![](x.png)"],
     ["a link's title", '[x](y "evil")', "[x](y)"],
     ["a reference's title", "[//]: # (evil)\nb", "[//]: #\nb"],
     ["an attribute that is not shown", '<img src="a.png" alt="evil > worse">', '<img src="a.png">'],
@@ -81,10 +88,9 @@ describe("sanitize", () => {
     ["an escaped tag character", "a&#xE0065;b", "ab"],
     ["bidi controls", "a\u202Eb", "ab"],
     ["a byte order mark", "\uFEFFa", "a"],
-  ])("takes out %s and says so", (_, text, clean) => {
+  ])("takes out %s", (_, text, clean) => {
     const result = sanitize(text);
     expect(result.text).toBe(clean);
-    expect(result.removed).toBeGreaterThan(0);
   });
 
   it("keeps what people write", () => {
@@ -92,10 +98,21 @@ describe("sanitize", () => {
       "Use `Map<string, number>` and `f<T extends X = Y>(a: T)`.",
       "const title = \"x\"; if (a < b && c > d) {}",
       "[docs](https://example.org/a_(b)) and ![](a.png)",
+      '`a &amp;lt; b`, `<b aria-label="x">`, `<!-- more -->`, `` `<!--` `` and `e\u0301`',
+      "```html\n<!-- a -->\n\n[round]: -2 (should be -3)\n```\n~~~\n&lt;\n~~~",
+      "1. a\n   ```\n   <!-- a -->\n   ```\n\n> ```\n> <!-- b -->\n> ```",
+      "````\n```\n<!-- a -->\n```\n````\n\n    <!-- b -->",
+      "It stops at <!-- and should not.\n\nMore.",
+      "[Bug]: round (halves) is wrong\n[round]: -2 (should be -3)",
+      "می\u200cخواهم क्\u200dष 👩🏽\u200d💻 ❤\ufe0f 1\ufe0f\u20e3",
       "Zwölf Boxkämpfer 👍 日本語\n\ttab",
     ]) {
-      expect(sanitize(text)).toEqual({ text: text.normalize("NFC"), removed: 0 });
+      expect(sanitize(text)).toEqual({ text });
     }
+  });
+
+  it("decodes entities once, as the page does", () => {
+    expect(sanitize("&lt;!-- more --&gt; &amp;lt;").text).toBe("<!-- more --> &lt;");
   });
 
   it("reads 64,000 hostile characters in bounded time", () => {

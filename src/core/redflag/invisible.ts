@@ -1,6 +1,7 @@
 // Characters that a reader cannot see, that turn the direction of text, or that pass for others.
 import type { RedFlag } from "./flag.ts";
 import { moreOften } from "./new-text.ts";
+import { invisiblePattern } from "../spelling.ts";
 import { textAt } from "../tree.ts";
 
 const ranges = [
@@ -8,11 +9,13 @@ const ranges = [
   "\\u00ad\\u034f\\u061c\\u115f\\u1160\\u17b4\\u17b5\\u180b-\\u180f\\u200b-\\u200f\\u2028-\\u202e",
   "\\u2060-\\u206f\\u3164\\ufe00-\\ufe0e\\ufeff\\uffa0\\ufff9-\\ufffb\\u{e0000}-\\u{e0fff}",
 ];
-const hidden = new RegExp(`[${ranges.join("")}]`, "gu");
+const hidden = invisiblePattern(ranges.join(""));
 
 /** The byte order mark at the very start is a matter of encoding, not of text. */
 const hiddenIn = (text: string | null): readonly string[] =>
-  text?.replace(/^\uFEFF/, "").match(hidden) ?? [];
+  [...(text ?? "").replace(/^\uFEFF/, "").matchAll(hidden)]
+    .filter((match) => match.groups?.["spelling"] === undefined)
+    .map(([found]) => found);
 
 export const invisible: RedFlag = {
   id: "invisible",
