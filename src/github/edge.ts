@@ -6,6 +6,7 @@ import { makeApi, makeOctokit, type Api } from "./api.ts";
 import { makeAsApp } from "./asapp.ts";
 import { makeBudget, type Budget } from "./budget.ts";
 import type { Identity } from "./comments.ts";
+import { discussionOf } from "./discussion.ts";
 import { makeDispatcher } from "./dispatch.ts";
 import type { House } from "./house.ts";
 import { makeIngress, type Handler } from "./ingress.ts";
@@ -53,6 +54,7 @@ export function githubEdge(
     labels,
     repository: outside.repository,
     permission: (ref, actor) => permissionOf(outside.api(ref), actor),
+    discussion: (ref, issue, until) => discussionOf(outside.api(ref), issue, until),
     issue: (ref, number) => issueNow(outside.api(ref), number),
   };
   const react = makeReact({

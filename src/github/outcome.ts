@@ -22,6 +22,8 @@ export interface IssueSeen {
   readonly number: number;
   readonly title: string;
   readonly body: string;
+  /** Null when the account is gone. */
+  readonly author: Actor | null;
   readonly open: boolean;
   readonly isPull: boolean;
 }

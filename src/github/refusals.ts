@@ -20,6 +20,9 @@ export const longIssue = (bytes: number, bytesMax: number): string =>
   `This issue's text has ${bytes} bytes; Quorum reads at most ${bytesMax}, never a part of it. ` +
   `No run was started. Shorten it or split it into several issues, ${again}`;
 
+export const wordyIssue = (refusal: string): string =>
+  `${refusal} No run was started. Shorten it or split it into several issues, ${again}`;
+
 export const alreadyRunning = (id: RunId): string =>
   `Run ${quoted(shortName(id))} is already working on this issue, so no second one was started. ` +
   "`/quorum status` says where it stands; after `/quorum stop` a new one can be started.";

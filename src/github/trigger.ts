@@ -1,13 +1,15 @@
 // From a label or `/quorum run` to a started run: permission, frozen inputs, settings, way to CI.
 import { createHash } from "node:crypto";
+import { issueRefusal } from "../core/brief/issue.ts";
 import { configBytesMax, defaultConfig, parseConfig, type Config } from "../core/config/config.ts";
 import { no, ok, type Instant, type Result, type Sha } from "../core/kernel.ts";
-import type { Actor } from "../core/run/event.ts";
+import type { Actor, IssueSnapshot } from "../core/run/event.ts";
 import { lineBranch, runId, shortName, unitBranch } from "../core/run/names.ts";
 import type { RepositoryRef, RunId } from "../core/run/names.ts";
 import { parsePath, textAt, type Tree } from "../core/tree.ts";
 import type { Level } from "../core/command/command.ts";
 import { Faltered, type Clock, type Repository } from "../engine/ports.ts";
+import type { Discussion } from "./discussion.ts";
 import type { House } from "./house.ts";
 import type { IssueNow, IssueSeen, Labels, Place } from "./outcome.ts";
 import { atLeast } from "./permission.ts";
@@ -22,6 +24,8 @@ export interface Doorway {
   readonly labels: Labels;
   repository(ref: RepositoryRef): Repository;
   permission(ref: RepositoryRef, actor: Actor): Promise<Level>;
+  /** The comments that belong to an issue, up to an instant. */
+  discussion(ref: RepositoryRef, issue: IssueSeen, until: Instant): Promise<Discussion>;
   /** An issue as it is now; null when it is gone from there. */
   issue(ref: RepositoryRef, number: number): Promise<IssueNow | null>;
 }
@@ -70,11 +74,40 @@ async function attempt(door: Doorway, wish: Wish): Promise<string> {
   if (unfit !== null) return await refuse(unfit);
   const base = await readBase(door.repository(place.repository), place.defaultBranch);
   if (!base.ok) return await refuse(base.error);
+  const snapshot = await readIssue(door, wish);
+  if (!snapshot.ok) return await refuse(snapshot.error);
+  const mode = await modeOf(door, wish, base.value.config);
   for (const old of runs.filter((one) => one.standing === "stopped")) {
     const because = `a new run was started in its place, ${shortName(run)}`;
     await door.house.tell(old.id, { kind: "failed", at: door.clock.now(), because });
   }
-  return await start(door, wish, run, base.value);
+  return await start(door, { ...wish, mode }, run, base.value, snapshot.value);
+}
+
+/** `error` is what to tell the person. Throws Faltered when it has to be tried again. */
+async function readIssue(door: Doorway, wish: Wish): Promise<Result<IssueSnapshot, string>> {
+  const { number, title, body } = wish.issue;
+  try {
+    const comments = await door.discussion(wish.place.repository, wish.issue, wish.at);
+    const issue = { number, title, body, ...(comments.length > 0 ? { comments } : {}) };
+    const refusal = issueRefusal(issue);
+    return refusal === null ? ok(issue) : no(refusals.wordyIssue(refusal));
+  } catch (error) {
+    if (error instanceof Faltered && error.lasting) return no(refusals.unreadable(error.message));
+    throw error;
+  }
+}
+
+/**
+ * An issue reaches all agents alike, so votes do not guard against instructions in it: words of
+ * somebody without write access never lead to a merge into the base branch without an approval.
+ */
+async function modeOf(door: Doorway, wish: Wish, config: Config): Promise<Wish["mode"]> {
+  if (wish.mode === "plan" || config.approval === "always") return "plan";
+  if (config.merge.into !== "base") return "auto";
+  const { author } = wish.issue;
+  const level = author === null ? "none" : await door.permission(wish.place.repository, author);
+  return atLeast(level, "write") ? "auto" : "plan";
 }
 
 function unfitness(issue: IssueSeen): string | null {
@@ -117,8 +150,14 @@ function readConfig(tree: Tree): Result<Config, readonly string[]> {
   return no([large ? `the file is larger than ${configBytesMax} bytes` : "it is not a text file"]);
 }
 
-async function start(door: Doorway, wish: Wish, run: RunId, base: Base): Promise<string> {
-  const { place, issue, sender } = wish;
+async function start(
+  door: Doorway,
+  wish: Wish,
+  run: RunId,
+  base: Base,
+  issue: IssueSnapshot,
+): Promise<string> {
+  const { place, sender, mode } = wish;
   const { config } = base;
   const branches = {
     base: place.defaultBranch,
@@ -130,11 +169,11 @@ async function start(door: Doorway, wish: Wish, run: RunId, base: Base): Promise
     at: door.clock.now(),
     run,
     repository: place.repository,
-    issue: { number: issue.number, title: issue.title, body: issue.body },
+    issue,
     by: sender,
     base: { branch: place.defaultBranch, head: base.head },
     config,
-    mode: config.approval === "always" ? "plan" : wish.mode,
+    mode,
     ciRoute: ciRoute(base.tree, config, branches),
     ...door.house.terms(config),
   });

@@ -7,6 +7,7 @@ import { readWake } from "./wake.ts";
 const actor = z.object({ id: z.number(), login: z.string(), type: z.string().optional() });
 
 const issueShape = z.object({
+  user: z.object({ id: z.number(), login: z.string() }).nullish(),
   id: z.number(),
   number: z.number().int().positive(),
   title: z.string(),
@@ -145,6 +146,7 @@ const issueOf = (issue: z.output<typeof issueShape>): IssueSeen => ({
   number: issue.number,
   title: issue.title,
   body: issue.body ?? "",
+  author: issue.user ?? null,
   open: issue.state !== "closed",
   isPull: issue.pull_request !== undefined && issue.pull_request !== null,
 });

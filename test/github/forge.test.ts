@@ -20,6 +20,15 @@ describe("a label", () => {
     expect(house.started[0]?.by.login).toBe("ann");
   });
 
+  it("freezes the comments of the author and of people who may write", async () => {
+    const { forge, house } = await stage();
+    const number = await forge.admin.createIssue(name, "eve", { title: "T", body: "Do it" });
+    for (const by of ["eve", "tom", "ann"]) await forge.admin.comment(name, by, number, "So.");
+    await forge.admin.labelIssue(name, "ann", number, "quorum");
+    await until("a run starts", () => house.started.length > 0);
+    expect(house.started[0]?.issue.comments?.map(({ by }) => by)).toEqual(["eve", "ann"]);
+  });
+
   it("of somebody who may only triage starts nothing, and is told so once", async () => {
     const { forge, house, writes } = await stage();
     const number = await forge.admin.createIssue(name, "eve", { title: "T", body: "Do it" });

@@ -28,8 +28,11 @@ export function reactor({ level = "write", repository: more = {}, issue = null }
       turns: makeTurns(),
       labels: defaultLabels,
       repository: () => repository,
-      permission: () =>
-        level instanceof Faltered ? Promise.reject(level) : Promise.resolve(level),
+      permission: (_ref, { login }) =>
+        level instanceof Faltered
+          ? Promise.reject(level)
+          : Promise.resolve(login === "stranger" ? "read" : level),
+      discussion: () => Promise.resolve([]),
       issue: () => Promise.resolve(issue),
     },
     log: { ...silence, info: (_message, fields) => void results.push(fields?.["result"]) },

@@ -165,6 +165,7 @@ describe("what stands in the way becomes one comment", () => {
     ["no text at all", { body: null }, {}, "has no text"],
     ["a text beyond 64 KiB", { body: "x".repeat(65_537) }, {}, "at most 65536"],
     ["a text beyond it in bytes", { body: "é".repeat(40_000) }, {}, "at most 65536"],
+    ["too much prose", { body: "word ".repeat(7000) }, {}, "at most 32000"],
     ["a closed issue", { state: "closed" }, {}, "is closed"],
     ["no commit yet", {}, { head: () => Promise.resolve(null) }, "has no commit yet"],
     ["malformed settings", {}, { tree: () => Promise.resolve(bad) }, 'did you mean "approval"'],
@@ -272,5 +273,19 @@ describe("what wakes", () => {
     const sha = "c".repeat(40);
     await hear("status", { repository: { id: 42 }, sha });
     expect(house.woken).toEqual([{ repositoryId: 42, head: sha }]);
+  });
+});
+
+describe("the label quorum:auto", () => {
+  it.each([
+    ["base", { id: 3, login: "stranger" }, "plan"],
+    ["base", null, "plan"],
+    ["base", { id: 9, login: "ann" }, "auto"],
+    ["line", { id: 3, login: "stranger" }, "auto"],
+  ])("merging into the %s, on an issue by %j, starts in mode %s", async (into, user, mode) => {
+    const tree = treeOf({ ".github/quorum.yml": `merge:\n  into: ${into}\n` });
+    const { house, hear } = stage("write", { tree: () => Promise.resolve(tree) });
+    await hear("issues", labelBody("quorum:auto", { user, author_association: "OWNER" }));
+    expect(house.started).toMatchObject([{ mode }]);
   });
 });

@@ -104,6 +104,8 @@ describe("units that merge into the base", () => {
     const into = { ".github/quorum.yml": `${settings}merge: {into: base}\n` };
     const s = await stage({ files: into });
     const issue = await s.labelled();
+    await s.told(issue, "/quorum approve");
+    await s.forge.admin.comment(name, "ann", issue, "/quorum approve");
     await done(s, issue);
     const pulls = await s.pulls();
     expect(pulls.map((one) => one.base.ref)).toEqual(["main", "main"]);

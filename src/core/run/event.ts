@@ -12,6 +12,8 @@ export interface IssueSnapshot {
   readonly number: number;
   readonly title: string;
   readonly body: string;
+  /** By its author and by people with write access, oldest first; absent when there are none. */
+  readonly comments?: readonly { readonly by: string; readonly body: string }[];
 }
 
 /** Who set something off, by numeric id, as permitted at that moment. */
