@@ -3,13 +3,14 @@ import { randomBytes } from "node:crypto";
 import { mkdtempSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { issueRefusal } from "../core/brief/issue.ts";
 import { ending } from "../core/report/ending.ts";
 import { visible } from "../core/report/markdown.ts";
 import { openSandbox } from "../sandbox/sandbox.ts";
 import { judgeOf, nameOf, openCheckout, type Checkout } from "./checkout.ts";
 import { dependenciesOf, type Dependencies } from "./dependencies.ts";
 import { interruptible } from "./interrupt.ts";
-import { splitIssue } from "./issue.ts";
+import { decodeIssue, splitIssue } from "./issue.ts";
 import { readOrder, refuseOther, writeOrder, type Order as Begun } from "./kept.ts";
 import { graceMs, within, workLocally } from "./local.ts";
 import { chooseModel, type ChosenModel } from "./model.ts";
@@ -194,7 +195,10 @@ function issueOf(values: Values): ReturnType<typeof splitIssue> {
   const file = textOf(values, "issue");
   if (file === null)
     throw new Misuse("Which issue? Give --issue FILE.md (its first line is the title).");
-  const text = readIssue(file);
+  const text = decodeIssue(readIssue(file));
+  if (text === null) {
+    throw new Refusal(`${file} is not UTF-8 text. Save it as UTF-8; nothing was started.`);
+  }
   if (Buffer.byteLength(text) > issueBytesMax) {
     throw new Refusal(
       `${file} is larger than 64 KiB. Say what matters in fewer words; nothing was started.`,
@@ -204,12 +208,14 @@ function issueOf(values: Values): ReturnType<typeof splitIssue> {
   if (issue.title === "" || issue.body === "") {
     throw new Refusal(`${file} needs a title in its first line and a text below it.`);
   }
+  const refusal = issueRefusal(issue);
+  if (refusal !== null) throw new Refusal(`${refusal} Shorten ${file}; nothing was started.`);
   return issue;
 }
 
-function readIssue(file: string): string {
+function readIssue(file: string): Uint8Array {
   try {
-    return readFileSync(file, "utf8");
+    return readFileSync(file);
   } catch (error) {
     const because = error instanceof Error ? error.message : String(error);
     throw new Refusal(`The issue ${file} cannot be read (${because}). Nothing was started.`);
