@@ -107,7 +107,9 @@ async function loaded(o: AckOptions, folder: string) {
       if (votes >= o.votes) warm.resolve();
     },
   });
-  const settings = settingsWith(randomBytes(16).toString("hex"));
+  // Whatever the edge might ask of GitHub ends at a listener of our own.
+  const api = await openDoor((_, response) => void response.writeHead(404).end(), "127.0.0.1", 0);
+  const settings = settingsWith(randomBytes(16).toString("hex"), api.url);
   const woken = { ...house, wake: () => engine.wake(() => true) };
   const edge = githubEdge(settings, woken, inbox, machineClock, log.edge);
   const door = await openDoor(edge.handler, "127.0.0.1", 0);
@@ -126,6 +128,7 @@ async function loaded(o: AckOptions, folder: string) {
   await door.close();
   await edge.drain();
   await engine.stop();
+  await api.close();
   for (const file of [inbox, days, journal]) file.close();
   return { ...sent, votesPerSecond };
 }
@@ -149,14 +152,17 @@ function nowhere(): never {
   throw new Error("A bug in Quorum: a run without a repository asked for one");
 }
 
-function settingsWith(secret: string): GithubSettings & { readonly secret: string } {
+function settingsWith(
+  secret: string,
+  apiUrl: string,
+): GithubSettings & { readonly secret: string } {
   const { privateKey } = generateKeyPairSync("rsa", { modulusLength: 2048 });
   return {
     appId: 1,
     privateKey: privateKey.export({ type: "pkcs1", format: "pem" }).toString(),
     secret,
     secrets: [secret],
-    apiUrl: "http://127.0.0.1:9",
+    apiUrl,
     labels: defaultLabels,
     pacing: defaultPacing,
     sweepMs: 300_000,

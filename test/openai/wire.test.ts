@@ -150,8 +150,8 @@ describe("a model server", () => {
   });
 });
 
-const accountOf = (days: DayStore, env: Record<string, string>) =>
-  openDayAccount(days, at("http://127.0.0.1:9", env), () => Date.parse("2026-11-24T12:00:00Z"));
+const accountOf = (days: DayStore, url: string, env: Record<string, string>) =>
+  openDayAccount(days, at(url, env), () => Date.parse("2026-11-24T12:00:00Z"));
 
 describe("the day's tokens", () => {
   const good: Handle = (_, response) =>
@@ -162,7 +162,7 @@ describe("the day's tokens", () => {
     const url = await listen(good);
     const most = tokensMax(prompt);
     const env = { QUORUM_DAY_TOKENS: String(most + 10), QUORUM_PRICE_IN: "1" };
-    const account = accountOf(days, env);
+    const account = accountOf(days, url, env);
     const model = openModel(at(url, env), manualClock(), account);
     expect(await model.sample(prompt, draw)).toMatchObject({ kind: "answered" });
     const taken = account.tokens?.today();
@@ -221,7 +221,7 @@ describe("the day's money", () => {
     const full = new Faltered("the disk is full", { outcome: "none" });
     const url = await listen(good);
     const drawnFrom = (days: DayStore) =>
-      openModel(at(url), clock, accountOf(days, {})).sample(prompt, draw);
+      openModel(at(url), clock, accountOf(days, url, {})).sample(prompt, draw);
     const fails = (): never => {
       throw full;
     };
