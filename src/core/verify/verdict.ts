@@ -1,6 +1,6 @@
 // The verdict on a change, which only named tests can give.
 import type { Baseline } from "./baseline.ts";
-import { once, statusesOf } from "./names.ts";
+import { endsIn, once, statusesOf } from "./names.ts";
 import type { Report } from "./reader.ts";
 import { unnamed } from "./unnamed.ts";
 
@@ -12,21 +12,25 @@ export type Verdict =
 /**
  * Judges a change by names, never by an exit code alone (research/security-reliability.md S11).
  * Passed: the report is complete, at least one test ran, every test that passed on the base passed
- * again, every elected test passed, and the exit code is 0 unless tests that are flaky on the base
- * explain it.
+ * again, every elected test passed, and the exit code is 0 unless tests that are flaky or red on
+ * the base explain it: those count as they were there.
  * @param elected full names of elected tests (`suite > name`); a file in front and parameters
  * behind are not needed. They decide even where the base's own test of that name is flaky.
+ * @param retired tests that the change is meant to remove, named likewise: they may be absent.
  * @returns inconclusive when the base gives nothing to compare with.
  */
 export function verdict(
   base: Baseline,
   after: Report & { readonly code: number },
   elected: readonly string[],
+  retired: readonly string[] = [],
 ): Verdict {
   const mute = unnamed(base);
   if (mute !== null) return { kind: "inconclusive", because: mute };
+  const isGone = (name: string): boolean =>
+    !after.tests.has(name) && retired.some((one) => one === name || endsIn(name, one));
   const lost = [...base.tests].flatMap(([name, status]) =>
-    status === "passed" && after.tests.get(name) !== "passed" ? [name] : [],
+    status === "passed" && after.tests.get(name) !== "passed" && !isGone(name) ? [name] : [],
   );
   // A name that comes once more than on the base could hide what became of the first.
   const again = [...after.tests].flatMap(([name, status]) => {
@@ -52,8 +56,8 @@ function byExit(base: Baseline, after: Report & { readonly code: number }): Verd
   const fresh = steady.filter((name) => base.tests.get(name) !== "failed");
   if (fresh.length > 0) return { kind: "failed", because: told(after, fresh), tests: fresh };
   if (after.code === 0) return { kind: "passed" };
-  if (steady.length > 0) {
-    const because = `these tests fail without the change as well: ${listed(steady)}`;
+  if (steady.length > 0 && ![...after.tests.values()].includes("passed")) {
+    const because = `no test passes, and these fail without the change as well: ${listed(steady)}`;
     return { kind: "inconclusive", because };
   }
   if (failing.length > 0) return { kind: "passed" };

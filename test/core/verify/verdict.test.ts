@@ -86,9 +86,24 @@ describe("verdict", () => {
     });
   });
 
-  it("is inconclusive when only tests fail that fail on the base as well", () => {
+  it("lets a test be absent only where it is retired, and never lets it fail", () => {
+    const two = based({ a: "passed", "t.py > b": "passed" });
+    expect(verdict(two, ended({ a: "passed" }), []).kind).toBe("failed");
+    expect(verdict(two, ended({ a: "passed" }), [], ["b"]).kind).toBe("passed");
+    const red = ended({ a: "passed", "t.py > b": "failed" }, 1);
+    expect(verdict(two, red, [], ["b"]).kind).toBe("failed");
+  });
+
+  it("is inconclusive when every test is red, with the change and without", () => {
+    const red = { old: "failed" } as const;
+    expect(verdict(based(red), ended(red, 1), [])).toMatchObject({ kind: "inconclusive" });
+  });
+
+  it("counts a test that is red on the base as it was there, unless it was elected", () => {
     const after = ended({ ...all, old: "failed" }, 1);
-    expect(verdict(base, after, [])).toMatchObject({ kind: "inconclusive" });
+    expect(verdict(base, after, [])).toEqual({ kind: "passed" });
+    const worse = ended({ ...all, old: "failed", other: "failed" }, 1);
+    expect(verdict(base, worse, [])).toMatchObject({ kind: "failed", tests: ["other"] });
     expect(verdict(base, after, ["old"])).toMatchObject({ kind: "failed" });
   });
 
@@ -149,7 +164,7 @@ describe("tests that differ between two runs of the base", () => {
     expect(verdict(steady, ended({ ...after, a: "failed" }, 1), []).kind).toBe("failed");
     expect(verdict(steady, ended({ ...after, fresh: "failed" }, 1), []).kind).toBe("failed");
     expect(verdict(steady, ended({ ...all, odd: "passed" }, 1), []).kind).toBe("failed");
-    expect(verdict(steady, ended({ ...after, old: "failed" }, 1), []).kind).toBe("inconclusive");
+    expect(verdict(steady, ended({ ...after, old: "failed" }, 1), []).kind).toBe("passed");
   });
 
   it("decide where they were elected", () => {
