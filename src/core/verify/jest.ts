@@ -2,7 +2,7 @@
 import { collect, numberIn, onlyMatch, type Reader, type Status } from "./reader.ts";
 
 const header = /^ *(?:PASS|FAIL) {1,2}(\S.*?)(?: \(\d[^)]*\))?$/u;
-const test = /^( {2,})([✓✔√✕×○✎]) (?:(?:skipped|todo) )?(.+?)(?: \(\d+(?:\.\d+)? m?s\))?$/u;
+const test = /^( {2,})([✓✔√✕×○✎]) (?:(?:skipped|todo) )?(.*?)(?: \(\d+(?:\.\d+)? m?s\))?$/u;
 const summary = /^Tests: +(.+), (\d+) total$/u;
 
 /** Only lines between a file's header and the next blank line are tests; counts must agree. */
@@ -17,7 +17,8 @@ export const readJest: Reader = (lines) => {
       continue;
     }
     if (text.trim() === "" || text.trimStart().startsWith("●")) path = null;
-    if (path === null) continue;
+    // At the margin stands the rest of a title with a line break, or what a test printed.
+    if (path === null || !text.startsWith("  ")) continue;
     const match = test.exec(text);
     const depth = ((match?.[1] ?? /^ */u.exec(text)?.[0] ?? "").length / 2) | 0;
     path = path.slice(0, depth);

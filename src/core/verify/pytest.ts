@@ -1,5 +1,13 @@
 // Reads pytest: a line for each test with -v (xdist's too), or the short summary that -rA prints.
-import { collect, nested, numberIn, onlyMatch, type Reader, type Status } from "./reader.ts";
+import {
+  collect,
+  lineMax,
+  nested,
+  numberIn,
+  onlyMatch,
+  type Reader,
+  type Status,
+} from "./reader.ts";
 
 const words = "PASSED|FAILED|ERROR|SKIPPED|XFAIL|XPASS|RERUN";
 const verbose = new RegExp(`^(\\S.*?::.+?) (${words})(?: \\(.*\\))?(?: +\\[.*\\])?$`, "u");
@@ -7,6 +15,9 @@ const spread = new RegExp(`^\\[gw\\d+\\] \\[ *\\d+%\\] (${words}) (\\S.*?::.+?) 
 /** A result that something printed tore apart: another line could stand in its place. */
 const broken = new RegExp(`(?:${words})(?: \\(.*\\))? +\\[ *\\d+%\\]$`, "u");
 const listed = /^(PASSED|FAILED|ERROR|XFAIL|XPASS) (\S.*?::.+?)(?: - .*)?$/u;
+/** A subtest's own line; its description may go on over further lines. */
+const subtest = /^(?:\S+::.+? |\[gw\d+\] \[ *\d+%\] )SUB(?:PASSED|FAILED|SKIPPED|XFAIL)[[( ]/u;
+const shortSummary = /^=+ short test summary info =+$/u;
 const sums = "no tests ran|\\d+ [a-z ]+(?:, \\d+ [a-z ]+)*";
 const summary = new RegExp(`^(?:=+ )?(${sums}) in [\\d.]+s(?: \\([\\d:]+\\))?(?: =+)?$`, "u");
 
@@ -14,7 +25,7 @@ const summary = new RegExp(`^(?:=+ )?(${sums}) in [\\d.]+s(?: \\([\\d:]+\\))?(?:
  * What tests print is captured and shown below the results, where nothing is read; with -s it
  * tears lines apart and the counts do not agree. A skipped module has a count and no line.
  */
-export const readPytest: Reader = (lines) => {
+export const readPytest: Reader = (lines, whole) => {
   const end = onlyMatch(lines, summary);
   if (!end) return null;
   const found = collect();
@@ -31,7 +42,9 @@ export const readPytest: Reader = (lines) => {
     else found.add(path, statusOf(word));
   }
   const tests = new Map(found.tests);
-  for (const name of broken) tests.set(name, "failed");
+  const parents = failedSubtests(whole.slice(0, end.index), tests);
+  counts["FAILED"] = (counts["FAILED"] ?? 0) + parents.length;
+  for (const name of [...broken, ...parents]) tests.set(name, "failed");
   const text = end.match[1] ?? "";
   const said = (noun: string): number =>
     numberIn(new RegExp(`(?:^|, )(\\d+) ${noun}(?:,|$)`, "u").exec(text));
@@ -53,19 +66,41 @@ function resultsIn(lines: readonly string[]) {
   const results: (readonly [word: string, id: string])[] = [];
   let torn = false;
   for (const text of lines.slice(0, section === -1 ? undefined : section)) {
+    if (subtest.test(text)) continue;
     const [, id, word] = verbose.exec(text) ?? [];
     const [, spreadWord, spreadId] = spread.exec(text) ?? [];
     if (word !== undefined) results.push([word, id ?? ""]);
     else if (spreadWord !== undefined) results.push([spreadWord, spreadId ?? ""]);
     else torn ||= broken.test(text);
   }
-  const short = onlyMatch(lines, /^=+ short test summary info =+$/u);
+  const short = onlyMatch(lines, shortSummary);
   if (results.length > 0 || short === null) return { results, torn };
   for (const text of lines.slice(short.index + 1)) {
     const [, word, id] = listed.exec(text) ?? [];
     if (word !== undefined) results.push([word, id ?? ""]);
   }
   return { results, torn };
+}
+
+/**
+ * The test of each subtest that failed. The sum counts these as failures, while a test of unittest
+ * that holds them is called PASSED; only the short summary names them all.
+ */
+function failedSubtests(lines: readonly string[], tests: ReadonlyMap<string, Status>) {
+  const parents: string[] = [];
+  let open = false;
+  for (const text of lines.slice(onlyMatch(lines, shortSummary)?.index ?? lines.length)) {
+    open ||= text.startsWith("SUBFAILED");
+    if (!open) continue;
+    // Description and message can be of any length: the node id stands between the two.
+    const name = [...text.matchAll(/[\])] (?=[^\s:]{1,300}::)/gu)]
+      .map(({ index }) => text.slice(index + 2, index + lineMax).split(" - ", 1)[0] ?? "")
+      .map((id) => id.replaceAll("::", nested))
+      .find((one) => tests.has(one));
+    if (name !== undefined) parents.push(name);
+    open = name === undefined;
+  }
+  return parents;
 }
 
 function statusOf(word: string): Status {

@@ -4,7 +4,10 @@ import { listing, unittestPath } from "../unittest.ts";
 import { failure, parts, type FailureReader } from "./failure.ts";
 
 const section = /^=+ (?:FAILURES|ERRORS) =+$/u;
-const title = /^_{3,} (?:ERROR at (?:setup|teardown) of )?(\S.*?) _{3,}$/u;
+/** A long title has one stroke on each side; a row of single strokes parts two frames. */
+const title = /^_+ (?!_ )(?:ERROR at (?:setup|teardown) of )?(\S.*?) _+$/u;
+/** What describes a subtest behind the name of its test. */
+const subtest = /(?<=^[\w.]+) [[(].*$/u;
 const place = /^(\S.*?:\d+): (?:in .*|(\w[\w.]*))?$/u;
 
 /**
@@ -14,7 +17,8 @@ const place = /^(\S.*?:\d+): (?:in .*|(\w[\w.]*))?$/u;
 export const whyPytest: FailureReader = (lines) => {
   const start = lines.findIndex((line) => section.test(line));
   if (start < 0) return [];
-  const named = (line: string): string | null => title.exec(line)?.[1] ?? null;
+  const named = (line: string): string | null =>
+    title.exec(line)?.[1]?.replace(subtest, "") ?? null;
   return parts(lines.slice(start), named, (line) => /^=+ .* =+$|^-+ Captured /u.test(line)).map(
     ({ head, lines: own }) => failure(head.replace(/(?<=^\w+)\./u, nested), told(own)),
   );
