@@ -47,6 +47,15 @@ export function openCheckout(given: string): Checkout {
   };
 }
 
+/** Paths of the files that git ignores, without those in folders that hold nothing else. */
+export function ignoredFiles({ path }: Checkout): readonly string[] {
+  const which = ["--others", "--ignored", "--exclude-standard", "--directory"];
+  const said = git(path, "ls-files", "-z", ...which);
+  const names = said.ok ? said.value.split("\0") : [];
+  const folders = names.filter((name) => name.endsWith("/"));
+  return names.filter((name) => name !== "" && !folders.some((one) => name.startsWith(one)));
+}
+
 /** The copy is a whole history with SHA-1 names, as on GitHub. */
 function refuseUncopied(folder: string): void {
   const shallow = git(folder, "rev-parse", "--is-shallow-repository");

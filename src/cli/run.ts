@@ -8,13 +8,13 @@ import { ending } from "../core/report/ending.ts";
 import { visible } from "../core/report/markdown.ts";
 import { openSandbox } from "../sandbox/sandbox.ts";
 import { judgeOf, nameOf, openCheckout, type Checkout } from "./checkout.ts";
-import { dependenciesOf, type Dependencies } from "./dependencies.ts";
 import { interruptible } from "./interrupt.ts";
 import { decodeIssue, splitIssue } from "./issue.ts";
 import { readOrder, refuseOther, writeOrder, type Order as Begun } from "./kept.ts";
 import { graceMs, within, workLocally } from "./local.ts";
 import { chooseModel, type ChosenModel } from "./model.ts";
 import { textOf } from "./numbers.ts";
+import { provisionsOf, type Provisions } from "./provisions.ts";
 import { needGit } from "./versions.ts";
 import { Misuse, Refusal, type Values, type Verb } from "./verb.ts";
 
@@ -58,9 +58,9 @@ export const verb: Verb = {
       const checkout = openCheckout(repoOf(values));
       const issue = issueOf(values);
       const judge = judgeOf(checkout, textOf(values, "test"));
-      const deps = dependenciesOf(checkout);
+      const provisions = provisionsOf(checkout);
       const order = orderOf(values, { checkout, issue, judge: judge.command });
-      const opened = await openSandbox(deps.folder === null ? {} : { deps: deps.folder });
+      const opened = await openSandbox(provisions.options);
       if (!opened.ok) {
         const { because, remedy } = opened.error;
         throw new Refusal(
@@ -73,7 +73,7 @@ export const verb: Verb = {
         const chosen = await chooseModel(values, order.begun.seed, null);
         try {
           interrupt.signal.throwIfAborted();
-          begin(checkout, judge.command, deps, chosen);
+          begin(checkout, judge.command, provisions, chosen);
           const folder = settle(order, chosen.models);
           const next = nextWords(folder, order.keep !== null);
           terminal.keeps(folder, next);
@@ -174,12 +174,12 @@ async function work({ checkout, folder, order, chosen, ...rest }: Work): Promise
 }
 
 /** What the run rests on, before the first sample. */
-function begin(checkout: Checkout, judge: string, deps: Dependencies, chosen: ChosenModel): void {
+function begin(checkout: Checkout, judge: string, given: Provisions, chosen: ChosenModel): void {
   const lines = [
     `a copy of ${checkout.path} at ${checkout.head.slice(0, 12)}`,
     ...(checkout.dirty ? ["note: uncommitted changes are not part of the copy"] : []),
     `changes are judged in the sandbox by: ${judge}; workflows are not run here`,
-    `dependencies: ${deps.words}`,
+    ...given.lines,
     `answers come from ${chosen.words}`,
   ];
   console.log(visible(lines.join("\n")));

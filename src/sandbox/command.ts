@@ -15,8 +15,19 @@ export interface Mounts {
   readonly node: string;
   /** npm's own package folder; null when npm lies under /usr or does not exist. */
   readonly npm: string | null;
-  readonly deps: string | null;
+  readonly installed: readonly Mount[];
 }
+
+export type Mount =
+  | {
+      readonly kind: "readOnly";
+      readonly from: string;
+      readonly at: string;
+      /** The folder inside that it adds to PATH. */
+      readonly programs: string | null;
+    }
+  /** Empty, writable, and gone with the job. */
+  | { readonly kind: "scratch"; readonly at: string; readonly sizeMb: number };
 
 export interface Bounds {
   readonly limitMs: number;
@@ -36,8 +47,14 @@ const sizes = { tree: 256, temporary: 64, home: 32, shared: 32, file: 64 } as co
 /** How long after the wall limit the command ends by itself if nobody supervises it any more. */
 const graceSeconds = 5;
 
-export const insidePath = "/opt/node/bin:/usr/bin:/bin";
 export const insideHome = "/home/u";
+export const insideTree = "/w";
+
+/** PATH inside: only folders that a job can neither write nor bring along. */
+export function insidePath(installed: readonly Mount[]): string {
+  const own = installed.flatMap((one) => (one.kind === "readOnly" ? (one.programs ?? []) : []));
+  return ["/opt/node/bin", ...own, "/usr/bin", "/bin"].join(":");
+}
 
 /** Bubblewrap's options, for a descriptor, so that no path or value is on a command line. */
 export function options(mounts: Mounts, env: Readonly<Record<string, string>>): readonly string[] {
@@ -101,10 +118,12 @@ export function options(mounts: Mounts, env: Readonly<Record<string, string>>): 
     ...npm,
     ...(mounts.npm === null ? [] : [...npmLink("npm"), ...npmLink("npx")]),
     ...readOnly(mounts.tree, "/src"),
-    ...tmpfs(sizes.tree, "/w"),
-    ...(mounts.deps === null ? [] : readOnly(mounts.deps, "/w/node_modules")),
+    ...tmpfs(sizes.tree, insideTree),
+    ...mounts.installed.flatMap((one) =>
+      one.kind === "readOnly" ? readOnly(one.from, one.at) : tmpfs(one.sizeMb, one.at),
+    ),
     "--chdir",
-    "/w",
+    insideTree,
     "--remount-ro",
     "/",
     "--seccomp",
@@ -117,7 +136,7 @@ export function options(mounts: Mounts, env: Readonly<Record<string, string>>): 
 /** Run by the shell inside: nothing generated has run before the word $1 is printed. */
 const inside = [
   "exec 2>&1",
-  "cp -a /src/. /w/ || exit",
+  "/bin/cp -a /src/. /w/ || exit",
   `printf '%s\\n' "$1"`,
   'if [ -n "$2" ]; then /bin/sh -c "$2" || exit; fi',
   'exec /bin/sh -c "$3"',

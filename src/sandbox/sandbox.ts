@@ -2,13 +2,23 @@
 import { randomBytes } from "node:crypto";
 import { closeSync, openSync, writeFileSync, mkdirSync, chmodSync } from "node:fs";
 import { rm } from "node:fs/promises";
-import { availableParallelism } from "node:os";
-import { join } from "node:path";
+import { availableParallelism, tmpdir } from "node:os";
+import { join, relative } from "node:path";
 import { no, ok, type Result } from "../core/kernel.ts";
+import type { Tree } from "../core/tree.ts";
 import type { Sandbox, SandboxJob, SandboxOutcome } from "../core/verify/sandboxing.ts";
-import { insideHome, insidePath, isolated, type Mounts, options, type Tools } from "./command.ts";
+import {
+  insideHome,
+  insidePath,
+  insideTree,
+  isolated,
+  type Mounts,
+  options,
+  type Tools,
+} from "./command.ts";
 import { plainEnvironment, refusedVariable } from "./environment.ts";
 import { type Identities, newIdentities, processesMax, slotsMax } from "./identity.ts";
+import { type Installed, stageInstalled } from "./installed.ts";
 import { canReadChildren } from "./memory.ts";
 import { missingTool, noChildren, noFolder, notLinux, type SandboxRefusal } from "./refusal.ts";
 import { seccompProgram } from "./seccomp.ts";
@@ -20,9 +30,9 @@ import { type Arch, archOf } from "./syscalls.ts";
 import { findTools, npmFolder, systemFolders } from "./tools.ts";
 import { writeTree } from "./write-tree.ts";
 
-export interface SandboxOptions {
-  /** A node_modules folder that is mounted read-only at the tree's top. */
-  readonly deps?: string;
+export interface SandboxOptions extends Installed {
+  /** Files that every job finds, unless its tree has one of that name. */
+  readonly generated?: Tree;
   /** Jobs side by side, 1 to 8; by default one per processor. */
   readonly slots?: number;
   /** Memory of one job in MiB, tmpfs aside; 1024 by default. */
@@ -60,7 +70,8 @@ export async function openSandbox(
   if (!tools.ok) return no(missingTool(tools.error));
   if (!canReadChildren()) return no(noChildren);
   const identities = newIdentities();
-  const near = wanted.deps ?? wanted.node ?? process.execPath;
+  const node = identities.gid === null ? tmpdir() : (wanted.node ?? process.execPath);
+  const near = wanted.deps ?? wanted.venv?.folder ?? wanted.rust ?? wanted.go ?? node;
   let stage: Stage | null = null;
   try {
     stage = openStage(identities.gid, near);
@@ -94,10 +105,10 @@ async function stageAll(stage: Stage, wanted: SandboxOptions, arch: Arch): Promi
   const npmPath = npmFolder(path, process.env);
   const node = await stage.reachable(path, "node");
   const npm = npmPath === null ? null : await stage.reachable(npmPath, "npm");
-  const deps = wanted.deps === undefined ? null : await stage.reachable(wanted.deps, "deps");
+  const installed = await stageInstalled(stage, wanted);
   const seccomp = join(stage.folder, "seccomp");
   writeFileSync(seccomp, seccompProgram(arch), { mode: 0o600 });
-  return { mounts: { etc: stage.etc, node, npm, deps }, seccomp };
+  return { mounts: { etc: stage.etc, node, npm, installed }, seccomp };
 }
 
 function runner(parts: Parts): OpenSandbox {
@@ -164,10 +175,12 @@ async function runJob(
   const tree = join(folder, "tree");
   mkdirSync(tree);
   chmodSync(tree, 0o755);
-  const unwritten = await writeTree(job.tree, tree, mounts.deps === null ? null : "node_modules");
+  const mounted = mounts.installed.map(({ at }) => relative(insideTree, at));
+  const whole = new Map([...(wanted.generated ?? []), ...job.tree]);
+  const unwritten = await writeTree(whole, tree, mounted);
   if (unwritten !== null) return { kind: "unavailable", ...unwritten };
   if (end.aborted) return unavailable("The sandbox is closed.");
-  const env = { ...plainEnvironment(insidePath, insideHome, "/tmp"), ...job.env };
+  const env = { ...plainEnvironment(insidePath(mounts.installed), insideHome, "/tmp"), ...job.env };
   const optionsAt = join(folder, "options");
   writeFileSync(optionsAt, `${options({ ...mounts, tree }, env).join("\0")}\0`, { mode: 0o600 });
   const outside = identities.outside(slot);

@@ -63,13 +63,13 @@ export async function selfTest(
     const port = network ? await listen(network, { port: 0, host: "127.0.0.1" }) : 0;
     if (local) await listen(local, { path: `\0${abstractSocket}` });
     const laid = {
-      variables: Object.keys(plainEnvironment(insidePath, insideHome, "/tmp")),
+      variables: Object.keys(plainEnvironment(insidePath([]), insideHome, "/tmp")),
       files: [decoy, bait],
       port,
       abstractSocket,
       calls: calls.map(([[name], error]) => [name, error]),
     };
-    const command = "ls -l /proc/self/fd > descriptors && exec node probe.ts";
+    const command = "/bin/ls -l /proc/self/fd > descriptors && exec node probe.ts";
     const outcome = await sandbox.run({ tree: probeTree(arch, laid), command, limitMs });
     switch (outcome.kind) {
       case "unavailable":

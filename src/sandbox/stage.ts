@@ -12,6 +12,7 @@ import {
   realpathSync,
   statSync,
   symlinkSync,
+  utimesSync,
   writeFileSync,
 } from "node:fs";
 import { rm } from "node:fs/promises";
@@ -34,6 +35,8 @@ export interface Stage {
   readonly etc: string;
   /** A path under which the dropped uid reads this file or folder; a copy only where needed. */
   reachable(path: string, name: string): Promise<string>;
+  /** A folder of our own with hard links to, or copies of, all but the relative paths left out. */
+  mirror(path: string, name: string, without: (path: string) => boolean): Promise<string>;
   /** A new empty folder for one job. */
   job(): string;
   close(): Promise<void>;
@@ -47,7 +50,8 @@ export interface Stage {
  * Throws when there is no temporary folder that can be written.
  */
 export function openStage(gid: number | null, near: string): Stage {
-  const temporary = gid === null ? tmpdir() : traversable(near);
+  const temporary =
+    gid === null && deviceOf(near) === deviceOf(tmpdir()) ? tmpdir() : traversable(near);
   sweep(temporary);
   const folder = mkdtempSync(join(temporary, stagePrefix));
   claim(folder);
@@ -69,9 +73,13 @@ export function openStage(gid: number | null, near: string): Stage {
       const real = realpathSync(path);
       if (gid === null || real.startsWith("/usr/")) return real;
       const staged = join(folder, name);
-      if (statSync(real).isDirectory()) await mirror(real, staged);
+      if (statSync(real).isDirectory()) await mirror(real, staged, () => false);
       else linkOrCopy(real, staged);
       return staged;
+    },
+    async mirror(path, name, without) {
+      await mirror(realpathSync(path), join(folder, name), without);
+      return join(folder, name);
     },
     job() {
       const made = mkdtempSync(join(folder, "job-"));
@@ -82,11 +90,12 @@ export function openStage(gid: number | null, near: string): Stage {
   };
 }
 
+const deviceOf = (path: string) => statSync(path, { throwIfNoEntry: false })?.dev;
+
 /** A temporary folder that everybody may pass through, if possible on the same file system. */
 function traversable(near: string): string {
   const open = [tmpdir(), "/var/tmp", "/tmp"].filter(isOpen);
-  const device = statSync(near, { throwIfNoEntry: false })?.dev;
-  return open.find((folder) => statSync(folder).dev === device) ?? open[0] ?? tmpdir();
+  return open.find((folder) => deviceOf(folder) === deviceOf(near)) ?? open[0] ?? tmpdir();
 }
 
 /** Whether every folder on the way lets everybody pass. */
@@ -101,7 +110,7 @@ function isOpen(path: string): boolean {
 }
 
 /** Makes the same folder with hard links; relative links are kept, absolute ones left out. */
-async function mirror(from: string, to: string): Promise<void> {
+async function mirror(from: string, to: string, without: (path: string) => boolean): Promise<void> {
   const open: (readonly [string, string])[] = [[from, to]];
   let entries = 0;
   for (let next = open.pop(); next; next = open.pop()) {
@@ -110,6 +119,7 @@ async function mirror(from: string, to: string): Promise<void> {
     chmodSync(target, 0o755);
     for (const entry of readdirSync(source, { withFileTypes: true })) {
       const [old, made] = [join(source, entry.name), join(target, entry.name)];
+      if (without(made.slice(to.length + 1))) continue;
       if (entry.isDirectory()) open.push([old, made]);
       else if (entry.isFile()) linkOrCopy(old, made);
       else if (entry.isSymbolicLink()) relink(old, made);
@@ -126,7 +136,7 @@ function relink(from: string, to: string): void {
 
 /** A hard link where everybody may already read the file; otherwise a copy that everybody may. */
 function linkOrCopy(from: string, to: string): void {
-  const { mode } = lstatSync(from);
+  const { mode, atime, mtime } = lstatSync(from);
   const wanted = (mode & 0o100) === 0 ? 0o004 : 0o005;
   if ((mode & wanted) === wanted) {
     try {
@@ -137,5 +147,7 @@ function linkOrCopy(from: string, to: string): void {
     }
   }
   copyFileSync(from, to);
+  // Python compiles a source anew whose time is not the one in its bytecode.
+  utimesSync(to, atime, mtime);
   chmodSync(to, (mode & 0o100) === 0 ? 0o644 : 0o755);
 }

@@ -26,15 +26,15 @@ const never = (because: string): Unwritten => ({ because, lasting: true });
 /**
  * Writes all files, then all links. Nothing is followed: the folder must be empty and private, and
  * files come before links, so a path below a link is refused.
- * @param except top-level folder that is left out because something is mounted there; or null.
+ * @param except folders that are left out because something is mounted there.
  * @returns why the tree was not written, as a sentence; null when it was.
  */
 export async function writeTree(
   tree: Tree,
   folder: string,
-  except: string | null,
+  except: readonly string[],
 ): Promise<Unwritten | null> {
-  const entries = [...tree].filter(([path]) => !isBelow(path, except));
+  const entries = [...tree].filter(([path]) => !except.some((top) => isBelow(path, top)));
   const tooLarge = oversize(entries.map(([, entry]) => entry));
   if (tooLarge !== null) return never(tooLarge);
   const made = new Set<string>(["."]);
@@ -51,7 +51,9 @@ export async function writeTree(
         case "120000":
           break;
         case "160000":
-          return never(`The tree holds a submodule at ${path}; submodules are not checked out.`);
+          // A submodule is an empty folder, as after a plain `git clone`.
+          makeFolder(folder, path, made);
+          break;
         default:
           unreachable(mode);
       }
@@ -75,8 +77,7 @@ export async function writeTree(
   return null;
 }
 
-const isBelow = (path: string, top: string | null): boolean =>
-  top !== null && (path === top || path.startsWith(`${top}/`));
+const isBelow = (path: string, top: string): boolean => path === top || path.startsWith(`${top}/`);
 
 function oversize(entries: readonly Entry[]): string | null {
   if (entries.length > filesMax) {

@@ -98,7 +98,7 @@ async function seenBy(unit: string, tree: Tree): Promise<Tree> {
 async function look(unit: string, tree: Tree): Promise<readonly string[]> {
   const folder = await mkdtemp(join(tmpdir(), "line-"));
   try {
-    const unwritten = await writeTree(tree, folder, null);
+    const unwritten = await writeTree(tree, folder, []);
     if (unwritten !== null) throw new Error(unwritten.because);
     const [found] = await heldBackFailures(folder, [unit]);
     if (!found) throw new Error(`there are no held-back tests of ${unit}`);

@@ -61,7 +61,7 @@ describe.skipIf(!isolates)(`staging${needsBubblewrap}`, () => {
       ].join(";");
       const { output } = finished(await sandbox.run(job(command, { tree })));
       const closed = "closed\nclosed\n";
-      const listed = isRoot ? "closed\nmine\nopen\n" : "closed\nmine\nopen\noutward\n";
+      const listed = "closed\nmine\nopen\n";
       expect(output).toBe(`open closed own\nran\n${listed}${closed}`);
       await sandbox.close();
       expect(statSync(join(deps, "closed/index.js")).mode & 0o777).toBe(0o600);

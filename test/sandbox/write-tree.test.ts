@@ -24,7 +24,7 @@ beforeEach(() => {
 afterEach(() => rmSync(parent, { recursive: true, force: true }));
 
 /** @returns why it was not written, with `never` before it where no other try would help. */
-async function write(tree: Tree, except: string | null = null): Promise<string | null> {
+async function write(tree: Tree, except: readonly string[] = []): Promise<string | null> {
   const unwritten = await writeTree(tree, folder, except);
   return unwritten && `${unwritten.lasting ? "never: " : ""}${unwritten.because}`;
 }
@@ -51,7 +51,7 @@ describe("writeTree", () => {
 
   it("leaves out the folder that something is mounted over", async () => {
     const tree = treeOf({ "node_modules/x/y.js": "1", "node_modules.txt": "2" });
-    expect(await write(tree, "node_modules")).toBeNull();
+    expect(await write(tree, ["node_modules"])).toBeNull();
     expect(readdirSync(folder)).toEqual(["node_modules.txt"]);
   });
 
@@ -101,8 +101,12 @@ describe("writeTree", () => {
     expect(because).toMatch(/^never: The tree could not be written: .{9,300}\.$/u);
   });
 
-  it("refuses submodules and trees that do not fit", async () => {
-    expect(await write(treeOf({ lib: file("0".repeat(40), "160000") }))).toMatch(/submodule/u);
+  it("leaves an empty folder for a submodule", async () => {
+    expect(await write(treeOf({ lib: file("0".repeat(40), "160000") }))).toBeNull();
+    expect(readdirSync(join(folder, "lib"))).toEqual([]);
+  });
+
+  it("refuses trees that do not fit", async () => {
     const large = file(new Uint8Array(57 * 1024 * 1024));
     expect(await write(treeOf({ a: large, b: large, c: large, d: large }))).toMatch(/228 MiB/u);
     expect(readdirSync(folder)).toEqual([]);
