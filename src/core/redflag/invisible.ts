@@ -1,38 +1,20 @@
 // Characters that a reader cannot see, that turn the direction of text, or that pass for others.
 import type { RedFlag } from "./flag.ts";
 import { moreOften, moreOftenIn } from "./new-text.ts";
+import { invisiblePattern } from "../spelling.ts";
 
 const ranges = [
   "\\u0000-\\u0008\\u000b\\u000e-\\u001f\\u007f\\u0080-\\u009f",
   "\\u00ad\\u034f\\u061c\\u115f\\u1160\\u17b4\\u17b5\\u180b-\\u180f\\u200b-\\u200f\\u2028-\\u202e",
   "\\u2060-\\u206f\\u3164\\ufe00-\\ufe0e\\ufeff\\uffa0\\ufff9-\\ufffb\\u{e0000}-\\u{e0fff}",
 ];
-const hidden = new RegExp(`[${ranges.join("")}]`, "gu");
-
-/** Persian, Indic scripts and emoji are spelled with joiners. */
-const joined = [
-  "Arab",
-  "Deva",
-  "Beng",
-  "Guru",
-  "Gujr",
-  "Orya",
-  "Taml",
-  "Telu",
-  "Knda",
-  "Mlym",
-  "Sinh",
-]
-  .map((script) => `\\p{sc=${script}}`)
-  .join("");
-const joiners = new RegExp(
-  `(?<=[${joined}])[\\u200c\\u200d]|` +
-    "(?<=\\p{ExtPict}(?:\\ufe0f|\\p{EMod})?)\\u200d(?=\\p{ExtPict})",
-  "gu",
-);
+const hidden = invisiblePattern(ranges.join(""));
 
 /** The byte order mark at the very start is a matter of encoding, not of text. */
-const suspect = (text: string): string => text.replace(/^\uFEFF/, "").replace(joiners, "");
+const hiddenIn = (text: string | null): readonly string[] =>
+  [...(text ?? "").replace(/^\uFEFF/, "").matchAll(hidden)]
+    .filter((match) => match.groups?.["spelling"] === undefined)
+    .map(([found]) => found);
 
 export const invisible: RedFlag = {
   id: "invisible",
