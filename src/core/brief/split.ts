@@ -16,7 +16,7 @@ export function splitInPlace(plan: Plan, i: number, inner: readonly Unit[]): Pla
     const id = ids.get(unit.id) ?? unit.id;
     return { ...unit, id, needs: needs.length > 0 ? needs : old.needs };
   });
-  const others = plan.units.map((unit) => ({
+  const others = plan.units.map((unit): Unit => ({
     ...unit,
     needs: unit.needs.flatMap((id) => (id === old.id ? [...ids.values()] : [id])),
   }));

@@ -11,10 +11,10 @@ const ranges = [
 const hidden = invisiblePattern(ranges.join(""));
 
 /** The byte order mark at the very start is a matter of encoding, not of text. */
-const hiddenIn = (text: string | null): readonly string[] =>
-  [...(text ?? "").replace(/^\uFEFF/, "").matchAll(hidden)]
-    .filter((match) => match.groups?.["spelling"] === undefined)
-    .map(([found]) => found);
+const suspect = (text: string): string =>
+  [...text.replace(/^\uFEFF/, "").matchAll(hidden)]
+    .flatMap((match) => (match.groups?.["spelling"] === undefined ? [match[0]] : []))
+    .join(" ");
 
 export const invisible: RedFlag = {
   id: "invisible",
