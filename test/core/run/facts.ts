@@ -1,13 +1,20 @@
 // Small runs told in events, for the tests of the fold and of what it asks for.
 import { defaultConfig, type Config } from "../../../src/core/config/config.ts";
-import { sha, type Instant, type Sha } from "../../../src/core/kernel.ts";
-import type { Plan, Unit } from "../../../src/core/brief/plan.ts";
-import type { Event, EventOf, Started, Vote } from "../../../src/core/run/event.ts";
+import { sha, type Sha } from "../../../src/core/kernel.ts";
+import type { Brief } from "../../../src/core/brief/brief.ts";
+import type { Plan } from "../../../src/core/brief/plan.ts";
+import type { Requirement } from "../../../src/core/brief/requirement.ts";
+import { emptyElection, today } from "../../../src/core/election/election.ts";
+import type { Answer, Patch, Role } from "../../../src/core/election/election.ts";
+import { findingsOf } from "../../../src/core/election/findings.ts";
+import type { Event, EventOf, Poll, Started } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
 import { runId } from "../../../src/core/run/names.ts";
 import type { Run, UnitState } from "../../../src/core/run/state.ts";
-import { parsePath } from "../../../src/core/tree.ts";
 import { at } from "../../../src/core/vector.ts";
+import { agreeing, briefOf, code, spoiled } from "./answers.ts";
+
+export { briefOf, code, patch, planOf, requirement, spoiled, tests, unit } from "./answers.ts";
 
 export const commit = (digit: string): Sha => sha(digit.repeat(40));
 export const base = commit("0");
@@ -15,23 +22,6 @@ export const line = commit("1");
 
 const repository = { installation: 1, id: 1, owner: "o", name: "n" };
 export const maintainer = { id: 1, login: "maintainer" };
-
-export function unit(id: string, needs: readonly string[] = [], steps = 1): Unit {
-  return {
-    id,
-    title: `Unit ${id}`,
-    requirements: ["R1"],
-    needs,
-    steps: Array.from({ length: steps }, (_, i) => {
-      const path = parsePath(`${id}/s${i + 1}.txt`);
-      if (path === null) throw new Error("not a path");
-      const target = { kind: "file", path } as const;
-      return { kind: "code", target, task: "write", signatureMayChange: false } as const;
-    }),
-  };
-}
-
-export const planOf = (...units: readonly Unit[]): Plan => ({ units });
 
 export interface Settings extends Partial<Omit<Started, "kind" | "config">> {
   readonly vote?: Partial<Config["vote"]>;
@@ -45,16 +35,19 @@ const quick = {
   strataMin: 1,
   votesMax: 24,
   samplesMax: 60,
-  runoff: 0,
   replan: false,
-  places: 0,
+  proposals: 1,
+  ballots: 1,
+  testAuthors: 1,
+  scripts: 0,
 };
 
-/** Two unanimous votes decide, a lead of two after dissent; CI gates; no sandbox, no runoff. */
+/** Two votes decide; one proposal, one ballot, no scripts, no new brief; CI gates, no sandbox. */
 export function startedWith(settings: Settings = {}): Started {
   const { vote, limits, config, ...rest } = settings;
   return {
     kind: "started",
+    format: 2,
     at: 0,
     run: runId(repository, 7, "aaaa"),
     repository,
@@ -71,27 +64,35 @@ export function startedWith(settings: Settings = {}): Started {
     ciRoute: "units",
     sandboxed: false,
     strata: 1,
+    models: [{ name: "model", weight: 1 }],
     seed: "seed",
     pace: { quietMs: 60_000, lookMs: 30_000, publishMs: 10_000 },
     ...rest,
   };
 }
 
-/** Sandboxed, with a test command: classes are checked before they count. */
+/** Sandboxed, with a test command: versions are observed, and winners verified. */
 export const sandboxed = { sandboxed: true, config: { test: "npm test" } } as const;
 
-export function fold(...events: readonly Event[]): Run {
+/** One event, or the several that an election takes. */
+export type Told = Event | readonly Event[];
+
+export function fold(...events: readonly Told[]): Run {
   let run: Run | null = null;
-  for (const event of events) run = evolve(run, event);
+  for (const event of events.flat()) run = evolve(run, event);
   if (run === null) throw new Error("no events");
   return run;
 }
 
-export const plus = (run: Run, ...events: readonly Event[]): Run => events.reduce(evolve, run);
+export const plus = (run: Run, ...events: readonly Told[]): Run =>
+  events.flat().reduce(evolve, run);
 
-/** A run whose plan was given, with its line open. */
-export const opened = (plan: Plan, settings: Settings = {}): Run =>
-  fold(startedWith({ plan, ...settings }), lineOpened);
+/** A run whose brief is elected, with its branch open. With one unit, it is `single`. */
+export function opened(plan: Plan, settings: Settings = {}, asked?: readonly Requirement[]): Run {
+  const started = startedWith(settings);
+  const brief = briefOf(plan, started.parent ? [] : asked);
+  return fold(started, briefed(brief, started.config.vote), lineOpened);
+}
 
 export function stateOf(run: Run, i: number): UnitState {
   const state = at(run.units, i);
@@ -99,38 +100,70 @@ export function stateOf(run: Run, i: number): UnitState {
   return state;
 }
 
-export const word = (n: number, name: string): Vote => ({ n, class: name, text: name });
-export const spoiled = (n: number): Vote => ({ n, spoiled: ["format"] });
+/** A sample of the first model in the first round. */
+export const answered = (
+  poll: Poll,
+  role: Role,
+  n: number,
+  answer: Answer,
+): EventOf<"answered"> => ({
+  kind: "answered",
+  at: 0,
+  ...poll,
+  sample: { role, round: 0, n, model: 0, answer },
+});
 
-const costs = { microUsd: 0, tokens: 0 };
-
-/** Votes of one step, numbered from 0 in the order given; "-" is a spoiled sample. */
-export function votes(
-  i: number,
-  words: readonly string[],
-  more: {
-    readonly attempt?: number;
-    readonly step?: number;
-    readonly at?: Instant;
-    readonly part?: "probe" | "ballot";
-  } = {},
-): EventOf<"sampled"> {
-  const { attempt = 1, step = 0, at: when = 0, part } = more;
-  const poll = { kind: "step", unit: i, attempt, step, ...(part ? { part } : {}) } as const;
-  const list = words.map((name, n) => (name === "-" ? spoiled(n) : word(n, name)));
-  return { kind: "sampled", at: when, poll, votes: list, ...costs };
+/** The election of a brief: the run's, or with `unit` that unit's new one. Ids are `u1`, `R1`. */
+export function briefed(
+  proposed: Brief | Plan,
+  more: Partial<Poll & Pick<Config["vote"], "proposals" | "ballots">> = {},
+): readonly Event[] {
+  const { unit = null, attempt = 1, proposals = 1, ballots = 1 } = more;
+  const brief = "kind" in proposed ? proposed : briefOf(proposed, unit === null ? undefined : []);
+  const briefs = Array.from({ length: proposals }, () => brief);
+  const ballot = agreeing({ role: "approval", round: 0, n: 0, briefs });
+  const poll = { unit, attempt };
+  return [
+    ...briefs.map((_, n) => answered(poll, "brief", n, { kind: "brief", brief })),
+    ...Array.from({ length: ballots / 2 + 1 }, (_, n) => answered(poll, "approval", n, ballot)),
+  ];
 }
 
-export const elect = (i: number, attempt = 1): EventOf<"sampled"> =>
-  votes(i, ["right", "right"], { attempt });
+/** Samples of code, numbered from 0 in the order given; "-" is a spoiled one. */
+export const votes = (
+  unit: number,
+  keys: readonly string[],
+  { attempt = 1 } = {},
+): readonly Event[] =>
+  keys.map((key, n) => answered({ unit, attempt }, "code", n, key === "-" ? spoiled() : code(key)));
 
-export function chosen(
-  kind: "propose" | "choose",
-  of: "requirements" | "plan",
-  list: readonly Vote[],
-): EventOf<"sampled"> {
-  return { kind: "sampled", at: 0, poll: { kind, of }, votes: list, ...costs };
+/** The whole election of a unit without tests, with or without a sandbox. */
+export function elect(unit: number, attempt = 1, more: Partial<Patch> = {}): readonly Event[] {
+  const poll = { unit, attempt };
+  const version = code("right", more);
+  const findings = findingsOf(emptyElection, [version], false);
+  const marks = findings.map(({ id }) => ({ finding: id, verdict: "asked", why: "" }) as const);
+  return [
+    ...[0, 1].map((n) => answered(poll, "code", n, version)),
+    ...[today, version.key].map((of): Event => {
+      return { kind: "observed", at: 0, ...poll, observation: { of, cells: [], suites: [] } };
+    }),
+    answered(poll, "review", 0, { kind: "review", marks }),
+  ];
 }
+
+/** An election that ends without a winner: every answer is spoiled for one cause. */
+export const failing = (unit: number, attempt = 1): readonly Event[] =>
+  votes(unit, ["-", "-", "-", "-"], { attempt });
+
+export const called = (unit: number | null, microUsd: number, tokens = 0): EventOf<"called"> => ({
+  kind: "called",
+  at: 0,
+  unit,
+  microUsd,
+  inputTokens: tokens,
+  outputTokens: 0,
+});
 
 export const lineOpened: Event = { kind: "lineOpened", at: 0, head: line };
 
@@ -160,7 +193,6 @@ const check = { name: "test", app: "ci", status: "completed", url: null, summary
 
 export const verified = (
   i: number,
-  of: string | null,
   verdict: "passed" | "failed" | "inconclusive",
   more: Partial<EventOf<"verified">> = {},
 ): EventOf<"verified"> => ({
@@ -168,7 +200,6 @@ export const verified = (
   at: 0,
   unit: i,
   attempt: 1,
-  class: of,
   onto: line,
   verdict,
   because: `it ${verdict}`,
@@ -187,7 +218,7 @@ export const merged = (i: number, head: Sha, commitAt: Sha): Event => ({
 
 /** Elected, pushed, its pull request open and green on the line as it stands. */
 export const readyUnit = (i: number, head: Sha, onto: Sha = line): readonly Event[] => [
-  elect(i),
+  ...elect(i),
   pushed(i, head, onto),
   pulled(i),
   looked(i, head, "green"),

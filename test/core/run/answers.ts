@@ -1,0 +1,92 @@
+// Briefs and answers as agents give them, for the tests of elections and runs.
+import type { Brief } from "../../../src/core/brief/brief.ts";
+import type { Plan, Unit } from "../../../src/core/brief/plan.ts";
+import type { Requirement } from "../../../src/core/brief/requirement.ts";
+import type { Answer, AnswerOf, Patch, Spoiled } from "../../../src/core/election/election.ts";
+import type { Task } from "../../../src/core/election/task.ts";
+import { parsePath } from "../../../src/core/tree.ts";
+
+/** A unit without tests that writes `<id>/s1.txt`, and further such files. */
+export const unit = (id: string, needs: readonly string[] = [], files = 1): Unit => ({
+  id,
+  title: `Unit ${id}`,
+  does: "write",
+  requirements: ["R1"],
+  needs,
+  files: Array.from({ length: files }, (_, i) => `${id}/s${i + 1}.txt`),
+  context: [],
+  tests: [],
+  outdated: [],
+  lines: 1,
+});
+
+export const planOf = (...units: readonly Unit[]): Plan => ({ units });
+
+export const requirement = (id: string, more: Partial<Requirement> = {}): Requirement => ({
+  id,
+  kind: "must",
+  says: `${id} holds.`,
+  quote: "Body",
+  example: null,
+  read: false,
+  measure: null,
+  ...more,
+});
+
+/** By default with a plain requirement for each one that the units name. */
+export function briefOf({ units }: Plan, requirements?: readonly Requirement[]): Brief {
+  const named = [...new Set(units.flatMap((one) => one.requirements))];
+  return { kind: "change", units, requirements: requirements ?? named.map((r) => requirement(r)) };
+}
+
+/** Creates a file that holds the key. */
+export function patch(key: string, file = "a.txt"): Patch {
+  const path = parsePath(file);
+  if (path === null) throw new Error("not a path");
+  const edits = [{ kind: "create", path, text: `${key}\n` }] as const;
+  return { key, edits, diff: `+${key}`, lines: 1, flags: [], warned: [] };
+}
+
+export const code = (key: string, more: Partial<Patch> = {}): AnswerOf<"code"> => ({
+  kind: "code",
+  ...patch(key),
+  ...more,
+});
+
+export const tests = (key: string, more: Partial<AnswerOf<"tests">> = {}): AnswerOf<"tests"> => ({
+  kind: "tests",
+  ...patch(key, "test/a.test.js"),
+  red: true,
+  cases: [`${key} works`],
+  ...more,
+});
+
+export const spoiled = (cause = "it is malformed", flag = "format"): Spoiled => ({
+  kind: "spoiled",
+  flag,
+  cause,
+});
+
+/** What agents answer who all write the same and object to nothing. */
+export function agreeing(task: Task): Answer {
+  switch (task.role) {
+    case "brief":
+      return { kind: "brief", brief: briefOf(planOf(unit("u1"))) };
+    case "approval": {
+      const briefs = task.briefs.map(() => ({ approved: true, covered: 1, fault: "" }));
+      return { kind: "approval", briefs };
+    }
+    case "code":
+    case "repair":
+      return code("right");
+    case "tests":
+    case "amend":
+      return tests(`${task.role}${task.n}`);
+    case "script":
+      return { kind: "script", text: `script${task.n}` };
+    case "review": {
+      const fine = { verdict: "fine", why: "" } as const;
+      return { kind: "review", marks: task.findings.map(({ id }) => ({ ...fine, finding: id })) };
+    }
+  }
+}
