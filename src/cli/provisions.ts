@@ -8,6 +8,7 @@ import type { Venv } from "../sandbox/venv.ts";
 import type { Checkout } from "./checkout.ts";
 import { dependenciesOf } from "./dependencies.ts";
 import { generatedOf } from "./generated.ts";
+import { goCacheOf } from "./go-cache.ts";
 import { Refusal } from "./verb.ts";
 
 export interface Provisions {
@@ -22,6 +23,7 @@ export function provisionsOf(checkout: Checkout): Provisions {
   const { folder: deps, words } = dependenciesOf(checkout);
   const venv = venvOf(checkout);
   const go = has("go.mod") ? rootOf("go", "env", "GOROOT") : null;
+  const goCache = go && goCacheOf(go);
   const rust = has("Cargo.toml") ? rootOf("rustc", "--print", "sysroot") : null;
   const generated = generatedOf(checkout);
   const others = [
@@ -36,6 +38,7 @@ export function provisionsOf(checkout: Checkout): Provisions {
       ...(deps ? { deps } : {}),
       ...(venv ? { venv } : {}),
       ...(go ? { go } : {}),
+      ...(goCache ? { goCache } : {}),
       ...(rust ? { rust } : {}),
       generated,
     },

@@ -49,6 +49,7 @@ const graceSeconds = 5;
 
 export const insideHome = "/home/u";
 export const insideTree = "/w";
+export const insideGoCache = "/opt/go-build";
 
 /** PATH inside: only folders that a job can neither write nor bring along. */
 export function insidePath(installed: readonly Mount[]): string {
@@ -137,6 +138,7 @@ export function options(mounts: Mounts, env: Readonly<Record<string, string>>): 
 const inside = [
   "exec 2>&1",
   "/bin/cp -a /src/. /w/ || exit",
+  `[ ! -d ${insideGoCache} ] || /bin/cp -R ${insideGoCache} ${insideHome}/.cache/ || exit`,
   `printf '%s\\n' "$1"`,
   'if [ -n "$2" ]; then /bin/sh -c "$2" || exit; fi',
   'exec /bin/sh -c "$3"',

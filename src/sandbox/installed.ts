@@ -1,7 +1,7 @@
 // What a developer has installed, as mounts for the inside. The host's own files are never written.
 import { existsSync, mkdirSync, realpathSync, rmSync, symlinkSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { insideHome, insideTree, type Mount } from "./command.ts";
+import { insideGoCache, insideHome, insideTree, type Mount } from "./command.ts";
 import { holds, relocate } from "./relocate.ts";
 import type { Stage } from "./stage.ts";
 import { stageVenv, type Venv } from "./venv.ts";
@@ -12,6 +12,8 @@ export interface Installed {
   readonly venv?: Venv;
   /** Go's GOROOT. */
   readonly go?: string;
+  /** A Go build cache of which every job gets a copy. */
+  readonly goCache?: string;
   /** Rust's sysroot. */
   readonly rust?: string;
 }
@@ -20,13 +22,15 @@ export interface Installed {
 const caches = [".cache", ".tmp", ".vite", ".vite-temp", ".vitest"];
 const cacheMb = 32;
 /** Go compiles the standard library into its cache. */
-const goCacheMb = 256;
+const goCacheMb = 384;
 
 /** @returns mounts in the order in which they are made. Throws when a folder cannot be read. */
 export async function stageInstalled(stage: Stage, wanted: Installed): Promise<readonly Mount[]> {
   const { deps, venv, go, rust } = wanted;
   const goCache: Mount = { kind: "scratch", at: `${insideHome}/.cache`, sizeMb: goCacheMb };
+  const from = wanted.goCache && (await stage.reachable(wanted.goCache, "go-cache"));
   return [
+    ...(from ? [{ kind: "readOnly", from, at: insideGoCache, programs: null } as const] : []),
     ...(venv === undefined ? [] : await stageVenv(stage, venv)),
     ...(deps === undefined ? [] : await stageModules(stage, deps)),
     ...(go === undefined ? [] : [await stageToolchain(stage, go, "go"), goCache]),
