@@ -15,6 +15,9 @@ export interface CampaignReport {
   /** Child runs, whose own units are not counted. */
   readonly children: number;
   readonly samples: number;
+  readonly calls: number;
+  /** How often runs took each of the rarer paths. */
+  readonly paths: Readonly<Record<string, number>>;
   readonly seconds: number;
   /** Of one process, which keeps one core busy: whole runs a second and core. */
   readonly runsPerSecond: number;
@@ -29,8 +32,17 @@ export async function campaign(
 ): Promise<CampaignReport> {
   const started = now();
   const faults: Record<string, number> = {};
+  const paths: Record<string, number> = {};
   const found: { seed: number; what: string }[] = [];
-  const sums = { crashes: 0, wrongPlans: 0, wrongMerged: 0, units: 0, children: 0, samples: 0 };
+  const sums = {
+    crashes: 0,
+    wrongPlans: 0,
+    wrongMerged: 0,
+    units: 0,
+    children: 0,
+    samples: 0,
+    calls: 0,
+  };
   for (const seed of seeds) {
     const result = await simulateWorld(seed, bug);
     for (const [kind, times] of Object.entries(result.faults))
@@ -42,6 +54,8 @@ export async function campaign(
     sums.units += result.units;
     sums.children += result.children;
     sums.samples += result.samples;
+    sums.calls += result.calls;
+    for (const path of result.paths) paths[path] = (paths[path] ?? 0) + 1;
     each?.(result);
   }
   const seconds = (now() - started) / 1000;
@@ -55,6 +69,8 @@ export async function campaign(
     units: sums.units,
     children: sums.children,
     samples: sums.samples,
+    calls: sums.calls,
+    paths,
     seconds,
     runsPerSecond: seeds.length / seconds,
   };

@@ -6,6 +6,7 @@ import type { Run } from "../core/run/state.ts";
 import type { Tree } from "../core/tree.ts";
 import type { Sandbox } from "../core/verify/sandboxing.ts";
 import { treeDigest } from "../engine/trees.ts";
+import { numbered } from "./briefs.ts";
 import type { Hub } from "./hub.ts";
 import type { Random } from "./random.ts";
 
@@ -18,17 +19,6 @@ const command = "bench";
 export const asksForNumber = (seed: number): boolean => seed % 8 === 0;
 
 export const measures = { words: command };
-
-/** The requirement, as JSON, beside what all worlds ask for. */
-export const numbered = {
-  id: "R2",
-  kind: "performance",
-  ears: "The file shall have few words.",
-  quote: "right",
-  priority: "must",
-  acceptance: [{ id: "R2.A1", method: "measure", given: "", when: "", expected: "few words" }],
-  measure: { metric: "words", op: "<=", value: 5, how: command },
-};
 
 /** The plan whose first unit alone serves it: all that is merged later may break it. */
 export const serving = (plan: Plan): Plan => ({

@@ -1,14 +1,17 @@
 // What happens to a simulated world from outside: webhooks, CI, people, crashes, sweeps.
 import { assert, type Sha } from "../core/kernel.ts";
 import { parsePath, withChanges } from "../core/tree.ts";
-import type { Plan } from "../core/brief/plan.ts";
+import { questionOf } from "../core/run/decision.ts";
+import type { Event } from "../core/run/event.ts";
 import { stuckUnits } from "../core/run/next.ts";
 import { isOver, type Run } from "../core/run/state.ts";
+import { items } from "../core/vector.ts";
 import type { Engine } from "../engine/engine.ts";
 import type { Log } from "../engine/log.ts";
-import { isVisiblyWrong } from "./craft.ts";
+import { passesCi } from "./craft.ts";
 import { standsAt, type Hub } from "./hub.ts";
 import { letsPass, type Bars } from "./measures.ts";
+import type { Problem } from "./plans.ts";
 import type { Random } from "./random.ts";
 import type { Bug } from "./repository.ts";
 import type { Schedule } from "./schedule.ts";
@@ -22,9 +25,7 @@ export interface Scene {
   readonly chance: Random;
   readonly time: Schedule;
   readonly github: Hub;
-  readonly plan: Plan;
-  /** What the child run of the plan's part plans; null where the plan has no part. */
-  readonly inner: Plan | null;
+  readonly problem: Problem;
   readonly base: Sha;
   readonly verified: Set<string>;
   readonly bars: Bars;
@@ -39,6 +40,7 @@ export interface Life {
   runs(): readonly Run[];
   /** The runs on one issue, newest first. */
   on(issue: number): readonly Run[];
+  events(run: Run): readonly Event[];
   crashes(): number;
   crash(): void;
   label(delivery: number): void;
@@ -69,7 +71,7 @@ export function startCi(scene: Scene, head: Sha, life: Life): void {
     if (flaky) scene.count("ci flaked");
     github.ci.set(head, {
       at: time.now(),
-      green: !flaky && tree !== undefined && !isVisiblyWrong(tree),
+      green: !flaky && tree !== undefined && passesCi(tree),
     });
     life.wake();
   });
@@ -100,7 +102,7 @@ export function disturb(scene: Scene, life: Life): void {
     () => helpOut(life, scene, passes),
   );
   const stops = chance.fork("stops");
-  if (scene.inner !== null)
+  if (scene.problem.inner || stops.chance(0.3))
     every(
       () => stops.between(minute, 20 * minute),
       () => stops.chance(0.5) && stop(life, scene),
@@ -108,7 +110,7 @@ export function disturb(scene: Scene, life: Life): void {
   every(
     () => chance.between(minute, 20 * minute),
     () => {
-      const open = github.pulls.filter((p) => p.state === "open" && p.base !== "main");
+      const open = github.pulls.filter((p) => p.state === "open");
       const pull = open[chance.between(0, Math.max(0, open.length - 1))];
       if (!pull) return;
       if (pull.changesRequestedBy.length > 0) pull.changesRequestedBy = [];
@@ -122,12 +124,13 @@ export function disturb(scene: Scene, life: Life): void {
 }
 
 /** Now and then a person pushes onto a unit's branch, shortly after its pull request was opened. */
-export function meddle(scene: Scene, number: number): void {
+export function meddle(scene: Scene, number: number, life: Life): void {
   const { chance, time, github } = scene;
   if (!chance.chance(0.08)) return;
   time.at(time.now() + chance.between(0, 60_000), () => {
     const pull = github.pulls.find((p) => p.number === number);
-    if (pull?.state === "open" && pull.base !== "main") pushByPerson(scene, pull.branch);
+    const ofUnit = pull?.base !== "main" || life.run()?.single;
+    if (pull?.state === "open" && ofUnit) pushByPerson(scene, pull.branch);
   });
 }
 
@@ -140,9 +143,14 @@ function stop(life: Life, scene: Scene): void {
   void life.engine()?.tell(run.started.run, stopped);
 }
 
-/** A person who answers every question, mostly with a retry, and takes up what was stopped. */
+/** A person who answers questions, approves flagged units, and retries whatever else waits. */
 function helpOut(life: Life, scene: Scene, chance: Random): void {
   for (const run of life.runs()) {
+    approve(run, scene);
+    if (questionOf(run) !== null && chance.chance(0.9)) {
+      choose(run, life, scene, chance);
+      continue;
+    }
     const stopped = run.phase.kind === "stopped" && run.started.parent === undefined;
     if (!stopped && run.phase.kind !== "stuck" && stuckUnits(run).length === 0) continue;
     const passes = letsPass(run, scene.github, scene.bars, chance);
@@ -150,6 +158,35 @@ function helpOut(life: Life, scene: Scene, chance: Random): void {
     const kind = passes ? "approved" : "retried";
     void life.engine()?.tell(run.started.run, { kind, at: scene.time.now(), by: actor });
   }
+}
+
+function approve(run: Run, scene: Scene): void {
+  for (const state of items(run.units)) {
+    const pull = scene.github.pulls.find(({ number }) => number === state.pull);
+    if (pull?.state !== "open" || !state.gatePosted?.endsWith(":action_required")) continue;
+    scene.count("person approved");
+    pull.approvedBy = [actor.login];
+  }
+}
+
+/** A letter or words. The comment may arrive again when the next question is open already. */
+function choose(run: Run, life: Life, scene: Scene, chance: Random): void {
+  const { time } = scene;
+  const id = run.started.run;
+  const comment = {
+    by: actor,
+    key: `${time.now()}`,
+    text: chance.chance(0.7) ? "A" : "Say right.",
+  };
+  const tell = (): void => {
+    const unit = questionOf(life.engine()?.read(id) ?? run)?.unit ?? null;
+    void life.engine()?.tell(id, { kind: "chosen", at: time.now(), unit, ...comment });
+  };
+  scene.count("person chose");
+  tell();
+  if (!chance.chance(0.4)) return;
+  scene.count("choice doubled");
+  time.at(time.now() + chance.between(0, 5 * minute), tell);
 }
 
 function pushByPerson(scene: Scene, branch: string): void {

@@ -11,6 +11,8 @@ export interface Expected {
   readonly base: Sha;
   /** True when the run must have ended with a final pull request. */
   readonly finished: boolean;
+  /** One unit, whose pull request goes to the base branch and is left to people. */
+  readonly single?: boolean;
   /** Of a child run: the issue of its parent and the unit of the parent's plan that it is. */
   readonly child?: {
     readonly of: number;
@@ -51,6 +53,7 @@ export function violations(
       ...missing(hub, e, expected),
       ...branches(hub, e),
       ...order(hub, e, expected),
+      ...proposed(hub, e, verified),
     ]),
     ...merges(hub, verified),
     ...overwritten(hub),
@@ -96,7 +99,7 @@ function unitIn(pull: Pull, { issue }: Expected, all: readonly Expected[]): stri
 }
 
 function missing(hub: Hub, expected: Expected, all: readonly Expected[]): string[] {
-  const { issue, plan, finished, child } = expected;
+  const { issue, plan, finished, single, child } = expected;
   if (!finished) return [`the run of issue ${issue} was lost or never ended`];
   if (child && child.attempts > 1) {
     const own = hub.pulls.filter((p) => issueOf(p.branch) === issue && unitOf(p.branch) === null);
@@ -104,7 +107,7 @@ function missing(hub: Hub, expected: Expected, all: readonly Expected[]): string
     return open.map((p) => `issue ${issue} was worked anew, and its #${p.number} is left open`);
   }
   const found: string[] = [];
-  for (const unit of plan.units) {
+  for (const unit of single ? [] : plan.units) {
     const own = hub.pulls.filter((p) => unitIn(p, expected, all) === unit.id);
     const merged = own.filter((p) => p.state === "merged");
     if (merged.length !== 1)
@@ -113,7 +116,8 @@ function missing(hub: Hub, expected: Expected, all: readonly Expected[]): string
   const finals = hub.pulls.filter(
     (p) => issueOf(p.branch) === issue && unitOf(p.branch) === null && into(p.base, child?.of),
   );
-  if (finals.length !== 1) found.push(`issue ${issue} has ${finals.length} final pull requests`);
+  if (finals.length !== Math.min(1, plan.units.length))
+    found.push(`issue ${issue} has ${finals.length} final pull requests`);
   if (!hub.comments.some((c) => c.issue === issue))
     found.push(`issue ${issue} has no status comment`);
   return found;
@@ -124,17 +128,34 @@ const into = (base: string, parent: number | undefined): boolean =>
   parent === undefined ? base === "main" : issueOf(base) === parent && unitOf(base) === null;
 
 /** One line for the run of an issue, and one branch for each of its units. */
-function branches(hub: Hub, { issue, plan, finished, child }: Expected): string[] {
+function branches(hub: Hub, { issue, plan, finished, single, child }: Expected): string[] {
   if (child && child.attempts > 1) return [];
   const mine = [...hub.branches().keys()].filter((name) => issueOf(name) === issue);
   const lines = mine.filter((name) => unitOf(name) === null);
   const found = lines.length > 1 ? [`issue ${issue} has ${lines.length} lines`] : [];
+  if (single || plan.units.length === 0) {
+    return mine.length > plan.units.length ? [`issue ${issue} has ${mine.length} branches`] : [];
+  }
   for (const unit of plan.units) {
     if (isChild(unit)) continue;
     const own = mine.filter((name) => unitOf(name) === unit.id);
     const wrong = finished ? own.length !== 1 : own.length > 1;
     if (wrong) found.push(`issue ${issue} ${unit.id} has ${own.length} branches`);
   }
+  return found;
+}
+
+/** A single unit is never merged by Quorum; its last commit was verified and is green. */
+function proposed(hub: Hub, expected: Expected, verified: ReadonlySet<string>): string[] {
+  const { issue, single, finished } = expected;
+  if (!single) return [];
+  const moves = hub.history.filter((h) => h.kind === "ref").filter(({ by }) => by === "quorum");
+  const found = moves.some((h) => h.branch === "main") ? ["Quorum moved the base branch"] : [];
+  const head = moves.findLast((h) => issueOf(h.branch) === issue)?.to;
+  const tree = head && hub.commits.get(head)?.tree;
+  if (!finished || !tree) return found;
+  if (!verified.has(treeDigest(tree))) found.push(`issue ${issue} ended with an unverified tree`);
+  if (!hub.ci.get(head)?.green) found.push(`issue ${issue} ended without green CI`);
   return found;
 }
 

@@ -1,8 +1,8 @@
 // A whole run in memory: the real engine, rules and desk, a simulated GitHub, real tests as CI.
 import type { Config } from "../core/config/config.ts";
 import type { Event, IssueSnapshot } from "../core/run/event.ts";
-import type { Cautions, Experience } from "../core/run/terms.ts";
-import { runId } from "../core/run/names.ts";
+import type { Experience } from "../core/run/terms.ts";
+import { lineBranch, runId } from "../core/run/names.ts";
 import type { Run } from "../core/run/state.ts";
 import type { Tree } from "../core/tree.ts";
 import type { Sandbox } from "../core/verify/sandboxing.ts";
@@ -23,7 +23,7 @@ export interface Setting {
   readonly issue: Omit<IssueSnapshot, "number">;
   readonly config: Config;
   readonly model: Model;
-  /** Names of the models that answer; without them a single one. */
+  /** Names of the models that answer; without them those of the agents. */
   readonly models?: readonly string[];
   readonly desk: Agents;
   readonly seed: string;
@@ -36,14 +36,13 @@ export interface Setting {
   readonly sandbox?: (sandbox: Sandbox) => Sandbox;
   /** What earlier runs taught. */
   readonly experience?: Experience;
-  readonly cautions?: Cautions;
 }
 
 export interface Ended {
   readonly run: Run;
   readonly events: readonly Event[];
   readonly github: Hub;
-  /** What the line holds in the end; null when none was opened. */
+  /** What the run branch holds in the end; null when none was opened. */
   readonly line: Tree | null;
 }
 
@@ -54,7 +53,7 @@ const silent: Log = { info: () => {}, warn: () => {}, error: () => {} };
 
 /** Resolves when the run is over or nothing moves for a day. Deterministic in its setting. */
 export async function wholeRun(setting: Setting): Promise<Ended> {
-  const { tree, config, desk, tests, checked, experience, cautions, models } = setting;
+  const { tree, config, desk, tests, checked, experience, models = desk.models } = setting;
   const { time, nap, once, awaited } = virtualTime();
   const github = hub(2000);
   const base = github.commit(tree, [], "person");
@@ -81,6 +80,7 @@ export async function wholeRun(setting: Setting): Promise<Ended> {
   const id = runId(ref, 7, "whole");
   const begun = engine.start({
     kind: "started",
+    format: 2,
     at: startMs,
     run: id,
     repository: ref,
@@ -91,18 +91,17 @@ export async function wholeRun(setting: Setting): Promise<Ended> {
     mode: "auto",
     ciRoute: "units",
     sandboxed: checked,
-    strata: strataOf(models?.length ?? 1),
-    ...(models ? { models: models.map((name) => ({ name, weight: 1 })) } : {}),
+    strata: strataOf(models.length),
+    models: models.map((name) => ({ name, weight: 1 })),
     seed: setting.seed,
     pace: { quietMs: 15_000, lookMs: 60_000, publishMs: 10_000 },
     ...(experience ? { experience } : {}),
-    ...(cautions ? { cautions } : {}),
   });
   await time.run(() => journal.live().length === 0, dayMs);
   await begun;
   const run = engine.read(id);
   if (run === null) throw new Error("the run was lost");
-  const tip = standsAt(github, run.line.name);
+  const tip = standsAt(github, run.single ? lineBranch(id) : run.line.name);
   const line = (tip === null ? null : github.commits.get(tip)?.tree) ?? null;
   return { run, events: [...journal.read(id)].flat(), github, line };
 }

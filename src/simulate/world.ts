@@ -1,25 +1,15 @@
 // One world from one seed: issues are labelled, everything that can falter falters, and time
 // passes.
 import { defaultConfig } from "../core/config/config.ts";
-import { deepLeftToChildren } from "../core/plan/parts.ts";
-import type { Plan } from "../core/brief/plan.ts";
 import type { Started } from "../core/run/event.ts";
-import type { Tree } from "../core/tree.ts";
 import { runId } from "../core/run/names.ts";
 import { openEngine, type Engine } from "../engine/engine.ts";
 import type { Log } from "../engine/log.ts";
 import type { Ports } from "../engine/ports.ts";
 import { treeDigest } from "../engine/trees.ts";
-import {
-  randomPlan,
-  simulatedAgents,
-  simulatedModel,
-  simulatedSandbox,
-  usualOdds,
-  withPart,
-  wrongPlanOf,
-} from "./craft.ts";
-import { hub, standsAt, type Hub } from "./hub.ts";
+import { simulatedAgents } from "./agents.ts";
+import { simulatedModel, simulatedSandbox, usualOdds } from "./craft.ts";
+import { hub } from "./hub.ts";
 import { memoryJournal } from "./journal.ts";
 import {
   actor,
@@ -31,32 +21,24 @@ import {
   type Life,
   type Scene,
 } from "./outside.ts";
-import { asksForNumber, measures, measuring, serving, unmet, type Bars } from "./measures.ts";
+import { asksForNumber, measures, measuring, serving, type Bars } from "./measures.ts";
+import { outcomeOf, type Outcome } from "./outcome.ts";
+import { randomProblem } from "./plans.ts";
 import { random } from "./random.ts";
 import { simulatedRepository, type Bug } from "./repository.ts";
 import { schedule } from "./schedule.ts";
-import { childrenIn, violations } from "./violations.ts";
 
-export interface WorldResult {
+export interface WorldResult extends Outcome {
   readonly seed: number;
   readonly crashes: number;
   readonly faults: Readonly<Record<string, number>>;
-  readonly violations: readonly string[];
-  /** The wrong proposal was elected: the odds' business, not the protocol's. */
-  readonly wrongPlan: boolean;
-  /** Units whose merged files are not right: the odds' business as well. */
-  readonly wrongMerged: number;
-  readonly units: number;
-  /** Child runs whose issues were opened. */
-  readonly children: number;
-  readonly samples: number;
   readonly virtualMinutes: number;
 }
 
 const limitMs = 48 * 60 * minute;
 const silent: Log = { info: () => {}, warn: () => {}, error: () => {} };
 
-/** Runs one issue of 5 to 9 units through a faulty world. Deterministic in (seed, bug). */
+/** Runs one issue through a faulty world. Deterministic in (seed, bug). */
 export async function simulateWorld(
   seed: number,
   bug: Bug | null,
@@ -67,44 +49,23 @@ export async function simulateWorld(
   const github = hub(bug === "no quiet time" ? 4000 : 2000);
   const faults: Record<string, number> = {};
   const count = (kind: string): void => void (faults[kind] = (faults[kind] ?? 0) + 1);
-  const drawn = randomPlan(chance.fork("plan"));
-  const whole = asksForNumber(seed) ? serving(drawn) : drawn;
-  const split = chance.fork("child");
-  const { plan, inner } = split.chance(0.3) ? withPart(whole, split) : { plan: whole, inner: null };
+  const drawn = randomProblem(chance.fork("plan"));
+  const problem = asksForNumber(seed) ? { ...drawn, plan: serving(drawn.plan) } : drawn;
+  for (const trouble of Object.values(problem.troubles ?? {})) count(`unit: ${trouble}`);
   const base = github.commit(new Map(), [], "person");
   github.move("main", null, base, time.now() - minute, "person");
   const verified = new Set<string>();
-  const planned = { plan, inner };
   const bars: Bars = new Map();
   const known = { base, verified, bars, log };
-  const scene: Scene = { seed, bug, chance, time, github, count, ...planned, ...known };
+  const scene: Scene = { seed, bug, chance, time, github, count, problem, ...known };
   const life = lives(scene);
   disturb(scene, life);
   await time.run(() => life.over(), limitMs);
-  const run = life.run();
-  const finished = run?.phase.kind === "done";
-  const wrongPlan = run?.plan.units.length === wrongPlanOf(plan).units.length;
-  const elected = deepLeftToChildren(wrongPlan ? wrongPlanOf(plan) : plan, 0);
-  const children = childrenIn(github, base, (issue) => life.on(issue));
-  const found = violations(
-    github,
-    [{ issue: 7, plan: elected, base, finished }, ...children],
-    verified,
-  );
-  const why =
-    run && !finished
-      ? [`it ended as ${run.phase.kind}: ${JSON.stringify(run.phase).slice(0, 300)}`]
-      : [];
   return {
     seed,
     crashes: life.crashes(),
     faults,
-    violations: [...found, ...why, ...(asksForNumber(seed) ? unmet(finals(github), bars) : [])],
-    wrongPlan,
-    wrongMerged: wrongUnits(github, [elected, ...children.map((one) => one.plan)]),
-    units: elected.units.length,
-    children: children.length,
-    samples: run?.spend.samples ?? 0,
+    ...outcomeOf(scene, life),
     virtualMinutes: Math.round((time.now() - 1_700_000_000_000) / minute),
   };
 }
@@ -125,11 +86,7 @@ function lives(scene: Scene): Life {
 
   function born(): void {
     const self = { alive: true };
-    const engine = openEngine(
-      portsOf(self),
-      simulatedAgents(scene.plan, scene.inner ?? scene.plan),
-      scene.log,
-    );
+    const engine = openEngine(portsOf(self), simulatedAgents(scene.problem), scene.log);
     current = Object.assign(self, { engine });
     engine.resume();
   }
@@ -147,7 +104,7 @@ function lives(scene: Scene): Life {
       sleep,
       happened: (what) => {
         if (what.head) startCi(scene, what.head, life);
-        if (what.pull) meddle(scene, what.pull);
+        if (what.pull) meddle(scene, what.pull, life);
         happened();
       },
     });
@@ -181,6 +138,7 @@ function lives(scene: Scene): Life {
     runs: () => [7, ...scene.github.issues.map((one) => one.number)].flatMap(life.on),
     on: (issue) =>
       journal.ofIssue(1, issue).flatMap(({ run: id }) => current?.engine.read(id) ?? []),
+    events: (run) => [...journal.read(run.started.run)].flat(),
     crashes: () => crashes,
     engine: () => current?.engine ?? null,
     crash() {
@@ -211,6 +169,7 @@ function startedBy(scene: Scene, delivery: number): Started {
   const { seed, bug, base } = scene;
   return {
     kind: "started",
+    format: 2,
     at: scene.time.now(),
     run: runId({ installation: 1, id: 1, owner: "o", name: "n" }, 7, `seed${delivery}`),
     repository: { installation: 1, id: 1, owner: "o", name: "n" },
@@ -221,12 +180,12 @@ function startedBy(scene: Scene, delivery: number): Started {
       ...defaultConfig,
       test: "test",
       ...(asksForNumber(seed) ? { measures } : {}),
-      limits: { ...defaultConfig.limits, planDepthMax: 0 },
     },
     mode: "auto",
     ciRoute: "units",
     sandboxed: true,
     strata: 4,
+    models: [{ name: "simulated", weight: 1 }],
     seed: `seed-${seed}`,
     pace: {
       quietMs: bug === "no quiet time" ? 0 : 15_000,
@@ -234,25 +193,4 @@ function startedBy(scene: Scene, delivery: number): Started {
       publishMs: 10_000,
     },
   };
-}
-
-/** The trees that are proposed to the base branch. */
-const finals = (github: Hub): readonly Tree[] =>
-  github.pulls
-    .filter(({ base }) => base === "main")
-    .flatMap(({ branch }) => {
-      const head = standsAt(github, branch);
-      return (head && github.commits.get(head)?.tree) ?? [];
-    });
-
-function wrongUnits(github: Hub, plans: readonly Plan[]): number {
-  const line = [...github.branches()].find(
-    ([name]) => name.startsWith("quorum/7-") && !name.includes("."),
-  );
-  const tree = line && github.commits.get(line[1])?.tree;
-  if (!tree) return 0;
-  const units = plans.flatMap((plan) => plan.units);
-  return units.filter((unit) =>
-    unit.steps.some(({ target }) => tree.get(target.path)?.content !== "right"),
-  ).length;
 }

@@ -1,8 +1,8 @@
 // A small run on a simulated GitHub in virtual time, whose process dies at a chosen call of a port.
 import { defaultConfig, type Config } from "../../src/core/config/config.ts";
 import type { Sha } from "../../src/core/kernel.ts";
-import type { Plan } from "../../src/core/brief/plan.ts";
 import type { Event, Started } from "../../src/core/run/event.ts";
+import { lineBranch } from "../../src/core/run/names.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
 import type { Agents } from "../../src/engine/agents.ts";
@@ -11,38 +11,28 @@ import { openEngine, type Engine } from "../../src/engine/engine.ts";
 import type { Log } from "../../src/engine/log.ts";
 import type { Clock, Journal, Model, Ports, Repository } from "../../src/engine/ports.ts";
 import { treeDigest } from "../../src/engine/trees.ts";
-import {
-  simulatedAgents,
-  simulatedModel,
-  simulatedSandbox,
-  type Odds,
-} from "../../src/simulate/craft.ts";
+import { simulatedAgents } from "../../src/simulate/agents.ts";
+import { simulatedModel, simulatedSandbox, type Odds } from "../../src/simulate/craft.ts";
 import { hub, standsAt, type Hub } from "../../src/simulate/hub.ts";
 import { memoryJournal, type MemoryJournal } from "../../src/simulate/journal.ts";
+import { unit, type Problem } from "../../src/simulate/plans.ts";
 import { random } from "../../src/simulate/random.ts";
 import { simulatedRepository } from "../../src/simulate/repository.ts";
 import { schedule, type Schedule } from "../../src/simulate/schedule.ts";
 import { childrenIn, violations } from "../../src/simulate/violations.ts";
-import { planOf, startedWith, unit } from "../core/run/facts.ts";
+import { planOf, startedWith } from "../core/run/facts.ts";
 import { countedRepository } from "./counted.ts";
 
 export const minute = 60_000;
 export const twoUnits = planOf(unit("u1"), unit("u2", ["u1"]));
 const allRight: Odds = { wrong: 0, hidden: 0, spoiled: 0, faltered: 0 };
 
-export interface Play {
-  readonly plan?: Plan;
-  /** What child runs plan. */
-  readonly inner?: Plan;
+export interface Play extends Partial<Problem> {
   /** Whether the process dies around the n-th call of a port, counted from 1. */
   readonly dies?: (call: number) => "before" | "after" | null;
   readonly odds?: Odds;
   readonly config?: Partial<Config>;
   readonly days?: DayStore;
-  /** Only votes: nothing is published. */
-  readonly alone?: boolean;
-  /** Requirements and plan are elected too. */
-  readonly proposed?: boolean;
   /** Stands between the engine and the journal, the model, the sandbox, the clock, GitHub. */
   readonly journal?: (journal: MemoryJournal) => Journal;
   readonly model?: (model: Model) => Model;
@@ -50,7 +40,7 @@ export interface Play {
   readonly clock?: (clock: Clock) => Clock;
   readonly repository?: (repository: Repository) => Repository;
   readonly agents?: (agents: Agents) => Agents;
-  readonly terms?: Partial<Pick<Started, "models" | "strata" | "ciRoute" | "experience">>;
+  readonly terms?: Partial<Pick<Started, "models" | "strata" | "ciRoute" | "experience" | "mode">>;
   /** Whether CI is green in its n-th run on a branch, counted from 1; always when absent. */
   readonly green?: (branch: string, n: number) => boolean;
   /** Appends become durable by themselves so long after; only by a flush when absent. */
@@ -126,7 +116,10 @@ export function stage(play: Play = {}): Stage {
   function born(): Engine {
     life = { alive: true };
     const watch = play.watch ?? (() => {});
-    const usual = simulatedAgents(plan, play.inner);
+    const usual = {
+      ...simulatedAgents({ ...play, plan }),
+      models: started.models.map((m) => m.name),
+    };
     const agents = play.agents?.(usual) ?? usual;
     return openEngine(portsOf(life), agents, logInto(logged), watch);
   }
@@ -253,33 +246,35 @@ export function stage(play: Play = {}): Stage {
       await time.run(over, time.now() - 1_700_000_000_000 + ms);
     },
     summary() {
-      const { phase, merged } = this.run();
+      const { phase, merged, single, line } = this.run();
       const pulls = github.pulls.map((p) => [p.branch, p.base, p.state]);
-      const tip = standsAt(github, this.run().line.name);
+      const tip = standsAt(github, single ? lineBranch(started.run) : line.name);
       const tree = tip === null ? null : github.commits.get(tip)?.tree;
       const files = [...(tree ?? [])].map(([path, entry]) => [path, entry.content] as const);
       return { phase, merged, pulls, files, comments: github.comments.length };
     },
     violations() {
-      const finished = this.run().phase.kind === "done";
+      const { phase, single, plan } = this.run();
+      const finished = phase.kind === "done";
       const children = childrenIn(github, base, (n) =>
         journal.ofIssue(1, n).flatMap((one) => engine.read(one.run) ?? []),
       );
-      return violations(github, [{ issue: 7, plan, base, finished }, ...children], verified);
+      return violations(
+        github,
+        [{ issue: 7, plan, base, finished, single }, ...children],
+        verified,
+      );
     },
   };
 }
 
 function startedFor(play: Play, base: Started["base"]["head"], at: number): Started {
-  const usual = startedWith({ plan: play.plan ?? twoUnits, sandboxed: true });
-  const { plan: given, ...rest } = usual;
+  const usual = startedWith({ sandboxed: true });
   return {
-    ...rest,
-    ...(given === undefined || play.proposed ? {} : { plan: given }),
+    ...usual,
     ...play.terms,
     at,
     base: { branch: "main", head: base },
-    repository: play.alone ? null : usual.repository,
     config: { ...usual.config, test: "test", budget: defaultConfig.budget, ...play.config },
     pace: { quietMs: 15_000, lookMs: minute, publishMs: 10_000 },
   };
