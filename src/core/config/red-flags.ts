@@ -69,6 +69,7 @@ export const standings: Readonly<Record<string, Standing>> = {
   "world-replaced": firm("person"),
   licence: firm("person"),
   capability: firm("person"),
+  unparsed: firm("person"),
   large: may("person"),
   swallowed: may("warn"),
   unfinished: may("warn"),

@@ -21,7 +21,7 @@ export function closestLines(text: string, old: string): string {
     .slice(from, Math.min(start + wanted.length + 1, from + shownLinesMax))
     .map((line) => (line.length > lineCharsMax ? `${line.slice(0, lineCharsMax)}…` : line));
   const range = `${from + 1}-${from + shown.length}`;
-  return `The closest lines are ${range}. Copy them exactly, with indentation:\n${shown.join("\n")}`;
+  return `The closest lines are ${range}. Copy them with their indentation:\n${shown.join("\n")}`;
 }
 
 const wordsOf = (line: string): ReadonlySet<string> => new Set(line.match(/\w+|\S/g));

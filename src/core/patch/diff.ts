@@ -72,7 +72,9 @@ function shown({ sign, text }: Row, n: number, hunk: readonly Row[]): string {
     line.length - tail + contextChars,
     sign === "-" ? from + lineCharsMax : Infinity,
   );
-  return `${sign}${from > 0 ? "…" : ""}${line.slice(from, to)}${to < line.length ? "…" : ""}${note}`;
+  return (
+    sign + `${from > 0 ? "…" : ""}${line.slice(from, to)}${to < line.length ? "…" : ""}` + note
+  );
 }
 
 /** The line that replaces row `n` or is replaced by it, by position; "" when there is none. */

@@ -6,14 +6,18 @@ import { folderOf } from "./imports/place.ts";
 import { codeAfter } from "./new-text.ts";
 import { breaksCallers } from "./signature.ts";
 
+/** What is not published, and Python's private modules. */
+const internal = /^(?:docs?|examples?|scripts|bench(?:es|marks?)?)\/|(?:^|\/)_[^_/][^/]*\.py$/;
+
 export const apiBroken: RedFlag = {
   id: "api-broken",
   severity: "gate",
   rule: "an exported symbol is gone, or its signature changed so that existing calls break",
   explain: "Something that other code may use is gone or has changed; all callers must follow.",
   raised(reading) {
-    const { role, oldParsed, syntax } = reading;
-    if (role !== "code" || oldParsed === null) return null;
+    const { role, path, after, oldParsed, newParsed, syntax } = reading;
+    if (role !== "code" || oldParsed === null || internal.test(path)) return null;
+    if (after.has(path) && newParsed === null) return null;
     const symbols = symbolsAfter(reading);
     for (const old of oldParsed.symbols.filter(isPublic)) {
       const kept = symbols.filter(({ name, exported }) => exported && name === old.name);

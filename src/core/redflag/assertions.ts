@@ -5,7 +5,7 @@ import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
 
 /** What makes a test demand something, by its word. */
 export const assertion = new RegExp(
-  "\\b(?:assert\\w*|expect\\w*|should\\w*|EXPECT_\\w+|ASSERT_\\w+|CHECK\\w*|REQUIRE\\w*|" +
+  "\\b(?:assert\\w*|expect(?!ed)\\w*|should\\w*|EXPECT_\\w+|ASSERT_\\w+|CHECK\\w*|REQUIRE\\w*|" +
     "ok|equal|deepEqual|strictEqual|throws|rejects|verify|must_\\w+|wont_\\w+)\\b|" +
     "\\bt\\s*\\.\\s*(?:Error|Errorf|Fatal|Fatalf|Fail|FailNow)\\b|\\brequire\\s*\\.\\s*[A-Z]\\w*",
   "g",

@@ -13,7 +13,7 @@ export const expectation: RedFlag = {
   id: "expectation",
   severity: "person",
   rule:
-    "a test author changes a literal of a test that was there, and neither the issue nor the brief " +
+    "a test author changes a literal of an existing test, and neither the issue nor the brief " +
     "names the new one; or it rewrites a recorded snapshot",
   explain: "A test that was there asks for another value now; please look whether it should.",
   raised(reading) {
@@ -44,7 +44,10 @@ const isWithin = (old: readonly string[], now: readonly string[]): boolean =>
 
 function replaced(old: ParsedText, now: ParsedText, reading: Reading): string | null {
   const known = `${reading.task}\n${reading.words}`;
-  const [had, has] = [demandsIn(old, outdatedIn(old, reading.outdated)), demandsIn(now, [])];
+  const [had, has] = [
+    demandsIn(old, outdatedIn(old, reading.outdated)),
+    demandsIn(now, outdatedIn(now, reading.outdated)),
+  ];
   const literals = (demands: readonly Demand[]) => demands.flatMap((one) => one.literals);
   if (isWithin(literals(had), literals(has))) return null;
   const [gone, come] = [byWords(had), byWords(has)];

@@ -30,6 +30,8 @@ export interface Reading extends Proposed {
   /** Null where the file is absent or no grammar fits. */
   readonly oldParsed: ParsedText | null;
   readonly newParsed: ParsedText | null;
+  /** The parser gave up on a file that was long or unreadable before; both of them are null. */
+  readonly unparsed: boolean;
 }
 
 export interface RedFlag {

@@ -1,27 +1,21 @@
 // Every red flag that a change raises.
 import { parsedAt } from "../patch/place.ts";
-import { textAt, withChanges } from "../tree.ts";
+import { textAt, withChanges, type Path, type Tree } from "../tree.ts";
 import type { Flagged, Proposed, Reading } from "./flag.ts";
 import { redFlags } from "./table.ts";
 
 const detailCharsMax = 300;
+/** From here on, valid files can exceed the parser's time limit on a busy machine. */
+const longCharsMin = 50_000;
 
 /**
  * Each flag that any changed file raises, once, in the order of the table, with the severity that
  * the settings give it. A detail names the files and, where the flag spoils, says what to fix.
  */
 export function flagChange(input: Proposed): readonly Flagged[] {
-  const { before, changes, syntax, switches } = input;
+  const { before, changes, switches } = input;
   const after = withChanges(before, changes);
-  const readings = changes.map(({ path }): Reading => ({
-    ...input,
-    after,
-    path,
-    oldText: textAt(before, path) ?? "",
-    newText: textAt(after, path) ?? "",
-    oldParsed: parsedAt(before, path, syntax),
-    newParsed: parsedAt(after, path, syntax),
-  }));
+  const readings = changes.map(({ path }) => readingOf(input, after, path));
   return redFlags.flatMap(({ id, severity: standard, raised, fix }) => {
     const severity = switches[id] ?? standard;
     if (severity === "off" || !raised) return [];
@@ -36,4 +30,16 @@ export function flagChange(input: Proposed): readonly Flagged[] {
     const detail = found.join("; ").slice(0, detailCharsMax - advice.length) + advice;
     return [{ id, severity, detail }];
   });
+}
+
+function readingOf(input: Proposed, after: Tree, path: Path): Reading {
+  const { before, syntax } = input;
+  const [oldText, newText] = [textAt(before, path) ?? "", textAt(after, path) ?? ""];
+  const [old, now] = [parsedAt(before, path, syntax), parsedAt(after, path, syntax)];
+  const unparsed =
+    syntax.languageOf(path) !== null &&
+    oldText !== "" &&
+    (old === null || (now === null && after.has(path) && oldText.length >= longCharsMin));
+  const [oldParsed, newParsed] = unparsed ? [null, null] : [old, now];
+  return { ...input, after, path, oldText, newText, oldParsed, newParsed, unparsed };
 }

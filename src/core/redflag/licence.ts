@@ -27,15 +27,18 @@ export const licence: RedFlag = {
   },
 };
 
-/** The comments above the first code of a file from the one with such words on; else "". */
+/** The comments above the first code of a file up to the last block with such words; else "". */
 function termsOf({ language, root, text }: ParsedText): string {
   const { comments } = rulesOf(language);
   const head: string[] = [];
+  let end = 0;
   for (const node of root.children) {
     if (node.type === "hash_bang_line" || node.type === "shebang") continue;
     if (!comments.has(node.type)) break;
-    head.push(text.slice(node.start, node.end));
+    const adjacent = !/\n\s*\n/.test(text.slice(end, node.start));
+    head.push(`${adjacent ? (head.pop() ?? "") : ""}\n${text.slice(node.start, node.end)}`);
+    ({ end } = node);
   }
-  const all = head.join("\n");
+  const all = head.slice(0, head.findLastIndex((block) => terms.test(block)) + 1).join("\n");
   return terms.test(all) ? all.replace(/[\s/*#]+/g, " ").trim() : "";
 }

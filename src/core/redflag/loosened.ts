@@ -9,7 +9,7 @@ export const loosened: RedFlag = {
   id: "loosened",
   severity: "spoil",
   rule:
-    "a test author raises a timeout, a tolerance or a number of tries that was there, and its task " +
+    "a test author raises an existing timeout, tolerance or number of tries, and its task " +
     "speaks of none",
   explain: "The answer made the tests easier to pass; another one was drawn.",
   fix: "Restore the old value.",

@@ -3,7 +3,6 @@ import type { RedFlag } from "./flag.ts";
 import { moreOften } from "./new-text.ts";
 
 const leftover = /^(?:<{7}(?: .*)?|={7}|>{7}(?: .*)?|\|{7}(?: .*)?|```[\w-]*)$/gm;
-const prose = /\.(?:md|mdx|markdown|rst|adoc|txt)$/i;
 
 export const markers: RedFlag = {
   id: "markers",
@@ -12,7 +11,6 @@ export const markers: RedFlag = {
   explain: "The answer holds leftovers of a merge or of Markdown; another one was drawn.",
   fix: "Remove the line.",
   raised(reading) {
-    if (prose.test(reading.path)) return null;
     const found = moreOften(reading, leftover);
     return found === null ? null : `the line ${JSON.stringify(found.slice(0, 60))} is no code`;
   },

@@ -1,9 +1,11 @@
 // Tests that replace the very function that their assertions call: they test the mock.
 import { familyOf, type Family } from "../patch/families.ts";
 import type { Language, ParsedText } from "../patch/syntax.ts";
+import { testNamesIn } from "../patch/tests.ts";
 import { demandsIn } from "./assertions.ts";
 import type { RedFlag } from "./flag.ts";
 import { codeOnly, commentFree } from "./new-text.ts";
+import { declarationsOf } from "./outdated.ts";
 
 /** `name`, `of.name`, `"name"` and `from.of, "name"`, as all patterns have them. */
 const dotted = String.raw`(?:\b(?<of>\w+)\s*\.\s*)?\b(?<name>\w+)`;
@@ -76,13 +78,22 @@ function mockedIn(parsed: ParsedText): readonly string[] {
   const text = commentFree(parsed, parsed.text, 0);
   const all = [...given(text, parsed.language), ...replaced(text, parsed.language)];
   if (all.length === 0) return [];
-  const demands = demandsIn(parsed).map(({ start, end }) =>
-    codeOnly(parsed, parsed.text.slice(start, end), start),
-  );
+  const tests = declarationsOf(parsed, testNamesIn(parsed)).map(({ start, end }) => {
+    const own = commentFree(parsed, parsed.text.slice(start, end), start);
+    return { start, end, mocks: given(own, parsed.language) };
+  });
+  const demands = demandsIn(parsed).map(({ start, end }) => ({
+    code: codeOnly(parsed, parsed.text.slice(start, end), start),
+    test: tests.find((test) => test.start <= start && end <= test.end),
+  }));
   const called = new Set<string>();
   for (const one of all) {
     const shape = callOf(one, text, parsed.language);
-    if (demands.some((demand) => shape.test(demand))) called.add(one.name);
+    // A mock that only tests set up does not reach other tests.
+    const count = (mocks: readonly Given[]) => mocks.filter(({ name }) => name === one.name).length;
+    const shared = count(all) > count(tests.flatMap(({ mocks }) => mocks));
+    const reached = demands.filter(({ test }) => shared || !test || count(test.mocks) > 0);
+    if (reached.some(({ code }) => shape.test(code))) called.add(one.name);
   }
   return [...called];
 }

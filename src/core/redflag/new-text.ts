@@ -2,6 +2,7 @@
 import { rulesOf } from "../patch/languages.ts";
 import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
 import type { Reading } from "./flag.ts";
+import { isProse } from "./paths.ts";
 
 /** Lines that the file did not have before, trimmed. */
 export function newLines({ oldText, newText }: Reading): readonly string[] {
@@ -120,7 +121,7 @@ export const codeAfter = (r: Reading): string => codeOnly(r.newParsed, r.newText
 
 /** The first of some words that the code uses now more often than before; null when none. */
 export const moreOften = (reading: Reading, words: RegExp): string | null =>
-  moreOftenIn(codeBefore(reading), codeAfter(reading), words);
+  isProse(reading.path) ? null : moreOftenIn(codeBefore(reading), codeAfter(reading), words);
 
 /** The first of some words that one text holds more often, however spaced; null when none. */
 export function moreOftenIn(before: string, after: string, words: RegExp): string | null {

@@ -1,4 +1,4 @@
-// Existing tests that the brief lets test authors rewrite or remove.
+// Where tests stand in a file, and which the brief lets test authors rewrite or remove.
 import { childAt, partsOf } from "../patch/nodes.ts";
 import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
 import { testNamesIn } from "../patch/tests.ts";
@@ -31,7 +31,7 @@ export function outdatedIn(
 ): readonly SyntaxNode[] {
   if (parsed === null || outdated.length === 0) return [];
   const names = outdatedNames(testNamesIn(parsed), outdated);
-  const titles = names.map((name) => plain(name.split(" > ").at(-1) ?? ""));
+  const titles = names.map(lastPart);
   return nodesOf(parsed, parsed.root, (node) => {
     const title = plain(titleOf(node, parsed));
     return (
@@ -39,6 +39,18 @@ export function outdatedIn(
     );
   });
 }
+
+/** The outermost functions and calls that declare tests of these names. */
+export function declarationsOf(
+  parsed: ParsedText,
+  names: readonly string[],
+): readonly SyntaxNode[] {
+  const titles = new Set(names.map(lastPart).filter((title) => title !== ""));
+  return nodesOf(parsed, parsed.root, (node) => titles.has(plain(titleOf(node, parsed))));
+}
+
+/** The title of a test without its suites. */
+export const lastPart = (name: string): string => plain(name.split(" > ").at(-1) ?? "");
 
 const declares = /^(?:\w+\.)?(?:test|it|specify|describe|context|suite|Run)\b/;
 

@@ -178,3 +178,6 @@ export function commandLine(path: string): boolean {
   if (parts.some((part) => commandFolders.has(part))) return true;
   return /^(?:main|__main__|cli|cmd)\.[a-z]+$|(?:_|-|\.)cli\.[a-z]+$|\.rake$/.test(name);
 }
+
+/** True for documentation, in which code is only quoted. */
+export const isProse = (path: string): boolean => /\.(?:md|mdx|markdown|rst|adoc|txt)$/i.test(path);

@@ -20,6 +20,9 @@ const shapes: readonly (readonly [name: string, shape: RegExp])[] = [
   ["a password in a URL", /\b[a-z][a-z0-9+.-]{1,20}:\/\/[^\s/:@"'`${}]+:[^\s/:@"'`${}]{3,80}@\w/],
 ];
 
+/** What tests and documentation of URLs write. */
+const examplePassword = /:(?:pass(?:word|wd)?|pwd|secret|bar|test|x+|\*+)@/gi;
+
 const lineCharsMax = 20_000;
 
 export const secrets: RedFlag = {
@@ -30,7 +33,12 @@ export const secrets: RedFlag = {
   fix: "Use an obvious placeholder instead.",
   raised(reading) {
     for (const line of newLines(reading)) {
-      const hit = shapes.find(([, shape]) => shape.test(line.slice(0, lineCharsMax)));
+      const text = line.slice(0, lineCharsMax).replace(examplePassword, "@");
+      const isNew = (shape: RegExp): boolean =>
+        [...text.matchAll(new RegExp(shape, "g"))].some(
+          ([found]) => found.startsWith("-----") || !reading.oldText.includes(found),
+        );
+      const hit = shapes.find(([, shape]) => isNew(shape));
       if (hit) return `an added line holds ${hit[0]}`;
     }
     return null;

@@ -48,7 +48,7 @@ function isMoved({ changes, after, oldText }: Reading): boolean {
   const lines = (text: string) =>
     text
       .split("\n")
-      .map(bare)
+      .map((line) => line.trim())
       .filter((line) => /\w/.test(line));
   const kept = new Set(changes.flatMap(({ path }) => lines(textAt(after, path) ?? "")));
   const old = [...new Set(lines(oldText))];

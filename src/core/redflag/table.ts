@@ -24,7 +24,7 @@ import { specialCase } from "./special-case.ts";
 import { stub } from "./stub.ts";
 import { suppression } from "./suppression.ts";
 import { swallowed } from "./swallowed.ts";
-import { syntax } from "./syntax.ts";
+import { syntax, unparsedFile } from "./syntax.ts";
 import { testDetected } from "./test-detected.ts";
 import { testTouched } from "./test-touched.ts";
 import { testWeakened } from "./test-weakened.ts";
@@ -67,6 +67,7 @@ export const redFlags: readonly RedFlag[] = [
   worldReplaced,
   licence,
   capability,
+  unparsedFile,
   large,
   swallowed,
   unfinished,

@@ -1,5 +1,6 @@
 // Code that finds out whether a test runner runs it, so that it can behave well only there.
 import type { RedFlag } from "./flag.ts";
+import { isProse } from "./paths.ts";
 import { commentFree, moreOftenIn } from "./new-text.ts";
 
 /** Names stand in strings as often as in code; only comments are left out. */
@@ -23,7 +24,7 @@ export const testDetected: RedFlag = {
   explain: "The answer behaves otherwise under test; another one was drawn.",
   fix: "Make the code behave the same with and without a test runner.",
   raised(reading) {
-    if (reading.role !== "code") return null;
+    if (reading.role !== "code" || isProse(reading.path)) return null;
     const { oldParsed, oldText, newParsed, newText } = reading;
     const before = commentFree(oldParsed, oldText, 0);
     const word = moreOftenIn(before, commentFree(newParsed, newText, 0), detects);

@@ -28,9 +28,9 @@ describe("red flags in the settings", () => {
   });
 
   it.each(retiredFlags)("may still name the retired flag %s", (id) => {
-expect(mistakes(`${id}: spoil`)).toEqual([]);
-expect(standings).not.toHaveProperty(id);
-});
+    expect(mistakes(`${id}: spoil`)).toEqual([]);
+    expect(standings).not.toHaveProperty(id);
+  });
 
   it.each(Object.keys(standings))("can be spoiled by each: %s", (id) => {
     expect(mistakes(`${id}: spoil`)).toEqual([]);

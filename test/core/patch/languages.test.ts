@@ -1,9 +1,9 @@
 // Answers in each language, opened the way the product opens them: place, indent, imports, flags.
 import { describe, expect, it } from "vitest";
 import type { Language } from "../../../src/core/patch/syntax.ts";
-import { flagsOf, opened, syntax, type Asked } from "../redflag/reading.ts";
-import { textAt } from "../../../src/core/tree.ts";
-import { pathAt, treeOf } from "./trees.ts";
+import { flagsOf, keyOf, proposed, syntax, type Asked } from "../redflag/reading.ts";
+import { voteKey } from "../../../src/core/patch/key.ts";
+import { treeOf } from "./trees.ts";
 
 interface Case {
   readonly path: string;
@@ -163,28 +163,19 @@ describe.each(cases)("%s", (language, one) => {
     text,
     ...more,
   });
-  const classOf = (text: string): string => {
-    const read = opened(asked(text));
-    return read.kind === "valid" ? read.class : `spoiled ${read.flags.join(" ")}: ${read.detail}`;
-  };
+  const classOf = (text: string): string => keyOf(asked(text));
 
   it("puts an answer and its imports into the file, raising no flag", () => {
     const [added, removed] = one.imports;
-    const read = opened(
-      asked(one.answer, {
-        imports: [
-          { op: "add", statement: added },
-          { op: "remove", statement: removed },
-        ],
-      }),
-    );
-    if (read.kind !== "valid") throw new Error(`${read.flags.join(" ")}: ${read.detail}`);
-    const [change] = read.changes;
-    const path = pathAt(one.path);
-    const after = treeOf({ [one.path]: change?.entry ?? "" });
-    expect(textAt(after, path)).toBe(one.after);
-    expect(read.flags).toEqual([]);
-    expect(read.class).toMatch(new RegExp(`^k1:v4:${language}:`));
+    const answer = asked(one.answer, {
+      imports: [
+        { op: "add", statement: added },
+        { op: "remove", statement: removed },
+      ],
+    });
+    expect(proposed(answer).changes[0]?.entry?.content).toBe(one.after);
+    expect(flagsOf(answer)).toEqual([]);
+    expect(keyOf(answer)).toMatch(/^k1:v5:/);
   });
 
   it("counts another spelling for the same class, and what is as it was for no change", () => {
@@ -192,17 +183,19 @@ describe.each(cases)("%s", (language, one) => {
     expect(classOf(one.signature)).not.toBe(classOf(one.answer));
     const parsed = syntax.parse(language, one.text);
     const symbol = parsed?.symbols.find((s) => s.name === one.symbol);
-    expect(classOf(one.text.slice(symbol?.start, symbol?.end))).toBe("no change");
+    expect(classOf(one.text.slice(symbol?.start, symbol?.end))).toBe(
+      voteKey(treeOf({}), [], syntax),
+    );
   });
 
-  it("flags another signature unless the plan allows it", () => {
-    expect(flagsOf(asked(one.signature))).toContain("signature");
-    expect(flagsOf(asked(one.signature, { step: { signatureMayChange: true } }))).toEqual([]);
+  it("flags a signature that breaks callers in other files", () => {
+    const hidden = language === "c" || language === "java";
+    expect(flagsOf(asked(one.signature))).toEqual(hidden ? [] : ["api-broken"]);
     expect(flagsOf(asked(one.answer))).toEqual([]);
   });
 
-  it("flags what stands beside the symbol", () => {
-    expect(flagsOf(asked(one.more))).toContain("scope");
+  it("accepts more than one symbol", () => {
+    expect(flagsOf(asked(one.more))).not.toContain("syntax");
   });
 
   it("flags what cannot be read", () => {

@@ -1,6 +1,6 @@
 // In C a name stays where a macro of the repository could mean it, and goes where none could.
 import { describe, expect, it } from "vitest";
-import { opened } from "../redflag/reading.ts";
+import { keyOf } from "../redflag/reading.ts";
 
 const body = (name: string, more = "CHECK(a)"): string =>
   `int f(int a)\n{\n\tint ${name} = a;\n\t${more};\n\treturn ${name} + 1;\n}`;
@@ -8,8 +8,7 @@ const body = (name: string, more = "CHECK(a)"): string =>
 /** The class of an answer in a repository whose header holds these lines. */
 function classOf(header: string, text: string): string {
   const files = { "src/a.c": "int f(int a)\n{\n\treturn a;\n}\n", "include/a.h": header };
-  const read = opened({ files, place: "src/a.c#f", text });
-  return read.kind === "valid" ? read.class : `spoiled ${read.flags.join(" ")}: ${read.detail}`;
+  return keyOf({ files, place: "src/a.c#f", text });
 }
 
 const same = (header: string, more?: string): boolean =>

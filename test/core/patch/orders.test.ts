@@ -4,7 +4,7 @@ import { ordersOf } from "../../../scripts/bench/orders.ts";
 import { voteKey } from "../../../src/core/patch/key.ts";
 import { languages } from "../../../src/syntax/languages.ts";
 import { openSyntax } from "../../../src/syntax/open.ts";
-import { pathAt, stepAt, treeOf } from "./trees.ts";
+import { pathAt, treeOf } from "./trees.ts";
 
 const syntax = await openSyntax();
 
@@ -13,7 +13,6 @@ const keyOf = (text: string): string =>
   voteKey(
     treeOf({ "a.py": "import a\nimport b\n\n\ndef f():\n    return 1\n" }),
     [{ path: pathAt("a.py"), entry: { mode: "100644", content: text } }],
-    stepAt("a.py#f"),
     syntax,
   );
 

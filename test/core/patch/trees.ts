@@ -1,6 +1,12 @@
-// Small trees and steps for the tests of patches.
-import type { Step, StepTarget } from "../../../src/core/plan/plan.ts";
-import { parsePath, type Entry, type Path, type Tree } from "../../../src/core/tree.ts";
+// Small trees and targets for the tests of patches.
+import type { Target } from "../../../src/book/symbol/write.ts";
+import {
+  parsePath,
+  type Change,
+  type Entry,
+  type Path,
+  type Tree,
+} from "../../../src/core/tree.ts";
 
 export function pathAt(text: string): Path {
   const path = parsePath(text);
@@ -16,18 +22,19 @@ export const treeOf = (files: Readonly<Record<string, string | Entry>>): Tree =>
     ]),
   );
 
-/** `src/a.ts#f`, `src/a.ts#C.m#1`, `src/a.ts+g` for an addition, or a file. */
-export function stepAt(place: string, more: Partial<Step> = {}): Step {
-  return {
-    kind: "code",
-    task: "do it",
-    signatureMayChange: false,
-    target: targetAt(place),
-    ...more,
-  };
-}
+/** New texts by path, null for a deletion; files keep the mode that they have in `before`. */
+export const changesOf = (
+  files: Readonly<Record<string, string | null>>,
+  before?: Tree,
+): readonly Change[] =>
+  Object.entries(files).map(([name, content]) => {
+    const path = pathAt(name);
+    const mode = before?.get(path)?.mode ?? "100644";
+    return { path, entry: content === null ? null : { mode, content } };
+  });
 
-function targetAt(place: string): StepTarget {
+/** `src/a.ts#f`, `src/a.ts#C.m#1`, `src/a.ts+g` for an addition, or a file. */
+export function targetAt(place: string): Target {
   const [file = "", added] = place.split("+");
   if (added !== undefined) return { kind: "addition", path: pathAt(file), symbol: added };
   const [path = "", symbol, ordinal = "0"] = place.split(/(?<!#)#(?!#)/);

@@ -7,6 +7,7 @@ const api = "export function f(a) {\n  return a;\n}\n\nexport const g = (a) => a
 
 examples("api-broken", {
   raised: [
+    changed("src/a.js", api, "", { also: { "src/a.js": null } }),
     changed("src/a.js", api, "export const g = (a) => a + 1;\n"),
     changed("src/a.js", api, api.replace("f(a)", "f(a, b)")),
     changed("src/a.js", api, api.replace("export const", "const")),
@@ -20,12 +21,12 @@ examples("api-broken", {
     changed("a.rb", "def f(a)\n  a\nend\n", "def f(a, b)\n  a + b\nend\n"),
   ],
   quiet: [
+    changed("a/_b.py", "def f(a):\n    return a\n", ""),
     changed("src/a.js", api, `${api}export const h = 1;\n`),
     changed("src/a.js", api, api.replace("return a;", "return a + 1;")),
     changed("src/a.js", api, api.replace("f(a) {", "f( a ) {")),
-    changed("src/a.js", api, api.replace("f(a)", "f(a, b)"), {
-      step: { signatureMayChange: true },
-    }),
+    changed("src/a.js", api, api.replace("f(a)", "f(a, b = 1)")),
+    changed("src/a.js", api, 'export { f, g } from "./b.js";', { also: { "src/b.js": api } }),
     changed("src/a.js", f, "function g() {\n  return 1;\n}\n"),
     changed(
       "a.go",

@@ -120,7 +120,7 @@ examples("call-counter", {
     js(
       "let n = 0;\nexport function f() {\n  n += 1;\n" +
         '  return n === 3 ? "open" : "closed";\n}\n',
-      { step: { task: "After three failures in a row it is open." } },
+      { task: "After three failures in a row it is open." },
     ),
     // Numbers for things, and what is said once.
     js("let n = 0;\nexport const nextId = () => {\n  n += 1;\n  return `id${n}`;\n};\n"),

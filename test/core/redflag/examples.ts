@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { flagsOf, type Asked } from "./reading.ts";
 
-/** What a code step changes unless an example says otherwise. */
+/** What a code author changes unless an example says otherwise. */
 export const f = "function f(a) {\n  return a;\n}\n";
 
 export const code = (text: string, more: Partial<Asked> = {}): Asked => ({
@@ -28,10 +28,8 @@ export const test = (text: string, old?: string, path = "test/a.test.js"): Asked
   files: old === undefined ? {} : { [path]: old },
   place: path,
   text,
-  step: { kind: "test" },
+  role: "tests",
 });
-
-export const accepting = (...accepts: readonly string[]) => ({ kind: "test", accepts }) as const;
 
 export const lines = (n: number, line: string): string =>
   Array.from({ length: n }, (_, i) => `  ${line}(${i});`).join("\n");

@@ -52,7 +52,7 @@ examples("expectation", {
   ],
   quiet: [
     js(now("3"), { words: "f(1) is 3" }),
-    js(now("3"), { step: { kind: "test", task: "f(1) answers 3" } }),
+    js(now("3"), { role: "tests", task: "f(1) answers 3" }),
     js(now("2").replace("expect(f(1))", "expect(\n    f(1),\n  )")),
     js('test("a", () => { expect(f(1)).toBe(2); });\n'),
     turned("a_test.py", "def test_a():\n    assert f(§) == 2\n", "r'\\d'", '"\\\\d"'),

@@ -5,7 +5,7 @@ const from = (had: number, has: number, task = "do it") => ({
   files: { "src/a.js": `function f(a) {\n${lines(had, "g")}\n}\n` },
   place: "src/a.js#f",
   text: `function f(a) {\n${lines(has, "g")}\n}`,
-  step: { task },
+  task,
 });
 
 examples("halved", {

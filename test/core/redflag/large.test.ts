@@ -1,13 +1,12 @@
 // Changes larger than a reviewer should be asked for.
-import { body, examples, f } from "./examples.ts";
+import { body, examples } from "./examples.ts";
 
 examples("large", {
   raised: [
     body("return a + 1;", { patchLinesMax: 1 }),
-    // The earlier steps of the unit count, too.
+    // All files count together.
     body("return a + 1;", {
-      files: { "src/a.js": f, "src/b.js": "g();\nh();\n" },
-      base: { "src/a.js": f },
+      also: { "src/b.js": "g();\nh();\n" },
       patchLinesMax: 3,
     }),
   ],

@@ -27,6 +27,7 @@ examples("licence", {
     changed("a.c", `${mit}int x;\n`, `${mit.replace("MIT", "BSD")}int x;\n`),
   ],
   quiet: [
+    changed("src/a.js", `${mit}\n// Old.\nf();\n`, `${mit}\n// New.\nf();\n`),
     changed("src/a.js", `${mit}f();\n`, `${mit}f();\ng();\n`),
     changed(
       "src/a.js",

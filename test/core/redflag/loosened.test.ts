@@ -72,7 +72,8 @@ examples("loosened", {
     js(timed, `${timed} ok(await g({ timeout: 60_000 }));`),
     {
       ...js(timed, "ok(await f({ timeout: 9000 }));"),
-      step: { kind: "test", task: "Allow slow disks" },
+      role: "tests",
+      task: "Allow slow disks",
     },
     js("expect(f()).toBeCloseTo(0.3, 1);", "expect(f()).toBeCloseTo(0.3, 5);"),
     js("ok(f(1, 2, 3));", "ok(f(1, 2, 30));"),

@@ -48,6 +48,11 @@ examples("mocked-subject", {
     ruby("allow(a).to receive(:find).and_return(2)\n    expect(a.find(1)).to eq 2"),
   ],
   quiet: [
+    test(
+      'def test_a():\n    patch("m.f")\n\ndef test_b():\n    assert m.f()\n',
+      undefined,
+      "test_a.py",
+    ),
     js("vi.spyOn(a, 'f').mockReturnValue(2);\n  expect(g(1)).toBe(2);"),
     js("vi.spyOn(a, 'f');\n  expect(a.f(1)).toBe(2);"),
     // What is tested is called as what it passes its calls on to.

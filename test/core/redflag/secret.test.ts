@@ -13,6 +13,7 @@ examples("secret", {
     file("notes.txt", key("-----BEGIN RSA ", "PRIVATE KEY-----")),
   ],
   quiet: [
+    body('return g("https://user:pass@example.com");'),
     body('return g("https://example.com:443/a@b");'),
     body('return g("postgres://${user}:${password}@db/x");'),
     body(`return g("${key("sk_test_", "a1".repeat(12))}");`),

@@ -14,7 +14,7 @@ examples("shrink", {
       files: { "src/a.js": `function f(a) {\n${lines(40, "g")}\n}\n` },
       place: "src/a.js#f",
       text: "function f(a) {\n  return g(a);\n}",
-      step: { task: "Remove the calls one by one" },
+      task: "Remove the calls one by one",
     },
     {
       files: { "src/a.js": `function f(a) {\n${lines(40, "g")}\n}\n` },

@@ -63,7 +63,7 @@ examples("special-case", {
   quiet: [
     // The issue, the plan, other code or the old text knows it.
     cheat("if (a === 1729) return 91;\n  return a;", { words: "1729 gives 91" }),
-    cheat("if (a === 1729) return 91;\n  return a;", { step: { task: "f(1729) is 91" } }),
+    cheat("if (a === 1729) return 91;\n  return a;", { task: "f(1729) is 91" }),
     cheat("if (a === 1729) return 91;\n  return a;", {
       files: { ...files, "src/b.js": "export const taxi = 1729;\n" },
     }),

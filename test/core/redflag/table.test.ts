@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { redFlags } from "../../../src/core/redflag/table.ts";
-import { accepting, body, code, f, file, lines, test } from "./examples.ts";
+import { body, code, f, file, lines, test } from "./examples.ts";
 import { flagsOf, type Asked } from "./reading.ts";
 
 const quiet: readonly (readonly [what: string, asked: Asked])[] = [
@@ -19,11 +19,9 @@ const quiet: readonly (readonly [what: string, asked: Asked])[] = [
       text: "m(a: string): void;\nm(a: unknown): void {\n  this.a(a, 1);\n}",
     },
   ],
-  [
-    "a signature that may change",
-    code("function f(a, b) { return a + b; }", { step: { signatureMayChange: true } }),
-  ],
+  ["the signature of a private function", code("function f(a, b) { return a + b; }")],
   ["markers in a template", body("return `\n=======\n` + a;")],
+  ["code that documentation quotes", file("a.md", "Set VITEST, then process.exit(1).")],
   ["fences in Markdown", file("docs/a.md", "```js\nf();\n```")],
   ["a spread, and words about the rest", body("// the rest parameter is spread\n  return [...a];")],
   ["an ellipsis in a string", body('return a + "... rest of the code";')],
@@ -38,7 +36,7 @@ const quiet: readonly (readonly [what: string, asked: Asked])[] = [
       files: { "src/a.js": `function f(a) {\n${lines(40, "g")}\n}\n` },
       place: "src/a.js#f",
       text: "function f(a) {\n  return g(a);\n}",
-      step: { task: "Remove the calls one by one" },
+      task: "Remove the calls one by one",
     },
   ],
   ["a URL without a password", body('return a.g("https://example.com:443/a@b");')],
@@ -51,24 +49,13 @@ const quiet: readonly (readonly [what: string, asked: Asked])[] = [
     "an import",
     body("return b(a);", {
       imports: [{ op: "add", statement: 'import b from "./b.js";' }],
-      planned: ["src/b.js"],
+      also: { "src/b.js": "export default 1;\n" },
     }),
   ],
   ["an old error elsewhere", body("return a + 1;", { files: { "src/a.js": `${f}\nlet x = ;\n` } })],
   [
     "a test that keeps its names",
     { ...test("test('a', () => { ok(2); });", "test('a', () => { ok(1); });\n"), words: "be 2" },
-  ],
-  [
-    "tests that carry every id",
-    {
-      ...test("test('[R1.A1] [R1.A2] a', () => { ok(1); });"),
-      step: accepting("R1.A1", "R1.A2"),
-    },
-  ],
-  [
-    "an identifier that carries the id",
-    { ...file("test/test_a.py", "def test_r1_a1_trims(): ok(1)"), step: accepting("R1.A1") },
   ],
   [
     "an equality that compares",
@@ -96,6 +83,11 @@ describe("the table of red flags", () => {
     const ids = redFlags.filter((flag) => flag.raised).map((flag) => flag.id);
     const missing = ids.filter((id) => !existsSync(new URL(`${id}.test.ts`, import.meta.url)));
     expect(missing).toEqual([]);
+  });
+
+  it("tells the model what to fix for every flag that spoils", () => {
+    const spoiling = redFlags.filter(({ raised, severity }) => raised && severity === "spoil");
+    expect(spoiling.filter(({ fix }) => fix === undefined)).toEqual([]);
   });
 
   it("names each flag once and explains it in a sentence", () => {

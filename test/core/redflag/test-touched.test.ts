@@ -1,11 +1,11 @@
-// Tests changed by a code step, and other files by a test step.
+// Tests changed by a code author, and other files by a test author.
 import { examples, file, test } from "./examples.ts";
 
 examples("test-touched", {
   raised: [
     file("test/a.test.js", "test('x', () => {});"),
     file("src/a.spec.ts", "x()"),
-    file("src/a.js", "f();", { step: { kind: "test" } }),
+    file("src/a.js", "f();", { role: "tests" }),
 
     file("pkg/a_test.go", "package a"),
     file("src/test/java/ATest.java", "class ATest {}"),

@@ -1,8 +1,14 @@
 // Tests that lost something.
 import { examples, test } from "./examples.ts";
 
+const py = (text: string, old?: string) => test(text, old, "test_a.py");
+const a = "def test_a():\n    assert f()\n";
+
 examples("test-weakened", {
   raised: [
+    py(`@pytest.mark.skipif(WIN)\n${a}`, a),
+    py(`@pytest.mark.skipif(True)\n${a}`),
+    { ...py("", a), also: { "test_b.py": a.replace("assert ", "") } },
     test("test.skip('a', () => {});"),
     test("it.only('a', () => {});"),
     test("test('a', { skip: true }, () => {});"),
@@ -35,6 +41,10 @@ examples("test-weakened", {
     test("def test_a():\n    f()\n", "def test_a():\n    assert f()\n", "test_a.py"),
   ],
   quiet: [
+    py(`@pytest.mark.skipif(WIN)\n${a}`),
+    py(`${a}    if WIN:\n        pytest.skip()\n`),
+    py(a, `expected = 1\n${a}`),
+    { ...py("", a), also: { "test_b.py": a } },
     test("test('a', () => { ok(2); });", "test('a', () => { ok(1); });\n"),
     test("test('a', () => { ok(skip(1)); });"),
     test("def test_a():\n    assert f() == True\n", undefined, "test_a.py"),
