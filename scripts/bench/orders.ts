@@ -1,9 +1,8 @@
 // Pairs of import lines in both orders, put into a file as answers are and keyed as votes are.
-import { applyEdit } from "../../src/core/patch/apply.ts";
+import { withSymbol } from "../../src/book/symbol/write.ts";
 import { voteKey } from "../../src/core/patch/key.ts";
 import type { Language, Syntax } from "../../src/core/patch/syntax.ts";
-import type { Step, StepTarget } from "../../src/core/plan/plan.ts";
-import { parsePath, type Path, type Tree } from "../../src/core/tree.ts";
+import { parsePath, type Tree } from "../../src/core/tree.ts";
 
 interface Host {
   readonly path: string;
@@ -107,7 +106,6 @@ const hosts: Readonly<Record<Language, Host>> = {
 };
 
 export interface Orders {
-  /** Pairs keyed, in a step of the symbol and in one of the whole file. */
   readonly pairs: number;
   /** What has one key and should have two, then what has two and should have one. */
   readonly merged: readonly string[];
@@ -117,12 +115,10 @@ export interface Orders {
 /** Throws where lines cannot be put into the file. */
 export function ordersOf(language: Language, syntax: Syntax): Orders {
   const { telling, free } = hosts[language];
-  const all = [...telling, ...free].flatMap((pair) =>
-    (["symbol", "file"] as const).map((kind) => {
-      const [one, other] = keysOf(hosts[language], pair, kind, syntax);
-      return { pair, what: `${kind}: ${pair.join(" | ")}`, same: one === other };
-    }),
-  );
+  const all = [...telling, ...free].map((pair) => {
+    const [one, other] = keysOf(hosts[language], pair, syntax);
+    return { pair, what: pair.join(" | "), same: one === other };
+  });
   const isTelling = (pair: Pair): boolean => telling.includes(pair);
   return {
     pairs: all.length,
@@ -131,24 +127,16 @@ export function ordersOf(language: Language, syntax: Syntax): Orders {
   };
 }
 
-function keysOf(host: Host, [a, b]: Pair, kind: "symbol" | "file", syntax: Syntax): Pair {
+function keysOf(host: Host, [a, b]: Pair, syntax: Syntax): Pair {
   const path = parsePath(host.path);
   if (path === null) throw new Error(`not a path: ${host.path}`);
   const tree: Tree = new Map([[path, { mode: "100644", content: host.text }]]);
   const keyOf = (lines: Pair): string => {
     const imports = lines.map((statement) => ({ op: "add", statement }) as const);
-    const body = { kind: "whole", text: host.answer } as const;
-    const edit = { kind: "edit", summary: "", imports, body } as const;
-    const put = applyEdit(tree, stepAt(path, host.symbol), edit, syntax);
-    if (!put.ok) throw new Error(put.error.because);
-    const step = stepAt(path, kind === "symbol" ? host.symbol : null);
-    return voteKey(tree, put.value.changes, step, syntax);
+    const target = { kind: "symbol", path, symbol: host.symbol, ordinal: 0 } as const;
+    const put = withSymbol(tree, target, host.answer, imports, syntax);
+    if (!put.ok) throw new Error(put.error);
+    return voteKey(tree, [{ path, entry: { mode: "100644", content: put.value } }], syntax);
   };
   return [keyOf([a, b]), keyOf([b, a])];
-}
-
-function stepAt(path: Path, symbol: string | null): Step {
-  const target: StepTarget =
-    symbol === null ? { kind: "file", path } : { kind: "symbol", path, symbol, ordinal: 0 };
-  return { kind: "code", task: "", signatureMayChange: false, target };
 }
