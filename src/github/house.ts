@@ -2,7 +2,7 @@
 import type { Result } from "../core/kernel.ts";
 import type { Config } from "../core/config/config.ts";
 import type { Event, Pace, Started } from "../core/run/event.ts";
-import type { Cautions, Experience, ModelTerm } from "../core/run/terms.ts";
+import type { Experience, ModelTerm } from "../core/run/terms.ts";
 import type { RunId } from "../core/run/names.ts";
 
 /** Where something happened; whatever is given narrows the runs that wake. */
@@ -18,9 +18,8 @@ export interface Where {
 export interface Terms {
   readonly sandboxed: boolean;
   readonly strata: number;
-  readonly models?: readonly ModelTerm[];
+  readonly models: readonly ModelTerm[];
   readonly experience?: Experience;
-  readonly cautions?: Cautions;
   readonly seed: string;
   readonly pace: Pace;
 }

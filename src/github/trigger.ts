@@ -166,6 +166,7 @@ async function start(
   };
   return await door.house.start({
     kind: "started",
+    format: 2,
     at: door.clock.now(),
     run,
     repository: place.repository,

@@ -1,6 +1,6 @@
 // A chat completion as servers really send it, made a sample; nothing is trusted to be there.
 import { z } from "zod";
-import type { Answered } from "../core/agent/opened.ts";
+import type { Answered } from "../core/agent/reply.ts";
 import type { Prompt, Usage } from "../core/agent/prompt.ts";
 import { usageGuess, usageOf } from "./cost.ts";
 import type { ModelSetting } from "./settings.ts";

@@ -1,16 +1,13 @@
-// Asks each model one trivial step, as agents are asked, before a run buys samples from it.
-import { wholeText } from "../core/agent/opened.ts";
+// Asks each model for one trivial edit, as agents are asked, before a run buys samples from it.
+import { readReply } from "../core/agent/reply.ts";
 import type { Draw, Prompt } from "../core/agent/prompt.ts";
-import { systemText } from "../core/agent/style.ts";
-import { assert, no, ok, type Result } from "../core/kernel.ts";
-import { formatInstructions, readEdit } from "../core/patch/format.ts";
-import type { Step } from "../core/brief/plan.ts";
-import { parsePath } from "../core/tree.ts";
+import { opening } from "../core/agent/question.ts";
+import { no, ok, type Result } from "../core/kernel.ts";
+import { editForm, readEdits } from "../core/patch/format.ts";
 import type { Model } from "../engine/ports.ts";
 import { redacted } from "./redact.ts";
 
 const nonce = "q7m2x9k4t1zb";
-const echo = { stepId: "u1.1", baseHash: "000000000000" };
 /** Enough for models that think before they answer. */
 const outputTokensMax = 2000;
 /** A server may refuse seed, temperature and the limit's name, one after the other. */
@@ -40,15 +37,19 @@ async function checkOne(model: Model, index: number): Promise<Result<string, str
   }
   if (sample.kind === "faltered") return no(`it could not be asked: ${sample.because}`);
   const shown = `it answered ${JSON.stringify(redacted(sample.text, "").slice(0, 160))}`;
-  const whole = wholeText(sample, prompt);
-  if (!whole.ok) {
-    return no(`its answer to a small step is no use (${whole.error.detail}, ${shown}). ${advice}`);
+  const reply = readReply(sample, outputTokensMax);
+  if (reply.kind === "spoiled") {
+    return no(
+      `its answer to a small task is no use (${redacted(reply.cause, "")}, ${shown}). ${advice}`,
+    );
   }
-  const edit = readEdit(whole.value, nonce, echo);
-  if (!edit.ok) {
-    return no(`it does not follow the answer format (${edit.error.because}; ${shown}). ${advice}`);
+  const edits = reply.kind === "answer" ? readEdits(reply.body) : no("it gave no answer");
+  if (!edits.ok) {
+    return no(
+      `it does not follow the answer format (${redacted(edits.error, "")}; ${shown}). ${advice}`,
+    );
   }
-  if (edit.value.kind !== "edit" || edit.value.body.kind !== "whole") {
+  if (!edits.value.some((edit) => "text" in edit && /\badd\b/u.test(edit.text))) {
     return no(`it did not write the function that it was asked for (${shown}). ${advice}`);
   }
   const { inputTokens, outputTokens, microUsd } = sample.usage;
@@ -58,22 +59,16 @@ async function checkOne(model: Model, index: number): Promise<Result<string, str
 const advice = "Nearly every sample would be spoiled; choose another model with QUORUM_MODEL.";
 
 function question(): Prompt {
-  const path = parsePath("src/add.js");
-  assert(path !== null, "src/add.js is no path");
-  const step: Step = {
-    kind: "code",
-    target: { kind: "addition", path, symbol: "add" },
-    task: "Add `add`.",
-    signatureMayChange: false,
-  };
-  const task =
-    "Write the JavaScript function `export function add(a, b)` that returns the sum of two " +
-    "numbers, as a new symbol of src/add.js.";
+  const issue =
+    "Create the file src/add.js with `export function add(a, b)`, which returns the sum.";
+  const asked = { task: "Write the code that the issue asks for.", form: editForm };
+  const task = { role: "code", round: 0, n: 0, refused: [], scripts: [] } as const;
   return {
-    about: { kind: "step", place: "src/add.js#add", unit: "u1" },
-    system: systemText(0, "Write the code of one place in a repository."),
-    user: `${task}\n\n${formatInstructions({ ...echo, nonce, step, old: "" })}`,
-    nonce,
+    about: { task, unit: null, part: null, tree: new Map() },
+    ...opening(
+      { ...asked, sections: [["issue", issue]] },
+      { nonce, variant: 0, replies: 1, run: null },
+    ),
     outputTokensMax,
   };
 }

@@ -1,11 +1,12 @@
 // The issue of a child run: what it works from, and what people read on it.
 import { assert } from "../kernel.ts";
-import { acceptanceLine, measureLine } from "../brief/requirement.ts";
+import { requirementsText, unitText } from "../brief/text.ts";
 import { takenBeside } from "../run/child-start.ts";
 import type { Dropped } from "../run/child-event.ts";
 import type { Run } from "../run/state.ts";
-import { servedBy } from "../plan/parts.ts";
-import { fenced, neutral, plain, sentence } from "./markdown.ts";
+import { requirementsOf } from "../run/units.ts";
+import { fenced, neutral, plain } from "./markdown.ts";
+import { sentence } from "./prose.ts";
 
 const textMax = 60_000;
 /** GitHub takes 65,536 characters; invisible ones are shown by their number, eight each at most. */
@@ -67,19 +68,15 @@ function shown(text: string): string {
 
 /** The goal first, then what bounds it, then what it is a part of: the end is cut first. */
 function textOf(run: Run, i: number): string {
-  const { plan, requirements, started } = run;
+  const { plan, decisions, started } = run;
   const unit = plan.units[i];
   const taken = [...(started.parent?.taken ?? []), ...takenBeside(plan, i)];
   const lines = [
-    unit?.part ?? "",
+    unit ? unitText(unit) : "",
     "",
     "Requirements:",
-    ...servedBy(plan, i, requirements).flatMap((r) => [
-      `- ${r.id} (${r.priority}) ${r.ears}`,
-      ...[...r.acceptance.map(acceptanceLine), ...(r.measure ? [measureLine(r.measure)] : [])].map(
-        (line) => `  - ${line}`,
-      ),
-    ]),
+    requirementsText(requirementsOf(run, i)),
+    ...decisions.map(({ question, by, answer }) => `${question} Decided by ${by}: ${answer}`),
     ...(taken.length === 0 ? [] : ["", `Others write these files: ${taken.join(", ")}`]),
     "",
     "The other parts of the plan, which others make:",

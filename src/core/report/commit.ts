@@ -15,7 +15,7 @@ export function commitMessage(run: Run, i: number): string {
   assert(unit !== undefined, `unit ${i} is not in the plan`);
   const served = unit.requirements.map((id) => {
     const requirement = run.requirements.find((r) => r.id === id);
-    const words = requirement ? `: ${plain(requirement.ears, 300)}` : "";
+    const words = requirement ? `: ${plain(requirement.says, 300)}` : "";
     return `${plain(id, 12)}${words}`;
   });
   const trailers = `Quorum-Run: ${run.started.run}\nQuorum-Unit: ${plain(unit.id, 12)}`;

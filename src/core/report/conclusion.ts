@@ -3,6 +3,7 @@ import type { Run } from "../run/state.ts";
 import { at, items } from "../vector.ts";
 import { standing } from "./ending.ts";
 import { flat } from "./markdown.ts";
+import { lineBranch } from "../run/names.ts";
 
 /** What the demo measured beside the run itself. */
 export interface Measured {
@@ -43,7 +44,7 @@ export function conclusion(
     ),
     ...(missing.length > 0 ? [`not merged: ${missing.join(", ")}`] : []),
     `forge: ${remains.url} (while this ran), its data: ${remains.folder}`,
-    `line: git -C ${remains.git} log ${run.line.name}`,
+    `line: git -C ${remains.git} log ${run.single ? lineBranch(run.started.run) : run.line.name}`,
     `writes to GitHub: ${measured.writes}, at least ${measured.spacingMsLeast ?? 0} ms apart`,
     ...(done ? [] : standing(run)),
     JSON.stringify(summary(run, { ...measured, wrong })),
@@ -67,6 +68,7 @@ function summary(run: Run, { wrong, testsPassed, writes, seconds }: Measured) {
     units: run.units.length,
     merged: run.merged,
     pullRequests: [...pulls, ...(run.final ? [run.final.pull] : [])].sort((a, b) => a - b),
+    calls: run.spend.calls,
     samples: run.spend.samples,
     spoiled: run.spend.spoiled,
     elections: run.spend.elections,

@@ -3,12 +3,17 @@ import { unreachable } from "../kernel.ts";
 import { branchOf } from "../run/children.ts";
 import type { Run } from "../run/state.ts";
 import { at } from "../vector.ts";
-import { competing } from "./competing.ts";
 import { headline, statusLine } from "./headline.ts";
-import { flat } from "./markdown.ts";
-import { capital, many } from "./measure.ts";
+import { flat, visible } from "./markdown.ts";
+import { capital, many, usage } from "./measure.ts";
 import { unfit } from "./unfit.ts";
 import { unitWait } from "./waits.ts";
+import { questionOf } from "../run/decision.ts";
+import { overviewOf } from "./behaviour.ts";
+import { draftsOf, questionText } from "./blocked.ts";
+import { changesText } from "./changes.ts";
+import type { Question } from "../brief/brief.ts";
+import { lineBranch } from "../run/names.ts";
 
 export interface Place {
   /** The user's checkout, and the bare repository that was worked on. */
@@ -20,6 +25,8 @@ export interface Place {
   /** The run's folder, and whether `--keep` named it: then the same command goes on there. */
   readonly folder: string;
   readonly kept: boolean;
+  /** The open question, which may be that of a child run. */
+  readonly question?: Question | null;
 }
 
 const unitsMax = 10;
@@ -29,18 +36,39 @@ const unitsMax = 10;
  * in this terminal. Text of models and repositories comes without control characters.
  */
 export function ending(run: Run, place: Place): string {
-  const parts = [`Quorum: ${statusLine(run)}`, ...standing(run), whatNext(run, place)];
-  parts.push("Your checkout was not changed.");
-  if (run.line.head !== null) parts.push(fetching(run, place));
-  if (unfit(run, "retried") === null) {
-    const keep = place.kept ? "" : ` with --keep ${quoted(place.folder)}`;
-    parts.push(`To have what stands still tried again in this run: the same command${keep}`);
-  }
+  const parts = [
+    `Quorum: ${statusLine(run)}\n${usage(run.spend)}`,
+    ...changesText(overviewOf(run)),
+    ...standing(run),
+    ...draftsOf(run).map(({ id }) => `Best draft of ${id}: ${draftFile(place.folder, id)}`),
+    ...nextSteps(run, place),
+    "Your checkout was not changed.",
+    ...fetching(run, place),
+  ];
   parts.push(
     `The whole story: npm run quorum -- replay --journal ${quoted(place.journal)}\n` +
       `The same draws again: QUORUM_SEED=${quoted(place.seed)} and the same command`,
   );
   return parts.join("\n\n");
+}
+
+/** Where a local run writes the best draft of a blocked unit. */
+export const draftFile = (folder: string, unit: string): string => `${folder}/draft-${unit}.diff`;
+
+function nextSteps(run: Run, place: Place): readonly string[] {
+  if (run.phase.kind === "done") return [];
+  const keep = place.kept ? "" : ` --keep ${quoted(place.folder)}`;
+  const question = place.question ?? questionOf(run)?.question;
+  if (question) {
+    const letter = question.options.length > 0 ? " --choose A (or another letter), or" : "";
+    return [
+      questionText(question),
+      `To answer: the same command with${keep}${letter} --choose 'your own words'`,
+    ];
+  }
+  if (run.phase.kind === "failed") return [whatNext(run, place)];
+  if (unfit(run, "retried") !== null) return [];
+  return [whatNext(run, place), `To retry in this run: the same command${keep && ` with${keep}`}`];
 }
 
 /** Ends with one full stop, whether the text has one or not. */
@@ -51,20 +79,22 @@ export function standing(run: Run): readonly string[] {
   const { phase } = run;
   switch (phase.kind) {
     case "done":
-      return ["Every unit was elected, verified and merged into the run's line."];
+      if (run.noChange) return [`${capital(headline(run).doing)}.`, visible(run.noChange.reply)];
+      return [`The change is verified and waits on the branch ${resultOf(run)} for you to merge.`];
     case "failed":
       return [`Quorum gave the run up: ${sentence(phase.because, 600)}`];
     case "stuck":
     case "stopped":
-      return [`The run stands still: ${sentence(phase.cause, 900)}`];
+      return [
+        `The run is ${phase.kind === "stuck" ? "blocked" : "stopped"}: ${sentence(phase.cause, 900)}`,
+      ];
     case "units": {
       const still = run.active.slice(0, unitsMax).map((i) => unitWords(run, i));
       const left = run.active.length - still.length;
       return left > 0 ? [...still, `… and ${many(left, "more unit")}.`] : still;
     }
     case "approval":
-    case "choosing":
-    case "locating":
+    case "briefing":
     case "closing":
       return [`${capital(headline(run).doing)}.`];
     default:
@@ -76,28 +106,15 @@ function unitWords(run: Run, i: number): string {
   const unit = run.plan.units[i];
   const state = at(run.units, i);
   const name = `${unit?.id ?? ""} “${flat(unit?.title ?? "", 80)}”`;
-  if (state?.phase.kind === "stuck") {
-    const words = `${name} stands still: ${flat(state.phase.cause, 900)}.`;
-    const blocks = competing(state.phase.classes, 1500);
-    return [words, ...blocks.map((block) => indented(block))].join("\n");
-  }
   const { on, words } = unitWait(run, i);
-  const said = `${name} ${flat(words, 900)}.`;
-  if (on !== "person" || unit === undefined) return said;
+  const said = `${name} ${sentence(words, 900)}`;
+  if (on !== "person" || state?.phase.kind !== "elected") return said;
   const branch = branchOf(run, i);
   return `${said}\nNobody can review it here: look at ${branch} and merge it yourself.`;
 }
 
-/** The fences and texts of a block stand below its first line. */
-const indented = (block: string): string =>
-  block
-    .split("\n")
-    .map((line, n) => `${n === 0 ? "  " : "    "}${line}`)
-    .join("\n");
-
 /** What Quorum did about it, and what helps. */
 function whatNext(run: Run, place: Place): string {
-  if (run.phase.kind === "done") return "Nobody needs to do anything but look at it.";
   const { merged, spend } = run;
   const kept = merged === 0 ? "merged nothing" : `kept the ${many(merged, "unit")} merged before`;
   const again = place.kept
@@ -120,14 +137,25 @@ function whatNext(run: Run, place: Place): string {
 }
 
 /** A refspec with a star names whole refs, or git fetches nothing and does not say so. */
-function fetching(run: Run, { repo, git }: Place): string {
+function fetching(run: Run, { repo, git }: Place): readonly string[] {
+  const pushed = run.active.filter((i) => at(run.units, i)?.branch).map((i) => branchOf(run, i));
+  const children = run.active.some((i) => at(run.units, i)?.child);
+  const branches = [...(run.merged > 0 ? [resultOf(run)] : []), ...pushed.slice(0, unitsMax)];
+  if (branches.length === 0 && !children) return [];
   const all = "refs/heads/quorum/*";
-  const at = `git -C ${quoted(repo)}`;
-  const lines = ["To fetch what was made:", `  ${at} fetch ${quoted(git)} '${all}:${all}'`];
-  if (run.merged > 0) lines.push(`  ${at} log --oneline HEAD..${run.line.name}`);
-  if (run.phase.kind === "done") lines.push(`  ${at} merge ${run.line.name}`);
-  return lines.join("\n");
+  const intoBase = run.started.config.merge.into === "base" && run.merged > 0;
+  const base = intoBase ? ` ${run.line.name}:${resultOf(run)}` : "";
+  const commands = [
+    `fetch ${quoted(git)} '${all}:${all}'${base}`,
+    ...branches.map((branch) => `diff HEAD...${branch}`),
+    ...(run.phase.kind === "done" ? [`merge ${resultOf(run)}`] : []),
+  ];
+  const lines = commands.map((command) => `  git -C ${quoted(repo)} ${command}`);
+  return [["To fetch what was made:", ...lines].join("\n")];
 }
+
+/** The branch that holds the run's work once it is fetched. */
+const resultOf = (run: Run): string => lineBranch(run.started.run);
 
 /** A word for a POSIX shell. */
 const quoted = (word: string): string =>

@@ -5,7 +5,9 @@ import { verdictOf } from "../run/verdict.ts";
 import type { Run } from "../run/state.ts";
 import { at } from "../vector.ts";
 import { flat, neutral } from "./markdown.ts";
-import { score, winners } from "./measure.ts";
+import { score, winnerOf } from "./measure.ts";
+import { regression, type Won } from "../election/won.ts";
+import { meanings } from "./flags.ts";
 
 const titleMax = 60;
 
@@ -21,7 +23,7 @@ export function gateCheck(
   i: number,
 ): { readonly title: string; readonly summary: string } {
   const verdict = verdictOf(run, i);
-  const scores = winners(at(run.units, i)).map(score);
+  const won = winnerOf(at(run.units, i));
   const lines = verdict.conditions.map((c) => {
     const detail = c.detail === "" ? "" : `: ${neutral(c.detail, 500)}`;
     const fix = c.state === "holds" ? "" : fixOf(c);
@@ -29,18 +31,18 @@ export function gateCheck(
   });
   const summary = [
     lines.join("\n"),
-    `Votes per step, winner–runner-up: ${scores.join(", ") || "none"}.`,
+    ...(won ? [`Votes, winner–runner-up: ${score(won)}.`, ...flagMeanings(won.flags)] : []),
     "Comment `/quorum why` on the issue to see what the whole run waits for.",
   ];
-  return { title: flat(titleOf(verdict, scores), titleMax), summary: summary.join("\n\n") };
+  return { title: flat(titleOf(verdict, won), titleMax), summary: summary.join("\n\n") };
 }
 
-function titleOf(verdict: Verdict, scores: readonly string[]): string {
+function titleOf(verdict: Verdict, won: Won | null): string {
   const open = verdict.conditions.find((c) => c.state !== "holds");
   const name = open ? conditionNames[open.kind] : null;
   switch (verdict.kind) {
     case "open":
-      return `Passed: ${verdict.conditions.length} conditions hold, votes ${scores.join(", ")}`;
+      return `Passed: ${verdict.conditions.length} conditions hold${won ? `, votes ${score(won)}` : ""}`;
     case "waiting":
       return `Waiting: ${name ?? verdict.because}`;
     case "shut":
@@ -69,3 +71,14 @@ function fixOf(condition: Condition): string {
       return unreachable(condition);
   }
 }
+
+const regressionMeaning =
+  `- \`${regression}\`: Most reviewers found that this change breaks something that works today, ` +
+  "and the attempt to fix that failed. Approve only if you accept what the pull request lists " +
+  "under “Check these first”.";
+
+/** A bullet on what each flag of a winner means. */
+export const flagMeanings = (flags: readonly string[]): readonly string[] => [
+  ...(flags.includes(regression) ? [regressionMeaning] : []),
+  ...meanings(flags.filter((flag) => flag !== regression)),
+];

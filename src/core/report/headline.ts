@@ -1,9 +1,13 @@
 // The run in one line: its state, what it is doing, and what a person is asked to do.
 import { unreachable } from "../kernel.ts";
 import { awaitsPass, lineUnmeasured } from "../run/line-measures.ts";
-import type { Phase, Run } from "../run/state.ts";
+import type { Run } from "../run/state.ts";
 import { dollars, duration, many } from "./measure.ts";
 import { unitWait } from "./waits.ts";
+import { chooseAsk } from "./blocked.ts";
+import { briefPending } from "./progress.ts";
+import { retiredSettings } from "../config/config.ts";
+import { at } from "../vector.ts";
 
 export interface Headline {
   readonly state:
@@ -31,12 +35,10 @@ export function headline(run: Run): Headline {
 function stateOf(run: Run): Pick<Headline, "state" | "doing"> {
   const { phase } = run;
   switch (phase.kind) {
-    case "choosing":
-      return { state: "working", doing: run.rehearsal === "due" ? rehearsing : choosing(phase) };
-    case "locating":
-      return { state: "working", doing: locating(phase) };
+    case "briefing":
+      return { state: "working", doing: briefing(run) };
     case "approval":
-      return { state: "waiting for approval", doing: "the plan is ready" };
+      return { state: "waiting for approval", doing: "the brief is ready" };
     case "units": {
       const waits = run.active.map((i) => unitWait(run, i));
       const held = waits.length > 0 && waits.every((w) => w.on === "person");
@@ -58,24 +60,10 @@ function stateOf(run: Run): Pick<Headline, "state" | "doing"> {
   }
 }
 
-const rehearsing = "running the tests on the base before anything is asked of a model";
-
-function choosing(phase: Extract<Phase, { readonly kind: "choosing" }>): string {
-  const { of, choice } = phase;
-  const { valid, spoiled } = choice.election.tally;
-  const so = `${many(valid, "valid sample")}, ${spoiled} spoiled`;
-  return choice.part === "propose"
-    ? `collecting proposals for the ${of} (${so})`
-    : `voting on ${many(choice.proposals.length, "proposal")} for the ${of} (${so})`;
-}
-
-function locating(phase: Extract<Phase, { readonly kind: "locating" }>): string {
-  const { of, options, election } = phase;
-  if (options === null) return `looking for the ${of} that matter`;
-  const { valid, spoiled } = election.tally;
-  const so = `${many(valid, "valid sample")}, ${spoiled} spoiled`;
-  return `voting on which of ${options.length} ${of} a plan is shown whole (${so})`;
-}
+const briefing = (run: Run): string =>
+  run.rehearsal === "due"
+    ? "running the tests on the base before anything is asked of a model"
+    : `writing the brief: waiting for ${briefPending(run, run.briefing.election)}`;
 
 function closing(run: Run): string {
   const { lineLook, line } = run;
@@ -91,10 +79,26 @@ function closing(run: Run): string {
 }
 
 function done(run: Run): string {
-  if (!run.final) return "every unit is merged";
+  if (run.noChange?.kind === "answer") return "the issue is answered; it asks for no change";
+  if (run.noChange) return "what the issue asks for holds already, so nothing was changed";
+  if (!run.final || isMergedByPerson(run)) return "every unit is merged";
+  if (run.single)
+    return `pull request #${run.final.pull} passed the gate and waits for a person to merge it`;
   const { parent } = run.started;
   const whose = parent ? `the gate of #${parent.issue}` : "review";
   return `every unit is merged; pull request #${run.final.pull} waits for ${whose}`;
+}
+
+/** Somebody merged the pull request of a single unit before its gate opened. */
+function isMergedByPerson({ single, units }: Run): boolean {
+  const phase = single ? at(units, 0)?.phase : undefined;
+  return phase?.kind === "merged" && phase.commit !== phase.head;
+}
+
+function doneAsks(run: Run): readonly Ask[] {
+  if (!run.final || run.started.parent || isMergedByPerson(run)) return [];
+  const because = `The change is not in ${run.started.base.branch} yet.`;
+  return [{ because, ask: `Review and merge #${run.final.pull}.` }];
 }
 
 /** What only people can do, the run's own need first. */
@@ -103,9 +107,11 @@ export function asks(run: Run): readonly Ask[] {
   switch (phase.kind) {
     case "approval": {
       const ask = "Comment `/quorum approve` to start, or `/quorum reject` and the reason.";
-      return [{ because: "The plan waits for your approval.", ask }];
+      return [{ because: "The brief waits for your approval.", ask }];
     }
     case "stuck": {
+      if (phase.question)
+        return [{ because: "Quorum needs one answer from you.", ask: chooseAsk(phase.question) }];
       if (awaitsPass(run)) {
         return [{ because: `Quorum cannot go on: ${phase.cause}`, ask: passAsk(run) }];
       }
@@ -126,16 +132,8 @@ export function asks(run: Run): readonly Ask[] {
       ];
     }
     case "done":
-      return run.final && !run.started.parent
-        ? [
-            {
-              because: "Every unit is merged into the line.",
-              ask: `Review and merge #${run.final.pull}.`,
-            },
-          ]
-        : [];
-    case "choosing":
-    case "locating":
+      return doneAsks(run);
+    case "briefing":
     case "closing":
       return [];
     case "units":
@@ -157,7 +155,18 @@ const passAsk = ({ line }: Run): string =>
 export function statusLine(run: Run): string {
   const { state, merged, units } = headline(run);
   const cap = run.started.config.budget.runUsd * 1e6;
-  const progress = units === 0 ? "no plan yet" : `${merged} of ${many(units, "unit")} merged`;
+  const none = run.noChange ? noChangeWords[run.noChange.kind] : "no plan yet";
+  const progress = units === 0 ? none : `${merged} of ${many(units, "unit")} merged`;
   const spend = `${dollars(run.spend.spent + run.spend.children.microUsd)} of ${dollars(cap)}`;
   return [state, progress, spend, duration(run.at - run.started.at)].join(" · ");
+}
+
+const noChangeWords = { answer: "answered", holds: "holds already" } as const;
+
+/** One sentence on the settings that no longer do anything; none where the run has none. */
+export function retiredNote({ started }: Run): readonly string[] {
+  const keys = retiredSettings(started.config).map((key) => `\`${key}\``);
+  if (keys.length === 0 || started.parent) return [];
+  const lead = "These settings in `.github/quorum.yml` no longer do anything and can be removed";
+  return [`${lead}: ${keys.join(", ")}.`];
 }

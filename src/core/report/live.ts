@@ -1,15 +1,13 @@
 // One line a fact for whoever watches a run in a terminal; outside text comes without controls.
 import { unreachable } from "../kernel.ts";
-import { placeOf } from "../brief/plan.ts";
 import type { ChildEvent } from "../run/child-event.ts";
 import { isAboutChild } from "../run/children.ts";
-import type { Event, EventOf, Locating, Vote } from "../run/event.ts";
-import type { Runoff } from "../run/runoff.ts";
+import type { Event, EventOf } from "../run/event.ts";
 import type { Run } from "../run/state.ts";
-import { at } from "../vector.ts";
 import { headline } from "./headline.ts";
 import { flat } from "./markdown.ts";
-import { leading, many, score, short, winners } from "./measure.ts";
+import { many, short } from "./measure.ts";
+import { answeredLine, observedLine } from "./live-election.ts";
 
 const lineMax = 300;
 
@@ -28,29 +26,29 @@ function wordsOf(event: Event, run: Run): string | null {
   switch (event.kind) {
     case "started":
       return started(event);
-    case "sampled":
-      return sampled(event, run);
+    case "answered":
+      return answeredLine(event, run);
     case "rehearsed":
       return rehearsed(event);
-    case "surveyed":
-      return surveyed(event);
+    case "chosen":
+      return `${event.by.login} chose: ${event.text}`;
     case "verified":
-      return verified(event, run);
+      return `${idOf(run, event.unit)} verification ${event.verdict}: ${event.because}`;
     case "measured":
     case "lineMeasured":
       return measured(event, run);
-    case "probed":
-      return probed(event, run);
+    case "observed":
+      return observedLine(event, run);
     case "approved":
-      return `the plan was approved by ${event.by.login}`;
+      return `the brief was approved by ${event.by.login}`;
     case "rejected":
-      return `the plan was rejected by ${event.by.login}: ${event.because}`;
+      return `the brief was rejected by ${event.by.login}: ${event.because}`;
     case "stopped":
       return `stopped by ${event.by.login}${event.because ? `: ${event.because}` : ""}`;
     case "retried":
       return `${event.by.login} asked for another try`;
     case "lineOpened":
-      return `line ${run.line.name} stands at ${short(event.head)}`;
+      return `branch ${run.line.name} stands at ${short(event.head)}`;
     case "lineMoved":
       return lineMoved(event, run);
     case "pushed":
@@ -75,6 +73,8 @@ function wordsOf(event: Event, run: Run): string | null {
       return `failed: ${event.because}`;
     case "resumed":
       return `the run was taken up again: ${headline(run).doing}`;
+    case "called":
+    case "tested":
     case "reserved":
     case "published":
       return null;
@@ -115,19 +115,6 @@ function faltered({ key, because }: EventOf<"faltered">, run: Run): string {
   return `${key} failed${times} and is tried again: ${because}`;
 }
 
-/** Which answer was checked: votes are known only after it, and none of it was pushed yet. */
-function verified(event: EventOf<"verified">, run: Run): string {
-  const { unit, verdict, because, step } = event;
-  const phase = at(run.units, unit)?.phase;
-  const words = `${verdict}: ${because}`;
-  if (event.class === null) return `${idOf(run, unit)} as a whole ${words}`;
-  const candidates = phase?.kind === "voting" ? phase.election.candidates : [];
-  const n = candidates.findIndex((c) => c.class === event.class);
-  const which = n < 0 ? "the elected answer" : `answer ${n + 1} of ${candidates.length}`;
-  const where = step === undefined ? "" : ` step ${step + 1}`;
-  return `${idOf(run, unit)}${where}: ${which} ${words}`;
-}
-
 function merged({ unit, commit }: EventOf<"merged">, run: Run): string {
   const progress = `${run.merged} of ${run.plan.units.length}`;
   return `${idOf(run, unit)} merged as ${short(commit)} (${progress})`;
@@ -135,62 +122,10 @@ function merged({ unit, commit }: EventOf<"merged">, run: Run): string {
 
 const lineMoved = ({ head }: EventOf<"lineMoved">, { line }: Run): string =>
   head === null
-    ? `line ${line.name} is gone`
-    : `line ${line.name} was moved to ${short(head)} by somebody else`;
+    ? `branch ${line.name} is gone`
+    : `branch ${line.name} was moved to ${short(head)} by somebody else`;
 
 const idOf = (run: Run, i: number): string => run.plan.units[i]?.id ?? `unit ${i}`;
-
-function sampled(event: EventOf<"sampled">, run: Run): string | null {
-  if (event.votes.length === 0) return null;
-  return event.poll.kind === "step" ? step(event, event.poll, run) : choice(event, run);
-}
-
-function choice(event: EventOf<"sampled">, run: Run): string | null {
-  if (event.poll.kind === "step") return null;
-  const spoils = spoiledWords(event.votes);
-  if (event.poll.kind === "locate") return places(event.poll.of, run, spoils);
-  const { of, unit } = event.poll;
-  const { phase } = run;
-  if (unit !== undefined) return anew(unit, run, spoils);
-  if (phase.kind === "choosing" && phase.of === of) {
-    const { part, proposals, election } = phase.choice;
-    const so =
-      part === "propose"
-        ? `${many(election.tally.valid, "proposal")} of ${run.started.config.vote.proposals}`
-        : `ballots on ${many(proposals.length, "proposal")}: ${leading(election)}`;
-    return `${of}: ${so}${spoils}`;
-  }
-  if (phase.kind === "stuck") return `${of}: ${phase.cause}${spoils}`;
-  if (of === "requirements") {
-    return `requirements elected: ${run.requirements.map((r) => r.id).join(", ")}${spoils}`;
-  }
-  const dag = run.plan.units.map((u) =>
-    u.needs.length > 0 ? `${u.id} ← ${u.needs.join("+")}` : u.id,
-  );
-  return `plan elected, ${many(dag.length, "unit")}: ${dag.join(", ")}${spoils}`;
-}
-
-/** The new plan of one unit on which agents did not agree. */
-function anew(
-  { index: unit, attempt }: { readonly index: number; readonly attempt: number },
-  run: Run,
-  spoils: string,
-): string {
-  const state = at(run.units, unit);
-  const phase = state?.phase;
-  const id = idOf(run, unit);
-  if (phase?.kind !== "stuck" && phase?.kind !== "replanning" && state?.attempt === attempt) {
-    return `${id}: it is not split, and goes on as it was agreed on${spoils}`;
-  }
-  if (phase?.kind === "stuck") return `${id}: no new plan (${phase.cause})${spoils}`;
-  if (phase?.kind !== "replanning") return `${id}: a new plan was elected${spoils}`;
-  const { part, proposals, election } = phase.choice;
-  const so =
-    part === "propose"
-      ? many(election.tally.valid, "proposal")
-      : `ballots on ${many(proposals.length, "proposal")}: ${leading(election)}`;
-  return `${id} is planned anew: ${so}${spoils}`;
-}
 
 function measured(event: EventOf<"measured" | "lineMeasured">, run: Run): string {
   const list = event.found.map(({ requirement, value, because }) => {
@@ -200,67 +135,6 @@ function measured(event: EventOf<"measured" | "lineMeasured">, run: Run): string
   const where =
     event.kind === "measured" ? idOf(run, event.unit) : `the finished line at ${short(event.head)}`;
   return `${where} measured: ${list.join(", ") || "nothing"}`;
-}
-
-function probed({ unit, passedBy, failedBy }: EventOf<"probed">, run: Run): string {
-  const told = `${passedBy.length} pass, ${failedBy.length} fail`;
-  return `${idOf(run, unit)} test between the competing answers: ${told}`;
-}
-
-function surveyed({ of, options, unread = 0 }: EventOf<"surveyed">): string {
-  const put =
-    options.length === 0
-      ? `${of}: no vote is needed, the plan is shown all of them`
-      : `${of}: ${options.length} are put to a vote`;
-  return unread === 0 ? put : `${put}; ${unread} files are too much to read, known by name only`;
-}
-
-function places(of: Locating, run: Run, spoils: string): string {
-  const { phase } = run;
-  if (phase.kind === "locating" && phase.of === of) {
-    return `${of}: ballots ${leading(phase.election)}${spoils}`;
-  }
-  return `${of} that the plan is shown whole: ${run.places[of].join(", ") || "none"}${spoils}`;
-}
-
-function step(
-  event: EventOf<"sampled">,
-  poll: Extract<EventOf<"sampled">["poll"], { readonly kind: "step" }>,
-  run: Run,
-): string | null {
-  const state = at(run.units, poll.unit);
-  if (!state || state.attempt !== poll.attempt) return null;
-  const target = run.plan.units[poll.unit]?.steps[poll.step]?.target;
-  const place = target ? ` ${placeOf(target)}` : "";
-  const where = `${idOf(run, poll.unit)} step ${poll.step + 1}${place}`;
-  const spoils = spoiledWords(event.votes);
-  const { phase } = state;
-  if (phase.kind === "voting" && phase.step === poll.step) {
-    if (phase.runoff !== null) return `${where}: ${runoffWords(phase.runoff)}${spoils}`;
-    return `${where}: votes ${leading(phase.election)}${spoils}`;
-  }
-  const large = phase.kind === "replanning" && phase.instead !== undefined;
-  if (phase.kind === "stuck" || large) return `${where}: ${phase.cause}${spoils}`;
-  const won = winners(state)[poll.step];
-  if (!won) return null;
-  const how = won.runoff ? "elected in a runoff" : "elected";
-  return `${where}: ${how} ${score(won)} after ${many(won.samples, "sample")}${spoils}`;
-}
-
-function runoffWords({ candidates, probes, ballots }: Runoff): string {
-  const between = `no agreement, ${candidates.length} answers compete`;
-  if (ballots.ballots.length > 0) return `${between}: ballots ${leading(ballots)}`;
-  return `${between}: ${many(probes.candidates.length, "test")} drawn to tell them apart`;
-}
-
-/** `; spoiled: truncated (cut at 4000 tokens), format` */
-function spoiledWords(votes: readonly Vote[]): string {
-  const words = votes.flatMap((vote) => {
-    if (!("spoiled" in vote)) return [];
-    const why = vote.detail === undefined ? "" : ` (${flat(vote.detail, 80)})`;
-    return [`${vote.spoiled.join("+")}${why}`];
-  });
-  return words.length === 0 ? "" : `; spoiled: ${words.join(", ")}`;
 }
 
 function looked(event: EventOf<"looked">, run: Run): string {

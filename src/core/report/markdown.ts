@@ -70,12 +70,6 @@ export function neutral(text: string, max = 300): string {
   return line.replace(/^[#>+\-=/:]/, "\\$&").replace(/^(\d{1,9})([.)])/, "$1\\$2");
 }
 
-/** Neutral text with a full stop behind it, where it has no end of its own. */
-export function sentence(text: string, max = 300): string {
-  const line = neutral(text, max);
-  return line === "" || /[.!?…]$/.test(line) ? line : `${line}.`;
-}
-
 /**
  * Text as a block of code whose fence is longer than any inside. Invisible characters are shown by
  * their number, a hidden marker is broken up, and no line starts like a command.

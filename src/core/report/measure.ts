@@ -1,7 +1,8 @@
 // Numbers in words: money, durations, times of day, commits, votes.
 import type { Instant, Sha } from "../kernel.ts";
-import type { Election } from "../run/election.ts";
-import type { UnitState, Won } from "../run/state.ts";
+import type { Won } from "../election/won.ts";
+import type { UnitState } from "../run/state.ts";
+import type { Spend } from "../run/spend.ts";
 
 const dayMs = 86_400_000;
 
@@ -36,20 +37,22 @@ export const short = (commit: Sha): string => commit.slice(0, 12);
 export const score = (won: Pick<Won, "votes" | "runnerUp">): string =>
   `${won.votes}–${won.runnerUp}`;
 
-/** The two largest counts of an election as it stands. */
-export function leading(election: Election): string {
-  const votes = election.tally.counts.map((c) => c.votes).toSorted((a, b) => b - a);
-  return `${votes[0] ?? 0}–${votes[1] ?? 0}`;
-}
-
 /** `1 unit`, `3 units`. */
 export const many = (n: number, noun: string): string => `${n} ${noun}${n === 1 ? "" : "s"}`;
 
 /** The text with a capital letter first; for our own words only, never for a name in code. */
 export const capital = (text: string): string => text.slice(0, 1).toUpperCase() + text.slice(1);
 
-/** The winners of a unit's steps so far, in step order. */
-export function winners(state: UnitState | undefined): readonly Won[] {
+/** The winner of a unit; null before its election ends, and where a child run did the work. */
+export function winnerOf(state: UnitState | undefined): Won | null {
   const phase = state?.phase;
-  return phase && "won" in phase ? phase.won : [];
+  return phase && "won" in phase ? phase.won : null;
+}
+
+/** `21 model calls · 48,200 input tokens · 6 full test runs`. */
+export function usage({ calls, inputTokens, testRuns, children }: Spend): string {
+  const tokens = `${inputTokens.toLocaleString("en-US")} input tokens`;
+  const own = [many(calls, "model call"), tokens, many(testRuns, "full test run")].join(" · ");
+  if (children.tokens === 0) return own;
+  return `${own}, and ${children.tokens.toLocaleString("en-US")} tokens in child runs`;
 }

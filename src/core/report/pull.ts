@@ -1,18 +1,23 @@
 // Titles and bodies of pull requests: a unit's evidence, and the final one that people review.
 import { assert } from "../kernel.ts";
 import { conditionNames } from "../gate/gate.ts";
-import { placeOf, type Unit } from "../brief/plan.ts";
+import type { Unit } from "../brief/plan.ts";
 import { childIssues } from "../run/children.ts";
 import { verdictOf } from "../run/verdict.ts";
 import type { Run } from "../run/state.ts";
-import { at, items } from "../vector.ts";
-import { meanings } from "./flags.ts";
-import { fenced, fit, folded, neutral, plain, sentence } from "./markdown.ts";
+import { at } from "../vector.ts";
+import { flagMeanings } from "./gate.ts";
+import { fenced, fit, folded, neutral, plain } from "./markdown.ts";
 import { estimateAndActual } from "./estimate.ts";
-import { many, score, short, winners } from "./measure.ts";
+import { many, score, short, usage, winnerOf } from "./measure.ts";
 import { inputsDigest } from "./status.ts";
 import { unitTable } from "./table.ts";
 import { traceTable } from "./trace.ts";
+import { overviewOf } from "./behaviour.ts";
+import { decisionList, requirementLists, unitLines } from "./brief.ts";
+import { changesMarkdown } from "./changes.ts";
+import { code, sentence } from "./prose.ts";
+import { requirementsOf } from "../run/units.ts";
 
 export interface PullWords {
   readonly title: string;
@@ -21,27 +26,41 @@ export interface PullWords {
 
 /**
  * The pull request of one unit, with its evidence; at most 60,000 characters of body. Refers to the
- * issue as `Part of`, never with a closing keyword.
+ * issue as `Part of`; only that of a single unit, which goes to the base branch, closes it.
  * @param i index of a unit of the plan.
  */
 export function unitPull(run: Run, i: number): PullWords {
   const unit = run.plan.units[i];
   assert(unit !== undefined, `unit ${i} is not in the plan`);
-  const parts = [
-    `Part of #${run.started.issue.number}. ${neutral(unit.title, 120)}: ${position(run, unit)}`,
-    `**Why**\n${requirementLines(run, unit.requirements)}`,
+  const { issue, base } = run.started;
+  const requirements = requirementsOf(run, i);
+  const opening = run.single
+    ? `${purpose(run)} This pull request waits for you: Quorum does not merge it into ` +
+      `${code(base.branch, 120)}. Review it, and merge it once \`quorum/gate\` has passed.`
+    : `Part of #${issue.number}. ${neutral(unit.title, 120)}: ${position(run, unit)}`;
+  const brief = [unitLines(unit).join("\n"), ...requirementLists(requirements, 6000)];
+  const details = [
     ...traced(run, unit.requirements),
-    `**What changed**\n${changeLines(unit)}`,
-    `**Votes**\n${voteTable(run, i)}`,
     ...earlier(run, i),
     `**Gate when this was written**\n${conditionLines(run, i)}`,
-    "**How to undo**\nRevert the merge commit of this pull request on the line; " +
-      "units that need it go with it.",
-    folded("The same for machines", record(run, i)),
-    `Run ${run.started.run}. Comment \`/quorum why\` on #${run.started.issue.number} ` +
-      "to see what it waits for.",
+    `**How to undo**\nRevert this pull request${run.single ? "" : ", and the units that need it"}.`,
   ];
-  return { title: `${plain(unit.id, 12)}: ${plain(unit.title, 100)}`, body: parts.join("\n\n") };
+  const parts = [
+    opening,
+    ...changesMarkdown(overviewOf(run, i)),
+    ...flagged(run, i),
+    "### Brief",
+    ...brief,
+    ...decisionList(run),
+    "### How it was checked",
+    [...voteLines(run, i), ...testLines(run, i)].join("\n"),
+    folded("Requirements, gate, how to undo", details.join("\n\n")),
+    folded("The same for machines", record(run, i)),
+    `Run ${run.started.run}. Comment \`/quorum why\` on #${issue.number} to see what it waits for.`,
+  ];
+  const prefix = run.single ? "" : `${plain(unit.id, 12)}: `;
+  const title = `${prefix}${plain(unit.title, 100)}` || `Issue ${issue.number}`;
+  return { title, body: parts.filter((part) => part !== "").join("\n\n") };
 }
 
 /** Where the unit stands in the DAG. */
@@ -65,57 +84,53 @@ function named(run: Run, id: string): string {
   return pull === null ? neutral(id, 12) : `${neutral(id, 12)} (#${pull})`;
 }
 
-function requirementLines(run: Run, ids: readonly string[]): string {
-  const lines = run.requirements
-    .filter((r) => ids.includes(r.id))
-    .map(
-      (r) =>
-        `- **${neutral(r.id, 12)}** ${sentence(r.ears, 400)} ` +
-        `The issue says: “${neutral(r.quote, 200)}”`,
-    );
-  if (lines.length === 0) return `- ${neutral(ids.join(", ") || "no requirement is named", 200)}`;
-  return fit(lines, 12_000, (left) => `- … and ${many(left, "more requirement")}`).join("\n");
-}
-
 function traced(run: Run, ids: readonly string[]): string[] {
   if (run.requirements.length === 0) return [];
-  return [`**From requirement to result**\n\n${traceTable(run, ids, 8000)}`];
+  return [`**From requirement to result**\n\n${traceTable(run, ids, 4000)}`];
 }
 
-function changeLines(unit: Unit): string {
-  if (unit.part !== undefined) return `- child run: ${sentence(unit.part, 1000)}`;
-  const lines = unit.steps.map(
-    (step) => `- ${step.kind}: ${neutral(placeOf(step.target), 200)}. ${sentence(step.task, 300)}`,
-  );
-  return fit(lines, 12_000, (left) => `- … and ${many(left, "more step")}`).join("\n");
-}
-
-function voteTable(run: Run, i: number): string {
-  const steps = run.plan.units[i]?.steps ?? [];
-  const rows = winners(at(run.units, i)).map((won, n) => {
-    const step = steps[n];
-    const place = step ? neutral(placeOf(step.target), 160) : "";
-    const shown = won.warned.map((flag) => `${neutral(flag, 40)} (only shown)`);
-    const flags = [...won.flags.map((flag) => neutral(flag, 40)), ...shown].join(", ") || "none";
-    const votes = `${won.votes}${won.runoff ? " in a runoff" : ""}`;
-    return `| ${n + 1} | ${place} | ${votes} | ${won.runnerUp} | ${won.samples} | ${flags} |`;
-  });
-  const head = [
-    "| step | place | winner | runner-up | samples | red flags |",
-    "|---|---|---|---|---|---|",
+function flagged(run: Run, i: number): readonly string[] {
+  const { flags = [], warned = [] } = winnerOf(at(run.units, i)) ?? {};
+  const list = (title: string, ids: readonly string[]): readonly string[] => {
+    const lines = ids.map((id) => flagMeanings([id])[0] ?? `- ${code(id, 40)}`);
+    const shown = fit(lines, 1500, (left) => `- … and ${left} more`);
+    return ids.length === 0 ? [] : [[`**${title}**`, ...shown].join("\n")];
+  };
+  return [
+    ...list("Red flags that need your approval", flags),
+    ...list("Red flags that are only shown", warned),
   ];
-  const rest = (left: number): string => `| … | ${many(left, "more step")} | | | | |`;
-  const { rule, spend } = run;
-  const spoiled = Object.entries(spend.spoiled)
-    .slice(0, 20)
-    .map(([flag, times]) => `${neutral(flag, 40)} ×${times}`);
-  const note =
-    `An answer wins with ${rule.unanimous} unanimous votes, ` +
-    `or a lead of ${rule.lead} after dissent. ` +
-    `Spoiled in the whole run so far: ${spoiled.join(", ") || "none"}.`;
-  const raised = winners(at(run.units, i)).flatMap((won) => [...won.flags, ...won.warned]);
-  const told = raised.length === 0 ? [] : [meanings(raised).join("\n")];
-  return [[...head, ...fit(rows, 10_000, rest)].join("\n"), ...told, note].join("\n\n");
+}
+
+function voteLines(run: Run, i: number): readonly string[] {
+  const won = winnerOf(at(run.units, i));
+  if (won === null) return [];
+  const { unanimous, lead } = run.rule;
+  return [
+    `- Elected ${score(won)} from ${many(won.samples, "solution")} ` +
+      `(${many(won.versions, "distinct version")}). Versions that behave alike vote together; ` +
+      `winning takes ${unanimous} unanimous votes, or a lead of ${lead} after dissent.`,
+    ...(won.repaired
+      ? ["- The best version was fixed once after review, then checked again."]
+      : []),
+  ];
+}
+
+function testLines(run: Run, i: number): readonly string[] {
+  const phase = at(run.units, i)?.phase;
+  if (phase?.kind !== "elected" || phase.verifiedOnto === null) return [];
+  const { tests = 0, own = [], runs = 1 } = phase.proof ?? {};
+  const passed = tests > 0 ? `${many(tests, "named test")} passed` : "passed";
+  const steady =
+    own.length > 0 ? `, its ${many(own.length, "new one")} in ${many(runs, "run")}` : "";
+  return [
+    `- Sandbox: ${passed}${steady}, on the tree built onto ${short(phase.verifiedOnto)}.`,
+    ...fit(
+      own.map((name) => `  - ${code(name, 120)}`),
+      800,
+      (left) => `  - … and ${left} more`,
+    ),
+  ];
 }
 
 /** Why earlier attempts came to nothing, such as a test that was elected and found wrong. */
@@ -125,19 +140,10 @@ function earlier(run: Run, i: number): string[] {
 }
 
 function conditionLines(run: Run, i: number): string {
-  const phase = at(run.units, i)?.phase;
   const lines = verdictOf(run, i).conditions.map((c) => {
     const detail = c.detail === "" ? "" : ` (${neutral(c.detail, 300)})`;
     return `- ${conditionNames[c.kind]}: ${c.state}${detail}`;
   });
-  if (phase?.kind === "elected" && phase.verifiedOnto !== null) {
-    const { tests = 0, own = [], runs = 1 } = phase.proof ?? {};
-    const passed = tests > 0 ? `${many(tests, "named test")} passed` : "passed";
-    const steady = own.length > 0 && runs > 1 ? `, its ${own.length} new ones in ${runs} runs` : "";
-    lines.push(
-      `- sandbox: ${passed}${steady}, on the tree built onto ${short(phase.verifiedOnto)}`,
-    );
-  }
   lines.push("- the check `quorum/gate` on this pull request says how it stands now");
   return lines.join("\n");
 }
@@ -146,6 +152,7 @@ function conditionLines(run: Run, i: number): string {
 function record(run: Run, i: number): string {
   const unit = run.plan.units[i];
   const state = at(run.units, i);
+  const won = winnerOf(state);
   const value = {
     run: run.started.run,
     unit: unit?.id,
@@ -153,15 +160,15 @@ function record(run: Run, i: number): string {
     requirements: unit?.requirements.slice(0, 50),
     needs: unit?.needs.slice(0, 50),
     margins: { unanimous: run.rule.unanimous, lead: run.rule.lead },
-    steps: winners(state)
-      .slice(0, 60)
-      .map(({ class: key, votes, runnerUp, samples, flags }) => ({
-        class: key.slice(0, 80),
-        votes,
-        runnerUp,
-        samples,
-        flags: flags.slice(0, 10),
-      })),
+    winner: won && {
+      key: won.key.slice(0, 80),
+      votes: won.votes,
+      runnerUp: won.runnerUp,
+      samples: won.samples,
+      changed: won.changed.length,
+      unchanged: won.unchanged,
+      flags: won.flags.slice(0, 10),
+    },
     inputs: inputsDigest(run),
   };
   const json = JSON.stringify(value, null, 1).replace(
@@ -172,13 +179,11 @@ function record(run: Run, i: number): string {
 }
 
 /**
- * The pull request that brings the line to the base branch: `Fixes` stands only here, and not in
+ * The pull request that brings the line to the base branch: `Fixes` stands here, and not in
  * the early draft that carries CI for the line.
  */
 export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false): PullWords {
   const { issue, base, parent } = run.started;
-  const states = items(run.units);
-  const margins = states.flatMap((s) => winners(s)).map(score);
   const estimated = draft ? [] : [estimateAndActual(run)].filter((line) => line !== null);
   const opening = draft
     ? `Part of #${issue.number}. A draft that lets CI run on the line while units are merged; ` +
@@ -188,18 +193,18 @@ export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false):
       (parent ? `merged by the gate of #${parent.issue}.` : "yours to review and merge.");
   const parts = [
     opening,
-    `**Why**\n${requirementLines(
-      run,
-      run.requirements.map((r) => r.id),
-    )}`,
+    ...changesMarkdown(draft ? null : overviewOf(run)),
+    "### Brief",
+    ...requirementLists(run.requirements, 10_000),
+    ...decisionList(run),
+    "### How it was checked",
     ...traced(
       run,
       run.requirements.map((r) => r.id),
     ),
-    `**Units**\n\n${unitTable(run, 20_000)}`,
+    `**Units**\n\n${unitTable(run, 14_000)}`,
     ...estimated,
-    `**Votes**\n${many(margins.length, "step")} elected, ${run.spend.samples} samples drawn, ` +
-      `elections without agreement: ${run.spend.noAgreement}.`,
+    `**Votes**\n${usage(run.spend)}; ` + `elections without agreement: ${run.spend.noAgreement}.`,
     "**How to undo**\nRevert the merge commit of this pull request; " +
       "one unit alone can be reverted by its own.",
     folded("The same for machines", finalRecord(run)),

@@ -2,8 +2,9 @@
 import { items } from "../vector.ts";
 import type { Run, UnitState } from "../run/state.ts";
 import { fit, neutral } from "./markdown.ts";
-import { many } from "./measure.ts";
-import { stage, votes } from "./waits.ts";
+import { many, score, winnerOf } from "./measure.ts";
+import { stage } from "./waits.ts";
+import { demandsCi } from "../run/verdict.ts";
 
 const graphUnitsMax = 80;
 const graphEdgesMax = 200;
@@ -13,6 +14,7 @@ export function unitTable(run: Run, charsMax: number): string {
   const states = items(run.units);
   const rows = run.plan.units.map((unit, i) => {
     const state = states[i];
+    const won = winnerOf(state);
     const needs = unit.needs.slice(0, 8).map((id) => neutral(id, 12));
     const more = unit.needs.length > 8 ? ` +${unit.needs.length - 8}` : "";
     const pull = state?.pull ? `#${state.pull}` : "";
@@ -21,7 +23,7 @@ export function unitTable(run: Run, charsMax: number): string {
       neutral(unit.title, 80),
       needs.join(", ") + more,
       stage(run, i),
-      votes(state),
+      won ? score(won) : "",
       evidence(run, state),
       pull,
     ];
@@ -38,9 +40,9 @@ export function unitTable(run: Run, charsMax: number): string {
 /** What CI, or the sandbox where CI does not gate units, said about the unit's head. */
 function evidence(run: Run, state: UnitState | undefined): string {
   const phase = state?.phase;
-  if (phase?.kind === "merged") return run.started.ciRoute === "units" ? "green" : "sandbox";
+  if (phase?.kind === "merged") return demandsCi(run) ? "green" : "sandbox";
   if (phase?.kind !== "elected") return "";
-  if (run.started.ciRoute !== "units") return phase.verifiedOnto === null ? "" : "sandbox";
+  if (!demandsCi(run)) return phase.verifiedOnto === null ? "" : "sandbox";
   return phase.look?.ci ?? "";
 }
 
@@ -62,7 +64,7 @@ export function unitGraph(run: Run): string {
   const states = items(run.units);
   const look = (i: number): string => {
     const kind = states[i]?.phase.kind ?? "waiting";
-    return kind === "child" ? "voting" : kind;
+    return kind === "child" || kind === "briefing" ? "voting" : kind;
   };
   const nodeOf = new Map(units.map((unit, i) => [unit.id, `n${i}`]));
   const nodes = units.map((unit, i) => {

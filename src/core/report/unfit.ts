@@ -38,25 +38,25 @@ function objection(run: Run, order: Order): string | null {
     case "retried":
       return isHeld(run)
         ? null
-        : "is neither stuck nor stopped. `/quorum status` says what it is doing.";
+        : "is neither blocked nor stopped. `/quorum status` says what it is doing.";
     default:
       return unreachable(order);
   }
 }
 
-/** Why no plan waits for a person; null when one does. */
+/** Why no brief waits for a person; null when one does. */
 function unasked({ phase }: Run): string | null {
   switch (phase.kind) {
     case "approval":
       return null;
-    case "choosing":
-      return "has no plan yet. The status comment shows it as soon as the agents agree on one.";
+    case "briefing":
+      return "has no brief yet. The status comment shows it as soon as the agents agree on one.";
     case "stuck":
-      return "is stuck, and no plan waits for approval. `/quorum why` says what holds it up.";
+      return "is blocked, and no brief waits for approval. `/quorum why` says what holds it up.";
     case "stopped":
       return "is stopped. `/quorum retry` takes it up again.";
     default:
-      return "works on its plan already. `/quorum stop` stops it.";
+      return "works on its brief already. `/quorum stop` stops it.";
   }
 }
 

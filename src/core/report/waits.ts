@@ -1,15 +1,15 @@
 // What one unit waits for, read from the state and from what next() would do; raw words, one line.
 import { unreachable } from "../kernel.ts";
-import { isChild, placeOf } from "../brief/plan.ts";
+import { isChild } from "../brief/plan.ts";
 import { conditionNames, needsPerson, type Condition } from "../gate/gate.ts";
 import { dueIn, turnOf } from "../run/next.ts";
-import { unchecked, wanted } from "../run/election.ts";
-import { unrun, type Runoff } from "../run/runoff.ts";
 import type { Run, UnitPhase, UnitState } from "../run/state.ts";
-import { checksClasses } from "../run/units.ts";
 import { verdictOf } from "../run/verdict.ts";
 import { at } from "../vector.ts";
-import { leading, many, score, short } from "./measure.ts";
+import { many, short } from "./measure.ts";
+import { questionOf } from "../run/decision.ts";
+import { chooseAsk } from "./blocked.ts";
+import { briefPending, unitPending } from "./progress.ts";
 
 export interface Wait {
   readonly on: "units" | "agents" | "sandbox" | "GitHub" | "CI" | "person" | "nothing";
@@ -20,10 +20,10 @@ export interface Wait {
 }
 
 const stuckAsk = "Deal with the cause, then comment `/quorum retry`.";
-/** A run works from the issue as it was: which side is right can only be said to a new one. */
-const rightAsk =
-  "Say in the issue which side is right, then comment `/quorum stop` and `/quorum run`; " +
-  "`/quorum retry` only votes again.";
+/** A run works from the issue as it was: an edited issue reaches only a new run. */
+const draftAsk =
+  "Finish its best draft yourself, comment `/quorum retry` for new answers, or clarify the issue " +
+  "and comment `/quorum stop`, then `/quorum run`.";
 
 type Phase<K extends UnitPhase["kind"]> = Extract<UnitPhase, { readonly kind: K }>;
 
@@ -41,21 +41,22 @@ export function unitWait(run: Run, i: number): Wait {
   switch (phase.kind) {
     case "waiting":
       return waitingFor(run, i);
-    case "voting":
-      return voting(run, i, phase);
+    case "voting": {
+      const { on, what } = unitPending(run, i, phase.election);
+      return wait(on, `waits for ${what}`);
+    }
     case "child":
       return childWait(state);
     case "elected":
       return elected(run, i, state, phase);
     case "merged":
       return wait("nothing", `is merged as ${short(phase.commit)}`);
-    case "replanning": {
-      const { part, election } = phase.choice;
-      const votes = part === "choose" ? `, ballots ${leading(election)}` : "";
-      return wait("agents", `is planned anew${votes}, because of: ${phase.cause}`);
+    case "briefing": {
+      const what = briefPending(run, phase.election);
+      return wait("agents", `waits for ${what} for a new brief: ${phase.cause}`);
     }
     case "stuck":
-      return wait("person", `is stuck: ${phase.cause}`, askOf(run, i, state, phase));
+      return wait("person", `is blocked: ${phase.cause}`, askOf(run, i, state, phase));
     default:
       return unreachable(phase);
   }
@@ -63,9 +64,10 @@ export function unitWait(run: Run, i: number): Wait {
 
 function askOf(run: Run, i: number, { child }: UnitState, phase: Phase<"stuck">): string {
   const planned = run.plan.units[i];
-  if (!planned || !isChild(planned)) {
-    return phase.classes.some((c) => c.what !== undefined) ? rightAsk : stuckAsk;
+  if (phase.question) {
+    return questionOf(run)?.unit === i ? chooseAsk(phase.question) : "Its question comes next.";
   }
+  if (!planned || !isChild(planned)) return phase.draft === null ? stuckAsk : draftAsk;
   const ask = stuckAsk.slice(0, -1);
   return child?.spent === false
     ? `${ask}: what its child run made is built again where the line stands.`
@@ -93,32 +95,6 @@ function waitingFor(run: Run, i: number): Wait {
   });
   if (open.length === 0) return wait("GitHub", `waits for the branch ${run.line.name}`);
   return wait("units", `waits for ${open.join(", ")} to be merged`);
-}
-
-function voting(run: Run, i: number, phase: Phase<"voting">): Wait {
-  const steps = run.plan.units[i]?.steps ?? [];
-  const step = steps[phase.step];
-  const { tally } = phase.election;
-  const place = step ? `, ${placeOf(step.target)}` : "";
-  const where = `step ${phase.step + 1} of ${steps.length}${place}`;
-  if (phase.runoff !== null) return inRunoff(where, phase.runoff);
-  const spoiled = tally.spoiled > 0 ? `, ${tally.spoiled} spoiled` : "";
-  const so = `${where}: votes ${leading(phase.election)}${spoiled}`;
-  const short = wanted(phase.election).length;
-  const left = unchecked(phase.election).length;
-  if (short === 0 && checksClasses(run) && left > 0) {
-    return wait("sandbox", `waits for the verification of ${many(left, "answer")} (${so})`);
-  }
-  return wait("agents", `waits for ${many(short, "sample")} (${so})`);
-}
-
-function inRunoff(where: string, runoff: Runoff): Wait {
-  const between = `${many(runoff.candidates.length, "answer")} without agreement (${where})`;
-  const left = unrun(runoff).length;
-  if (left > 0) return wait("sandbox", `waits for ${many(left, "test")} of ${between}`);
-  const { ballots } = runoff;
-  const so = ballots.ballots.length > 0 ? `, ballots ${leading(ballots)}` : "";
-  return wait("agents", `waits for a runoff between ${between}${so}`);
 }
 
 function elected(run: Run, i: number, state: UnitState, phase: Phase<"elected">): Wait {
@@ -152,6 +128,7 @@ function elected(run: Run, i: number, state: UnitState, phase: Phase<"elected">)
   const open = verdict.conditions.find((c) => c.state !== "holds");
   const turn = turnOf(run);
   const first = turn === null || turn === i ? "" : `, after ${run.plan.units[turn]?.id ?? ""}`;
+  if (!open && run.single) return wait("GitHub", "waits for the check of the gate to be posted");
   if (!open) return wait("units", `waits for its turn to merge${first}`);
   if (phase.push.onto !== run.line.head && open.kind === "current") {
     // What a person accepts is asked of the tree that it is rebuilt into.
@@ -200,10 +177,12 @@ function onCondition(
 export function stage(run: Run, i: number): string {
   const phase = at(run.units, i)?.phase;
   switch (phase?.kind) {
-    case "voting": {
-      const steps = run.plan.units[i]?.steps.length ?? 0;
-      return `voting ${phase.step + 1}/${steps}`;
-    }
+    case "stuck":
+      return phase.question ? "has a question" : "blocked";
+    case "briefing":
+      return "new brief";
+    case "merged":
+      return run.single && phase.commit === phase.head ? "ready to merge" : "merged";
     case "child": {
       const child = at(run.units, i)?.child ?? null;
       if (child === null) return "child run";
@@ -216,15 +195,4 @@ export function stage(run: Run, i: number): string {
     default:
       return phase?.kind ?? "";
   }
-}
-
-/** `3–0 · 4–1`, a score for each step, `…` behind the one under way; the closest when many. */
-export function votes(state: UnitState | undefined): string {
-  const phase = state?.phase;
-  if (!phase || !("won" in phase)) return "";
-  const scores = phase.won.map(score);
-  if (phase.kind === "voting") scores.push(`${leading(phase.election)}…`);
-  if (scores.length <= 4) return scores.join(" · ");
-  const closest = phase.won.toSorted((a, b) => a.votes - a.runnerUp - (b.votes - b.runnerUp))[0];
-  return `${scores.length} steps${closest ? `, closest ${score(closest)}` : ""}`;
 }

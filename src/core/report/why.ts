@@ -4,13 +4,13 @@ import type { Action } from "../run/action.ts";
 import { dueIn, type Place } from "../run/next.ts";
 import type { Run } from "../run/state.ts";
 import { at } from "../vector.ts";
-import { competing } from "./competing.ts";
-import { contenders } from "./contenders.ts";
 import { asks, headline, statusLine } from "./headline.ts";
 import { flagLine } from "./flags.ts";
-import { fenced, fit, neutral, sentence } from "./markdown.ts";
+import { fenced, fit, neutral } from "./markdown.ts";
 import { capital, many, utc } from "./measure.ts";
 import { stage, unitWait } from "./waits.ts";
+import { draftFolds, questionMarkdown } from "./blocked.ts";
+import { prose, sentence } from "./prose.ts";
 
 /**
  * Explains a run to people, in markdown of at most 50,000 characters: the cause, the evidence and
@@ -21,10 +21,10 @@ export function explain(run: Run, now: Instant): string {
   const parts = [`**Quorum:** ${statusLine(run)}`, sentence(capital(doing), 1200)];
   const held = holds(run, "run", now);
   if (held.length > 0) parts.push(held.join("\n"));
-  parts.push(...evidenceOf(run), ...contenders(run, 1500));
+  parts.push(...evidenceOf(run), ...questionMarkdown(run));
   const units = run.active.map((i) => unitParagraph(run, i, now));
   const rest = (left: number): string => `- … and ${many(left, "more unit")} under way.`;
-  parts.push(...fit(units, 30_000, rest));
+  parts.push(...fit(units, 18_000, rest), ...draftFolds(run, 12_000));
   const waiting = run.plan.units.length - run.merged - run.active.length;
   if (waiting > 0) parts.push(`Waiting for others to be merged: ${many(waiting, "unit")}.`);
   const judged = flagLine(run);
@@ -60,15 +60,12 @@ function unitParagraph(run: Run, i: number, now: Instant): string {
     ? { words: `stands still with the run (${stage(run, i)})`, ask: null }
     : unitWait(run, i);
   const id = neutral(run.plan.units[i]?.id ?? "", 12);
-  const lines = [`- **${id}** ${neutral(words, 900)}`];
+  const lines = [`- **${id}** ${prose(words, 900)}`];
   if (state && state.attempt > 1) lines.push(`  Attempt ${state.attempt}.`);
   lines.push(...holds(run, i, now).map((line) => `  ${line}`));
-  if (state?.phase.kind === "stuck") {
-    const blocks = competing(state.phase.classes, 1500);
-    lines.push(...blocks.map((block) => block.replace(/^/gm, "  ")));
-  }
   const last = state?.evidence.at(-1);
-  if (last !== undefined) lines.push(`  The attempt before failed: ${sentence(last, 700)}`);
+  if (last !== undefined && !words.includes(last))
+    lines.push(`  The attempt before failed: ${sentence(last, 700)}`);
   if (ask !== null) lines.push(`  **Next:** ${ask}`);
   return lines.join("\n");
 }
@@ -99,16 +96,14 @@ function doing(action: Action): string {
   switch (action.kind) {
     case "sample":
       return "Asking the model";
-    case "survey":
-      return "Looking through the repository";
     case "verify":
       return "Verification in the sandbox";
     case "measure":
       return "Measuring in the sandbox";
     case "measureLine":
       return "Measuring the finished line in the sandbox";
-    case "probe":
-      return "Running a test on the competing answers";
+    case "observe":
+      return "Running scripts and tests in the sandbox";
     case "rehearse":
       return "Running the tests on the base";
     case "openLine":

@@ -1,0 +1,121 @@
+// What a change means for callers: which rows a person sees first, on GitHub and in a terminal.
+import { around } from "../clip.ts";
+import type { Behaviour, ChangedRow, Won } from "../election/won.ts";
+import type { Run } from "../run/state.ts";
+import { items } from "../vector.ts";
+import { many, winnerOf } from "./measure.ts";
+
+const tellingMax = 6;
+
+export interface Overview extends Omit<Behaviour, "changed"> {
+  /** Refused, then doubted. Always shown. */
+  readonly disputed: readonly ChangedRow[];
+  readonly asked: readonly ChangedRow[];
+  readonly also: readonly ChangedRow[];
+  /** Accepted rows that are not among the telling ones. */
+  readonly rest: readonly ChangedRow[];
+  /** Sentences of our own on what was run and what was not. */
+  readonly notes: readonly string[];
+}
+
+/** The overview of unit `i`, or of all elected units; null where none has a winner of its own. */
+export function overviewOf(run: Run, i?: number): Overview | null {
+  const units = items(run.units)
+    .map((state, j) => ({ state, id: run.plan.units[j]?.id ?? "", won: winnerOf(state) }))
+    .filter((_, j) => i === undefined || j === i);
+  const winners = units.flatMap(({ won }) => won ?? []);
+  if (winners.length === 0) return null;
+  const rows = combined(winners);
+  const of = (kind: ChangedRow["kind"]) => rows.filter((row) => row.kind === kind);
+  const also = varied(of("also"), Math.max(tellingMax / 2, tellingMax - of("asked").length));
+  const asked = varied(of("asked"), tellingMax - also.length);
+  const unchanged = winners.reduce((sum, won) => sum + won.unchanged, 0);
+  const read = units.filter(({ won }) => won?.read);
+  const absent = units.filter(({ state, won }) => !won && state.phase.kind === "merged");
+  const which = read.length < units.length ? `The change of ${names(read)}` : "This change";
+  return {
+    disputed: [...of("refused"), ...of("doubted")],
+    asked,
+    also,
+    rest: [...of("also"), ...of("asked")].filter((r) => !asked.includes(r) && !also.includes(r)),
+    unchanged,
+    caught: [...new Set(winners.flatMap((won) => won.caught))],
+    objections: [...new Set(winners.flatMap((won) => won.objections))],
+    notes: [
+      ...unchangedNote(unchanged, rows.length),
+      ...(read.length > 0 ? [`${which} was read, not run: no test or call shows its effect.`] : []),
+      ...(absent.length > 0
+        ? [`Not included: ${names(absent)} (see the pull request of each).`]
+        : []),
+    ],
+  };
+}
+
+const names = (units: readonly { readonly id: string }[]): string =>
+  units.length > 12 ? many(units.length, "unit") : units.map(({ id }) => id).join(", ");
+
+function unchangedNote(unchanged: number, changed: number): readonly string[] {
+  if (unchanged === 0) return changed > 0 ? [] : ["No calls were compared with today's code."];
+  const calls = many(unchanged, changed > 0 ? "other call" : "call");
+  return [
+    `${calls} that ${unchanged === 1 ? "was tried gives" : "were tried give"} the same as today.`,
+  ];
+}
+
+/** Rows of all units, each once. An accepted row that another unit changes again is one row. */
+function combined(winners: readonly Won[]): readonly ChangedRow[] {
+  const rows = new Map<string, ChangedRow[]>();
+  for (const { changed } of winners) {
+    for (const row of changed) {
+      const known = (rows.get(row.input) ?? []).filter(
+        (one) => one.today !== row.today || one.after !== row.after || one.kind !== row.kind,
+      );
+      const before = known.find(
+        (one) => one.after === row.today && isAccepted(one) && !changed.includes(one),
+      );
+      const joined = before ? { ...row, today: before.today } : row;
+      rows.set(row.input, [...known.filter((one) => one !== before), joined]);
+    }
+  }
+  return [...rows.values()].flat().filter((row) => row.today !== row.after || !isAccepted(row));
+}
+
+const isAccepted = ({ kind }: ChangedRow): boolean => kind === "asked" || kind === "also";
+
+/** Up to `max` rows in their order: one of each function and shape of result before a second. */
+function varied(rows: readonly ChangedRow[], max: number): readonly ChangedRow[] {
+  const shape = (text: string): string =>
+    text
+      .slice(0, 200)
+      .replace(/"[^"]*"?|'[^']*'?/gu, '"')
+      .replace(/[\d.]+/gu, "0")
+      .slice(0, 20);
+  const alternating = (groups: readonly (readonly ChangedRow[])[]): readonly ChangedRow[] =>
+    Array.from({ length: max }, (_, n) => groups.flatMap((group) => group[n] ?? [])).flat();
+  const byFunction = Map.groupBy(rows, ({ input }) => /^[\w$.: ]+\(/u.exec(input)?.[0]);
+  const ordered = [...byFunction.values()].map((group) =>
+    alternating([...Map.groupBy(group, (r) => `${shape(r.today)}→${shape(r.after)}`).values()]),
+  );
+  const chosen = new Set(alternating(ordered).slice(0, max));
+  return rows.filter((row) => chosen.has(row));
+}
+
+/** Call, today and after, each in about `width` characters that show where the results differ. */
+export const cellsOf = ({ input, today, after }: ChangedRow, width: number): readonly string[] => [
+  around(input, [], width * 2),
+  around(today, [after], width),
+  around(after, [today], width),
+];
+
+/** The ballots' objection to a disputed row; holds a model's words. */
+export const objectionTo = ({ kind, why }: ChangedRow): string =>
+  `${kind === "refused" ? "Refused by most reviewers" : "Doubted by a reviewer"}${why && `: ${why}`}`;
+
+/** Headings that GitHub and the terminal share. */
+export const headings = {
+  all: "What changes for callers",
+  disputed: "Check these first",
+  asked: "As the issue asks",
+  also: "Also changes (not asked for, judged acceptable)",
+  caught: "Caught in other versions, and avoided in this one",
+} as const;

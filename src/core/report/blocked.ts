@@ -1,0 +1,55 @@
+// What a person needs to unblock a run: the question that decides, and the best drafts.
+import { letterOf, type Question } from "../brief/brief.ts";
+import { questionOf } from "../run/decision.ts";
+import type { Run } from "../run/state.ts";
+import { at } from "../vector.ts";
+import { fenced, fit, flat, folded, neutral } from "./markdown.ts";
+import { code, exact, prose } from "./prose.ts";
+
+/** How a question is answered on GitHub. */
+export const chooseAsk = ({ options }: Question): string =>
+  options.length === 0
+    ? "Comment `/quorum choose` followed by your answer."
+    : "Comment `/quorum choose` followed by a letter, as in `/quorum choose A`, or by your own words.";
+
+/** The open question with its options as a block of Markdown; none where there is no question. */
+export function questionMarkdown(run: Run): readonly string[] {
+  const asked = questionOf(run);
+  if (asked === null) return [];
+  const { text, options } = asked.question;
+  const id = asked.unit === null || run.single ? undefined : run.plan.units[asked.unit]?.id;
+  const lines = options.map((one, i) => `- **${letterOf(i)}** ${option(one)}`);
+  const head = `**Question${id ? ` about ${neutral(id, 12)}` : ""}:** ${prose(text, 800)}`;
+  return [[head, ...fit(lines, 3000, (left) => `- … and ${left} more`)].join("\n")];
+}
+
+/** An option that is a call's result is code: two may differ in white space alone. */
+function option(text: string): string {
+  const votes = / \((?:as today; )?\d+ of \d+ agents\)$/u.exec(text);
+  return votes ? `${code(text.slice(0, votes.index), 300)}${votes[0]}` : prose(text, 400);
+}
+
+/** A question with its options for a terminal. */
+export const questionText = ({ text, options }: Question): string =>
+  [
+    `Question: ${flat(text, 1200)}`,
+    ...options.map((one, i) => `  ${letterOf(i)}  ${exact(one)}`),
+  ].join("\n");
+
+/** The diff of the best answer of each blocked unit that has one. */
+export const draftsOf = (run: Run): readonly { readonly id: string; readonly diff: string }[] =>
+  run.active.flatMap((i) => {
+    const phase = at(run.units, i)?.phase;
+    const id = run.plan.units[i]?.id ?? "";
+    return phase?.kind === "stuck" && phase.draft ? [{ id, diff: phase.draft }] : [];
+  });
+
+/** The drafts as folded blocks of about `charsMax` characters in all. */
+export function draftFolds(run: Run, charsMax: number): readonly string[] {
+  const drafts = draftsOf(run);
+  const share = Math.floor((charsMax * 0.9) / Math.min(drafts.length, 3));
+  const folds = drafts.map(({ id, diff }) =>
+    folded(`Best draft of ${neutral(id, 12)} (not elected)`, fenced(diff.trimEnd(), share, "diff")),
+  );
+  return fit(folds, charsMax, (left) => `Drafts that do not fit here: ${left}.`);
+}

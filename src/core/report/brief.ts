@@ -1,0 +1,84 @@
+// The brief as people read it: what must change, what must stay, and the units that do it.
+import { isChild, pathsOf, type Unit } from "../brief/plan.ts";
+import { measureLine, type Requirement } from "../brief/requirement.ts";
+import { around } from "../clip.ts";
+import type { Run } from "../run/state.ts";
+import { fit, neutral } from "./markdown.ts";
+import { many } from "./measure.ts";
+import { code, prose, sentence } from "./prose.ts";
+
+/** The whole brief, in about `charsMax` characters at most. */
+export function briefMarkdown(run: Run, charsMax: number): string {
+  const units = run.plan.units.map((unit) => {
+    const needs = unit.needs.length > 0 ? `; after ${unit.needs.join(", ")}` : "";
+    const serves = neutral(unit.requirements.join(", ") + needs, 160);
+    const head = `- **${neutral(unit.id, 12)}** ${prose(unit.title, 120)}${serves && ` (${serves})`}`;
+    return [head, ...unitLines(unit)].join("\n  ");
+  });
+  const rest = (left: number): string => `- … and ${many(left, "more unit")}`;
+  return [
+    ...requirementLists(run.requirements, charsMax / 2),
+    ["**Units**", ...fit(units, charsMax / 2, rest)].join("\n"),
+  ].join("\n\n");
+}
+
+/** Bullets on what a unit builds, where, and which existing tests change with it. */
+export function unitLines(unit: Unit): readonly string[] {
+  const list = (name: string, all: readonly string[]): readonly string[] => {
+    const shown = fit(
+      all.map((one) => code(one, 160)),
+      1000,
+      (left) => `and ${left} more`,
+    );
+    return all.length === 0 ? [] : [`- ${name}: ${shown.join(", ")}`];
+  };
+  return [
+    ...(unit.does === "" ? [] : [`- ${sentence(unit.does, 1000)}`]),
+    ...(isChild(unit) ? ["- A child run splits it further."] : list("Files", pathsOf(unit))),
+    ...list("**Outdated tests** that are rewritten", unit.outdated),
+  ];
+}
+
+/** A list of what must change and one of what must stay, in about `charsMax` characters at most. */
+export function requirementLists(all: readonly Requirement[], charsMax: number): readonly string[] {
+  const list = (title: string, kind: Requirement["kind"], room: number): string => {
+    const lines = all.filter((r) => r.kind === kind).map(requirementItem);
+    const rest = (left: number): string => `- … and ${many(left, "more requirement")}`;
+    return lines.length === 0 ? "" : [`**${title}**`, ...fit(lines, room, rest)].join("\n");
+  };
+  const must = list("Must hold afterwards", "must", charsMax * 0.8);
+  return [must, list("Stays as it is", "stays", charsMax - must.length)].filter(
+    (one) => one !== "",
+  );
+}
+
+function requirementItem(r: Requirement): string {
+  return [
+    `- **${neutral(r.id, 12)}** ${sentence(r.says, 500)}${r.read ? " (Read, not run.)" : ""}`,
+    ...exampleLine(r),
+    ...(r.measure ? [`Measured: ${code(measureLine(r.measure))}`] : []),
+    ...(r.quote === "" ? [] : [`From the issue: “${prose(r.quote, 200)}”`]),
+  ].join("\n  - ");
+}
+
+function exampleLine({ kind, example }: Requirement): readonly string[] {
+  if (example === null) return [];
+  const { call, today, expected } = example;
+  const now = code(around(today, [expected], 120));
+  if (kind === "stays") return [today === "" ? code(call) : `${code(call)}: stays ${now}`];
+  const results = [
+    ...(today === "" ? [] : [`today ${now}`]),
+    ...(expected === "" ? [] : [`afterwards ${code(around(expected, [today], 120))}`]),
+  ].join(" → ");
+  return [`${code(call)}${results && `: ${results}`}`];
+}
+
+/** What people decided in this run, as a block; none where nobody was asked. */
+export function decisionList({ decisions }: Run): readonly string[] {
+  const lines = decisions.map(
+    ({ by, question, answer }) =>
+      `- ${prose(question, 200)} ${neutral(by, 40)} chose: ${sentence(answer, 400)}`,
+  );
+  const shown = fit(lines, 2000, (left) => `- … and ${left} more`);
+  return lines.length === 0 ? [] : [["**Decisions**", ...shown].join("\n")];
+}

@@ -1,0 +1,108 @@
+// What changes for callers, as Markdown for pull requests and as plain text for a terminal.
+import type { ChangedRow } from "../election/won.ts";
+import { cellsOf, headings, objectionTo, type Overview } from "./behaviour.ts";
+import { fit, flat, folded, neutral } from "./markdown.ts";
+import { capital, many } from "./measure.ts";
+import { code, exact, prose, sentence } from "./prose.ts";
+
+const cellWidth = 80;
+const terminalWidth = 100;
+const caughtMax = 3;
+
+/** Blocks of Markdown, at most 25,000 characters in all; none without an overview. */
+export function changesMarkdown(view: Overview | null): readonly string[] {
+  if (view === null) return [];
+  const { disputed, objections, asked, also, rest, caught } = view;
+  const reason = { name: "why", of: (row: ChangedRow) => prose(objectionTo(row), 300) };
+  const origin = {
+    name: "asked for",
+    of: (row: ChangedRow) => (row.kind === "asked" ? "yes" : "no"),
+  };
+  const titled = (title: string, blocks: readonly string[]): readonly string[] =>
+    blocks.length === 0 ? [] : [`**${title}**`, ...blocks];
+  const first = [...table(disputed, 9000, reason), ...bullets(objections, 2500)];
+  return [
+    `### ${headings.all}`,
+    ...titled(`⚠️ ${headings.disputed}`, first),
+    ...(first.length > 0 ? titled(headings.asked, table(asked, 2800)) : table(asked, 2800)),
+    ...titled(headings.also, table(also, 2800)),
+    ...table(rest, 5000, origin).map((body) => folded(restWords(rest), body)),
+    ...view.notes.map((note) => neutral(note)),
+    ...titled(headings.caught, bullets(firstCaught(caught), 1600)),
+  ];
+}
+
+function restWords(rest: readonly ChangedRow[]): string {
+  const unasked = rest.filter(({ kind }) => kind === "also").length;
+  return `${many(rest.length, "more changed call")}${unasked > 0 ? `, ${unasked} not asked for` : ""}`;
+}
+
+const firstCaught = (caught: readonly string[]): readonly string[] =>
+  caught.length <= caughtMax
+    ? caught
+    : [...caught.slice(0, caughtMax), `… and ${caught.length - caughtMax} more`];
+
+function table(
+  rows: readonly ChangedRow[],
+  charsMax: number,
+  extra?: { readonly name: string; readonly of: (row: ChangedRow) => string },
+): readonly string[] {
+  if (rows.length === 0) return [];
+  const line = (cells: readonly string[]): string => `| ${cells.join(" | ")} |`;
+  const names = ["call", "today", "after", ...(extra ? [extra.name] : [])];
+  const lines = rows.map((row) =>
+    line([...cellsOf(row, cellWidth).map((cell) => code(cell)), ...(extra ? [extra.of(row)] : [])]),
+  );
+  const more = (left: number): string => line(names.map((_, i) => (i ? "" : `… and ${left} more`)));
+  return [
+    [line(names), `|${"---|".repeat(names.length)}`, ...fit(lines, charsMax, more)].join("\n"),
+  ];
+}
+
+function bullets(lines: readonly string[], charsMax: number): readonly string[] {
+  const shown = lines.map((line) => `- ${sentence(capital(line), 500)}`);
+  return lines.length === 0 ? [] : [fit(shown, charsMax, (n) => `- … and ${n} more.`).join("\n")];
+}
+
+/** Paragraphs for a terminal; none without an overview. */
+export function changesText(view: Overview | null): readonly string[] {
+  if (view === null) return [];
+  const { disputed, objections, asked, also, rest, caught } = view;
+  const titled = (title: string, lines: readonly string[]): readonly string[] =>
+    lines.length === 0 ? [] : [[`${title}:`, ...lines].join("\n  ")];
+  const list = (lines: readonly string[]) => lines.map((line) => `- ${flat(line, 500)}`);
+  const notes = [...(rest.length > 0 ? [`Not shown: ${restWords(rest)}.`] : []), ...view.notes];
+  return [
+    headings.all,
+    ...titled(headings.disputed, [...columns(disputed), ...list(objections)]),
+    ...titled(headings.asked, columns(asked)),
+    ...titled(headings.also, columns(also)),
+    ...(notes.length > 0 ? [notes.map((note) => flat(note)).join("\n")] : []),
+    ...titled(headings.caught, list(firstCaught(caught))),
+  ];
+}
+
+/** Aligned columns where they fit the terminal; otherwise the results stand below their call. */
+function columns(rows: readonly ChangedRow[]): readonly string[] {
+  if (rows.length === 0) return [];
+  const head = ["call", "today", "after"];
+  const cellsIn = (row: ChangedRow) => cellsOf(row, cellWidth).map((c) => exact(c) || "(empty)");
+  const all = [head, ...rows.map(cellsIn)];
+  const widths = head.map((_, i) => Math.max(...all.map((cells) => cells[i]?.length ?? 0)) + 3);
+  const fits = widths.reduce((sum, width) => sum + width) <= terminalWidth;
+  const lines = (cells: readonly string[]): readonly string[] =>
+    fits
+      ? [
+          cells
+            .map((cell, i) => cell.padEnd(widths[i] ?? 0))
+            .join("")
+            .trimEnd(),
+        ]
+      : cells.map((cell, i) => (i === 0 ? cell : `  ${head[i] ?? ""}  ${cell}`));
+  const reason = (row: ChangedRow): readonly string[] =>
+    row.kind === "refused" || row.kind === "doubted" ? [`  ! ${flat(objectionTo(row), 400)}`] : [];
+  return [
+    ...(fits ? lines(head) : []),
+    ...rows.flatMap((r) => [...lines(cellsIn(r)), ...reason(r)]),
+  ];
+}

@@ -1,0 +1,41 @@
+// What an open election waits for, in a few words.
+import { decideBrief } from "../election/briefing.ts";
+import { decideUnit } from "../election/decide.ts";
+import type { Election, Role } from "../election/election.ts";
+import type { Open } from "../election/task.ts";
+import type { Run } from "../run/state.ts";
+import { frameOf } from "../run/units.ts";
+import { many } from "./measure.ts";
+
+/** What a sample of each role is called. */
+export const sampleNames: Readonly<Record<Role, string>> = {
+  brief: "proposal",
+  approval: "ballot",
+  tests: "test suite",
+  code: "solution",
+  script: "comparison script",
+  review: "review",
+  repair: "fix",
+  amend: "test update",
+};
+
+function pending({ tasks, observing }: Open): string {
+  const samples = [...Map.groupBy(tasks, ({ role }) => role)].map(([role, { length }]) =>
+    many(length, sampleNames[role]),
+  );
+  const runs = observing.length > 0 ? [many(observing.length, "sandbox run")] : [];
+  return [...samples, ...runs].join(" and ");
+}
+
+/** `2 ballots`: what the election of a brief waits for. */
+export function briefPending(run: Run, election: Election): string {
+  const result = decideBrief(election, run.started.config.vote);
+  return result.kind === "open" ? pending(result) : "the count";
+}
+
+/** Who the election of unit `i` waits for, and for what: `3 solutions and 2 test suites`. */
+export function unitPending(run: Run, i: number, election: Election) {
+  const result = decideUnit(election, frameOf(run, i).rules);
+  if (result.kind !== "open") return { on: "agents", what: "the count" } as const;
+  return { on: result.tasks.length > 0 ? "agents" : "sandbox", what: pending(result) } as const;
+}
