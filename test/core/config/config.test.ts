@@ -25,7 +25,7 @@ describe("settings", () => {
   it("keep every standard that the file does not name", () => {
     const read = settings("test: npm test\nvote:\n  lead: 7\nchecks:\n  required: [test]\n");
     expect(read.test).toBe("npm test");
-    expect(read.vote).toEqual({ ...defaultConfig.vote, lead: 7 });
+    expect(read.vote).toEqual({ ...defaultConfig.vote, lead: 7, votesMax: 11, samplesMax: 14 });
     expect(read.checks.required).toEqual([{ name: "test", app: null }]);
     expect(read.limits).toEqual(defaultConfig.limits);
   });
@@ -51,7 +51,7 @@ describe("settings", () => {
   it.each([
     ["a lead below the unanimous margin", "vote: { unanimous: 6, lead: 5 }", /must not be smaller/],
     ["a cap below the lead", "vote: { votesMax: 4 }", /votesMax must be at least/],
-    ["fewer samples than votes", "vote: { samplesMax: 23 }", /samplesMax at least/],
+    ["fewer samples than votes", "vote: { votesMax: 40, samplesMax: 23 }", /samplesMax at least/],
     ["an empty command", "test: ''", /^test: must not be empty$/],
     ["a long command", `test: ${"x".repeat(1001)}`, /^test: must have at most 1000 characters$/],
     ["a command that no process can have", 'test: "npm\\0test"', /^test: holds a control char/],

@@ -8,7 +8,8 @@ import { everything } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { verdictOf } from "../../../src/core/run/verdict.ts";
 import {
-  chosen,
+  briefOf,
+  briefed,
   commit,
   elect,
   fold,
@@ -20,40 +21,34 @@ import {
   plus,
   pulled,
   pushed,
+  requirement,
   sandboxed,
   startedWith,
   unit,
   verified,
 } from "./facts.ts";
 
-const measure = { metric: "p99_ms", op: "<=", value: 200, how: "npm run bench" } as const;
-const accepted = (method: "measure" | "inspection" | "test"): Requirement => ({
-  id: "R1",
-  kind: method === "test" ? "functional" : "performance",
-  ears: "The library shall be there.",
-  quote: "be there",
-  priority: "must",
-  acceptance: [{ id: "R1.A1", method, given: "", when: "", expected: "it is there" }],
-  measure: method === "measure" ? measure : null,
-});
+const measure = { metric: "p99_ms", op: "<=", value: 200 } as const;
+const accepted = (method: "measure" | "inspection" | "test"): Requirement =>
+  requirement("R1", {
+    read: method === "inspection",
+    measure: method === "measure" ? measure : null,
+  });
 const measures = { p99_ms: "node bench.js" };
 const plan = planOf(unit("u1"), unit("u2"));
 
 /** Two units that serve R1, side by side, on an open line. */
-function under(requirement: Requirement, config: Partial<Config> = { measures }): Run {
-  const five = (text: string) =>
-    [0, 1, 2, 3, 4].map((n) => (n === 0 ? { n, class: "a", text } : { n, class: "a" }));
+function under(asked: Requirement, config: Partial<Config> = { measures }): Run {
   return fold(
     startedWith({ sandboxed: true, config: { ...sandboxed.config, ...config } }),
     { kind: "rehearsed", at: 0, because: null, tests: 3 },
-    chosen("propose", "requirements", five(JSON.stringify([requirement]))),
-    chosen("propose", "plan", five(JSON.stringify(plan))),
+    briefed(briefOf(plan, [asked])),
     lineOpened,
   );
 }
 
 const [head, second, third] = [commit("a"), commit("b"), commit("c")];
-const won = (i: number): readonly Event[] => [elect(i), verified(i, "right", "passed")];
+const won = (i: number): readonly Event[] => [...elect(i), verified(i, "passed")];
 const opened = (i: number, at: typeof head, onto: typeof head): readonly Event[] => [
   pushed(i, at, onto),
   pulled(i),
@@ -73,14 +68,14 @@ const keys = (run: Run): string[] =>
     .filter((key) => key !== "publish");
 
 /** u1 is merged; u2 is elected and verified where the line stands now. */
-const last = (requirement: Requirement, config?: Partial<Config>): Run =>
+const last = (asked: Requirement, config?: Partial<Config>): Run =>
   plus(
-    under(requirement, config),
+    under(asked, config),
     ...won(0),
     ...won(1),
     ...opened(0, head, line),
     merged(0, head, second),
-    verified(1, null, "passed", { onto: second }),
+    verified(1, "passed", { onto: second }),
   );
 
 describe("a measure", () => {
@@ -99,8 +94,8 @@ describe("a measure", () => {
       at: 0,
       head: commit("d"),
     });
-    const rebuilt = plus(moved, verified(1, null, "passed", { onto: commit("d") }));
-    expect(keys(moved)).toEqual([`verify/1/1.0/unit/${commit("d")}`]);
+    const rebuilt = plus(moved, verified(1, "passed", { onto: commit("d") }));
+    expect(keys(moved)).toEqual([`verify/1/1/${commit("d")}`]);
     expect(keys(rebuilt)).toEqual([`measure/1/1/${commit("d")}`]);
   });
 
@@ -134,7 +129,7 @@ describe("a measure", () => {
   it("is a person's to see where the settings name no command, or there is no sandbox", () => {
     const unnamed = last(accepted("measure"), { measures: { other: "node bench.js" } });
     expect(measuresOf(unnamed, 1)).toEqual([]);
-    expect(looksFor(unnamed, 1)).toEqual(["R1 p99_ms <= 200, measured by npm run bench"]);
+    expect(looksFor(unnamed, 1)).toEqual(["R1 p99_ms <= 200"]);
     expect(looksFor(last(accepted("measure"), { measures, test: null }), 1)).toHaveLength(1);
     const inherited = { ...accepted("measure"), measure: { ...measure, metric: "toString" } };
     expect(measuresOf(last(inherited), 1)).toEqual([]);
@@ -148,7 +143,7 @@ describe("an inspection", () => {
     expect(looksFor(under(accepted("inspection")), 0)).toEqual([]);
     expect(verdictOf(run, 1)).toMatchObject({
       kind: "waiting",
-      because: expect.stringContaining("R1.A1 (inspection) it is there"),
+      because: expect.stringContaining("R1 (read, not run) R1 holds."),
     });
     expect(keys(run)).toContain(`postGate/1/${third}/action_required`);
     const approved = plus(run, looked(1, third, "green", { approvedBy: ["ann"] }));
@@ -157,13 +152,10 @@ describe("an inspection", () => {
 
   it("does not keep a stale unit from being rebuilt where it will be looked at", () => {
     const moved = plus(run, { kind: "lineMoved", at: 0, head: commit("d") });
-    expect(keys(moved)).toEqual([`verify/1/1.0/unit/${commit("d")}`]);
+    expect(keys(moved)).toEqual([`verify/1/1/${commit("d")}`]);
   });
 
-  it("asks nobody where tests accept, or in a run from before there were measures", () => {
+  it("asks nobody where tests accept", () => {
     expect(looksFor(last(accepted("test")), 1)).toEqual([]);
-    const { started } = run;
-    const { measures: _, ...older } = started.config;
-    expect(looksFor({ ...run, started: { ...started, config: older as Config } }, 1)).toEqual([]);
   });
 });

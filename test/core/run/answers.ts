@@ -20,6 +20,11 @@ export const unit = (id: string, needs: readonly string[] = [], files = 1): Unit
   lines: 1,
 });
 
+export const childPart = (id: string, needs: readonly string[] = []): Unit => ({
+  ...unit(id, needs, 0),
+  child: true,
+});
+
 export const planOf = (...units: readonly Unit[]): Plan => ({ units });
 
 export const requirement = (id: string, more: Partial<Requirement> = {}): Requirement => ({

@@ -1,14 +1,8 @@
 // Any event at any time: what a fold must bear, whether it fits the run or not.
 import * as fc from "fast-check";
-import type {
-  Choosing,
-  Event,
-  EventOf,
-  Locating,
-  Poll,
-  Vote,
-} from "../../../src/core/run/event.ts";
-import { commit, maintainer, planOf, unit } from "./facts.ts";
+import type { Brief } from "../../../src/core/brief/brief.ts";
+import type { Event, EventOf } from "../../../src/core/run/event.ts";
+import { briefOf, briefed, commit, elect, failing, maintainer, planOf, unit } from "./facts.ts";
 
 const at = fc.integer({ min: 0, max: 10_000_000 });
 /** One unit more than any plan here has, and one below. */
@@ -21,49 +15,24 @@ const ci = fc.constantFrom("green", "red", "pending");
 const n = fc.integer({ min: 0, max: 9 });
 const readings = fc.constantFrom([], [{ requirement: "R1", value: 3, because: "" }]);
 
-const texts: Readonly<Record<Choosing, readonly string[]>> = {
-  requirements: [JSON.stringify([]), JSON.stringify([{ id: "R1" }])],
-  plan: [
-    JSON.stringify(planOf(unit("u1"))),
-    JSON.stringify(planOf(unit("u1"), unit("u2", ["u1"], 2), unit("u3", ["u1"]))),
-  ],
-};
+const brief = fc.constantFrom<Brief>(
+  briefOf(planOf(unit("u1"))),
+  briefOf(planOf(unit("u1"), unit("u2", ["u1"], 2), unit("u3", ["u1"]))),
+  { kind: "answer", reply: "Yes." },
+  { kind: "question", question: { text: "Which?", options: ["this", "that"] } },
+);
 
-const spoiledVote = n.map((number): Vote => ({ n: number, spoiled: ["format"], detail: "off" }));
-const wordVote = fc.tuple(n, name).map(([number, word]): Vote => {
-  const flags = word === "c" ? { flags: ["secret"] } : {};
-  return { n: number, class: word, text: word, ...flags };
-});
-const step: fc.Arbitrary<readonly [Poll, readonly Vote[]]> = fc
-  .tuple(place, attempt, fc.integer({ min: 0, max: 2 }), fc.array(fc.oneof(wordVote, spoiledVote)))
-  .map(([u, a, s, list]) => [{ kind: "step", unit: u, attempt: a, step: s }, list]);
-const proposal: fc.Arbitrary<readonly [Poll, readonly Vote[]]> = fc
-  .tuple(fc.constantFrom<Choosing>("requirements", "plan"), fc.array(fc.tuple(n, fc.nat(1))))
-  .map(([of, list]) => {
-    const propose = { kind: "propose", of } as const;
-    return [propose, list.map(([i, k]) => ({ n: i, class: `p${k}`, text: texts[of][k] ?? "" }))];
-  });
-const ballot: fc.Arbitrary<readonly [Poll, readonly Vote[]]> = fc
-  .tuple(fc.constantFrom<Choosing>("requirements", "plan"), fc.array(fc.tuple(n, fc.nat(2))))
-  .map(([of, list]) => {
-    const classes = ["p0", "p1", "none"];
-    return [{ kind: "choose", of }, list.map(([i, k]) => ({ n: i, class: classes[k] ?? "none" }))];
-  });
-
-const location: fc.Arbitrary<readonly [Poll, readonly Vote[]]> = fc
-  .tuple(fc.constantFrom<Locating>("files", "symbols"), fc.array(fc.tuple(n, fc.nat(2))))
-  .map(([of, list]) => {
-    const named = ["none", JSON.stringify(["a.ts"]), JSON.stringify(["a.ts", "b.ts"])];
-    const votes = list.map(([i, k]) => ({ n: i, class: `l${k}`, text: named[k] ?? "none" }));
-    return [{ kind: "locate", of }, votes];
-  });
-
+/** One event of an election. */
 const sampled = fc
-  .tuple(at, fc.oneof({ weight: 3, arbitrary: step }, proposal, ballot, location))
-  .map(([when, [poll, votes]]): Event => {
-    const costs = { microUsd: votes.length, tokens: 1 };
-    return { kind: "sampled", at: when, poll, votes, ...costs };
-  });
+  .tuple(place, attempt, brief, name)
+  .chain(([i, nth, proposed, key]) =>
+    fc.constantFrom(
+      ...elect(i, nth, { key, flags: key === "c" ? ["large"] : [] }),
+      ...failing(i, nth),
+      ...briefed(proposed, { attempt: nth }),
+      ...briefed(proposed, { unit: i, attempt: nth }),
+    ),
+  );
 
 const record = <K extends Event["kind"]>(
   kind: K,
@@ -74,7 +43,13 @@ const record = <K extends Event["kind"]>(
 const read = (value: unknown): Event => value as Event;
 
 const by = fc.constant(maintainer);
-const key = fc.constantFrom("merge/0/x", "push/0/1/x", "publish", "sample/0.1.0/0", "openLine");
+const key = fc.constantFrom(
+  "merge/0/x",
+  "push/0/1/x",
+  "publish",
+  "sample/0/1/code.0/0",
+  "openLine",
+);
 const failed = fc.constant([]);
 const people = fc.subarray(["ann"]);
 const reason = fc.constantFrom("stale", "branch moved", "branch gone", "pull closed");
@@ -133,22 +108,11 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
       at,
       unit: place,
       attempt,
-      step: place,
-      class: fc.option(name),
       onto: head,
       verdict,
       because,
       tests: n,
       own: fc.constantFrom({ names: ["t"], runs: 3 }, undefined),
-      doubt: fc.option(
-        fc.record({
-          kind: fc.constantFrom("unstable", "contradicted"),
-          tests: fc.constant(["t"]),
-          behaviour: name,
-          step: place,
-        }),
-        { nil: undefined },
-      ),
     }),
   },
   record("measured", {
@@ -197,16 +161,9 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
   ),
   record("resumed", { at }),
   record("rehearsed", { at, because: fc.option(because), tests: n }),
-  fc.record<EventOf<"surveyed">>(
-    {
-      kind: fc.constant("surveyed"),
-      at,
-      of: fc.constantFrom("files", "symbols"),
-      options: fc.subarray(["a.ts", "b.ts", "c.ts"]),
-      unread: n,
-    },
-    { requiredKeys: ["kind", "at", "of", "options"] },
-  ),
+  record("tested", { at }),
+  record("called", { at, unit: fc.option(place), microUsd: n, inputTokens: n, outputTokens: n }),
+  record("chosen", { at, by, unit: fc.option(place), key: name, text: name }),
   record("reserved", { at, microUsd: n }),
   record("approved", { at, by }),
   record("rejected", { at, by, because }),

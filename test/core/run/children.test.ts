@@ -1,22 +1,20 @@
-// Child runs in the fold of their parent: what becomes one, when it begins, what it takes.
+// Child runs in the fold of their parent: when one begins, what it takes.
 import { describe, expect, it } from "vitest";
 import { childClosing } from "../../../src/core/report/child.ts";
-import { isChild, type Plan } from "../../../src/core/brief/plan.ts";
 import { keyOf } from "../../../src/core/run/action.ts";
 import type { ChildEvent, ChildView } from "../../../src/core/run/child-event.ts";
 import { childStart } from "../../../src/core/run/child-start.ts";
 import { childRunId } from "../../../src/core/run/children.ts";
 import { childView } from "../../../src/core/report/child-view.ts";
 import { unitWait } from "../../../src/core/report/waits.ts";
-import type { Event, Started } from "../../../src/core/run/event.ts";
+import type { Event } from "../../../src/core/run/event.ts";
 import { asksPeople } from "../../../src/core/run/acceptance.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
-import { grown, mayHaveParts } from "../../../src/core/run/growth.ts";
 import { everything, next } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { vector } from "../../../src/core/vector.ts";
-import { childPart, part } from "../../engine/parted.ts";
 import {
+  childPart,
   commit,
   line,
   looked,
@@ -83,47 +81,6 @@ const underWay = (settings: Settings = {}): Run => {
   return plus(run, begun(run));
 };
 
-describe("what is too large for a plan", () => {
-  const limits = (more: Settings["limits"]): Started => startedWith({ limits: { ...more } });
-  const children = (grew: Plan): readonly string[] =>
-    grew.units.filter(isChild).map(({ id }) => id);
-
-  it("is a part below the deepest level, and what finds no room", () => {
-    const top = planOf(unit("u1"), part("u2"));
-    const inner = planOf(part("u1"), unit("u2", ["u1"]));
-    const within = { plan: top, part: 1, round: 1 };
-    expect(children(grown(limits({ planDepthMax: 1 }), null, top))).toEqual([]);
-    expect(children(grown(limits({ planDepthMax: 0 }), null, top))).toEqual(["u2"]);
-    const deep = grown(limits({ planDepthMax: 1 }), within, inner);
-    expect(deep.units.map(({ id }) => id)).toEqual(["u1", "u2", "u3"]);
-    expect(children(deep)).toEqual(["u2"]);
-    const full = grown(limits({ planDepthMax: 2, unitsMax: 2 }), within, inner);
-    expect(full.units.map(({ id }) => id)).toEqual(["u1", "u2"]);
-    expect(children(full)).toEqual(["u2"]);
-  });
-
-  it("is split as before where a run may have no children, and has no parts at the end", () => {
-    const none = limits({ runDepthMax: 0, planDepthMax: 1 });
-    expect(children(grown(none, null, planOf(part("u1"))))).toEqual([]);
-    expect([mayHaveParts(none, 0), mayHaveParts(none, 1)]).toEqual([true, false]);
-    const { runDepthMax: _, ...early } = none.config.limits;
-    // A journal from before there were child runs does not hold the limit.
-    const old = { ...none, config: JSON.parse(JSON.stringify({ ...none.config, limits: early })) };
-    expect(mayHaveParts(old, 1)).toBe(false);
-  });
-
-  it("ends at the limit of depth, so that no run has children without end", () => {
-    const run = underWay({ limits: { runDepthMax: 2, planDepthMax: 0 } });
-    const text = { number: issue, title: "", body: "" };
-    const child = childStart(run, 1, text, 0);
-    expect(child.parent?.depth).toBe(1);
-    expect(mayHaveParts(child, 0)).toBe(true);
-    const { parent } = child;
-    if (!parent) throw new Error("a child has a parent");
-    expect(mayHaveParts({ ...child, parent: { ...parent, depth: 2 } }, 0)).toBe(false);
-  });
-});
-
 describe("a child run", () => {
   it("gets its issue once what it needs is merged, then begins, then is looked at", () => {
     expect(keys(opened(plan))).toEqual([]);
@@ -150,7 +107,7 @@ describe("a child run", () => {
       parent: { run: run.started.run, issue: 7, unit: "u2", taken: ["u3/s1.txt"] },
     });
     expect(child.seed).not.toBe(run.started.seed);
-    expect(child.plan).toBeUndefined();
+    expect(child.parent?.depth).toBe(1);
     expect(
       childStart({ ...run, started: { ...run.started, ciRoute: "line" } }, 1, text, 7),
     ).toMatchObject({ ciRoute: "none" });
@@ -185,7 +142,7 @@ describe("a child run", () => {
   });
 
   it("has a touched line where a head is none of its own merges", () => {
-    const child = plus(opened(planOf(unit("u1"))), ...readyUnit(0, a));
+    const child = plus(opened(plan), ...readyUnit(0, a));
     const moved = plus(child, { kind: "lineMoved", at: 0, head: b });
     expect(childView(moved).touched).toBe(true);
     // It was the unit's merge, whose answer was lost: seen first, adopted then.

@@ -7,12 +7,13 @@ import { dueIn, everything, type Place } from "../../../src/core/run/next.ts";
 import type { Due } from "../../../src/core/run/action.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { asks } from "../../../src/core/report/headline.ts";
-import { childPart } from "../../engine/parted.ts";
 import { anyEvent } from "./anything.ts";
 import {
-  chosen,
+  briefed,
+  childPart,
   commit,
   elect,
+  failing,
   fold,
   line,
   lineOpened,
@@ -24,27 +25,27 @@ import {
   plus,
   pulled,
   pushed,
+  readyUnit,
   sandboxed,
   startedWith,
   stateOf,
   unit,
   verified,
-  word,
 } from "./facts.ts";
 
 const plan = planOf(unit("u1"), unit("u2", ["u1"], 2), unit("u3", ["u1"]));
 const parted = planOf(unit("u1"), childPart("u2"), unit("u3", ["u2"]));
 const starts = [
-  startedWith({ plan: parted }),
-  startedWith({ plan: parted, ...sandboxed }),
-  startedWith(),
-  startedWith({ plan }),
-  startedWith({ plan, ...sandboxed }),
-  startedWith({ plan, ciRoute: "line", ...sandboxed }),
-  startedWith({ plan, repository: null }),
-  startedWith({ plan, ciRoute: "none" }),
-  startedWith({ mode: "plan" }),
-  startedWith({ vote: { places: 20 } }),
+  opened(parted),
+  opened(parted, sandboxed),
+  fold(startedWith()),
+  fold(startedWith(), briefed(plan)),
+  opened(plan, sandboxed),
+  plus(opened(plan, { ciRoute: "line", ...sandboxed }), elect(0)),
+  plus(opened(plan, { vote: { replan: true } }), failing(0)),
+  plus(opened(planOf(unit("u1"))), readyUnit(0, commit("2"))),
+  opened(plan, { ciRoute: "none" }),
+  fold(startedWith({ mode: "plan" })),
 ];
 const story = fc.tuple(fc.constantFrom(...starts), fc.array(anyEvent, { maxLength: 60 }));
 
@@ -52,7 +53,7 @@ describe("the fold", () => {
   it("bears any event at any time, and always knows what to do next", () => {
     fc.assert(
       fc.property(story, ([start, events]) => {
-        let run = evolve(null, start);
+        let run = start;
         for (const event of events) {
           run = evolve(run, event);
           everything(run);
@@ -65,7 +66,7 @@ describe("the fold", () => {
   it("changes no run that it was given, and comes to the same a second time", () => {
     fc.assert(
       fc.property(story, ([start, events]) => {
-        const runs: Run[] = [evolve(null, start)];
+        const runs: Run[] = [start];
         const texts = runs.map((run) => JSON.stringify(run));
         for (const event of events) {
           const run = evolve(runs.at(-1) ?? null, event);
@@ -73,7 +74,7 @@ describe("the fold", () => {
           texts.push(JSON.stringify(run));
         }
         expect(runs.map((run) => JSON.stringify(run))).toEqual(texts);
-        expect(JSON.stringify(fold(start, ...events))).toBe(texts.at(-1));
+        expect(JSON.stringify(plus(start, ...events))).toBe(texts.at(-1));
       }),
       { numRuns: 60 },
     );
@@ -82,7 +83,7 @@ describe("the fold", () => {
   it("lets a vote that is no news change what is due in its own unit only", () => {
     fc.assert(
       fc.property(story, ([start, events]) => {
-        let run = evolve(null, start);
+        let run = start;
         let cache = askedOfAll(run);
         for (const event of events) {
           const before = run;
@@ -136,7 +137,7 @@ describe("a run whose code CI would be the first to run", () => {
     ["has no sandbox without `test:`", { pushUnverified: false, sandboxed: true }, true],
   ])("%s", (_what, terms, refused) => {
     const { phase } = fold(startedWith({ ciRoute: "units", sandboxed: false, ...terms }));
-    expect(phase.kind !== "choosing").toBe(refused);
+    expect(phase.kind !== "briefing").toBe(refused);
     const words = /`test:` in .*QUORUM_PUSH_UNVERIFIED=1/;
     if (refused) expect(JSON.stringify(phase)).toMatch(words);
   });
@@ -209,16 +210,11 @@ describe("faltering", () => {
   });
 
   const a = commit("a");
-  const settled: readonly (readonly [Event, readonly string[]])[] = [
-    [elect(1), ["sample/1.1.0/0", "sample/1.1.0/1"]],
-    [chosen("propose", "plan", [word(3, "x")]), ["sample/plan.propose/3"]],
-    [verified(1, "x", "inconclusive", { step: 0 }), [`verify/1/1.0/x/${line}`]],
-    [verified(1, null, "passed", { step: 1 }), [`verify/1/1.1/unit/${line}`]],
-    [verified(1, null, "passed"), [`verify/1/1/unit/${line}`]],
-    [
-      { kind: "probed", at: 0, unit: 1, attempt: 1, step: 0, n: 2, passedBy: [], failedBy: [] },
-      ["probe/1/1.0/2"],
-    ],
+  const settled: readonly (readonly [Event | readonly Event[], readonly string[]])[] = [
+    [elect(1), ["sample/1/1/code.0/0", "sample/1/1/code.0/1"]],
+    [elect(1), ["observe/1/1/today", "observe/1/1/right"]],
+    [briefed(plan), ["sample/run/1/brief.0/0", "sample/run/1/approval.0/0"]],
+    [verified(1, "inconclusive"), [`verify/1/1/${line}`]],
     [{ kind: "rehearsed", at: 0, because: null, tests: 3 }, ["rehearse"]],
     [pushed(1, a), [`push/1/1/${line}`, `push/1/2/${a}`]],
     [pulled(1), ["open/1"]],
@@ -227,15 +223,15 @@ describe("faltering", () => {
       { kind: "gatePosted", at: 0, unit: 1, head: a, conclusion: "success" },
       [`postGate/1/${a}/success`],
     ],
-    [merged(1, a, a), [`merge/1/${a}`, `look/1/${a}`, "open/1", "sample/1.1.0/0"]],
+    [merged(1, a, a), [`merge/1/${a}`, `look/1/${a}`, "open/1", "sample/1/1/code.0/0"]],
     [lineOpened, ["openLine"]],
     [{ kind: "lineLooked", at: 0, head: a, ci: "green", because: "" }, ["lookLine"]],
     [{ kind: "lineMoved", at: 0, head: a }, [`merge/1/${a}`]],
     [{ kind: "finalOpened", at: 0, pull: 9, draft: true }, ["openFinal/draft"]],
     [{ kind: "published", at: 0, revision: 1, comment: 1 }, ["publish"]],
   ];
-  it.each(settled)("is forgotten by what settles it, and nothing else is: %o", (event, keys) => {
-    const others = ["sample/11.1.0/0", `push/11/1/${line}`, "open/11", `look/11/${a}`];
+  it.each(settled)("is forgotten by what settles it, and nothing else is: %#", (event, keys) => {
+    const others = ["sample/11/1/code.0/0", `push/11/1/${line}`, "open/11", `look/11/${a}`];
     const run = plus(opened(plan), ...[...keys, ...others].map((key) => falter(key)));
     expect([...run.falters.keys()]).toEqual([...keys, ...others]);
     expect([...plus(run, event).falters.keys()]).toEqual(others);
@@ -250,5 +246,5 @@ const askedOfAll = (run: Run): Map<Place, readonly Due[]> =>
 /** What the engine goes by: a vote without news touches its unit alone. */
 function votedOnly(event: Event, before: Run, after: Run): number | null {
   const quiet = after.revision === before.revision && after.phase === before.phase;
-  return quiet && event.kind === "sampled" && event.poll.kind === "step" ? event.poll.unit : null;
+  return quiet && (event.kind === "answered" || event.kind === "observed") ? event.unit : null;
 }

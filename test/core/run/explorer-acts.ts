@@ -1,9 +1,10 @@
 // How one owner performs an action in the small GitHub: it looks, acts, then holds what it found.
 import type { Sha } from "../../../src/core/kernel.ts";
 import type { Action } from "../../../src/core/run/action.ts";
-import type { Event, EventOf, Vote } from "../../../src/core/run/event.ts";
+import type { Event, EventOf } from "../../../src/core/run/event.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { at } from "../../../src/core/vector.ts";
+import { voted } from "./explorer-votes.ts";
 import { held } from "./explorer-shared.ts";
 import {
   appended,
@@ -87,11 +88,8 @@ const hasLooked = ({ state, o, key }: Act): boolean => state.owners[o]?.looked =
 function sample(act: Act<Of<"sample">>): readonly Move[] {
   if (isStale(act)) return [];
   const { state, o, action, key, setting } = act;
-  const { poll, n } = action;
   const told = (next: State, word: string): Move => {
-    const votes: Vote[] = [{ n, class: word, text: word }];
-    const event: Event = { kind: "sampled", at: 0, poll, votes, microUsd: 0, tokens: 0 };
-    const to = appended(next, o, held(key, [event], false), setting);
+    const to = appended(next, o, voted(act.run, action, word), setting);
     return { name: `${o} ${key} ${word}`, to };
   };
   const list = [told(state, "right")];
@@ -104,7 +102,7 @@ function push(act: Act<Of<"push">>): readonly Move[] {
   const { unit, attempt, onto } = action;
   const known = at(run.units, unit);
   if (known?.pull != null && isMerged(state, unit)) return hold(act, null, seen(act, unit));
-  const text = known?.phase.kind === "elected" ? (known.phase.won[0]?.text ?? "") : "";
+  const text = known?.phase.kind === "elected" ? (known.phase.won?.key ?? "") : "";
   const standing = state.branches[unit];
   const head = id(`${unit}.${attempt}.${text}.${onto.slice(-6)}`);
   const expected = (standing?.head ?? null) === (known?.branch ?? null);
@@ -119,7 +117,7 @@ function push(act: Act<Of<"push">>): readonly Move[] {
   const lost = !expected && standing?.by === "person" ? "a person's commit was overwritten" : null;
   const truth = at(state.truth.units, unit)?.phase;
   const decided =
-    truth?.kind === "elected" || truth?.kind === "merged" ? truth.won[0]?.text : undefined;
+    truth?.kind === "elected" || truth?.kind === "merged" ? truth.won?.key : undefined;
   const other = decided !== undefined && decided !== text;
   const replay = other ? "a pushed text is not the one that the journal elects" : null;
   return hold(act, { branches, broken: state.broken ?? lost ?? replay }, [pushed]);

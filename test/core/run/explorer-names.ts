@@ -20,7 +20,7 @@ function numberOfZombie(run: Run): number {
 function readBy(run: Run, action: Action): unknown {
   const known = action.kind === "push" ? at(run.units, action.unit) : undefined;
   if (!known) return null;
-  const text = known.phase.kind === "elected" ? known.phase.won[0]?.text : null;
+  const text = known.phase.kind === "elected" ? known.phase.won?.key : null;
   return [known.pull !== null, known.branch, text];
 }
 

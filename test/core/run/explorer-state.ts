@@ -1,7 +1,5 @@
 // What the explorer walks over: two owners of one journal, a small GitHub, and what must never be.
 import { sha, type Sha } from "../../../src/core/kernel.ts";
-import type { Event } from "../../../src/core/run/event.ts";
-import { evolve } from "../../../src/core/run/evolve.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { items } from "../../../src/core/vector.ts";
 import { after, canonical, due, type Held } from "./explorer-shared.ts";
@@ -34,7 +32,8 @@ export interface Budget {
 
 export interface Setting {
   readonly without: Protection | null;
-  readonly started: Event;
+  /** The run with its brief elected. */
+  readonly briefed: Run;
   readonly budget: Budget;
   /** How many owners take part, 1 or 2; each believes at all times that the run is its own. */
   readonly owners: number;
@@ -97,7 +96,7 @@ export const id = (text: string): Sha => {
 
 /** The label was delivered and the run has begun. */
 export function firstState(setting: Setting): State {
-  const truth = canonical(evolve(null, setting.started));
+  const truth = canonical(setting.briefed);
   return {
     truth,
     owners: Array.from({ length: setting.owners }, () => ({ ...nobody, run: truth })),

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { sha } from "../../../src/core/kernel.ts";
 import { explore } from "./explorer.ts";
 import type { Budget, Protection, Setting } from "./explorer-state.ts";
-import { planOf, startedWith, unit } from "./facts.ts";
+import { briefed, fold, planOf, startedWith, unit } from "./facts.ts";
 
 const calm: Budget = { wrong: 0, crashes: 0, pushes: 0, retries: 0, losses: 0, doubles: 0 };
 /** Once each: a wrong answer, a crash, a person's push and retry, a webhook lost and doubled. */
@@ -14,12 +14,12 @@ function setting(without: Protection | null, budget: Budget): Setting {
   const margin = without === "margin" ? 1 : 2;
   const needs = without === "dependency check" ? [] : ["u1"];
   const started = startedWith({
-    plan: planOf(unit("u1"), unit("u2", needs)),
     vote: { unanimous: margin, lead: margin, votesMax: 5, samplesMax: 5 },
     pace: { quietMs: 0, lookMs: 0, publishMs: 0 },
     base: { branch: "main", head: sha("62617365".padStart(40, "0")) },
   });
-  return { without, started, budget, owners: 2, needs: [[], [0]] };
+  const run = fold(started, briefed(planOf(unit("u1"), unit("u2", needs))));
+  return { without, briefed: run, budget, owners: 2, needs: [[], [0]] };
 }
 
 const statesMax = 400_000;

@@ -4,7 +4,7 @@ import { sha, type Sha } from "../../../src/core/kernel.ts";
 import type { Brief } from "../../../src/core/brief/brief.ts";
 import type { Plan } from "../../../src/core/brief/plan.ts";
 import type { Requirement } from "../../../src/core/brief/requirement.ts";
-import { emptyElection, today } from "../../../src/core/election/election.ts";
+import { today } from "../../../src/core/election/election.ts";
 import type { Answer, Patch, Role } from "../../../src/core/election/election.ts";
 import { findingsOf } from "../../../src/core/election/findings.ts";
 import type { Event, EventOf, Poll, Started } from "../../../src/core/run/event.ts";
@@ -14,7 +14,17 @@ import type { Run, UnitState } from "../../../src/core/run/state.ts";
 import { at } from "../../../src/core/vector.ts";
 import { agreeing, briefOf, code, spoiled } from "./answers.ts";
 
-export { briefOf, code, patch, planOf, requirement, spoiled, tests, unit } from "./answers.ts";
+export {
+  briefOf,
+  childPart,
+  code,
+  patch,
+  planOf,
+  requirement,
+  spoiled,
+  tests,
+  unit,
+} from "./answers.ts";
 
 export const commit = (digit: string): Sha => sha(digit.repeat(40));
 export const base = commit("0");
@@ -137,17 +147,23 @@ export const votes = (
 ): readonly Event[] =>
   keys.map((key, n) => answered({ unit, attempt }, "code", n, key === "-" ? spoiled() : code(key)));
 
-/** The whole election of a unit without tests, with or without a sandbox. */
+/** The whole election of a unit without tests; an example shows its change, so nobody must read. */
 export function elect(unit: number, attempt = 1, more: Partial<Patch> = {}): readonly Event[] {
   const poll = { unit, attempt };
   const version = code("right", more);
-  const findings = findingsOf(emptyElection, [version], false);
+  const observations = [today, version.key].map((of) => {
+    return { of, cells: [{ script: 0, input: "f()", result: of }], suites: [] };
+  });
+  const findings = findingsOf({ samples: [], observations }, [version], false);
   const marks = findings.map(({ id }) => ({ finding: id, verdict: "asked", why: "" }) as const);
   return [
     ...[0, 1].map((n) => answered(poll, "code", n, version)),
-    ...[today, version.key].map((of): Event => {
-      return { kind: "observed", at: 0, ...poll, observation: { of, cells: [], suites: [] } };
-    }),
+    ...observations.map((observation): Event => ({
+      kind: "observed",
+      at: 0,
+      ...poll,
+      observation,
+    })),
     answered(poll, "review", 0, { kind: "review", marks }),
   ];
 }

@@ -1,7 +1,6 @@
 // Numbers that a requirement demands are measured once more on the finished line.
 import { describe, expect, it } from "vitest";
 import type { Config } from "../../../src/core/config/config.ts";
-import type { Requirement } from "../../../src/core/brief/requirement.ts";
 import { asks } from "../../../src/core/report/headline.ts";
 import { finalPull } from "../../../src/core/report/pull.ts";
 import { unfit } from "../../../src/core/report/unfit.ts";
@@ -9,7 +8,8 @@ import type { Event, Started } from "../../../src/core/run/event.ts";
 import { everything } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import {
-  chosen,
+  briefOf,
+  briefed,
   commit,
   elect,
   fold,
@@ -22,21 +22,14 @@ import {
   plus,
   pulled,
   pushed,
+  requirement,
   sandboxed,
   startedWith,
   unit,
   verified,
 } from "./facts.ts";
 
-const fast: Requirement = {
-  id: "R1",
-  kind: "performance",
-  ears: "The library shall be fast.",
-  quote: "be fast",
-  priority: "must",
-  acceptance: [{ id: "R1.A1", method: "measure", given: "", when: "", expected: "it is fast" }],
-  measure: { metric: "p99_ms", op: "<=", value: 200, how: "npm run bench" },
-};
+const fast = requirement("R1", { measure: { metric: "p99_ms", op: "<=", value: 200 } });
 const plan = planOf(unit("u1"), { ...unit("u2", ["u1"]), requirements: ["R2"] });
 const [first, second, end, moved] = [commit("a"), commit("b"), commit("c"), commit("d")];
 
@@ -47,29 +40,23 @@ function closing(
   more: Partial<Started> = {},
   approvedBy: readonly string[] = value !== null && value <= 200 ? [] : ["ann"],
 ): Run {
-  const five = (text: string) =>
-    [0, 1, 2, 3, 4].map((n) => (n === 0 ? { n, class: "a", text } : { n, class: "a" }));
   const measures = { p99_ms: "node bench.js" };
   const settings = { ...sandboxed.config, measures, ...config };
   const found = [{ requirement: "R1", value, because: value === null ? "it printed nothing" : "" }];
-  const elected = more.parent
-    ? []
-    : [chosen("propose", "requirements", five(JSON.stringify([fast])))];
   return fold(
     startedWith({ sandboxed: true, config: settings, ...more }),
     { kind: "rehearsed", at: 0, because: null, tests: 3 },
-    ...elected,
-    chosen("propose", "plan", five(JSON.stringify(plan))),
+    briefed(briefOf(plan, more.parent ? [] : [fast, requirement("R2")])),
     lineOpened,
     elect(0),
-    verified(0, "right", "passed"),
+    verified(0, "passed"),
     { kind: "measured", at: 0, unit: 0, attempt: 1, onto: line, tree: "t", found },
     pushed(0, first),
     pulled(0),
     looked(0, first, "green", { approvedBy }),
     merged(0, first, second),
     elect(1),
-    verified(1, "right", "passed", { onto: second }),
+    verified(1, "passed", { onto: second }),
     pushed(1, first, second),
     pulled(1),
     looked(1, first, "green"),

@@ -1,9 +1,10 @@
 // What is asked of GitHub for the run as a whole: its line, and what people see.
 import { describe, expect, it } from "vitest";
 import type { Instant } from "../../../src/core/kernel.ts";
-import { everything, next, wakeAt } from "../../../src/core/run/next.ts";
+import { everything, next } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import {
+  briefed,
   commit,
   elect,
   fold,
@@ -27,9 +28,9 @@ const dueOf = (run: Run, key: string): Instant | undefined =>
 
 describe("the line", () => {
   it("is opened first, and nothing is drawn before it stands", () => {
-    const run = fold(startedWith({ plan: one }));
+    const run = fold(startedWith(), briefed(one));
     expect(keys(run)).toEqual(["openLine", "publish"]);
-    expect(keys(plus(run, lineOpened))).toContain("sample/0.1.0/0");
+    expect(keys(plus(run, lineOpened))).toContain("sample/0/1/code.0/0");
   });
 
   it("that is gone stops the run; a retry opens it again where it stood", () => {
@@ -42,7 +43,8 @@ describe("the line", () => {
   });
 
   it("that is gone when everything is merged is opened again before the final pull request", () => {
-    const closing = plus(opened(one), ...readyUnit(0, a), merged(0, a, b));
+    const two = opened(planOf(unit("u1"), unit("u2")));
+    const closing = plus(two, elect(0), elect(1), merged(0, a, a), merged(1, a, b));
     expect(keys(closing)).toContain("openFinal/ready");
     const gone = plus(closing, { kind: "lineMoved", at: 0, head: null });
     const again = plus(gone, { kind: "retried", at: 1, by: maintainer });
@@ -67,14 +69,5 @@ describe("what people see", () => {
     const told = plus(run, { kind: "published", at: 1000, revision: run.revision, comment: 5 });
     expect(keys(told)).not.toContain("publish");
     expect(dueOf(plus(told, elect(0)), "publish")).toBe(11_000);
-  });
-
-  it("is nothing for a run without a repository, which only votes", () => {
-    const run = fold(startedWith({ plan: one, repository: null }));
-    expect(keys(run)).toEqual(["sample/0.1.0/0", "sample/0.1.0/1"]);
-    const done = plus(run, elect(0));
-    expect(done.phase.kind).toBe("done");
-    expect(everything(done)).toEqual([]);
-    expect(wakeAt(done, 0)).toBeNull();
   });
 });

@@ -5,7 +5,9 @@ import { evolve } from "../../../src/core/run/evolve.ts";
 import { everything } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import {
+  briefed,
   commit,
+  elect,
   lineOpened,
   looked,
   planOf,
@@ -13,7 +15,6 @@ import {
   pushed,
   startedWith,
   unit,
-  votes,
 } from "./facts.ts";
 
 const units = 100;
@@ -21,15 +22,17 @@ const units = 100;
 /** Every unit is elected, pushed and refused by CI again and again; each sample falters once. */
 function* story(rounds: number): Generator<Event> {
   const plan = planOf(...Array.from({ length: units }, (_, i) => unit(`u${i + 1}`)));
+  const election = elect(0);
   const head = commit("a");
-  yield startedWith({ plan, limits: { attemptsMax: 1e9 } });
+  yield startedWith({ limits: { attemptsMax: 1e9 } });
+  yield* briefed(plan);
   yield lineOpened;
   for (let attempt = 1; attempt <= rounds; attempt += 1) {
     for (let i = 0; i < units; i += 1) {
-      const key = `sample/${i}.${attempt}.0/0`;
+      const key = `sample/${i}/${attempt}/code.0/0`;
       const because = { because: "503", outcome: "none", retryAfterMs: null } as const;
       yield { kind: "faltered", at: attempt, key, ...because, lasting: false };
-      yield votes(i, ["right", "-", "right"], { attempt });
+      for (const event of election) yield Object.assign({}, event, { unit: i, attempt });
       yield pushed(i, head, undefined, attempt);
       if (attempt === 1) yield pulled(i);
       yield looked(i, head, "pending");
@@ -53,11 +56,11 @@ function folded(rounds: number): { run: Run; events: number; ms: number } {
 
 describe("a journal of a million events", () => {
   it("is folded in about ten times the time of one of a hundred thousand", () => {
-    const short = folded(200);
-    const long = folded(2000);
+    const short = folded(112);
+    const long = folded(1120);
     expect(long.events).toBeGreaterThan(1_000_000);
     expect(long.ms / short.ms).toBeLessThan(30);
-    expect(long.run.spend.samples).toBe(10 * short.run.spend.samples);
+    expect(long.run.spend.samples - 2).toBe(10 * (short.run.spend.samples - 2));
     expect(everything(long.run)).toHaveLength(everything(short.run).length);
     expect(JSON.stringify(long.run).length).toBeLessThan(1.1 * JSON.stringify(short.run).length);
   });

@@ -21,7 +21,6 @@ import {
   sandboxed,
   unit,
   verified,
-  votes,
 } from "./facts.ts";
 
 const one = planOf(unit("u1"));
@@ -73,11 +72,11 @@ describe("an action that faltered", () => {
   });
 
   it("holds nothing else back", () => {
-    const run = plus(opened(one), falter("sample/0.1.0/0", 0));
-    expect(dueOf(run, "sample/0.1.0/0")).toBe(1000);
-    expect(dueOf(run, "sample/0.1.0/1")).toBe(0);
-    expect(next(run, 500).map(keyOf)).not.toContain("sample/0.1.0/0");
-    expect(next(run, 1000).map(keyOf)).toContain("sample/0.1.0/0");
+    const run = plus(opened(one), falter("sample/0/1/code.0/0", 0));
+    expect(dueOf(run, "sample/0/1/code.0/0")).toBe(1000);
+    expect(dueOf(run, "sample/0/1/code.0/1")).toBe(0);
+    expect(next(run, 500).map(keyOf)).not.toContain("sample/0/1/code.0/0");
+    expect(next(run, 1000).map(keyOf)).toContain("sample/0/1/code.0/0");
     expect(wakeAt(run, 500)).toBe(1000);
   });
 });
@@ -93,7 +92,7 @@ describe("after a process took the run up again", () => {
 
   it("samples and looks do not wait", () => {
     const voting = plus(opened(one), resumed);
-    expect(dueOf(voting, "sample/0.1.0/0")).toBe(0);
+    expect(dueOf(voting, "sample/0/1/code.0/0")).toBe(0);
     const out = plus(opened(one), elect(0), pushed(0, a), pulled(0), resumed);
     expect(dueOf(out, `look/0/${a}`)).toBe(0);
   });
@@ -140,16 +139,16 @@ describe("merges", () => {
 
   it("verify the rebuilt unit in the sandbox before it is pushed again", () => {
     const green = (i: number, head: typeof a): readonly Event[] => [
-      votes(i, ["w", "w"]),
-      verified(i, "w", "passed"),
+      ...elect(i),
+      verified(i, "passed"),
       pushed(i, head),
       pulled(i),
       looked(i, head, "green"),
     ];
     const after = plus(opened(two, sandboxed), ...green(0, a), ...green(1, b), merged(0, a, c));
-    expect(keys(after)).toContain(`verify/1/1.0/unit/${c}`);
+    expect(keys(after)).toContain(`verify/1/1/${c}`);
     expect(keys(after).some((k) => k.startsWith("push"))).toBe(false);
-    const passed = plus(after, verified(1, null, "passed", { onto: c }));
+    const passed = plus(after, verified(1, "passed", { onto: c }));
     expect(keys(passed)).toContain(`push/1/1/${c}`);
   });
 
@@ -196,8 +195,8 @@ describe("looks at CI", () => {
 
 describe("where CI runs on no unit", () => {
   const green = (i: number, head: typeof a, onto = line): readonly Event[] => [
-    votes(i, ["w", "w"]),
-    verified(i, "w", "passed", { onto }),
+    ...elect(i),
+    verified(i, "passed", { onto }),
     pushed(i, head, onto),
     pulled(i),
     looked(i, head, "green"),
@@ -236,9 +235,11 @@ describe("where CI runs on no unit", () => {
 
   it("nothing but the sandbox is demanded, and the final pull request follows at once", () => {
     const run = plus(
-      opened(one, { ciRoute: "none", ...sandboxed }),
-      ...green(0, a),
+      opened(two, { ciRoute: "none", ...sandboxed }),
+      green(0, a),
       merged(0, a, b),
+      green(1, c, b),
+      merged(1, c, d),
     );
     expect(keys(run)).toContain("openFinal/ready");
     expect(keys(run)).not.toContain("lookLine");

@@ -10,13 +10,10 @@ const keys = (run: Run): string[] => everything(run).map((due) => due.key);
 describe("a run that verifies in a sandbox", () => {
   const rehearsed = { kind: "rehearsed", at: 0, because: null, tests: 3 } as const;
 
-  it.each([
-    ["requirements are proposed", startedWith(sandboxed), "sample/requirements.propose/0"],
-    ["the line is opened for a given plan", startedWith({ plan: one, ...sandboxed }), "openLine"],
-  ])("runs the test command on the base before %s", (_, started, then) => {
-    const run = fold(started);
+  it("runs the test command on the base before briefs are proposed", () => {
+    const run = fold(startedWith(sandboxed));
     expect(keys(run)).toEqual(["rehearse", "publish"]);
-    expect(keys(plus(run, rehearsed))).toContain(then);
+    expect(keys(plus(run, rehearsed))).toContain("sample/run/1/brief.0/0");
     expect(keys(plus(run, rehearsed))).not.toContain("rehearse");
   });
 
@@ -28,7 +25,7 @@ describe("a run that verifies in a sandbox", () => {
 
   it("goes on when it was begun before there was a rehearsal", () => {
     expect(keys(opened(one, sandboxed))).not.toContain("rehearse");
-    expect(keys(opened(one, sandboxed))).toContain("sample/0.1.0/0");
+    expect(keys(opened(one, sandboxed))).toContain("sample/0/1/code.0/0");
   });
 
   it("is not rehearsed where no sandbox stands behind it", () => {

@@ -6,6 +6,7 @@ import type { Run } from "../../../src/core/run/state.ts";
 import {
   commit,
   elect,
+  failing,
   line,
   lineOpened,
   looked,
@@ -25,7 +26,6 @@ import {
 } from "./facts.ts";
 
 const one = planOf(unit("u1"));
-const twoSteps = planOf(unit("u1", [], 2));
 const keys = (run: Run): string[] => everything(run).map((d) => d.key);
 const cause = (run: Run): string => stuckUnits(run)[0]?.cause ?? "not stuck";
 const retried: Event = { kind: "retried", at: 1, by: maintainer };
@@ -34,117 +34,59 @@ function displaced(because: EventOf<"displaced">["because"], attempt = 1): Event
   return { kind: "displaced", at: 0, unit: 0, attempt, because, detail: "why", head: commit("e") };
 }
 
-describe("a unit's steps", () => {
-  it("are elected one after another, each winner kept", () => {
-    const first = plus(opened(twoSteps), votes(0, ["-", "a", "a"]));
-    expect(stateOf(first, 0).phase).toMatchObject({ kind: "voting", step: 1 });
-    const both = plus(first, votes(0, ["b", "b"], { step: 1 }));
-    const { phase } = stateOf(both, 0);
-    expect(phase.kind).toBe("elected");
-    expect(phase.kind === "elected" && phase.won.map((w) => [w.text, w.votes, w.samples])).toEqual([
-      ["a", 2, 3],
-      ["b", 2, 2],
-    ]);
-    expect(both.spend).toMatchObject({ elections: 2, samples: 5, spoiled: { format: 1 } });
+describe("a unit's election", () => {
+  it("keeps the winner, and counts what it took", () => {
+    const run = plus(opened(one), votes(0, ["-", "right", "right"]), elect(0).slice(2));
+    expect(stateOf(run, 0).phase).toMatchObject({ won: { key: "right", votes: 2, samples: 3 } });
+    expect(run.spend).toMatchObject({ elections: 2, samples: 6, spoiled: { format: 1 } });
   });
 
-  it("ignore votes for another step, another attempt, and after the election", () => {
-    const start = opened(twoSteps);
-    expect(stateOf(plus(start, votes(0, ["a", "a"], { step: 1 })), 0)).toBe(stateOf(start, 0));
-    expect(stateOf(plus(start, votes(0, ["a", "a"], { attempt: 2 })), 0)).toBe(stateOf(start, 0));
-    const done = plus(opened(one), elect(0));
+  it("ignores samples of another attempt, and those after it ended", () => {
+    const start = opened(one);
+    expect(stateOf(plus(start, elect(0, 2)), 0)).toBe(stateOf(start, 0));
+    const done = plus(start, elect(0));
     expect(stateOf(plus(done, votes(0, ["b", "b", "b", "b"])), 0)).toBe(stateOf(done, 0));
   });
 
-  it("end with the competing classes shown when agents do not agree", () => {
-    const few = { vote: { votesMax: 4, samplesMax: 9 } };
-    const run = plus(opened(one, few), votes(0, ["a", "b", "b", "a"]));
-    expect(cause(run)).toMatch(/no agreement on step 1/);
-    const { phase } = stateOf(run, 0);
-    expect(phase.kind === "stuck" && phase.classes.map((c) => c.text)).toEqual(["a", "b"]);
+  it("ends with what kept samples from counting when none of them did", () => {
+    const run = plus(opened(one), failing(0));
+    expect(cause(run)).toMatch(/answers failed because it is malformed/);
+    expect(run.spend.noAgreement).toBe(1);
     expect(keys(run)).toEqual(["publish"]);
   });
 
-  it("end with what kept samples from counting when none of them did", () => {
-    const few = { ...sandboxed, vote: { votesMax: 4, samplesMax: 5 } };
-    const cut = { n: 2, spoiled: ["truncated"], detail: "it ends at the token limit" };
-    const drawn = votes(0, ["a", "a", "-", "a", "a"]);
-    const list = drawn.votes.map((vote) => (vote.n === cut.n ? cut : vote));
-    const because = "failed: adds up\n  at sum.js:3";
-    const failed = verified(0, "a", "failed", { because });
-    const run = plus(opened(one, few), { ...drawn, votes: list }, failed);
-    expect(cause(run)).toBe(
-      "no agreement on step 1 (the votes left could elect no answer); " +
-        "not counted: 4 × it failed its check: failed: adds up; " +
-        "1 × truncated: it ends at the token limit",
-    );
-  });
-
-  it("check tests that come before their code, each by its own step", () => {
-    const plain = unit("u1", [], 2);
-    const steps = plain.steps.map((step, i) =>
-      i === 0 ? ({ ...step, kind: "test", accepts: ["R1.A1"] } as const) : step,
-    );
-    const run = plus(opened(planOf({ ...plain, steps }), sandboxed), votes(0, ["a", "a"]));
-    expect(keys(run)).toContain(`verify/0/1.0/a/${line}`);
-    const late = plus(run, verified(0, "a", "failed", { step: 1 }));
-    expect(stateOf(late, 0)).toBe(stateOf(run, 0));
-    const next = plus(late, verified(0, "a", "passed", { step: 0 }));
-    expect(stateOf(next, 0).phase).toMatchObject({ kind: "voting", step: 1 });
-    const struck = plus(late, verified(0, "a", "failed", { step: 0 }));
-    expect(stateOf(struck, 0).phase).toMatchObject({ kind: "voting", step: 0 });
-  });
-
-  it("check classes of other steps at the last one, and count no unchecked one", () => {
-    const run = plus(opened(twoSteps, sandboxed), votes(0, ["a", "a"]));
-    expect(keys(run).filter((k) => k.startsWith("verify"))).toEqual([]);
-    const last = plus(run, votes(0, ["b", "b"], { step: 1 }));
-    expect(keys(last)).toContain(`verify/0/1.1/b/${line}`);
-    expect(stateOf(last, 0).phase.kind).toBe("voting");
-    expect(stateOf(plus(last, verified(0, "b", "passed")), 0).phase).toMatchObject({
-      kind: "elected",
-      verifiedOnto: line,
-    });
-  });
-
-  it("strike a class that fails its check and draw on", () => {
-    const run = plus(opened(one, sandboxed), votes(0, ["a", "a"]), verified(0, "a", "failed"));
-    expect(stateOf(run, 0).phase.kind).toBe("voting");
-    expect(keys(run)).toContain("sample/0.1.0/2");
-  });
-
-  it("take no check of another tree or attempt", () => {
-    const run = plus(opened(one, sandboxed), votes(0, ["a", "a"]));
-    const elsewhere = verified(0, "a", "passed", { onto: commit("9") });
-    expect(stateOf(plus(run, elsewhere), 0).phase.kind).toBe("voting");
-    const later = verified(0, "a", "passed", { attempt: 2 });
-    expect(stateOf(plus(run, later), 0).phase.kind).toBe("voting");
+  it("is followed by a verification, and takes none of another tree or attempt", () => {
+    const run = plus(opened(one, sandboxed), elect(0));
+    for (const other of [{ onto: commit("9") }, { attempt: 2 }]) {
+      expect(keys(plus(run, verified(0, "passed", other)))).toEqual([
+        "publish",
+        `verify/0/1/${line}`,
+      ]);
+    }
+    expect(keys(plus(run, verified(0, "passed")))).toEqual(["publish", `push/0/1/${line}`]);
   });
 });
 
 describe("an inconclusive verification", () => {
-  const run = plus(opened(one, sandboxed), votes(0, ["a", "a"]));
+  const run = plus(opened(one, sandboxed), elect(0));
 
   it("is asked for again after a growing pause and spoils nothing", () => {
     const due = (r: Run) => everything(r).find((d) => d.key.startsWith("verify"))?.due;
-    const once = plus(run, verified(0, "a", "inconclusive", { at: 1000 }));
+    const once = plus(run, verified(0, "inconclusive", { at: 1000 }));
     expect(due(once)).toBe(6000);
-    const twice = plus(once, verified(0, "a", "inconclusive", { at: 6000 }));
+    const twice = plus(once, verified(0, "inconclusive", { at: 6000 }));
     expect(due(twice)).toBe(16_000);
-    expect(stateOf(plus(twice, verified(0, "a", "passed")), 0).phase.kind).toBe("elected");
+    expect(stateOf(plus(twice, verified(0, "passed")), 0).phase.kind).toBe("elected");
   });
 
   it("asks a person after the fourth in a row", () => {
-    const list = [1, 2, 3, 4].map(() => verified(0, "a", "inconclusive"));
-    expect(stateOf(plus(run, ...list.slice(1)), 0).phase.kind).toBe("voting");
+    const list = [1, 2, 3, 4].map(() => verified(0, "inconclusive"));
+    expect(stateOf(plus(run, ...list.slice(1)), 0).phase.kind).toBe("elected");
     expect(cause(plus(run, ...list))).toMatch(/stayed inconclusive after 4 tries: it inconclusive/);
   });
 
-  it("tells nothing of a step that is over, nor of a unit that is merged", () => {
-    const list = [1, 2, 3, 4].map(() => verified(0, "b", "inconclusive"));
-    const two = plus(opened(twoSteps, sandboxed), votes(0, ["a", "a"]));
-    expect(stateOf(two, 0).phase).toMatchObject({ kind: "voting", step: 1 });
-    expect(plus(two, ...list.map((event) => ({ ...event, step: 0 })))).toBe(two);
+  it("tells nothing of a unit that is merged", () => {
+    const list = [1, 2, 3, 4].map(() => verified(0, "inconclusive"));
     const head = commit("a");
     const done = plus(opened(one), ...readyUnit(0, head), merged(0, head, commit("b")));
     expect(stateOf(plus(done, ...list), 0).phase.kind).toBe("merged");
@@ -154,7 +96,7 @@ describe("an inconclusive verification", () => {
 describe("an attempt", () => {
   const head = commit("a");
   const red = (attempt: number): readonly Event[] => [
-    elect(0, attempt),
+    ...elect(0, attempt),
     pushed(0, head, line, attempt),
     ...(attempt === 1 ? [pulled(0)] : []),
     looked(0, head, "red"),
@@ -162,9 +104,9 @@ describe("an attempt", () => {
 
   it("that CI refuses is followed by another, with the evidence in it", () => {
     const run = plus(opened(one), ...red(1));
-    expect(stateOf(run, 0)).toMatchObject({ attempt: 2, phase: { kind: "voting", step: 0 } });
+    expect(stateOf(run, 0)).toMatchObject({ attempt: 2, phase: { kind: "voting" } });
     expect(stateOf(run, 0).evidence[0]).toMatch(/CI was red on aaaaaaaaaaaa: test: failure boom/);
-    expect(keys(run)).toContain("sample/0.2.0/0");
+    expect(keys(run)).toContain("sample/0/2/code.0/0");
   });
 
   it("keeps branch and pull request of the one before", () => {
@@ -208,8 +150,8 @@ describe("an attempt", () => {
   });
 
   it("starts again when the whole unit fails on a new head of the line", () => {
-    const unitOf = plus(opened(one, sandboxed), votes(0, ["a", "a"]), verified(0, "a", "passed"));
-    const run = plus(unitOf, verified(0, null, "failed", { onto: commit("2") }));
+    const unitOf = plus(opened(one, sandboxed), elect(0), verified(0, "passed"));
+    const run = plus(unitOf, verified(0, "failed", { onto: commit("2") }));
     expect(stateOf(run, 0)).toMatchObject({ attempt: 2, phase: { kind: "voting" } });
   });
 });

@@ -70,11 +70,8 @@ record ctest-failures ctest "cmake -B build >/dev/null && cmake --build build >/
 
 # Why tests fail: each of these projects has a test for each reason.
 record red-pytest red-pytest "$old -v"
-record red-pytest-load red-pytest "printf 'from adder import key_of\ndef test_a(): pass\n' > tests/test_adder.py; $old -v"
 record red-go red-go "go test -v ./..."
-record red-go-load red-go "printf 'package adder\nimport \"testing\"\nfunc TestA(t *testing.T) {\n\tif KeyOf(1) != 1 {\n\t\tt.Eror()\n\t}\n}\n' > z_test.go; go test -v ./..."
 record red-cargo red-cargo "cargo test --offline --no-fail-fast"
-record red-cargo-load red-cargo "printf 'use adder::key_of;\n#[test]\nfn a() { key_of(1); }\n' > tests/a.rs; cargo test --offline --no-fail-fast"
 record red-rspec red-ruby "rspec --format documentation"
 record red-minitest red-ruby "ruby test/test_adder.rb -v --seed 1"
 
