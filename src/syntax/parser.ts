@@ -11,6 +11,7 @@ import { grammars, largeLexers } from "./languages.ts";
 import { symbolsIn } from "./symbols.ts";
 import { usesIn } from "./uses.ts";
 
+/** Processor time, so that a busy machine does not turn a large file into an unreadable one. */
 const parseMsMax = 500;
 /** So short a text cannot be nested deep enough to break the parsers; most symbols are shorter. */
 export const safeCharsMax = 2048;
@@ -111,7 +112,9 @@ interface Rooted {
 
 function rootBy({ parser, known }: Own, text: string, sparse: boolean): Rooted {
   const begun = performance.now();
-  const late = (): boolean => performance.now() > begun + parseMsMax;
+  const used = process.threadCpuUsage();
+  const late = (): boolean =>
+    performance.now() > begun + parseMsMax && process.threadCpuUsage(used).user > parseMsMax * 1000;
   const tree = parser.parse(text, null, { progressCallback: late });
   if (tree === null) {
     if (text.length > safeCharsMax) return { root: null, sound: false };
