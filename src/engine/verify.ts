@@ -38,8 +38,9 @@ export function openVerifier(ports: Ports, trees: Trees): Verifier {
     if (state?.phase.kind !== "elected") return { found: [] };
     const built = await trees.built(run, i, onto);
     if (!built.ok) return { found: [] };
-    const paths = electedTests(state.phase, built.value.changes);
-    const { tree } = protect(await trees.at(run, onto), built.value.tree, paths);
+    const base = await trees.at(run, onto);
+    const paths = electedTests(state.phase, built.value.changes, base);
+    const { tree } = protect(base, built.value.tree, paths);
     const found = await readings(run, tree, measuresOf(run, i));
     return { tree: treeDigest(tree), found };
   }
@@ -83,11 +84,11 @@ export function openVerifier(ports: Ports, trees: Trees): Verifier {
     const built = await trees.built(run, unit, onto);
     if (!built.ok) return said("failed", `the edits no longer apply: ${built.error}`, 0);
     const { tree, changes } = built.value;
-    const elected = { paths: electedTests(phase, changes), names: phase.won?.cases ?? [] };
+    const base = await trees.at(run, onto);
+    const elected = { paths: electedTests(phase, changes, base), names: phase.won?.cases ?? [] };
     const outdated = run.plan.units[unit]?.outdated ?? [];
     // A rebuilt unit's tests were run often enough where it was first verified.
     const runs = phase.proof === null && phase.won ? run.started.config.limits.testRuns : 1;
-    const base = await trees.at(run, onto);
     const judged = await judge({ base, tree, elected, outdated, runs }, bench.tests);
     if (judged.verdict === "inconclusive") bench.forget();
     return judged;
@@ -113,8 +114,12 @@ export function openVerifier(ports: Ports, trees: Trees): Verifier {
 }
 
 /** The files that a unit's test author wrote; of a child run, that its units' authors did. */
-const electedTests = ({ won }: ElectedPhase, changes: readonly Change[]): readonly Path[] =>
-  (won?.tests ?? changes.filter(({ path }) => isTestPath(path))).map(({ path }) => path);
+const electedTests = (
+  { won }: ElectedPhase,
+  changes: readonly Change[],
+  base: Tree,
+): readonly Path[] =>
+  (won?.tests ?? changes.filter(({ path }) => isTestPath(path, base))).map(({ path }) => path);
 
 /** The number that a command printed, where it came to its end with exit code 0. */
 function readingOf(
