@@ -1,20 +1,19 @@
-// `flags`: how often each red flag was raised over a journal's runs, and how often it was right.
+// `flags`: how often each red flag spoiled or marked a sample in a journal's runs.
 import { existsSync } from "node:fs";
-import { allModels, flaggingsOf, merged } from "../core/run/flag-past.ts";
-import type { Flagging } from "../core/run/flagging.ts";
+import { noFlagging, samplesIn, withSample, type Flagging } from "../core/run/flagging.ts";
 import { flagRows, flagTable } from "../core/report/flags.ts";
 import { many } from "../core/report/measure.ts";
-import { fold } from "../engine/fold.ts";
+import { fold, type Visitor } from "../engine/fold.ts";
 import { openReader } from "../sqlite/reader.ts";
 import { textOf } from "./numbers.ts";
 import { Misuse, Refusal, type Verb } from "./verb.ts";
 
 export const verb: Verb = {
-  help: "Say how often each red flag was raised, and how often it was right",
+  help: "Say how often each red flag spoiled or marked a sample",
   usage:
     "npm run quorum -- flags --journal FILE [--json]\n\n" +
-    "The file is only read, also beside an app that is running. Answers that a flag spoiled are\n" +
-    "compared with what was elected; `redFlags` in .github/quorum.yml switches a useless flag.",
+    "The file is only read, also beside an app that is running. A spoiled sample does not\n" +
+    "count, a marked one does. `redFlags` in .github/quorum.yml changes what a flag does.",
   options: {
     journal: { type: "string", value: "FILE", help: "the journal, `journal.db` in its folder" },
     json: { type: "boolean", help: "print JSON, each model by itself too" },
@@ -29,12 +28,20 @@ export const verb: Verb = {
   },
 };
 
-/** By the model's name. A run that cannot be read to its end tells what could be read. */
+/** A run that cannot be read to its end tells what could be read. */
 function gathered(file: string): Gathered {
   const journal = openReader(file);
   try {
-    const runs = journal.all().flatMap((id) => fold(journal, id).run ?? []);
-    return { runs: runs.length, flags: runs.map(flaggingsOf).reduce(merged, new Map()) };
+    let all = noFlagging;
+    const models = new Map<string, Flagging>();
+    const count: Visitor = (event, run) => {
+      for (const sample of samplesIn(event, run)) {
+        all = withSample(all, sample);
+        models.set(sample.model, withSample(models.get(sample.model) ?? noFlagging, sample));
+      }
+    };
+    const runs = journal.all().filter((id) => fold(journal, id, count).run !== null).length;
+    return { runs, all, models };
   } finally {
     journal.close();
   }
@@ -42,15 +49,14 @@ function gathered(file: string): Gathered {
 
 interface Gathered {
   readonly runs: number;
-  readonly flags: ReadonlyMap<string, Flagging>;
+  readonly all: Flagging;
+  /** By the model's name. */
+  readonly models: ReadonlyMap<string, Flagging>;
 }
 
-const text = ({ runs, flags }: Gathered): string =>
-  `${many(runs, "run")}, ${flagTable(allModels(flags))}`;
+const text = ({ runs, all }: Gathered): string => `${many(runs, "run")}, ${flagTable(all)}`;
 
-function told({ runs, flags }: Gathered): object {
-  const all = allModels(flags);
-  const { samples, valid, right, wrong } = all;
-  const models = [...flags].map(([model, of]) => ({ model, flags: flagRows(of) }));
-  return { runs, samples, valid, right, wrong, flags: flagRows(all), models };
+function told({ runs, all, models }: Gathered): object {
+  const each = [...models].map(([model, of]) => ({ model, flags: flagRows(of) }));
+  return { runs, samples: all.samples, valid: all.valid, flags: flagRows(all), models: each };
 }

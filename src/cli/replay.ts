@@ -1,9 +1,7 @@
 // `replay`: a journal told line by line; folds every run again and says where it stands.
 import { existsSync } from "node:fs";
-import { evolve } from "../core/run/evolve.ts";
 import { parseRunId, type RunId } from "../core/run/names.ts";
-import type { Run } from "../core/run/state.ts";
-import { oneLine } from "../core/report/live.ts";
+import { storedLine } from "../core/report/stored.ts";
 import { statusLine } from "../core/report/headline.ts";
 import { capital } from "../core/report/measure.ts";
 import { fold } from "../engine/fold.ts";
@@ -46,24 +44,11 @@ function wantedOf(text: string | null): readonly RunId[] | null {
 }
 
 function tell(journal: JournalReader, id: RunId, file: string): void {
-  const { run, unreadable } = fold(journal, id);
-  if (run === null && unreadable === null) throw new Refusal(`There is no run ${id} in ${file}.`);
-  try {
-    tellEvents(journal, id);
-  } catch (error) {
-    if (unreadable === null) throw error;
-    throw new Refusal(`${capital(unreadable)}.`);
-  }
-  if (run !== null) console.log(statusLine(run));
-}
-
-function tellEvents(journal: JournalReader, id: RunId): void {
-  let run: Run | null = null;
-  for (const chunk of journal.read(id)) {
-    for (const event of chunk) {
-      run = evolve(run, event);
-      const line = oneLine(event, run);
-      if (line !== null) console.log(`${new Date(event.at).toISOString()} ${line}`);
-    }
-  }
+  const { run, unreadable } = fold(journal, id, (event, after) => {
+    const line = storedLine(event, after);
+    if (line !== null) console.log(`${new Date(event.at).toISOString()} ${line}`);
+  });
+  if (unreadable !== null) throw new Refusal(`${capital(unreadable)}.`);
+  if (run === null) throw new Refusal(`There is no run ${id} in ${file}.`);
+  console.log(statusLine(run));
 }

@@ -1,16 +1,19 @@
 // Does one action and says what became of it as events; the loop records them.
 import type { Action } from "../core/run/action.ts";
 import type { Event } from "../core/run/event.ts";
+import type { Run } from "../core/run/state.ts";
 import { checksClasses } from "../core/run/units.ts";
+import { at } from "../core/vector.ts";
 import type { Agents } from "./agents.ts";
 import { openBenches } from "./bench.ts";
 import { isOfChild, ofChild, type Runs } from "./children.ts";
 import { lineElsewhere } from "./displaced.ts";
 import type { Owned } from "./owned.ts";
-import { perform } from "./perform.ts";
+import { adopted, perform } from "./perform.ts";
 import type { Ports } from "./ports.ts";
 import { draw, type Purse } from "./sampling.ts";
 import { openTrees } from "./trees.ts";
+import { upgrade } from "./upgrade.ts";
 import { openVerifier } from "./verify.ts";
 
 /** The function that does an action. It throws Faltered when the world falters, never retries. */
@@ -41,7 +44,8 @@ export function openDoing(ports: Ports, agents: Agents, purse: Purse, runs: Runs
       }
       case "verify": {
         const said = await verify(action, run, bench);
-        return [{ ...action, kind: "verified", at: now(), ...said }];
+        const merged = said.verdict === "failed" ? await mergedBefore(run, action.unit, ports) : null;
+        return merged ?? [{ ...action, kind: "verified", at: now(), ...said }];
       }
       case "measure": {
         const { unit, attempt, onto } = action;
@@ -61,6 +65,8 @@ export function openDoing(ports: Ports, agents: Agents, purse: Purse, runs: Runs
         const said = await rehearse(run, bench);
         return [{ kind: "rehearsed", at: now(), ...said }];
       }
+      case "upgrade":
+        return upgrade(run, ports, runs);
       case "look":
       case "lookLine":
         return perform(action, run, ports, trees);
@@ -69,4 +75,14 @@ export function openDoing(ports: Ports, agents: Agents, purse: Purse, runs: Runs
         return perform(action, run, ports, trees);
     }
   };
+}
+
+/** Edits do not apply twice: a unit that fails may be one whose merge was never confirmed. */
+async function mergedBefore(run: Run, unit: number, ports: Ports): Promise<Event[] | null> {
+  const { repository } = run.started;
+  const number = at(run.units, unit)?.pull ?? null;
+  if (repository === null || number === null) return null;
+  const github = ports.repository(repository);
+  const pull = await github.pull(number);
+  return pull.state === "merged" ? adopted(run, unit, pull, github, () => ports.clock.now()) : null;
 }

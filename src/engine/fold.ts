@@ -1,5 +1,6 @@
 // The state of a run as its journal tells it, and how far the journal could be read.
 import { evolve } from "../core/run/evolve.ts";
+import type { Stored } from "../core/run/format1/event.ts";
 import type { RunId } from "../core/run/names.ts";
 import { stuck } from "../core/run/orders.ts";
 import type { Run } from "../core/run/state.ts";
@@ -16,14 +17,18 @@ export interface Folded {
   readonly unreadable: string | null;
 }
 
+/** Sees each event with the run after it. */
+export type Visitor = (event: Stored, run: Run) => void;
+
 /** Throws Faltered when the store as a whole cannot be read now. */
-export function fold(journal: Pick<Journal, "read">, id: RunId): Folded {
+export function fold(journal: Pick<Journal, "read">, id: RunId, visit?: Visitor): Folded {
   let run: Run | null = null;
   let version = 0;
   try {
     for (const chunk of journal.read(id)) {
       for (const event of chunk) {
         run = evolve(run, event);
+        visit?.(event, run);
         version += 1;
       }
     }

@@ -18,7 +18,7 @@ import type { Trees } from "./trees.ts";
 
 type Inside = "sample" | "observe" | "verify" | "measure" | "measureLine" | "rehearse";
 type OfChild = "openChild" | "startChild" | "lookChild" | "tellChild" | "closeChild";
-export type Outside = Exclude<Action, { readonly kind: Inside | OfChild }>;
+export type Outside = Exclude<Action, { readonly kind: Inside | OfChild | "upgrade" }>;
 
 /** Performs an action on GitHub. Throws Faltered when the world falters; never retries. */
 export async function perform(
@@ -246,7 +246,7 @@ async function lookCloser(action: Of<"merge">, run: Run, github: Repository, now
 }
 
 /** The pull request was merged, by a try whose answer was lost or by a person: that is the fact. */
-async function adopted(
+export export async function adopted(
   run: Run,
   unit: number,
   pull: PullState,

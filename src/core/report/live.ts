@@ -71,6 +71,8 @@ function wordsOf(event: Event, run: Run): string | null {
       return faltered(event, run);
     case "failed":
       return `failed: ${event.because}`;
+    case "upgraded":
+      return "Quorum was updated: merged units stay, and a new brief covers what is left";
     case "resumed":
       return `the run was taken up again: ${headline(run).doing}`;
     case "called":

@@ -61,6 +61,8 @@ export type Action =
       readonly attempt: number;
       readonly pull: number;
     }
+  /** Close the unmerged work of a run of format 1. */
+  | { readonly kind: "upgrade" }
   | { readonly kind: "publish"; readonly revision: number };
 
 export type ActionOf<K extends Action["kind"]> = Extract<Action, { readonly kind: K }>;
@@ -114,8 +116,9 @@ export function keyOf(action: Action): string {
       return `${action.kind}/${action.unit}/${action.attempt}`;
     case "tellChild":
       return `tellChild/${action.unit}/${action.attempt}/${action.order}`;
+    case "upgrade":
     case "publish":
-      return "publish";
+      return action.kind;
   }
 }
 

@@ -65,7 +65,7 @@ export interface Started {
   readonly sandboxed: boolean;
   /**
    * False: the operator lets no code be pushed that no sandbox verified. Absent in runs that the
-   * operator of an app did not start, and in journals from before there was the setting.
+   * operator of an app did not start.
    */
   readonly pushUnverified?: boolean;
   /** Number of strata, models × prompt variants. */
@@ -86,6 +86,8 @@ export type Event =
   | Started
   /** A process took the run up again; outcomes of writes under way before are unknown. */
   | { readonly kind: "resumed"; readonly at: Instant }
+  /** A run of format 1 has closed its unmerged work; all later events are of today's format. */
+  | { readonly kind: "upgraded"; readonly at: Instant }
   /** Money set aside before the calls that may spend it, in millionths of a dollar. */
   | { readonly kind: "reserved"; readonly at: Instant; readonly microUsd: number }
   /** A model call ended; one that brought no answer may have been billed all the same. */

@@ -7,6 +7,9 @@ import { aboutChild, isAboutChild } from "./children.ts";
 import { chosen } from "./decision.ts";
 import type { Event, EventOf } from "./event.ts";
 import { faltered, settledBy } from "./falters.ts";
+import type { Stored } from "./format1/event.ts";
+import { readStored } from "./format1/read.ts";
+import { upgraded } from "./format1/upgrade.ts";
 import { missedOnLine } from "./line-measures.ts";
 import { mergedInto, movedBy, movedTo } from "./line.ts";
 import { ordered, stuck } from "./orders.ts";
@@ -20,7 +23,9 @@ import { changed, noted, openUnits, quietly, released } from "./units.ts";
  * The run after the event. The first event of a run is `started`; a second `started` is ignored.
  * Costs O(log units) for votes.
  */
-export function evolve(run: Run | null, event: Event): Run {
+export const evolve = (run: Run | null, event: Stored): Run => readStored(run, event, current);
+
+function current(run: Run | null, event: Event): Run {
   if (run === null) {
     assert(event.kind === "started", `a run begins with started, not ${event.kind}`);
     return begin(event);
@@ -66,6 +71,8 @@ function step(run: Run, event: Event): Run {
       return mergedUnit(run, event);
     case "gatePosted":
       return gatePosted(run, event);
+    case "upgraded":
+      return upgraded(run);
     case "resumed":
       return { ...run, resumedAt: event.at };
     case "reserved":

@@ -8,6 +8,7 @@ import { decideUnit } from "../election/decide.ts";
 import type { Election } from "../election/election.ts";
 import { childActions, childClosings, childOrders } from "./children.ts";
 import type { Poll } from "./event.ts";
+import { beforeUpgrade } from "./format1/upgrade.ts";
 import { lineUnmeasured } from "./line-measures.ts";
 import { checksClasses, frameOf } from "./units.ts";
 import { conclusionOf, inputOf, unmeasured, verdictOf } from "./verdict.ts";
@@ -41,7 +42,8 @@ export function everything(run: Run): readonly Due[] {
 
 /** The actions of one place. */
 export function dueIn(run: Run, place: Place): readonly Due[] {
-  const actions = place === "run" ? runActions(run) : unitActions(run, place);
+  const usual = place === "run" ? runActions(run) : unitActions(run, place);
+  const actions = run.format1 ? beforeUpgrade(run, place, usual) : usual;
   return actions.map(([action, from]) => {
     const key = keyOf(action);
     return { action, key, due: Math.max(from, heldUntil(run, action, key)) };

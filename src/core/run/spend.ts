@@ -1,5 +1,4 @@
 // What runs and units take, and what they are expected to take.
-import type { Forecast } from "../vote/forecast.ts";
 
 /** What samples take. */
 export interface Sum {
@@ -27,16 +26,22 @@ export interface Spend {
   readonly children: Sum;
 }
 
-/** What a run is expected to take from its plan on: an estimate. */
+/** The usual amount, and the one that nine of ten runs stay within. */
+interface Forecast {
+  readonly mean: number;
+  readonly p90: number;
+}
+
+/** What a run and its child runs are expected to take from its brief on: an estimate. */
 export interface RunForecast {
-  readonly steps: number;
-  readonly samples: Forecast;
-  /** Millionths of a dollar; null where no sample has had a price yet. */
+  /** Units that the run works on itself, and those that are child runs. */
+  readonly units: number;
+  readonly children: number;
+  readonly calls: Forecast;
+  /** Millionths of a dollar; null where no call has had a price yet. */
   readonly microUsd: Forecast | null;
-  /** Ended runs that it rests on; 0: on what is assumed of new steps. */
+  /** Ended runs that it rests on; 0: on assumptions. */
   readonly runs: number;
-  /** The same with child runs, of which the plan says little; absent where there are none. */
-  readonly whole?: Pick<RunForecast, "samples" | "microUsd"> & { readonly children: number };
-  /** What was spent before: on requirements and plan. */
-  readonly before: { readonly samples: number; readonly microUsd: number };
+  /** What was spent until the brief was elected. */
+  readonly before: { readonly calls: number; readonly microUsd: number };
 }

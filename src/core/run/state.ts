@@ -12,6 +12,7 @@ import type { StopRule } from "../vote/rule.ts";
 import type { Child, Dropped } from "./child-event.ts";
 import type { Started } from "./event.ts";
 import type { Falter } from "./falter.ts";
+import type { Format1 } from "./format1/state.ts";
 import type { Line } from "./line.ts";
 import type { LineMeasurement, Measurement } from "./measurement.ts";
 import type { RunForecast, Spend, Sum } from "./spend.ts";
@@ -182,6 +183,8 @@ export interface UnitState {
 
 export interface Run {
   readonly started: Started;
+  /** Present while the journal is of format 1. */
+  readonly format1?: Format1;
   readonly rule: StopRule;
   readonly phase: Phase;
   readonly requirements: readonly Requirement[];

@@ -1,7 +1,4 @@
-// What a run is frozen with that ended runs taught: its models and how hard steps were.
-import type { Step } from "../brief/plan.ts";
-import type { Caution } from "../vote/caution.ts";
-import type { Mixture } from "../vote/odds.ts";
+// What a run is frozen with that ended runs taught: its models, and what a unit takes.
 
 /** A model as a run uses it from its start to its end. */
 export interface ModelTerm {
@@ -11,24 +8,12 @@ export interface ModelTerm {
   readonly weight: number;
 }
 
-/** What winners must be sure of, by the kind of step. */
-export type Cautions = { readonly [K in Step["kind"]]?: Caution };
-
-/** What ended runs taught, frozen when a run starts. */
+/** What ended runs of the same models took, frozen when a run starts. */
 export interface Experience {
   /** How many runs. */
   readonly runs: number;
-  /** How hard steps are, by their kind. */
-  readonly mixtures: Readonly<Record<Step["kind"], Mixture>>;
-  /**
-   * By the kind of step, at index n how many elections took n samples before they ended; absent
-   * before enough ended under the same settings.
-   */
-  readonly samples?: { readonly [K in Step["kind"]]?: readonly number[] };
-  /** In older journals, where nothing was doubted before enough elections had ended. */
-  readonly cautions?: Cautions;
-  /** Share of samples without a red flag, above 0. */
-  readonly validShare: number;
-  /** Mean cost of one sample for a step, in millionths of a dollar. */
-  readonly microUsdPerSample: number;
+  /** Model calls of one unit, over all its attempts. */
+  readonly callsPerUnit: { readonly mean: number; readonly deviation: number };
+  /** Mean cost of one such call, in millionths of a dollar. */
+  readonly microUsdPerCall: number;
 }

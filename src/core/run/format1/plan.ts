@@ -1,0 +1,96 @@
+// The requirements and the plan that a run of format 1 elected. Later events name units by their
+// index, so parts and units are split exactly as they were then.
+import { ancestorsOf, orderOf } from "../../brief/graph.ts";
+import { pathsOf, type Plan } from "../../brief/plan.ts";
+import { splitInPlace } from "../../brief/split.ts";
+import { at } from "../../vector.ts";
+import { stuck } from "../orders.ts";
+import type { Run } from "../state.ts";
+import { openUnits, planned } from "../units.ts";
+import { parsePlan, parseRequirements, planOf } from "./convert.ts";
+import { choose, type OldRun } from "./count.ts";
+import type { ChoicePoll, OldPlan, Vote } from "./event.ts";
+import { emptyChoice, type Format1 } from "./state.ts";
+
+/** Counts proposals or ballots of the run's own choice; those of an earlier one change nothing. */
+export function planning(run: OldRun, poll: ChoicePoll, votes: readonly Vote[]): Run {
+  const { of, round, retry, choice } = run.format1;
+  const due = poll.of === of && (poll.round ?? 0) === round && (poll.retry ?? retry) === retry;
+  if (run.phase.kind !== "briefing" || !due) return run;
+  const next = (more: Partial<Format1>): Run => ({
+    ...run,
+    format1: { ...run.format1, choice: emptyChoice, ...more },
+  });
+  const result = choose(run, choice, poll, votes);
+  if (result.kind === "open") return next({ choice: result.choice });
+  if (result.kind === "blocked") {
+    return stuck(next({ retry: retry + 1 }), `no agreement on the ${of}: ${result.cause}`);
+  }
+  if (of === "requirements") {
+    return { ...next({ of: "plan", retry: 0 }), requirements: parseRequirements(result.text) };
+  }
+  const plan = grown(run, parsePlan(result.text));
+  if (nextPart(plan) !== undefined) return next({ plan, round: round + 1 });
+  const waits = run.started.mode === "plan" || run.started.config.approval === "always";
+  const after = planned(next({ plan, round: 0 }), planOf(plan));
+  return openUnits({ ...after, phase: { kind: waits ? "approval" : "units" } });
+}
+
+const nextPart = (plan: OldPlan): number | undefined =>
+  orderOf(planOf(plan))?.find((i) => plan.units[i]?.part !== undefined && !plan.units[i].child);
+
+/** A part that lies too deep, or whose units find no room, is left to a child run. */
+function grown({ started, format1 }: OldRun, elected: OldPlan): OldPlan {
+  const part = format1.round === 0 ? undefined : nextPart(format1.plan);
+  const plan = part === undefined ? elected : split(format1.plan, part, elected);
+  const { unitsMax, runDepthMax, planDepthMax = 0 } = started.config.limits;
+  if (started.repository === null || (started.parent?.depth ?? 0) >= runDepthMax) return plan;
+  const full = part !== undefined && plan.units.length > unitsMax;
+  return {
+    units: (full ? format1.plan : plan).units.map((unit, i) => {
+      const deep = unit.part !== undefined && (unit.depth ?? 0) >= planDepthMax;
+      return (full ? i === part : deep) ? { ...unit, child: true } : unit;
+    }),
+  };
+}
+
+/** The inner units in the place of part `i`, and all numbered again. */
+function split({ units }: OldPlan, i: number, inner: OldPlan): OldPlan {
+  const part = units[i];
+  if (!part) return { units };
+  const inside = (id: string): string => `${part.id}.${id}`;
+  const own = inner.units.map((unit) => ({
+    ...unit,
+    id: inside(unit.id),
+    needs: unit.needs.length > 0 ? unit.needs.map(inside) : part.needs,
+    depth: (part.depth ?? 0) + 1,
+  }));
+  const last = own.flatMap(({ id }) => (own.some(({ needs }) => needs.includes(id)) ? [] : [id]));
+  const all = units.toSpliced(i, 1, ...own);
+  const renamed = (id: string): string => `u${all.findIndex((unit) => unit.id === id) + 1}`;
+  return {
+    units: all.map((unit) => ({
+      ...unit,
+      id: renamed(unit.id),
+      needs: unit.needs.flatMap((id) => (id === part.id ? last : [id])).map(renamed),
+    })),
+  };
+}
+
+/** The run's plan with the new plan of unit `i`; null where it was refused for a shared file. */
+export function replanned(run: Run, i: number, text: string): Plan | null {
+  const { units } = planOf(parsePlan(text));
+  const old = run.plan.units[i];
+  const first = units.length === 1 ? units[0] : units.find(({ needs }) => needs.length === 0);
+  if (!old || !first) return null;
+  const others = units.filter((unit) => unit !== first);
+  const { requirements } = others.length === 0 ? old : first;
+  const { title } = others.length === 0 || at(run.units, i)?.branch ? old : first;
+  const plan = splitInPlace(run.plan, i, [{ ...first, title, requirements, needs: [] }, ...others]);
+  const [ancestors, paths] = [ancestorsOf(plan) ?? [], plan.units.map(pathsOf)];
+  const beside = (a: number, b: number) => a < b && !ancestors[a]?.has(b) && !ancestors[b]?.has(a);
+  const shared = paths.some((own, a) =>
+    paths.some((other, b) => beside(a, b) && own.some((path) => other.includes(path))),
+  );
+  return shared ? null : plan;
+}

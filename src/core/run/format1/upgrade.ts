@@ -1,0 +1,55 @@
+// How an unfinished run of format 1 goes on: merged units stay, and a new brief covers the rest.
+import { issueRefusal } from "../../brief/issue.ts";
+import { at, items } from "../../vector.ts";
+import type { Timed } from "../action.ts";
+import { briefingAgain } from "../briefs.ts";
+import { isOver, type Phase, type Run, type UnitState } from "../state.ts";
+import { noted, planned } from "../units.ts";
+
+/**
+ * What a run of format 1 does instead of its usual actions. One that waits for a retry is left as
+ * it is, and a child run is ended by the upgrade of its parent.
+ */
+export function beforeUpgrade(run: Run, place: "run" | number, usual: readonly Timed[]): Timed[] {
+  const only = (...kinds: string[]): Timed[] => usual.filter(([{ kind }]) => kinds.includes(kind));
+  if (isOver(run) || isBlocked(run)) return only("publish", "tellChild", "lookChild");
+  if (place !== "run" || run.started.parent) return only("publish", "tellChild");
+  // The run branch may exist without its event; a run of one unit would then fail to push to it.
+  const opening = only("openLine");
+  return opening.length > 0 ? opening : [[{ kind: "upgrade" }, 0]];
+}
+
+function isBlocked({ phase, active, units }: Run): boolean {
+  const waits = (state: UnitState | undefined): boolean =>
+    state?.phase.kind === "stuck" || state?.child?.view?.standing === "waiting";
+  if (phase.kind === "stuck" || phase.kind === "stopped") return true;
+  return active.length > 0 && active.every((i) => waits(at(units, i)));
+}
+
+/** The run after `upgraded`. Its old plan is shown until the new brief replaces what is unmerged. */
+export function upgraded(before: Run): Run {
+  const { format1, ...rest } = before;
+  if (!format1) return before;
+  const spend = { ...rest.spend, granted: rest.spend.children };
+  const run = noted({ ...rest, spend, falters: new Map() });
+  if (isOver(run) || (run.merged > 0 && run.merged === run.units.length)) return run;
+  const waiting = { phase: { kind: "waiting", missing: 0 }, pull: null, child: null } as const;
+  const states = items(run.units).map((state) =>
+    state.phase.kind === "merged" ? state : { ...state, ...waiting, dropped: [] },
+  );
+  const after = planned({ ...run, active: [], phase: phaseOf(run) }, run.plan, states);
+  const titles = run.plan.units.flatMap(({ title }, i) =>
+    states[i]?.phase.kind === "merged" ? [title] : [],
+  );
+  const note = `These parts of the issue are merged; cover only what is left: ${titles.join("; ")}`;
+  return briefingAgain(after, titles.length > 0 ? note : undefined);
+}
+
+function phaseOf({ phase, started }: Run): Phase {
+  const because = started.repository
+    ? issueRefusal(started.issue)
+    : "this version of Quorum cannot continue a run without a repository";
+  if (because) return { kind: "failed", because };
+  const resume = { kind: "briefing" } as const;
+  return "resume" in phase ? { ...phase, resume } : resume;
+}
