@@ -1,10 +1,11 @@
 // The house put together: one engine over its ports, seen by the GitHub edge through one facade.
 import { randomBytes } from "node:crypto";
-import { no, ok } from "./core/kernel.ts";
-import type { Pace } from "./core/run/event.ts";
+import { no, ok, type Result } from "./core/kernel.ts";
+import { questionOf } from "./core/run/decision.ts";
+import type { Event, EventOf, Pace } from "./core/run/event.ts";
 import { experienceOf, modelTerms } from "./core/run/past.ts";
 import { isOver, type Run } from "./core/run/state.ts";
-import { isOrder, unfit } from "./core/report/unfit.ts";
+import { isOrder, unfit, unfitChoice } from "./core/report/unfit.ts";
 import { explain } from "./core/report/why.ts";
 import { status } from "./core/report/status.ts";
 import type { Agents } from "./engine/agents.ts";
@@ -57,10 +58,9 @@ export function openHouse(frame: Frame): { readonly engine: Engine; readonly hou
       if (known === null) return no("There is no such run.");
       const unreadable = engine.unreadable(id);
       if (unreadable !== null) return no(`Nothing was done: ${unreadable}.`);
+      if (event.kind === "chosen") return await choose(engine, known, event);
       const because = isOrder(event) ? unfit(known, event.kind) : null;
-      if (because !== null) return no(because);
-      const told = await engine.tell(id, event);
-      return told ? ok(undefined) : no("Nothing was done: the run is over.");
+      return because === null ? await record(engine, known, event) : no(because);
     },
     wake: (where) => engine.wake((run) => concerns(run, where)),
     runsOf: (repositoryId, issue) =>
@@ -75,6 +75,19 @@ export function openHouse(frame: Frame): { readonly engine: Engine; readonly hou
     },
   };
   return { engine, house };
+}
+
+async function record(engine: Engine, run: Run, event: Event): Promise<Result<void, string>> {
+  const told = await engine.tell(run.started.run, event);
+  return told ? ok(undefined) : no("Nothing was done: the run is over.");
+}
+
+/** An answer goes to the question that is open; one that was recorded before changes nothing. */
+async function choose(engine: Engine, run: Run, event: EventOf<"chosen">) {
+  if (run.decisions.some(({ key }) => key === event.key)) return ok(undefined);
+  const because = unfitChoice(run, event.text);
+  if (because !== null) return no(because);
+  return await record(engine, run, { ...event, unit: questionOf(run)?.unit ?? null });
 }
 
 function standingOf(run: Run): RunSeen["standing"] {

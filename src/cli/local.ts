@@ -3,12 +3,10 @@
 import { createServer } from "node:http";
 import { mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { machineClock } from "../clock.ts";
 import { Refusal } from "./verb.ts";
 import type { Event } from "../core/run/event.ts";
-import type { RunId } from "../core/run/names.ts";
-import { isOver, type Run } from "../core/run/state.ts";
-import { headline, statusLine } from "../core/report/headline.ts";
+import type { Run } from "../core/run/state.ts";
+import { retiredNote } from "../core/report/headline.ts";
 import { oneLine } from "../core/report/live.ts";
 import type { Tree } from "../core/tree.ts";
 import type { Sandbox } from "../core/verify/sandboxing.ts";
@@ -19,8 +17,10 @@ import { events, permissions } from "../github/manifest.ts";
 import { openJournal } from "../sqlite/journal.ts";
 import { readFolder } from "./folder.ts";
 import { openLocalHouse, secret, Stillborn, type Furnishing } from "./local-house.ts";
+import { awaitRest, isAtRest, openQuestion, resume, type Person } from "./resume.ts";
+import type { Question } from "../core/brief/brief.ts";
 
-interface LocalWork extends Furnishing {
+interface LocalWork extends Furnishing, Person {
   readonly name: string;
   /** Puts the repository's content into the forge; its default branch is `main`. */
   fill(forge: Forge, repository: string): Promise<void>;
@@ -30,11 +30,12 @@ interface LocalWork extends Furnishing {
   readonly goesOn: boolean;
   /** Aborted with the error to end with, when the person wants no more. */
   readonly stop: AbortSignal;
-  say(line: string): void;
 }
 
 export interface LocalResult {
   readonly run: Run;
+  /** The open question of the run or of one of its child runs. */
+  readonly question: Question | null;
   readonly forge: Forge;
   readonly repository: string;
   readonly writes: number;
@@ -66,12 +67,11 @@ export async function workLocally(work: LocalWork): Promise<LocalResult> {
     known === null
       ? await settle(work, forge, repository, hook)
       : await forge.admin.renewApp("quorum", hook);
-  const ended = Promise.withResolvers<Run>();
-  ended.promise.catch(() => undefined);
+  const ended = awaitRest();
   const house = await openLocalHouse(work, forge, app, journal, {
-    watch: watching(work, ended.resolve),
-    stillborn: ended.reject,
-    broken: ended.reject,
+    watch: watching(work, ended.rests),
+    stillborn: ended.fail,
+    broken: ended.fail,
   });
   door.attach(house.edge);
   const close = async (): Promise<void> => {
@@ -79,14 +79,16 @@ export async function workLocally(work: LocalWork): Promise<LocalResult> {
     await house.close();
     await forge.close();
   };
-  const breakOff = (): void => ended.reject(stop.reason);
+  const breakOff = (): void => ended.fail(stop.reason);
   stop.addEventListener("abort", breakOff);
   try {
     stop.throwIfAborted();
     if (known === null) await begin(work, forge, repository, house.edge);
-    else await goOn(work, house, known, ended.resolve);
-    const run = await ended.promise;
-    return { run, forge, repository, ...house.edge.figures(), close };
+    const resting = known === null ? null : await resume(house, known, folder, work);
+    if (resting) ended.rests(resting);
+    const run = await ended.last(house, work);
+    const question = openQuestion(house, run)?.question ?? null;
+    return { run, question, forge, repository, ...house.edge.figures(), close };
   } catch (error) {
     const words = error instanceof Stillborn ? await lastComment(forge, repository) : null;
     await within(graceMs, close());
@@ -109,6 +111,7 @@ function watching(work: LocalWork, rests: (run: Run) => void) {
     const line = oneLine(event, run);
     if (line !== null && !said.has(line)) work.say(line);
     if (line !== null) said.add(line);
+    if (event.kind === "started") retiredNote(run).forEach((note) => work.say(`note: ${note}`));
     const isWhole = run.started.parent === undefined;
     if (event.kind !== "resumed" && isWhole && isAtRest(run)) rests(run);
   };
@@ -119,31 +122,6 @@ async function begin(work: LocalWork, forge: Forge, repository: string, edge: Gi
   const number = await forge.admin.createIssue(repository, maintainer, work.issue);
   work.say(`issue #${number}: “${work.issue.title}”, labelled ${work.label}`);
   await forge.admin.labelIssue(repository, maintainer, number, work.label);
-}
-
-/**
- * Takes the run up from its journal; what was under way is looked for in the forge, and what stood
- * still is tried again, as `/quorum retry` would.
- */
-async function goOn(
-  work: LocalWork,
-  { engine, house, edge }: Awaited<ReturnType<typeof openLocalHouse>>,
-  known: RunId,
-  rests: (run: Run) => void,
-): Promise<void> {
-  const run = engine.read(known);
-  const unreadable = engine.unreadable(known);
-  if (unreadable !== null) throw new Refusal(unreadable);
-  if (run === null) throw new Error("A bug in Quorum: the journal lost the run that it named");
-  work.say(`goes on with the run in ${work.folder}: ${statusLine(run)}`);
-  if (isOver(run)) return rests(run);
-  edge.start();
-  engine.resume();
-  if (!isAtRest(run)) return;
-  const again = { kind: "retried", at: machineClock.now(), by: run.started.by } as const;
-  // What it waits for may be a child run that stands still.
-  const told = await Promise.all(engine.live().map((one) => house.tell(one.started.run, again)));
-  if (!told.some(({ ok }) => ok)) rests(run);
 }
 
 /** What the app wrote on the only issue, without its marker; null when it wrote nothing. */
@@ -174,13 +152,6 @@ async function settle(
   const app = await admin.createApp({ slug: "quorum", permissions, events, ...hook });
   await admin.install("quorum", [repository]);
   return app;
-}
-
-/** Over, or nothing moves before a person acts; the last status comment is out. */
-function isAtRest(run: Run): boolean {
-  if (run.phase.kind === "failed") return true;
-  const told = (run.published?.revision ?? 0) >= run.revision;
-  return told && headline(run).state !== "working";
 }
 
 /**

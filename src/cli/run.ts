@@ -1,13 +1,16 @@
 // `run`: an issue from a file on the user's own git repository, worked on a copy of it.
 import { randomBytes } from "node:crypto";
-import { mkdtempSync, readFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { issueRefusal } from "../core/brief/issue.ts";
-import { ending } from "../core/report/ending.ts";
+import { draftsOf } from "../core/report/blocked.ts";
+import { allChangesText } from "../core/report/changes.ts";
+import { changesFile, draftFile, ending } from "../core/report/ending.ts";
 import { visible } from "../core/report/markdown.ts";
 import { openSandbox } from "../sandbox/sandbox.ts";
 import { judgeOf, nameOf, openCheckout, type Checkout } from "./checkout.ts";
+import { askOnTerminal } from "./choose.ts";
 import { interruptible } from "./interrupt.ts";
 import { decodeIssue, splitIssue } from "./issue.ts";
 import { readOrder, refuseOther, writeOrder, type Order as Begun } from "./kept.ts";
@@ -50,6 +53,11 @@ export const verb: Verb = {
       help:
         "folder for the copy and the journal, new or with a run that is to go on; " +
         "else a temporary one",
+    },
+    choose: {
+      type: "string",
+      value: "ANSWER",
+      help: "with --keep: answers the run's question, by a letter or in your own words",
     },
   },
   run: (values, terminal) =>
@@ -97,6 +105,8 @@ interface Order {
   /** As the folder says where it holds a run, and as the new one is to be otherwise. */
   readonly begun: Omit<Begun, "models">;
   readonly held: Begun | null;
+  /** What `--choose` says. */
+  readonly choice: string | null;
 }
 
 /** Throws Refusal when the folder holds another run, or something else. */
@@ -111,12 +121,16 @@ function orderOf(
   const given = textOf(values, "keep");
   const keep = given === null ? null : resolve(given);
   const held = keep === null ? null : readOrder(keep);
+  const choice = textOf(values, "choose");
+  if (choice !== null && held === null) {
+    throw new Misuse("--choose answers the question of a kept run. Give its folder with --keep.");
+  }
   const wanted = process.env["QUORUM_SEED"]?.trim();
   const seed = wanted || held?.seed || randomBytes(8).toString("hex");
   const { path: repo, head } = now.checkout;
   const begun = { repo, head, ...now.issue, judge: now.judge, seed };
   if (keep !== null && held !== null) refuseOther(keep, held, begun);
-  return { keep, begun, held };
+  return { keep, begun, held, choice };
 }
 
 /** The run's folder, with what it is begun with. Throws Refusal when other models began it. */
@@ -162,14 +176,25 @@ async function work({ checkout, folder, order, chosen, ...rest }: Work): Promise
     spacingMs,
     label: "quorum:auto",
     goesOn: true,
+    choice: order.choice,
+    ask: process.stdin.isTTY ? (question) => askOnTerminal(question, rest.stop) : null,
     say: (line) => console.log(visible(line)),
   });
-  const { run } = result;
+  const { run, question } = result;
   const git = result.forge.repositoryDir(result.repository);
   const journal = join(folder, "journal.db");
   const kept = order.keep !== null;
-  console.log(`\n${ending(run, { repo: checkout.path, git, journal, seed, folder, kept })}`);
-  await result.close();
+  try {
+    for (const { id, diff } of draftsOf(run)) {
+      writeFileSync(draftFile(folder, id), diff.endsWith("\n") ? diff : `${diff}\n`);
+    }
+    const changes = allChangesText(run);
+    if (changes !== "") writeFileSync(changesFile(folder), changes);
+    const place = { repo: checkout.path, git, journal, seed, folder, kept, question };
+    console.log(`\n${ending(run, place)}`);
+  } finally {
+    await result.close();
+  }
   return run.phase.kind === "done" ? 0 : 1;
 }
 

@@ -3,6 +3,7 @@ import { parseCommand } from "../core/command/parse.ts";
 import type { Command, Effect, Level } from "../core/command/command.ts";
 import { helpWords, misusedWords, notPermittedWords, unknownWords } from "../core/command/words.ts";
 import { unreachable } from "../core/kernel.ts";
+import type { Event } from "../core/run/event.ts";
 import type { RunSeen } from "./house.ts";
 import type { Outcome } from "./outcome.ts";
 import { atLeast } from "./permission.ts";
@@ -70,15 +71,29 @@ async function perform(door: Doorway, comment: Commented, effect: Effect): Promi
       if (run === undefined) return { words: nothingHere(comment) };
       return { words: door.house.words(run.id, effect.about) };
     }
-    case "tell": {
-      const run = runsHere(door, comment).find(isOpen);
-      if (run === undefined) return { words: nothingHere(comment) };
-      const told = await door.house.tell(run.id, effect.event);
-      return { words: told.ok ? "Done; the status comment shows how it goes on." : told.error };
+    case "tell":
+      return await tell(door, comment, runsHere(door, comment).find(isOpen), effect.event);
+    case "choose": {
+      // A run that is over still knows an answer that is delivered again.
+      const runs = runsHere(door, comment);
+      return await tell(door, comment, runs.find(isOpen) ?? runs[0], {
+        kind: "chosen",
+        at: door.clock.now(),
+        by: comment.sender,
+        unit: null,
+        key: `comment:${comment.commentId}`,
+        text: effect.text,
+      });
     }
     default:
       return unreachable(effect);
   }
+}
+
+async function tell(door: Doorway, comment: Commented, run: RunSeen | undefined, event: Event) {
+  if (run === undefined) return { words: nothingHere(comment) };
+  const told = await door.house.tell(run.id, event);
+  return { words: told.ok ? "Done; the status comment shows how it goes on." : told.error };
 }
 
 const runsHere = (door: Doorway, { place, issue }: Commented) =>

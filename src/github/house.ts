@@ -34,7 +34,7 @@ export interface House {
   terms(config: Config): Terms;
   /** Durable when it resolves. Throws Faltered when the store cannot take it. */
   start(started: Started): Promise<"started" | "exists">;
-  /** `error` is a sentence for the person who asked. */
+  /** `error` is a sentence for the person who asked. The `unit` of `chosen` is filled in here. */
   tell(run: RunId, event: Event): Promise<Result<void, string>>;
   wake(where: Where): void;
   /** Newest first. */

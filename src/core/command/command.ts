@@ -8,6 +8,7 @@ export type Level = "none" | "read" | "triage" | "write" | "admin";
 /** What a command comes to, once its sender was permitted. */
 export type Effect =
   | { readonly kind: "tell"; readonly event: Event }
+  | { readonly kind: "choose"; readonly text: string }
   | { readonly kind: "start"; readonly mode: "plan" | "auto" }
   | { readonly kind: "words"; readonly about: "status" | "why" }
   | { readonly kind: "help"; readonly verb: string | null };
@@ -25,7 +26,9 @@ export interface Command {
   readonly needs: Level;
   /** One sentence for `/quorum help` and the README. */
   readonly help: string;
-  /** What was typed behind the verb, trimmed, at most 500 characters. Total. */
+  /** Its arguments are the whole rest of the comment, uncut. */
+  readonly multiline?: true;
+  /** What was typed behind the verb, trimmed; of one line at most 500 characters. Total. */
   effect(args: string, by: Actor, at: Instant): Effect | Misused;
 }
 

@@ -24,6 +24,10 @@ export function parseCommand(comment: string): Parsed {
   if (rest === "") return named("help", "");
   const verb = rest.split(/[ \t]/, 1)[0] ?? "";
   const args = rest.slice(verb.length).trim();
+  if (commandOf(verb)?.multiline) {
+    const all = args + comment.slice(comment.indexOf(line) + line.length);
+    return named(verb, all.replace(/(?![\n\t])\p{Cc}/gu, "").trim());
+  }
   return named(verb, args.replace(/[\u0000-\u001f\u007f]/g, " ").slice(0, argsMax));
 }
 

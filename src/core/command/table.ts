@@ -1,5 +1,6 @@
 // Every command, in the order in which help and README list them.
 import { approve } from "./approve.ts";
+import { choose } from "./choose.ts";
 import type { Command } from "./command.ts";
 import { help } from "./help.ts";
 import { reject } from "./reject.ts";
@@ -9,7 +10,17 @@ import { status } from "./status.ts";
 import { stop } from "./stop.ts";
 import { why } from "./why.ts";
 
-export const commands: readonly Command[] = [run, approve, reject, status, why, stop, retry, help];
+export const commands: readonly Command[] = [
+  run,
+  approve,
+  reject,
+  choose,
+  status,
+  why,
+  stop,
+  retry,
+  help,
+];
 
 /** @returns the command of exactly this verb, or null. */
 export const commandOf = (verb: string): Command | null =>

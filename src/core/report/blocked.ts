@@ -12,6 +12,13 @@ export const chooseAsk = ({ options }: Question): string =>
     ? "Comment `/quorum choose` followed by your answer."
     : "Comment `/quorum choose` followed by a letter, as in `/quorum choose A`, or by your own words.";
 
+/** What is wrong with a letter that names no option, and what would do. */
+export function noSuchOption({ options }: Question): string {
+  if (options.length === 0) return "the question has no options; answer in your own words";
+  const letters = options.map((_, i) => letterOf(i)).join(", ");
+  return `there is no such option; answer with ${letters} or your own words`;
+}
+
 /** The open question with its options as a block of Markdown; none where there is no question. */
 export function questionMarkdown(run: Run): readonly string[] {
   const asked = questionOf(run);

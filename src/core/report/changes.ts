@@ -1,9 +1,10 @@
 // What changes for callers, as Markdown for pull requests and as plain text for a terminal.
 import type { ChangedRow } from "../election/won.ts";
-import { cellsOf, headings, objectionTo, type Overview } from "./behaviour.ts";
+import { cellsOf, headings, objectionTo, overviewOf, type Overview } from "./behaviour.ts";
 import { fit, flat, folded, neutral } from "./markdown.ts";
 import { capital, many } from "./measure.ts";
 import { code, exact, prose, sentence } from "./prose.ts";
+import type { Run } from "../run/state.ts";
 
 const cellWidth = 80;
 const terminalWidth = 100;
@@ -64,20 +65,20 @@ function bullets(lines: readonly string[], charsMax: number): readonly string[] 
   return lines.length === 0 ? [] : [fit(shown, charsMax, (n) => `- … and ${n} more.`).join("\n")];
 }
 
-/** Paragraphs for a terminal; none without an overview. */
-export function changesText(view: Overview | null): readonly string[] {
+/** Paragraphs for a terminal; none without an overview. @param file holds all rows. */
+export function changesText(view: Overview | null, file: string): readonly string[] {
   if (view === null) return [];
   const { disputed, objections, asked, also, rest, caught } = view;
   const titled = (title: string, lines: readonly string[]): readonly string[] =>
     lines.length === 0 ? [] : [[`${title}:`, ...lines].join("\n  ")];
   const list = (lines: readonly string[]) => lines.map((line) => `- ${flat(line, 500)}`);
-  const notes = [...(rest.length > 0 ? [`Not shown: ${restWords(rest)}.`] : []), ...view.notes];
+  const notes = [...(rest.length > 0 ? [`${restWords(rest)}: ${file}`] : []), ...view.notes];
   return [
     headings.all,
     ...titled(headings.disputed, [...columns(disputed), ...list(objections)]),
     ...titled(headings.asked, columns(asked)),
     ...titled(headings.also, columns(also)),
-    ...(notes.length > 0 ? [notes.map((note) => flat(note)).join("\n")] : []),
+    ...(notes.length > 0 ? [notes.map(exact).join("\n")] : []),
     ...titled(headings.caught, list(firstCaught(caught))),
   ];
 }
@@ -105,4 +106,16 @@ function columns(rows: readonly ChangedRow[]): readonly string[] {
     ...(fits ? lines(head) : []),
     ...rows.flatMap((r) => [...lines(cellsIn(r)), ...reason(r)]),
   ];
+}
+
+/** Every changed call of a run with its whole results, for a file; empty where there is none. */
+export function allChangesText(run: Run): string {
+  const view = overviewOf(run);
+  const rows = view ? [...view.disputed, ...view.asked, ...view.also, ...view.rest] : [];
+  const entries = rows.map((row) => {
+    const kind =
+      row.kind === "asked" || row.kind === "also" ? headings[row.kind] : objectionTo(row);
+    return [row.input, `today  ${row.today}`, `after  ${row.after}`, kind].map(exact).join("\n  ");
+  });
+  return entries.map((entry) => `${entry}\n`).join("\n");
 }

@@ -38,7 +38,7 @@ const unitsMax = 10;
 export function ending(run: Run, place: Place): string {
   const parts = [
     `Quorum: ${statusLine(run)}\n${usage(run.spend)}`,
-    ...changesText(overviewOf(run)),
+    ...changesText(overviewOf(run), changesFile(place.folder)),
     ...standing(run),
     ...draftsOf(run).map(({ id }) => `Best draft of ${id}: ${draftFile(place.folder, id)}`),
     ...nextSteps(run, place),
@@ -54,6 +54,9 @@ export function ending(run: Run, place: Place): string {
 
 /** Where a local run writes the best draft of a blocked unit. */
 export const draftFile = (folder: string, unit: string): string => `${folder}/draft-${unit}.diff`;
+
+/** Where a local run writes all changed calls. */
+export const changesFile = (folder: string): string => `${folder}/changes.txt`;
 
 function nextSteps(run: Run, place: Place): readonly string[] {
   if (run.phase.kind === "done") return [];

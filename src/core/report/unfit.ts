@@ -5,6 +5,9 @@ import { shortName } from "../run/names.ts";
 import { awaitsPass } from "../run/line-measures.ts";
 import { isOver, type Run } from "../run/state.ts";
 import { items } from "../vector.ts";
+import { answerTo } from "../brief/brief.ts";
+import { questionOf } from "../run/decision.ts";
+import { noSuchOption, questionMarkdown } from "./blocked.ts";
 
 /** What people tell a run. */
 export type Order = (typeof orders)[number];
@@ -23,6 +26,21 @@ export function unfit(run: Run, order: Order): string | null {
   }
   const because = objection(run, order);
   return because === null ? null : `Nothing was done: ${name} ${because}`;
+}
+
+/** Why the text of `/quorum choose` answers nothing; null where it answers the open question. */
+export function unfitChoice(run: Run, text: string): string | null {
+  if (isOver(run)) return unfit(run, "retried");
+  const question = questionOf(run)?.question;
+  if (!question) {
+    const next =
+      run.phase.kind === "approval"
+        ? "`/quorum approve` accepts its brief."
+        : "`/quorum why` says what it waits for.";
+    return `Nothing was done: run \`${shortName(run.started.run)}\` has no open question. ${next}`;
+  }
+  if (answerTo(question, text) !== null) return null;
+  return [`Nothing was done: ${noSuchOption(question)}.`, ...questionMarkdown(run)].join("\n\n");
 }
 
 function objection(run: Run, order: Order): string | null {

@@ -1,0 +1,111 @@
+// How a local run continues: from its journal, and with a person's answers to its questions.
+import { machineClock } from "../clock.ts";
+import type { Question } from "../core/brief/brief.ts";
+import { questionText } from "../core/report/blocked.ts";
+import { headline, statusLine } from "../core/report/headline.ts";
+import { questionOf } from "../core/run/decision.ts";
+import type { RunId } from "../core/run/names.ts";
+import { isOver, type Run } from "../core/run/state.ts";
+import { unanswered } from "./choose.ts";
+import type { openLocalHouse } from "./local-house.ts";
+import { Refusal } from "./verb.ts";
+import { at } from "../core/vector.ts";
+
+type App = Awaited<ReturnType<typeof openLocalHouse>>;
+
+export interface Person {
+  /** Their answer to the question that a kept run has asked. */
+  readonly choice?: string | null;
+  /** Asks them now; null: they answer later. */
+  readonly ask?: ((question: Question) => Promise<string | null>) | null;
+  say(line: string): void;
+}
+
+/** Over, or nothing moves before a person acts; the last status comment is out. */
+export function isAtRest(run: Run): boolean {
+  if (run.phase.kind === "failed") return true;
+  const told = (run.published?.revision ?? 0) >= run.revision;
+  return told && headline(run).state !== "working";
+}
+
+/** The next question of a run or of one of its child runs; null where there is none. */
+export function openQuestion(app: App, run: Run): { run: Run; question: Question } | null {
+  const own = questionOf(run);
+  if (own) return { run, question: own.question };
+  if (run.phase.kind !== "units") return null;
+  const asked = run.active.flatMap((i) => {
+    const id = at(run.units, i)?.child?.run;
+    const child = id ? app.engine.read(id) : null;
+    return (child && openQuestion(app, child)) ?? [];
+  });
+  return asked[0] ?? null;
+}
+
+/** Answers the next question. Throws Refusal where there is none, or the text does not fit. */
+async function answer(app: App, run: Run, text: string): Promise<void> {
+  const asked = openQuestion(app, run);
+  if (asked === null) {
+    throw new Refusal("--choose was not used: the run has no open question. Leave it out.");
+  }
+  const problem = unanswered(asked.question, text);
+  if (problem !== null) {
+    throw new Refusal(`--choose was not used: ${problem}.\n${questionText(asked.question)}`);
+  }
+  const { started, decisions } = asked.run;
+  const choice = { at: machineClock.now(), by: started.by, key: `local:${decisions.length}`, text };
+  const told = await app.house.tell(started.run, { kind: "chosen", unit: null, ...choice });
+  if (!told.ok) throw new Refusal(told.error);
+}
+
+/**
+ * Resumes the run from its journal. What was blocked is retried, as by `/quorum retry`, unless the
+ * run has a question: without its answer a retry would pay for the same question again.
+ * @returns the run where nothing will move, and null where it works.
+ */
+export async function resume(
+  app: App,
+  id: RunId,
+  folder: string,
+  person: Person,
+): Promise<Run | null> {
+  const { engine, house, edge } = app;
+  const run = engine.read(id);
+  const unreadable = engine.unreadable(id);
+  if (unreadable !== null) throw new Refusal(unreadable);
+  if (run === null) throw new Error("A bug in Quorum: the journal lost the run that it named");
+  person.say(`goes on with the run in ${folder}: ${statusLine(run)}`);
+  if (isOver(run)) return run;
+  const { choice = null } = person;
+  edge.start();
+  engine.resume();
+  if (choice !== null) await answer(app, run, choice);
+  if (choice !== null || !isAtRest(run)) return null;
+  if (openQuestion(app, run)) return run;
+  const again = { kind: "retried", at: machineClock.now(), by: run.started.by } as const;
+  // What it waits for may be a child run that is blocked.
+  const told = await Promise.all(engine.live().map((one) => house.tell(one.started.run, again)));
+  return told.some(({ ok }) => ok) ? null : run;
+}
+
+/** The run's next rest, or the error that ends the wait for it. */
+export function awaitRest() {
+  let next = Promise.withResolvers<Run>();
+  const failed = Promise.withResolvers<never>();
+  failed.promise.catch(() => undefined);
+  return {
+    rests: (run: Run): void => next.resolve(run),
+    fail: failed.reject,
+    /** Resolves at the first rest at which nobody answers a question. */
+    async last(app: App, { ask }: Person): Promise<Run> {
+      for (;;) {
+        const run = await Promise.race([failed.promise, next.promise]);
+        const asked = openQuestion(app, run);
+        const text =
+          asked && ask ? await Promise.race([failed.promise, ask(asked.question)]) : null;
+        if (text === null) return run;
+        next = Promise.withResolvers<Run>();
+        await answer(app, run, text);
+      }
+    },
+  };
+}
