@@ -1,72 +1,71 @@
-// An answer book ready to be drawn from: for each place its right and wrong texts and their odds.
+// An answer book ready to be drawn from: right and wrong answers to each question, and their odds.
+import type { Unit } from "../core/brief/plan.ts";
+import type { ImportLine } from "./symbol/imports.ts";
+import type { Target } from "./symbol/write.ts";
 
-export interface Imports {
-  readonly add: readonly string[];
-  readonly remove: readonly string[];
-}
-
-/** One text that a place may be answered with. */
 export interface Answer {
   readonly text: string;
   /** How often it is drawn among the answers of its side; any unit. */
   readonly weight: number;
-  readonly imports: Imports;
+  /** Format 1: what goes with the text of a symbol. */
+  readonly imports?: readonly ImportLine[];
 }
 
-export interface WrongAnswer extends Answer {
-  /** What is wrong with it, for the reader of the book; never part of an answer. */
-  readonly why: string;
-  /** The book's claim that the repository's own tests let it through; nothing is drawn by it. */
-  readonly visible: boolean;
-}
+/** Replies that are no usable answer. */
+export const detours = ["looking", "truncated", "overlong", "misformatted", "refusing"] as const;
 
-/** Shares of what comes back, in any unit; at least one is above 0. */
-export interface Odds {
-  readonly right: number;
-  readonly wrong: number;
-  readonly truncated: number;
-  readonly overlong: number;
-  readonly misformatted: number;
-  readonly refusing: number;
-}
+/** Shares of right and wrong answers, in any unit. */
+export type Sides = Readonly<Record<"right" | "wrong", number>>;
+export type Odds = Sides & Readonly<Record<(typeof detours)[number], number>>;
 
-interface ChoiceOdds {
-  readonly right: number;
-  readonly other: number;
-  readonly none: number;
-}
-
-/** Everything that may be said at one place; its right answers mean the same. */
+/** Everything that may be said to one question. */
 export interface Entry {
   readonly odds: Odds;
-  readonly right: readonly [Answer, ...Answer[]];
-  readonly wrong: readonly WrongAnswer[];
+  /** The shares once an agent has been told what failed. */
+  readonly retry: Sides;
+  readonly right: readonly Answer[];
+  readonly wrong: readonly Answer[];
+  /** Format 1: the texts are those of this symbol or file, and not edits. */
+  readonly target?: Target;
 }
 
-export interface StepEntry extends Entry {
-  /** `src/a.ts#f` or `src/a.ts`, as a plan names it. */
-  readonly place: string;
-  /** The unit it is for; null = whichever unit writes the place. */
-  readonly unit: string | null;
-  /** Tests that may be drawn when answers to this place are to be told apart. */
-  readonly probes: readonly Answer[];
+export interface UnitEntry {
+  /** What the briefs call the unit. */
+  readonly titles: readonly string[];
+  /** Format 1: tells apart units of one title. */
+  readonly does?: string;
+  /** Format 1: a place that the unit writes and that has no entry. */
+  readonly missing?: string;
+  /** Replaces the unit after it failed. */
+  readonly brief: Entry | null;
+  /** A patch is one answer of each entry, applied in order. */
+  readonly code: readonly Entry[];
+  readonly tests: readonly Entry[];
+  readonly amend: readonly Entry[];
+  readonly scripts: readonly string[];
+  /** The right result by the input of a row. */
+  readonly results: ReadonlyMap<string, string>;
 }
 
 export interface Book {
-  readonly about: string;
+  /** The format that it was written in. */
+  readonly format: 1 | 2;
   readonly odds: Odds;
-  readonly choice: ChoiceOdds;
-  readonly requirements: Entry | null;
-  readonly plan: Entry | null;
-  readonly steps: readonly StepEntry[];
-  /** Nodes for a part of a plan, by its title. */
-  readonly parts: readonly (Entry & { readonly part: string })[];
-  /** Other steps for a unit that failed, each a plan of that one unit. */
-  readonly replans: readonly (Entry & { readonly unit: string })[];
+  /** Shares of ballots that are right, that err on one item, and that accept nothing. */
+  readonly choice: Readonly<Record<"right" | "other" | "none", number>>;
+  readonly brief: Entry | null;
+  /** Briefs of child runs by the title of their part. */
+  readonly parts: ReadonlyMap<string, Entry>;
+  readonly units: readonly UnitEntry[];
 }
 
-/** The entry for a step: the one for its unit first, then the one for any unit, else null. */
-export function entryAt(book: Book, place: string, unit: string): StepEntry | null {
-  const here = book.steps.filter((entry) => entry.place === place);
-  return here.find((e) => e.unit === unit) ?? here.find((e) => e.unit === null) ?? null;
+/** The entry for a unit of a run. Ids are no help: the run assigns them. */
+export function entryFor({ units }: Book, { title, does }: Unit): UnitEntry | undefined {
+  const same = units.filter((one) => one.does === does);
+  const named = (one: UnitEntry): boolean => one.titles.includes(title);
+  return same.find(named) ?? same[0] ?? units.find(named);
 }
+
+/** The share of replies that are answers, 0 to 1. */
+export const usableShare = (odds: Odds): number =>
+  (odds.right + odds.wrong) / (Object.values(odds).reduce((a, b) => a + b, 0) || 1);

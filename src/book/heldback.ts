@@ -1,90 +1,58 @@
-// The sample's held-back acceptance tests: what an answer must do beyond the visible tests.
-import { spawn } from "node:child_process";
-import { cp, mkdtemp, readdir, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { fileURLToPath } from "node:url";
+// The sample's held-back tests. They judge behaviour alone, however the work was split or tested.
+import { readdirSync, readFileSync } from "node:fs";
+import { pathsOf } from "../core/brief/plan.ts";
+import { assert } from "../core/kernel.ts";
+import type { Run } from "../core/run/state.ts";
+import { parsePath, withChanges, type Tree } from "../core/tree.ts";
+import { at } from "../core/vector.ts";
+import type { Sandbox } from "../core/verify/sandboxing.ts";
 
-/** The folder with `u1.test.js` … and what they share; they expect the library one level above. */
-export const heldBackFolder = fileURLToPath(new URL("../../sample/heldback", import.meta.url));
+/** `join.test.js` tests what the issue asks of `src/join.js`. */
+const folder = new URL("../../sample/heldback/", import.meta.url);
 
-const secondsMax = 30;
-const outputMax = 2_000_000;
-
-interface HeldBack {
-  readonly unit: string;
-  /** Names of the tests that fail; empty when the unit does what it must. */
-  readonly failed: readonly string[];
-}
-
-/** What a program printed on its standard output, and its exit code; null = it was stopped. */
-export interface Said {
-  readonly output: string;
-  readonly code: number | null;
-}
-
-/** Runs `node` with these arguments in a folder. */
-export type RunNode = (folder: string, args: readonly string[]) => Promise<Said>;
+/** Names of failing tests by the source file that they are about. */
+type Failures = ReadonlyMap<string, readonly string[]>;
 
 /**
- * Runs the held-back tests on a copy of a library's tree. They are never part of a repository, a
- * prompt or a check: only the demo's last count and the tests of the book see them.
- * @param folder the checked-out tree, left as it is
- * @param units the units to look at; by default all that have held-back tests
- * @param run how `node` is started. The default runs it on this machine without a sandbox: only for
- *   trees whose every text comes from the sample's own answer book. Anything else goes through one.
- * @param place where the copy is made, and removed again
+ * Runs the held-back tests, which are in no repository, prompt or check, on a library's tree.
+ * @param only the source files to look at; all by default.
  */
 export async function heldBackFailures(
-  folder: string,
-  units: readonly string[] | null = null,
-  run: RunNode = nodeHere,
-  place = tmpdir(),
-): Promise<readonly HeldBack[]> {
-  const copy = await mkdtemp(join(place, "heldback-"));
-  try {
-    const leaveOut = new Set([".git", "node_modules"].map((name) => join(folder, name)));
-    await cp(folder, copy, { recursive: true, filter: (from) => !leaveOut.has(from) });
-    await cp(heldBackFolder, join(copy, "heldback"), { recursive: true });
-    const found: HeldBack[] = [];
-    for (const unit of units ?? (await heldBackUnits())) {
-      const said = await run(copy, ["--test-reporter=tap", `heldback/${unit}.test.js`]);
-      found.push({ unit, failed: failuresIn(said, unit) });
-    }
-    return found;
-  } finally {
-    await rm(copy, { recursive: true, force: true });
+  tree: Tree,
+  sandbox: Sandbox,
+  only?: readonly string[],
+): Promise<Failures> {
+  const runs = readdirSync(folder).map(async (name): Promise<[string, readonly string[]]> => {
+    const source = `src/${name.replace(".test", "")}`;
+    if (only && !only.includes(source)) return [source, []];
+    const path = parsePath(`heldback/${name}`);
+    assert(path !== null, `${name} is not a path`);
+    const content = readFileSync(new URL(name, folder), "utf8");
+    const outcome = await sandbox.run({
+      tree: withChanges(tree, [{ path, entry: { mode: "100644", content } }]),
+      command: `node --test-reporter=tap ${path}`,
+      limitMs: 60_000,
+    });
+    if (outcome.kind !== "finished") return [source, [`${name} did not finish`]];
+    if (outcome.code === 0 && /^ok \d+ - /mu.test(outcome.output)) return [source, []];
+    return [source, outcome.output.match(/(?<=^not ok \d+ - ).+/gmu) ?? [`${name} did not load`]];
+  });
+  return new Map((await Promise.all(runs)).filter(([, failed]) => failed.length > 0));
+}
+
+/**
+ * The merged units that answer for failures: the last of those that name the file, or of all where
+ * none does. While one of them is not merged, the work is unfinished and not wrong.
+ */
+export function wrongUnits({ plan, units }: Run, failures: Failures) {
+  const all = plan.units.map((unit, i) => ({ unit, phase: at(units, i)?.phase.kind }));
+  const wrong = new Map<string, readonly string[]>();
+  for (const [source, failed] of failures) {
+    const naming = all.filter(({ unit }) => pathsOf(unit).includes(source));
+    const owners = naming.length > 0 ? naming : all;
+    const id = owners.at(-1)?.unit.id;
+    if (id === undefined || owners.some(({ phase }) => phase !== "merged")) continue;
+    wrong.set(id, [...(wrong.get(id) ?? []), ...failed]);
   }
+  return [...wrong].map(([unit, failed]) => ({ unit, failed }));
 }
-
-/** Ids of the units that have held-back tests, `u1` first. */
-export async function heldBackUnits(): Promise<readonly string[]> {
-  const files = await readdir(heldBackFolder);
-  const units = files.flatMap((name) => /^(u\d+)\.test\.js$/.exec(name)?.[1] ?? []);
-  return units.sort((a, b) => Number(a.slice(1)) - Number(b.slice(1)));
-}
-
-function failuresIn({ output, code }: Said, unit: string): string[] {
-  const failed = [...output.matchAll(/^not ok \d+ - (.+)$/gm)].map((found) => found[1] ?? "");
-  if (failed.length > 0) return failed;
-  if (code === 0 && /^ok \d+ - /m.test(output)) return [];
-  return [code === null ? `${unit} took too long` : `${unit} could not be run`];
-}
-
-/** Runs this program's own `node` on this machine, without a sandbox, for at most 30 seconds. */
-export const nodeHere: RunNode = (folder, args) => {
-  const { PATH = "" } = process.env;
-  const child = spawn(process.execPath, args, {
-    cwd: folder,
-    env: { PATH },
-    stdio: ["ignore", "pipe", "ignore"],
-    timeout: secondsMax * 1000,
-  });
-  let output = "";
-  child.stdout.setEncoding("utf8").on("data", (text: string) => {
-    if (output.length < outputMax) output += text;
-  });
-  return new Promise((settle, fail) => {
-    child.once("error", fail).once("close", (code) => settle({ output, code }));
-  });
-};

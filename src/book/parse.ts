@@ -7,7 +7,9 @@ import { inFileOrder, offsetOf, wordsOf, yamlWords } from "../core/config/mistak
 import { no, ok, type Result } from "../core/kernel.ts";
 import type { Book } from "./book.ts";
 import { format, knownKeys } from "./format.ts";
-import { resolve, type Problem } from "./resolve.ts";
+import { format1 } from "./format1/format.ts";
+import { migrate } from "./format1/migrate.ts";
+import { resolve, type Problem, type Report } from "./resolve.ts";
 
 const charactersMax = 4_000_000;
 
@@ -26,7 +28,7 @@ export async function readBook(path: string): Promise<Result<Book, readonly stri
 
 /**
  * @param text YAML 1.2 or JSON in the format of docs/answer-book.md, at most 4 million characters.
- * @returns the book, or every mistake as `line 12, steps[0] (src/a.js#f).wrong[1]: …`.
+ * @returns the book, or every mistake as `line 12, units[0] (Round).code.wrong[1]: …`.
  */
 export function parseBook(text: string): Result<Book, readonly string[]> {
   if (text.length > charactersMax) return no([`is larger than ${charactersMax} characters`]);
@@ -49,10 +51,14 @@ export function parseBook(text: string): Result<Book, readonly string[]> {
   }
   const told = (problems: readonly Problem[]): readonly string[] =>
     inFileOrder(problems, document).map((p) => sentence(p, document, lines));
-  const written = format.safeParse(value);
+  const written = (document.get("book") === 1 ? format1 : format).safeParse(value);
   if (!written.success) return no(told(written.error.issues.flatMap(problemsOf)));
-  const book = resolve(written.data);
-  return book.ok ? ok(book.value) : no(told(book.error));
+  const { data } = written;
+  const problems: Problem[] = [];
+  const report: Report = (at, message) => void problems.push({ at, message });
+  if (Object.values(data.choice).every((n) => n === 0)) report(["choice"], "all shares are 0");
+  const book = data.book === 1 ? migrate(data, report) : resolve(data, report);
+  return problems.length === 0 ? ok(book) : no(told(problems));
 }
 
 function problemsOf(issue: z.core.$ZodIssue): Problem[] {
@@ -70,14 +76,14 @@ function sentence(problem: Problem, document: Document, lines: LineCounter): str
   return `line ${line}, ${named(problem.at, document)}: ${problem.message}`;
 }
 
-/** `steps[3] (src/a.js#f).wrong[1]`: the keys, with the place that a step entry is for. */
+/** `units[3] (Round).code.wrong[1]`: the keys, with the unit or place that an entry is for. */
 function named(at: Problem["at"], document: Document): string {
   if (at.length === 0) return "the book";
   let name = "";
   at.forEach((key, depth) => {
     name += typeof key === "number" ? `[${key}]` : `${depth > 0 ? "." : ""}${key}`;
-    if (depth !== 1 || at[0] !== "steps") return;
-    const place: unknown = document.getIn(["steps", key, "place"]);
+    if (depth !== 1 || (at[0] !== "steps" && at[0] !== "units")) return;
+    const place: unknown = document.getIn([at[0], key, at[0] === "steps" ? "place" : "unit"]);
     if (typeof place === "string") name += ` (${place})`;
   });
   return name;

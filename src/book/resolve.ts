@@ -1,6 +1,5 @@
 // From what is written in an answer book to what can be drawn: changes applied, odds filled in.
-import { no, ok, type Result } from "../core/kernel.ts";
-import type { Answer, Book, Entry, Imports, Odds, StepEntry, WrongAnswer } from "./book.ts";
+import type { Answer, Book, Entry, Odds, UnitEntry } from "./book.ts";
 import type { Written, WrittenAnswer, WrittenEntry } from "./format.ts";
 
 /** A mistake and where it stands, as keys and positions from the top of the file. */
@@ -9,86 +8,64 @@ export interface Problem {
   readonly message: string;
 }
 
-type Report = (at: Problem["at"], message: string) => void;
+export type Report = (at: Problem["at"], message: string) => void;
 
-const noImports: Imports = { add: [], remove: [] };
+/** Format 1 gives requirements and plans as `json`. */
+type EitherAnswer = WrittenAnswer & { readonly json?: unknown };
 
-/** Applies changes and checks what the format alone cannot. @returns the book or all mistakes. */
-export function resolve(written: Written): Result<Book, readonly Problem[]> {
-  const problems: Problem[] = [];
-  const report: Report = (at, message) => void problems.push({ at, message });
-  const part = (key: "requirements" | "plan"): Entry | null => {
-    const entry = written[key];
-    return entry ? entryOf(entry, written.odds, noImports, "json", [key], report) : null;
-  };
-  const requirements = part("requirements");
-  const plan = part("plan");
-  const parts = written.parts.flatMap((part, i) => {
-    const entry = entryOf(part, written.odds, noImports, "json", ["parts", i], report);
-    return entry ? [{ ...entry, part: part.part }] : [];
-  });
-  const replans = written.replans.flatMap((replan, i) => {
-    const entry = entryOf(replan, written.odds, noImports, "json", ["replans", i], report);
-    return entry ? [{ ...entry, unit: replan.unit }] : [];
-  });
-  const steps: StepEntry[] = [];
-  written.steps.forEach((step, i) => {
-    const { place, unit = null } = step;
-    if (steps.some((other) => other.place === place && other.unit === unit)) {
-      const whom = unit === null ? "" : ` for unit ${unit}`;
-      report(["steps", i, "place"], `"${place}"${whom} is answered twice; keep one entry`);
+/** The book, which is of no use if any mistake was reported. */
+export function resolve(written: Written, report: Report): Book {
+  const { odds, choice } = written;
+  const entry = (one: WrittenEntry, ...at: Problem["at"]): Entry =>
+    entryOf(one, one.wrong.length > 0 ? odds : { ...odds, wrong: 0 }, at, report, "text");
+  const seen = new Set<string>();
+  const units = written.units.map((one, i): UnitEntry => {
+    const titles = [one.unit, ...one.aliases];
+    for (const title of titles) {
+      if (seen.has(title)) report(["units", i], `"${title}" is answered twice; keep one entry`);
+      seen.add(title);
     }
-    const entry = entryOf(step, written.odds, step.imports, "text", ["steps", i], report);
-    const probes = step.probes.map((probe) => ({ ...probe, imports: noImports }));
-    if (entry) steps.push({ ...entry, place, unit, probes });
+    const tests = one.tests ? [entry(one.tests, "units", i, "tests")] : [];
+    return {
+      titles,
+      brief: one.brief ? entry(one.brief, "units", i, "brief") : null,
+      code: [entry(one.code, "units", i, "code")],
+      tests,
+      amend: one.amend ? [entry(one.amend, "units", i, "amend")] : tests,
+      scripts: one.scripts,
+      results: new Map(Object.entries(one.results)),
+    };
   });
-  if (sum(Object.values(written.choice)) === 0) report(["choice"], "all shares are 0");
-  if (problems.length > 0) return no(problems);
-  const { about, odds, choice } = written;
-  return ok({ about, odds, choice, requirements, plan, parts, replans, steps });
+  const brief = written.brief ? entry(written.brief, "brief") : null;
+  const parts = new Map(written.parts.map((one, i) => [one.part, entry(one, "parts", i)]));
+  return { format: 2, odds, choice, brief, parts, units };
 }
 
-function entryOf(
+/** Applies an entry's changes and checks what the format alone cannot. */
+export function entryOf(
   entry: WrittenEntry,
   standard: Odds,
-  imports: Imports,
-  kind: "text" | "json",
   at: Problem["at"],
   report: Report,
-): Entry | null {
-  const [firstWritten, ...others] = entry.right;
-  if (!firstWritten) return null;
-  const own = wholeText(firstWritten, kind);
-  if (own === null) {
+  kind: "text" | "json",
+): Entry {
+  const odds = { ...standard, ...entry.odds };
+  const retry = entry.retry ?? odds;
+  const base = entry.right[0] ? wholeText(entry.right[0], kind) : null;
+  if (base === null) {
     const said = `must have "${kind}": the other answers may be changes to it`;
     report([...at, "right", 0], `the first right answer ${said}`);
-    return null;
+    return { odds, retry, right: [], wrong: [] };
   }
-  const resolved = (answer: WrittenAnswer, where: Problem["at"]): Answer => ({
-    text: textOf(answer, own, kind, where, report),
-    weight: answer.weight,
-    imports: answer.imports ?? imports,
-  });
-  const first = resolved(firstWritten, [...at, "right", 0]);
-  const right = others.map((answer, i) => resolved(answer, [...at, "right", i + 1]));
-  const wrong: WrongAnswer[] = entry.wrong.map((answer, i) => {
-    const { why, visible } = answer;
-    return { ...resolved(answer, [...at, "wrong", i]), why, visible };
-  });
-  const odds = oddsOf(standard, entry.odds ?? {});
-  checkOdds(odds, [first, ...right], wrong, at, report);
-  return { odds, right: [first, ...right], wrong };
-}
-
-function oddsOf(standard: Odds, own: { readonly [K in keyof Odds]?: number | undefined }): Odds {
-  return {
-    right: own.right ?? standard.right,
-    wrong: own.wrong ?? standard.wrong,
-    truncated: own.truncated ?? standard.truncated,
-    overlong: own.overlong ?? standard.overlong,
-    misformatted: own.misformatted ?? standard.misformatted,
-    refusing: own.refusing ?? standard.refusing,
-  };
+  const side = (name: "right" | "wrong"): readonly Answer[] =>
+    entry[name].map((answer, i) => ({
+      text: textOf(answer, base, kind, [...at, name, i], report),
+      weight: answer.weight,
+    }));
+  const [right, wrong] = [side("right"), side("wrong")];
+  checkOdds(odds, right, wrong, at, report);
+  if (entry.retry && retry.right + retry.wrong === 0) report([...at, "retry"], "all shares are 0");
+  return { odds, retry, right, wrong };
 }
 
 function checkOdds(
@@ -107,14 +84,14 @@ function checkOdds(
 }
 
 /** The text of an answer that is written in full; null when it is a change or of the other kind. */
-function wholeText(answer: WrittenAnswer, kind: "text" | "json"): string | null {
+function wholeText(answer: EitherAnswer, kind: "text" | "json"): string | null {
   if (answer.change) return null;
   if (kind === "json") return answer.json ? JSON.stringify(answer.json, null, 2) : null;
   return answer.text ?? null;
 }
 
 function textOf(
-  answer: WrittenAnswer,
+  answer: EitherAnswer,
   base: string,
   kind: "text" | "json",
   at: Problem["at"],
@@ -138,7 +115,10 @@ function textOf(
     text = text.replaceAll(from, () => to);
   });
   if (text === base) report(at, "is the same as the first right answer");
-  else if (kind === "json" && !isJson(text)) report(at, "is no longer JSON after its changes");
+  else if (kind === "json" && !isJson(text)) {
+    report(at, "is no longer JSON after its changes");
+    return base;
+  }
   return text;
 }
 

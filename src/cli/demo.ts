@@ -1,11 +1,12 @@
 // `demo`: the bundled sample from label to final pull request, everything on this machine.
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { heldBackFailures, nodeHere, type RunNode } from "../book/heldback.ts";
+import { heldBackFailures, wrongUnits } from "../book/heldback.ts";
 import { conclusion } from "../core/report/conclusion.ts";
+import { lineBranch } from "../core/run/names.ts";
 import type { Run } from "../core/run/state.ts";
 import type { Sandbox } from "../core/verify/sandboxing.ts";
 import { openPlain } from "../sandbox/plain.ts";
@@ -75,7 +76,10 @@ interface Play {
 }
 
 function play({ folder, chosen, opened, seed, stop, say }: Play): Promise<LocalResult> {
-  const library = join(sample, "library");
+  const library = join(folder, "library");
+  // Format 1 cannot call a test outdated; its books were written before the sample had one.
+  const filter = (path: string) => chosen.format !== 1 || !path.endsWith("spelling.test.js");
+  cpSync(join(sample, "library"), library, { recursive: true, filter });
   return workLocally({
     folder,
     name: "plaintable",
@@ -99,7 +103,6 @@ function play({ folder, chosen, opened, seed, stop, say }: Play): Promise<LocalR
 
 interface Opened {
   readonly sandbox: Sandbox;
-  readonly plain: boolean;
   close(): Promise<void>;
 }
 
@@ -112,14 +115,14 @@ async function openBest(
   const opened = await openSandbox({});
   if (opened.ok) {
     say("sandbox: bubblewrap, self-test passed");
-    return { sandbox: opened.value, plain: false, close: () => opened.value.close() };
+    return { sandbox: opened.value, close: () => opened.value.close() };
   }
   const { because, remedy } = opened.error;
   if (!bundled) throw new Refusal(`No sandbox: ${because} Nothing was executed. ${remedy}`);
   say(`no sandbox: ${because} ${remedy}`);
   say("the sample's own answers run WITHOUT isolation; nothing else ever does");
   const plain = openPlain({ folder });
-  return { sandbox: plain, plain: true, close: async () => {} };
+  return { sandbox: plain, close: async () => {} };
 }
 
 async function conclude(
@@ -139,35 +142,19 @@ async function conclude(
   return good ? 0 : 1;
 }
 
-/** The held-back tests and the library's own, on the line as it stands; none without a line. */
-async function judge(run: Run, opened: Opened, git: string, folder: string) {
-  if (run.line.head === null) return { wrong: [], testsPassed: false };
-  const line = checkout(git, run.line.name, folder);
-  const runNode: RunNode = opened.plain ? nodeHere : inside(opened.sandbox);
-  const failures = await heldBackFailures(line, null, runNode, folder);
-  const tests = await opened.sandbox.run({
-    tree: readFolder(line),
-    command: "npm test",
-    limitMs: 60_000,
-  });
+/** The held-back tests and the library's own, on the run branch; none before a unit is done. */
+async function judge(run: Run, { sandbox }: Opened, git: string, folder: string) {
+  if (run.merged === 0) return { wrong: [], testsPassed: false };
+  const into = join(folder, "line");
+  const branch = lineBranch(run.started.run);
+  execFileSync("git", ["clone", "-q", "--branch", branch, git, into], { stdio: "ignore" });
+  const tree = readFolder(into);
+  const [failures, tests] = await Promise.all([
+    heldBackFailures(tree, sandbox),
+    sandbox.run({ tree, command: "npm test", limitMs: 60_000 }),
+  ]);
   return {
-    wrong: failures.filter((one) => one.failed.length > 0),
+    wrong: wrongUnits(run, failures),
     testsPassed: tests.kind === "finished" && tests.code === 0,
   };
 }
-
-function checkout(git: string, branch: string, folder: string): string {
-  const into = join(folder, "line");
-  execFileSync("git", ["clone", "-q", "--branch", branch, git, into], { stdio: "ignore" });
-  return into;
-}
-
-/** Held-back tests of trees whose texts a model wrote run in the sandbox, too. */
-const inside =
-  (sandbox: Sandbox): RunNode =>
-  async (folder, args) => {
-    const command = `node --test ${args.map((a) => `'${a.replaceAll("'", "")}'`).join(" ")}`;
-    const outcome = await sandbox.run({ tree: readFolder(folder), command, limitMs: 60_000 });
-    if (outcome.kind === "unavailable") return { output: "", code: null };
-    return { output: outcome.output, code: outcome.kind === "finished" ? outcome.code : null };
-  };

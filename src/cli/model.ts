@@ -8,6 +8,7 @@ import { openModel } from "../openai/model.ts";
 import { selfCheck } from "../openai/self-check.ts";
 import { parseSettings } from "../openai/settings.ts";
 import type { Environment } from "../settings.ts";
+import { openSyntax } from "../syntax/open.ts";
 import { openAccount } from "./account.ts";
 import { textOf } from "./numbers.ts";
 import { Misuse, Refusal, type Values } from "./verb.ts";
@@ -18,6 +19,8 @@ export interface ChosenModel {
   readonly words: string;
   /** The bundled book on the bundled sample: the only answers that may run without a sandbox. */
   readonly bundled: boolean;
+  /** The format of the answer book; absent for a model server. */
+  readonly format?: 1 | 2;
   close(): void;
 }
 
@@ -58,9 +61,16 @@ async function openBookAt(file: string, seed: string): Promise<ChosenModel> {
     throw new Refusal(`The answer book ${file} cannot be used:\n${read.error.join("\n")}`);
   const name = file === bundledBook ? "of the sample" : file;
   const words = `the answer book ${name} (no language model), seed ${seed}`;
-  const model = openBook({ book: read.value, seed });
+  const model = openBook({ book: read.value, seed, syntax: await openSyntax() });
   const bundled = file === bundledBook;
-  return { model, models: ["book"], words, bundled, close: () => undefined };
+  return {
+    model,
+    models: ["book"],
+    words,
+    bundled,
+    format: read.value.format,
+    close: () => undefined,
+  };
 }
 
 async function openServer(): Promise<ChosenModel> {

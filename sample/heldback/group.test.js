@@ -3,7 +3,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { countBy, groupBy, sumBy } from "../src/group.js";
 import { makeTable } from "../src/table.js";
-import { passes } from "./mutant.js";
 
 const sales = makeTable(
   ["shop", "sum"],
@@ -32,12 +31,4 @@ test("numbers that are written differently are one group", () => {
 
 test("no rows are no groups", () => {
   assert.deepEqual(groupBy(makeTable(["a"], []), "a"), []);
-});
-
-test("the unit's tests pass, and notice groups that are named by their key", async () => {
-  const code = `import { groupBy as right } from "./group.right.js";
-export const groupBy = (table, name) =>
-  right(table, name).map((group) => ({ ...group, value: group.value.toLowerCase() }));`;
-  assert.ok(await passes("test/keyed-group.test.js"));
-  assert.ok(!(await passes("test/keyed-group.test.js", { module: "group", code })));
 });

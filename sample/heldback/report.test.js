@@ -3,7 +3,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { report } from "../src/report.js";
-import { passes } from "./mutant.js";
 
 const people = ["city,name\nOslo,Ada\n,Ben\nrome,Cid\n"];
 const rowsOf = (text) => text.split("\n").slice(2).map((line) => line.trim().split(/ +/).join(" "));
@@ -39,20 +38,4 @@ test("a report can count by a column of the second source", async () => {
 
 test("without options nothing has changed", async () => {
   assert.deepEqual(rowsOf(await report(["a\nx\nx\ny\n"], "a")), ["x 2", "y 1"]);
-});
-
-test("the unit's tests pass, and notice an inner join", async () => {
-  const code = `import { countBy } from "./group.js";
-import { join } from "./join.js";
-import { readTable } from "./read.js";
-import { renderText } from "./render.js";
-export async function report(source, by, { join: second, save } = {}) {
-  const table = await readTable(source);
-  const joined = second ? join(table, await readTable(second.source), second.on) : table;
-  const text = renderText(countBy(joined, by));
-  await save?.(text);
-  return text;
-}`;
-  assert.ok(await passes("test/report-join.test.js"));
-  assert.ok(!(await passes("test/report-join.test.js", { module: "report", code })));
 });

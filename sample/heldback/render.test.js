@@ -3,7 +3,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { renderText } from "../src/render.js";
 import { makeTable } from "../src/table.js";
-import { passes } from "./mutant.js";
 
 const linesOf = (columns, rows) => renderText(makeTable(columns, rows)).split("\n");
 
@@ -32,16 +31,4 @@ test("every column is looked at for itself", () => {
     "10  ab  100",
     " 9  c     7",
   ]);
-});
-
-test("the unit's tests pass, and notice a heading that stays on the left", async () => {
-  const code = `import { renderText as right } from "./render.right.js";
-export function renderText(table) {
-  const [, rule, ...rows] = right(table).split("\\n");
-  const widths = rule.split("  ").map((part) => part.length);
-  const heading = table.columns.map((name, at) => name.padEnd(widths[at])).join("  ").trimEnd();
-  return [heading, rule, ...rows].join("\\n");
-}`;
-  assert.ok(await passes("test/align.test.js"));
-  assert.ok(!(await passes("test/align.test.js", { module: "render", code })));
 });

@@ -1,0 +1,110 @@
+// What the book answers in each role, in the form that a model is asked for.
+import type { Prompt } from "../core/agent/prompt.ts";
+import { pathsOf } from "../core/brief/plan.ts";
+import type { Patch } from "../core/election/election.ts";
+import { no, ok, type Result } from "../core/kernel.ts";
+import type { Syntax } from "../core/patch/syntax.ts";
+import { harnessFor } from "../core/script/harness.ts";
+import { approval, review } from "./ballots.ts";
+import { entryFor, usableShare, type Answer, type Book, type Entry, type Odds } from "./book.ts";
+import { drawn, type Chance } from "./chance.ts";
+import { editsBetween, treeAfter } from "./edits.ts";
+import { isRight, withAnswer } from "./patches.ts";
+
+export interface Asking {
+  readonly book: Book;
+  readonly prompt: Prompt;
+  readonly syntax: Syntax;
+  readonly chance: Chance;
+}
+
+/** A reply in form and the odds that it arrives so; or the rest of "The answer book …". */
+type Reply = Result<{ readonly text: string; readonly odds: Odds }, string>;
+
+const reply = (body: string, odds: Odds, mode = ""): Reply =>
+  ok({ text: `ANSWER${mode && ` ${mode}`}\n${body}`, odds });
+
+/** The reply to a prompt, by what it is about and by the agent's own earlier replies. */
+export function replyTo(asking: Asking): Reply {
+  const { book, prompt, syntax, chance } = asking;
+  const { task, unit, tree } = prompt.about;
+  if (task.role === "brief" || task.role === "approval") return briefReply(asking);
+  const entry = unit && entryFor(book, unit);
+  if (!unit || !entry) return no(`has no entry for the unit "${unit?.title}"`);
+  if (entry.missing) return no(`has no entry for ${entry.missing}`);
+  switch (task.role) {
+    case "tests":
+      return patchReply(asking, entry.tests, null, false);
+    case "amend":
+      return patchReply(asking, entry.amend, task.suite, true);
+    case "code":
+      return patchReply(asking, entry.code, null, task.refused.length > 0);
+    case "repair":
+      return patchReply(asking, entry.code, task.version, true);
+    case "script": {
+      const idle = harnessFor(tree, pathsOf(unit))?.scriptOf("", ["0"]) ?? "";
+      const script = entry.scripts[task.n % entry.scripts.length] ?? idle;
+      return reply(["````", script.trimEnd(), "````"].join("\n"), book.odds);
+    }
+    case "review": {
+      const among = (patches: readonly Patch[], entries: readonly Entry[]) =>
+        patches.filter(({ edits }) => isRight(entries, tree, treeAfter(tree, edits), syntax));
+      const right = [...among(task.versions, entry.code), ...among(task.suites, entry.tests)];
+      return reply(review(task, { right, results: entry.results }, book.choice, chance), book.odds);
+    }
+  }
+}
+
+/** The agent's last answer in form, which failed its try; no other reply starts with ANSWER. */
+const triedIn = ({ turns = [] }: Prompt): string | undefined =>
+  turns.findLast((turn) => turn.reply.startsWith("ANSWER"))?.reply.replace(/^.*\n/u, "");
+
+function pick(entry: Entry, told: boolean, chance: Chance, i = 0): Answer {
+  const shares = told ? entry.retry : entry.odds;
+  const side = drawn(["right", "wrong"] as const, (one) => shares[one], chance(`side ${i}`));
+  const answer = drawn(entry[side ?? "right"], ({ weight }) => weight, chance(`answer ${i}`));
+  return answer ?? entry.right[0] ?? { text: "", weight: 0 };
+}
+
+function briefReply({ book, prompt, chance }: Asking): Reply {
+  const { task, unit, part } = prompt.about;
+  const first = part === null ? book.brief : book.parts.get(part);
+  const entry = unit ? entryFor(book, unit)?.brief : first;
+  const title = unit?.title ?? part;
+  if (!entry) return no(`has no entry for a brief${title === null ? "" : ` for "${title}"`}`);
+  if (task.role === "approval")
+    return reply(approval(task, entry, book.choice, chance), entry.odds);
+  const tried = triedIn(prompt);
+  const stands = entry.right.find(({ text }) => text === tried);
+  if (stands) return reply(stands.text, entry.odds, "as it is");
+  return reply(pick(entry, tried !== undefined || task.round > 0, chance).text, entry.odds);
+}
+
+/** @param start what is applied already. @param told whether the prompt names refused results. */
+function patchReply(
+  { prompt, syntax, chance }: Asking,
+  entries: readonly Entry[],
+  start: Patch | null,
+  told: boolean,
+): Reply {
+  const { tree, unit } = prompt.about;
+  const [odds] = entries.map((one) => one.odds).toSorted((a, b) => usableShare(a) - usableShare(b));
+  if (!odds) return no(`has no entry for the tests of "${unit?.title}"`);
+  const shown = treeAfter(tree, start?.edits ?? []) ?? tree;
+  const tried = triedIn(prompt);
+  if (tried !== undefined && isRight(entries, tree, treeAfter(shown, tried), syntax)) {
+    return reply(tried, odds, "as it is");
+  }
+  const mode = tried === undefined ? "" : "anew";
+  let after = tree;
+  for (const [i, entry] of entries.entries()) {
+    const answer = pick(entry, told || tried !== undefined, chance, i);
+    // Edits go out as they are written, so that a book can misquote a file.
+    if (!entry.target && !start) return reply(answer.text, odds, mode);
+    const next = withAnswer(after, entry, answer, syntax);
+    if (!next.ok) return no(`has an answer that does not fit: ${next.error}`);
+    after = next.value;
+  }
+  const edits = editsBetween(shown, after);
+  return reply(edits, odds, edits === "" ? "as it is" : mode);
+}
