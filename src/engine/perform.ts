@@ -246,7 +246,7 @@ async function lookCloser(action: Of<"merge">, run: Run, github: Repository, now
 }
 
 /** The pull request was merged, by a try whose answer was lost or by a person: that is the fact. */
-export export async function adopted(
+export async function adopted(
   run: Run,
   unit: number,
   pull: PullState,
