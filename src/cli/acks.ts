@@ -16,8 +16,7 @@ import type { Model } from "../engine/ports.ts";
 import { githubPace, openHouse } from "../house.ts";
 import { openLog } from "../log.ts";
 import { DayLedger } from "../openai/ledger.ts";
-import { hanoiAgents } from "../simulate/hanoi.ts";
-import { startVoting, votingModel } from "../simulate/voting.ts";
+import { runsAtOnce, votingAgents, votingModel, votingRuns } from "../simulate/voting.ts";
 import { openDays } from "../sqlite/days.ts";
 import { openInbox } from "../sqlite/inbox.ts";
 import { openJournal } from "../sqlite/journal.ts";
@@ -88,22 +87,25 @@ async function loaded(o: AckOptions, folder: string) {
   const journal = openJournal(join(folder, "journal.db"));
   const inbox = openInbox(join(folder, "inbox.db"));
   const log = openLog("info", join(folder, "log"));
-  const voting = { votesPerSecond: o.votes, seconds: o.seconds + 5, seed: 1 };
+  const { next, repository } = votingRuns(machineClock);
+  const paced = votingModel(o.votes, machineClock);
   const days = openDays(join(folder, "days.db"));
   const ledger = new DayLedger(days, 1e12, machineClock.now);
-  const model = charged(votingModel(voting, machineClock), ledger);
-  const ports = { clock: machineClock, journal, model, sandbox: null, repository: nowhere };
+  const model = charged(paced, ledger);
+  const ports = { clock: machineClock, journal, model, sandbox: null, repository };
   let votes = 0;
   const warm = Promise.withResolvers<void>();
   const { engine, house } = openHouse({
     ports,
-    agents: hanoiAgents(),
+    agents: votingAgents,
     log: log.engine,
     pace: githubPace,
     models: ["simulated"],
     seed: null,
     watch(event) {
-      if (event.kind === "sampled") votes += event.votes.length;
+      if (event.kind === "answered") votes += 1;
+      if (event.kind === "failed") warm.reject(new Error(event.because));
+      if (event.kind === "gatePosted") starting.push(engine.start(next()));
       if (votes >= o.votes) warm.resolve();
     },
   });
@@ -113,7 +115,7 @@ async function loaded(o: AckOptions, folder: string) {
   const woken = { ...house, wake: () => engine.wake(() => true) };
   const edge = githubEdge(settings, woken, inbox, machineClock, log.edge);
   const door = await openDoor(edge.handler, "127.0.0.1", 0);
-  await engine.start(startVoting(voting));
+  const starting = Array.from({ length: runsAtOnce }, () => engine.start(next()));
   await warm.promise;
   const before = { votes, at: performance.now() };
   const { secret } = settings;
@@ -127,7 +129,8 @@ async function loaded(o: AckOptions, folder: string) {
   const votesPerSecond = ((votes - before.votes) * 1000) / (performance.now() - before.at);
   await door.close();
   await edge.drain();
-  await engine.stop();
+  await Promise.all([engine.stop(), paced.release()]);
+  await Promise.all(starting);
   await api.close();
   for (const file of [inbox, days, journal]) file.close();
   return { ...sent, votesPerSecond };
@@ -146,10 +149,6 @@ function charged(model: Model, ledger: DayLedger): Model {
       return sample;
     },
   };
-}
-
-function nowhere(): never {
-  throw new Error("A bug in Quorum: a run without a repository asked for one");
 }
 
 function settingsWith(

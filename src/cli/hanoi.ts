@@ -1,8 +1,7 @@
-// `hanoi`: the paper's million-step run with a simulated model through the real engine and journal.
+// `hanoi`: the paper's million-step run with a simulated model, the real stop rule and journal.
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { machineClock } from "../clock.ts";
 import { shareAtLeast } from "../core/vote/share.ts";
 import {
   failureOdds,
@@ -13,11 +12,10 @@ import {
 import { openJournal } from "../sqlite/journal.ts";
 import { numberOf, textOf } from "./numbers.ts";
 import { print } from "./print.ts";
-import { terminalLog } from "./terminal.ts";
 import type { Verb } from "./verb.ts";
 
 export const verb: Verb = {
-  help: "Benchmark: Towers of Hanoi, one election a move, through the engine and a durable journal",
+  help: "Benchmark: Towers of Hanoi, one election a move, with every vote in a durable journal",
   usage:
     "npm run quorum -- hanoi --disks 20 --p 0.9978 --k 3 [--journal FILE] [--json]\n" +
     "npm run quorum -- hanoi --disks 14 --seeds 20 [--json]",
@@ -59,7 +57,7 @@ async function once(options: HanoiOptions, file: string | null): Promise<HanoiRe
   const path = file ?? join(folder ?? "", "journal.db");
   const journal = openJournal(path);
   try {
-    return await runHanoi(options, journal, machineClock, terminalLog("warn"), path);
+    return await runHanoi(options, journal, path);
   } finally {
     journal.close();
     if (folder !== null) rmSync(folder, { recursive: true });

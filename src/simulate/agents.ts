@@ -68,9 +68,10 @@ function answerOf(problem: Problem, { unit: i, task }: Sampling, run: Run, word:
   if (task.role === "approval") return approvalOf(task.briefs, errs);
   if (unit === null) return { kind: "brief", brief: briefFor(problem, run, task.n, errs) };
   const trouble = troubleOf(problem, run, i);
+  const published = run.single && at(run.units, 0)?.branch !== null;
   switch (task.role) {
     case "brief":
-      return { kind: "brief", brief: newBriefFor(unit, errs) };
+      return { kind: "brief", brief: newBriefFor(unit, published, errs) };
     case "tests":
       if (trouble === "misreading") return testsOf(unit, "misread");
       return testsOf(unit, errs || trouble === "wrong tests" ? "wrong" : word);

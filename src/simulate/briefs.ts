@@ -42,9 +42,13 @@ export function briefFor(problem: Problem, run: Run, n: number, errs: boolean): 
   return { kind: "change", requirements: parent ? [] : requirements, units };
 }
 
-/** A new brief for one unit: a unit for each of its files. A wrong one sees nothing to do. */
-export function newBriefFor(old: Unit, errs: boolean): Brief {
+/**
+ * A new brief for one unit: a unit for each of its files. A wrong one sees nothing to do.
+ * @param published a single unit that was pushed is never split, by real agents either.
+ */
+export function newBriefFor(old: Unit, published: boolean, errs: boolean): Brief {
   if (errs) return { kind: "holds", reply: "It says right already." };
+  if (published) return { kind: "change", requirements: [], units: [old] };
   const units = old.files.map((file, i) => ({
     ...old,
     id: `u${i + 1}`,

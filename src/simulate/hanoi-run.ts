@@ -1,30 +1,14 @@
-// Drives the Hanoi steps through the real engine and journal as a chain of runs, resumable
-// anywhere.
+// One election a move, by the product's tally and stop rule, with every vote in the journal.
 import { statSync } from "node:fs";
-import { assert } from "../core/kernel.ts";
-import type { Started } from "../core/run/event.ts";
-import type { RunId } from "../core/run/names.ts";
-import type { Run } from "../core/run/state.ts";
-import { openEngine, type Engine } from "../engine/engine.ts";
-import type { Log } from "../engine/log.ts";
-import type { Clock, Journal } from "../engine/ports.ts";
-import { items } from "../core/vector.ts";
 import { stepOdds } from "../core/vote/odds.ts";
+import { standing } from "../core/vote/rule.ts";
+import { cast, emptyTally } from "../core/vote/tally.ts";
 import { pFull } from "../core/vote/whole-run.ts";
-import {
-  chance,
-  goalOf,
-  hanoiAgents,
-  hanoiModel,
-  openAnswer,
-  readWinner,
-  rightAnswer,
-  situationOf,
-  startOf,
-  stepsOf,
-  wrongAnswer,
-} from "./hanoi.ts";
-import { firstAheadBy, started, unitOfMoves } from "./hanoi-start.ts";
+import { openSegment, pollOf, segmentId, stepsPerSegment } from "./hanoi-journal.ts";
+import type { Segment, Store } from "./hanoi-journal.ts";
+import { chance, goalOf, readClass, readWinner, startOf, stepsOf, voteOn } from "./hanoi.ts";
+import type { Situation, Vote } from "./hanoi.ts";
+import { hash } from "./random.ts";
 
 export interface HanoiOptions {
   readonly disks: number;
@@ -49,48 +33,33 @@ export interface HanoiReport {
   readonly resumedSteps: number;
 }
 
-const stepsPerUnit = 64;
-const unitsPerRun = 64;
-const stepsPerRun = stepsPerUnit * unitsPerRun;
-
-/** Runs to the goal, or fails loudly. Steps elected wrong are counted by replaying the winners. */
+/** Runs to the goal, from the newest segment that the journal has. Throws where the journal does. */
 export async function runHanoi(
   o: HanoiOptions,
-  journal: Journal,
-  clock: Clock,
-  log: Log,
+  journal: Store,
   file: string | null,
 ): Promise<HanoiReport> {
   const began = performance.now();
   const sums = { steps: 0, errors: 0, votes: 0 };
-  let finish: (run: Run) => void = () => {};
-  const model = hanoiModel(o.seed, o.p);
-  const ports = { clock, journal, model, sandbox: null, repository };
-  const engine = openEngine(ports, hanoiAgents(), log, (event, run) => {
-    if (event.kind === "sampled") sums.votes += event.votes.length;
-    const ended = run.phase.kind === "done" || run.phase.kind === "failed";
-    if (ended || run.spend.noAgreement > 0) finish(run);
-  });
   const total = stepsOf(o.disks);
-  const from = resumePoint(engine, journal, o);
-  let { index, situation } = from;
-  while (index * stepsPerRun < total) {
-    const done = new Promise<Run>((resolve) => (finish = resolve));
-    const event = startedFor(o, index, total, situation);
-    if (journal.live().includes(event.run)) engine.resume();
-    else await engine.start(event);
-    const run = await done;
-    const winners = winnersOf(run);
-    sums.errors += wrongSteps(run.started.issue.body, winners);
-    sums.steps += winners.length;
-    if (run.phase.kind !== "done") break;
-    situation = JSON.stringify(situationOf(run, run.units.length - 1));
-    index += 1;
+  const [known, live] = [new Set(journal.all()), journal.live()];
+  let index = 0;
+  while (known.has(segmentId(o.disks, index + 1))) index += 1;
+  let resumedSteps = index * stepsPerSegment;
+  let situation: Situation | null = { previous: 0, state: startOf(o.disks) };
+  for (; situation !== null && index * stepsPerSegment < total; index += 1) {
+    const id = segmentId(o.disks, index);
+    const segment = openSegment(journal, id, { situation, seed: `${o.seed}.${index}`, k: o.k });
+    const moves = Math.min(stepsPerSegment, total - index * stepsPerSegment);
+    // One that has ended is read only for where it leads.
+    const ended = known.has(id) && !live.includes(id);
+    if (ended) resumedSteps += moves;
+    situation = play(o, segment, moves, ended ? { ...sums } : sums);
+    if (situation !== null) journal.end(id);
+    await journal.flush();
   }
-  await engine.stop();
   const seconds = (performance.now() - began) / 1000;
-  const reached = JSON.parse(situation) as { readonly state: string };
-  const atGoal = index * stepsPerRun >= total && reached.state === goalOf(o.disks);
+  const atGoal = situation?.state === goalOf(o.disks);
   const rssMb = process.resourceUsage().maxRSS / 1024;
   const limit = limitStepsPerSecond(o, Math.min(total, 262_143));
   const stepsPerSecond = sums.steps / seconds;
@@ -101,11 +70,11 @@ export async function runHanoi(
     seconds,
     stepsPerSecond,
     votesPerSecond: sums.votes / seconds,
-    bytesPerVote: file === null || from.resumed > 0 ? null : sizeOf(file) / sums.votes,
+    bytesPerVote: file === null || known.size > 0 ? null : sizeOf(file) / sums.votes,
     rssMb,
     limitStepsPerSecond: limit,
     ratio: stepsPerSecond / limit,
-    resumedSteps: from.resumed,
+    resumedSteps,
   };
 }
 
@@ -113,67 +82,62 @@ export async function runHanoi(
 export const failureOdds = (o: HanoiOptions): number =>
   1 - pFull(stepOdds(o.p, { unanimous: o.k, lead: o.k }).wrong, stepsOf(o.disks));
 
-function repository(): never {
-  throw new Error("A bug in Quorum: a run without a repository asked for one");
-}
-
 const sizeOf = (file: string): number =>
   [file, `${file}-wal`].reduce(
     (sum, f) => sum + (statSync(f, { throwIfNoEntry: false })?.size ?? 0),
     0,
   );
 
-/** Finished runs are skipped by their number; a live one is folded and goes on. */
-function resumePoint(engine: Engine, journal: Journal, o: HanoiOptions) {
-  const known = journal.all();
-  const live = journal.live();
-  const newest = known[0];
-  const first = JSON.stringify({ previous: 0, state: startOf(o.disks) });
-  if (!newest) return { index: 0, situation: first, resumed: 0 };
-  const index = indexOf(newest);
-  if (live.includes(newest)) return { index, situation: first, resumed: index * stepsPerRun };
-  const run = engine.read(newest);
-  assert(run !== null, "a listed run can be read");
-  const situation = JSON.stringify(situationOf(run, run.units.length - 1));
-  return { index: index + 1, situation, resumed: (index + 1) * stepsPerRun };
-}
-
-const indexOf = (id: RunId): number => Number(id.slice(id.indexOf("-") + 1)) - 1000;
-
-function startedFor(o: HanoiOptions, index: number, total: number, situation: string): Started {
-  const left = Math.min(stepsPerRun, total - index * stepsPerRun);
-  const units = Array.from({ length: Math.ceil(left / stepsPerUnit) }, (_, i) => {
-    const moves = Math.min(stepsPerUnit, left - i * stepsPerUnit);
-    return unitOfMoves(i, moves, i === 0 ? null : i - 1);
-  });
-  const { disks, k } = o;
-  const seed = `${o.seed}.${index}`;
-  return started({ disks, index, situation, seed, plan: { units }, config: firstAheadBy(k) });
-}
-
-/** The texts of the winners of a run, in step order. */
-const winnersOf = (run: Run): readonly string[] =>
-  items(run.units).flatMap(({ phase }) =>
-    phase.kind === "merged" || phase.kind === "voting" ? phase.won.map((w) => w.text) : [],
-  );
-
-/** How many winners are not the move that the strategy asks for from where the last one left. */
-function wrongSteps(body: string, winners: readonly string[]): number {
-  let situation = JSON.parse(body) as ReturnType<typeof readWinner>;
-  let wrong = 0;
-  for (const text of winners) {
-    const right = openAnswer(0, rightAnswer(situation));
-    if (!("text" in right) || right.text !== text) wrong += 1;
-    situation = readWinner(text);
+/** Adds a segment's moves to the sums. @returns where they lead; null where one had no winner. */
+function play(
+  o: HanoiOptions,
+  segment: Segment,
+  moves: number,
+  sums: Record<"steps" | "errors" | "votes", number>,
+): Situation | null {
+  let { situation } = segment;
+  for (let step = 0; step < moves; step += 1) {
+    const prompt = JSON.stringify(situation);
+    const { winner, drawn } = elect(o, segment, step, prompt);
+    if (drawn.length > 0) segment.append(step, drawn);
+    sums.votes += drawn.length;
+    if (winner === undefined) return null;
+    sums.steps += 1;
+    if (winner !== voteOn(prompt, 0, true).text) sums.errors += 1;
+    situation = readWinner(winner);
   }
-  return wrong;
+  return situation;
+}
+
+/** The paper's rule, first to be ahead by k. A vote that is stored is not drawn again. */
+function elect(o: HanoiOptions, { k, seed, stored }: Segment, step: number, prompt: string) {
+  const rule = { unanimous: k, lead: k, capVotes: 500, samplesMax: 1000, strataMin: 1 };
+  const known = stored.get(step) ?? [];
+  const drawn: Vote[] = [];
+  const poll = pollOf(step);
+  const textOf = (name: string) =>
+    [...known, ...drawn].find((one) => one.class === name && one.text)?.text;
+  function draw(n: number): Vote {
+    const luck = chance(o.seed, hash(`${seed}:${poll.unit * 1009 + poll.step}:${n}`));
+    const vote = voteOn(prompt, n, luck < o.p);
+    drawn.push(textOf(vote.class) ? { n, class: vote.class } : vote);
+    return vote;
+  }
+  let tally = emptyTally;
+  for (let n = 0; ; n += 1) {
+    const vote = known.find((one) => one.n === n) ?? draw(n);
+    tally = cast(tally, n, 0, { kind: "valid", class: readClass(vote) });
+    const now = standing(tally, rule);
+    if (now.kind === "open") continue;
+    return { winner: now.kind === "elected" ? textOf(now.class) : undefined, drawn };
+  }
 }
 
 /**
- * Steps per second of a plain loop in memory with the same JSON answers: no events, no journal,
- * no engine. The ratio to it says what durability and generality cost.
+ * Steps per second of a plain loop in memory with the same JSON answers: no tally and no
+ * journal. The ratio to it says what durability and generality cost.
  */
-export function limitStepsPerSecond(o: HanoiOptions, steps: number): number {
+function limitStepsPerSecond(o: HanoiOptions, steps: number): number {
   const began = performance.now();
   let situation = { previous: 0, state: startOf(o.disks) };
   for (let step = 0; step < steps; step += 1) {
@@ -182,9 +146,7 @@ export function limitStepsPerSecond(o: HanoiOptions, steps: number): number {
     let winner: string | null = null;
     for (let n = 0; winner === null; n += 1) {
       const right = chance(o.seed, step * 64 + n) < o.p;
-      const told = JSON.parse(prompt) as typeof situation;
-      const vote = openAnswer(n, right ? rightAnswer(told) : wrongAnswer(told));
-      if (!("text" in vote) || vote.text === undefined) continue;
+      const vote = voteOn(prompt, n, right);
       const count = (votes.get(vote.text) ?? 0) + 1;
       votes.set(vote.text, count);
       const rival = Math.max(0, ...[...votes].filter(([t]) => t !== vote.text).map(([, c]) => c));

@@ -1,58 +1,92 @@
-// A run that votes at a chosen pace: many units side by side, and a model that takes its time.
+// Load for an engine: runs of one unit with long elections, and a model that answers at a pace.
 import { defaultConfig } from "../core/config/config.ts";
+import { assert } from "../core/kernel.ts";
 import type { Started } from "../core/run/event.ts";
-import type { Clock, Model } from "../engine/ports.ts";
-import { hanoiModel, startOf } from "./hanoi.ts";
-import { firstAheadBy, started, unitOfMoves } from "./hanoi-start.ts";
+import { runId } from "../core/run/names.ts";
+import type { Clock, Model, Ports, Repository } from "../engine/ports.ts";
+import { simulatedAgents } from "./agents.ts";
+import { hub } from "./hub.ts";
+import { unit } from "./plans.ts";
 import { random } from "./random.ts";
+import { simulatedRepository } from "./repository.ts";
 
-export interface VotingOptions {
-  /** What the model's latency lets through, above 0. */
-  readonly votesPerSecond: number;
-  /** The run is still voting after so long. */
-  readonly seconds: number;
-  readonly seed: number;
-}
+/** So many that some vote while others push and publish. */
+export const runsAtOnce = 4;
 
-const [disks, k, p] = [20, 3, 0.9978];
-/** Together they want more samples than a run may have in flight: the limit is always used up. */
-const unitsAtOnce = 24;
-const movesPerUnit = 64;
-/** What one answer costs, in millionths of a dollar: it must be set aside before it is asked. */
-const microUsd = 100;
+export const votingAgents = simulatedAgents({ plan: { units: [unit("u1")] } });
 
-/** The engine takes its time as well, and timers wake late. */
-const headroom = 0.85;
+const vote = { ...defaultConfig.vote, unanimous: 50, lead: 50, votesMax: 200, samplesMax: 200 };
+const usage = { inputTokens: 10, outputTokens: 1, microUsd: 100 };
 
-const config = { ...firstAheadBy(k), budget: { ...defaultConfig.budget, runUsd: 1_000_000 } };
-
-/** Enough moves for twice the time at the wanted pace. */
-export function startVoting(o: VotingOptions): Started {
-  const moves = (2 * o.votesPerSecond * o.seconds) / k;
-  const count = unitsAtOnce * Math.ceil(moves / movesPerUnit / unitsAtOnce);
-  const units = Array.from({ length: count }, (_, i) =>
-    unitOfMoves(i, movesPerUnit, i < unitsAtOnce ? null : i - unitsAtOnce),
-  );
-  const situation = JSON.stringify({ previous: 0, state: startOf(disks) });
-  return started({ disks, index: 0, situation, seed: String(o.seed), plan: { units }, config });
-}
-
-/**
- * Answers take half to one and a half times the mean latency. With L samples in flight all the
- * time, the mean for r answers a second is L/r (Little's law).
- */
-export function votingModel(o: VotingOptions, clock: Clock): Model {
-  const inner = hanoiModel(o.seed, p);
-  const chance = random(`latency/${o.seed}`);
-  const meanMs = (headroom * config.limits.samplesInFlightMax * 1000) / o.votesPerSecond;
+/** `next` makes a repository whose CI is green at once, and the first event of a run on it. */
+export function votingRuns(clock: Clock): Pick<Ports, "repository"> & { next(): Started } {
+  const repositories: Repository[] = [];
   return {
-    costMax: () => microUsd,
-    async sample(prompt, draw) {
-      const ms = meanMs * (0.5 + chance());
-      await new Promise<void>((resolve) => clock.at(clock.now() + ms, resolve));
-      const sample = await inner.sample(prompt, draw);
-      if (sample.kind === "faltered") return sample;
-      return { ...sample, usage: { ...sample.usage, microUsd } };
+    repository({ id }) {
+      const found = repositories[id - 1];
+      assert(found !== undefined, "a run has its repository");
+      return found;
     },
+    next() {
+      const github = hub(0);
+      const base = github.commit(new Map(), [], "person");
+      github.move("main", null, base, 0, "person");
+      const id = repositories.push(
+        simulatedRepository({
+          hub: github,
+          random: random("voting"),
+          faults: { api: 0, count: () => {} },
+          bug: null,
+          now: () => clock.now(),
+          sleep: async () => {},
+          happened: ({ head }) => void (head && github.ci.set(head, { at: 0, green: true })),
+        }),
+      );
+      const repository = { installation: 1, id, owner: "o", name: "n" };
+      return {
+        kind: "started",
+        format: 2,
+        at: clock.now(),
+        run: runId(repository, 7, "load"),
+        repository,
+        issue: { number: 7, title: "Say right", body: "Every file should say right." },
+        by: { id: 1, login: "maintainer" },
+        base: { branch: "main", head: base },
+        config: { ...defaultConfig, vote },
+        mode: "auto",
+        ciRoute: "units",
+        sandboxed: false,
+        strata: 1,
+        models: votingAgents.models.map((name) => ({ name, weight: 1 })),
+        seed: String(id),
+        pace: { quietMs: 0, lookMs: 1000, publishMs: 1000 },
+      };
+    },
+  };
+}
+
+/** Lets so many samples begin each second, above 0; their later calls are answered at once. */
+export function votingModel(votesPerSecond: number, clock: Clock): Model & { release(): void } {
+  let due = 0;
+  const waiting = new Set<() => void>();
+  const turn = (): Promise<void> =>
+    new Promise((resolve) => {
+      const go = (): void => {
+        cancel();
+        waiting.delete(go);
+        resolve();
+      };
+      due = Math.max(due, clock.now()) + 1000 / votesPerSecond;
+      const cancel = clock.at(due, go);
+      waiting.add(go);
+    });
+  return {
+    costMax: () => usage.microUsd,
+    async sample({ turns = [] }) {
+      if (turns.length === 0) await turn();
+      return { kind: "answered", text: "right", finish: "stop", usage };
+    },
+    // At a slow pace, a stopping engine would wait for its calls for a minute.
+    release: () => waiting.forEach((go) => go()),
   };
 }

@@ -1,11 +1,10 @@
 // A process of its own that plays Hanoi and kills itself with SIGKILL at a chosen append.
-import { machineClock } from "../../src/clock.ts";
+import type { Store } from "../../src/simulate/hanoi-journal.ts";
 import { runHanoi } from "../../src/simulate/hanoi-run.ts";
 import { openJournal } from "../../src/sqlite/journal.ts";
 
 const [, , file = "", disks = "8", dieAt = "0"] = process.argv;
-const silent = { info: () => {}, warn: () => {}, error: () => {} };
-const journal = openJournal(file);
+const journal: Store & { close(): void } = openJournal(file);
 let appends = 0;
 
 const report = await runHanoi(
@@ -18,8 +17,6 @@ const report = await runHanoi(
       return journal.append(run, seen, events);
     },
   },
-  machineClock,
-  silent,
   null,
 );
 journal.close();

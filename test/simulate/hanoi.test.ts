@@ -1,35 +1,26 @@
-// Towers of Hanoi through the real engine: right, durable, and known to nobody but the simulation.
+// Towers of Hanoi: right, durable, and known to nobody but the simulation.
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import type { Event } from "../../src/core/run/event.ts";
-import { evolve } from "../../src/core/run/evolve.ts";
-import type { Run } from "../../src/core/run/state.ts";
-import { items } from "../../src/core/vector.ts";
+import { segmentId, type Store } from "../../src/simulate/hanoi-journal.ts";
 import {
   goalOf,
-  openAnswer,
+  readAnswer,
   readWinner,
   rightAnswer,
   startOf,
   stepsOf,
   wrongAnswer,
 } from "../../src/simulate/hanoi.ts";
-import { machineClock } from "../../src/clock.ts";
 import { failureOdds, runHanoi } from "../../src/simulate/hanoi-run.ts";
 import { openJournal } from "../../src/sqlite/journal.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorum-hanoi-"));
 afterAll(() => rmSync(folder, { recursive: true }));
-const silent = { info: () => {}, warn: () => {}, error: () => {} };
 
-const next = (text: string) => {
-  const vote = openAnswer(0, text);
-  if (!("text" in vote) || vote.text === undefined) throw new Error("spoiled");
-  return readWinner(vote.text);
-};
+const next = (text: string) => readWinner(readAnswer(text) ?? "");
 
 describe("the strategy", () => {
   it.each([1, 2, 3, 4, 5, 8])("solves %d disks in the fewest moves", (disks) => {
@@ -52,7 +43,7 @@ describe("the strategy", () => {
   it.each(["", "{}", '{"move":[1,0,1]}', '{"move":1,"next_state":"1"}', "[1]", "null"])(
     "spoils the answer %j",
     (text) => {
-      expect(openAnswer(3, text)).toEqual({ n: 3, spoiled: ["format"] });
+      expect(readAnswer(text)).toBeNull();
     },
   );
 });
@@ -61,7 +52,7 @@ describe("a run of ten disks", () => {
   it("elects every move right though one answer in twenty is wrong", async () => {
     const journal = openJournal(":memory:");
     const options = { disks: 10, p: 0.95, k: 4, seed: 1 };
-    const report = await runHanoi(options, journal, machineClock, silent, null);
+    const report = await runHanoi(options, journal, null);
     journal.close();
     expect(report).toMatchObject({ steps: 1023, errors: 0, resumedSteps: 0 });
     expect(report.votes).toBeGreaterThan(1023 * 4);
@@ -71,33 +62,51 @@ describe("a run of ten disks", () => {
   it("without a margin goes wrong and says so", async () => {
     const journal = openJournal(":memory:");
     const options = { disks: 10, p: 0.95, k: 1, seed: 1 };
-    const report = await runHanoi(options, journal, machineClock, silent, null);
+    const report = await runHanoi(options, journal, null);
     journal.close();
     expect(report.errors).toBeGreaterThan(0);
     expect(failureOdds(options)).toBeGreaterThan(0.99);
   });
 });
 
-/** Every winner in order, and how many votes the journal holds. */
+describe("a journal of the first release", () => {
+  const options = { disks: 7, p: 0.8, k: 5, seed: 1 };
+  const started = {
+    kind: "started",
+    at: 0,
+    repository: null,
+    issue: { number: 7, title: "", body: '{"previous":0,"state":"0000000"}' },
+    config: { version: 1, vote: { unanimous: 5, lead: 5 } },
+    seed: "1.0",
+  };
+  const votes = [
+    { n: 0, class: "1t7ypz8", text: "1,0,2>2000000" },
+    { n: 1, class: "1t7ypz8" },
+    { n: 2, class: "1jtem7t", text: "1,0,1>1000000" },
+    { n: 3, class: "1jtem7t" },
+    { n: 4, class: "1t7ypz8" },
+  ];
+  const poll = { kind: "step", unit: 0, attempt: 1, step: 0 };
+
+  it("goes on in the middle of an election, to the 1083 votes that the release took", async () => {
+    const journal: Store & { close(): void } = openJournal(":memory:");
+    const sampled = { kind: "sampled", at: 1, poll, votes, microUsd: 0, tokens: 0 };
+    journal.append(segmentId(7, 0), 0, [started, sampled, { kind: "resumed", at: 2 }]);
+    const rest = await runHanoi(options, journal, null);
+    expect(rest).toMatchObject({ steps: 127, errors: 0, votes: 1083 - votes.length });
+    const again = await runHanoi(options, journal, null);
+    expect(again).toMatchObject({ steps: 0, errors: 0, votes: 0, resumedSteps: 127 });
+    journal.close();
+  });
+});
+
+/** All that the journal holds. */
 function recorded(file: string) {
   const journal = openJournal(file);
-  const winners: string[] = [];
-  let votes = 0;
-  for (const id of [...journal.all()].toReversed()) {
-    let run: Run | null = null;
-    for (const event of [...journal.read(id)].flat()) {
-      run = evolve(run, event);
-      votes += votesIn(event);
-    }
-    for (const { phase } of run ? items(run.units) : []) {
-      if (phase.kind === "merged") winners.push(...phase.won.map((w) => w.text));
-    }
-  }
+  const records = journal.all().flatMap((id) => [...journal.read(id)].flat());
   journal.close();
-  return { winners, votes };
+  return records;
 }
-
-const votesIn = (event: Event): number => (event.kind === "sampled" ? event.votes.length : 0);
 
 function play(file: string, disks: number, dieAt: number) {
   const script = join(import.meta.dirname, "hanoi-process.ts");
@@ -111,7 +120,7 @@ describe("a process that is killed", () => {
     const whole = play(join(folder, "whole.db"), 13, 0);
     expect(whole.report).toMatchObject({ steps: 8191, resumedSteps: 0 });
     const file = join(folder, "killed.db");
-    for (const part of [0.3, 0.4]) {
+    for (const part of [0.495, 0.3]) {
       const dieAt = Math.floor(whole.report.appends * part);
       expect(play(file, 13, dieAt)).toEqual({ signal: "SIGKILL", report: null });
     }
