@@ -1,90 +1,112 @@
-// One imaginary model: how often it is right on each task, and which answers it likes best.
-import { chanceOf, type Chance } from "../book/chance.ts";
+// The simulated world: its parameters, its issues, and what code gives for each input.
+import type { Random } from "../simulate/random.ts";
 
-export interface World {
-  /** Chance that one answer of the right form is right. */
-  readonly accuracy: number;
-  /** Shares of the forms of the right answer, in their order; they sum to 1. */
-  readonly right: readonly number[];
-  /** Shares of the wrong answers, in their order; they sum to 1, the favourite's is 1/2. */
-  readonly wrong: readonly number[];
+/** Assumptions, not measurements. Chances marked "× d" are multiplied by the issue's difficulty. */
+export const defaultWorld = {
+  /** Equally likely texts of one behaviour. */
+  texts: 4,
+  /** Issues with an input on which right answers differ harmlessly. */
+  harmless: 0.3,
+  /** Mistakes, in code and tests alike, that are the issue's most common one. */
+  common: 0.5,
+  /** × d: issues that invite a misreading. */
+  misleading: 0.3,
+  /** Agents of any role that then misread. */
+  misreads: 0.7,
+  /** × d: briefs with a wrong example. */
+  wrongExample: 0.5,
+  /** Agents that follow the brief, right or wrong, instead of their own reading. */
+  follows: 0.8,
+  /** Issues on which all first answers have the same regression, which no existing test covers. */
+  sharedRegression: 0.05,
+  /** Issues with an existing test that must change. */
+  outdated: 0.2,
+  /** Issues with an output that changes from run to run. */
+  unsteady: 0.15,
+  /** Observations in which two runs give the same such output anyway. */
+  looksSteady: 0.2,
+  /** Inputs that must stay as they are and that existing tests cover. */
+  existingCover: 0.5,
+  /** Inputs that one author's tests cover: those that the issue demands, and others. */
+  testsCoverDemand: 0.6,
+  testsCoverOther: 0.2,
+  /** Inputs that one script calls: in general, and where the versions that it sees differ. */
+  scriptHits: 0.4,
+  scriptHitsDifference: 0.7,
+  /** × d: a ballot accepts a wrong result or brief; twice that for the most common mistake. */
+  overlooks: 0.4,
+  /** × d: a ballot objects to a right result or brief. */
+  objects: 0.1,
+  /** Such objections that ask for a person. */
+  unsure: 0.25,
+  /** × (1 − d): a ballot finds a fault by reading the code. */
+  reads: 0.2,
+  /** × d: a fix adds a new mistake. */
+  fixBreaks: 0.5,
+  /** × d: a reply is out of form. */
+  malformed: 0.3,
+  /** Samples that spend a model call on look-ups. */
+  looks: 0.7,
+};
+
+export type World = Readonly<typeof defaultWorld>;
+
+/** Results by input; an input that is absent gives `right`. */
+export type Results = Readonly<Record<string, string>>;
+
+export const right = "right";
+/** The result of a misreading, a wrong example or a shared regression. */
+export const wrong = "wrong 1";
+
+const plainDemands = ["example", "demand 1", "demand 2", "demand 3"];
+const kept = ["kept 1", "kept 2", "kept 3", "kept 4"];
+/** Inputs whose result the issue wants changed. */
+export const demands = [...plainDemands, "reading"];
+/** All inputs with a steady result. */
+export const inputs = [...demands, ...kept, "shared", "harmless"];
+
+export interface Issue {
+  readonly world: World;
+  /** d: the chance that a first answer has a mistake of its own. */
+  readonly difficulty: number;
+  readonly commonMistake: Results;
+  /** Inputs that existing tests cover. */
+  readonly covered: readonly string[];
+  readonly misleading: boolean;
+  readonly sharedRegression: boolean;
+  readonly outdated: boolean;
+  readonly harmless: boolean;
+  readonly unsteady: boolean;
 }
 
-/**
- * Correlation of two answers to one task that comes from tasks being unequally hard: .1 spreads a
- * mean of .8 over .40 to .99 (5 % to 95 %: .56 to .96). See research on Beta-distributed p.
- */
-const spread = 0.1;
-
-/** How many answers a task has: forms of the right one, at least 1; wrong ones, at least 2. */
-export interface Many {
-  readonly forms: number;
-  readonly wrong: number;
+/** Draws an issue; 1 − difficulty follows Beta(p / (1 − p), 1), whose mean is p. 0 < p ≤ 1. */
+export function drawIssue(world: World, p: number, random: Random): Issue {
+  const difficulty = 1 - random() ** ((1 - p) / p);
+  return {
+    world,
+    difficulty,
+    commonMistake: anyMistake(random),
+    covered: kept.filter(() => random.chance(world.existingCover)),
+    misleading: random.chance(world.misleading * difficulty),
+    sharedRegression: random.chance(world.sharedRegression),
+    outdated: random.chance(world.outdated),
+    harmless: random.chance(world.harmless),
+    unsteady: random.chance(world.unsteady),
+  };
 }
 
-/** In how many forms, that no vote key sees to be one, a model writes what is right. */
-export const forms = ["one", "several"] as const;
-export type Forms = (typeof forms)[number];
-
-/**
- * The worlds of one seed, a task each. Accuracies are the quantiles of a Beta distribution with
- * mean p, dealt to the tasks in an order of the seed's own: their mean is p in every seed.
- * @param p 0 < p < 1.
- */
-export function worldsOf(
-  p: number,
-  seed: string | number,
-  tasks: readonly Many[],
-  written: Forms,
-): World[] {
-  const ranks = tasks
-    .map((_, i) => ({ i, by: chanceOf(["rank", seed, i])("order") }))
-    .sort((a, b) => a.by - b.by)
-    .map(({ i }) => i);
-  const quantiles = betaQuantiles(p, tasks.length);
-  return tasks.map(({ forms, wrong }, i) => ({
-    accuracy: quantiles[ranks.indexOf(i)] ?? p,
-    right: usual(forms, written, chanceOf(["usual", seed, i])),
-    wrong: led(wrong, 0.5, chanceOf(["favourite", seed, i])("answer")),
-  }));
+function anyMistake(random: Random): Results {
+  const places = [...plainDemands, ...kept];
+  return { [places[random.between(0, places.length - 1)] ?? ""]: `wrong ${random.between(1, 2)}` };
 }
 
-/** Of the tasks with several forms of the right answer, those in which a model writes more. */
-const several = 1 / 3;
+/** One wrong result: the issue's most common one, or any. */
+export const drawMistake = (issue: Issue, random: Random): Results =>
+  random.chance(issue.world.common) ? issue.commonMistake : anyMistake(random);
 
-/**
- * One form is usual and holds all of the right answers; where more are written, on one task of
- * three, half to all of them, evenly drawn (3/4 on average).
- */
-function usual(forms: number, written: Forms, chance: Chance): readonly number[] {
-  if (forms === 1) return [1];
-  const divided = written === "several" && chance("minds") < several;
-  return led(forms, divided ? (1 + chance("share")) / 2 : 1, chance("form"));
-}
+/** What code gives, or an agent expects, for an input. */
+export const resultOf = (results: Results, input: string): string => results[input] ?? right;
 
-/** Shares of `many` answers: one, by chance, has `share`, the others equal parts of the rest. */
-function led(many: number, share: number, chance: number): readonly number[] {
-  const leader = Math.floor(chance * many);
-  const other = (1 - share) / (many - 1);
-  return Array.from({ length: many }, (_, i) => (i === leader ? share : other));
-}
-
-const grid = 4000;
-
-/** The middle quantiles of n equal parts of Beta(p(1−ρ)/ρ, (1−p)(1−ρ)/ρ), ascending. */
-function betaQuantiles(p: number, n: number): readonly number[] {
-  const a = (p * (1 - spread)) / spread;
-  const b = ((1 - p) * (1 - spread)) / spread;
-  const density = Array.from({ length: grid }, (_, i) => {
-    const x = (i + 0.5) / grid;
-    return Math.exp((a - 1) * Math.log(x) + (b - 1) * Math.log1p(-x));
-  });
-  const whole = density.reduce((sum, one) => sum + one, 0);
-  const found: number[] = [];
-  let below = 0;
-  density.forEach((one, i) => {
-    below += one / whole;
-    while (found.length < n && below >= (found.length + 0.5) / n) found.push((i + 0.5) / grid);
-  });
-  return found;
-}
+/** The inputs with a wrong result; none for right code. */
+export const faultsOf = (results: Results): readonly string[] =>
+  inputs.filter((input) => resultOf(results, input).startsWith("wrong"));

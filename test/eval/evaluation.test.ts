@@ -1,96 +1,83 @@
-// A short evaluation: real engine, real tests, few decisions, and that it says the same again.
-import { expect, it } from "vitest";
-import { evaluate } from "../../src/eval/campaign.ts";
-import { drawnModel } from "../../src/eval/drawn.ts";
-import { evaluation, toolsFor, type Wanted } from "../../src/eval/evaluation.ts";
-import { openOutcomes } from "../../src/eval/outcomes.ts";
-import { reportText } from "../../src/eval/report.ts";
-import { readTasks } from "../../src/eval/task.ts";
-import { worldsOf } from "../../src/eval/world.ts";
-import { openPlain } from "../../src/sandbox/plain.ts";
-import { desk } from "../book/desk.ts";
+// The simulation is reproducible, fair to its baselines, and notices a weakened rule.
+import { describe, expect, it } from "vitest";
+import { defaultConfig, type Config } from "../../src/core/config/config.ts";
+import { evaluate } from "../../src/eval/evaluation.ts";
+import { meanOf, shareOf } from "../../src/eval/figures.ts";
+import { defaultWorld, drawIssue, type World } from "../../src/eval/world.ts";
+import { random } from "../../src/simulate/random.ts";
 
-const busyMs = 120_000;
-const names = ["javascript/clamp", "javascript/is-number"];
-const read = readTasks();
-const tasks = (read.ok ? read.value : []).filter(({ id }) => names.includes(id));
-const sandbox = openPlain({});
-const tests = openOutcomes(sandbox, () => "", null);
-const said: string[] = [];
-const wanted: Wanted = {
-  tasks,
-  desk,
-  tests,
+const slowMs = 120_000;
+const options = (
+  seeds: number,
+  world: Partial<World> = {},
+  vote: Partial<Config["vote"]> = {},
+) => ({
   from: 1,
-  seeds: 2,
-  answers: { kind: "book", p: [0.8], forms: "several" },
-  said: (line) => void said.push(line),
-};
-
-it(
-  "counts every decision once, beside the other rules at equal spend",
-  { timeout: busyMs },
-  async () => {
-    const found = await evaluation(wanted, []);
-    expect(found).toMatchObject({
-      tasks: 2,
-      languages: { javascript: 2 },
-      real: 1,
-      wrongAnswers: 10,
-    });
-    const [at] = found.at;
-    if (!at) throw new Error("nothing was measured");
-    const { quorum, others } = at;
-    for (const { solved, wrong, asked } of [quorum, ...others]) {
-      expect(solved.count + wrong.count + asked.count).toBe(4);
-    }
-    expect(others).toHaveLength(6);
-    for (const { method, samples } of others.slice(1)) {
-      expect(samples.mean, method).toBeGreaterThanOrEqual(quorum.samples.mean);
-    }
-    expect(quorum.samples.mean).toBeGreaterThanOrEqual(3);
-    expect(quorum.microUsd.mean).toBeGreaterThan(0);
-    expect(at.bars.map(({ bar }) => bar)).toHaveLength(4);
-    expect(quorum.predicted?.mean).toBeGreaterThan(0);
-    expect(at.first?.method).toBe("Quorum, first runs");
-    expect(said).toHaveLength(1);
-    const { run } = tests.count();
-    expect(await evaluation(wanted, [])).toEqual(found);
-    expect(tests.count().run).toBe(run);
-    expect(reportText(found)).toContain("p = 0.8, 4 decisions");
-    expect(reportText(found)).toContain("right answers in several forms on a third of the tasks");
-    expect(reportText(found)).toMatch(/\npredicted error .*; 0 decided by ballots of a runoff\n/);
-  },
-);
-
-it("believes what lessons taught, in first runs what is usual", { timeout: busyMs }, async () => {
-  const many = tasks.map(({ entry }) => ({ forms: 1, wrong: entry.wrong.length }));
-  const { quorum, first } = await evaluate({
-    tasks,
-    desk,
-    tests,
-    models: ["book"],
-    lessons: Array.from({ length: 16 }, (_, i) => `lesson ${i}`),
-    seeds: ["a"],
-    modelOf(task, seed) {
-      const world = worldsOf(0.95, seed, many, "one")[tasks.indexOf(task)];
-      if (!world) throw new Error(`${task.id} is not among the tasks`);
-      return drawnModel(task, world, seed);
-    },
-  });
-  expect(first?.predicted?.mean).toBeGreaterThan(0);
-  expect(quorum.predicted?.mean).not.toBe(first?.predicted?.mean);
+  seeds,
+  world: { ...defaultWorld, ...world },
+  config: { ...defaultConfig, vote: { ...defaultConfig.vote, ...vote } },
 });
 
-it("says which languages are left out, and why", async () => {
-  const none = { run: () => Promise.resolve({ kind: "unavailable", because: "gone" } as const) };
-  const { missing } = await toolsFor(["python"], none);
-  expect(missing).toEqual([
-    { language: "python", because: "`python3 --version` does not run: gone" },
-  ]);
-  const found = await evaluation(
-    { ...wanted, tasks: [], answers: { kind: "book", p: [], forms: "one" } },
-    missing,
-  );
-  expect(reportText(found)).toContain("LEFT OUT: python, for `python3 --version` does not run");
+describe("the simulation", { timeout: slowMs }, () => {
+  it("gives the same figures for the same seed, and others for another", () => {
+    const first = evaluate(0.5, options(1));
+    expect(evaluate(0.5, options(1))).toEqual(first);
+    expect(evaluate(0.5, { ...options(1), from: 2 })).not.toEqual(first);
+  });
+
+  it.each([0.4, 0.9])("draws issues whose mean accuracy is %d", (p) => {
+    const chance = random("issues");
+    const issues = Array.from({ length: 5000 }, () => drawIssue(defaultWorld, p, chance));
+    expect(Math.abs(meanOf(issues.map((one) => 1 - one.difficulty)).mean - p)).toBeLessThan(0.015);
+  });
+
+  it("gives the sampling baselines at least Quorum's model calls", () => {
+    const { quorum, others } = evaluate(0.6, options(1));
+    expect(others.slice(1).map(({ calls }) => calls.mean >= quorum.calls.mean)).toEqual([
+      true,
+      true,
+    ]);
+  });
+
+  it("lets agents that never err solve everything, despite harmless and unsteady results", () => {
+    const world = { sharedRegression: 0, harmless: 1, unsteady: 1, outdated: 1 };
+    const { quorum, others } = evaluate(1, options(1, world));
+    expect([quorum, ...others].map(({ solved }) => solved.share)).toEqual([1, 1, 1, 1]);
+  });
+
+  it("repairs a regression that all agents share where a script shows it; sampling cannot", () => {
+    const { quorum, others } = evaluate(1, options(1, { sharedRegression: 1, scriptHits: 1 }));
+    expect(quorum.solved.share).toBe(1);
+    expect(others.slice(1).map(({ wrong }) => wrong.share)).toEqual([1, 1]);
+  });
+
+  it("counts a regression that was found and not repaired as asked", () => {
+    const ballots = { overlooks: 0, objects: 0, misleading: 0, wrongExample: 0 };
+    const world = { ...ballots, sharedRegression: 1, scriptHits: 1, scriptHitsDifference: 1 };
+    const { quorum } = evaluate(0.4, options(2, world));
+    expect(quorum.wrong.count).toBe(0);
+    expect(quorum.asked.count).toBeGreaterThan(0);
+  });
+});
+
+describe("a weakened rule", { timeout: slowMs }, () => {
+  let standard: number | undefined;
+  it.each([
+    ["no scripts", { scripts: 0 }],
+    ["a single vote", { unanimous: 1, lead: 1, strataMin: 1 }],
+  ])("merges more wrong code with %s", (_, vote) => {
+    standard ??= evaluate(0.6, options(25)).quorum.wrong.count;
+    expect(evaluate(0.6, options(25, {}, vote)).quorum.wrong.count).toBeGreaterThan(1.1 * standard);
+  });
+});
+
+describe("intervals", () => {
+  it("are Clopper–Pearson's for shares", () => {
+    expect(shareOf(5, 100).low).toBeCloseTo(0.0164, 4);
+    expect(shareOf(5, 100).high).toBeCloseTo(0.1128, 4);
+  });
+
+  it("are normal for means", () => {
+    expect(meanOf([1, 3])).toEqual({ mean: 2, low: 2 - 1.96, high: 2 + 1.96 });
+  });
 });

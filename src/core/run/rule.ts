@@ -3,7 +3,7 @@ import type { StopRule } from "../vote/rule.ts";
 import type { Started } from "./event.ts";
 
 /** The stop rule of all elections of a run, frozen with its settings. */
-export function ruleOf(started: Started): StopRule {
+export function ruleOf(started: Pick<Started, "config" | "strata" | "models">): StopRule {
   const { vote } = started.config;
   return {
     unanimous: vote.unanimous,

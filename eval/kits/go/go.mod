@@ -1,3 +1,0 @@
-module task
-
-go 1.19
