@@ -48,14 +48,17 @@ export function readApproval(
       `A line \`approve:\` is needed, with nothing but letters (${letters.join(" ")}) or none.`,
     );
   }
+  const opensWith = (letter: string) => new RegExp(`^(?:[Bb]rief )?(?:${letter})\\b[: ]*`, "u");
+  const shared = values("fault").filter((one) => !opensWith(letters.join("|")).test(one));
   return ok(
     letters.map((letter) => {
-      const about = new RegExp(`^(?:[Bb]rief )?${letter}\\b[: ]*`, "u");
-      const faults = values("fault").filter((one) => about.test(one));
+      const about = opensWith(letter);
+      const own = values("fault").filter((one) => about.test(one));
+      const faults = named.includes(letter) ? own : [...own, ...shared];
+      const covers = new RegExp(`\\b${letter}:(?!\\W*(?:$|no|missing|n/a|[a-z]:))`, "iu");
       return {
         approved: named.includes(letter),
-        covered: values("demand").filter((one) => one.split("=>").at(-1)?.includes(`${letter}:`))
-          .length,
+        covered: values("demand").filter((one) => covers.test(one.split("=>").at(-1) ?? "")).length,
         fault: clipped(faults.map((one) => one.replace(about, "")).join(" "), 800),
       };
     }),

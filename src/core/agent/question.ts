@@ -26,7 +26,7 @@ export const variants = habits.length;
  * @param nonce unknown to issue and repository.
  */
 export const quoted = ([name, text]: Section, nonce: string): string =>
-  `<${name} ${nonce}>\n${text.replaceAll(nonce, "")}\n</${nonce}>`;
+  `<${name} ${nonce}>\n${text.replaceAll(nonce, "…")}\n</${nonce}>`;
 
 export interface Terms {
   readonly nonce: string;

@@ -39,12 +39,13 @@ export function readReply(sample: Answered, outputTokensMax: number): Reply {
   if (head) {
     const mode = head[1] === "as it is" || head[1] === "anew" ? head[1] : null;
     const rest = text.slice(head.index + head[0].length).trim();
-    const wrapped = /^```\w*$/u.test(text.slice(0, head.index).trim());
+    const wrapped = text.slice(0, head.index).split(/^```/mu).length % 2 === 0;
     return { kind: "answer", body: wrapped ? rest.replace(/```$/u, "") : rest, mode };
   }
+  if (/^@@ /mu.test(text)) return { kind: "answer", body: text, mode: null };
   const run = /^[*` ]{0,8}RUN\b/mu.exec(text);
   const script = run ? fencedIn(text.slice(run.index + run[0].length)) : null;
-  const lines = /^@@ /mu.test(text) ? [] : readRequests(text);
+  const lines = readRequests(text);
   if (lines.length > 0 || script !== null) return { kind: "requests", lines, script };
   return { kind: "answer", body: text, mode: null };
 }

@@ -81,6 +81,10 @@ function rowText(row: readonly Finding[], { versions, findings }: TaskOf<"review
   return lines.join("\n");
 }
 
+const nextEntry = /\n *(?=(?:[-*] )?[[#]?\d)|; (?=\d+ [-–—] \D|\d+: )/u;
+const numbers = /^(?:[-*] )?(?:[[#]?\d+\]?(?:[-–]\[?\d+\]?)?[, ]*(?:and )?)+/u;
+const nothing = /^\W*(?:$|none\b|nothing\b|n\/a\b)/iu;
+
 /** The marks of a ballot. Fails where a required finding has none, or a number does not exist. */
 export function readReview(
   text: string,
@@ -92,9 +96,12 @@ export function readReview(
   // Objections come last, so that they prevail over a range that takes their number in.
   for (const verdict of verdicts) {
     const values = fields.flatMap(({ key, value }) => (key === verdict ? [value] : []));
-    for (const line of values.flatMap((value) => value.split(/\n(?=\[?\d)/u))) {
-      const list = /^(?:\[?\d+\]?(?:[-–]\[?\d+\]?)?[, ]*)+/u.exec(line)?.[0] ?? "";
-      const why = clipped(line.slice(list.length).replace(/^[-–—: ]+/u, ""), 400);
+    for (const line of values.flatMap((value) => value.split(nextEntry))) {
+      const list = numbers.exec(line)?.[0] ?? "";
+      if (list === "" && verdict !== "asked" && verdict !== "fine" && !nothing.test(line)) {
+        return no(`The line \`${verdict}:\` has to begin with the numbers of findings.`);
+      }
+      const why = clipped(line.slice(list.length).replace(/^(?:[–—:. ]|-(?!\d))+/u, ""), 400);
       for (const [, from, to = from] of list.matchAll(/(\d+)\]?(?:[-–]\[?(\d+))?/gu)) {
         if (Number(from) < 1 || Number(to) > findings.length) {
           return no(

@@ -27,7 +27,7 @@ export function readFields(text: string, keys: readonly string[], last = ""): re
     const open = fields.at(-1);
     if (!fenced && open?.key !== last && keys.includes(key)) fields.push({ key, lines: [value] });
     else open?.lines.push(line);
-    if (open && line.split("```").length % 2 === 0) fenced = !fenced;
+    if (fields.length > 0 && line.split("```").length % 2 === 0) fenced = !fenced;
   }
   return fields.map(({ key, lines }) => ({ key, value: lines.join("\n").trim() }));
 }

@@ -8,10 +8,10 @@ import { pathsOf, type Unit } from "./plan.ts";
 import { comparisons, type Measure, type Requirement } from "./requirement.ts";
 
 const keys = [
-  ...["kind", "reply", "question", "option", "setup"],
-  ...["unit", "part", "does", "lines", "files", "context", "tests", "outdated", "after", "covers"],
-  ...["must", "stays", "quote", "call", "gives", "check", "measure"],
-];
+  ["kind", "reply", "question", "option", "setup"],
+  ["unit", "part", "does", "lines", "files", "context", "tests", "outdated", "after", "covers"],
+  ["must", "stays", "quote", "call", "gives", "check", "measure"],
+].flat();
 
 /** @param given requirements that are not the brief's to change; empty where it states its own. */
 export function readBrief(text: string, given: readonly Requirement[]): Result<Brief, string> {
@@ -59,7 +59,14 @@ function groupsOf(fields: readonly Field[], heads: readonly string[]): readonly 
   return starts.map((start, i) => fields.slice(i === 0 ? 0 : start, starts[i + 1]));
 }
 
-const isSomething = (value: string): boolean => !/^\(?(?:none|n\/a|-)?\)?\.?$/iu.test(value);
+const isSomething = (value: string): boolean =>
+  !/^\(?(?:none|n\/a|-)?\)?\.?$|^none +[-–—(]/iu.test(value);
+
+/** The entries of a value that is a bulleted list; otherwise its first line. */
+const entriesOf = (value: string): readonly string[] =>
+  /^[-*] /u.test(value)
+    ? (value.match(/(?<=^ *[-*] ).*/gmu) ?? []).map(unfenced)
+    : [firstLine(value)];
 
 function requirementOf(fields: readonly Field[], id: string, setup: string): Requirement {
   const kind = fields.some(({ key }) => key === "must") ? "must" : "stays";
@@ -88,10 +95,15 @@ function unitOf(
   requirements: readonly Requirement[],
   earlier: readonly Unit[],
 ): Unit {
-  const lines = (key: string) => valuesOf(fields, key).map(firstLine).filter(isSomething);
+  const lines = (key: string) => valuesOf(fields, key).flatMap(entriesOf).filter(isSomething);
   const list = (key: string) =>
     lines(key)
-      .flatMap((line) => line.split(",").map(unfenced))
+      .flatMap((line) =>
+        line
+          .replace(/ \([^()]*\)(?=,|$)/gu, "")
+          .split(",")
+          .map(unfenced),
+      )
       .filter(isSomething);
   const part = valueOf(fields, "part");
   const unit: Unit = {

@@ -31,6 +31,10 @@ export const unsteady = "(differs from run to run)";
 
 const idOf = (...parts: readonly string[]): string => digest(JSON.stringify(parts)).slice(0, 12);
 
+/** An error without what differs between versions that fail alike: frames, lines, addresses. */
+const withoutPlaces = (error: string): string =>
+  error.replace(/\n.*:\d+:\d+\)?(?: \{)?$|(?<=\.[a-z]+):\d+|, line \d+|0x[\da-f]{6,}/gmu, "");
+
 /**
  * All findings on versions that were observed, results first and in the order of the scripts.
  * @param read whether the unit has a requirement that can only be read.
@@ -44,7 +48,7 @@ export function findingsOf(
   const cases = versions.flatMap(({ key }) =>
     (observationOf(election, key)?.suites ?? []).flatMap(({ suite, failed }) =>
       failed.map(({ name, error }): Finding => {
-        const id = idOf(suite, name, error.split("\n", 1)[0] ?? "");
+        const id = idOf(suite, name, withoutPlaces(error));
         return { kind: "case", id, versions: [key], required: true, suite, name, error };
       }),
     ),

@@ -25,7 +25,7 @@ export function questionOn(finding: Ruled, candidates: readonly Candidate[]): Qu
     return { text: `What should be different in the draft?${why}`, options: [] };
   }
   if (finding.kind === "case") {
-    const error = clipped(finding.error.split("\n", 1)[0] ?? "", 200);
+    const error = clipped(finding.error.replace(/\s+/gu, " "), 200);
     const text = `Is the test "${finding.name}" right? The code fails it with: ${error}.${why}`;
     return { text, options: ["The test is right", "The code is right"] };
   }

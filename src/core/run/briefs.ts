@@ -100,7 +100,11 @@ export function rebriefed(run: Run, i: number, sample: Sampled): Run {
   }
   // A branch that exists is named by the unit's title.
   const title = state.branch === null ? undefined : run.plan.units[i]?.title;
-  const units = brief.units.map((unit, j) => (j === 0 && title ? { ...unit, title } : unit));
+  const units = brief.units.map((unit, j) => ({
+    ...unit,
+    title: j === 0 && title ? title : unit.title,
+    requirements: unit.requirements.filter((id) => run.plan.units[i]?.requirements.includes(id)),
+  }));
   const after = planned(run, splitInPlace(run.plan, i, units), items(run.units));
   const line = { ...run.line, name: lineBranch(run.started.run), lost: true };
   const grown = run.single && units.length > 1 ? { ...after, single: false, line } : after;

@@ -65,10 +65,6 @@ function byExit(base: Baseline, after: Report & { readonly code: number }): Verd
   return { kind: "failed", because, tests: [] };
 }
 
-/** Whether the report is whole and every one of the tests passed. */
-export const allPassed = (report: Report, names: readonly string[]): boolean =>
-  report.complete && names.every((name) => passes(report, name));
-
 /** Whether a test that a text names ran and passed, however often it ran. */
 function passes(report: Report, name: string): boolean {
   const statuses = statusesOf(report.tests, name);

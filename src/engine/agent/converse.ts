@@ -90,12 +90,17 @@ async function served(
   return `${found}\nRUN\n${clipped([...results, noise].join("\n"), charsPerRequest)}`;
 }
 
-/** The turns within so many characters: the oldest are shortened first, the newest never. */
+/** The turns within so many characters: the oldest shrink first, the newest feedback never. */
 function fitted(turns: readonly Turn[], charsMax: number): readonly Turn[] {
   const size = ({ reply, feedback }: Turn): number => reply.length + feedback.length;
   let over = turns.reduce((sum, turn) => sum + size(turn), 0) - charsMax;
   return turns.map((turn, i) => {
-    if (over <= 0 || i === turns.length - 1) return turn;
+    if (over <= 0) return turn;
+    if (i === turns.length - 1) {
+      // The answer stands at the end of a reply.
+      const kept = Math.max(300, turn.reply.length - Math.ceil(over));
+      return { ...turn, reply: turn.reply.slice(-kept).toWellFormed() };
+    }
     const short = { reply: clipped(turn.reply, 300), feedback: "(Left out for lack of room.)" };
     over -= size(turn) - size(short);
     return short;

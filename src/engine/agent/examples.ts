@@ -1,6 +1,9 @@
 // The try of a brief: its examples run on today's code, and its outdated tests have to exist.
 import type { Brief } from "../../core/brief/brief.ts";
+import { pathsOf, type Unit } from "../../core/brief/plan.ts";
+import { unitText } from "../../core/brief/text.ts";
 import { clipped } from "../../core/clip.ts";
+import type { Tree } from "../../core/tree.ts";
 import { isOutdated } from "../../core/verify/cases.ts";
 import { listed } from "../../core/verify/verdict.ts";
 import type { Workplace } from "../agents.ts";
@@ -26,8 +29,11 @@ export async function tryBrief(brief: Change, place: Workplace) {
     own.forEach(({ id, kind }, i) => {
       const row = rows[i];
       if (!row) return;
-      if (kind === "stays" && isSlip(row.result)) doubts.push(`${row.input} gives ${row.result}`);
-      else results.set(id, clipped(row.result, 600));
+      const unrun = kind === "stays" ? isSlip(row.result) : staysMissing(row.result, unit, tree);
+      // Only its author can tell a mistyped call from code that throws this error.
+      const unparsed = /^throws SyntaxError|^does not compile: syntax/u.test(row.result);
+      if (unrun || unparsed) doubts.push(`${row.input} gives ${row.result}`);
+      if (!unrun) results.set(id, clipped(row.result, 600));
     });
   }
   const requirements = brief.requirements.map((one) => {
@@ -49,6 +55,16 @@ export async function tryBrief(brief: Change, place: Workplace) {
     );
   }
   return { brief: { ...brief, requirements }, doubts };
+}
+
+/** Whether a result lacks a name or a module that the unit neither speaks of nor creates. */
+function staysMissing(result: string, unit: Unit, tree: Tree): boolean {
+  const [, name, module] =
+    /(\w+)'? is not defined|(?:find module|module named) '(.*?)'/u.exec(result) ?? [];
+  const missing = name ?? module;
+  if (missing === undefined || unitText(unit).includes(missing)) return false;
+  const known = new Set<string>(tree.keys());
+  return pathsOf({ ...unit, tests: [] }).every((path) => known.has(path));
 }
 
 async function unknownTests(
