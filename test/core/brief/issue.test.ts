@@ -8,7 +8,10 @@ const fenced = (text: string): string => `\`\`\`\n${text}\n\`\`\``;
 describe("issueText", () => {
   it("has the title as written, then the body and each comment sanitised alone", () => {
     const title = "[Bug]: <!--a--> (&lt;)";
-    const comments = [{ by: "ann", body: "Yes." }, { by: "eve", body: "<!-- x -->" }];
+    const comments = [
+      { by: "ann", body: "Yes." },
+      { by: "eve", body: "<!-- x -->" },
+    ];
     const text = issueText({ title, body: "Do it.\r\n<!-- open", comments });
     expect(text).toBe(`${title}\n\nDo it.\n\n\nComment by ann:\nYes.`);
   });
@@ -41,7 +44,8 @@ describe("issueText", () => {
 });
 
 describe("isQuoted", () => {
-  const text = "**Halves** don’t round:\n> `round(2.5)` should\n> be “3”.\n- 半数应\n远离零\nFix it";
+  const text =
+    "**Halves** don’t round:\n> `round(2.5)` should\n> be “3”.\n- 半数应\n远离零\nFix it";
 
   it.each([
     "halves don't round",

@@ -66,14 +66,14 @@ describe("reaches", () => {
     [">", [false, false, true]],
     ["=", [false, true, false]],
   ] as const)("holds a number against a bar: %s", (op, expected) => {
-    const bar = { metric: "m", op, value: 2, how: "" };
+    const bar = { metric: "m", op, value: 2 };
     expect([1, 2, 3].map((value) => reaches(value, bar))).toEqual(expected);
   });
 });
 
 describe("unworsened", () => {
   const than = (op: "<=" | "<" | ">=" | ">" | "=", value: number | null, before: number | null) =>
-    unworsened(value, before, { metric: "m", op, value: 5, how: "" });
+    unworsened(value, before, { metric: "m", op, value: 5 });
 
   it.each([
     ["<=", [7, 8, 8], 8, [9]],

@@ -75,7 +75,12 @@ const keys = (run: Run): readonly string[] =>
 
 /** u1 is merged: the part and u3 may begin. */
 const ready = (settings: Settings = {}): Run =>
-  plus(opened(plan, settings), ...readyUnit(0, a), merged(0, a, b));
+  plus(
+    opened(plan, settings),
+    { kind: "approved", at: 0, by: maintainer },
+    ...readyUnit(0, a),
+    merged(0, a, b),
+  );
 const underWay = (settings: Settings = {}): Run => {
   const run = plus(ready(settings), named);
   return plus(run, begun(run));

@@ -9,10 +9,10 @@ const output = (name: string): string =>
   readFileSync(new URL(`outputs/${name}.txt`, import.meta.url), "utf8");
 
 const recorded = [
-  ...["red-node-spec", "red-node-tap", "red-vitest", "red-node-junit", "red-mocha", "red-jest"],
-  ...["red-pytest", "unittest", "red-go", "red-cargo", "red-rspec", "red-minitest"],
-  ...["surefire", "surefire-junit", "pytest-junit", "mocha-tap", "ctest"],
-];
+  ["red-node-spec", "red-node-tap", "red-vitest", "red-node-junit", "red-mocha", "red-jest"],
+  ["red-pytest", "unittest", "red-go", "red-cargo", "red-rspec", "red-minitest"],
+  ["surefire", "surefire-junit", "pytest-junit", "mocha-tap", "ctest"],
+].flat();
 
 describe("why tests failed", () => {
   it("begins with the error, for every failure of every runner", () => {

@@ -1,0 +1,13 @@
+// What briefs keep to in tests.
+import type { Bounds } from "../../../src/core/brief/mistakes.ts";
+
+export const bounds: Bounds = {
+  issue: "Rounding\n\n`round(-2.5)` should be -3.",
+  given: [],
+  unitsMax: 3,
+  filesMax: 2,
+  linesMax: 200,
+  parts: false,
+  metrics: [],
+  mayWrite: (path) => path !== "package.json",
+};

@@ -1,0 +1,140 @@
+// Briefs as models write them, and what their authors are told about mistakes.
+import * as fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { orderOf } from "../../../src/core/brief/graph.ts";
+import { briefMistakes } from "../../../src/core/brief/mistakes.ts";
+import { readBrief } from "../../../src/core/brief/read.ts";
+import type { Requirement } from "../../../src/core/brief/requirement.ts";
+import { requirement } from "../run/answers.ts";
+import { bounds } from "./bounds.ts";
+
+const unit = (file: string) => `unit: Round\ndoes: Round it.\nfiles: ${file}\n`;
+const must = "must: Halves go down.\nquote: should be -3\n";
+const plain = `kind: change\n${unit("a.js#round")}${must}call: round(-2.5)\ngives: -3\n`;
+
+function read(text: string, given: readonly Requirement[] = []) {
+  const brief = readBrief(text, given);
+  if (!brief.ok) throw new Error(brief.error);
+  return brief.value;
+}
+
+describe("a brief", () => {
+  it.each([
+    ["a fence", `\`\`\`yaml\n${plain}\`\`\``],
+    ["CRLF and blank lines", plain.replaceAll("\n", "\r\n\r\n")],
+    ["bold keys", plain.replace(/^(\w+):/gmu, "**$1:**")],
+    ["bullets", plain.replace(/^\w/gmu, (first) => `- ${first.toUpperCase()}`)],
+    ["backticks", plain.replace(/^(files|call|gives): (.*)/gmu, "$1: `$2`")],
+    ["prose around it", `Here it is.\n${plain}\nThat is all.`],
+    ["an unknown key", plain.replace("must:", "ordinal: 0\nmust:")],
+    ["empty optional lines", `${plain}outdated: none\ncontext: N/A\nafter: -\ntests: (none)`],
+    ["a reason for none", `${plain}tests: none (docs, comments)\noutdated: none - all stay`],
+    ["no kind", plain.replace("kind: change\n", "")],
+  ])("reads the same with %s", (_, text) => {
+    expect(read(text)).toEqual(read(plain));
+  });
+
+  it.each([
+    "a.js, b.js",
+    "`a.js`, `b.js`",
+    "a.js\nfiles: b.js",
+    "\n- a.js\n  - `b.js`",
+    "a.js (new), b.js (f, g)",
+  ])("lists files as %j", (files) => {
+    expect(read(unit(files))).toMatchObject({ units: [{ files: ["a.js", "b.js"] }] });
+  });
+
+  it("keeps names of tests and paths whole", () => {
+    const text = `${unit("app/(shop)/a.js")}outdated: none left, so it throws (sync)`;
+    expect(read(text)).toMatchObject({
+      units: [{ files: ["app/(shop)/a.js"], outdated: ["none left, so it throws (sync)"] }],
+    });
+  });
+
+  it.each(["setup:\n```js\n", "setup: ```js\n"])(
+    "takes no line of code after %j for a key",
+    (head) => {
+      const setup = "const o = {\nunit: 1 };";
+      expect(read(`${head}${setup}\n\`\`\`\n${plain}`)).toMatchObject({
+        requirements: [{ example: { setup } }],
+      });
+    },
+  );
+
+  it("takes no claim about what stays: that is measured", () => {
+    const text = `${unit("a.js")}stays: As today.\ncall: f(119)\ngives: an hour`;
+    expect(read(text)).toMatchObject({ requirements: [{ example: { expected: "", today: "" } }] });
+  });
+
+  it("numbers requirements, and orders units that share a file", () => {
+    const text = `${plain}${unit("b.js")}${must}check: read\n${unit("a.js 1-9")}after: 2\n${must}measure: ms <= 2.5`;
+    expect(read(text)).toMatchObject({
+      units: [
+        { requirements: ["R1"] },
+        { needs: [] },
+        { needs: ["u2", "u1"], requirements: ["R3"] },
+      ],
+      requirements: [
+        { read: false },
+        { read: true },
+        { measure: { metric: "ms", op: "<=", value: 2.5 } },
+      ],
+    });
+  });
+
+  it("may be a reply or a question", () => {
+    expect(read("kind: Answer\nreply: Set\nunit: day")).toEqual({
+      kind: "answer",
+      reply: "Set\nunit: day",
+    });
+    expect(read("kind: question\nquestion: Which?\noption: 0\noption: 1")).toMatchObject({
+      question: { text: "Which?", options: ["0", "1"] },
+    });
+  });
+
+  it.each(["", "Sure!", "kind: holds", "kind: question\noption: a", '{"units":[]}'])(
+    "is not %j",
+    (text) => {
+      expect(readBrief(text, []).ok).toBe(false);
+    },
+  );
+});
+
+describe("the mistakes of a brief", () => {
+  it.each([
+    [unit("a.js"), "must:"],
+    [plain.replace("should be -3", "should be fast"), "quote:"],
+    [plain.repeat(4), "at most 3 units"],
+    [`${plain}after: 1`, "after:"],
+    [`${plain}files: b.js, c.js`, "at most 2 files"],
+    [`${plain}files: package.json`, "package.json"],
+    [`${plain}tests: ../a.js`, "../a.js"],
+    [unit("none") + must, "files:"],
+    [plain.replace("unit:", "part:"), "part:"],
+  ])("are named one by one: %#", (text, named) => {
+    expect(briefMistakes(read(text), bounds)).toEqual([expect.stringContaining(named)]);
+  });
+
+  it("include a settled requirement that no unit covers", () => {
+    const given = [requirement("R4"), requirement("R5"), requirement("R6", { kind: "stays" })];
+    const mistakes = (text: string) => briefMistakes(read(text, given), { ...bounds, given });
+    expect(mistakes(plain)).toEqual([]);
+    expect(mistakes(`${plain}covers: R4\n${unit("b.js")}`)).toEqual(["No unit covers R5."]);
+    expect(mistakes("kind: holds\nreply: Done.")).toHaveLength(1);
+  });
+
+  it("leave no units that could not be ordered", () => {
+    const piece = fc.oneof(
+      fc.constantFrom(plain, unit("b.js")),
+      fc.nat(3).map((n) => `after: ${n}`),
+      fc.string(),
+    );
+    fc.assert(
+      fc.property(fc.array(piece), (pieces) => {
+        const brief = read([plain, ...pieces].join("\n"));
+        if (brief.kind !== "change" || briefMistakes(brief, bounds).length > 0) return;
+        expect(orderOf(brief)).toHaveLength(brief.units.length);
+      }),
+    );
+  });
+});

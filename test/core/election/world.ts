@@ -1,0 +1,95 @@
+// Plays an election to its end, with agents and versions whose behaviour a test states.
+import { defaultConfig } from "../../../src/core/config/config.ts";
+import { decideUnit, type Decided, type Rules } from "../../../src/core/election/decide.ts";
+import { emptyElection, recorded, today } from "../../../src/core/election/election.ts";
+import type { Answer, Mark, Observation } from "../../../src/core/election/election.ts";
+import type { Finding } from "../../../src/core/election/findings.ts";
+import type { Observing, Task } from "../../../src/core/election/task.ts";
+import type { Won } from "../../../src/core/election/won.ts";
+import { assert } from "../../../src/core/kernel.ts";
+import { frameOf } from "../../../src/core/run/units.ts";
+import { agreeing } from "../run/answers.ts";
+import { code, opened, planOf, sandboxed, spoiled, unit } from "../run/facts.ts";
+
+/**
+ * A version is its results for `f(0)`, `f(1)`, …, such as `new old`; today all are `old`.
+ * `?` is an unsteady result, `#2` at the end makes another text, and `-cause` is a spoiled sample.
+ */
+export interface World {
+  /** By sample number, round and round. */
+  readonly code: readonly string[];
+  readonly repair?: string;
+  /** Where a ballot says other than `usual`. */
+  readonly judge?: (finding: Finding, ballot: number) => Mark["verdict"] | undefined;
+  /** The error with which a version fails one case of an author's tests. */
+  readonly fails?: (version: string, suite: string) => string | undefined;
+  readonly answer?: (task: Task) => Answer | undefined;
+  readonly rules?: Partial<Rules>;
+}
+
+const plan = planOf({ ...unit("u1"), tests: ["test/a.test.js"] });
+export const { rules } = frameOf(
+  opened(plan, { ...sandboxed, strata: 4, vote: defaultConfig.vote }),
+  0,
+);
+
+const usual: Readonly<Record<string, Mark["verdict"]>> = {
+  new: "asked",
+  other: "asked",
+  wrong: "misses",
+  crash: "breaks",
+  unclear: "open",
+};
+
+function answerTo(task: Task, world: World): Answer {
+  const written = (text = "-") =>
+    text.startsWith("-") ? spoiled(text.slice(1), "check") : code(text);
+  if (task.role === "code") return written(world.code[task.n % world.code.length]);
+  if (task.role === "repair") return written(world.repair);
+  if (task.role !== "review") return agreeing(task);
+  const marks = task.findings.map((one): Mark => {
+    const plain = one.kind === "result" ? usual[one.result] : undefined;
+    const verdict = world.judge?.(one, task.n) ?? plain ?? "fine";
+    return { finding: one.id, verdict, why: `it ${verdict}` };
+  });
+  return { kind: "review", marks };
+}
+
+function observe({ version, suites }: Observing, { fails }: World): Observation {
+  const of = version?.key ?? today;
+  const results = version?.key.replace(/#.*/u, "").split(" ") ?? [];
+  const cells = [0, 1, 2].map((i) => {
+    const result = results[i] ?? "old";
+    return { script: 1, input: `f(${i})`, result: result === "?" ? null : result };
+  });
+  const runs = suites.map(({ key }) => {
+    const error = fails?.(of, key);
+    return { suite: key, passed: 1, failed: error ? [{ name: "a case", error }] : [] };
+  });
+  return { of, cells, suites: runs };
+}
+
+/** Throws where an open election has nothing new to do. @param order picks what arrives next. */
+export function play(world: World, order: readonly number[] = [0]) {
+  const tasks: Task[] = [];
+  const asked = (role: Task["role"]) => tasks.filter((task) => task.role === role);
+  for (let election = emptyElection, step = 0; ; step += 1) {
+    const end: Decided = decideUnit(election, { ...rules, ...world.rules });
+    if (end.kind !== "open") return { end, election, tasks, asked };
+    const due = [...end.tasks, ...end.observing];
+    const one = due[(order[step % order.length] ?? 0) % due.length];
+    assert(one !== undefined && step < 200, "an open election has something to do, and ends");
+    if ("role" in one) {
+      const { role, round, n } = one;
+      const answer = world.answer?.(one) ?? answerTo(one, world);
+      tasks.push(one);
+      election = recorded(election, { role, round, n, model: 0, answer });
+    } else election = recorded(election, observe(one, world));
+  }
+}
+
+export function winner(world: World): Won {
+  const { end } = play(world);
+  assert(end.kind === "elected", JSON.stringify(end));
+  return end.won;
+}

@@ -1,0 +1,147 @@
+// An agent's conversation where nothing is run: look-ups, replies out of form, and its limits.
+import { describe, expect, it } from "vitest";
+import { editForm } from "../../../src/core/patch/format.ts";
+import { tooLong } from "../../../src/engine/agents.ts";
+import { Faltered } from "../../../src/engine/ports.ts";
+import { answered, plus, tests } from "../../core/run/facts.ts";
+import {
+  append,
+  ask,
+  coding,
+  fenced,
+  patchOf,
+  right,
+  source,
+  swap,
+  testCase,
+  usage,
+  workplace,
+} from "./workplace.ts";
+
+const place = workplace();
+const newCase = append(testCase("goes away from zero", -2.5, -3));
+
+describe("an agent", () => {
+  it("sees the code that it changes, and looks up the rest", async () => {
+    const { answer, seen, told } = await ask(
+      place,
+      coding,
+      "SYMBOL currency",
+      `ANSWER\n${swap(right)}`,
+    );
+    expect(seen[0]).toContain("return Math.round(x);");
+    expect(seen[0]).not.toContain("zloty");
+    expect(told).toEqual([expect.stringContaining("zloty")]);
+    expect(answer).toMatchObject({ kind: "code", flags: [], diff: expect.stringContaining(right) });
+  });
+
+  it("cannot look things up for ever", async () => {
+    const { answer, told } = await ask(place, coding, "READ src/money.mjs");
+    expect(answer).toMatchObject({ kind: "spoiled", flag: "format" });
+    expect(told.filter((one) => one.includes("zloty"))).toHaveLength(3);
+  });
+
+  it("gets one last question with the form after two replies out of form", async () => {
+    const cut = { kind: "answered", text: swap("x"), finish: "length", usage } as const;
+    const { answer, told } = await ask(place, coding, "Sure!", cut, swap(right));
+    expect(told.map((one) => one.includes(editForm))).toEqual([false, true]);
+    expect(answer).toMatchObject({ edits: [{ new: right }] });
+    expect(await ask(place, coding, "ANSWER as it is")).toMatchObject({
+      answer: { flag: "format" },
+      prompts: { length: 3 },
+    });
+  });
+
+  it("is not asked again after a refusal", async () => {
+    expect(await ask(place, coding, { kind: "refused", text: "No.", usage })).toMatchObject({
+      answer: { flag: "refusal" },
+      told: [],
+    });
+  });
+
+  it("fixes a syntax error on top of its edits, which look-ups show, or starts anew", async () => {
+    const onTop = await ask(place, coding, swap("(x +"), `READ ${source}`, swap(right, "(x +"));
+    expect(onTop.told[1]).toContain("return (x +;");
+    const { answer } = await ask(place, coding, swap("(x +"), `ANSWER anew\n${swap(right)}`);
+    expect(onTop.answer).toEqual({ ...answer, edits: [expect.anything(), expect.anything()] });
+  });
+
+  it.each([
+    ["syntax", coding, swap("(x +")],
+    ["format", coding, swap(right, "not in the file")],
+    ["protected", coding, `@@ .github/workflows/ci.yml new\n${fenced("on: push")}`],
+    ["test-touched", coding, newCase],
+    ["test-touched", { role: "tests" }, swap(right)],
+  ] as const)("cannot insist on an answer with the flag %s", async (flag, task, reply) => {
+    expect((await ask(place, task, reply, "ANSWER as it is")).answer).toMatchObject({
+      kind: "spoiled",
+      flag,
+    });
+  });
+
+  it("may keep its code without the tests that it wrote as well", async () => {
+    const { answer } = await ask(place, coding, swap(right) + newCase, "ANSWER as it is");
+    expect(answer).toMatchObject({ kind: "code", edits: [{ path: source }] });
+  });
+
+  it("never sees another's code or new tests, also not by looking", async () => {
+    const [winner, suite] = [patchOf(swap(right)), tests("t", patchOf(newCase))];
+    const poll = { unit: 0, attempt: 1 };
+    const run = plus(
+      place.run,
+      answered(poll, "code", 1, { kind: "code", ...winner }),
+      answered(poll, "tests", 0, suite),
+    );
+    const sees = async (task: Parameters<typeof ask>[1]) => {
+      const { seen } = await ask({ ...place, run }, task, "FIND Math\nFIND test(");
+      return [right, "goes away"].map((text) => seen.join().includes(text));
+    };
+    expect(await sees(coding)).toEqual([false, false]);
+    expect(await sees({ role: "tests" })).toEqual([false, false]);
+    expect(await sees({ ...coding, role: "repair", version: winner })).toEqual([true, false]);
+    expect(await sees({ role: "amend", suite, winner, wrong: [], keep: [], scripts: [] })).toEqual([
+      false,
+      true,
+    ]);
+  });
+
+  it.each([0, 1])("approves the brief that ballot %i was shown under that letter", async (n) => {
+    const briefs = ["first", "second"].map((reply) => ({ kind: "answer", reply }) as const);
+    const { answer, prompts } = await ask(place, { role: "approval", briefs, n }, "approve: A");
+    expect(prompts[0]?.about.task).toMatchObject({ briefs: [briefs[n], briefs[1 - n]] });
+    expect(answer).toMatchObject({ briefs: [{ approved: n === 0 }, { approved: n === 1 }] });
+  });
+});
+
+describe("a conversation", () => {
+  const long = Array.from({ length: 900 }, (_, i) => `line ${i} of a text that goes on`).join("\n");
+  const small = workplace({
+    files: { "a.txt": long },
+    unit: { context: ["a.txt 1-900"], lines: 99 },
+    limits: { contextTokensMax: 4000 },
+  });
+  const charsMax = 4000 * 3.6;
+  const longest = ({ seen }: { readonly seen: readonly string[] }) =>
+    Math.max(...seen.map(({ length }) => length));
+  const overflow = new Faltered("too long", { outcome: "none", lasting: true, cause: tooLong });
+
+  it.each([
+    ["look-ups", "READ a.txt 1-400\nREAD a.txt 401-900"],
+    ["long notes", `${long.slice(0, 12_000)}\nANSWER\n${swap("(x +")}`],
+  ])("stays within its limit with %s", async (_, reply) => {
+    expect(longest(await ask(small, coding, reply))).toBeLessThanOrEqual(charsMax);
+  });
+
+  it("starts over in half the room where the prompt does not fit the model", async () => {
+    const { answer, seen } = await ask(small, coding, overflow, swap(right));
+    const [first = 0, second = 0] = seen.map((text) => text.split("goes on").length);
+    expect(second / first).toBeCloseTo(0.5, 1);
+    expect(answer.kind).toBe("code");
+  });
+
+  it("lets other errors through, and that one where nothing fits", async () => {
+    const down = new Faltered("503", { outcome: "none" });
+    await expect(ask(place, coding, down, swap(right))).rejects.toBe(down);
+    await expect(ask(place, coding, overflow)).rejects.toBe(overflow);
+  });
+});
