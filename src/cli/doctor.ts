@@ -70,7 +70,7 @@ async function sandbox(): Promise<Finding> {
   };
 }
 
-/** The account of each day's money, then the model that is asked one trivial step from it. */
+/** The account of each day's money, then the model that is asked for one small edit from it. */
 async function model(env: Environment): Promise<readonly Finding[]> {
   const settings = parseSettings(env);
   if (!settings.ok) {

@@ -44,10 +44,9 @@ async function checkOne(model: Model, index: number): Promise<Result<string, str
     );
   }
   const edits = reply.kind === "answer" ? readEdits(reply.body) : no("it gave no answer");
-  if (!edits.ok) {
-    return no(
-      `it does not follow the answer format (${redacted(edits.error, "")}; ${shown}). ${advice}`,
-    );
+  if (!edits.ok || edits.value.length === 0) {
+    const because = edits.ok ? "it wrote no edit" : redacted(edits.error, "");
+    return no(`it does not follow the answer format (${because}; ${shown}). ${advice}`);
   }
   if (!edits.value.some((edit) => "text" in edit && /\badd\b/u.test(edit.text))) {
     return no(`it did not write the function that it was asked for (${shown}). ${advice}`);

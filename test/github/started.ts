@@ -6,6 +6,7 @@ import { repo, shaOf } from "./world.ts";
 
 export const started: Started = {
   kind: "started",
+  format: 2,
   at: 0,
   run: runId(repo, 7, "abcd"),
   repository: repo,
@@ -17,6 +18,7 @@ export const started: Started = {
   ciRoute: "none",
   sandboxed: true,
   strata: 2,
+  models: [{ name: "model", weight: 1 }],
   seed: "seed",
   pace: { quietMs: 1, lookMs: 1, publishMs: 1 },
 };

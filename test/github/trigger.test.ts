@@ -38,18 +38,21 @@ describe("who may start a run", () => {
     expect(house.started).toEqual([]);
   });
 
-  it.each(["/quorum approve", "/quorum stop", "/quorum retry", "/quorum reject no"])(
-    "%s needs write access",
-    async (text) => {
-      for (const level of levels) {
-        const { house, hear } = stage(level);
-        await house.start(started);
-        await hear("issue_comment", commentBody(text));
-        const may = level === "write" || level === "admin";
-        expect([level, house.told.length]).toEqual([level, may ? 1 : 0]);
-      }
-    },
-  );
+  it.each([
+    "/quorum approve",
+    "/quorum stop",
+    "/quorum retry",
+    "/quorum reject no",
+    "/quorum choose A",
+  ])("%s needs write access", async (text) => {
+    for (const level of levels) {
+      const { house, hear } = stage(level);
+      await house.start(started);
+      await hear("issue_comment", commentBody(text));
+      const may = level === "write" || level === "admin";
+      expect([level, house.told.length]).toEqual([level, may ? 1 : 0]);
+    }
+  });
 
   it("answers nobody below triage, whatever they ask", async () => {
     for (const text of ["/quorum help", "/quorum nonsense", "/quorum run", "/quorum status"]) {

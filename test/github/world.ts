@@ -92,10 +92,7 @@ export function tokensFor(times = 1): unknown[] {
 }
 
 /** Checks what Quorum asks; the answers are single fields that a test made up. */
-export const asking = validatingRequests(
-  (input, init) => globalThis.fetch(input, init),
-  object,
-);
+export const asking = validatingRequests((input, init) => globalThis.fetch(input, init), object);
 
 export interface Bench {
   readonly api: Api;
@@ -132,6 +129,7 @@ export function fakeHouse(): FakeHouse {
     terms: () => ({
       sandboxed: true,
       strata: 2,
+      models: [{ name: "model", weight: 1 }],
       seed: "seed",
       pace: { quietMs: 1, lookMs: 1, publishMs: 1 },
     }),

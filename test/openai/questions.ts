@@ -19,10 +19,9 @@ export function settings(env: Readonly<Record<string, string>> = {}): OpenaiSett
 }
 
 export const prompt: Prompt = {
-  about: { kind: "step", place: "src/a.ts#f", unit: "u1" },
+  about: { task: { role: "tests", round: 0, n: 0 }, unit: null, part: null, tree: new Map() },
   system: "Be brief.",
   user: "Write f.",
-  nonce: "abcdefghij12",
   outputTokensMax: 100,
 };
 

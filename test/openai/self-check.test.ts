@@ -21,11 +21,8 @@ function modelOf(...samples: readonly ((prompt: Prompt) => Sample)[]): Model & {
   return model;
 }
 
-/** Does what the prompt's last lines show, like a model that follows them. */
-const obedient = (prompt: Prompt): Sample => {
-  const form = prompt.user.slice(prompt.user.lastIndexOf("\nEDIT ") + 1);
-  return answered(form.replace("\nthe text\n", "\nexport const add = (a, b) => a + b;\n"));
-};
+const obedient = (): Sample =>
+  answered("ANSWER\n@@ src/add.js new\n```\nexport const add = (a, b) => a + b;\n```");
 
 describe("selfCheck", () => {
   it("passes a model that follows the format, with tokens and cost", async () => {

@@ -5,7 +5,7 @@ export const run: Command = {
   verb: "run",
   usage: "run [plan|auto]",
   needs: "write",
-  help: "Starts a run: `plan` shows the plan and waits for approval, `auto` goes ahead.",
+  help: "Starts a run: `plan` shows the brief and waits for approval, `auto` goes ahead.",
   effect(args) {
     if (args === "" || args === "plan") return { kind: "start", mode: "plan" };
     if (args === "auto") return { kind: "start", mode: "auto" };

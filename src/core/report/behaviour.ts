@@ -1,7 +1,8 @@
 // What a change means for callers: which rows a person sees first, on GitHub and in a terminal.
-import { around } from "../clip.ts";
+import { around, clipped } from "../clip.ts";
 import type { Behaviour, ChangedRow, Won } from "../election/won.ts";
 import type { Run } from "../run/state.ts";
+import { requirementsOf } from "../run/units.ts";
 import { items } from "../vector.ts";
 import { many, winnerOf } from "./measure.ts";
 
@@ -21,8 +22,8 @@ export interface Overview extends Omit<Behaviour, "changed"> {
 /** The overview of unit `i`, or of all elected units; null where none has a winner of its own. */
 export function overviewOf(run: Run, i?: number): Overview | null {
   const units = items(run.units)
-    .map((state, j) => ({ state, id: run.plan.units[j]?.id ?? "", won: winnerOf(state) }))
-    .filter((_, j) => i === undefined || j === i);
+    .map((state, j) => ({ state, j, id: run.plan.units[j]?.id ?? "", won: winnerOf(state) }))
+    .filter(({ j }) => i === undefined || j === i);
   const winners = units.flatMap(({ won }) => won ?? []);
   if (winners.length === 0) return null;
   const rows = combined(winners);
@@ -31,6 +32,8 @@ export function overviewOf(run: Run, i?: number): Overview | null {
   const asked = varied(of("asked"), tellingMax - also.length);
   const unchanged = winners.reduce((sum, won) => sum + won.unchanged, 0);
   const read = units.filter(({ won }) => won?.read);
+  const served = new Set(units.flatMap(({ won, j }) => (won ? requirementsOf(run, j) : [])));
+  const texts = [...served].filter((requirement) => requirement.read);
   const absent = units.filter(({ state, won }) => !won && state.phase.kind === "merged");
   const which = read.length < units.length ? `The change of ${names(read)}` : "This change";
   return {
@@ -44,6 +47,9 @@ export function overviewOf(run: Run, i?: number): Overview | null {
     notes: [
       ...unchangedNote(unchanged, rows.length),
       ...(read.length > 0 ? [`${which} was read, not run: no test or call shows its effect.`] : []),
+      ...(texts.length > 0 && read.length < units.length
+        ? [`Read, not run: ${names(texts)}.`]
+        : []),
       ...(absent.length > 0
         ? [`Not included: ${names(absent)} (see the pull request of each).`]
         : []),
@@ -51,8 +57,8 @@ export function overviewOf(run: Run, i?: number): Overview | null {
   };
 }
 
-const names = (units: readonly { readonly id: string }[]): string =>
-  units.length > 12 ? many(units.length, "unit") : units.map(({ id }) => id).join(", ");
+const names = (all: readonly { readonly id: string }[]): string =>
+  clipped(all.map(({ id }) => id).join(", "), 120);
 
 function unchangedNote(unchanged: number, changed: number): readonly string[] {
   if (unchanged === 0) return changed > 0 ? [] : ["No calls were compared with today's code."];
@@ -109,7 +115,7 @@ export const cellsOf = ({ input, today, after }: ChangedRow, width: number): rea
 
 /** The ballots' objection to a disputed row; holds a model's words. */
 export const objectionTo = ({ kind, why }: ChangedRow): string =>
-  `${kind === "refused" ? "Refused by most reviewers" : "Doubted by a reviewer"}${why && `: ${why}`}`;
+  `${kind === "refused" ? "Refused by most agents" : "Doubted by an agent"}${why && `: ${why}`}`;
 
 /** Headings that GitHub and the terminal share. */
 export const headings = {

@@ -10,7 +10,7 @@ import { code, exact, prose } from "./prose.ts";
 export const chooseAsk = ({ options }: Question): string =>
   options.length === 0
     ? "Comment `/quorum choose` followed by your answer."
-    : "Comment `/quorum choose` followed by a letter, as in `/quorum choose A`, or by your own words.";
+    : "Comment `/quorum choose` with a letter, as in `/quorum choose A`, or with your own words.";
 
 /** What is wrong with a letter that names no option, and what would do. */
 export function noSuchOption({ options }: Question): string {

@@ -12,7 +12,8 @@ export function briefMarkdown(run: Run, charsMax: number): string {
   const units = run.plan.units.map((unit) => {
     const needs = unit.needs.length > 0 ? `; after ${unit.needs.join(", ")}` : "";
     const serves = neutral(unit.requirements.join(", ") + needs, 160);
-    const head = `- **${neutral(unit.id, 12)}** ${prose(unit.title, 120)}${serves && ` (${serves})`}`;
+    const title = prose(unit.title, 120);
+    const head = `- **${neutral(unit.id, 12)}** ${title}${serves && ` (${serves})`}`;
     return [head, ...unitLines(unit)].join("\n  ");
   });
   const rest = (left: number): string => `- … and ${many(left, "more unit")}`;

@@ -34,8 +34,9 @@ export function changesMarkdown(view: Overview | null): readonly string[] {
 }
 
 function restWords(rest: readonly ChangedRow[]): string {
+  const calls = many(rest.length, "more changed call");
   const unasked = rest.filter(({ kind }) => kind === "also").length;
-  return `${many(rest.length, "more changed call")}${unasked > 0 ? `, ${unasked} not asked for` : ""}`;
+  return `${calls}${unasked > 0 ? `, ${unasked} not asked for` : ""}`;
 }
 
 const firstCaught = (caught: readonly string[]): readonly string[] =>

@@ -14,6 +14,7 @@ import { draftsOf, questionText } from "./blocked.ts";
 import { changesText } from "./changes.ts";
 import type { Question } from "../brief/brief.ts";
 import { lineBranch } from "../run/names.ts";
+import { flagMeanings } from "./gate.ts";
 
 export interface Place {
   /** The user's checkout, and the bare repository that was worked on. */
@@ -87,10 +88,9 @@ export function standing(run: Run): readonly string[] {
     case "failed":
       return [`Quorum gave the run up: ${sentence(phase.because, 600)}`];
     case "stuck":
+      return [`The run is blocked: ${sentence(phase.cause, 900)}`];
     case "stopped":
-      return [
-        `The run is ${phase.kind === "stuck" ? "blocked" : "stopped"}: ${sentence(phase.cause, 900)}`,
-      ];
+      return [`The run is stopped: ${sentence(phase.cause, 900)}`];
     case "units": {
       const still = run.active.slice(0, unitsMax).map((i) => unitWords(run, i));
       const left = run.active.length - still.length;
@@ -113,7 +113,8 @@ function unitWords(run: Run, i: number): string {
   const said = `${name} ${sentence(words, 900)}`;
   if (on !== "person" || state?.phase.kind !== "elected") return said;
   const branch = branchOf(run, i);
-  return `${said}\nNobody can review it here: look at ${branch} and merge it yourself.`;
+  const next = `Nobody can review it here: look at ${branch} and merge it yourself.`;
+  return [said, ...flagMeanings(state.phase.won?.flags ?? []), next].join("\n");
 }
 
 /** What Quorum did about it, and what helps. */
@@ -133,10 +134,7 @@ function whatNext(run: Run, place: Place): string {
     const retry = place.kept ? "then run the same command again: it goes on." : again;
     return `Quorum ${kept} and stopped. Deal with the cause, ${retry}`;
   }
-  return (
-    `Quorum ${kept} and stopped: it never takes an answer that merely leads. Say in the issue ` +
-    `more exactly what is wanted, or ask other models, ${again}`
-  );
+  return `Quorum ${kept}. Clarify the issue or ask other models, ${again}`;
 }
 
 /** A refspec with a star names whole refs, or git fetches nothing and does not say so. */

@@ -40,9 +40,10 @@ export function gateCheck(
 function titleOf(verdict: Verdict, won: Won | null): string {
   const open = verdict.conditions.find((c) => c.state !== "holds");
   const name = open ? conditionNames[open.kind] : null;
+  const votes = won ? `, votes ${score(won)}` : "";
   switch (verdict.kind) {
     case "open":
-      return `Passed: ${verdict.conditions.length} conditions hold${won ? `, votes ${score(won)}` : ""}`;
+      return `Passed: ${verdict.conditions.length} conditions hold${votes}`;
     case "waiting":
       return `Waiting: ${name ?? verdict.because}`;
     case "shut":
@@ -73,8 +74,8 @@ function fixOf(condition: Condition): string {
 }
 
 const regressionMeaning =
-  `- \`${regression}\`: Most reviewers found that this change breaks something that works today, ` +
-  "and the attempt to fix that failed. Approve only if you accept what the pull request lists " +
+  `- \`${regression}\`: Most agents found that this change breaks something that works today, ` +
+  "and the attempt to fix that failed. Merge it only if you accept what is listed " +
   "under “Check these first”.";
 
 /** A bullet on what each flag of a winner means. */

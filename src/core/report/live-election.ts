@@ -29,8 +29,9 @@ const versionName = (key: string): string => `version ${key.slice(-7)}`;
 
 function line({ unit, attempt }: Poll, run: Run, words: string): string {
   const who = unit === null ? "brief" : (run.plan.units[unit]?.id ?? `unit ${unit}`);
+  const again = attempt > 1 ? ` (attempt ${attempt})` : "";
   const outcome = unit === null ? briefOutcome(run) : unitOutcome(run, unit, attempt);
-  return `${who}${attempt > 1 ? ` (attempt ${attempt})` : ""} ${words}${outcome && ` → ${outcome}`}`;
+  return `${who}${again} ${words}${outcome && ` → ${outcome}`}`;
 }
 
 const noUnits = { answer: "an answer", holds: "holds already", question: "a question" } as const;

@@ -8,6 +8,7 @@ import { headline } from "./headline.ts";
 import { flat } from "./markdown.ts";
 import { many, short } from "./measure.ts";
 import { answeredLine, observedLine } from "./live-election.ts";
+import { isOrder, type Order } from "./unfit.ts";
 
 const lineMax = 300;
 
@@ -22,6 +23,7 @@ export function oneLine(event: Event, run: Run): string | null {
 }
 
 function wordsOf(event: Event, run: Run): string | null {
+  if (isOrder(event)) return ordered(event);
   if (isAboutChild(event)) return `${idOf(run, event.unit)} ${ofChild(event)}`;
   switch (event.kind) {
     case "started":
@@ -39,14 +41,6 @@ function wordsOf(event: Event, run: Run): string | null {
       return measured(event, run);
     case "observed":
       return observedLine(event, run);
-    case "approved":
-      return `the brief was approved by ${event.by.login}`;
-    case "rejected":
-      return `the brief was rejected by ${event.by.login}: ${event.because}`;
-    case "stopped":
-      return `stopped by ${event.by.login}${event.because ? `: ${event.because}` : ""}`;
-    case "retried":
-      return `${event.by.login} asked for another try`;
     case "lineOpened":
       return `branch ${run.line.name} stands at ${short(event.head)}`;
     case "lineMoved":
@@ -82,6 +76,19 @@ function wordsOf(event: Event, run: Run): string | null {
       return null;
     default:
       return unreachable(event);
+  }
+}
+
+function ordered(event: EventOf<Order>): string {
+  switch (event.kind) {
+    case "approved":
+      return `the brief was approved by ${event.by.login}`;
+    case "rejected":
+      return `the brief was rejected by ${event.by.login}: ${event.because}`;
+    case "stopped":
+      return `stopped by ${event.by.login}${event.because ? `: ${event.because}` : ""}`;
+    case "retried":
+      return `${event.by.login} asked for another try`;
   }
 }
 

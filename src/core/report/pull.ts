@@ -186,10 +186,10 @@ export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false):
   const { issue, base, parent } = run.started;
   const estimated = draft ? [] : [estimateAndActual(run)].filter((line) => line !== null);
   const opening = draft
-    ? `Part of #${issue.number}. A draft that lets CI run on the line while units are merged; ` +
+    ? `Part of #${issue.number}. A draft that lets CI run on this branch while units are merged; ` +
       "Quorum takes it out of draft when every unit is there."
     : `${purpose(run)} Every unit was elected, verified and merged by the gate; ` +
-      `this brings the line to ${neutral(base.branch, 120)} and is ` +
+      `this brings them to ${neutral(base.branch, 120)} and is ` +
       (parent ? `merged by the gate of #${parent.issue}.` : "yours to review and merge.");
   const parts = [
     opening,
@@ -204,7 +204,7 @@ export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false):
     ),
     `**Units**\n\n${unitTable(run, 14_000)}`,
     ...estimated,
-    `**Votes**\n${usage(run.spend)}; ` + `elections without agreement: ${run.spend.noAgreement}.`,
+    `**Usage**\n${usage(run.spend)}; elections without agreement: ${run.spend.noAgreement}.`,
     "**How to undo**\nRevert the merge commit of this pull request; " +
       "one unit alone can be reverted by its own.",
     folded("The same for machines", finalRecord(run)),

@@ -1,4 +1,4 @@
-// From requirement to result: which units answer for each requirement and what they showed, as a table.
+// From requirement to result: which units answer for each requirement and what they showed.
 import type { Requirement } from "../brief/requirement.ts";
 import { reaches } from "../brief/measured.ts";
 import { asksPeople, measuringOf, readingsOf } from "../run/acceptance.ts";
@@ -28,8 +28,9 @@ export function traceTable(run: Run, ids: readonly string[], charsMax: number): 
   const rows = wanted.map((r) => rowOf(run, r));
   if (rows.length === 0) return "No requirement is named.";
   const lines = rows.map(({ id, must, units, result }) => {
+    const kind = must ? "must" : "stays";
     const names = units.map((i) => named(run, i)).join(", ");
-    return `| ${neutral(id, 20)} (${must ? "must" : "stays"}) | ${names} | ${neutral(result, 200)} |`;
+    return `| ${neutral(id, 20)} (${kind}) | ${names} | ${neutral(result, 200)} |`;
   });
   const head = ["| requirement | units | result |", "|---|---|---|"];
   const rest = (left: number): string => `| … | ${many(left, "more line")} | |`;

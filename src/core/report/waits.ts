@@ -154,7 +154,7 @@ function onCondition(
   }
   if (open.kind === "approval") {
     const ask = `Review ${pull} and approve it, or request changes.`;
-    return wait("person", `waits for an approving review: ${open.detail}`, ask);
+    return wait("person", `waits because ${open.detail}`, ask);
   }
   if (open.kind === "measures" && needsPerson(open)) {
     const ask = `Approve ${pull} to let it pass all the same, or comment \`/quorum stop\`.`;

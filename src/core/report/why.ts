@@ -21,10 +21,10 @@ export function explain(run: Run, now: Instant): string {
   const parts = [`**Quorum:** ${statusLine(run)}`, sentence(capital(doing), 1200)];
   const held = holds(run, "run", now);
   if (held.length > 0) parts.push(held.join("\n"));
-  parts.push(...evidenceOf(run), ...questionMarkdown(run));
+  parts.push(...evidenceOf(run));
   const units = run.active.map((i) => unitParagraph(run, i, now));
   const rest = (left: number): string => `- … and ${many(left, "more unit")} under way.`;
-  parts.push(...fit(units, 18_000, rest), ...draftFolds(run, 12_000));
+  parts.push(...fit(units, 18_000, rest), ...questionMarkdown(run), ...draftFolds(run, 12_000));
   const waiting = run.plan.units.length - run.merged - run.active.length;
   if (waiting > 0) parts.push(`Waiting for others to be merged: ${many(waiting, "unit")}.`);
   const judged = flagLine(run);
@@ -131,6 +131,8 @@ function doing(action: Action): string {
       return "Telling the child run";
     case "closeChild":
       return "Closing a pull request of a child run";
+    case "upgrade":
+      return "Closing unmerged work from before the update";
     case "publish":
       return "Updating the status comment";
   }

@@ -24,6 +24,10 @@ describe("a command", () => {
     ["/quorum approve", { kind: "tell", event: { kind: "approved", at: 5, by } }],
     ["/quorum reject too big", rejected("too big")],
     ["/quorum reject", rejected("no reason given")],
+    ["/quorum choose A", { kind: "choose", text: "A" }],
+    ["/quorum choose b\r\n\r\n> quoted mail", { kind: "choose", text: "b" }],
+    ["/quorum choose Throw:\r\n  f(0)\u0007", { kind: "choose", text: "Throw:\n  f(0)" }],
+    ["/quorum choose\nA list", { kind: "choose", text: "A list" }],
     ["/quorum status", { kind: "words", about: "status" }],
     ["/quorum why", { kind: "words", about: "why" }],
     ["/quorum stop", { kind: "tell", event: { kind: "stopped", at: 5, by } }],
@@ -34,6 +38,13 @@ describe("a command", () => {
     ["\r\n  \n   /quorum\tstatus  \r\nthank you", { kind: "words", about: "status" }],
   ])("%j is carried out", (text, effect) => {
     expect(effectOf(text)).toEqual(effect);
+  });
+
+  it("refuses an answer that is empty or too long, and cuts none", () => {
+    const text = "x".repeat(4000);
+    expect(effectOf(`/quorum choose ${text}`)).toEqual({ kind: "choose", text });
+    expect(effectOf(`/quorum choose ${text}x`)).toMatchObject({ kind: "misused" });
+    expect(effectOf("/quorum choose \n")).toMatchObject({ kind: "misused" });
   });
 
   it.each(["/quorum approve everything", "/quorum run fast", "/quorum help a b"])(
@@ -80,10 +91,13 @@ describe("a command", () => {
       }
     });
     expect(spent).toBeLessThan(2000);
-    fc.assert(fc.property(fc.string({ unit: "grapheme", maxLength: 200 }), (text) => {
-      const parsed = parseCommand(text);
-      if (!/^\s*\/quorum/.test(text)) expect(parsed.kind).toBe("none");
-    }), { seed: 3 });
+    fc.assert(
+      fc.property(fc.string({ unit: "grapheme", maxLength: 200 }), (text) => {
+        const parsed = parseCommand(text);
+        if (!/^\s*\/quorum/.test(text)) expect(parsed.kind).toBe("none");
+      }),
+      { seed: 3 },
+    );
   });
 
   it("never gets more than 500 characters of arguments, on one line", () => {

@@ -22,7 +22,7 @@ describe("the conclusion", () => {
     expect(good).toBe(true);
     expect(lines.at(-1)).not.toContain("\n");
     expect(lines.at(-1)).toMatchInlineSnapshot(
-      `"{"run":"done","units":2,"merged":2,"pullRequests":[12,13,14],"samples":24,"spoiled":{"truncated":1},"elections":5,"noAgreement":0,"writes":31,"wrongMerged":0,"testsPassed":true,"seconds":12.3}"`,
+      `"{"run":"done","units":2,"merged":2,"pullRequests":[12,13,14],"calls":1,"samples":8,"spoiled":{},"elections":3,"noAgreement":0,"writes":31,"wrongMerged":0,"testsPassed":true,"seconds":12.3}"`,
     );
     expect(last(lines)).toMatchObject({
       run: "done",
@@ -53,10 +53,9 @@ describe("the conclusion", () => {
   });
 
   it("is bad when a unit is not merged, and says what stands still", () => {
-    const torn = Array.from({ length: 24 }, (_, i) => (i % 2 ? "plus" : "minus"));
-    const { lines, good } = ended([...story.planned, story.voted(0, 0, torn)]);
+    const { lines, good } = ended([...story.planned, ...story.failing()]);
     expect(good).toBe(false);
-    expect(lines.join("\n")).toContain("u1 “Add keyOf” stands still: no agreement on step 1");
+    expect(lines.join("\n")).toContain("u1 “Add keyOf” is blocked: 4 of 4 answers failed");
     expect(last(lines)).toMatchObject({ run: "units", units: 2, merged: 0, noAgreement: 1 });
   });
 
@@ -73,6 +72,6 @@ describe("the conclusion", () => {
   it("is bad for a run that came to no plan", () => {
     const { lines, good } = ended([story.started]);
     expect(good).toBe(false);
-    expect(last(lines)).toMatchObject({ run: "choosing", units: 0, merged: 0, pullRequests: [] });
+    expect(last(lines)).toMatchObject({ run: "briefing", units: 0, merged: 0, pullRequests: [] });
   });
 });

@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { ending } from "../../../src/core/report/ending.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import * as story from "./story.ts";
+import * as facts from "../run/facts.ts";
 
 const at = story.start;
 const place = {
@@ -14,22 +15,33 @@ const place = {
   kept: false,
 };
 const told = (events: readonly Event[], where = place): string => ending(story.told(events), where);
-const names = Array.from({ length: 24 }, (_, i) => (i % 2 ? "plus" : "minus"));
 
 describe("the end of a run at the terminal", () => {
   it("is how to take over what was merged", () => {
     expect(told(story.finished)).toMatchInlineSnapshot(`
-      "Quorum: done · 2 of 2 units merged · $0.05 of $5.00 · 17 s
+      "Quorum: done · 2 of 2 units merged · $0.04 of $5.00 · 25 s
+      1 model call · 1,800 input tokens · 1 full test run
 
-      Every unit was elected, verified and merged into the run's line.
+      What changes for callers
 
-      Nobody needs to do anything but look at it.
+      As the issue asks:
+        call                today              after
+        keyOf(1)            throws TypeError   "n:1"
+        join(a, b).length   3                  2
+
+      Also changes (not asked for, judged acceptable):
+        call            today              after
+        join(a, null)   throws TypeError   []
+
+      2 other calls that were tried give the same as today.
+
+      The change is verified and waits on the branch quorum/7-k3fa for you to merge.
 
       Your checkout was not changed.
 
       To fetch what was made:
         git -C /src/tables fetch /tmp/q/t.git 'refs/heads/quorum/*:refs/heads/quorum/*'
-        git -C /src/tables log --oneline HEAD..quorum/7-k3fa
+        git -C /src/tables diff HEAD...quorum/7-k3fa
         git -C /src/tables merge quorum/7-k3fa
 
       The whole story: npm run quorum -- replay --journal /tmp/q/journal.db
@@ -37,33 +49,20 @@ describe("the end of a run at the terminal", () => {
     `);
   });
 
-  it("without agreement shows the answers and what helps", () => {
-    expect(told([...story.planned, story.voted(0, 0, names)])).toMatchInlineSnapshot(`
-      "Quorum: needs a person · 0 of 2 units merged · $0.04 of $5.00 · 4 s
+  it("without agreement names the cause, the draft and what helps", () => {
+    expect(told([...story.planned, ...story.failing()])).toMatchInlineSnapshot(`
+      "Quorum: needs a person · 0 of 2 units merged · $0.04 of $5.00 · 8 s
+      1 model call · 1,800 input tokens · 0 full test runs
 
-      u1 “Add keyOf” stands still: no agreement on step 1 (the votes left could elect no answer).
-        Answer 1 (10 votes):
-          \`\`\`
-          function minus() {}
-          \`\`\`
-        Answer 2 (10 votes):
-          \`\`\`
-          function plus() {}
-          \`\`\`
-        Where answers 1 (-) and 2 (+) differ:
-          \`\`\`diff
-          - function minus() {}
-          + function plus() {}
-          \`\`\`
+      u1 “Add keyOf” is blocked: 4 of 4 answers failed because the test "sorts" fails.
 
-      Quorum merged nothing and stopped: it never takes an answer that merely leads. Say in the issue more exactly what is wanted, or ask other models, then run the same command again: it starts anew from your last commit.
+      Best draft of u1: /tmp/q/draft-u1.diff
+
+      Quorum merged nothing. Clarify the issue or ask other models, then run the same command again: it starts anew from your last commit.
+
+      To retry in this run: the same command with --keep /tmp/q
 
       Your checkout was not changed.
-
-      To fetch what was made:
-        git -C /src/tables fetch /tmp/q/t.git 'refs/heads/quorum/*:refs/heads/quorum/*'
-
-      To have what stands still tried again in this run: the same command with --keep /tmp/q
 
       The whole story: npm run quorum -- replay --journal /tmp/q/journal.db
       The same draws again: QUORUM_SEED=7 and the same command"
@@ -71,44 +70,42 @@ describe("the end of a run at the terminal", () => {
   });
 
   it("in a folder that `--keep` named says that the same command tries again there", () => {
-    const words = told([...story.planned, story.voted(0, 0, names)], { ...place, kept: true });
+    const words = told([...story.planned, ...story.failing()], { ...place, kept: true });
     expect(words).toContain(
       "or ask other models, then run the same command with a new folder for --keep",
     );
-    expect(words).toMatch(/^To have what stands still tried again in this run: the same command$/m);
-    expect(told(story.finished, { ...place, kept: true })).not.toContain("tried again");
+    expect(words).toMatch(/^To retry in this run: the same command$/m);
+    expect(told(story.finished, { ...place, kept: true })).not.toContain("retry");
   });
 
   it("with a unit that only a person may pass names the branch to look at", () => {
-    const large = { n: 0, class: "a", text: "a", flags: ["large"] };
-    const more = [1, 2].map((n) => ({ n, class: "a" }));
-    const poll = { kind: "step", unit: 0, attempt: 1, step: 0 } as const;
-    const votes = [large, ...more];
-    const head = story.commit("b");
-    expect(
-      told([
-        ...story.planned,
-        { kind: "sampled", at, poll, votes, microUsd: 0, tokens: 0 },
-        { kind: "pushed", at, unit: 0, attempt: 1, head, onto: story.commit("a") },
-        { kind: "opened", at, unit: 0, pull: 12 },
-        story.looked(0, head, "green", "test succeeded"),
-      ]),
-    ).toMatchInlineSnapshot(`
-      "Quorum: needs a person · 0 of 2 units merged · $0.04 of $5.00 · 7 s
+    const elected = story.judged(0, undefined, { flags: ["large"] });
+    expect(told([...story.planned, ...elected, ...story.proposed, story.green]))
+      .toMatchInlineSnapshot(`
+        "Quorum: needs a person · 0 of 2 units merged · $0.04 of $5.00 · 13 s
+        1 model call · 1,800 input tokens · 0 full test runs
 
-      u1 “Add keyOf” waits for an approving review: an approving review is needed: large.
-      Nobody can review it here: look at quorum/7-k3fa.u1-add-keyof and merge it yourself.
+        What changes for callers
 
-      Quorum merged nothing and stopped. Deal with the cause, then run the same command again: it starts anew from your last commit.
+        As the issue asks:
+          call       today              after
+          keyOf(1)   throws TypeError   "n:1"
 
-      Your checkout was not changed.
+        1 other call that was tried gives the same as today.
 
-      To fetch what was made:
-        git -C /src/tables fetch /tmp/q/t.git 'refs/heads/quorum/*:refs/heads/quorum/*'
+        u1 “Add keyOf” waits because an approving review is needed: large.
+        - \`large\`: The change is larger than a reviewer should be asked for, and was not split; please look at it whole.
+        Nobody can review it here: look at quorum/7-k3fa.u1-add-keyof and merge it yourself.
 
-      The whole story: npm run quorum -- replay --journal /tmp/q/journal.db
-      The same draws again: QUORUM_SEED=7 and the same command"
-    `);
+        Your checkout was not changed.
+
+        To fetch what was made:
+          git -C /src/tables fetch /tmp/q/t.git 'refs/heads/quorum/*:refs/heads/quorum/*'
+          git -C /src/tables diff HEAD...quorum/7-k3fa.u1-add-keyof
+
+        The whole story: npm run quorum -- replay --journal /tmp/q/journal.db
+        The same draws again: QUORUM_SEED=7 and the same command"
+      `);
   });
 
   it("stuck as a whole says what was kept and where to start again", () => {
@@ -117,19 +114,28 @@ describe("the end of a run at the terminal", () => {
     const falter = { kind: "faltered", at, key, because, outcome: "none" } as const;
     const events = [...story.secondUnit, { ...falter, retryAfterMs: null, lasting: true }];
     expect(told(events)).toMatchInlineSnapshot(`
-      "Quorum: needs a person · 1 of 2 units merged · $0.05 of $5.00 · 12 s
+      "Quorum: needs a person · 1 of 2 units merged · $0.04 of $5.00 · 16 s
+      1 model call · 1,800 input tokens · 0 full test runs
 
-      The run stands still: the run's budget of $5.00 is used up ($4.99 spent).
+      What changes for callers
+
+      As the issue asks:
+        call       today              after
+        keyOf(1)   throws TypeError   "n:1"
+
+      1 other call that was tried gives the same as today.
+
+      The run is blocked: the run's budget of $5.00 is used up ($4.99 spent).
 
       Quorum kept the 1 unit merged before and stopped. Deal with the cause, then run the same command again: it starts anew from your last commit.
+
+      To retry in this run: the same command with --keep /tmp/q
 
       Your checkout was not changed.
 
       To fetch what was made:
         git -C /src/tables fetch /tmp/q/t.git 'refs/heads/quorum/*:refs/heads/quorum/*'
-        git -C /src/tables log --oneline HEAD..quorum/7-k3fa
-
-      To have what stands still tried again in this run: the same command with --keep /tmp/q
+        git -C /src/tables diff HEAD...quorum/7-k3fa
 
       The whole story: npm run quorum -- replay --journal /tmp/q/journal.db
       The same draws again: QUORUM_SEED=7 and the same command"
@@ -144,6 +150,7 @@ describe("the end of a run at the terminal", () => {
     ];
     expect(told(events)).toMatchInlineSnapshot(`
       "Quorum: failed · no plan yet · $0.00 of $5.00 · 1 s
+      0 model calls · 0 input tokens · 0 full test runs
 
       Quorum gave the run up: the output names no tests; set the test command to one like \`pytest -v\`.
 
@@ -163,6 +170,7 @@ describe("the end of a run at the terminal", () => {
     ];
     expect(told(events)).toMatchInlineSnapshot(`
       "Quorum: failed · no plan yet · $0.00 of $5.00 · 1 s
+      0 model calls · 0 input tokens · 0 full test runs
 
       Quorum gave the run up: push/0: no such[2J thing.
 
@@ -173,6 +181,47 @@ describe("the end of a run at the terminal", () => {
       The whole story: npm run quorum -- replay --journal /tmp/q/journal.db
       The same draws again: QUORUM_SEED=7 and the same command"
     `);
+  });
+
+  it("names the run's branch for a single unit, also while its gate waits for a person", () => {
+    expect(told(story.passed)).toMatch(/^Quorum: done · 1 of 1 unit merged · /);
+    expect(told(story.passed)).toContain("git -C /src/tables merge quorum/7-k3fa\n");
+    const elected = story.judged(0, undefined, { flags: ["suppression"] });
+    const held = told([...story.single, ...elected, ...story.proposed, story.green]);
+    expect(held).toContain("git -C /src/tables diff HEAD...quorum/7-k3fa\n");
+  });
+
+  it("asks the question that decides, and offers no retry", () => {
+    expect(told(story.divided)).toMatchInlineSnapshot(`
+      "Quorum: needs a person · 0 of 2 units merged · $0.04 of $5.00 · 9 s
+      1 model call · 1,800 input tokens · 0 full test runs
+
+      u1 “Add keyOf” is blocked: the ballots are divided.
+
+      Best draft of u1: /tmp/q/draft-u1.diff
+
+      Question: What should \`keyOf(null)\` give? One ballot says: the issue does not say
+        A  "  " (2 of 2 agents)
+        B  " " (as today; 0 of 2 agents)
+
+      To answer: the same command with --keep /tmp/q --choose A (or another letter), or --choose 'your own words'
+
+      Your checkout was not changed.
+
+      The whole story: npm run quorum -- replay --journal /tmp/q/journal.db
+      The same draws again: QUORUM_SEED=7 and the same command"
+    `);
+  });
+
+  it("prints the reply where nothing is to change", () => {
+    const reply = "Use:\n```js\n  join(a, b)\n```";
+    const words = told([
+      story.started,
+      ...facts.briefed({ kind: "answer", reply: `${reply}\u001b` }),
+    ]);
+    expect(words).toMatch(/^Quorum: done · answered · /);
+    expect(words).toContain(`${reply}‹U+001B›`);
+    expect(words).not.toContain("fetch");
   });
 
   it("quotes paths for a shell", () => {

@@ -2,27 +2,33 @@
 import { expect, it } from "vitest";
 import { oneLine } from "../../../src/core/report/live.ts";
 import { dollars, duration, utc } from "../../../src/core/report/measure.ts";
-import { eventsOf } from "../../golden/golden.ts";
 import * as story from "./story.ts";
+import * as facts from "../run/facts.ts";
 
 it("tells a run from the trigger to the final pull request", () => {
   const lines = story.finished.map((event, i) =>
     oneLine(event, story.told(story.finished.slice(0, i + 1))),
   );
-  expect(lines.join("\n")).toMatchInlineSnapshot(`
+  expect(lines.filter(Boolean).join("\n")).toMatchInlineSnapshot(`
     "run 42/7-k3fa: “Join two tables” on main at aaaaaaaaaaaa
-    requirements elected: R1, R2
-    plan elected, 2 units: u1, u2 ← u1
-    line quorum/7-k3fa stands at aaaaaaaaaaaa
-    u1 step 1 src/value.js#keyOf: elected 3–0 after 4 samples; spoiled: truncated (cut off at 4000 tokens)
+    brief proposal 1: 2 units
+    brief ballot 1: approves 1 of 1 → brief elected, 2 units: u1, u2 ← u1
+    branch quorum/7-k3fa stands at aaaaaaaaaaaa
+    u1 solution 1: version a, 1 changed line
+    u1 solution 2: version a, 1 changed line
+    u1 ran today's code: 2 calls
+    u1 ran version a: 2 calls
+    u1 review 1: no objection → elected 2–0, changes 1 call
     u1 pushed bbbbbbbbbbbb onto aaaaaaaaaaaa
     u1 pull request #12 opened
     u1 CI on bbbbbbbbbbbb: pending (no check named test yet)
     u1 CI on bbbbbbbbbbbb: green (test succeeded)
     u1 merged as cccccccccccc (1 of 2)
-    u2 step 1 src/join.js#join: elected 6–1 after 7 samples
-    u2 step 2 src/index.js#exports: votes 2–0
-    u2 step 2 src/index.js#exports: elected 3–0 after 3 samples
+    u2 solution 1: version a, 1 changed line
+    u2 solution 2: version a, 1 changed line
+    u2 ran today's code: 3 calls
+    u2 ran version a: 3 calls
+    u2 review 1: no objection → elected 2–0, changes 2 calls
     u2 pushed dddddddddddd onto cccccccccccc
     u2 pull request #13 opened
     u2 CI on dddddddddddd: green (test succeeded)
@@ -38,15 +44,13 @@ it("writes no line break and no terminal control, whatever a text holds", () => 
   expect(line).toBe("failed: one two[2J");
 });
 
-it("says which answer was checked, and how often a try failed", () => {
+it("says what a verification found, and how often a try failed", () => {
   const run = story.told(story.planned);
   const verified = {
     kind: "verified",
     at: 0,
     unit: 0,
     attempt: 1,
-    step: 0,
-    class: "x",
     onto: story.commit("a"),
     verdict: "failed",
     because: "failed: adds up",
@@ -63,26 +67,25 @@ it("says which answer was checked, and how often a try failed", () => {
   } as const;
   const tried = (times: number) =>
     story.told([...story.planned, ...Array.from({ length: times }, () => falter)]);
-  expect([
-    oneLine(verified, run),
-    oneLine({ ...verified, class: null }, run),
-    oneLine(falter, tried(1)),
-    oneLine(falter, tried(3)),
-  ]).toEqual([
-    "u1 step 1: the elected answer failed: failed: adds up",
-    "u1 as a whole failed: failed: adds up",
+  expect([oneLine(verified, run), oneLine(falter, tried(1)), oneLine(falter, tried(3))]).toEqual([
+    "u1 verification failed: failed: adds up",
     "rehearse failed and is tried again: no slot",
     "rehearse failed 3 times and is tried again: no slot",
   ]);
 });
 
-it("tells that one unit is planned anew, and not that the run has a plan", () => {
-  const events = eventsOf("planned-anew");
-  const told = events.map((event, i) => oneLine(event, story.told(events.slice(0, i + 1))));
-  const lines = told.filter((line) => line !== null);
-  expect(lines).toContainEqual(expect.stringMatching("^u1 is planned anew: 1 proposal"));
-  expect(lines).toContain("u1: a new plan was elected");
-  expect(lines.filter((line) => line.startsWith("plan elected"))).toEqual([]);
+it("tells that one unit gets a new brief, and not that the run has one", () => {
+  let run = facts.opened(story.plan, { vote: { replan: true } });
+  const events = [
+    ...story.failing(),
+    ...facts.briefed(facts.planOf(facts.unit("u1")), { unit: 0 }),
+  ];
+  const lines = events.map((event) => oneLine(event, (run = facts.plus(run, event))));
+  expect(lines.slice(3).join("\n")).toMatchInlineSnapshot(`
+    "u1 solution 4: spoiled (check): the test "sorts" fails → needs a new brief: 4 of 4 answers failed because the test "sorts" fails
+    u1 proposal 1: 1 unit
+    u1 ballot 1: approves 1 of 1 → now at attempt 2"
+  `);
 });
 
 it("tells nothing of bookkeeping", () => {

@@ -7,6 +7,7 @@ import { finalPull, unitPull } from "../../../src/core/report/pull.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import * as story from "./story.ts";
+import * as facts from "../run/facts.ts";
 
 const closing = /\b(?:close[sd]?|fix(?:e[sd])?|resolve[sd]?)[\s:]+(?:[\w./-]*#\d|GH-\d|https?:)/i;
 
@@ -17,26 +18,37 @@ describe("a unit's pull request", () => {
     expect(story.undigested(body)).toMatchInlineSnapshot(`
       "Part of #7. Add keyOf: unit u1 of 2. It builds on nothing else. Needed by u2.
 
-      **Why**
-      - **R1** The library shall give a cell's key. The issue says: “join two tables”
+      ### What changes for callers
+
+      | call | today | after |
+      |---|---|---|
+      | \`keyOf(1)\` | \`throws TypeError\` | \`"n:1"\` |
+
+      1 other call that was tried gives the same as today.
+
+      ### Brief
+
+      - Export \`keyOf(cell)\`.
+      - Files: \`src/value.js\`
+
+      **Must hold afterwards**
+      - **R1** \`keyOf\` gives a cell's key.
+        - \`keyOf(1)\`: today \`throws TypeError\` → afterwards \`"n:1"\`
+        - From the issue: “join two tables”
+
+      ### How it was checked
+
+      - Elected 2–0 from 2 solutions (1 distinct version). Versions that behave alike vote together; winning takes 2 unanimous votes, or a lead of 2 after dissent.
+
+      <details><summary>Requirements, gate, how to undo</summary>
 
       **From requirement to result**
 
-      | acceptance | method | units | tests that carry its id | result |
-      |---|---|---|---|---|
-      | R1.A1 (must) | test | u1 (#12) |  | not yet |
+      | requirement | units | result |
+      |---|---|---|
+      | R1 (must) | u1 (#12) | not yet |
 
-      A must without a result so far: R1.A1.
-
-      **What changed**
-      - code: src/value.js#keyOf. Write keyOf.
-
-      **Votes**
-      | step | place | winner | runner-up | samples | red flags |
-      |---|---|---|---|---|---|
-      | 1 | src/value.js#keyOf | 3 | 0 | 4 | none |
-
-      An answer wins with 3 unanimous votes, or a lead of 5 after dissent. Spoiled in the whole run so far: truncated ×1.
+      A must without a result so far: R1.
 
       **Gate when this was written**
       - built on the target's head: holds (aaaaaaaaaaaa)
@@ -45,7 +57,9 @@ describe("a unit's pull request", () => {
       - the check \`quorum/gate\` on this pull request says how it stands now
 
       **How to undo**
-      Revert the merge commit of this pull request on the line; units that need it go with it.
+      Revert this pull request, and the units that need it.
+
+      </details>
 
       <details><summary>The same for machines</summary>
 
@@ -59,18 +73,18 @@ describe("a unit's pull request", () => {
        ],
        "needs": [],
        "margins": {
-        "unanimous": 3,
-        "lead": 5
+        "unanimous": 2,
+        "lead": 2
        },
-       "steps": [
-        {
-         "class": "a",
-         "votes": 3,
-         "runnerUp": 0,
-         "samples": 4,
-         "flags": []
-        }
-       ],
+       "winner": {
+        "key": "a",
+        "votes": 2,
+        "runnerUp": 0,
+        "samples": 2,
+        "changed": 1,
+        "unchanged": 1,
+        "flags": []
+       },
        "inputs": "INPUTS"
       }
       \`\`\`
@@ -79,6 +93,14 @@ describe("a unit's pull request", () => {
 
       Run 42/7-k3fa. Comment \`/quorum why\` on #7 to see what it waits for."
     `);
+  });
+
+  it("of a single unit closes the issue, and says that a person merges it", () => {
+    const { title, body } = unitPull(story.told([...story.single, ...story.judged(0)]), 0);
+    expect(title).toBe("Add keyOf");
+    expect(body).toMatch(
+      /^Fixes #7\. .*Quorum does not merge it into `main`.*\n\n### What changes/,
+    );
   });
 
   it("closes nothing and mentions nobody, whatever the plan says", () => {
@@ -108,14 +130,15 @@ function retitled(title: string, words: string): Run {
   const units = story.plan.units.map((unit) => ({ ...unit, title: `${title} x` }));
   const requirements = story.requirements.map((r) => ({
     ...r,
-    ears: words.repeat(300),
+    says: words.repeat(300),
     quote: title.repeat(300),
   }));
   return story.told([
     story.started,
-    story.chosen("requirements", JSON.stringify(requirements)),
-    story.chosen("plan", JSON.stringify({ units })),
-    ...story.inReview.slice(3),
+    ...facts.briefed(facts.briefOf({ units }, requirements)),
+    story.lineOpened,
+    ...story.judged(0, [[title, words, `${title}!`, "asked"]]),
+    ...story.proposed,
   ]);
 }
 
@@ -124,18 +147,45 @@ describe("the final pull request", () => {
     const run = story.told(story.finished);
     expect(finalPull(run).title).toBe("Join two tables");
     expect(story.undigested(finalPull(run).body)).toMatchInlineSnapshot(`
-      "Fixes #7. Every unit was elected, verified and merged by the gate; this brings the line to main and is yours to review and merge.
+      "Fixes #7. Every unit was elected, verified and merged by the gate; this brings them to main and is yours to review and merge.
 
-      **Why**
-      - **R1** The library shall give a cell's key. The issue says: “join two tables”
-      - **R2** When two tables are joined, the library shall match rows by key. The issue says: “Please join”
+      ### What changes for callers
+
+      | call | today | after |
+      |---|---|---|
+      | \`keyOf(1)\` | \`throws TypeError\` | \`"n:1"\` |
+      | \`join(a, b).length\` | \`3\` | \`2\` |
+
+      **Also changes (not asked for, judged acceptable)**
+
+      | call | today | after |
+      |---|---|---|
+      | \`join(a, null)\` | \`throws TypeError\` | \`[]\` |
+
+      2 other calls that were tried give the same as today.
+
+      ### Brief
+
+      **Must hold afterwards**
+      - **R1** \`keyOf\` gives a cell's key.
+        - \`keyOf(1)\`: today \`throws TypeError\` → afterwards \`"n:1"\`
+        - From the issue: “join two tables”
+      - **R2** Rows are matched by key.
+        - From the issue: “Please join”
+
+      **Stays as it is**
+      - **R3** Empty tables stay empty.
+        - \`join([], [])\`: stays \`[]\`
+
+      ### How it was checked
 
       **From requirement to result**
 
-      | acceptance | method | units | tests that carry its id | result |
-      |---|---|---|---|---|
-      | R1.A1 (must) | test | u1 (#12) |  | CI was green |
-      | R2.A1 | test | u2 (#13) |  | CI was green |
+      | requirement | units | result |
+      |---|---|---|
+      | R1 (must) | u1 (#12) | CI was green |
+      | R2 (must) | u2 (#13) | CI was green |
+      | R3 (stays) | u2 (#13) | CI was green |
 
       Every must has a result.
 
@@ -143,14 +193,14 @@ describe("the final pull request", () => {
 
       | unit | title | needs | state | votes | CI | PR |
       |---|---|---|---|---|---|---|
-      | u1 | Add keyOf |  | merged | 3–0 | green | #12 |
-      | u2 | Join tables by key | u1 | merged | 6–1 · 3–0 | green | #13 |
+      | u1 | Add keyOf |  | merged | 2–0 | green | #12 |
+      | u2 | Join tables by key | u1 | merged | 2–0 | green | #13 |
 
       **Estimate and actual**
-      Estimate: 18 samples ($0.07) for one attempt at 3 steps; nine of ten such runs take at most 33 ($0.13). No run of these models has ended yet, so it rests on assumptions about steps. Taken: 14 samples ($0.01), later attempts and runoffs included.
+      Estimate: about 24 model calls ($0.96) for 2 units; nine of ten such runs take at most 40 ($1.60). This is a guess until a run of these models has ended. Actual: 0 model calls ($0.00).
 
-      **Votes**
-      3 steps elected, 24 samples drawn, elections without agreement: 0.
+      **Usage**
+      1 model call · 1,800 input tokens · 1 full test run; elections without agreement: 0.
 
       **How to undo**
       Revert the merge commit of this pull request; one unit alone can be reverted by its own.
@@ -162,8 +212,8 @@ describe("the final pull request", () => {
        "run": "42/7-k3fa",
        "merged": 2,
        "units": 2,
-       "samples": 24,
-       "elections": 5,
+       "samples": 8,
+       "elections": 3,
        "noAgreement": 0,
        "inputs": "INPUTS"
       }
@@ -190,7 +240,7 @@ describe("a commit message", () => {
     expect(commitMessage(story.told(story.inReview), 0)).toMatchInlineSnapshot(`
       "Add keyOf
 
-      R1: The library shall give a cellʼs key.
+      R1: keyOf gives a cellʼs key.
 
       Quorum-Run: 42/7-k3fa
       Quorum-Unit: u1"
@@ -209,7 +259,7 @@ describe("the gate's check", () => {
   const green = story.looked(0, story.commit("b"), "green", "test succeeded");
   const cases: readonly (readonly [string, readonly Event[], string])[] = [
     ["waits for CI", story.inReview, "Waiting: CI on the exact head"],
-    ["passes", [...story.inReview, green], "Passed: 3 conditions hold, votes 3–0"],
+    ["passes", [...story.inReview, green], "Passed: 3 conditions hold, votes 2–0"],
     [
       "waits for a reviewer",
       [...story.inReview, { ...green, changesRequestedBy: ["mona"] }],
@@ -228,7 +278,7 @@ describe("the gate's check", () => {
       - ⏳ CI on the exact head: no check named test yet
       - ✅ no changes requested
 
-      Votes per step, winner–runner-up: 3–0.
+      Votes, winner–runner-up: 2–0.
 
       Comment \`/quorum why\` on the issue to see what the whole run waits for."
     `);

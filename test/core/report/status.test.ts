@@ -7,41 +7,84 @@ import type { Event } from "../../../src/core/run/event.ts";
 import { statusMarker } from "../../../src/core/run/names.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import * as story from "./story.ts";
+import * as facts from "../run/facts.ts";
 
 const at = story.start;
 const by = { id: 5, login: "octocat" };
 
 describe("the status comment", () => {
-  it("shows the competing proposals of a run that agents did not agree on", () => {
-    const plans = [JSON.stringify(story.plan), JSON.stringify(story.otherPlan)] as const;
-    const run = story.told([...story.specified, ...story.contested("plan", plans)]);
+  it("shows a question until it is answered, then the decision", () => {
+    const run = story.told(story.asking);
     for (const words of [statusComment(run), status(run)]) {
-      expect(words).toContain("<details><summary>Competing proposals</summary>");
-      expect(words).toContain("u2 Join tables by key (after u1): src/join.js#join, src/index.js");
-      expect(words).toContain("`/quorum retry`");
+      expect(words).toContain("`join` keep?\n- **A** Matching rows\n- **B** All rows");
+      expect(words).toContain("`/quorum choose A`");
     }
-    const again = story.told([
-      ...story.specified,
-      ...story.contested("plan", plans),
-      { kind: "retried", at, by },
-    ]);
-    expect(statusComment(again)).not.toContain("Competing");
+    const after = facts.plus(run, { kind: "chosen", at, by, unit: null, key: "1", text: "b" });
+    expect(statusComment(after)).not.toContain("/quorum choose");
+    expect(statusComment(after)).toContain("octocat chose: All rows.");
+  });
+
+  it("shows the best draft of a blocked unit", () => {
+    const run = story.told([...story.planned, ...story.failing()]);
+    expect(statusComment(run)).toContain("```diff\n-old\n+new\n```");
+  });
+
+  it("shows the reply where nothing is to change", () => {
+    const reply = "It **does**, @mona:\n\n- call `join`\n\n```js\njoin(a, b) // <3\n```";
+    const run = story.told([story.started, ...facts.briefed({ kind: "holds", reply })]);
+    expect(status(run)).toMatchInlineSnapshot(`
+      "**Quorum:** done · holds already · $0.00 of $5.00 · 2 s · asked by octocat
+
+      What the issue asks for holds already, so nothing was changed.
+
+      It does, @&#8203;mona:
+
+      - call \`join\`
+
+      \`\`\`js
+      join(a, b) // <3
+      \`\`\`
+
+      ---
+
+      If something should change after all, say what in the issue and comment \`/quorum run\`."
+    `);
+  });
+
+  it("says that a single unit waits for a person to merge it", () => {
+    expect(status(story.told(story.passed))).toMatchInlineSnapshot(`
+      "**Quorum:** done · 1 of 1 unit merged · $0.00 of $5.00 · 13 s · asked by octocat
+
+      Pull request #&#8203;12 passed the gate and waits for a person to merge it.
+
+      **Needs you:**
+      - The change is not in main yet. Review and merge #12.
+
+      | unit | title | needs | state | votes | CI | PR |
+      |---|---|---|---|---|---|---|
+      | u1 | Add keyOf |  | ready to merge | 2–0 | green | #12 |"
+    `);
+  });
+
+  it("names a setting that no longer does anything, once", () => {
+    const run = facts.opened(story.plan, { vote: { runoff: 2 } });
+    expect(statusComment(run).match(/no longer do anything.*`vote.runoff`/g)).toHaveLength(1);
   });
 
   it("shows units, votes, CI, pull requests, plan, requirements, spend and inputs", () => {
     expect(story.undigested(statusComment(story.told(story.secondUnit)))).toMatchInlineSnapshot(`
       "<!-- quorum:status 42/7-k3fa -->
 
-      **Quorum:** working · 1 of 2 units merged · $0.05 of $5.00 · 11 s · asked by octocat
+      **Quorum:** working · 1 of 2 units merged · $0.04 of $5.00 · 15 s · asked by octocat
 
       1 unit under way.
 
-      **Estimate:** 18 samples ($0.07) for one attempt at 3 steps; nine of ten such runs take at most 33 ($0.13). No run of these models has ended yet, so it rests on assumptions about steps. So far: 13 samples ($0.0090).
+      **Estimate:** about 24 model calls ($0.96) for 2 units; nine of ten such runs take at most 40 ($1.60). This is a guess until a run of these models has ended.
 
       | unit | title | needs | state | votes | CI | PR |
       |---|---|---|---|---|---|---|
-      | u1 | Add keyOf |  | merged | 3–0 | green | #12 |
-      | u2 | Join tables by key | u1 | voting 2/2 | 6–1 · 2–0… |  |  |
+      | u1 | Add keyOf |  | merged | 2–0 | green | #12 |
+      | u2 | Join tables by key | u1 | voting |  |  |  |
 
       <details><summary>Graph</summary>
 
@@ -59,41 +102,50 @@ describe("the status comment", () => {
 
       </details>
 
-      <details><summary>Plan (2 units)</summary>
+      <details><summary>Brief</summary>
 
+      **Must hold afterwards**
+      - **R1** \`keyOf\` gives a cell's key.
+        - \`keyOf(1)\`: today \`throws TypeError\` → afterwards \`"n:1"\`
+        - From the issue: “join two tables”
+      - **R2** Rows are matched by key.
+        - From the issue: “Please join”
+
+      **Stays as it is**
+      - **R3** Empty tables stay empty.
+        - \`join([], [])\`: stays \`[]\`
+
+      **Units**
       - **u1** Add keyOf (R1)
-        - code: src/value.js#keyOf. Write keyOf.
-      - **u2** Join tables by key (R2)
-        - code: src/join.js#join. Write join.
-        - code: src/index.js#exports. Write exports.
-
-      </details>
-
-      <details><summary>Requirements (2)</summary>
-
-      - **R1** (must) The library shall give a cell's key. Accepted when: R1.A1 (test) keyOf is tested. From the issue: “join two tables”
-      - **R2** (should) When two tables are joined, the library shall match rows by key. Accepted when: R2.A1 (test) join is tested. From the issue: “Please join”
+        - Export \`keyOf(cell)\`.
+        - Files: \`src/value.js\`
+      - **u2** Join tables by key (R2, R3; after u1)
+        - Compare cells with \`keyOf\`.
+        - Files: \`src/join.js\`, \`src/index.js\`
+        - **Outdated tests** that are rewritten: \`joins by position\`
 
       </details>
 
       <details><summary>From requirement to result</summary>
 
-      | acceptance | method | units | tests that carry its id | result |
-      |---|---|---|---|---|
-      | R1.A1 (must) | test | u1 (#12) |  | CI was green |
-      | R2.A1 | test | u2 |  | not yet |
+      | requirement | units | result |
+      |---|---|---|
+      | R1 (must) | u1 (#12) | CI was green |
+      | R2 (must) | u2 | not yet |
+      | R3 (stays) | u2 | not yet |
 
-      Every must has a result.
+      A must without a result so far: R2.
 
       </details>
 
       <details><summary>Spend, inputs, run id</summary>
 
-      - samples: 23; spoiled: truncated ×1
-      - elections: 4, without agreement: 0
-      - votes needed: 3 unanimous, or a lead of 5 after dissent
-      - spent: $0.05 for 2100 tokens
-      - line: quorum/7-k3fa at cccccccccccccccccccccccccccccccccccccccc
+      - 1 model call · 1,800 input tokens · 0 full test runs
+      - samples: 6; spoiled: none
+      - elections: 2, without agreement: 0
+      - votes needed: 2 unanimous, or a lead of 2 after dissent
+      - spent: $0.04 for 1800 tokens
+      - target branch: quorum/7-k3fa at cccccccccccccccccccccccccccccccccccccccc
       - base: main at aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa
       - inputs digest: INPUTS
       - run: 42/7-k3fa
@@ -116,7 +168,10 @@ describe("the status comment", () => {
     const nasty = fc.constantFrom("@a", "#1", "&|", "long words ", "<script>");
     fc.assert(
       fc.property(units, nasty, nasty, (many, title, words) => {
-        expect(statusComment(large(many, title, words)).length).toBeLessThanOrEqual(60_000);
+        const run = large(many, title, words);
+        for (const phase of [run.phase, { kind: "approval" } as const]) {
+          expect(statusComment({ ...run, phase }).length).toBeLessThanOrEqual(60_000);
+        }
       }),
       { numRuns: 20 },
     );
@@ -125,24 +180,19 @@ describe("the status comment", () => {
 
 /** A run whose every text is as long and as awkward as parsers would let through, and longer. */
 function large(many: number, title: string, words: string): Run {
-  const [unit] = story.plan.units;
   const units = Array.from({ length: many }, (_, i) => ({
-    ...(unit ?? story.plan.units[0]),
+    ...facts.unit("u1", [], 8),
     id: `u${i + 1}`,
     title: title.repeat(200),
     requirements: Array.from({ length: 40 }, (_, r) => `R${r}`),
     needs: i === 0 ? [] : Array.from({ length: Math.min(i, 20) }, (_, k) => `u${k + 1}`),
-    steps: Array.from({ length: 8 }, () => ({
-      ...story.stepAt("src/a.js", "f"),
-      task: words.repeat(500),
-    })),
+    does: words.repeat(500),
   }));
   const requirements = Array.from({ length: 60 }, (_, i) => ({
-    id: `R${i}`,
-    ears: words.repeat(900),
+    ...facts.requirement(`R${i}`),
+    says: words.repeat(900),
     quote: title.repeat(900),
-    priority: "must",
-    acceptance: words.repeat(900),
+    example: { setup: "", call: words.repeat(900), today: title.repeat(900), expected: words },
   }));
   return story.told([
     {
@@ -150,8 +200,7 @@ function large(many: number, title: string, words: string): Run {
       by: { id: 1, login: words.repeat(90) },
       base: { ...story.started.base, branch: title.repeat(90) },
     },
-    story.chosen("requirements", JSON.stringify(requirements)),
-    story.chosen("plan", JSON.stringify({ units })),
+    ...facts.briefed(facts.briefOf({ units }, requirements)),
     {
       kind: "faltered",
       at,
@@ -174,16 +223,11 @@ describe("the headline", () => {
     retryAfterMs: null,
     lasting: true,
   };
-  const noAgreement = story.voted(
-    0,
-    0,
-    Array.from({ length: 24 }, (_, i) => (i % 2 ? "a" : "b")),
-  );
   const cases: readonly (readonly [string, readonly Event[], string])[] = [
     ["collects proposals", [story.started], "working"],
     ["votes", story.planned, "working"],
     ["waits for CI", story.inReview, "working"],
-    ["has only a stuck unit left", [...story.planned, noAgreement], "needs a person"],
+    ["has only a stuck unit left", [...story.planned, ...story.failing()], "needs a person"],
     ["met a lasting failure", [...story.planned, stuck], "needs a person"],
     ["was stopped", [...story.planned, { kind: "stopped", at, by }], "stopped"],
     ["is finished", story.finished, "done"],
@@ -198,20 +242,37 @@ describe("the headline", () => {
   });
 
   it("waits for approval in plan mode, and says with which command", () => {
-    const waiting = story.told([{ ...story.started, mode: "plan" }, ...story.planned.slice(1, 3)]);
+    const waiting = story.told([{ ...story.started, mode: "plan" }, ...story.briefed]);
     expect(headline(waiting).state).toBe("waiting for approval");
-    expect(status(waiting)).toMatchInlineSnapshot(`
-      "**Quorum:** waiting for approval · 0 of 2 units merged · $0.04 of $5.00 · 2 s · asked by octocat
+    expect(statusComment(waiting).split("\n\n**Estimate")[0]).toMatchInlineSnapshot(`
+      "<!-- quorum:status 42/7-k3fa -->
 
-      The plan is ready.
+      **Quorum:** waiting for approval · 0 of 2 units merged · $0.04 of $5.00 · 3 s · asked by octocat
+
+      The brief is ready.
 
       **Needs you:**
-      - The plan waits for your approval. Comment \`/quorum approve\` to start, or \`/quorum reject\` and the reason.
+      - The brief waits for your approval. Comment \`/quorum approve\` to start, or \`/quorum reject\` and the reason.
 
-      | unit | title | needs | state | votes | CI | PR |
-      |---|---|---|---|---|---|---|
-      | u1 | Add keyOf |  | waiting |  |  |  |
-      | u2 | Join tables by key | u1 | waiting |  |  |  |"
+      **Must hold afterwards**
+      - **R1** \`keyOf\` gives a cell's key.
+        - \`keyOf(1)\`: today \`throws TypeError\` → afterwards \`"n:1"\`
+        - From the issue: “join two tables”
+      - **R2** Rows are matched by key.
+        - From the issue: “Please join”
+
+      **Stays as it is**
+      - **R3** Empty tables stay empty.
+        - \`join([], [])\`: stays \`[]\`
+
+      **Units**
+      - **u1** Add keyOf (R1)
+        - Export \`keyOf(cell)\`.
+        - Files: \`src/value.js\`
+      - **u2** Join tables by key (R2, R3; after u1)
+        - Compare cells with \`keyOf\`.
+        - Files: \`src/join.js\`, \`src/index.js\`
+        - **Outdated tests** that are rewritten: \`joins by position\`"
     `);
   });
 });

@@ -2,13 +2,15 @@
 import type { Event, EventOf, Started } from "../../../src/core/run/event.ts";
 import { defaultConfig } from "../../../src/core/config/config.ts";
 import { sha, type Sha } from "../../../src/core/kernel.ts";
-import type { Plan, Step } from "../../../src/core/brief/plan.ts";
+import type { Plan } from "../../../src/core/brief/plan.ts";
 import type { Requirement } from "../../../src/core/brief/requirement.ts";
 import { inputsDigest } from "../../../src/core/report/status.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
 import { runId } from "../../../src/core/run/names.ts";
 import type { Run } from "../../../src/core/run/state.ts";
-import { parsePath } from "../../../src/core/tree.ts";
+import type { Mark, Patch } from "../../../src/core/election/election.ts";
+import { findingsOf } from "../../../src/core/election/findings.ts";
+import * as facts from "../run/facts.ts";
 
 export const start = 1_700_000_000_000;
 
@@ -16,11 +18,10 @@ export const commit = (digit: string): Sha => sha(digit.repeat(40));
 
 const repository = { installation: 1, id: 42, owner: "octo", name: "tables" };
 
-/** Elections are torn after few votes. */
-const caps = { votesMax: 24, samplesMax: 60 };
-
 export const started: Started = {
   kind: "started",
+  format: 2,
+  models: [{ name: "model", weight: 1 }],
   at: start,
   run: runId(repository, 7, "k3fa"),
   repository,
@@ -30,7 +31,7 @@ export const started: Started = {
   config: {
     ...defaultConfig,
     test: "npm test",
-    vote: { ...defaultConfig.vote, ...caps, runoff: 0, replan: false, places: 0 },
+    vote: facts.startedWith().config.vote,
     checks: { required: [{ name: "test", app: null }] },
   },
   mode: "auto",
@@ -42,51 +43,35 @@ export const started: Started = {
 };
 
 export const requirements: readonly Requirement[] = [
-  {
-    id: "R1",
-    ears: "The library shall give a cell's key.",
+  facts.requirement("R1", {
+    says: "`keyOf` gives a cell's key.",
     quote: "join two tables",
-    priority: "must",
-    acceptance: [{ id: "R1.A1", method: "test", given: "", when: "", expected: "keyOf is tested" }],
-    measure: null,
-    kind: "functional",
-  },
-  {
-    id: "R2",
-    ears: "When two tables are joined, the library shall match rows by key.",
-    quote: "Please join",
-    priority: "should",
-    acceptance: [{ id: "R2.A1", method: "test", given: "", when: "", expected: "join is tested" }],
-    measure: null,
-    kind: "functional",
-  },
+    example: { setup: "", call: "keyOf(1)", today: "throws TypeError", expected: '"n:1"' },
+  }),
+  facts.requirement("R2", { says: "Rows are matched by key.", quote: "Please join" }),
+  facts.requirement("R3", {
+    kind: "stays",
+    says: "Empty tables stay empty.",
+    quote: "",
+    example: { setup: "", call: "join([], [])", today: "[]", expected: "" },
+  }),
 ];
 
-export function stepAt(file: string, symbol: string): Step {
-  const path = parsePath(file);
-  if (path === null) throw new Error(`not a path: ${file}`);
-  const target = { kind: "symbol", path, symbol, ordinal: 0 } as const;
-  return { kind: "code", target, task: `Write ${symbol}.`, signatureMayChange: false };
-}
-
-export const plan: Plan = {
-  units: [
-    {
-      id: "u1",
-      title: "Add keyOf",
-      requirements: ["R1"],
-      needs: [],
-      steps: [stepAt("src/value.js", "keyOf")],
-    },
-    {
-      id: "u2",
-      title: "Join tables by key",
-      requirements: ["R2"],
-      needs: ["u1"],
-      steps: [stepAt("src/join.js", "join"), stepAt("src/index.js", "exports")],
-    },
-  ],
+const first = {
+  ...facts.unit("u1"),
+  title: "Add keyOf",
+  does: "Export `keyOf(cell)`.",
+  files: ["src/value.js#keyOf"],
 };
+
+export const plan: Plan = facts.planOf(first, {
+  ...facts.unit("u2", ["u1"]),
+  title: "Join tables by key",
+  does: "Compare cells with `keyOf`.",
+  requirements: ["R2", "R3"],
+  files: ["src/join.js#join", "src/index.js"],
+  outdated: ["joins by position"],
+});
 
 /** The run after the events, each a second after the one before. */
 export function told(events: readonly Event[]): Run {
@@ -100,36 +85,44 @@ export function told(events: readonly Event[]): Run {
 
 const at = start;
 
-/** Unanimous proposals: five samples with one text. */
-export function chosen(of: "requirements" | "plan", text: string): EventOf<"sampled"> {
-  const votes = [0, 1, 2, 3, 4].map((n) =>
-    n === 0 ? { n, class: "only", text } : { n, class: "only" },
-  );
-  return {
-    kind: "sampled",
-    at,
-    poll: { kind: "propose", of },
-    votes,
-    microUsd: 20_000,
-    tokens: 900,
-  };
+/** A call, its result today and afterwards, and what the ballot says of it. */
+export type Row = readonly [string, string, string, Mark["verdict"], why?: string];
+
+const keyRows: readonly Row[] = [
+  ["keyOf(1)", "throws TypeError", '"n:1"', "asked"],
+  ["compare(1, 2)", "-1", "-1", "fine"],
+];
+
+/** An election in which two agents write the same version, which gives these results. */
+export function judged(unit: number, rows = keyRows, more: Partial<Patch> = {}): readonly Event[] {
+  const poll = { unit, attempt: 1 };
+  const version = facts.code("a", more);
+  const observations = ["today", version.key].map((of, i) => {
+    const cells = rows.map(([input, today, after]) => ({
+      script: 1,
+      input,
+      result: i ? after : today,
+    }));
+    return { of, cells, suites: [] };
+  });
+  const marks = findingsOf({ samples: [], observations }, [version], false).map(({ id }, i) => {
+    return { finding: id, verdict: rows[i]?.[3] ?? "fine", why: rows[i]?.[4] ?? "" };
+  });
+  return [
+    ...[0, 1].map((n) => facts.answered(poll, "code", n, version)),
+    ...observations.map((observation): Event => ({ kind: "observed", at, ...poll, observation })),
+    facts.answered(poll, "review", 0, { kind: "review", marks }),
+  ];
 }
 
-/** Votes for one step, by class; `!flag` is a spoiled one. */
-export function voted(
-  unit: number,
-  step: number,
-  classes: readonly string[],
-  first = 0,
-): EventOf<"sampled"> {
-  const votes = classes.map((name, k) =>
-    name.startsWith("!")
-      ? { n: first + k, spoiled: [name.slice(1)], detail: "cut off at 4000 tokens" }
-      : { n: first + k, class: name, text: `function ${name}() {}` },
+/** Every answer of u1 fails the same test. */
+export const failing = (draft = "-old\n+new"): readonly Event[] =>
+  [0, 1, 2, 3].map((n) =>
+    facts.answered({ unit: 0, attempt: 1 }, "code", n, {
+      ...facts.spoiled('the test "sorts" fails', "check"),
+      draft,
+    }),
   );
-  const poll = { kind: "step", unit, attempt: 1, step } as const;
-  return { kind: "sampled", at, poll, votes, microUsd: 3000, tokens: 100 };
-}
 
 export const lineOpened: Event = { kind: "lineOpened", at, head: commit("a") };
 
@@ -153,72 +146,76 @@ export function looked(
   };
 }
 
-/** Proposals that differ, and ballots that do not agree on one of them. */
-export function contested(
-  of: "requirements" | "plan",
-  texts: readonly [string, string],
-): readonly Event[] {
-  const costs = { microUsd: 20_000, tokens: 900 };
-  const proposed = [0, 1, 0, 0, 1].map((which, n) => {
-    return { n, class: `p${which}`, text: texts[which] ?? "" };
-  });
-  const ballots = Array.from({ length: 24 }, (_, n) => {
-    return { n, class: n === 5 ? "none" : `p${n % 2}` };
-  });
-  return [
-    { kind: "sampled", at, poll: { kind: "propose", of, retry: 0 }, votes: proposed, ...costs },
-    { kind: "sampled", at, poll: { kind: "choose", of, retry: 0 }, votes: ballots, ...costs },
-  ];
-}
-
-/** One unit where the plan has two. */
-export const otherPlan: Plan = {
-  units: [
-    {
-      id: "u1",
-      title: "Join tables",
-      requirements: ["R1", "R2"],
-      needs: [],
-      steps: [stepAt("src/join.js", "join")],
-    },
-  ],
-};
-
-/** The requirements are elected, the plan is not. */
-export const specified: readonly Event[] = [
-  started,
-  chosen("requirements", JSON.stringify(requirements)),
+/** The brief is elected. */
+export const briefed: readonly Event[] = [
+  facts.called(null, 40_000, 1800),
+  ...facts.briefed(facts.briefOf(plan, requirements)),
 ];
 
 /** From the trigger to units under way. */
-export const planned: readonly Event[] = [
-  ...specified,
-  chosen("plan", JSON.stringify(plan)),
+export const planned: readonly Event[] = [started, ...briefed, lineOpened];
+
+/** The same for a run of one unit. */
+export const single: readonly Event[] = [
+  started,
+  ...facts.briefed(facts.briefOf(facts.planOf(first), requirements.slice(0, 1))),
   lineOpened,
 ];
 
-/** u1 elected, pushed and waiting for CI. */
-export const inReview: readonly Event[] = [
+/** The run asks before any work starts. */
+export const asking: readonly Event[] = [
+  started,
+  ...facts.briefed({
+    kind: "question",
+    question: { text: "Which rows does `join` keep?", options: ["Matching rows", "All rows"] },
+  }),
+];
+
+/** u1 asks what a call should give. */
+export const divided: readonly Event[] = [
   ...planned,
-  voted(0, 0, ["a", "!truncated", "a", "a"]),
+  ...judged(0, [["keyOf(null)", '" "', '"  "', "open", "the issue does not say"]]),
+];
+
+/** The winner of u1 is pushed and waits for CI. */
+export const proposed: readonly Event[] = [
   { kind: "pushed", at, unit: 0, attempt: 1, head: commit("b"), onto: commit("a") },
   { kind: "opened", at, unit: 0, pull: 12 },
   looked(0, commit("b"), "pending", "no check named test yet"),
 ];
 
-/** u1 merged, u2 voting on its second step. */
+export const green = looked(0, commit("b"), "green", "test succeeded");
+
+export const inReview: readonly Event[] = [...planned, ...judged(0), ...proposed];
+
+/** The gate of a single unit is open. */
+export const passed: readonly Event[] = [
+  ...single,
+  ...judged(0),
+  ...proposed,
+  green,
+  { kind: "gatePosted", at, unit: 0, head: commit("b"), conclusion: "success" },
+];
+
+const second = judged(1, [
+  ["join(a, b).length", "3", "2", "asked"],
+  ["join(a, null)", "throws TypeError", "[]", "fine"],
+  ["join([], [])", "[]", "[]", "fine"],
+]);
+
+/** u1 merged, u2 has its first answer. */
 export const secondUnit: readonly Event[] = [
   ...inReview,
-  looked(0, commit("b"), "green", "test succeeded"),
+  green,
   { kind: "merged", at, unit: 0, head: commit("b"), commit: commit("c"), line: commit("c") },
-  voted(1, 0, ["a", "b", "a", "a", "a", "a", "a"]),
-  voted(1, 1, ["a", "a"]),
+  ...second.slice(0, 1),
 ];
 
 /** Everything merged, the final pull request open. */
 export const finished: readonly Event[] = [
   ...secondUnit,
-  voted(1, 1, ["a"], 2),
+  ...second.slice(1),
+  { kind: "tested", at },
   { kind: "pushed", at, unit: 1, attempt: 1, head: commit("d"), onto: commit("c") },
   { kind: "opened", at, unit: 1, pull: 13 },
   looked(1, commit("d"), "green", "test succeeded"),

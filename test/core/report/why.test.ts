@@ -12,7 +12,7 @@ const why = (events: readonly Event[]): string => explain(story.told(events), no
 describe("an explanation", () => {
   it("of a unit in review names the check and the commit", () => {
     expect(why(story.inReview)).toMatchInlineSnapshot(`
-      "**Quorum:** working · 0 of 2 units merged · $0.04 of $5.00 · 7 s
+      "**Quorum:** working · 0 of 2 units merged · $0.04 of $5.00 · 12 s
 
       1 unit under way.
 
@@ -22,79 +22,66 @@ describe("an explanation", () => {
     `);
   });
 
-  it("of a unit that votes shows how the votes stand", () => {
+  it("of a unit that votes shows what it waits for", () => {
     expect(why(story.secondUnit)).toMatchInlineSnapshot(`
-      "**Quorum:** working · 1 of 2 units merged · $0.05 of $5.00 · 11 s
+      "**Quorum:** working · 1 of 2 units merged · $0.04 of $5.00 · 15 s
 
       1 unit under way.
 
-      - **u2** waits for 1 sample (step 2 of 2, src/index.js#exports: votes 2–0)"
+      - **u2** waits for 1 solution"
     `);
   });
 
-  it("of a unit without agreement shows the competing answers and the next command", () => {
-    const names = Array.from({ length: 24 }, (_, i) => (i % 2 ? "plus" : "minus"));
-    expect(why([...story.planned, story.voted(0, 0, names)])).toMatchInlineSnapshot(`
-      "**Quorum:** needs a person · 0 of 2 units merged · $0.04 of $5.00 · 4 s
+  it("of a unit without agreement shows the cause, the best draft and the next command", () => {
+    expect(why([...story.planned, ...story.failing()])).toMatchInlineSnapshot(`
+      "**Quorum:** needs a person · 0 of 2 units merged · $0.04 of $5.00 · 8 s
 
       No unit can move by itself.
 
-      - **u1** is stuck: no agreement on step 1 (the votes left could elect no answer)
-        Answer 1 (10 votes):
-        \`\`\`
-        function minus() {}
-        \`\`\`
-        Answer 2 (10 votes):
-        \`\`\`
-        function plus() {}
-        \`\`\`
-        Where answers 1 (-) and 2 (+) differ:
-        \`\`\`diff
-        - function minus() {}
-        + function plus() {}
-        \`\`\`
-        **Next:** Deal with the cause, then comment \`/quorum retry\`.
+      - **u1** is blocked: 4 of 4 answers failed because the test "sorts" fails
+        **Next:** Finish its best draft yourself, comment \`/quorum retry\` for new answers, or clarify the issue and comment \`/quorum stop\`, then \`/quorum run\`.
+
+      <details><summary>Best draft of u1 (not elected)</summary>
+
+      \`\`\`diff
+      -old
+      +new
+      \`\`\`
+
+      </details>
 
       Waiting for others to be merged: 1 unit."
     `);
   });
 
-  it("of a plan without agreement shows the competing plans and the next command", () => {
-    const plans = [JSON.stringify(story.plan), JSON.stringify(story.otherPlan)] as const;
-    expect(why([...story.specified, ...story.contested("plan", plans)])).toMatchInlineSnapshot(`
-      "**Quorum:** needs a person · no plan yet · $0.06 of $5.00 · 3 s
+  it("of a divided unit shows the question and the next command", () => {
+    expect(why(story.divided)).toMatchInlineSnapshot(`
+      "**Quorum:** needs a person · 0 of 2 units merged · $0.04 of $5.00 · 9 s
 
-      No agreement on the plan: the ballots did not agree (11:10:1, the votes left could elect no answer).
+      No unit can move by itself.
 
-      Plan 1 (11 votes, proposed 3 times):
+      - **u1** is blocked: the ballots are divided
+        **Next:** Comment \`/quorum choose\` with a letter, as in \`/quorum choose A\`, or with your own words.
+
+      **Question about u1:** What should \`keyOf(null)\` give? One ballot says: the issue does not say
+      - **A** \`"  "\` (2 of 2 agents)
+      - **B** \`" "\` (as today; 0 of 2 agents)
+
+      <details><summary>Best draft of u1 (not elected)</summary>
+
+      \`\`\`diff
+      +a
       \`\`\`
-      u1 Add keyOf: src/value.js#keyOf
-      u2 Join tables by key (after u1): src/join.js#join, src/index.js#exports
-      \`\`\`
 
-      Plan 2 (10 votes, proposed 2 times):
-      \`\`\`
-      u1 Join tables: src/join.js#join
-      \`\`\`
+      </details>
 
-      None of them: 1 vote.
-
-      **Next:** Comment \`/quorum retry\` once the cause is dealt with; \`/quorum stop\`, then \`/quorum run\` starts anew."
+      Waiting for others to be merged: 1 unit."
     `);
-  });
-
-  it("of requirements without agreement shows them too, and as they are when they were cut", () => {
-    const long = [{ ...story.requirements[0], ears: "shall ".repeat(5000) }];
-    const texts = [JSON.stringify(story.requirements), JSON.stringify(long)] as const;
-    const words = why([story.started, ...story.contested("requirements", texts)]);
-    expect(words).toContain("R1 (must) The library shall give a cell's key.\nR2 (should) When");
-    expect(words).toMatch(/Requirements 2 \(10 votes, proposed 2 times\):\n```\n\[\{"id":"R1"/);
-    expect(words.length).toBeLessThan(6000);
   });
 
   it("shows at what time a failed action is tried again", () => {
     const events: readonly Event[] = [
-      ...story.inReview.slice(0, 6),
+      ...story.inReview.slice(0, -2),
       {
         kind: "faltered",
         at,
@@ -106,12 +93,12 @@ describe("an explanation", () => {
       },
     ];
     expect(why(events)).toMatchInlineSnapshot(`
-      "**Quorum:** working · 0 of 2 units merged · $0.04 of $5.00 · 6 s
+      "**Quorum:** working · 0 of 2 units merged · $0.04 of $5.00 · 11 s
 
       1 unit under way.
 
       - **u1** waits for its pull request to be opened at bbbbbbbbbbbb
-        Opening the pull request failed 1 time: GitHub answered 503; tries again at 22:15:26 UTC.
+        Opening the pull request failed 1 time: GitHub answered 503; tries again at 22:15:31 UTC.
 
       Waiting for others to be merged: 1 unit."
     `);
@@ -121,7 +108,7 @@ describe("an explanation", () => {
     const green = story.looked(0, story.commit("b"), "green", "test succeeded");
     const blocked: Event = { ...green, changesRequestedBy: ["mona"] };
     expect(why([...story.inReview, blocked])).toMatchInlineSnapshot(`
-      "**Quorum:** needs a person · 0 of 2 units merged · $0.04 of $5.00 · 8 s
+      "**Quorum:** needs a person · 0 of 2 units merged · $0.04 of $5.00 · 13 s
 
       No unit can move by itself.
 
@@ -160,10 +147,9 @@ describe("an explanation", () => {
     if (phase.kind === "stopped") expect(words).toContain(phase.by);
   });
 
-  it("stays below 60,000 characters however long the competing answers are", () => {
-    const names = Array.from({ length: 24 }, (_, i) => (i % 2 ? "a" : "b"));
-    const { votes, ...rest } = story.voted(0, 0, names);
-    const long = votes.map((v) => ("spoiled" in v ? v : { ...v, text: "`".repeat(90_000) }));
-    expect(why([...story.planned, { ...rest, votes: long }]).length).toBeLessThan(60_000);
+  it("stays below 60,000 characters however long the draft is", () => {
+    expect(why([...story.planned, ...story.failing("`".repeat(90_000))]).length).toBeLessThan(
+      60_000,
+    );
   });
 });
