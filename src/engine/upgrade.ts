@@ -67,6 +67,8 @@ async function endUnit(run: Run, unit: number, world: World): Promise<PullState 
     const draft = { head, base: run.line.name, title: head, body: reason, draft: false };
     const found = await github.propose(draft);
     pull = found.ok ? found.value : null;
+    // Recorded before it is closed, so that it is not proposed again after a crash.
+    if (pull !== null) await runs.tell(run.started.run, { kind: "opened", at: now(), unit, pull });
   }
   const after = pull === null ? null : await close(pull, github);
   if (child) {

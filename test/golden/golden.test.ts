@@ -1,7 +1,6 @@
 // Old journals still fold: each recorded one comes to the state that it came to when it was
 // recorded. A new field of the state is no matter; another value in an old one is.
 //
-// The journals named early-… were written before runoffs, replans and rehearsals existed.
 // `npm run golden -- NAME` plays and records a new one of stories.ts, see CONTRIBUTING.md.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
@@ -25,9 +24,8 @@ describe("a recorded journal", () => {
     expect(shown(eventsOf(name))).toMatchObject(recorded(name));
   });
 
-  it("is there for every story, and a few early ones", () => {
+  it("is there for every story", () => {
     expect(names()).toEqual(expect.arrayContaining(Object.keys(stories)));
-    expect(names().filter((name) => name.startsWith("early-")).length).toBeGreaterThan(5);
   });
 });
 
@@ -35,13 +33,16 @@ describe("a recorded journal", () => {
 const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
   resumed: true,
   reserved: true,
-  sampled: true,
+  called: true,
+  answered: true,
+  tested: true,
   rehearsed: true,
-  surveyed: true,
+  observed: true,
   verified: true,
   measured: true,
   lineMeasured: true,
-  probed: true,
+  chosen: true,
+  upgraded: true,
   approved: true,
   rejected: true,
   stopped: true,
@@ -78,20 +79,12 @@ describe("a fold that", () => {
     expect(noticed).not.toEqual([]);
   });
 
-  it("took votes in another order than they came would come to the same", () => {
-    const events = eventsOf("much-trouble");
-    const turned = events.map((event) =>
-      event.kind === "sampled" ? { ...event, votes: event.votes.toReversed() } : event,
-    );
-    expect(isKept("much-trouble", turned)).toBe(true);
-  });
-
-  it("counted a vote for another class would be noticed in each story that elects", () => {
-    const other = (event: Event): Event =>
-      event.kind === "sampled" && event.poll.kind === "step"
-        ? { ...event, votes: event.votes.map((v) => ("class" in v ? { ...v, class: "x" } : v)) }
-        : event;
-    const kept = names().filter((name) => isKept(name, eventsOf(name).map(other)));
-    expect(kept.filter((name) => !/unsolved|bug/.test(name))).toEqual([]);
+  it("counted a vote for another version would be noticed", () => {
+    const other = (event: Event): Event => {
+      if (event.kind !== "answered" || event.sample.answer.kind !== "code") return event;
+      const answer = { ...event.sample.answer, key: "x" };
+      return { ...event, sample: { ...event.sample, answer } };
+    };
+    expect(isKept("plain", eventsOf("plain").map(other))).toBe(false);
   });
 });

@@ -12,9 +12,11 @@ export const folder = import.meta.dirname;
 export const journalOf = (name: string): string => join(folder, `${name}.jsonl`);
 export const stateOf = (name: string): string => join(folder, `${name}.json`);
 
-/** The names of all recorded journals. */
-export const names = (): readonly string[] =>
-  readdirSync(folder).flatMap((file) => (file.endsWith(".jsonl") ? [file.slice(0, -6)] : []));
+/** The names of the recorded journals. @param under a subfolder. */
+export const names = (under = ""): readonly string[] =>
+  readdirSync(join(folder, under)).flatMap((file) =>
+    file.endsWith(".jsonl") ? [file.slice(0, -6)] : [],
+  );
 
 /** The events of a journal, one on each line. */
 export const eventsOf = (name: string): readonly Event[] =>

@@ -6,14 +6,16 @@ import { at } from "../../src/core/vector.ts";
 import { no } from "../../src/core/kernel.ts";
 import { stuckUnits } from "../../src/core/run/next.ts";
 import { items } from "../../src/core/vector.ts";
-import type { Agents } from "../../src/engine/agents.ts";
 import { Faltered } from "../../src/engine/ports.ts";
+import { unit } from "../../src/simulate/plans.ts";
 import { maintainer } from "../core/run/facts.ts";
-import { diamond, eventful, saying } from "../engine/eventful.ts";
+import { diamond, eventful } from "../engine/eventful.ts";
 import { inner, parted, twiceRed } from "../engine/parted.ts";
 import { pushOnto } from "../engine/pushing.ts";
 import { brokenLater, later, measuring } from "../engine/measuring.ts";
 import { minute, stage, type Play, type Stage } from "../engine/stage.ts";
+import { eventsOf } from "./golden.ts";
+import { takenUp } from "./taken-up.ts";
 
 /** A run with the settings of its story changed, as far as it came. */
 type Story = () => Promise<Stage>;
@@ -48,42 +50,15 @@ async function order(one: Stage, kind: Order, because = ""): Promise<void> {
 
 const isStuck = (run: Run): boolean => run.phase.kind === "stuck" || stuckUnits(run).length > 0;
 
-/** Answers of two kinds in turn: nobody gets ahead. */
-const torn = (place: string): string | null => (/[13579]$/.test(place) ? "wrong" : "right");
-
-/** Two answers that both pass their checks, in turn. */
-const between = (places: RegExp) => (place: string) =>
-  places.test(place) ? (/[13579]$/.test(place) ? "hidden" : "right") : null;
-
-/** A survey finds places; the right ballot names the first, a wrong one the others. */
-const surveying = (usual: Agents): Agents => ({
-  ...usual,
-  survey: (_run, of) =>
-    Promise.resolve({ options: of === "files" ? files : files.map((f) => `${f}#f`) }),
-  open(question, prompt, sample) {
-    const { run, poll, n } = question;
-    if (poll.kind !== "locate") return usual.open(question, prompt, sample);
-    const options = run.phase.kind === "locating" ? (run.phase.options ?? []) : [];
-    const right = sample.text === "right";
-    const named = right ? options.slice(0, 1) : options.slice(1, 2 + (n % 2));
-    return { n, class: right ? "first" : `other ${n % 2}`, text: JSON.stringify(named) };
-  },
-});
-const files = ["src/a.ts", "src/b.ts", "src/c.ts"];
-
-/** Steps on which models are right two times in three: three votes that agree are not enough. */
-const unsure = {
-  runs: 40,
-  mixtures: { test: [], code: [] },
-  cautions: {
-    code: {
-      belief: { mean: 0.65, spread: 0.1, scatter: 2, slips: 0.4 },
-      errorMax: 0.006,
-    },
-  },
-  validShare: 0.9,
-  microUsdPerSample: 1,
-} as const;
+/** The run asks a question, and a maintainer chooses the first option. */
+async function decided(play: Play, unit: number | null): Promise<Stage> {
+  const one = stage(play);
+  await until(one, isStuck);
+  const said = { at: one.time.now(), by: maintainer, key: "comment 1", text: "a" };
+  void one.engine().tell(one.started.run, { kind: "chosen", unit, ...said });
+  await one.play();
+  return one;
+}
 
 /** CI runs on the line alone, for a minute after each merge. */
 async function onLine(green: boolean): Promise<Stage> {
@@ -105,7 +80,7 @@ export const stories: Readonly<Record<string, Story>> = {
   crashes: () => played({ ...eventful(), commitMs: 20, dies: (n) => (n % 41 ? null : "after") }),
   async approved() {
     const config = { ...voting({}), approval: "always" } as const;
-    const one = stage({ proposed: true, config });
+    const one = stage({ config });
     await until(one, (run) => run.phase.kind === "approval");
     await order(one, "rejected", "too coarse");
     await order(one, "retried");
@@ -114,41 +89,22 @@ export const stories: Readonly<Record<string, Story>> = {
     await one.play();
     return one;
   },
-  async "divided-plan"() {
-    const first = /^plan\.(?:propose|choose)\/\d+$/;
-    const words = (place: string) => (first.test(place) ? torn(place) : null);
-    const one = stage({ proposed: true, config: voting({ votesMax: 6 }), model: saying(words) });
-    await until(one, isStuck);
-    await order(one, "retried");
+  async "single-with-comments"() {
+    const one = stage({ plan: { units: [unit("u1")] } });
+    const issue = { ...one.started.issue, comments: [{ by: "ann", body: "Keep the old name." }] };
+    void one.engine().start({ ...one.started, issue });
     await one.play();
     return one;
   },
-  async "divided-plan-unsolved"() {
-    const one = stage({ proposed: true, config: voting({ votesMax: 6 }), model: saying(torn) });
-    await until(one, isStuck);
-    return one;
-  },
-  located: () => played({ proposed: true, config: voting({ places: 20 }), agents: surveying }),
-  "located-without-agreement": () => {
-    const config = voting({ places: 20, votesMax: 6 });
-    const words = (place: string) => (place.includes("locate") ? torn(place) : null);
-    return played({ proposed: true, config, agents: surveying, model: saying(words) });
-  },
-  async "divided-step"() {
-    const config = { ...voting({ votesMax: 6 }), test: null };
-    const one = stage({ config, model: saying(between(/^0\.1\.0\/\d+$/)) });
-    await until(one, isStuck);
-    return one;
-  },
-  async runoff() {
-    const config = voting({ votesMax: 6, runoff: 2, probes: 2 });
-    const one = stage({ config, model: saying(between(/^0\.1\.0\/\d+$/)) });
-    await one.play();
-    return one;
-  },
-  async "planned-anew"() {
-    const config = voting({ votesMax: 6, replan: true });
-    const one = stage({ config, model: saying(between(/^0\.1\.0\/\d+$/)) });
+  "no-change": () => played({ plan: { units: [] } }),
+  "chosen-for-run": () => decided({ plan: { units: [unit("u1")] }, unclear: true }, null),
+  "chosen-for-unit": () =>
+    decided({ troubles: { "Unit u1": "ambiguous" }, config: voting({ scripts: 1 }) }, 0),
+  repaired: () => played({ troubles: { "Unit u1": "regression" }, config: voting({ scripts: 1 }) }),
+  "new-brief": () =>
+    played({ troubles: { "Unit u1": "too hard" }, config: voting({ replan: true }) }),
+  async upgraded() {
+    const one = await takenUp([eventsOf("format1/half-done")]);
     await one.play();
     return one;
   },
@@ -156,11 +112,6 @@ export const stories: Readonly<Record<string, Story>> = {
     const one = stage(measuring(() => "p99_ms: 312"));
     await until(one, (run) => at(run.units, 1)?.gatePosted?.endsWith("action_required") ?? false);
     return one;
-  },
-  "winner-unsure": () => {
-    const words = (place: string) => between(/^0\.1\.0\/\d+$/)(place);
-    const config = voting({ votesMax: 8, replan: true, failuresDissent: true });
-    return played({ config, terms: { experience: unsure }, model: saying(words) });
   },
   async stopped() {
     const one = await played({}, 9000);

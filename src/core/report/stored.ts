@@ -30,7 +30,8 @@ export function storedLine(event: Stored, run: Run): string | null {
 
 const idOf = (run: Run, unit: number): string => run.plan.units[unit]?.id ?? `unit ${unit}`;
 
-const short = (name: string): string => name.slice(0, 8);
+/** Names of classes begin alike and end with a digest. */
+const short = (name: string): string => name.slice(-8);
 
 function sampled({ poll, votes }: OldSampled, run: Run): string {
   const noun = poll.kind === "propose" ? "proposal" : "vote for";

@@ -5,7 +5,7 @@ import type { Reading } from "../brief/measured.ts";
 /** With a unit, on the line's head that it was verified on. */
 export interface Measurement {
   readonly onto: Sha;
-  /** Digest of the tree that was measured; absent in older journals. */
+  /** Digest of the tree that was measured; absent where it could not be built. */
   readonly tree?: string;
   readonly found: readonly Reading[];
 }

@@ -28,7 +28,7 @@ export type SandboxEvent =
       readonly attempt: number;
       /** The commit that the tree was built on. */
       readonly onto: Sha;
-      /** Digest of the tree that was measured; absent in older journals. */
+      /** Digest of the tree that was measured; absent where it could not be built. */
       readonly tree?: string;
       readonly found: readonly Reading[];
     }

@@ -25,8 +25,10 @@ const requirementOf = ({ id, ears, quote, acceptance, measure }: OldRequirement)
   says: ears,
   quote,
   example: null,
-  read: acceptance.some(({ method }) => method === "proof" || method === "inspection"),
-  measure: measure && { metric: measure.metric, op: measure.op, value: measure.value },
+  read:
+    typeof acceptance !== "string" &&
+    acceptance.some(({ method }) => method === "proof" || method === "inspection"),
+  measure: measure ? { metric: measure.metric, op: measure.op, value: measure.value } : null,
 });
 
 /** Reads elected requirements; the text was validated before it was recorded. */

@@ -9,8 +9,9 @@ export interface OldRequirement {
   readonly id: string;
   readonly ears: string;
   readonly quote: string;
-  readonly acceptance: readonly { readonly method: string }[];
-  readonly measure: Measure | null;
+  /** A text describes a test. */
+  readonly acceptance: string | readonly { readonly method: string }[];
+  readonly measure?: Measure | null;
 }
 
 export interface OldPlan {

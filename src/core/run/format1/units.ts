@@ -104,7 +104,7 @@ function outcomeOf(run: OldRun, known: Progress) {
   return countOf(run, known, failed);
 }
 
-/** In a cautious run, a winner at the cap or of a runoff counts only once a later event shows it. */
+/** In a cautious run, a winner at the cap or of a runoff counts once a later event shows it. */
 function countOf(run: OldRun, { votes, runoff }: Progress, failed: readonly (string | null)[]) {
   const { rule, format1, started } = run;
   if (runoff.length > 0) {

@@ -26,7 +26,7 @@ function isBlocked({ phase, active, units }: Run): boolean {
   return active.length > 0 && active.every((i) => waits(at(units, i)));
 }
 
-/** The run after `upgraded`. Its old plan is shown until the new brief replaces what is unmerged. */
+/** The run after `upgraded`. Its old plan stays until the new brief replaces what is unmerged. */
 export function upgraded(before: Run): Run {
   const { format1, ...rest } = before;
   if (!format1) return before;

@@ -1,0 +1,115 @@
+// Journals of format 1 read as they did then, and unfinished runs go on. The journals and their
+// outcomes in format1/ were written by commit 59ebab2 and cannot be recorded again.
+import { readFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { headline } from "../../src/core/report/headline.ts";
+import { statusComment } from "../../src/core/report/status.ts";
+import { storedLine } from "../../src/core/report/stored.ts";
+import type { Event } from "../../src/core/run/event.ts";
+import { items } from "../../src/core/vector.ts";
+import { fold, maintainer, startedWith } from "../core/run/facts.ts";
+import type { Stage } from "../engine/stage.ts";
+import { eventsOf, names, stateOf } from "./golden.ts";
+import { takenUp } from "./taken-up.ts";
+
+const old = (name: string): readonly Event[] => eventsOf(`format1/${name}`);
+const [done, half] = [old("done"), old("half-done")];
+
+describe("a journal of format 1", () => {
+  it.each(names("format1"))("reads as it did: %s", (name) => {
+    const { lines, ...then } = JSON.parse(readFileSync(stateOf(`format1/${name}`), "utf8"));
+    const events = old(name);
+    const run = fold(events);
+    const units = items(run.units).map(({ pull, phase }, i) => {
+      const { id, title } = run.plan.units[i] ?? {};
+      return `${id} ${title}, pull ${pull}, merged ${phase.kind === "merged"}`;
+    });
+    const requirements = run.requirements.map(({ says }) => says);
+    expect({ ...run, state: headline(run).state, requirements, units }).toMatchObject(then);
+    const told = events.flatMap(
+      (event, i) => storedLine(event, fold(events.slice(0, i + 1))) ?? [],
+    );
+    expect(told.length).toBeGreaterThanOrEqual(lines);
+    expect([...told, statusComment(run)].join("\n")).not.toMatch(/undefined|NaN/);
+  });
+
+  it("keeps its settings, and gets defaults for newer ones", () => {
+    expect(fold(done).started.config.vote).toMatchObject({ unanimous: 2, ballots: 3 });
+  });
+
+  it("has events that a journal of today's format must not hold", () => {
+    expect(() => fold(startedWith(), done.slice(1))).toThrow("belongs to a run of format 1");
+  });
+});
+
+async function finished(...given: Parameters<typeof takenUp>): Promise<Stage> {
+  const one = await takenUp(...given);
+  await one.play();
+  return one;
+}
+
+const pulls = ({ github }: Stage): readonly string[] =>
+  github.pulls.map(({ branch, state }) => `${branch.split(".")[1] ?? "final"} ${state}`);
+
+const count = ({ journal, started }: Stage, kind: Event["kind"]): number =>
+  [...journal.read(started.run)].flat().filter((event) => event.kind === kind).length;
+
+describe("an unfinished run of format 1", () => {
+  const replaced = ["u1-unit-u1 merged", "u2-unit-u2 closed", "u3-unit-rest merged", "final open"];
+  const asPlanned = ["u1-unit-u1 merged", "u2-unit-u2 merged", "final open"];
+
+  it("keeps what is merged and replaces the rest once, wherever the process dies", async () => {
+    for (let call = 0; call < 15; call += 1) {
+      const one = await finished([half], { dies: (n) => (n === call ? "after" : null) });
+      expect(one.run()).toMatchObject({ phase: { kind: "done" }, merged: 2 });
+      expect(pulls(one)).toEqual(replaced);
+      expect(count(one, "upgraded")).toBe(1);
+      const reasons = one.github.comments.filter(({ body }) => body.includes("quorum:upgraded"));
+      expect(reasons.map(({ issue }) => issue)).toEqual([one.github.pulls[1]?.number]);
+    }
+  });
+
+  it("closes a pull request that was opened and not recorded", async () => {
+    for (let call = 0; call < 15; call += 1) {
+      const dies = (n: number) => (n === call ? "after" : null);
+      expect(pulls(await finished([half.slice(0, -1)], { dies }, [half]))).toEqual(replaced);
+    }
+  });
+
+  it("adopts a pull request that turns out merged", async () => {
+    const one = await finished([half], {}, [done]);
+    expect([pulls(one), count(one, "called")]).toEqual([asPlanned, 0]);
+  });
+
+  it("just closes when all units are merged", async () => {
+    const merged = done.findLastIndex(({ kind }) => kind === "merged");
+    const one = await finished([done.slice(0, merged + 1)]);
+    expect([pulls(one), count(one, "called")]).toEqual([asPlanned, 0]);
+  });
+
+  it.each([
+    ["stopped", [...half, { kind: "stopped", at: 0, by: maintainer }] as const],
+    ["needs a person", old("no-agreement")],
+  ])("is left as it is until a retry: %s", async (state, events) => {
+    const one = await finished([events]);
+    expect([headline(one.run()).state, count(one, "upgraded")]).toEqual([state, 0]);
+    expect(pulls(one).join()).not.toContain("closed");
+    const retried = { kind: "retried", at: one.time.now(), by: maintainer } as const;
+    await Promise.all([one.engine().tell(one.started.run, retried), one.play()]);
+    expect(one.run().phase.kind).toBe("done");
+  });
+
+  it("ends its child run, and takes back what that did not spend", async () => {
+    const one = await finished([old("parent"), old("child")]);
+    const child = one.engine().read(fold(old("child")).started.run);
+    expect([one.run().phase.kind, child?.phase.kind]).toEqual(["done", "failed"]);
+    expect(pulls(one).filter((pull) => pull.endsWith("open"))).toEqual(["final open"]);
+    expect(one.run().spend.granted.microUsd).toBe(child?.spend.spent);
+    expect(one.journal.live()).toEqual([]);
+  });
+
+  it("fails where it has no repository", async () => {
+    const one = await finished([old("no-repository").slice(0, 2)]);
+    expect(one.run().phase.kind).toBe("failed");
+  });
+});

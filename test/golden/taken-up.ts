@@ -1,0 +1,50 @@
+// A stage whose engine takes up recorded journals, on a GitHub that looks as they left it.
+import type { Sha } from "../../src/core/kernel.ts";
+import { branchOf } from "../../src/core/run/children.ts";
+import type { Event } from "../../src/core/run/event.ts";
+import type { Run } from "../../src/core/run/state.ts";
+import { items } from "../../src/core/vector.ts";
+import type { Hub } from "../../src/simulate/hub.ts";
+import { unit } from "../../src/simulate/plans.ts";
+import { fold } from "../core/run/facts.ts";
+import { minute, stage, type Play, type Stage } from "../engine/stage.ts";
+
+/** A new brief has one unit, "Unit rest". @param shown the journals that GitHub reflects. */
+export async function takenUp(
+  journals: readonly (readonly Event[])[],
+  play: Play = {},
+  shown = journals,
+): Promise<Stage> {
+  const one = stage({ plan: { units: [unit("u1", [], 1, "rest")] }, ...play });
+  for (const events of journals) one.journal.append(fold(events).started.run, 0, events);
+  for (const events of shown) restore(one.github, fold(events));
+  await Promise.all([one.journal.flush(), one.time.run(() => false, 60 * minute)]);
+  one.engine().resume();
+  return one;
+}
+
+function restore(github: Hub, run: Run): void {
+  const create = (branch: string, sha: Sha | null): void => {
+    if (sha === null) return;
+    github.commits.set(sha, { sha, tree: new Map(), parents: [], by: "quorum" });
+    github.move(branch, null, sha, 0, "quorum");
+  };
+  create(run.line.name, run.line.head);
+  items(run.units).forEach(({ branch, pull, phase }, i) => {
+    create(branchOf(run, i), branch);
+    if (pull === null) return;
+    const merged = phase.kind === "merged" ? phase : null;
+    github.pulls.push({
+      number: pull,
+      branch: branchOf(run, i),
+      base: run.line.name,
+      createdAt: 0,
+      state: merged ? "merged" : "open",
+      mergeCommit: merged?.commit ?? null,
+      mergedHead: merged?.head ?? null,
+      mergedOnto: null,
+      changesRequestedBy: [],
+      approvedBy: [],
+    });
+  });
+}
