@@ -4,23 +4,19 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openJournal } from "../../src/sqlite/journal.ts";
-import { lineOpened, planOf, startedWith, unit, word } from "../core/run/facts.ts";
-import type { Event } from "../../src/core/run/event.ts";
+import { answered, startedWith } from "../core/run/facts.ts";
+import { code, spoiled } from "../core/run/answers.ts";
 import { quorum } from "./quorum.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorum-flags-"));
 const file = join(folder, "journal.db");
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const poll = { kind: "step", unit: 0, attempt: 1, step: 0 } as const;
+const poll = { unit: 0, attempt: 1 };
 const models = [{ name: "big", weight: 1 }];
-const began = startedWith({ plan: planOf(unit("u1")), models });
-const votes = [{ n: 0, spoiled: ["stub"], shadow: "a" }, word(1, "a"), word(2, "a")];
-const events: readonly Event[] = [
-  began,
-  lineOpened,
-  { kind: "sampled", at: 0, poll, votes, microUsd: 0, tokens: 0 },
-];
+const began = startedWith({ models });
+const answers = [spoiled("", "stub"), code("a"), code("a")];
+const events = [began, ...answers.map((answer, n) => answered(poll, "code", n, answer))];
 
 describe("quorum flags", () => {
   beforeAll(() => {
@@ -32,12 +28,10 @@ describe("quorum flags", () => {
   it("prints a table, and JSON with each model by itself", async () => {
     const told = await quorum(["flags", "--journal", file]);
     expect(told).toMatchObject({ code: 0, err: "" });
-    expect(told.out).toMatch(/^1 run, 3 samples for steps, 2 valid; of 2 votes .* 2 agreed/);
-    expect(told.out).toMatch(
-      /^stub +spoil +1 +33\.3 % +1 +1 +0 +0\.0 % … 97\.5 % +too few to say$/m,
-    );
+    expect(told.out).toMatch(/^1 run, 3 samples, 2 valid/);
+    expect(told.out).toMatch(/^stub +spoil +1 +33\.3 % +1 +0$/m);
     const json = await quorum(["flags", "--journal", file, "--json"]);
-    const stub = { flag: "stub", flagged: 1, spoiled: 1, judged: 1, wrong: 0 };
+    const stub = { flag: "stub", flagged: 1, spoiled: 1, marked: 0 };
     expect(JSON.parse(json.out)).toMatchObject({
       runs: 1,
       samples: 3,
