@@ -44,7 +44,8 @@ export function openDoing(ports: Ports, agents: Agents, purse: Purse, runs: Runs
       }
       case "verify": {
         const said = await verify(action, run, bench);
-        const merged = said.verdict === "failed" ? await mergedBefore(run, action.unit, ports) : null;
+        const merged =
+          said.verdict === "failed" ? await mergedBefore(run, action.unit, ports) : null;
         return merged ?? [{ ...action, kind: "verified", at: now(), ...said }];
       }
       case "measure": {
