@@ -150,7 +150,8 @@ function lookedAt(run: Run, event: EventOf<"looked">): Run {
 function mergedUnit(run: Run, event: EventOf<"merged">): Run {
   if (at(run.units, event.unit)?.phase.kind !== "elected") return run;
   const line = mergedInto(run.line, event.commit, event.line);
-  return finished({ ...run, line }, event.unit, event);
+  const after = finished({ ...run, line }, event.unit, event);
+  return run.single ? { ...after, phase: { kind: "done" } } : after;
 }
 
 function lineOpened(run: Run, { at: openedAt, head }: EventOf<"lineOpened">): Run {

@@ -126,6 +126,7 @@ function lineActions(run: Run, head: Sha): Timed[] {
 
 function unitActions(run: Run, i: number): Timed[] {
   const state = at(run.units, i);
+  if (state && run.single && run.phase.kind === "stopped") return lookOnCall(i, state);
   if (!state || run.phase.kind !== "units") return [];
   const { phase } = state;
   if (phase.kind === "voting") return votingActions(run, i, state);
@@ -135,6 +136,12 @@ function unitActions(run: Run, i: number): Timed[] {
   }
   if (phase.kind !== "elected" || run.line.head === null || run.line.lost) return [];
   return electedActions(run, i, state, phase, run.line.head);
+}
+
+/** A merge by hand closes the issue, which stops the run; the merge's own webhook then ends it. */
+function lookOnCall(i: number, { phase, pull }: UnitState): Timed[] {
+  if (phase.kind !== "elected" || phase.push === null || pull === null) return [];
+  return [[{ kind: "look", unit: i, head: phase.push.head }, Infinity]];
 }
 
 function votingActions(run: Run, i: number, state: UnitState): Timed[] {
