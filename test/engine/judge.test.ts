@@ -33,7 +33,7 @@ const candidate = (
   base,
   tree,
   elected: { paths: paths.map(pathAt), names },
-  first: null,
+  outdated: [],
   runs: 1,
 });
 
@@ -160,7 +160,7 @@ describe("a verification", () => {
     expect(said.because).toContain("writes protected files (test/a.test.js)");
   });
 
-  it("runs the tests of test steps as they were elected", async () => {
+  it("runs the tests of test authors as they were elected", async () => {
     const elected = changed({ "src/a.js": "new", "test/b.test.js": 'test("b", f);\n' });
     const { tests } = sandbox({ base: green, after: ran({ a: true, b: true }) });
     const wanted = candidate(elected, ["b"], ["test/b.test.js"]);
@@ -196,41 +196,6 @@ describe("a report that does not come from the tests", () => {
     const plain = { ...candidate(treeOf({ "src/a.js": "new" })), base: bare };
     expect(await judge(plain, tests)).toMatchObject({ verdict: "passed" });
     expect(calls).toEqual(["base", "after"]);
-  });
-});
-
-describe("tests before their code", () => {
-  const stated = { test: null, names: ["total"], files: [], changed: [], signature: false };
-  const first = { accepts: [], stated: { ...stated, spoken: "", held: "" } };
-
-  it("pass when they fail, and are not doubted", async () => {
-    const { tests, calls } = sandbox({ base: green, after: ran({ a: true, b: false }) });
-    const red = { ...candidate(fixed, ["b"]), first };
-    expect(await judge(red, tests)).toEqual({
-      verdict: "passed",
-      because: "its tests fail without the code",
-      tests: 2,
-    });
-    expect(calls).toEqual(["base", "after"]);
-  });
-
-  it.each(["total", "totl"])("answer for what only they complain about: %s", async (name) => {
-    const old = "Error: Cannot find module './a'\n";
-    const lack = `ReferenceError: ${name} is not defined\n`;
-    const after = finished(`# ${old}# ${lack}${tap({ a: true })}`, 1);
-    const { tests } = sandbox({ base: finished(`# ${old}${tap({ a: true })}`), after });
-    const said = await judge({ ...candidate(fixed, ["b"]), first }, tests);
-    expect(said.verdict).toBe(name === "total" ? "passed" : "failed");
-  });
-
-  it("do not answer for tests that differ between two runs of the base", async () => {
-    const { tests } = sandbox({
-      base: ran({ a: true, odd: true }),
-      again: ran({ a: true, odd: false }),
-      after: ran({ a: true, odd: false, b: false }),
-    });
-    const said = await judge({ ...candidate(fixed, ["b"]), first }, tests);
-    expect(said).toMatchObject({ verdict: "passed", because: expect.stringMatching(/: odd$/) });
   });
 });
 

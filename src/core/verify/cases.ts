@@ -62,7 +62,10 @@ const useful = (text: string): string =>
     .join("\n");
 
 /** The end of a command's output, without passed tests and the runner's own stack frames. */
-export const tailOf = (output: string, charsMax = 1500): string => useful(output).slice(-charsMax);
+export function tailOf(output: string, charsMax = 1500): string {
+  const text = useful(output);
+  return text.length <= charsMax ? text : text.slice(-charsMax).replace(/^.*\n(?=\s*\S)/u, "");
+}
 
 /** What the runner says about each of these failed tests. */
 export function errorsOf(report: Report, output: string, names: readonly string[]) {
