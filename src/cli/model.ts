@@ -5,6 +5,7 @@ import { openBook } from "../book/model.ts";
 import { readBook } from "../book/parse.ts";
 import type { Model } from "../engine/ports.ts";
 import { openModel } from "../openai/model.ts";
+import { ok } from "../core/kernel.ts";
 import { selfCheck } from "../openai/self-check.ts";
 import { parseSettings } from "../openai/settings.ts";
 import type { Environment } from "../settings.ts";
@@ -30,11 +31,13 @@ export const bundledBook = fileURLToPath(new URL("../../sample/answers.yaml", im
  * `--model book [--answers FILE]` or `--model openai`; without `--model` a book where one is given
  * or bundled, else the server where a key is set.
  * @param bundled the book to use where none is given. Throws Refusal with what to do.
+ * @param resumes the run goes on with models that passed their self-check when it began.
  */
 export async function chooseModel(
   values: Values,
   seed: string,
   bundled: string | null,
+  resumes = false,
 ): Promise<ChosenModel> {
   const answers = textOf(values, "answers");
   const file = answers ?? bundled;
@@ -44,7 +47,7 @@ export async function chooseModel(
     throw new Misuse(`--model is "book" or "openai", not "${kind}".`);
   if (kind === "openai") {
     if (answers !== null) throw new Misuse("--answers goes with --model book, not with openai.");
-    return openServer();
+    return openServer(resumes);
   }
   if (file === null) {
     throw new Misuse(
@@ -73,7 +76,7 @@ async function openBookAt(file: string, seed: string): Promise<ChosenModel> {
   };
 }
 
-async function openServer(): Promise<ChosenModel> {
+async function openServer(resumes: boolean): Promise<ChosenModel> {
   const settings = parseSettings(process.env);
   if (!settings.ok) throw new Refusal(settings.error.join("\n"));
   const account = openAccount(settings.value, process.env);
@@ -82,7 +85,7 @@ async function openServer(): Promise<ChosenModel> {
   const model = openModel(settings.value, machineClock, account.value.account);
   const models = settings.value.models.map((m) => m.name);
   const names = models.join(", ");
-  const checked = await selfCheck(model, models.length);
+  const checked = resumes ? ok("as before") : await selfCheck(model, models.length);
   if (!checked.ok) {
     close();
     throw new Refusal(`The model cannot be used (${names}): ${checked.error}`);

@@ -78,7 +78,7 @@ export const verb: Verb = {
       const sandbox = opened.value;
       try {
         interrupt.signal.throwIfAborted();
-        const chosen = await chooseModel(values, order.begun.seed, null);
+        const chosen = await chooseModel(values, order.begun.seed, null, order.held !== null);
         try {
           interrupt.signal.throwIfAborted();
           begin(checkout, judge.command, provisions, chosen);

@@ -1,5 +1,5 @@
 // Asks each model for one trivial edit, as agents are asked, before a run buys samples from it.
-import { readReply } from "../core/agent/reply.ts";
+import { readReply, type Answered } from "../core/agent/reply.ts";
 import type { Draw, Prompt } from "../core/agent/prompt.ts";
 import { opening } from "../core/agent/question.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
@@ -10,11 +10,11 @@ import { redacted } from "./redact.ts";
 const nonce = "q7m2x9k4t1zb";
 /** Enough for models that think before they answer. */
 const outputTokensMax = 2000;
-/** A server may refuse seed, temperature and the limit's name, one after the other. */
+/** A server may refuse seed, temperature and the limit's name in turn; a model may slip. */
 const triesMax = 4;
 
 /**
- * @param models how many are configured; each is asked once, in order.
+ * @param models how many are configured; they are asked in order.
  * @returns one sentence that says what was seen, or one that says what is wrong and what to do.
  */
 export async function selfCheck(model: Model, models = 1): Promise<Result<string, string>> {
@@ -30,12 +30,15 @@ export async function selfCheck(model: Model, models = 1): Promise<Result<string
 async function checkOne(model: Model, index: number): Promise<Result<string, string>> {
   const prompt = question();
   const draw: Draw = { model: index, variant: 0, temperature: 0.2, seed: 1 };
-  let sample = await model.sample(prompt, draw);
-  for (let tries = 1; tries < triesMax; tries += 1) {
-    if (sample.kind !== "faltered" || sample.retryAfterMs !== 0) break;
-    sample = await model.sample(prompt, draw);
+  for (let tries = 1; ; tries += 1) {
+    const sample = await model.sample(prompt, { ...draw, seed: tries });
+    const failed = sample.kind === "faltered";
+    const result = failed ? no(`it could not be asked: ${sample.because}`) : verdictOn(sample);
+    if (result.ok || tries === triesMax || (failed && sample.retryAfterMs !== 0)) return result;
   }
-  if (sample.kind === "faltered") return no(`it could not be asked: ${sample.because}`);
+}
+
+function verdictOn(sample: Answered): Result<string, string> {
   const shown = `it answered ${JSON.stringify(redacted(sample.text, "").slice(0, 160))}`;
   const reply = readReply(sample, outputTokensMax);
   if (reply.kind === "spoiled") {

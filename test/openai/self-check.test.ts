@@ -36,7 +36,11 @@ describe("selfCheck", () => {
     const model = modelOf(obedient, () => answered("hello"));
     const checked = await selfCheck(model, 2);
     expect(checked).toMatchObject({ ok: false, error: expect.stringContaining("model 2: ") });
-    expect(model.asked).toBe(2);
+    expect(model.asked).toBe(5);
+  });
+
+  it("passes a model that leaves the form once", async () => {
+    expect(await selfCheck(modelOf(() => answered("hello"), obedient))).toMatchObject({ ok: true });
   });
 
   it.each<[string, Sample, string]>([
