@@ -4,9 +4,10 @@ import type { Asked, Section } from "./question.ts";
 
 const task =
   "You are an experienced maintainer. Write the brief for this issue: what it asks of the code, " +
-  "so exactly that some can build it and others test it without talking to you or to each other. " +
-  "They read the issue too, so be short. Demand nothing that the issue does not ask for. Where it " +
-  "leaves a choice, follow the code's habits and say so. State only what you saw in the code.";
+  "so exactly that some can build it and others test it without talking to you or to each " +
+  "other. They read the issue too, so be short: say what, and how only where they would go " +
+  "wrong. Demand nothing that the issue does not ask for. Where it leaves a choice, follow the " +
+  "code's habits and say so. State only what you saw in the code.";
 
 const unit = `unit: Round halves away from zero
 does: What to build, with the names, signatures and errors that both code and tests rely on.
@@ -47,8 +48,9 @@ export function askBrief(
     ...(metrics.length > 0
       ? [`A must may set a bar for ${metrics.join(", ")}: \`measure: ${metrics[0]} <= 200\`.`]
       : []),
-    "If the issue asks for no change, write only `kind: answer` and `reply:` with a helpful answer " +
-      "in its author's language; if all that it asks for is true today, `kind: holds` and `reply:`.",
+    "If the issue asks for no change, write only `kind: answer` and `reply:` with a helpful " +
+      "answer in its author's language; if all that it asks for is true today, `kind: holds` " +
+      "and `reply:`.",
   ];
   const form = [
     "kind: change",
@@ -56,16 +58,19 @@ export function askBrief(
     unit,
     settled ? `covers: ${given[0]?.id}` : stated,
     "",
-    "lines: your estimate of changed code. files: what changes, besides tests; context (optional): " +
-      "what else its authors must see; both are lists with commas of path#symbol or path, and " +
-      "they are shown just that. tests: where its tests belong, or `none` if nothing can be " +
-      "tested. outdated (optional, one a line): the name of an existing test that asserts what the " +
-      "issue calls wrong; every other test must keep passing. Manifests and CI cannot be changed.",
+    "lines: your estimate of changed code. files: what changes, besides tests; context " +
+      "(optional): what else its authors must see; both are lists with commas of path#symbol or " +
+      "path, and they are shown just that. tests: where its tests belong, or `none` if nothing " +
+      "can be tested. outdated (optional, one a line): the name of an existing test that " +
+      "asserts what the issue calls wrong; every other test must keep passing. Manifests and CI " +
+      "cannot be changed.",
     ...(settled ? ["The requirements are settled. covers: those that hold after the unit."] : own),
     unitsMax === 1
       ? "Write exactly one unit."
-      : `Use one unit, unless the issue asks for separate features or more than ${linesMax} lines ` +
-        `or ${filesMax} files. Then repeat from \`unit:\`, with \`after: 1\` where it needs unit 1.`,
+      : "Each unit costs a dozen model calls, so one fix or feature is one unit. Split only " +
+        `independent features, or what exceeds ${2 * linesMax} lines or ${filesMax} files, ` +
+        `into units below ${linesMax} lines: repeat from \`unit:\`, with \`after: 1\` where one ` +
+        "needs unit 1.",
     ...(parts
       ? [`Beyond ${unitsMax} units, write \`part:\` for \`unit:\`; it is split later.`]
       : []),

@@ -1,5 +1,6 @@
 // A question as it is put to an agent: its task, quoted material, and the form of the answer.
 import { requestForm } from "../context/requests.ts";
+import { sharesOf } from "../context/view.ts";
 
 /** Quoted material under a name of Quorum's own; one with empty text is left out. */
 export type Section = readonly [name: string, text: string];
@@ -11,7 +12,7 @@ export interface Asked {
   readonly form: string;
 }
 
-/** Ways of working that samples take turns in, so that they err less alike. None alters the task. */
+/** Ways of working that samples take turns in, so that they err less alike. */
 const habits = [
   "Work from the issue to the code.",
   "Understand what the code does today first.",
@@ -28,6 +29,23 @@ export const variants = habits.length;
 export const quoted = ([name, text]: Section, nonce: string): string =>
   `<${name} ${nonce}>\n${text.replaceAll(nonce, "…")}\n</${nonce}>`;
 
+/** Without all of these, a question cannot be answered. */
+const essential = /^(?:issue|unit|findings|brief \w+)$/u;
+
+/** The question with its longest other sections cut, visibly, to fit so many characters. */
+export function within(asked: Asked, charsMax: number): Asked {
+  const { task, form, sections } = asked;
+  const needs = sections.map(([name, text]) => (essential.test(name) ? 0 : text.length));
+  const fixed = sections.filter(([name]) => essential.test(name)).join("") + task + form;
+  const shares = sharesOf(needs, Math.max(charsMax / 5, charsMax - fixed.length));
+  const cut = sections.map(([name, text], i): Section => {
+    const [need = 0, share = 0] = [needs[i], shares[i]];
+    const note = "\n[the rest is left out for lack of room]";
+    return [name, need <= share ? text : text.slice(0, share).toWellFormed() + note];
+  });
+  return { ...asked, sections: cut };
+}
+
 export interface Terms {
   readonly nonce: string;
   readonly variant: number;
@@ -40,7 +58,7 @@ export interface Terms {
 export function opening({ task, sections, form }: Asked, { nonce, variant, replies, run }: Terms) {
   const requests = [
     `You have up to ${replies} replies. Answer in the first if what is shown is enough. If it is ` +
-      "not, reply with requests alone, all at once.",
+      "not, request all that you need at once, symbols and lines rather than long files.",
     requestForm,
     ...(run === null ? [] : [`A line RUN, then a fenced script, runs it on today's code. ${run}`]),
   ];

@@ -7,10 +7,10 @@ import type { Asked, Section } from "./question.ts";
 const task =
   "Each version shown makes the same change. Write one script that reveals what they alter for " +
   "people who call this code today, and where they differ from each other. It runs on today's " +
-  "code and on each version; others judge the results. Read the changed lines closely, and choose " +
-  "up to 15 inputs that callers may well use and on which a version could go wrong. Use the public " +
-  "interface, short results, and nothing random or dependent on the clock. The unit's own " +
-  "examples are run anyway.";
+  "code and on each version; others judge the results. Read the changed lines closely, and " +
+  "choose up to 15 inputs that callers may well use and on which a version could go wrong. Use " +
+  "the public interface, short results, and nothing random or dependent on the clock. The " +
+  "unit's own examples are run anyway.";
 
 const angles = [
   "Your part: each demand of the issue at its limits, and every other path through the changed " +

@@ -6,13 +6,15 @@ import type { Asked, Section } from "./question.ts";
 
 const style =
   "They are merged, so they must read like their neighbours: same file, style and helpers, " +
-  "titles that differ, no requirement ids. Add new rows at the end of a table. Edit test files only.";
+  "titles that differ, no requirement ids. Add new rows at the end of a table. Edit test files " +
+  "only.";
 
 const write =
-  "You write the tests of one unit of work before its code exists; others write the code. Write a " +
-  "few cases through the public interface: for what must hold afterwards (they fail today), and " +
-  "for what stays if no test covers it (they pass today). Assert nothing that issue and unit leave " +
-  "open. Correct or remove the existing tests that the unit calls outdated, and change no others.";
+  "You write the tests of one unit of work before its code exists; others write the code. Write " +
+  "a few cases through the public interface: for what must hold afterwards (they fail today), " +
+  "and for what stays if no test covers it (they pass today). Assert nothing that issue and " +
+  "unit leave open. Correct or remove the existing tests that the unit calls outdated, and " +
+  "change no others.";
 
 const amend =
   "The tests shown were written for the unit, and are already applied to the files that you see " +

@@ -21,10 +21,12 @@ export function readFields(text: string, keys: readonly string[], last = ""): re
   const fields: { key: string; lines: string[] }[] = [];
   let fenced = false;
   for (const line of unfenced(text).split(/\r?\n/u)) {
-    const [, name = "", value = ""] =
-      /^(?:[-*] )?\*{0,2}([a-z]+)(?::\*\*|\*\*:|:)(.*)/iu.exec(line) ?? [];
-    const key = name.toLowerCase();
     const open = fields.at(-1);
+    // In code, an indented `name:` is a property.
+    const bare = open && /[{(,:]\s*$/u.test(open.lines.at(-1) ?? "") ? line : line.trimStart();
+    const [, name = "", value = ""] =
+      /^(?:[-*] )?\*{0,2}([a-z]+)(?::\*\*|\*\*:|:)(.*)/iu.exec(bare) ?? [];
+    const key = name.toLowerCase();
     if (!fenced && open?.key !== last && keys.includes(key)) fields.push({ key, lines: [value] });
     else open?.lines.push(line);
     if (fields.length > 0 && line.split("```").length % 2 === 0) fenced = !fenced;

@@ -42,7 +42,8 @@ export function briefText(brief: Brief): string {
         const where = isChild(unit)
           ? "It is split further later."
           : `Files: ${unit.files.join(", ")}. Tests: ${unit.tests.join(", ") || "none"}.`;
-        return `Unit ${unit.id} (${unit.requirements.join(" ")}${after}): ${unitText(unit)}\n${where}`;
+        const head = `Unit ${unit.id} (${unit.requirements.join(" ")}${after})`;
+        return `${head}: ${unitText(unit)}\n${where}`;
       });
       return [...units, requirementsText(brief.requirements)].join("\n");
     }

@@ -67,8 +67,9 @@ export function decideUnit(election: Election, rules: Rules): Decided {
     if (viable && now.kind === "elected") {
       return elected(election, viable, { ...now, cast: votes, candidates }, examined, rules);
     }
-    const common = commonCause(votes);
-    if (now.kind !== "open" || (!viable && common.times >= failuresMax)) {
+    // A version that works gives those who learn from the first batch their own three chances.
+    const common = commonCause(viable ? votes.slice(rules.rule.unanimous) : votes);
+    if (now.kind !== "open" || common.times >= failuresMax) {
       return undecided(votes, candidates, examined);
     }
     // Later authors learn of refused results, never of another's code or tests.

@@ -22,7 +22,7 @@ export interface Behaviour {
   readonly changed: readonly ChangedRow[];
   /** Inputs that were tried and give the same as today. */
   readonly unchanged: number;
-  /** What was refused in other versions and is right in this one; a line each. */
+  /** What was refused in other versions and is right in this one; a line for each reason. */
   readonly caught: readonly string[];
   /** Objections to the winner that are about no changed row; a line each. */
   readonly objections: readonly string[];
@@ -60,13 +60,15 @@ export function behaviourOf({ findings }: Candidate, ruled: readonly Ruled[]): B
   const results = resultsIn(findings);
   const changed = results.filter(({ result, today }) => result !== today);
   const shown = new Set<Ruled>(changed);
+  const caught = ruled.filter((one) => isRefused(one) && !findings.includes(one));
+  const reasons = Map.groupBy(caught, (one) => one.why || one.id);
   return {
     changed: changed.map((one) => {
       const why = one.objections > 0 ? one.why : "";
       return { input: one.input, today: one.today, after: one.result, kind: kindOf(one), why };
     }),
     unchanged: results.length - changed.length,
-    caught: ruled.filter((one) => isRefused(one) && !findings.includes(one)).map(findingLine),
+    caught: [...reasons.values()].flatMap((same) => same.slice(0, 1)).map(findingLine),
     objections: findings.filter((one) => one.objections > 0 && !shown.has(one)).map(findingLine),
   };
 }

@@ -40,6 +40,7 @@ const isTelling = (event: Event): boolean =>
   event.kind === "published" || event.kind === "faltered" || isAboutChild(event);
 
 function step(run: Run, event: Event): Run {
+  if (isAboutChild(event)) return aboutChild(run, event);
   switch (event.kind) {
     case "started":
       return run;
@@ -79,10 +80,8 @@ function step(run: Run, event: Event): Run {
       return { ...run, spend: { ...run.spend, reserved: run.spend.reserved + event.microUsd } };
     case "faltered":
       return faltered(run, event);
-    case "published": {
-      const { revision, at, comment } = event;
-      return { ...run, published: { revision, at, comment } };
-    }
+    case "published":
+      return published(run, event);
     case "lineOpened":
       return lineOpened(run, event);
     case "lineMoved":
@@ -91,26 +90,28 @@ function step(run: Run, event: Event): Run {
       return lineLooked(run, event);
     case "lineMeasured":
       return lineMeasured(run, event);
-    case "finalOpened": {
-      const final = noted({ ...run, final: { pull: event.pull, draft: event.draft } });
-      return event.draft ? final : { ...final, phase: { kind: "done" } };
-    }
+    case "finalOpened":
+      return finalOpened(run, event);
     case "approved":
     case "rejected":
     case "stopped":
     case "retried":
       return ordered(run, event);
-    case "childNamed":
-    case "childStarted":
-    case "childSeen":
-    case "childTold":
-    case "childClosed":
-      return aboutChild(run, event);
     case "failed":
       return noted({ ...run, phase: { kind: "failed", because: event.because } });
     default:
       return unreachable(event);
   }
+}
+
+const published = (run: Run, { revision, at, comment }: EventOf<"published">): Run => ({
+  ...run,
+  published: { revision, at, comment },
+});
+
+function finalOpened(run: Run, { pull, draft }: EventOf<"finalOpened">): Run {
+  const after = noted({ ...run, final: { pull, draft } });
+  return draft ? after : { ...after, phase: { kind: "done" } };
 }
 
 function rehearsed(run: Run, { because }: EventOf<"rehearsed">): Run {

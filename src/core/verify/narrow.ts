@@ -1,4 +1,4 @@
-// Running a few test files with any runner's unchanged command: the others are left out of the tree.
+// Running a few test files with any runner's unchanged command: the others are left out.
 import { isTestPath } from "../redflag/paths.ts";
 import { textAt, type Change, type Tree } from "../tree.ts";
 

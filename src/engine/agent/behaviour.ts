@@ -2,6 +2,7 @@
 import { fencedIn, spoiled } from "../../core/agent/reply.ts";
 import { askReview, numbered, readReview } from "../../core/agent/review.ts";
 import { askScript } from "../../core/agent/script.ts";
+import { requirementsText, unitText } from "../../core/brief/text.ts";
 import { excerpts } from "../../core/context/excerpts.ts";
 import { today, type Observation } from "../../core/election/election.ts";
 import type { TaskOf } from "../../core/election/task.ts";
@@ -47,13 +48,18 @@ export async function scriptJob(task: TaskOf<"script">, context: UnitContext): P
   };
 }
 
-/** A ballot on results. Every other one sees the versions in reverse, so that no place is favoured. */
+/** A ballot on results. Every other one sees the versions in reverse, so no place is favoured. */
 export function reviewJob(given: TaskOf<"review">, context: UnitContext): Job {
   const versions = given.n % 2 === 0 ? given.versions : given.versions.toReversed();
   const task = { ...given, versions, findings: numbered(given.findings) };
+  // Without the results that the brief expects: where one is wrong, ballots must not inherit it.
+  const requirements = requirementsOf(context.run, context.index);
+  const sentences = requirementsText(requirements.map((one) => ({ ...one, example: null })));
+  const setup = requirements.find(({ example }) => example)?.example?.setup ?? "";
+  const sections = unitSections(context, `${unitText(context.unit)}\n${sentences}`);
   return {
     task,
-    asked: askReview(unitSections(context), task),
+    asked: askReview(sections, { ...task, scripts: [setup, ...task.scripts] }),
     effort: 1 / 2,
     check({ body }) {
       const marks = readReview(body, task.findings);

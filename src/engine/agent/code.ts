@@ -23,7 +23,7 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
   const { unit, tree, read } = context;
   const start = task.role === "repair" ? task.version.edits : [];
   const patches = patching(context, "code", start, (patch) => tryCode(patch, task, context));
-  const chars = share(context, isLarge(unit) ? 32_000 : 12_000);
+  const chars = share(context, isLarge(unit) ? 48_000 : 20_000);
   const code = await read(patches.tree(), (sources) =>
     excerpts([...unit.files, ...unit.context], sources, wordsOf(context), chars),
   );

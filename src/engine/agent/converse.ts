@@ -1,6 +1,6 @@
 // One agent's conversation: look-ups and tries, bounded in replies and in length.
 import type { Prompt } from "../../core/agent/prompt.ts";
-import { opening, quoted, type Terms } from "../../core/agent/question.ts";
+import { opening, quoted, within, type Terms } from "../../core/agent/question.ts";
 import { readReply, spoiled, type Reply } from "../../core/agent/reply.ts";
 import { clipped } from "../../core/clip.ts";
 import { lookUp } from "../../core/context/requests.ts";
@@ -15,7 +15,7 @@ type Turn = NonNullable<Prompt["turns"]>[number];
 const malformedMax = 2;
 const charsPerRequest = 5000;
 
-/** Talks until an answer passes its check or the replies are used up; then the last one stands. */
+/** Talks until an answer passes its check or the replies are used up; the last usable one stands. */
 export async function converse(
   job: Job,
   context: Context,
@@ -25,7 +25,7 @@ export async function converse(
   const { run, unit, tree, room } = context;
   const { repliesMax, outputTokensMax } = run.started.config.limits;
   let left = Math.ceil(repliesMax * job.effort);
-  const first = opening(job.asked, {
+  const first = opening(within(job.asked, room * 0.9), {
     nonce,
     variant,
     replies: left,
@@ -34,14 +34,14 @@ export async function converse(
   const about = { task: job.task, unit, part: run.started.parent?.title ?? null, tree };
   const free = room - first.system.length - first.user.length;
   const turns: Turn[] = [];
-  let standing: Answer | null = null;
+  const answers: Answer[] = [];
   let faults = 0;
   for (;;) {
     const sample = await call({ about, ...first, turns: fitted(turns, free), outputTokensMax });
     const reply = readReply(sample, outputTokensMax);
     if (reply.kind === "requests" && left > 1) {
       left -= 1;
-      const found = await served(reply, job, context, Math.max(1000, Math.floor(free / 2)));
+      const found = await served(reply, job, context, Math.max(1000, Math.floor(free * 0.7)));
       turns.push({
         reply: sample.text,
         feedback: `${quoted(["results", found], nonce)}\n${count(left)}`,
@@ -49,16 +49,19 @@ export async function converse(
       continue;
     }
     const { answer, feedback, malformed: unread } = await checked(reply, job);
-    if (!feedback) return answer;
     if (unread) faults += 1;
-    else [standing, left] = [answer, left - 1];
-    if (left === 0 || faults > malformedMax) return standing ?? answer;
+    else left -= 1;
+    if (!unread) answers.push(answer);
+    if (!feedback || left === 0 || faults > malformedMax) {
+      return answers.findLast(({ kind }) => kind !== "spoiled") ?? answers.at(-1) ?? answer;
+    }
     if (faults === malformedMax) left = 1;
     const example =
       faults === malformedMax ? `\nWrite a line ANSWER, then:\n${job.asked.form}` : "";
+    const problem = quoted(["problem", feedback.problem], nonce);
     turns.push({
       reply: unread ? clipped(sample.text, 2000) : sample.text,
-      feedback: `${quoted(["problem", feedback.problem], nonce)}\n${feedback.next} ${count(left)}${example}`,
+      feedback: `${problem}\n${feedback.next} ${count(left)}${example}`,
     });
   }
 }
@@ -87,7 +90,8 @@ async function served(
   if (!harness || !bench) return `${found}\nScripts cannot be run for this question.`;
   const { rows, noise } = await runScript(bench, harness, tree, script);
   const results = rows.map(({ input, result }) => `${input} gives ${clipped(result, 600)}`);
-  return `${found}\nRUN\n${clipped([...results, noise].join("\n"), charsPerRequest)}`;
+  const printed = [...results, noise].join("\n");
+  return `${found}\nRUN\n${clipped(printed, Math.min(charsPerRequest, charsMax / 3))}`;
 }
 
 /** The turns within so many characters: the oldest shrink first, the newest feedback never. */

@@ -74,12 +74,12 @@ export const wordsOf = ({ run, unit, index }: UnitContext): string =>
   `${unitText(unit)}\n${requirementsText(requirementsOf(run, index))}`;
 
 /** What every agent of a unit reads first. */
-export function unitSections(context: UnitContext): readonly Section[] {
+export function unitSections(context: UnitContext, words = wordsOf(context)): readonly Section[] {
   const { run, index } = context;
   const others = run.plan.units.filter((_, i) => i !== index).slice(0, 12);
   return [
     ["issue", issueOf(run)],
-    ["unit", wordsOf(context)],
+    ["unit", words],
     ["other units, done by others", others.map(({ title }) => title).join("\n")],
   ];
 }
@@ -93,6 +93,6 @@ export const evidenceSection = ({ run, index }: UnitContext): Section => [
 /** Whether a unit's agents get more code to read, and more replies. */
 export const isLarge = ({ lines }: Unit): boolean => lines > 40;
 
-/** Characters of code for a first prompt: what is wanted, within two fifths of the room. */
+/** Characters of code for a first prompt: what is wanted, within about half of the room. */
 export const share = ({ room }: Context, wanted: number): number =>
-  Math.min(wanted, Math.floor(room * 0.4));
+  Math.min(wanted, Math.floor(room * 0.55));

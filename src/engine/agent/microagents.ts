@@ -43,7 +43,7 @@ export function openAgents(syntax: Syntax, turns: Turns, models: readonly string
         nonce: nonceOf(started.seed, keyOf(action)),
         variant: variantOf(started, task.n),
       };
-      // Servers do not tell their window: a conversation that exceeds it starts over in half the room.
+      // Servers do not tell their window: what exceeds it starts over in half the room.
       for (let room = started.config.limits.contextTokensMax * charsPerToken; ; room /= 2) {
         const context = { ...place, index, unit, syntax, read, room };
         const job = await jobOf(task, context);

@@ -60,7 +60,11 @@ export function patching(
       if (error !== undefined) {
         const flag = read.value.map(({ path }) => flagOn(path)).find((one) => one !== null);
         const rest = own.length > 0 ? "All others are applied." : "No edit is applied.";
-        const problem = `Edits that could not be applied:\n${draft.errors.slice(0, 4).join("\n")}\n${rest}`;
+        const problem = [
+          "Edits that could not be applied:",
+          ...draft.errors.slice(0, 6),
+          rest,
+        ].join("\n");
         const offer = flag && own.length > 0 ? "If the rest is complete" : undefined;
         return failed(spoiled(flag ?? "format", error.split("\n", 1)[0] ?? ""), problem, offer);
       }
@@ -83,7 +87,7 @@ function patchOf(
   if (!applied.ok) return failed(spoiled("format", applied.error), applied.error);
   const changes = applied.value.filter(({ path, entry }) => entry?.content !== textAt(tree, path));
   if (changes.length === 0 || changes.length > limits.filesPerUnitMax) {
-    const cause = `the edits change ${changes.length} files; 1 to ${limits.filesPerUnitMax} may change`;
+    const cause = `the edits change ${changes.length} files, not 1 to ${limits.filesPerUnitMax}`;
     return failed(spoiled("format", cause), cause);
   }
   const diff = clipped(diffOf(tree, changes), diffCharsMax);

@@ -29,9 +29,8 @@ export function examplesScript(harness: Harness, requirements: readonly Requirem
 
 /** Whether a result says that the call itself is wrong, or names what does not exist. */
 export const isSlip = (result: string): boolean =>
-  /^throws (?:Reference|Name|Import|ModuleNotFound)Error|^(?:does|did) not compile|Cannot find (?:module|package)/u.test(
-    result,
-  );
+  /^throws (?:Reference|Name|Import|ModuleNotFound)Error/u.test(result) ||
+  /^does not compile|Cannot find (?:module|package)/u.test(result);
 
 /** Runs each script twice on a tree; a result that differs between the two is null. */
 export async function cellsOf(
