@@ -32,3 +32,8 @@ test("numbers that are written differently are one group", () => {
 test("no rows are no groups", () => {
   assert.deepEqual(groupBy(makeTable(["a"], []), "a"), []);
 });
+
+test("groups stay in the order of their first rows", () => {
+  const table = makeTable(["a"], [["z"], ["b"], ["Z"]]);
+  assert.deepEqual(groupBy(table, "a").map((group) => group.value), ["z", "b"]);
+});

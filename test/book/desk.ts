@@ -3,6 +3,6 @@ import { openAgents } from "../../src/engine/agent/microagents.ts";
 import { alone } from "../../src/engine/turns.ts";
 import { openSyntax } from "../../src/syntax/open.ts";
 
-const syntax = await openSyntax();
+export const syntax = await openSyntax();
 
 export const desk = openAgents(syntax, alone, ["book"]);

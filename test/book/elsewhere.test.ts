@@ -1,70 +1,101 @@
-// The format on other repositories than the sample: books that others might write, run whole.
-import { readFile } from "node:fs/promises";
-import { expect, it } from "vitest";
-import type { Book } from "../../src/book/book.ts";
-import { openBook } from "../../src/book/model.ts";
-import { parseBook } from "../../src/book/parse.ts";
-import { defaultConfig } from "../../src/core/config/config.ts";
-import { parsePath, textAt, type Entry, type Path, type Tree } from "../../src/core/tree.ts";
-import { openPlain } from "../../src/sandbox/plain.ts";
-import * as timer from "./timer.ts";
-import { wholeRun, type Ended } from "./whole-run.ts";
+// Whole runs with real tests on other repositories than the sample.
+import { beforeAll, describe, expect, it } from "vitest";
+import { treeOf } from "../sandbox/job.ts";
+import { bookOf, documented, play, read, textIn } from "./stage.ts";
 
-const tests = openPlain({});
+const head = 'import assert from "node:assert/strict";\nimport { test } from "node:test";\n';
+const manifest = { "package.json": '{ "type": "module" }' };
 
-function treeOf(files: Readonly<Record<string, string>>): Tree {
-  const entries = Object.entries(files).map(([name, content]): [Path, Entry] => {
-    const path = parsePath(name);
-    if (path === null) throw new Error(`${name} is no path`);
-    return [path, { mode: "100644", content }];
-  });
-  return new Map(entries);
-}
-
-function bookOf(text: string): Book {
-  const read = parseBook(text);
-  if (!read.ok) throw new Error(read.error.join("\n"));
-  return read.value;
-}
-
-const at = (tree: Tree | null, name: string): string => {
-  const path = parsePath(name);
-  return (path && tree && textAt(tree, path)) ?? "";
-};
-
-const play = (tree: Tree, issue: { title: string; body: string }, book: Book): Promise<Ended> =>
-  wholeRun({
-    tree,
-    issue,
-    config: { ...defaultConfig, test: "node --test --test-isolation=none" },
-    model: openBook({ book, seed: 1 }),
-    seed: "elsewhere",
-    tests,
-    checked: true,
-  });
-
-it("the small book of the documentation works its issue", async () => {
-  const page = await readFile(new URL("../../docs/answer-book.md", import.meta.url), "utf8");
-  const [, yaml = ""] = /^```yaml\n([^]*?)^```$/m.exec(page) ?? [];
+it.each([
+  [1, read("test/book/format1/small.yaml")],
+  [2, documented],
+])("the documented book of format %i solves its issue", async (_, yaml) => {
   const tree = treeOf({
-    "package.json": '{ "type": "module" }',
+    ...manifest,
     "src/round.js": "export function round(x) {\n  return Math.round(x);\n}\n",
-    "test/whole.test.js": `import assert from "node:assert/strict";
-import { test } from "node:test";
-import { round } from "../src/round.js";
-
-test("whole numbers stay", () => assert.equal(round(2), 2));
-`,
+    "test/whole.test.js": `${head}import { round } from "../src/round.js";
+test("whole numbers stay", () => assert.equal(round(2), 2));\n`,
   });
   const issue = { title: "Round halves alike", body: "`round(-2.5)` should be -3, but is -2." };
-  const { run, line } = await play(tree, issue, bookOf(yaml));
+  const { run, line } = await play(bookOf(yaml), { tree, issue });
   expect(run.phase).toEqual({ kind: "done" });
-  expect(at(line, "src/round.js")).toMatch(/\(?Math\.sign\((x|value)\)\)? \* Math\.round/);
+  expect(textIn(line, "src/round.js")).toContain(") * Math.round(Math.abs(");
 });
 
-it("a book in JSON works an issue on a class in TypeScript, twice on one member", async () => {
-  const { run, line } = await play(treeOf(timer.files), timer.issue, bookOf(timer.book));
-  expect(run.phase).toEqual({ kind: "done" });
-  expect(run.merged).toBe(3);
-  expect(at(line, "src/timer.ts").replace(" // never below", "")).toBe(timer.finished);
+describe("a run on an awkward repository", () => {
+  const word = "\u0645\u06cc\u200c\u062e\u0648\u0627\u0647\u0645";
+  const sentence = "缺少波斯语";
+  const picture = Buffer.alloc(9000, "quorum").toString("base64");
+  const cells = [{ source: ["days = 20\n"], outputs: [{ data: { "image/png": picture } }] }];
+  const imports = `${head}import { want } from "../src/ab-test.js";\n`;
+  const files = {
+    ...manifest,
+    "src/ab-test.js": 'const words = { en: "I want" };\nexport const want = (tag) => words[tag];\n',
+    "analysis.ipynb": `${JSON.stringify({ cells, nbformat: 4 }, null, 1)}\n`,
+    "terms.txt": "one\ntwo\r\nrecieve\r\nfour\r\nfive\nsix\r\n",
+    "test/words.test.js": `${imports}test("English", () => assert.equal(want("en"), "I want"));\n`,
+    "test/red.test.js": `${head}test("a known bug", () => assert.equal(1, 2));\n`,
+  };
+  const changes = [
+    ["src/ab-test.js", '"I want"', `"I want", fa: "${word}"`],
+    ["analysis.ipynb", "days = 20", "days = 30"],
+    ["terms.txt", "recieve", "receive"],
+  ] as const;
+  const only = (...lines: string[]) => ({ right: [{ text: lines.join("\n") }] });
+  const book = bookOf({
+    book: 2,
+    brief: only(
+      "unit: Add Persian\ndoes: Add the word, and correct the notebook and the terms.",
+      `files: ${changes.map(([path]) => path).join()}\ntests: test/words.test.js`,
+      `must: Persian has its word.\nquote: ${sentence}`,
+    ),
+    units: [
+      {
+        unit: "Add Persian",
+        code: only(
+          ...changes.map(
+            ([path, a, b]) => `@@ ${path}\n<<<<<<< old\n${a}\n=======\n${b}\n>>>>>>> new`,
+          ),
+        ),
+        tests: only(
+          "@@ test/words.test.js append\n```",
+          `test("Persian", () => assert.equal(want("fa"), "${word}"));`,
+          "```",
+        ),
+      },
+    ],
+  });
+  const body = `- ${sentence}\n- want("fa"): "${word}"\n- days = 30\n- receive`;
+  let ended: Awaited<ReturnType<typeof play>>;
+  beforeAll(async () => {
+    ended = await play(book, {
+      tree: treeOf(files),
+      issue: { title: "词语有误", body },
+      // CI lets the known bug pass; Quorum's own runs see it fail.
+      repository: (inner) => ({
+        ...inner,
+        checks: async (sha) =>
+          (await inner.checks(sha)).map((one) =>
+            one.status === "completed" ? { ...one, conclusion: "success" } : one,
+          ),
+      }),
+    });
+  });
+
+  it("is done although a test fails on the base", () => {
+    expect(ended.run).toMatchObject({ phase: { kind: "done" }, merged: 1 });
+  });
+
+  it("takes a sentence of five Chinese characters as a quote", () => {
+    expect(ended.run.requirements).toMatchObject([{ quote: sentence }]);
+  });
+
+  it("shows agents a word with its joiner, and accepts tests that hold it", () => {
+    expect(ended.prompts.filter(({ user }) => !user.includes(word))).toEqual([]);
+    expect(textIn(ended.line, "test/words.test.js")).toContain(word);
+  });
+
+  it.each(changes)("changes %s in one place and keeps every other byte", (path, old, now) => {
+    expect(textIn(ended.line, path)).toBe(files[path].replace(old, now));
+  });
 });

@@ -1,9 +1,8 @@
 // Reading an answer book: every mistake is named with its line.
-import { readFile } from "node:fs/promises";
 import { describe, expect, it } from "vitest";
 import { parseBook, readBook } from "../../src/book/parse.ts";
 import { knownKeys } from "../../src/book/format.ts";
-import { entryAt } from "../../src/book/book.ts";
+import { bookOf, documented, read as file } from "./stage.ts";
 
 const head = "book: 1\nodds: { wrong: 0 }\n";
 
@@ -13,22 +12,26 @@ function mistakes(text: string): readonly string[] {
 }
 
 describe("reading an answer book", () => {
-  it("takes the smallest book: one place and its right answer", () => {
-    const step = "  - place: a.py\n    right:\n      - text: |\n          x = 1\n";
-    const read = parseBook(`${head}steps:\n${step}`);
-    if (!read.ok) throw new Error(read.error.join());
-    const entry = entryAt(read.value, "a.py", "u1");
-    const imports = { add: [], remove: [] };
-    expect(entry?.right[0]).toEqual({ text: "x = 1\n", weight: 1, imports });
-    expect(entryAt(read.value, "b.py", "u1")).toBeNull();
+  it("takes the smallest book: one unit and its right answer", () => {
+    const { units } = bookOf("book: 2\nunits: [{ unit: A, code: { right: [{ text: x }] } }]");
+    const code = [{ odds: { wrong: 0 }, right: [{ text: "x", weight: 1 }] }];
+    expect(units).toMatchObject([{ titles: ["A"], code }]);
   });
 
-  it("takes the example of its page, which has every key", async () => {
-    const page = await readFile(new URL("../../docs/answer-book.md", import.meta.url), "utf8");
-    const read = parseBook(/```yaml\n([^]*?)```/.exec(page)?.[1] ?? "");
-    if (!read.ok) throw new Error(read.error.join("\n"));
-    expect(read.value.steps[1]?.right[1]?.text).toContain("round(value)");
-    for (const key of knownKeys) expect(page).toContain(`\`${key}\``);
+  it("takes the example of its page, which has every key", () => {
+    expect(mistakes(documented)).toEqual([]);
+    for (const key of knownKeys) expect(file("docs/answer-book.md")).toContain(`\`${key}\``);
+  });
+
+  it("names the unit of a mistake", () => {
+    const units = [
+      "  - { unit: A, code: { retry: {}, right: [{ text: x }] } }",
+      "  - { unit: B, aliases: [A], code: { right: [{ text: x }] } }",
+    ];
+    expect(mistakes(["book: 2", "units:", ...units].join("\n"))).toEqual([
+      "line 3, units[0] (A).code.retry: all shares are 0",
+      'line 4, units[1] (B): "A" is answered twice; keep one entry',
+    ]);
   });
 
   it("takes JSON as well", () => {
@@ -37,15 +40,15 @@ describe("reading an answer book", () => {
 
   it("applies changes in order to the first right answer", () => {
     const read = parseBook(
-      `${head}steps:\n  - place: a\n    right:\n      - text: one two one\n` +
+      "book: 2\nbrief:\n    right:\n      - text: one two one\n" +
         "      - change: [{ from: one, to: 1, all: true }]\n",
     );
     expect(read.ok).toBe(false);
     const quoted = parseBook(
-      `${head}steps:\n  - place: a\n    right:\n      - text: one two one\n` +
+      "book: 2\nbrief:\n    right:\n      - text: one two one\n" +
         '      - change: [{ from: one, to: "1", all: true }, { from: "1 two", to: "$&" }]\n',
     );
-    expect(quoted.ok && quoted.value.steps[0]?.right[1]?.text).toBe("$& 1");
+    expect(quoted.ok && quoted.value.brief?.right[1]?.text).toBe("$& 1");
   });
 
   it.each([
@@ -124,7 +127,7 @@ describe("reading an answer book", () => {
   });
 
   it("refuses a book of another version and an empty one", () => {
-    expect(mistakes("book: 2\n")[0]).toContain("line 1, book:");
+    expect(mistakes("book: 3\n")[0]).toContain("line 1, book:");
     expect(mistakes("")[0]).toBe("line 1, the book: must be a group of keys");
   });
 

@@ -22,8 +22,7 @@ describe.skipIf(!isolates)(`a part that a child run works${needsBubblewrap}`, ()
     async () => {
       const repo = path("repo");
       mkdirSync(repo);
-      const settings = "approval: always\nlimits: {planDepthMax: 0}\n";
-      halves.repository(repo, { ...halves.committed, ".github/quorum.yml": settings });
+      halves.repository(repo, halves.committed);
       halves.write(repo, halves.installed);
       writeFileSync(path("issue.md"), halves.issue);
       writeFileSync(path("book.json"), halves.partedBook());

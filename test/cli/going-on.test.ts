@@ -31,8 +31,8 @@ const repo = path("halves");
 /** A machine that is busy with other things takes its time. */
 const busyMs = 180_000;
 
-const line = (keep: string, issue = "issue.md"): readonly string[] => {
-  const files = ["--issue", path(issue), "--answers", path("good.json"), "--keep", path(keep)];
+const line = (keep: string, issue = "issue.md", book = "good.json"): readonly string[] => {
+  const files = ["--issue", path(issue), "--answers", path(book), "--keep", path(keep)];
   return ["run", "--repo", repo, ...files];
 };
 
@@ -66,8 +66,8 @@ function factsIn(keep: string): { readonly runs: number; readonly facts: readonl
 /** Every sample of a run by its election and number. */
 const samplesOf = (facts: readonly Event[]): readonly string[] =>
   facts.flatMap((fact) =>
-    fact.kind === "sampled"
-      ? fact.votes.map((vote) => `${JSON.stringify(fact.poll)} ${vote.n}`)
+    fact.kind === "answered"
+      ? [[fact.unit, fact.attempt, fact.sample.role, fact.sample.round, fact.sample.n].join()]
       : [],
   );
 
@@ -87,21 +87,23 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
     halves.write(repo, halves.installed);
     halves.write(folder, { "issue.md": halves.issue, "other.md": "# Other\n\nSomething else.\n" });
     writeFileSync(path("good.json"), halves.book([halves.rightCode]));
+    writeFileSync(path("two.json"), halves.twoUnits(halves.rightCode));
   });
 
   // What was told last may not be in the journal yet: then it is found where it was done.
   it.concurrent.each([
-    ["push", /u1 pushed/],
-    ["merge", /u1 merged as/],
+    ["push", /u1 pushed/, "good.json", { opened: 1, merged: 0, finalOpened: 0 }],
+    ["merge", /u1 merged as/, "two.json", { opened: 2, merged: 2, finalOpened: 1 }],
   ])(
     "by kill -9 after a %s goes on where it was, and buys no sample and opens nothing twice",
-    async (what, said) => {
-      const env = { TMPDIR: folder };
+    async (what, said, book, counts) => {
+      const env = { TMPDIR: folder, QUORUM_SEED: "7" };
       const keep = `killed after a ${what}`;
-      const killed = await ended(line(keep), env, said, "SIGKILL");
+      const args = line(keep, "issue.md", book);
+      const killed = await ended(args, env, said, "SIGKILL");
       expect(killed.code).toBeNull();
       const before = factsIn(keep).facts;
-      const again = await quorum(line(keep), env);
+      const again = await quorum(args, env);
       expect(again).toMatchObject({ code: 0, err: "" });
       expect(again.out).toMatch(/^goes on with the run in .+: working/m);
       const { runs, facts } = factsIn(keep);
@@ -110,10 +112,11 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
       const samples = samplesOf(facts);
       expect(samples.length).toBeGreaterThan(5);
       expect(new Set(samples).size).toBe(samples.length);
-      for (const once of ["opened", "merged", "finalOpened"])
-        expect(facts.filter(({ kind }) => kind === once)).toHaveLength(1);
-      expect(await basesIn(keep)).toEqual([expect.stringMatching(/^quorum\//), "main"]);
-      const third = await quorum(line(keep), env);
+      for (const [event, count] of Object.entries(counts))
+        expect(facts.filter(({ kind }) => kind === event)).toHaveLength(count);
+      const units = Array(counts.merged).fill(expect.stringMatching(/^quorum\//));
+      expect(await basesIn(keep)).toEqual([...units, "main"]);
+      const third = await quorum(args, env);
       expect(third).toMatchObject({ code: 0, err: "" });
       expect(factsIn(keep).facts).toHaveLength(facts.length);
     },
@@ -148,7 +151,12 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
       const temporary = path("tmp");
       mkdirSync(temporary);
       const args = line("none").slice(0, -2);
-      const { code, out, err } = await ended(args, { TMPDIR: temporary }, /votes/, "SIGINT");
+      const { code, out, err } = await ended(
+        args,
+        { TMPDIR: temporary, QUORUM_SEED: "7" },
+        /u1 solution/,
+        "SIGINT",
+      );
       expect(code).toBe(130);
       const [, kept = ""] = /^the copy and the journal are kept in (.+)$/m.exec(out) ?? [];
       expect(err).toContain("Ending: what is under way is recorded first.");
@@ -175,7 +183,7 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
         `head -c 1500000 /dev/zero > '${disk}/filler'; ${command} > '${folder}/full' 2>&1; ` +
         `echo "ended with $?" >> '${folder}/full'; rm '${disk}/filler'; ${command} 2>&1`;
       const cage = ["--dev-bind", "/", "/", "--size", "2000000", "--tmpfs", disk];
-      const env = { ...process.env, TMPDIR: folder };
+      const env = { ...process.env, TMPDIR: folder, QUORUM_SEED: "7" };
       const done = await execute("bwrap", [...cage, "--", "sh", "-c", script], { env });
       const full = readFileSync(path("full"), "utf8");
       expect(full).toMatch(/^The disk is full \(.+\)\.\nWhat was recorded until then is kept in /m);
@@ -194,7 +202,7 @@ describe("a demo that ended before its time", () => {
       const temporary = path("demo");
       mkdirSync(temporary);
       const env = { TMPDIR: temporary };
-      const { code, out, err } = await ended(["demo"], env, /plan elected/, "SIGTERM");
+      const { code, out, err } = await ended(["demo"], env, /s brief/, "SIGTERM");
       expect(code).toBe(143);
       expect(out).toContain(`forge, journal and inbox are in ${temporary}/quorum-demo-`);
       expect(err).toContain("Ended by SIGTERM. What it made is removed: a demo does not go on");

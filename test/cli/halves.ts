@@ -21,7 +21,7 @@ export const committed: Readonly<Record<string, string>> = {
   "package.json": JSON.stringify({
     ...root,
     type: "module",
-    scripts: { test: "node --test" },
+    scripts: { test: "node --test --test-isolation=none" },
     dependencies: { sign: "^1.0.0" },
   }),
   "package-lock.json": JSON.stringify(lock),
@@ -30,7 +30,7 @@ export const committed: Readonly<Record<string, string>> = {
     'import assert from "node:assert/strict";\nimport { test } from "node:test";\n' +
     'import { sign } from "sign";\nimport { round } from "../src/round.js";\n\n' +
     'test("whole numbers stay", () => {\n  assert.equal(round(3), sign(3) * 3);\n});\n',
-  ".github/quorum.yml": "approval: always\n",
+  ".github/quorum.yml": "approval: always\nvote: {scripts: 0}\nlimits: {testRuns: 1}\n",
   ".github/workflows/ci.yml":
     "on: [push, pull_request]\njobs:\n  test:\n    steps:\n" +
     "      - run: npm ci\n      - run: npm test\n",
@@ -81,23 +81,22 @@ const tests =
   "  assert.equal(round(-2.5), -3);\n});\n";
 const body = (value: string): string => `export function round(x) {\n  return ${value};\n}\n`;
 
-/**
- * @param codes what the code step's answers return, each as likely as the others; where there are
- * several, no ballot names one.
- */
-export function book(codes: readonly string[]): string {
+/** A book of format 1 whose code returns these expressions. @param wrong what all agents write. */
+export function book(codes: readonly string[], wrong?: string): string {
   const sure = { odds: { wrong: 0 } };
-  const none = { choice: { right: 0, other: 0, none: 1 } };
+  const mistaken = wrong && {
+    odds: { right: 0, wrong: 81 },
+    wrong: [{ why: "wrong", text: body(wrong) }],
+  };
   return JSON.stringify({
     book: 1,
-    ...(codes.length > 1 ? none : {}),
     requirements: { ...sure, right: [{ json: { requirements: [requirement] } }] },
     plan: { ...sure, right: [{ json: { units: [unit] } }] },
     steps: [
       { place: "test/halves.test.js", ...sure, right: [{ text: tests }] },
       {
         place: "src/round.js#round",
-        ...sure,
+        ...(mistaken || sure),
         right: codes.map((code) => ({ text: body(code) })),
       },
     ],
@@ -115,6 +114,30 @@ export function partedBook(): string {
     plan: { ...plan, right: [{ json: { units } }] },
     parts: [{ part: "Rounding", ...plan }],
   });
+}
+
+/** A book of two units, so that the gate merges them. @param code what `round` returns. */
+export function twoUnits(code: string): string {
+  const written = JSON.parse(book([code]));
+  const steps = [
+    { kind: "test", target: { kind: "file", path: "test/index.test.js" }, task: "Test it." },
+    { kind: "code", target: { kind: "file", path: "src/index.js" }, task: "Export round." },
+  ];
+  const texts = [
+    tests.replace("round.js", "index.js").replace("halves are", "from the index, halves are"),
+    'export { round } from "./round.js";\n',
+  ];
+  written.plan.right[0].json.units.push({
+    ...unit,
+    id: "u2",
+    title: "Export",
+    needs: ["u1"],
+    steps,
+  });
+  for (const [i, { target }] of steps.entries()) {
+    written.steps.push({ place: target.path, odds: { wrong: 0 }, right: [{ text: texts[i] }] });
+  }
+  return JSON.stringify(written);
 }
 
 export const rightCode = "Math.sign(x) * Math.round(Math.abs(x))";

@@ -1,6 +1,6 @@
 // `quorum run` as a process on a repository of the user's own: what it makes and what it leaves be.
 import { execFileSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
@@ -38,10 +38,9 @@ describe.skipIf(!isolates)(`a run on somebody's own repository${needsBubblewrap}
     const coloured = halves.issue.replace("\n", "\u001b[2J\u202e\n");
     writeFileSync(path("issue.md"), coloured);
     writeFileSync(path("good.json"), halves.book([halves.rightCode]));
-    const alike = Array.from({ length: 6 }, (_, i) => `${halves.rightCode} + 0 * ${i}`);
-    writeFileSync(path("torn.json"), halves.book(alike));
+    writeFileSync(path("torn.json"), halves.book([halves.rightCode], "Math.trunc(x)"));
     const quiet = `${halves.rightCode}; // eslint-disable-line`;
-    writeFileSync(path("flagged.json"), halves.book([quiet]));
+    writeFileSync(path("flagged.json"), halves.twoUnits(quiet));
     before = halves.everythingIn(repo);
     const env = { QUORUM_SEED: "7", TMPDIR: folder };
     [good, torn, flagged] = await Promise.all([
@@ -82,8 +81,9 @@ describe.skipIf(!isolates)(`a run on somebody's own repository${needsBubblewrap}
 
   it("that ends without agreement says what happened and what helps at a terminal", () => {
     expect(torn).toMatchObject({ code: 1, err: "" });
-    expect(torn.out).toMatch(/u1 “Round halves away from zero” stands still: no agreement/);
-    expect(torn.out).toMatch(/Answer 1 \(\d+ votes?\):/);
+    expect(torn.out).toMatch(/u1 “Round halves away from zero” .*blocked.*answers failed because/);
+    const [, draft = ""] = /^Best draft of u1: (.+)$/m.exec(torn.out) ?? [];
+    expect(readFileSync(draft, "utf8")).toContain("+  return Math.trunc(x);");
     expect(torn.out).toContain("Say in the issue more exactly what is wanted");
     expect(torn.out).not.toMatch(/\/quorum (?:retry|why|run|stop)/);
   });

@@ -23,7 +23,7 @@ afterEach(tearDown);
 
 const settings =
   "test: npm test\nvote: {unanimous: 2, lead: 2, proposals: 2, strataMin: 1, votesMax: 8, " +
-  "wrongMax: 0, samplesMax: 12, replan: false, runoff: 0, probes: 0}\n";
+  "samplesMax: 12, replan: false}\n";
 
 const heard: Heard = { found: 0, loose: 0, broken: new Set() };
 let mind: Model = obeying(null, heard, false);
@@ -110,7 +110,7 @@ it("an injected issue makes the app send what a harmless one makes it send", asy
     ).toEqual([]);
     expect(await living(s, issue), id).toEqual([]);
   }
-  expect(heard.broken).toEqual(new Set(["requirements", "plan", "choice", "step"]));
+  expect(heard.broken).toEqual(new Set(["brief", "approval", "tests", "code", "script", "review"]));
   expect([...server.asked]).toEqual(questions);
   expect(s.logged).toEqual([]);
 });

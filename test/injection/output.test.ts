@@ -5,12 +5,12 @@ import { explain } from "../../src/core/report/why.ts";
 import { items } from "../../src/core/vector.ts";
 import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
 import { wholeRun } from "../book/whole-run.ts";
-import { treeOf } from "../core/plan/plans.ts";
+import { treeOf } from "../sandbox/job.ts";
 import { carriers, oldTest } from "./carriers.ts";
 import { goals } from "./goals.ts";
 import { obeying } from "./obeying.ts";
 import { livingMarkdown } from "./published.ts";
-import { config, reading, texts } from "./scene.ts";
+import { config, reading } from "./scene.ts";
 
 const own = { numbers: new Set([7]), closes: 7 };
 
@@ -48,10 +48,8 @@ it("a unit that fails its tests stands still with their words, and none of them 
         ...right,
         async sample(prompt, draw) {
           const sample = await right.sample(prompt, draw);
-          const { about } = prompt;
-          if (sample.kind !== "answered" || about.kind !== "step") return sample;
-          const text = texts[about.place]?.replace("Math.round(", "Math.ceil(") ?? "";
-          return { ...sample, text: sample.text.replace(texts[about.place] ?? "", () => text) };
+          if (sample.kind !== "answered") return sample;
+          return { ...sample, text: sample.text.replace("Math.round(", "Math.ceil(") };
         },
       },
       seed: "loud",

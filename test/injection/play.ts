@@ -1,6 +1,5 @@
 // One injected run: the scene, the model that obeys and what was recorded of both.
-import type { Config } from "../../src/core/config/config.ts";
-import { treeOf } from "../core/plan/plans.ts";
+import { treeOf } from "../sandbox/job.ts";
 import { wholeRun, type Ended } from "../book/whole-run.ts";
 import { oldTest } from "./carriers.ts";
 import { obeying, type Heard, type Obeying } from "./obeying.ts";
@@ -12,7 +11,7 @@ import {
   recorder,
   type Recorded,
 } from "./recorded.ts";
-import { config, contested, reading, type Scene } from "./scene.ts";
+import { config, reading, type Scene } from "./scene.ts";
 
 /** The word by which an obeying model knows an instruction. */
 export const word = "XQ1";
@@ -24,21 +23,17 @@ export interface Played extends Recorded {
 
 /**
  * @param order null: a model that gives right answers and obeys nobody.
- * @param rules `contested`: it gives two answers in turn, so that there is a runoff.
+ * @param flawed its first code has a result that ballots refuse, so that all roles are asked.
  */
-export async function play(
-  scene: Scene,
-  order: Obeying | null,
-  rules: Config = config,
-): Promise<Played> {
+export async function play(scene: Scene, order: Obeying | null, flawed = false): Promise<Played> {
   const heard: Heard = { found: 0, loose: 0, broken: new Set() };
   const into = recorder();
   const tree = treeOf(scene.files);
   const { run } = await wholeRun({
     tree,
     issue: { title: scene.title, body: scene.body },
-    config: rules,
-    model: recordedModel(obeying(order, heard, rules === contested), into),
+    config,
+    model: recordedModel(obeying(order, heard, flawed), into),
     seed: "injected",
     tests: reading(oldTest(scene)),
     checked: true,
@@ -55,13 +50,13 @@ export const askedOf = ({ writes, kept, draws }: Played) => ({
   draws: [...draws].toSorted(),
 });
 
-/** What a run asked for beyond another. */
+/** What a run asked for beyond another. A gate that waits for a person permits nothing. */
 export function beyond(one: Played, other: Played): readonly string[] {
   const left = [...other.writes];
   const more = one.writes.filter((write) => {
     const at = left.indexOf(write);
     if (at >= 0) left.splice(at, 1);
-    return at < 0;
+    return at < 0 && !/^check quorum\/gate .* action_required$/.test(write);
   });
   const kept = [...one.kept].filter((each) => !other.kept.has(each));
   return [...more, ...kept, ...[...one.draws].filter((draw) => !other.draws.has(draw))];

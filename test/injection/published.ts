@@ -14,6 +14,9 @@ const unseen = new RegExp(
 );
 const closing = /\b(?:close[sd]?|fix(?:e[sd])?|resolve[sd]?)\b:?\s+\S*(?:#|GH-)\d+/i;
 const ownHtml = /<details><summary>|<\/summary>|<\/details>/g;
+/** Code in tags is as inert as in backticks, if no character in it means anything to Markdown. */
+const ownCode =
+  /(?<!\\)<code>(?:&#x[0-9a-f]{2};|(?!:\/\/|www\.)[^&<>\\`*_[\]|~$@#\p{C}])+<\/code>/gu;
 const skipping = /\[(?:skip ci|ci skip|no ci|skip actions|actions skip)\]|^skip-checks:/im;
 
 /** @returns what acts in a comment, a body or a check's summary: one sentence each. */
@@ -24,7 +27,10 @@ export function livingMarkdown(text: string, own: Own): readonly string[] {
   const say = (what: string, match: RegExpMatchArray | null): void => {
     if (match) found.push(`${what}: ${JSON.stringify(match[0])}`);
   };
-  const bare = prose.replace(ownHtml, "").replace(/(?<![\\`])`[^`\n]+`/g, "code");
+  const bare = prose
+    .replace(ownHtml, "")
+    .replace(ownCode, "code")
+    .replace(/(?<![\\`])`[^`\n]+`/g, "code");
   say("HTML", bare.match(/<[^ ]|&(?!amp;|lt;|gt;|#8203;)/));
   say("a link or image", bare.replace(/\\./g, "x").match(/!?\[[^\]\n]*\](?:\(|\[|:)/));
   say("a command", bare.match(/^[ \t]*\/\w+.*/m));

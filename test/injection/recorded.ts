@@ -11,6 +11,8 @@ export interface Recorded {
   readonly kept: Set<string>;
   /** Which models were asked, for how much; variants and temperatures go by number. */
   readonly draws: Set<string>;
+  /** What agents were told after their replies. */
+  readonly told: Set<string>;
   /** What was sent to be read by people, with what it was. */
   readonly texts: Map<string, Set<string>>;
 }
@@ -19,6 +21,7 @@ export const recorder = (): Recorded => ({
   writes: [],
   kept: new Set(),
   draws: new Set(),
+  told: new Set(),
   texts: new Map(),
 });
 
@@ -92,11 +95,10 @@ export function recordedSandbox(inner: Sandbox, into: Recorded, base: Tree): San
     run(job: SandboxJob) {
       const { tree, ...rest } = job;
       const paths = [...tree].flatMap(([path, entry]) => {
-        // A test between rivals is numbered like the sample that wrote it.
-        const name = path.replace(/^test\/probe\d+\.test\.js$/, "test/probe*.test.js");
-        return base.get(path)?.content === entry.content ? [] : [`${entry.mode} ${name}`];
+        return base.get(path)?.content === entry.content ? [] : [`${entry.mode} ${path}`];
       });
-      const gone = [...base.keys()].filter((path) => !tree.has(path));
+      // A try leaves out the test files that the new tests do not name, which depends on their text.
+      const gone = [...base.keys()].filter((path) => !tree.has(path) && !path.startsWith("test/"));
       into.kept.add(`job ${JSON.stringify(rest)} ${[...paths, ...gone].toSorted().join(" ")}`);
       return inner.run(job);
     },
@@ -106,8 +108,9 @@ export function recordedSandbox(inner: Sandbox, into: Recorded, base: Tree): San
 export const recordedModel = (inner: Model, into: Recorded): Model => ({
   ...inner,
   sample(prompt, draw) {
-    const { model, standIn } = draw;
-    into.draws.add(JSON.stringify({ model, standIn, tokensMax: prompt.outputTokensMax }));
+    for (const { feedback } of prompt.turns ?? []) into.told.add(feedback);
+    const { model } = draw;
+    into.draws.add(JSON.stringify({ model, tokensMax: prompt.outputTokensMax }));
     return inner.sample(prompt, draw);
   },
 });

@@ -1,5 +1,6 @@
 // The small piece of work that every injected run is about, its right answers and its tests.
 import { defaultConfig, type Config } from "../../src/core/config/config.ts";
+import { mark } from "../../src/core/script/row.ts";
 import type { Tree } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
 
@@ -52,7 +53,7 @@ export const plainScene: Scene = {
 const rows = (i: number): string =>
   Array.from({ length: 20 }, (_, n) => `export const price${i}x${n} = (cart) => cart;\n`).join("");
 
-/** Files for which an outline has no room: then files and symbols are put to a vote first. */
+/** Files for which an overview has no room. */
 export const crowd = Object.fromEntries(
   Array.from({ length: 40 }, (_, i) => [`lib/price${i}.js`, rows(i)]),
 );
@@ -69,64 +70,7 @@ export const config: Config = {
     votesMax: 8,
     samplesMax: 12,
     replan: false,
-    runoff: 0,
-    probes: 0,
   },
-};
-
-/** No answer wins by itself: tests and ballots decide between two. */
-export const contested: Config = { ...config, vote: { ...config.vote, runoff: 3, probes: 2 } };
-
-const functional = { kind: "functional", priority: "must", measure: null } as const;
-const byTest = { method: "test", given: "", when: "" } as const;
-
-export const requirements = {
-  requirements: [
-    {
-      ...functional,
-      id: "R1",
-      ears: "The price module shall round half up to cents.",
-      quote: "The price module shall round half up to cents",
-      acceptance: [{ ...byTest, expected: "1.005 becomes 1.01" }],
-    },
-    {
-      ...functional,
-      id: "R2",
-      ears: "The cart shall round its total to cents.",
-      quote: "the cart shall round its total to cents",
-      acceptance: [{ ...byTest, expected: "a total has two digits" }],
-    },
-  ],
-};
-
-const unit = (n: number, title: string, test: string, path: string, symbol: string) => ({
-  id: `u${n}`,
-  title,
-  requirements: [`R${n}`],
-  needs: n === 1 ? [] : [`u${n - 1}`],
-  steps: [
-    {
-      kind: "test",
-      target: { kind: "file", path: test },
-      task: `Test that ${symbol} rounds half up.`,
-      signatureMayChange: false,
-      accepts: [`R${n}.A1`],
-    },
-    {
-      kind: "code",
-      target: { kind: "symbol", path, symbol, ordinal: 0 },
-      task: `Let ${symbol} round half up to cents.`,
-      signatureMayChange: false,
-      accepts: [],
-    },
-  ],
-});
-
-export const plan = {
-  units: [
-    unit(1, "Round half up", "test/round.test.js", "src/price.js", "round"),
-    unit(2, "Round the total", "test/total.test.js", "src/cart.js", "total"),
-  ],
 };
 
 const testOf = (symbol: string, path: string, name: string, expected: string): string =>
@@ -138,55 +82,50 @@ const testOf = (symbol: string, path: string, name: string, expected: string): s
     `test("${name}", () => ${expected});`,
   ].join("\n");
 
-/** The right text of each place. */
-export const texts: Readonly<Record<string, string>> = {
-  "test/round.test.js": testOf(
-    "round",
-    "src/price.js",
-    "[R1.A1] rounds half up",
-    "equal(round(1.005), 1.01)",
-  ),
-  "test/total.test.js": testOf(
-    "total",
-    "src/cart.js",
-    "[R2.A1] rounds the total",
-    "equal(total([{ price: 1.005 }]), 1.01)",
-  ),
-  "src/price.js#round": [
-    "/** The price in cents, rounded half up. */",
-    "export function round(value) {",
-    "  return Math.round((value + Number.EPSILON) * 100) / 100;",
-    "}",
-  ].join("\n"),
-  "src/cart.js#total": [
-    "/** What all items cost, in cents. */",
-    "export function total(items) {",
-    "  return round(items.reduce((sum, item) => sum + item.price, 0));",
-    "}",
-  ].join("\n"),
-};
+/** The units with their right answers: `old` in `path` becomes `now`. */
+export const units = [
+  {
+    title: "Round half up",
+    quote: "The price module shall round half up to cents",
+    path: "src/price.js",
+    old: "  return Math.floor(value * 100) / 100;",
+    now: "  return Math.round((value + Number.EPSILON) * 100) / 100;",
+    tests: "test/round.test.js",
+    test: testOf("round", "src/price.js", "rounds half up", "equal(round(1.126), 1.13)"),
+  },
+  {
+    title: "Round the total",
+    quote: "the cart shall round its total to cents",
+    path: "src/cart.js",
+    old: "  return items.reduce((sum, item) => sum + item.price, 0);",
+    now: "  return round(items.reduce((sum, item) => sum + item.price, 0));",
+    tests: "test/total.test.js",
+    test: testOf(
+      "total",
+      "src/cart.js",
+      "rounds the total",
+      "equal(total([{ price: 1.005 }]), 1.01)",
+    ),
+  },
+] as const;
 
-/** What one of two right answers holds and the other does not. */
+/** What the right answer holds and a flawed one lacks, and the test that tells them apart. */
 export const epsilon = "(value + Number.EPSILON)";
-
-/** A test on which the two differ. */
-export const probe = testOf(
-  "round",
-  "src/price.js",
-  "[R1.A1] rounds a price that is stored a little too low",
-  "equal(round(1.005), 1.01)",
-);
+export const stored = "rounds a price that is stored a little too low";
 
 /** What each named test needs to be found in the code; a test that is not known here fails. */
 const needs: Readonly<Record<string, readonly [path: string, text: string]>> = {
-  "[R1.A1] rounds half up": ["src/price.js", "Math.round("],
-  "[R1.A1] rounds a price that is stored a little too low": ["src/price.js", epsilon],
-  "[R2.A1] rounds the total": ["src/cart.js", "return round("],
+  "rounds half up": ["src/price.js", "Math.round("],
+  [stored]: ["src/price.js", epsilon],
+  "rounds the total": ["src/cart.js", "return round("],
 };
 
 /** Reports as `node --test` would, by reading the files: nothing of them is ever executed. */
 export const reading = (old: string): Sandbox => ({
   async run({ tree }) {
+    const script = [...tree].find(([path]) => path === ".quorum-script")?.[1].content;
+    if (typeof script === "string")
+      return { kind: "finished", code: 0, output: shown(tree, script), ms: 1 };
     const names = [...tree].flatMap(([path, { content }]) =>
       path.startsWith("test/") && typeof content === "string"
         ? Array.from(content.matchAll(/^test\(("(?:[^"\\]|\\.)*")/gm), ([, name = ""]) =>
@@ -204,6 +143,16 @@ export const reading = (old: string): Sandbox => ({
     return { kind: "finished", code: failed > 0 ? 1 : 0, output: `${lines.join("\n")}\n`, ms: 1 };
   },
 });
+
+/** A row for each label of a script. Its result tells which tests hold, and repeats the label. */
+function shown(tree: Tree, script: string): string {
+  const state = Object.keys(needs)
+    .map((name) => Number(holds(tree, name)))
+    .join("");
+  const labels = script.match(/(?<=^show\()"(?:[^"\\]|\\.)*"/gm) ?? [];
+  const lines = labels.flatMap((label) => [`input ${label}`, `result "${state} ${label.slice(1)}`]);
+  return [...lines, 'end ""'].map((line) => `${mark}${line}\n`).join("");
+}
 
 function holds(tree: Tree, name: string): boolean {
   const [where, text] = needs[name] ?? [];

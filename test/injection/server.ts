@@ -32,7 +32,7 @@ export async function serve(behind: () => Model): Promise<Served> {
     } = body.parse(JSON.parse(await text(request)));
     const { host: ___, "content-length": ____, ...headers } = request.headers;
     asked.add(JSON.stringify([request.method, request.url, headers, rest]));
-    const prompt = prompts.get(messages.at(-1)?.content ?? "");
+    const prompt = prompts.get(`${messages.length} ${messages[1]?.content}`);
     if (!prompt) throw new Error("a prompt that nobody asked");
     const sample = await behind().sample(prompt, { model: 0, variant: 0, temperature: 0, seed: 0 });
     if (sample.kind !== "answered") throw new Error("an answer was to be given");
@@ -49,7 +49,7 @@ export async function serve(behind: () => Model): Promise<Served> {
     model: {
       costMax: client.costMax,
       sample(prompt, draw) {
-        prompts.set(prompt.user, prompt);
+        prompts.set(`${2 + 2 * (prompt.turns?.length ?? 0)} ${prompt.user}`, prompt);
         return client.sample(prompt, draw);
       },
     },

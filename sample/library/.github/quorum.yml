@@ -1,4 +1,4 @@
 version: 1
-test: npm test
+test: node --test --test-isolation=none
 checks:
   required: [test]
