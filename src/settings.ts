@@ -27,7 +27,7 @@ const standard: ProcessSettings = {
   pushUnverified: false,
 };
 
-/** What each variable means; the README's table is made from it. */
+/** What each variable means; the table in docs/settings.md is made from it. */
 export const variables = {
   PORT: `port that the app listens on, 0 to 65535, 0 for any free one; default ${standard.port}`,
   HOST:

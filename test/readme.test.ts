@@ -1,6 +1,6 @@
-// The README's tables are those of the code: commands, settings, variables, red flags.
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
+// The tables of the documentation are those of the code, and its links lead somewhere.
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { verb as run } from "../src/cli/run.ts";
 import { commandTable } from "../src/core/command/table.ts";
@@ -16,11 +16,16 @@ import { variables as ofProcess } from "../src/settings.ts";
 import { runners } from "../src/core/verify/runners.ts";
 import { top } from "./tidy/source.ts";
 
-const readme = readFileSync(join(top, "README.md"), "utf8");
-const aboutFlags = readFileSync(join(top, "docs/red-flags.md"), "utf8");
+const read = (path: string): string => readFileSync(join(top, path), "utf8");
+const docs = readdirSync(join(top, "docs"))
+  .filter((name) => name.endsWith(".md"))
+  .map((name) => `docs/${name}`);
+const settings = read("docs/settings.md");
+const commands = read("docs/commands.md");
+const aboutFlags = read("docs/red-flags.md");
 
 /** The rows between `<!-- table: name -->` and `<!-- end -->`, without indentation. */
-function table(name: string, page = readme): string {
+function table(name: string, page = settings): string {
   const after = page.split(`<!-- table: ${name} -->\n`)[1];
   const rows = after?.split("<!-- end -->")[0] ?? "";
   return rows.replace(/^ +/gm, "").trimEnd();
@@ -40,9 +45,9 @@ const shown = (value: unknown): string => {
   return `\`${typeof value === "string" ? value : JSON.stringify(value)}\``;
 };
 
-describe("the README", () => {
+describe("the documentation", () => {
   it("lists the commands as their table does", () => {
-    expect(table("commands")).toBe(commandTable());
+    expect(table("commands", commands)).toBe(commandTable());
   });
 
   it("lists every key of the settings with its default", () => {
@@ -70,19 +75,19 @@ describe("the README", () => {
       ([name, { value = "", help }]) => `| \`--${name} ${value}\` | ${help} |`,
     );
     const head = ["| option | meaning |", "|---|---|"];
-    expect(table("run options")).toBe([...head, ...rows].join("\n"));
+    expect(table("run options", read("docs/local-run.md"))).toBe([...head, ...rows].join("\n"));
   });
 
-  it("lists the red flags with what they do and the rule", () => {
-    const rows = redFlags.map(({ id, severity, rule }) => {
+  it("lists the red flags that can be made more lenient, and how far", () => {
+    const rows = redFlags.flatMap(({ id, severity }) => {
       const least = standings[id]?.least ?? "";
-      return `| \`${id}\` | ${severity} | ${least === severity ? "" : least} | ${rule} |`;
+      return least === severity ? [] : [`| \`${id}\` | ${severity} | ${least} |`];
     });
-    const head = ["| red flag | what it does | at the least | rule |", "|---|---|---|---|"];
-    expect(table("red flags")).toBe([...head, ...rows].join("\n"));
+    const head = ["| red flag | default | minimum |", "|---|---|---|"];
+    expect(table("lenient flags")).toBe([...head, ...rows].join("\n"));
   });
 
-  it("has a page that lists them with what people are told", () => {
+  it("lists every red flag with its rule and what people are told", () => {
     const rows = table("red flags", aboutFlags).split("\n").slice(2);
     const cells = rows.map((row) => row.split(" | ").map((cell) => cell.replace(/^\| | \|$/g, "")));
     expect(cells.map(([id, , ...more]) => [id, ...more])).toEqual(
@@ -100,28 +105,45 @@ describe("the README", () => {
     const report = oddsReport({ p: 0.9978, steps: 1_048_575, target: 0.95, pricePerVote: null });
     if (!report.ok) throw new Error(report.error);
     const call = "$ npm run quorum -- odds --p 0.9978 --steps 1048575 --target 0.95";
-    expect(readme).toContain(`${call}\n${oddsText(report.value)}\n\`\`\`\n`);
+    expect(read("docs/how-it-works.md")).toContain(`${call}\n${oddsText(report.value)}\n\`\`\`\n`);
   });
 
   it("calls every command of the command line with what it cannot do without", () => {
-    const rows = readme.split("## The command line")[1]?.split("\n\n")[1] ?? "";
+    const rows = commands.split("## The command line")[1]?.split("\n\n")[1] ?? "";
     expect(rows).toContain("-- replay --journal FILE`");
     expect(rows).toContain("-- odds --p P --steps N`");
     expect(rows).toContain("-- run --repo PATH --issue FILE.md`");
   });
 
-  it("links only to files that exist", () => {
-    const links = [...readme.matchAll(/\]\(([^)#:]+)\)/g)].map((found) => found[1] ?? "");
-    expect(links.length).toBeGreaterThan(0);
-    for (const link of links) expect(() => readFolderOrFile(link), link).not.toThrow();
+  it("lists every page in the README", () => {
+    expect(linksIn("README.md")).toEqual(expect.arrayContaining(docs));
   });
+
+  it.each(["README.md", "CONTRIBUTING.md", "SECURITY.md", ...docs])(
+    "links only to files and headings that exist: %s",
+    (page) => {
+      const broken = linksIn(page).filter((link) => {
+        const [file, anchor] = link.split("#");
+        const path = file ? join(dirname(page), file) : page;
+        if (!existsSync(join(top, path))) return true;
+        return anchor !== undefined && !anchorsIn(path).includes(anchor);
+      });
+      expect(broken).toEqual([]);
+    },
+  );
 });
 
-function readFolderOrFile(path: string): void {
-  try {
-    readFileSync(join(top, path));
-  } catch (error) {
-    const code = error instanceof Error ? Reflect.get(error, "code") : null;
-    if (code !== "EISDIR") throw error;
-  }
+function linksIn(page: string): readonly string[] {
+  const prose = read(page).replace(/^```[^]*?^```|`[^`\n]*`/gm, "");
+  return prose.match(/(?<=\]\()[^):]+(?=\))/g) ?? [];
+}
+
+function anchorsIn(page: string): readonly string[] {
+  const headings = read(page).match(/(?<=^#+ ).*/gm) ?? [];
+  return headings.map((one) =>
+    one
+      .toLowerCase()
+      .replace(/[^\w -]/g, "")
+      .replaceAll(" ", "-"),
+  );
 }

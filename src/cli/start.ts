@@ -6,7 +6,8 @@ import { readProcess } from "../settings.ts";
 
 export const verb: Verb = {
   help: "The GitHub App: APP_ID, PRIVATE_KEY or PRIVATE_KEY_PATH, WEBHOOK_SECRET, model settings",
-  usage: "npm start\n\nThe README lists the settings; `npm run quorum -- doctor` checks them.",
+  usage:
+    "npm start\n\ndocs/settings.md lists the settings; `npm run quorum -- doctor` checks them.",
   options: {},
   async run(_values, terminal) {
     const own = readProcess(process.env);

@@ -7,7 +7,7 @@ interface Option {
   readonly type: "string" | "boolean";
   /** What stands for its value in the help, such as `PATH`. */
   readonly value?: string;
-  /** What it does, for the help and the README. */
+  /** What it does, for the help and the manual. */
   readonly help: string;
 }
 

@@ -26,7 +26,7 @@ export type Environment = Readonly<Record<string, string | undefined>>;
 const labelLengthMax = 50;
 export const defaultApiUrl = "https://api.github.com";
 
-/** What each variable means; the README's table is made from it. */
+/** What each variable means; the table in docs/settings.md is made from it. */
 export const variables = {
   APP_ID: "the number on the app's page on GitHub",
   PRIVATE_KEY_PATH: "the `.pem` file of the app's private key, readable by the service's user only",

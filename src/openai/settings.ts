@@ -43,7 +43,7 @@ const number = (min: number, max: number) =>
     .transform(Number)
     .pipe(z.number().min(min, `is below ${min}`).max(max, `is above ${max}`));
 
-/** What each variable means; the README's table is made from it. */
+/** What each variable means; the table in docs/settings.md is made from it. */
 export const variables = {
   OPENAI_API_KEY: "key of the model server; not needed for a server on this machine",
   OPENAI_BASE_URL: `address of a compatible server, with its version path; default ${standardUrl}`,

@@ -24,7 +24,7 @@ export interface Command {
   /** How it is written, arguments included: `reject [reason]`. */
   readonly usage: string;
   readonly needs: Level;
-  /** One sentence for `/quorum help` and the README. */
+  /** One sentence for `/quorum help` and the manual. */
   readonly help: string;
   /** Its arguments are the whole rest of the comment, uncut. */
   readonly multiline?: true;

@@ -1,4 +1,4 @@
-// Every command, in the order in which help and README list them.
+// Every command, in the order in which help and manual list them.
 import { approve } from "./approve.ts";
 import { choose } from "./choose.ts";
 import type { Command } from "./command.ts";
@@ -26,7 +26,7 @@ export const commands: readonly Command[] = [
 export const commandOf = (verb: string): Command | null =>
   commands.find((one) => one.verb === verb) ?? null;
 
-/** The README's table, generated from the commands; each row ends without a line break. */
+/** The manual's table, generated from the commands; each row ends without a line break. */
 export function commandTable(): string {
   const rows = commands.map((one) => {
     const usage = one.usage.replaceAll("|", "\\|");

@@ -1,6 +1,6 @@
 // Variables of the environment: one table for each group says what they are, refuses and documents.
 
-/** What each variable is, in words that follow "it is:" and fill the README's table. */
+/** What each variable is, in words that follow "it is:" and fill the manual's table. */
 export type Variables = Readonly<Record<string, string>>;
 
 export type Complain<Table extends Variables> = (
@@ -26,7 +26,7 @@ export function complaintsOn<Table extends Variables>(
   };
 }
 
-/** The table as the README shows it. */
+/** The table as the manual shows it. */
 export function variableTable(table: Variables): string {
   const rows = Object.entries(table).map(([name, meaning]) => `| \`${name}\` | ${meaning} |`);
   return ["| variable | meaning |", "|---|---|", ...rows].join("\n");

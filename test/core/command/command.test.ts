@@ -123,7 +123,7 @@ describe("the table", () => {
     }
   });
 
-  it("becomes the README's table", () => {
+  it("becomes the manual's table", () => {
     expect(commandTable()).toMatchSnapshot();
   });
 });
