@@ -74,6 +74,8 @@ export function startCi(scene: Scene, head: Sha, life: Life): void {
       green: !flaky && tree !== undefined && passesCi(tree),
     });
     life.wake();
+    const pull = github.pulls.find(({ branch }) => standsAt(github, branch) === head);
+    if (pull && chance.chance(0.4)) meddle(scene, pull.number, life, 3500);
   });
 }
 
@@ -123,11 +125,11 @@ export function disturb(scene: Scene, life: Life): void {
   );
 }
 
-/** Now and then a person pushes onto a unit's branch, shortly after its pull request was opened. */
-export function meddle(scene: Scene, number: number, life: Life): void {
+/** Now and then a person pushes onto a unit's branch, soon after it was proposed or CI reported. */
+export function meddle(scene: Scene, number: number, life: Life, withinMs = minute): void {
   const { chance, time, github } = scene;
   if (!chance.chance(0.08)) return;
-  time.at(time.now() + chance.between(0, 60_000), () => {
+  time.at(time.now() + chance.between(0, withinMs), () => {
     const pull = github.pulls.find((p) => p.number === number);
     const ofUnit = pull?.base !== "main" || life.run()?.single;
     if (pull?.state === "open" && ofUnit) pushByPerson(scene, pull.branch);

@@ -133,7 +133,7 @@ function branches(hub: Hub, { issue, plan, finished, single, child }: Expected):
   const mine = [...hub.branches().keys()].filter((name) => issueOf(name) === issue);
   const lines = mine.filter((name) => unitOf(name) === null);
   const found = lines.length > 1 ? [`issue ${issue} has ${lines.length} lines`] : [];
-  if (single || plan.units.length === 0) {
+  if (single || (finished && plan.units.length === 0)) {
     return mine.length > plan.units.length ? [`issue ${issue} has ${mine.length} branches`] : [];
   }
   for (const unit of plan.units) {

@@ -35,7 +35,8 @@ export interface WorldResult extends Outcome {
   readonly virtualMinutes: number;
 }
 
-const limitMs = 48 * 60 * minute;
+/** Runs take about half an hour; one that is retried in vain for longer only costs time. */
+const limitMs = 4 * 60 * minute;
 const silent: Log = { info: () => {}, warn: () => {}, error: () => {} };
 
 /** Runs one issue through a faulty world. Deterministic in (seed, bug). */

@@ -4,12 +4,13 @@ import type { RunId } from "../../src/core/run/names.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { Journal, Model } from "../../src/engine/ports.ts";
 import type { MemoryJournal } from "../../src/simulate/journal.ts";
-import { planOf, unit } from "../core/run/facts.ts";
+import { unit } from "../../src/simulate/plans.ts";
+import { planOf } from "../core/run/facts.ts";
+import { payingForCode } from "./paying.ts";
 import { stage, type Stage } from "./stage.ts";
 
-/** @param needs what the units after the first need. */
-const planWith = (units: number, needs: readonly string[] = []) =>
-  planOf(...Array.from({ length: units }, (_, i) => unit(`u${i + 1}`, i === 0 ? [] : needs)));
+const planWith = (units: number) =>
+  planOf(...Array.from({ length: units }, (_, i) => unit(`u${i + 1}`)));
 const sixUnits = planWith(6);
 const costMax = 10;
 const costs = 7;
@@ -53,8 +54,8 @@ function till() {
 
 async function played(
   microUsd: number,
-  alone: boolean,
   plan = sixUnits,
+  agents = payingForCode,
 ): Promise<[Stage, ReturnType<typeof till>["books"]]> {
   const { books, journal, model } = till();
   const { budget: usual, limits: limited } = stage().started.config;
@@ -62,17 +63,14 @@ async function played(
     budget: { ...usual, runUsd: microUsd / 1e6 },
     limits: { ...limited, samplesInFlightMax: 100 },
   };
-  const one = stage({ plan, alone, config, journal, model });
+  const one = stage({ plan, agents, config, journal, model });
   await one.play(3_600_000);
   return [one, books];
 }
 
-describe.each([
-  ["a run that only votes", true],
-  ["a run on a repository", false],
-])("the money of %s", (_name, alone) => {
+describe("the money of a run", () => {
   it("is set aside durably before any call that may spend it", async () => {
-    const [one, books] = await played(5_000_000, alone);
+    const [one, books] = await played(5_000_000);
     expect(one.run().phase.kind).toBe("done");
     expect(books.asked).toBe(12);
     expect(books.uncovered).toBe(0);
@@ -80,7 +78,7 @@ describe.each([
   });
 
   it("is never spent beyond the cap, whatever runs at the same time", async () => {
-    const [one, books] = await played(45, alone);
+    const [one, books] = await played(45);
     expect(books.asked).toBeGreaterThan(0);
     expect(books.most).toBeLessThanOrEqual(45);
     expect(books.uncovered).toBe(0);
@@ -92,13 +90,13 @@ describe.each([
   });
 
   it("lets calls wait for those in flight, which may cost less than was promised", async () => {
-    const [one, books] = await played(12 * costs + costMax - costs, alone);
+    const [one, books] = await played(12 * costs + costMax - costs);
     expect(books.asked).toBe(12);
     expect(one.run().phase.kind).toBe("done");
   });
 
   it("that does not pay for one call buys none", async () => {
-    const [one, books] = await played(9, alone);
+    const [one, books] = await played(9);
     expect(books.asked).toBe(0);
     expect(one.run().phase.kind).toBe("stuck");
   });
@@ -106,8 +104,11 @@ describe.each([
 
 describe("many calls at once", () => {
   it("share what was set aside: one flush for a block of them, and each waits for it", async () => {
-    const [one, books] = await played(5_000_000, true, planWith(100, ["u1"]));
-    expect(one.run().phase.kind).toBe("done");
+    // Elections stay open, so that no flush is for a push.
+    const [, books] = await played(5_000_000, planWith(100), (usual) => ({
+      ...payingForCode(usual),
+      observe: () => new Promise(() => {}),
+    }));
     expect(books).toMatchObject({ asked: 200, uncovered: 0 });
     expect(books.flushes).toBeLessThan(20);
   });

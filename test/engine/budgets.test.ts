@@ -4,7 +4,9 @@ import type { Usage } from "../../src/core/agent/prompt.ts";
 import type { Config } from "../../src/core/config/config.ts";
 import { openDays } from "../../src/sqlite/days.ts";
 import type { DayStore } from "../../src/engine/day-store.ts";
-import { planOf, stateOf, unit } from "../core/run/facts.ts";
+import { unit } from "../../src/simulate/plans.ts";
+import { planOf, stateOf } from "../core/run/facts.ts";
+import { payingForCode } from "./paying.ts";
 import { stage, type Stage } from "./stage.ts";
 
 const plan = planOf(unit("u1"), unit("u2"));
@@ -23,6 +25,7 @@ async function played(
   const usual = stage().started.config.budget;
   const one = stage({
     plan,
+    agents: payingForCode,
     config: { budget: { ...usual, ...budget } },
     ...(days ? { days } : {}),
     model: (inner) => ({
@@ -143,7 +146,7 @@ describe("a call that brings no answer and may have been billed all the same", (
     expect(asked).toBe(4);
     expect(stateOf(one.run(), 0)).toMatchObject({ spend: { microUsd: 20, tokens: 156 } });
     expect(causeOf(one, 0)).toMatch(/^the unit's budget of \$0\.00 is used up/);
-    expect(one.run().spend).toMatchObject({ spent: 40, tokens: 312, samples: 0 });
+    expect(one.run().spend).toMatchObject({ spent: 40, tokens: 312, calls: 4 });
     expect(days.read("2023-11-14 repository 1")).toBe(40);
     days.close();
   });

@@ -1,10 +1,11 @@
 // What a child run changed, carried onto a line that moved on meanwhile.
 import { describe, expect, it } from "vitest";
-import { carried, electedTests } from "../../src/engine/carried.ts";
+import { carried } from "../../src/engine/carried.ts";
 import type { Entry } from "../../src/core/tree.ts";
-import { treeOf } from "../core/plan/plans.ts";
-import { opened, planOf, unit } from "../core/run/facts.ts";
-import { childPart } from "./parted.ts";
+import { electedPhase } from "../../src/core/run/state.ts";
+import { electedTests } from "../../src/engine/verify.ts";
+import { elect, opened, planOf, plus, stateOf, unit } from "../core/run/facts.ts";
+import { treeOf } from "../core/patch/trees.ts";
 
 const same = (a: Entry, b: Entry): boolean => a.content === b.content;
 const base = treeOf({ "a.js": "a", "b.js": "b", "c.js": "c" });
@@ -38,11 +39,11 @@ describe("what a child made", () => {
   });
 
   it("is judged by the tests that it wrote", () => {
-    const run = opened(planOf(unit("u1"), childPart("u2")));
+    const { phase } = stateOf(plus(opened(planOf(unit("u1"))), elect(0)), 0);
     const changes = ["src/a.ts", "test/a.test.ts"].flatMap((path) =>
       [...treeOf({ [path]: "" })].map(([name, entry]) => ({ path: name, entry })),
     );
-    expect(electedTests(run, 1, changes)).toEqual(["test/a.test.ts"]);
-    expect(electedTests(run, 0, changes)).toEqual([]);
+    expect(electedTests(electedPhase(null), changes, base)).toEqual(["test/a.test.ts"]);
+    expect(phase.kind === "elected" && electedTests(phase, changes, base)).toEqual([]);
   });
 });

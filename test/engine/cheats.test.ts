@@ -150,7 +150,7 @@ describe.each(kinds)("$name", ({ here, open }) => {
 
   const judged = (tree: Tree, command: string): Promise<Said> => {
     const elected = { paths: [pathAt("test/sum.test.js")], names: ["a sum holds both"] };
-    const candidate = { base, tree, elected, first: null, runs: 1 };
+    const candidate = { base, tree, elected, outdated: [], runs: 1 };
     return judge(candidate, (one, time) => run(one, command, time));
   };
 

@@ -2,15 +2,15 @@
 import { describe, expect, it } from "vitest";
 import { defaultConfig } from "../../src/core/config/config.ts";
 import { finalPull } from "../../src/core/report/pull.ts";
-import type { Agents } from "../../src/engine/agents.ts";
-import { simulatedAgents } from "../../src/simulate/craft.ts";
 import type { EventOf } from "../../src/core/run/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { unitWait } from "../../src/core/report/waits.ts";
 import { parsePath, withChanges } from "../../src/core/tree.ts";
 import { standsAt } from "../../src/simulate/hub.ts";
-import { maintainer, planOf, stateOf, unit } from "../core/run/facts.ts";
-import { childPart, inner, leftAs, part, parted, twiceRed } from "./parted.ts";
+import { unit } from "../../src/simulate/plans.ts";
+import { maintainer, planOf, stateOf } from "../core/run/facts.ts";
+import { childPart, inner, leftAs, parted, planning, twiceRed } from "./parted.ts";
+import { payingForCode } from "./paying.ts";
 import { minute, stage, type Play, type Stage } from "./stage.ts";
 
 const staged = (play: Play = {}): Stage => stage({ plan: parted, inner, ...play });
@@ -24,7 +24,8 @@ async function played(play: Play = {}, ms?: number): Promise<Stage> {
 /** Plays on, second by second, until it is so; an hour at most. */
 async function until(one: Stage, what: () => boolean): Promise<void> {
   await one.play(1000);
-  for (let s = 0; s < 3600 && !what(); s += 1) await one.play(1000);
+  for (let s = 0; s < 3600 && (one.run().units.length === 0 || !what()); s += 1)
+    await one.play(1000);
   expect(what()).toBe(true);
 }
 
@@ -54,13 +55,10 @@ describe("a part that is too large", () => {
     const ours = one.github.pulls.filter((p) => p.branch === child.line.name);
     expect(ours).toMatchObject([{ base: one.run().line.name, state: "merged" }]);
     const paths = one.summary().files.map(([path]) => path);
-    expect(paths.toSorted()).toEqual([
-      "11/s1.txt",
-      "12/s1.txt",
-      "u1/s1.txt",
-      "u3/s1.txt",
-      "u4/s1.txt",
-    ]);
+    const folders = ["11", "12", "u1", "u3", "u4"];
+    expect(new Set(paths)).toEqual(
+      new Set(folders.flatMap((f) => [`${f}/s1.txt`, `test/${f}.txt`])),
+    );
     // u3 was merged meanwhile: the child's work was verified and built again on top of it.
     const facts = [...one.journal.read(one.started.run)].flat();
     const again = facts.filter((e): e is EventOf<"pushed"> => e.kind === "pushed" && e.unit === 1);
@@ -80,8 +78,8 @@ describe("a part that is too large", () => {
 
   it("waits for another one of the same plan, for nobody knows what that will write", async () => {
     const plan = planOf(childPart("u1"), childPart("u2"), unit("u3", ["u1", "u2"]));
-    // Both write the same files: only one after the other can they go together.
-    const one = await played({ plan });
+    const agents = planning((parent) => planOf(unit("u1", [], 1, `in-${parent.unit}`)));
+    const one = await played({ plan, agents });
     const facts = [...one.journal.read(one.started.run)].flat();
     const own = facts.flatMap((e) =>
       (e.kind === "childStarted" || e.kind === "merged") && e.unit < 2 ? `${e.kind} ${e.unit}` : [],
@@ -94,19 +92,8 @@ describe("a part that is too large", () => {
 
 describe("a child run", () => {
   it("has children of its own as deep as the settings let it", async () => {
-    const limits = { ...defaultConfig.limits, planDepthMax: 0 };
-    const middle = planOf(unit("u1"), part("u2", ["u1"]));
-    const agents = (): Agents => {
-      const [outer, leaf] = [simulatedAgents(parted, middle), simulatedAgents(parted, inner)];
-      return {
-        ...outer,
-        open: (question, prompt, sample) => {
-          const depth = question.run.started.parent?.depth ?? 0;
-          return (depth < 2 ? outer : leaf).open(question, prompt, sample);
-        },
-      };
-    };
-    const one = await played({ config: { limits }, agents });
+    const middle = planOf(unit("u1", [], 1, "middle"), childPart("u2", ["u1"]));
+    const one = await played({ agents: planning(({ depth }) => (depth < 2 ? middle : inner)) });
     expect(one.run().phase.kind).toBe("done");
     const [first, second, ...more] = one.github.issues.map(({ number }) => number);
     expect(more).toEqual([]);
@@ -121,8 +108,15 @@ describe("a child run", () => {
 
   it("leaves its parent no more than the other half meanwhile", async () => {
     const runUsd = 200e-6;
-    const plan = planOf(childPart("u1"), unit("u2", [], 20));
-    const one = staged({ plan, config: { budget: { ...defaultConfig.budget, runUsd } } });
+    const plan = planOf(
+      childPart("u1"),
+      ...Array.from({ length: 20 }, (_, i) => unit(`u${i + 2}`, i === 0 ? [] : [`u${i + 1}`])),
+    );
+    const one = staged({
+      plan,
+      agents: payingForCode,
+      config: { budget: { ...defaultConfig.budget, runUsd } },
+    });
     await until(one, () => stateOf(one.run(), 0).child?.run != null);
     const { granted } = one.run().spend;
     expect(granted.microUsd).toBeGreaterThan(50);
@@ -135,7 +129,10 @@ describe("a child run", () => {
 
   it("says whose budget is to be raised when its share is used up", async () => {
     const runUsd = 60e-6;
-    const one = staged({ config: { budget: { ...defaultConfig.budget, runUsd } } });
+    const one = staged({
+      agents: payingForCode,
+      config: { budget: { ...defaultConfig.budget, runUsd } },
+    });
     await until(one, () => stateOf(one.run(), 1).child?.view?.standing === "waiting");
     expect(childOf(one).phase).toMatchObject({
       cause: expect.stringContaining("start a new run of #7, which gave this one its share"),

@@ -16,7 +16,9 @@ const inside = ["append", "flush", "sample", "sandbox"];
 /** What must be the same however often the process died; which of two equals came first may not. */
 function end(one: Stage): unknown {
   const { phase, merged, pulls, files, comments } = one.summary();
-  const words = files.map(([path, text]) => `${path}: ${String(text).replace(", again", "")}`);
+  const words = files.map(
+    ([path, text]) => `${path}: ${String(text).replace("reworded", "right")}`,
+  );
   const lines = pulls.map((pull) => pull.join(" "));
   return { phase, merged, pulls: lines.toSorted(), files: words.toSorted(), comments };
 }
@@ -65,20 +67,20 @@ describe("a run with much trouble", () => {
     const one = stage({
       ...eventful(),
       watch(event) {
-        if (event.kind === "verified") told.add(`verification ${event.verdict} of ${event.class}`);
+        if (event.kind === "verified") told.add(`verification ${event.verdict}`);
         if (event.kind === "looked") told.add(`CI ${event.ci}`);
         if (event.kind === "faltered") told.add(`${event.key.split("/")[0]} ${event.outcome}`);
-        if (event.kind === "sampled" && event.poll.kind === "choose") told.add("ballots");
+        if (event.kind === "answered") told.add(`${event.sample.role} ${event.sample.round}`);
       },
     });
     await one.play();
     expect([...told]).toEqual(
       expect.arrayContaining([
-        "ballots",
+        "approval 1",
         "CI red",
         "merge unknown",
-        "verification failed of wrong",
-        "verification failed of null",
+        "amend 0",
+        "verification failed",
       ]),
     );
     expect(one.run()).toMatchObject({ merged: 4, spend: { spoiled: { format: 2 } } });

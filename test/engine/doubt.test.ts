@@ -21,7 +21,7 @@ const candidate: Candidate = {
   base,
   tree: new Map([...base, ...files]),
   elected: { paths: [pathAt("test/b.test.js")], names: ["b", "c"] },
-  first: null,
+  outdated: [],
   runs: 3,
 };
 
@@ -55,7 +55,6 @@ describe("new tests of a unit", () => {
     expect(said).toMatchObject({
       verdict: "failed",
       because: "runs of the same tree differ in its own tests: c",
-      doubt: { kind: "unstable", tests: ["c"] },
     });
     expect(times).toBe(wanted);
   });
@@ -79,36 +78,18 @@ describe("new tests of a unit", () => {
 describe("new tests that code fails", () => {
   const red = ran({ a: true, b: false, c: true }, "expected 3, got 4");
 
-  it("are in doubt when they alone fail, in two runs", async () => {
-    const { said, times } = await judged([red]);
-    expect(said).toMatchObject({
-      verdict: "failed",
-      doubt: { kind: "contradicted", tests: ["b"] },
-    });
-    expect(said.because).toContain("failed: b");
-    expect(times).toBe(2);
-  });
-
-  it("are unstable when they pass the second time", async () => {
+  it("fail the unit, even if they would pass the second time", async () => {
     const { said } = await judged([red, green]);
-    expect(said.doubt).toMatchObject({ kind: "unstable", tests: ["b"] });
+    expect(said.verdict).toBe("failed");
+    expect(said.because).toContain("failed: b");
   });
 
   it.each([
     ["an older test fails too", ran({ a: false, b: false, c: true })],
     ["a test of nobody's fails too", ran({ a: true, b: false, c: true, d: false })],
     ["one of them does not run", ran({ a: true, b: false })],
-  ])("are not in doubt when %s", async (_, after) => {
+  ])("fail it when %s", async (_, after) => {
     const { said } = await judged([after]);
     expect(said.verdict).toBe("failed");
-    expect(said.doubt).toBeUndefined();
-  });
-
-  it("show whether two answers behave alike, whatever times and places are printed", async () => {
-    const seen = async (text: string) =>
-      (await judged([ran({ a: true, b: false, c: true }, text)])).said.doubt?.behaviour;
-    const one = await seen("expected 3, got 4 (1.2ms)\n    at f (/work/src/a.js:3:4)");
-    expect(await seen("expected 3, got 4 (31ms)\n    at g (/work/src/a.js:7:1)")).toBe(one);
-    expect(await seen("expected 3, got 5 (1.2ms)")).not.toBe(one);
   });
 });

@@ -6,7 +6,8 @@ import { parseRunId } from "../../src/core/run/names.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { Faltered, type Journal } from "../../src/engine/ports.ts";
 import type { MemoryJournal } from "../../src/simulate/journal.ts";
-import { maintainer, planOf, unit } from "../core/run/facts.ts";
+import { unit } from "../../src/simulate/plans.ts";
+import { maintainer, planOf } from "../core/run/facts.ts";
 import { minute, stage, type Stage } from "./stage.ts";
 
 const outside = /^(createBranch|comment|commit|propose|check|merge|sample|sandbox)/;

@@ -1,8 +1,9 @@
-// A run in which much goes wrong that is nobody's bug: a spoiled and a wrong answer, plans that
-// differ, a unit that fails once it is rebuilt, red CI, a merge that nobody answers.
+// A run in which much goes wrong that is nobody's bug: a spoiled and a wrong answer, a refused
+// brief, a unit that fails once it is rebuilt, red CI, a merge that nobody answers.
 import { Faltered, type Model, type Repository } from "../../src/engine/ports.ts";
 import { treeDigest } from "../../src/engine/trees.ts";
-import { planOf, unit } from "../core/run/facts.ts";
+import { unit } from "../../src/simulate/plans.ts";
+import { planOf } from "../core/run/facts.ts";
 import type { Play } from "./stage.ts";
 
 export const diamond = planOf(
@@ -12,29 +13,28 @@ export const diamond = planOf(
   unit("u4", ["u2", "u3"]),
 );
 
-/** The model says something else at some places: `unit.attempt.step/number` or `plan.choose/0`. */
+/** The model says something else at some places: `unit/attempt/role.round/number`. */
 export const saying =
   (at: (place: string) => string | null): NonNullable<Play["model"]> =>
   (inner: Model): Model => ({
     costMax: inner.costMax,
     async sample(prompt, draw) {
       const sample = await inner.sample(prompt, draw);
-      const text = at(prompt.about.kind === "step" ? prompt.about.place : "");
+      const text = at(prompt.user.replace("sample/", ""));
       return text === null || sample.kind !== "answered" ? sample : { ...sample, text };
     },
   });
 
 const said: Readonly<Record<string, string>> = {
-  "plan.propose/1": "wrong",
-  "plan.propose/3": "spoiled",
-  "plan.choose/0": "wrong",
-  "0.1.0/0": "spoiled",
-  "0.1.1/0": "wrong",
-  "1.1.0/1": "wrong",
+  "run/1/brief.0/0": "wrong",
+  "run/1/brief.1/0": "spoiled",
+  "0/1/code.0/0": "spoiled",
+  "0/1/tests.0/0": "wrong",
+  "1/1/code.0/1": "wrong",
 };
 
 const words = (place: string): string | null =>
-  said[place] ?? (/^\d+\.[2-9]\./.test(place) ? "right, again" : null);
+  said[place] ?? (/^\d+\/[2-9]\//.test(place) ? "reworded" : null);
 
 /** Two units that pass alone fail together, until one of them is written again. */
 function clashing(): NonNullable<Play["sandbox"]> {
@@ -72,7 +72,6 @@ function unanswered(): NonNullable<Play["repository"]> {
 /** Fresh at each call: what happened once has not happened in the next play. */
 export const eventful = (): Play => ({
   plan: diamond,
-  proposed: true,
   model: saying(words),
   sandbox: clashing(),
   repository: unanswered(),

@@ -6,7 +6,7 @@ import type { Syntax } from "../../src/core/patch/syntax.ts";
 import { parsePath, withChanges, type Tree } from "../../src/core/tree.ts";
 import { openIndexes } from "../../src/engine/indexes.ts";
 import { alone } from "../../src/engine/turns.ts";
-import { treeOf } from "../core/plan/plans.ts";
+import { treeOf } from "../core/patch/trees.ts";
 
 /** Counts what is read; every text defines its first word. */
 function counting(): { readonly syntax: Syntax; readonly read: string[] } {

@@ -30,7 +30,7 @@ describe("a requirement with a number", () => {
     expect(found).toEqual([[1, { requirement: "R1", value: 12, because: "" }]]);
     expect(jobs.map((job) => job.command)).toEqual(["bench"]);
     const paths = [...(jobs[0]?.tree.keys() ?? [])];
-    expect(paths.toSorted()).toEqual(["u1/s1.txt", "u2/s1.txt"]);
+    expect(paths.toSorted()).toEqual(["test/u1.txt", "test/u2.txt", "u1/s1.txt", "u2/s1.txt"]);
     expect(one.run().lineMeasured?.found).toEqual(found[0]?.slice(1));
     expect(one.run().phase.kind).toBe("done");
     expect(one.violations()).toEqual([]);

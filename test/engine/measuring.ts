@@ -1,24 +1,22 @@
 // A play whose one requirement sets a bar for a number, and a sandbox that prints one.
 import type { Requirement } from "../../src/core/brief/requirement.ts";
 import type { Agents } from "../../src/engine/agents.ts";
-import { electedRequirements } from "../../src/core/requirement/parse.ts";
 import type { SandboxJob } from "../../src/core/verify/sandboxing.ts";
 import type { Tree } from "../../src/core/tree.ts";
-import { planOf, unit } from "../core/run/facts.ts";
+import { unit } from "../../src/simulate/plans.ts";
+import { planOf } from "../core/run/facts.ts";
 import type { Play } from "./stage.ts";
 
-const measure = { metric: "p99_ms", op: "<=", value: 200, how: "what the issue says" } as const;
+const measure = { metric: "p99_ms", op: "<=", value: 200 } as const;
 
 /** Agents of one mind about their one requirement, which demands something else than usual. */
 export const demanding = (usual: Agents, more: Partial<Requirement>): Agents => ({
   ...usual,
-  open(question, prompt, sample) {
-    const { poll, n } = question;
-    const vote = usual.open(question, prompt, sample);
-    if (poll.kind === "choose" && poll.of === "requirements") return { n, class: "requirements" };
-    if (poll.kind !== "propose" || poll.of !== "requirements" || !("class" in vote)) return vote;
-    const [first] = electedRequirements(vote.text ?? "[]");
-    return { ...vote, text: JSON.stringify([{ ...first, ...more }]) };
+  async sample(...asking) {
+    const answer = await usual.sample(...asking);
+    if (answer.kind !== "brief" || answer.brief.kind !== "change") return answer;
+    const requirements = answer.brief.requirements.map((one) => ({ ...one, ...more }));
+    return { ...answer, brief: { ...answer.brief, requirements } };
   },
 });
 
@@ -39,9 +37,8 @@ export const measuring = (
   output: (tree: Tree) => string,
   ran: (job: SandboxJob) => void = () => {},
 ): Play => ({
-  proposed: true,
   config: { measures: { p99_ms: "bench" } },
-  agents: (usual) => demanding(usual, { kind: "performance", measure }),
+  agents: (usual) => demanding(usual, { measure }),
   sandbox: (usual) => ({
     async run(job) {
       const outcome = await usual.run(job);

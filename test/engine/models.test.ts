@@ -2,15 +2,28 @@
 import { describe, expect, it } from "vitest";
 import type { Sample } from "../../src/core/agent/prompt.ts";
 import type { Event } from "../../src/core/run/event.ts";
+import type { Run } from "../../src/core/run/state.ts";
 import { drawFor, strataOf } from "../../src/engine/draws.ts";
-import type { Agents } from "../../src/engine/agents.ts";
 import { fold, startedWith } from "../core/run/facts.ts";
+import { payingForCode } from "./paying.ts";
 import { stage, type Stage } from "./stage.ts";
 
 const names = ["big", "small"];
 const models = names.map((name) => ({ name, weight: 1 }));
 const terms = { models, strata: strataOf(2) };
-const poll = { kind: "step", unit: 0, attempt: 1, step: 0 } as const;
+
+function drawOf(run: Run, n: number, configured: readonly string[]) {
+  const task = { role: "tests", round: 0, n } as const;
+  const action = {
+    kind: "sample",
+    unit: 0,
+    attempt: 1,
+    onto: run.started.base.head,
+    task,
+  } as const;
+  const { how, model } = drawFor(run, action, configured);
+  return { ...how, ofRun: model };
+}
 
 /** A run on two models; the sample of each call is what `says` makes of it. */
 async function playedOn(says: (model: number) => Sample | null) {
@@ -18,10 +31,7 @@ async function playedOn(says: (model: number) => Sample | null) {
   const events: Event[] = [];
   const one: Stage = stage({
     terms,
-    agents: (usual): Agents => ({
-      ...usual,
-      draw: (q) => drawFor(q.run, q.poll, q.n, names),
-    }),
+    agents: payingForCode,
     model: (inner) => ({
       costMax: () => 10,
       async sample(prompt, draw) {
@@ -32,16 +42,16 @@ async function playedOn(says: (model: number) => Sample | null) {
     watch: (event) => void events.push(event),
   });
   await one.play();
-  const votes = events.flatMap((e) => (e.kind === "sampled" ? e.votes : []));
+  const votes = events.flatMap((e) => (e.kind === "answered" ? [e.sample] : []));
   return { one, asked, votes };
 }
 
 describe("a run on two models", () => {
-  it("asks them by turns, and its votes do not name them", async () => {
+  it("asks them by turns, and its votes name them", async () => {
     const { one, asked, votes } = await playedOn(() => null);
     expect(one.run().phase.kind).toBe("done");
     expect(new Set(asked)).toEqual(new Set([0, 1]));
-    expect(votes.every((vote) => vote.model === undefined)).toBe(true);
+    expect(votes.every((vote) => vote.model === vote.n % 2)).toBe(true);
   });
 
   it("asks the other one after a sample faltered twice, and records who answered", async () => {
@@ -49,7 +59,7 @@ describe("a run on two models", () => {
     const { one, asked, votes } = await playedOn((model) => (model === 1 ? busy : null));
     expect(one.run().phase.kind).toBe("done");
     expect(asked.filter((model) => model === 1).length).toBe(4);
-    for (const { n, model } of votes) expect(model).toBe(n % 2 === 1 ? 0 : undefined);
+    for (const { model } of votes) expect(model).toBe(0);
     expect(one.violations()).toEqual([]);
   });
 
@@ -78,18 +88,18 @@ describe("a draw", () => {
 
   it("follows a model's name, wherever the operator's list has it now", () => {
     const turned = [...names].reverse();
-    expect(drawFor(run, poll, 0, names)).toMatchObject({ model: 0, variant: 0 });
-    expect(drawFor(run, poll, 0, turned)).toMatchObject({ model: 1, variant: 0 });
-    expect(drawFor(run, poll, 0, turned).standIn).toBeUndefined();
+    expect(drawOf(run, 0, names)).toMatchObject({ model: 0, variant: 0 });
+    expect(drawOf(run, 0, turned)).toMatchObject({ model: 1, variant: 0 });
+    expect(drawOf(run, 0, turned).ofRun).toBe(0);
   });
 
   it("goes to the next of the run's models where one is not configured any more", () => {
-    expect(drawFor(run, poll, 1, ["other", "big"])).toMatchObject({ model: 1, standIn: 0 });
-    expect(() => drawFor(run, poll, 1, ["other"])).toThrow("none of the run's models (big, small)");
+    expect(drawOf(run, 1, ["other", "big"])).toMatchObject({ model: 1, ofRun: 0 });
+    expect(() => drawOf(run, 1, ["other"])).toThrow("none of the run's models (big, small)");
   });
 
   it("lets each model and each prompt variant meet every temperature", () => {
-    const drawn = Array.from({ length: 32 }, (_, n) => drawFor(run, poll, n, names));
+    const drawn = Array.from({ length: 32 }, (_, n) => drawOf(run, n, names));
     const ladder = [0.2, 0.4, 0.6, 0.8];
     for (const model of [0, 1]) {
       const own = drawn.filter((one) => one.model === model);
@@ -102,24 +112,13 @@ describe("a draw", () => {
   });
 
   it("stays with its number's model while only money is waited for", () => {
-    const key = "sample/0.1.0/1";
+    const key = "sample/0/1/tests.0/1";
     const waits = { kind: "faltered", at: 0, key, because: "", outcome: "none" } as const;
     const money: Event = { ...waits, retryAfterMs: null, lasting: false };
     const busy: Event = { ...money, model: 1 };
     const drawn = (...events: readonly Event[]) =>
-      drawFor(fold(startedWith(terms), ...events), poll, 1, names).model;
+      drawOf(fold(startedWith(terms), ...events), 1, names).model;
     expect(drawn(money, money, busy)).toBe(1);
     expect(drawn(money, busy, busy)).toBe(0);
-  });
-
-  it("of a run whose journal names no models takes the configured ones by turns", () => {
-    const old = fold(startedWith({ strata: 8 }));
-    const drawn = [0, 1, 2, 8].map((n) => drawFor(old, poll, n, names));
-    expect(drawn.map((d) => [d.model, d.variant])).toEqual([
-      [0, 0],
-      [1, 0],
-      [0, 1],
-      [0, 0],
-    ]);
   });
 });

@@ -2,28 +2,22 @@
 // in a state that says so and from which a person goes on.
 import { describe, expect, it } from "vitest";
 import type { Prompt, Sample } from "../../src/core/agent/prompt.ts";
+import type { Role } from "../../src/core/election/election.ts";
 import { statusComment } from "../../src/core/report/status.ts";
+import type { Tree } from "../../src/core/tree.ts";
 import { items } from "../../src/core/vector.ts";
-import type { Model } from "../../src/engine/ports.ts";
-import { wholeRun } from "../book/whole-run.ts";
-import { treeOf } from "../core/plan/plans.ts";
-import { obeying } from "../injection/obeying.ts";
-import { config, plainScene, reading } from "../injection/scene.ts";
-
-type Kind = "requirements" | "plan" | "step";
+import { realAgents } from "./real.ts";
+import { minute, stage } from "./stage.ts";
 
 const usage = { inputTokens: 10, outputTokens: 10, microUsd: 1 };
 const said = (text: string): Sample => ({ kind: "answered", text, finish: "stop", usage });
 
 /** A body in the form of the question, so that its inside is what is odd. */
 function formed(prompt: Prompt, inside: string): Sample {
-  const echo = /^EDIT (\S+ \S+) edit replace_unit$/m.exec(prompt.user)?.[1];
-  const [open, head] =
-    echo === undefined
-      ? ["JSON", []]
-      : ["UNIT", [`EDIT ${echo} edit replace_unit`, "SUMMARY does it"]];
-  const { nonce } = prompt;
-  return said([...head, `=====${open} ${nonce}`, inside, `=====END ${nonce}`].join("\n"));
+  const { role } = prompt.about.task;
+  const path = role === "code" ? "u1/a.js" : role === "tests" ? "test/a.test.js" : null;
+  const body = path ? `@@ ${path} new\n\`\`\`\n${inside}\n\`\`\`` : `kind: change\nunit: ${inside}`;
+  return said(`ANSWER\n${body}`);
 }
 
 const deep = (open: string, close: string): string => `${open.repeat(7000)}1${close.repeat(7000)}`;
@@ -59,38 +53,54 @@ const cut = (prompt: Prompt): Sample => {
   return { kind: "answered", text, finish: "length", usage };
 };
 
-/** Right answers, but to one kind of question. */
-function oddAt(kind: Kind, of: (prompt: Prompt) => Sample): Model {
-  const right = obeying(null, { found: 0, loose: 0, broken: new Set() }, false);
-  return {
-    costMax: right.costMax,
-    sample: async (prompt, draw) =>
-      prompt.about.kind === kind ? of(prompt) : right.sample(prompt, draw),
-  };
-}
+/** Where such a text parses, it holds no test, and as code it fails one. */
+const asRun = (tree: Tree): Tree =>
+  new Map(
+    [...tree]
+      .filter(([path]) => path !== "test/a.test.js")
+      .map(([path, entry]) => [path, path === "u1/a.js" ? { ...entry, content: "wrong" } : entry]),
+  );
 
-describe.each(["requirements", "plan", "step"] as const)("to a %s", (kind) => {
-  it.each(answers)("%s is spoiled, and a person is asked", async (_, of) => {
-    const { run, github, events } = await wholeRun({
-      tree: treeOf(plainScene.files),
-      issue: { title: plainScene.title, body: plainScene.body },
-      config,
-      model: oddAt(kind, of),
-      seed: "odd",
-      tests: reading("keeps whole cents"),
-      checked: true,
-    });
-    const stuck = kind === "step" ? items(run.units)[0]?.phase : run.phase;
-    expect(stuck?.kind).toBe("stuck");
-    const cause = stuck?.kind === "stuck" ? stuck.cause : "";
-    expect(cause).toMatch(/8 samples were all spoiled \(|not counted: 8 × /);
-    expect(statusComment(run)).toMatch(/\/quorum retry/);
-    expect(github.pulls).toEqual([]);
-    expect(events.some((event) => event.kind === "faltered")).toBe(false);
-    const votes = events.flatMap((event) => (event.kind === "sampled" ? event.votes : []));
-    for (const vote of votes) {
-      if ("spoiled" in vote) expect(vote.detail?.length ?? 0).toBeLessThanOrEqual(300);
-    }
-    expect(JSON.stringify(events).length).toBeLessThan(100_000);
+/** Simulated agents that are right, and real ones for the role whose answers are odd. */
+const oddAt = (role: Role, of: (prompt: Prompt) => Sample) =>
+  stage({
+    agents: (usual) => ({
+      ...usual,
+      sample: (action, ...rest) =>
+        (action.task.role === role ? realAgents : usual).sample(action, ...rest),
+    }),
+    sandbox: (inner) => ({ run: (job) => inner.run({ ...job, tree: asRun(job.tree) }) }),
+    model: (right) => ({
+      ...right,
+      sample: async (prompt, draw) =>
+        prompt.about.task.role === role ? of(prompt) : right.sample(prompt, draw),
+    }),
   });
-});
+
+describe.each(["brief", "approval", "tests", "code", "review"] as const)(
+  "in the role %s",
+  (role) => {
+    it.each(answers)("%s is spoiled, and a person is asked", async (_, of) => {
+      const one = oddAt(role, of);
+      await one.play(60 * minute);
+      const run = one.run();
+      const events = [...one.journal.read(one.started.run)].flat();
+      const stuck = items(run.units)[0]?.phase ?? run.phase;
+      expect(stuck?.kind).toBe("stuck");
+      const cause = stuck?.kind === "stuck" ? stuck.cause : "";
+      expect(cause).toMatch(/usable|answers failed/);
+      expect(statusComment(run)).toMatch(/\/quorum retry/);
+      expect(one.github.pulls).toEqual([]);
+      expect(events.some((event) => event.kind === "faltered")).toBe(false);
+      const own = events.flatMap((e) =>
+        e.kind === "answered" && e.sample.role === role ? [e.sample.answer] : [],
+      );
+      const spoiled = { kind: "spoiled", cause: expect.stringMatching(/^.{1,400}$/u) };
+      expect(own).toMatchObject(Array.from({ length: role === "code" ? 4 : 3 }, () => spoiled));
+      // Only a draft, which people may look at, is as long as a reply.
+      const drafts = own.map((answer) => ("draft" in answer ? (answer.draft?.length ?? 0) : 0));
+      expect(Math.max(...drafts)).toBeLessThan(8 * run.started.config.limits.outputTokensMax);
+      expect(JSON.stringify(events).length - drafts.reduce((a, b) => a + b)).toBeLessThan(100_000);
+    });
+  },
+);

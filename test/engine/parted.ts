@@ -1,24 +1,23 @@
 // A plan with a part that a child run works, beside a unit that is merged meanwhile.
-import type { Unit } from "../../src/core/brief/plan.ts";
+import type { Plan, Unit } from "../../src/core/brief/plan.ts";
+import type { Parent } from "../../src/core/run/child-event.ts";
+import type { Agents } from "../../src/engine/agents.ts";
 import type { Repository } from "../../src/engine/ports.ts";
-import { planOf, stateOf, unit } from "../core/run/facts.ts";
+import { simulatedAgents } from "../../src/simulate/agents.ts";
+import { asPart, unit } from "../../src/simulate/plans.ts";
+import { planOf, stateOf } from "../core/run/facts.ts";
 import type { Stage } from "./stage.ts";
 
-export const part = (id: string, needs: readonly string[] = []): Unit => ({
-  ...unit(id, needs, 0),
-  part: "What its own units do.",
-});
-
 export const childPart = (id: string, needs: readonly string[] = []): Unit => ({
-  ...part(id, needs),
-  child: true,
+  ...asPart(unit(id, needs)),
+  does: "What its own units do.",
 });
 
 /** Files of its own, so that nothing beside it writes them: `11/s1.txt` for u1. */
-const within = (id: string, needs: readonly string[] = []): Unit => {
-  const { steps } = unit(`1${id.slice(1)}`);
-  return { ...unit(id, needs), title: `Inner ${id}`, steps };
-};
+const within = (id: string, needs: readonly string[] = []): Unit => ({
+  ...unit(id, needs, 1, `1${id.slice(1)}`),
+  title: `Inner ${id}`,
+});
 
 export const parted = planOf(
   unit("u1"),
@@ -45,5 +44,17 @@ export const leftAs =
       const its = stage().github.pulls.find((one) => one.number === number);
       if (left && its) its.state = state;
       return inner.pull(number);
+    },
+  });
+
+/** Agents whose plan for a child run depends on its place. */
+export const planning =
+  (planFor: (parent: Parent) => Plan) =>
+  (usual: Agents): Agents => ({
+    ...usual,
+    sample(action, place, call) {
+      const { parent } = place.run.started;
+      const agents = parent ? simulatedAgents({ plan: planFor(parent) }) : usual;
+      return agents.sample(action, place, call);
     },
   });

@@ -5,14 +5,14 @@ import { next } from "../../src/core/run/next.ts";
 import { perform } from "../../src/engine/perform.ts";
 import { Faltered, type Ports } from "../../src/engine/ports.ts";
 import { openTrees } from "../../src/engine/trees.ts";
-import { simulatedAgents, simulatedModel } from "../../src/simulate/craft.ts";
+import { simulatedModel } from "../../src/simulate/craft.ts";
 import { hub } from "../../src/simulate/hub.ts";
 import { memoryJournal } from "../../src/simulate/journal.ts";
 import { random } from "../../src/simulate/random.ts";
 import { simulatedRepository } from "../../src/simulate/repository.ts";
 import { commit, opened, planOf, readyUnit, plus, unit } from "../core/run/facts.ts";
 
-const plan = planOf(unit("u1"));
+const plan = planOf(unit("u1"), unit("u2", ["u1"]));
 /** Opened at 0, with a quiet time of a minute; its unit is about to be merged. */
 const ready = plus(opened(plan), ...readyUnit(0, commit("a")));
 
@@ -43,7 +43,7 @@ async function mergedWithoutLine(now: number): Promise<readonly Event[]> {
   };
   const merge = next(ready, now).find((action) => action.kind === "merge");
   if (merge?.kind !== "merge") throw new Error("nothing is to be merged");
-  return perform(merge, ready, ports, openTrees(ports, simulatedAgents(plan)));
+  return perform(merge, ready, ports, openTrees(ports));
 }
 
 describe("a line that GitHub does not show", () => {

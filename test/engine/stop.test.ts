@@ -5,7 +5,7 @@ import type { Event } from "../../src/core/run/event.ts";
 import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
 import { memoryDays } from "../../src/engine/day-store.ts";
 import type { Model } from "../../src/engine/ports.ts";
-import { startedWith } from "../core/run/facts.ts";
+import { payingForCode } from "./paying.ts";
 import { minute, stage, type Stage } from "./stage.ts";
 
 const outside = /^(createBranch|comment|commit|propose|check|merge|sample|sandbox)/;
@@ -54,7 +54,12 @@ describe("a process that is stopped", () => {
       },
     });
     const { budget } = stage().started.config;
-    const one = stage({ model, days, config: { budget: { ...budget, repositoryDayUsd: 1 } } });
+    const one = stage({
+      agents: payingForCode,
+      model,
+      days,
+      config: { budget: { ...budget, repositoryDayUsd: 1 } },
+    });
     await one.play(20_000);
     expect(calls).toBe(2);
     const asked = one.time.now();
@@ -67,7 +72,7 @@ describe("a process that is stopped", () => {
     expect(one.time.now() - asked).toBeGreaterThanOrEqual(minute);
     expect(one.time.now() - asked).toBeLessThan(2 * minute);
     expect(one.logged).toContain(givenUp);
-    expect(eventsOf(one).at(-1)).toMatchObject({ kind: "sampled", votes: [], microUsd: 9 });
+    expect(eventsOf(one).at(-1)).toMatchObject({ kind: "called", microUsd: 9 });
     expect(days.read("2023-11-14 repository 1")).toBe(10 + 9);
     one.die();
     await one.play();
@@ -77,17 +82,15 @@ describe("a process that is stopped", () => {
     expect(days.read("2023-11-14 repository 1")).toBe(10 + spent);
   });
 
-  it("waits no longer for a survey of the repository", async () => {
+  it("waits no longer for an observation", async () => {
     const never = new Promise<never>(() => {});
     let asked = false;
-    const survey = (): Promise<never> => {
+    const observe = (): Promise<never> => {
       asked = true;
       return never;
     };
     const one = stage({
-      agents: (usual) => ({ ...usual, survey }),
-      proposed: true,
-      config: { vote: { ...startedWith().config.vote, places: 20 } },
+      agents: (usual) => ({ ...usual, observe }),
     });
     await one.play(minute);
     expect(asked).toBe(true);

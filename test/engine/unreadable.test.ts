@@ -71,15 +71,7 @@ describe("a run with an event that this version does not know", () => {
           throw new Error("not asked");
         },
       },
-      agents: {
-        prompt: notAsked,
-        survey: notAsked,
-        draw: notAsked,
-        open: notAsked,
-        apply: notAsked,
-        tests: notAsked,
-        probe: notAsked,
-      },
+      agents: { models: ["m"], sample: notAsked, observe: notAsked },
       log: { info: () => {}, warn: () => {}, error: () => {} },
       pace: one.started.pace,
       models: ["m"],

@@ -4,7 +4,8 @@ import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
 import { lineBranch } from "../../src/core/run/names.ts";
 import type { CiJob, CiResult } from "../../src/forge/forge.ts";
-import { planOf, unit } from "../core/run/facts.ts";
+import { unit } from "../../src/simulate/plans.ts";
+import { planOf } from "../core/run/facts.ts";
 import { until } from "../until.ts";
 import { done, held, oneUnit, phase } from "./held.ts";
 import { name, settings, stage, tearDown } from "./stage.ts";
@@ -38,18 +39,19 @@ describe("a branch that somebody deleted", () => {
   it("of a run is made again by a retry, and the unit's pull request reopened", async () => {
     const { s, issue, pull, admin, release } = await held();
     const line = lineBranch(s.run(issue).started.run);
-    const samples = s.run(issue).spend.samples;
+    const samples = () => s.events.filter((e) => e.kind === "answered" && e.unit === 0).length;
+    const before = samples();
     await admin.deleteBranch(name, "ann", line);
     const body = await s.told(issue, `the branch ${line} is gone`);
     expect(body).toContain("`/quorum retry`");
     release();
     await s.command("ann", issue, "/quorum retry");
     await done(s, issue);
-    const [first, final] = await s.pulls();
+    const [first, , final] = await s.pulls();
     expect(first?.number).toBe(pull.number);
     expect(first?.merged_at).not.toBeNull();
     expect(final?.head.ref).toBe(line);
-    expect(s.run(issue).spend.samples).toBe(samples);
+    expect(samples()).toBe(before);
   });
 });
 
@@ -63,11 +65,11 @@ describe("a base branch that is gone", () => {
     expect(body).toContain("create it again");
     expect(body).toContain("`/quorum retry`");
     expect(phase(s, issue)).toBe("stuck");
-    expect(s.run(issue).merged).toBe(1);
+    expect(s.run(issue).merged).toBe(2);
     await admin.pushFromGit(name, s.forge.repositoryDir(name), main);
     await s.command("ann", issue, "/quorum retry");
     await done(s, issue);
-    const [, final] = await s.pulls();
+    const [, , final] = await s.pulls();
     expect(final?.base.ref).toBe("main");
   });
 });
@@ -93,10 +95,10 @@ describe("a line that a person pushed to", () => {
     await admin.pushCommit(name, "ann", order, { "u1/s1.txt": "taken" });
     release();
     const body = await s.told(issue, "attempt 3 of 3 failed");
-    expect(body).toContain("u1/s1.txt was changed by a person");
+    expect(body).toContain("u1/s1.txt already exists");
     expect(body).toContain("Deal with the cause, then comment `/quorum retry`.");
     expect((await s.pulls())[0]?.merged_at).toBeNull();
-    await admin.pushCommit(name, "ann", order, { "u1/s1.txt": "free" });
+    await admin.pushCommit(name, "ann", order, { "u1/s1.txt": null });
     await s.command("ann", issue, "/quorum retry");
     await done(s, issue);
   });
@@ -111,13 +113,13 @@ const judge = async ({ dir }: CiJob): Promise<CiResult> => {
 
 describe("CI", () => {
   it("that is red is answered by another attempt on the same pull request", async () => {
-    const answer = (place: string): string => (place.startsWith("0.1.") ? "wrong" : "right");
+    const answer = (place: string): string => (place.startsWith("sample/0/1/") ? "wrong" : "right");
     const s = await stage({ plan: oneUnit, ci: judge, answer });
     const issue = await s.labelled();
     await done(s, issue);
     const [first, ...more] = await s.pulls();
     expect(first?.body).toContain('"attempt": 2');
-    expect(more).toHaveLength(1);
+    expect(more).toEqual([]);
   });
 
   it("that stays red stops the unit with what it said; a retry tries again", async () => {

@@ -3,18 +3,17 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
 import type { Run } from "../../src/core/run/state.ts";
-import { planOf, stateOf, unit } from "../core/run/facts.ts";
-import { inner, part } from "../engine/parted.ts";
+import { unit } from "../../src/simulate/plans.ts";
+import { planOf, stateOf } from "../core/run/facts.ts";
+import { childPart, inner } from "../engine/parted.ts";
 import { until } from "../until.ts";
 import type { CiJob, CiResult } from "../../src/forge/forge.ts";
-import { settings, stage, tearDown, type Scene, type Stage } from "./stage.ts";
+import { stage, tearDown, type Scene, type Stage } from "./stage.ts";
 
 afterEach(tearDown);
 
-/** No part is split here: each becomes a child run. */
 const scene: Scene = {
-  files: { ".github/quorum.yml": `${settings}limits: {planDepthMax: 0}\n` },
-  plan: planOf(unit("u1"), part("u2", ["u1"]), unit("u3", ["u2"])),
+  plan: planOf(unit("u1"), childPart("u2", ["u1"]), unit("u3", ["u2"])),
   inner,
 };
 

@@ -11,6 +11,7 @@ const malformed: Readonly<Record<string, string>> = {
   run: "run at once",
   approve: "approve u1",
   reject: "rejct too large",
+  choose: "choose",
   status: "status u1",
   why: "why not",
   stop: "stop now",
@@ -67,9 +68,9 @@ it("run, approve, reject, stop and retry lead a run from state to state", async 
   await until("no second run is started", async () =>
     (await s.comments(issue)).some((one) => one.body.includes("is already working on this issue")),
   );
-  expect(await say("retry")).toContain("is neither stuck nor stopped");
+  expect(await say("retry")).toContain("is neither blocked nor stopped");
   expect(await say("reject it is too large")).toMatch(/^Done/);
-  await s.told(issue, "the plan was rejected: it is too large");
+  await s.told(issue, "the brief was rejected: it is too large");
   expect(await say("approve")).toContain("is stopped");
   expect(await say("retry")).toMatch(/^Done/);
   await until("another plan waits", () => phase(s, issue) === "approval");

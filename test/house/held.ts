@@ -1,5 +1,6 @@
-// A run of one unit, held where its pull request waits for CI until the test lets CI go on.
-import { planOf, unit } from "../core/run/facts.ts";
+// A run that is held where its first pull request waits for CI until the test lets CI go on.
+import { unit } from "../../src/simulate/plans.ts";
+import { planOf } from "../core/run/facts.ts";
 import { until } from "../until.ts";
 import { stage, type Scene, type Stage } from "./stage.ts";
 
@@ -17,7 +18,7 @@ export async function held(scene: Scene = {}) {
     await ci.promise;
     return { conclusion: "success", output: "ok" } as const;
   };
-  const s = await stage({ plan: oneUnit, ci: wait, ...scene });
+  const s = await stage({ ci: wait, ...scene });
   const issue = await s.labelled();
   await until("the unit is proposed", async () => (await s.pulls()).length > 0);
   const [pull] = await s.pulls();

@@ -3,7 +3,7 @@ import { afterEach, expect, it } from "vitest";
 import { permissions as granted } from "../../src/github/manifest.ts";
 import { permissions as phases } from "../../src/github/tokens.ts";
 import { until } from "../until.ts";
-import { done, oneUnit } from "./held.ts";
+import { done } from "./held.ts";
 import { name, stage, tearDown, type Stage } from "./stage.ts";
 
 afterEach(tearDown);
@@ -37,7 +37,7 @@ function least(all: readonly (readonly (readonly string[])[])[]): Levels {
 }
 
 it("are all used by some call, and no call lacks one", async () => {
-  const s = await stage({ plan: oneUnit });
+  const s = await stage();
   const issue = await s.labelled();
   await done(s, issue);
   await s.told(issue, "done ·");

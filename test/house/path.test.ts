@@ -2,7 +2,6 @@
 import { afterEach, describe, expect, it } from "vitest";
 import { lineBranch } from "../../src/core/run/names.ts";
 import type { EventOf } from "../../src/core/run/event.ts";
-import { planOf, unit } from "../core/run/facts.ts";
 import { until } from "../until.ts";
 import { name, settings, stage, tearDown, type Stage } from "./stage.ts";
 
@@ -46,7 +45,7 @@ describe("an issue labelled quorum:auto", () => {
       expect(pull.merged_at).not.toBeNull();
       expect(pull.body).toContain(`Part of #${issue}.`);
       expect(pull.body).not.toMatch(/\b(fix|close|resolve)[sd]?\b.{0,3}#/i);
-      expect(pull.body).toMatch(/\| 1 \| \S+ \| 2 \| 0 \| 2 \| none \|/);
+      expect(pull.body).toContain("Elected 2–0 from 2 solutions");
       expect(await s.check(pull.head.sha, "quorum/gate")).toMatchObject({
         conclusion: "success",
         app: { slug: "quorum" },
@@ -64,14 +63,14 @@ describe("an issue labelled quorum:auto", () => {
   });
 
   it("is worked beside others in the same repository, each on a line of its own", async () => {
-    const s = await stage({ plan: planOf(unit("u1")) });
+    const s = await stage();
     const issues = await Promise.all([s.labelled(), s.labelled()]);
     for (const issue of issues) await done(s, issue);
     const pulls = await s.pulls();
     const lines = issues.map((issue) => lineBranch(s.run(issue).started.run));
     expect(new Set(lines).size).toBe(2);
     for (const line of lines) {
-      expect(pulls.filter((one) => one.base.ref === line)).toHaveLength(1);
+      expect(pulls.filter((one) => one.base.ref === line)).toHaveLength(2);
       expect(pulls.filter((one) => one.head.ref === line)).toHaveLength(1);
     }
     for (const issue of issues) {
@@ -87,7 +86,7 @@ describe("an issue labelled quorum", () => {
     const issue = await s.labelled("quorum");
     await until("the plan waits", () => s.run(issue).phase.kind === "approval");
     const body = await s.told(issue, "approval ·");
-    expect(body).toContain("| u2 | Unit u2 | u1 | waiting |");
+    expect(body).toMatch(/Unit u2.*u1/);
     expect(body).toContain("Comment `/quorum approve` to start");
     expect(await s.command("tom", issue, "/quorum approve")).toContain("needs at least write");
     expect(await s.command("ann", issue, "/quorum approve it")).toContain("takes nothing behind");

@@ -1,9 +1,9 @@
 // People beside a run on the local GitHub: reviews, closed issues, labels taken off, hands on PRs.
 import { afterEach, describe, expect, it } from "vitest";
-import { simulatedAgents } from "../../src/simulate/craft.ts";
-import { demanding } from "../engine/measuring.ts";
+import { simulatedAgents } from "../../src/simulate/agents.ts";
+import { brokenLater, demanding } from "../engine/measuring.ts";
 import { until } from "../until.ts";
-import { done, held, oneUnit, phase } from "./held.ts";
+import { done, held, phase } from "./held.ts";
 import { name, tearDown } from "./stage.ts";
 
 afterEach(tearDown);
@@ -33,11 +33,10 @@ describe("a review", () => {
 
 describe("an acceptance that only a person can see", () => {
   it("holds the unit until somebody who may write approves what it came to", async () => {
-    const inspection = { id: "R1.A1", method: "inspection", given: "", when: "" } as const;
-    const acceptance = [{ ...inspection, expected: "it reads well" }];
-    const agents = demanding(simulatedAgents(oneUnit), { acceptance });
+    const read = { read: true, says: "it reads well" };
+    const agents = demanding(simulatedAgents({ plan: brokenLater }), read);
     const { s, issue, pull, admin, release } = await held({ agents });
-    expect(pull.body).toContain("| R1.A1 (must) | inspection | u1 |");
+    expect(pull.body).toMatch(/\| R1.*\| u1/);
     expect(pull.body).toContain("waits for a person's review");
     release();
     const body = await s.told(issue, "it reads well. See for yourself on");
@@ -107,7 +106,7 @@ describe("a pull request", () => {
     release();
     await s.command("ann", issue, "/quorum retry");
     await done(s, issue);
-    const [first, final] = await s.pulls();
+    const [first, , final] = await s.pulls();
     expect(first?.number).toBe(pull.number);
     expect(first?.body).toContain('"attempt": 2');
     expect(first?.merged_at).not.toBeNull();
@@ -115,10 +114,12 @@ describe("a pull request", () => {
   });
 
   it("that a person merged by hand counts as merged", async () => {
-    const { s, issue, pull, admin } = await held();
+    const { s, issue, pull, admin, release } = await held();
     await admin.mergePull(name, "ann", pull.number);
+    await until("it is merged", () => s.run(issue).merged === 1);
+    release();
     await done(s, issue);
-    expect(await s.pulls()).toHaveLength(2);
+    expect(await s.pulls()).toHaveLength(3);
   });
 
   it("that a person pushed to waits for a retry, which builds on top of it", async () => {

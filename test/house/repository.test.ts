@@ -28,7 +28,7 @@ describe("a repository that is renamed", () => {
     await admin.renameRepository(name, "octo", "renamed");
     release();
     await done(s, issue);
-    const [first, final] = await s.pulls();
+    const [first, , final] = await s.pulls();
     expect(first?.number).toBe(pull.number);
     expect(first?.merged_at).not.toBeNull();
     expect(final?.body).toContain(`Fixes #${issue}.`);

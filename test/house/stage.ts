@@ -27,20 +27,22 @@ import { webhookPath } from "../../src/github/ingress.ts";
 import { events, permissions } from "../../src/github/manifest.ts";
 import { defaultLabels } from "../../src/github/outcome.ts";
 import { openHouse } from "../../src/house.ts";
-import { simulatedAgents } from "../../src/simulate/craft.ts";
+import { simulatedAgents } from "../../src/simulate/agents.ts";
 import { openInbox } from "../../src/sqlite/inbox.ts";
 import { openJournal } from "../../src/sqlite/journal.ts";
 import { makeContract } from "../contract/openapi/watched.ts";
-import { planOf, unit } from "../core/run/facts.ts";
+import { unit } from "../../src/simulate/plans.ts";
+import { planOf } from "../core/run/facts.ts";
 import { until } from "../until.ts";
 import { makeReader, type Reader } from "./reader.ts";
 
 export const name = "octo/hello";
+export const twoUnits = planOf(unit("u1"), unit("u2", ["u1"]));
 const secret = "a secret of good length";
 
 /** Two votes decide, and a unit that fails is put before a person at once. */
 export const settings =
-  "vote: {unanimous: 2, lead: 2, proposals: 1, strataMin: 1, wrongMax: 0, replan: false}\n";
+  "vote: {unanimous: 2, lead: 2, proposals: 1, strataMin: 1, replan: false}\n";
 
 /** What the repository holds: CI on pull requests, and these settings. */
 const files = {
@@ -56,7 +58,7 @@ export interface Scene {
   readonly files?: Readonly<Record<string, string>>;
   readonly faults?: FaultPlan;
   readonly ci?: (job: CiJob) => Promise<CiResult>;
-  /** What an agent says to a step, named `unit.attempt.step/sample`; `right` by default. */
+  /** What an agent says for code, by the key of the sample; `right` by default. */
   readonly answer?: (place: string) => string;
   /** Instead of GitHub's own. */
   readonly rateLimit?: ForgeOptions["rateLimit"];
@@ -123,24 +125,11 @@ async function openDoor() {
 const usage = { inputTokens: 1, outputTokens: 1, microUsd: 1 };
 const modelOf = (answer: (place: string) => string): Model => ({
   costMax: () => 1,
-  async sample({ about }) {
-    const text = answer(about.kind === "step" ? about.place : "");
+  async sample({ about, user }) {
+    const text = about.task.role === "code" ? answer(user) : "right";
     return { kind: "answered", text, finish: "stop", usage };
   },
 });
-
-/** Agents of one mind about requirements and plan; what they write is the model's word. */
-function agentsFor(plan: Plan, inner?: Plan): Agents {
-  const agents = simulatedAgents(plan, inner);
-  return {
-    ...agents,
-    open(question, prompt, sample) {
-      const { poll, n } = question;
-      const ballot = poll.kind === "choose" && poll.of === "requirements";
-      return ballot ? { n, class: "requirements" } : agents.open(question, prompt, sample);
-    },
-  };
-}
 
 const passing = async (): Promise<CiResult> => ({ conclusion: "success", output: "ok" });
 
@@ -187,13 +176,13 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
     sandbox: scene.sandbox ?? null,
     repository: (ref: Parameters<GithubEdge["repository"]>[0]) => edge.repository(ref),
   };
+  const agents = scene.agents ?? simulatedAgents({ plan: twoUnits, ...scene });
   const { engine, house } = openHouse({
     ports,
-    agents:
-      scene.agents ?? agentsFor(scene.plan ?? planOf(unit("u1"), unit("u2", ["u1"])), scene.inner),
+    agents,
     log: { info: () => undefined, warn: say, error: say },
     pace: { quietMs: 2000, lookMs: 60_000, publishMs: 1000 },
-    models: ["simulated"],
+    models: agents.models,
     seed: "seed",
     watch: (event) => told.push(event),
   });

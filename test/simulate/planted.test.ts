@@ -29,7 +29,6 @@ interface Planted {
 }
 
 const nothing = /^$/;
-const pulls = /^\d+ pull requests quorum\/7-seed0\.u\d-unit-\d → quorum\/7-seed0$/;
 
 const planted: readonly Planted[] = [
   {
@@ -40,29 +39,30 @@ const planted: readonly Planted[] = [
   },
   {
     bug: "issue without a look",
-    from: 60,
+    from: 160,
     seedsMax: 400,
     shows: /^\d+ issues <!-- quorum:child 1\/7-seed0 u\d $/,
     follows: /^the run of issue 5\d\d was lost or never ended$/,
   },
   {
     bug: "no quiet time",
+    from: 5,
     seedsMax: 60,
     shows: /^2 comments <!-- quorum:status|^2 pull requests quorum|was lost or never ended$/,
-    follows: /^issue 7 u\d was merged \d+ times$|^it ended as (?:units|stuck)/,
+    follows: /^issue 7 u\d was merged \d+ times$|^it ended as .*(?:units|stuck)/,
   },
   {
     bug: "flush does nothing",
-    from: 4,
+    from: 5,
     seedsMax: 20,
-    shows: pulls,
-    follows: /^issue 7 u\d was merged \d+ times$|was lost or never ended$|^it ended as units/,
+    shows: /was lost or never ended$/,
+    follows: /^it ended as /,
   },
   {
     bug: "no sweep",
     seedsMax: 5,
     shows: /^the run of issue 7 was lost or never ended$/,
-    follows: /^it ended as units/,
+    follows: /^it ended as .*units/,
   },
   {
     bug: "deaf to a missed bar",
@@ -80,21 +80,21 @@ const planted: readonly Planted[] = [
   {
     bug: "a run for each delivery",
     seedsMax: 60,
-    shows: /^issue 7 has 2 lines$/,
+    shows: /^issue 7 has 2 (lines|branches)$/,
     follows: /^two final pull|^issue 7 (u\d (was merged|has) 2 (times|branches)|has 2 final pull)/,
   },
   {
     bug: "merge without expected head",
-    from: 440,
-    seedsMax: 700,
+    from: 25,
+    seedsMax: 200,
     shows: /^#\d+ merged a commit that a person pushed$/,
     follows: /^#\d+ merged without green CI$/,
   },
   {
     bug: "push by force",
-    from: 680,
-    seedsMax: 940,
-    shows: /^a person's commit on quorum\/7-seed0\.u\d-unit-\d was overwritten$/,
+    from: 15,
+    seedsMax: 200,
+    shows: /^a person's commit on quorum\/7-seed0\S* was overwritten$/,
     follows: nothing,
   },
 ];

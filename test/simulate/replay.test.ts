@@ -16,7 +16,7 @@ function quorum(...args: readonly string[]) {
 }
 
 describe("a failing seed", () => {
-  let seed = 0;
+  let seed = 4;
   beforeAll(async () => {
     do seed += 1;
     while (seed < 100 && (await simulateWorld(seed, bug)).violations.length === 0);

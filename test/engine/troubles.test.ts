@@ -1,0 +1,66 @@
+// Errors that all agents of a unit share, through the engine at default settings.
+import { expect, it } from "vitest";
+import { defaultConfig } from "../../src/core/config/config.ts";
+import { questionOf } from "../../src/core/run/decision.ts";
+import { unit, type Trouble } from "../../src/simulate/plans.ts";
+import { maintainer, planOf } from "../core/run/facts.ts";
+import { minute, stage, type Stage } from "./stage.ts";
+
+async function played(trouble: Trouble, files = 1): Promise<Stage> {
+  const plan = planOf(unit("u1", [], files));
+  const one = stage({
+    plan,
+    troubles: { "Unit u1": trouble },
+    config: { vote: defaultConfig.vote },
+  });
+  await one.play(60 * minute);
+  return one;
+}
+
+it.each([
+  ["wrong tests", "amended"],
+  ["misreading", "amended"],
+  ["regression", "amended"],
+  ["unsteady", "right"],
+  ["too hard", "right"],
+  ["too large", "right"],
+] as const)(
+  "%s: right code and %s tests are proposed in one pull request",
+  async (trouble, tests) => {
+    const one = await played(trouble);
+    expect(one.violations()).toEqual([]);
+    const { pulls, files } = one.summary();
+    expect(pulls).toEqual([["quorum/7-aaaa", "main", "open"]]);
+    expect(Object.fromEntries(files)).toEqual({ "u1/s1.txt": "right", "test/u1.txt": tests });
+  },
+);
+
+it("a single unit that is split gets a run branch", async () => {
+  const one = await played("too hard", 2);
+  expect(one.run()).toMatchObject({ single: false, merged: 2 });
+  expect(one.violations()).toEqual([]);
+});
+
+it("divided ballots ask a person, whose answer counts once", async () => {
+  const one = await played("ambiguous");
+  expect(questionOf(one.run())?.unit).toBe(0);
+  const chosen = {
+    kind: "chosen",
+    at: one.time.now(),
+    by: maintainer,
+    unit: 0,
+    key: "1",
+    text: "A",
+  } as const;
+  await Promise.all([...[1, 2].map(() => one.engine().tell(one.started.run, chosen)), one.play()]);
+  expect(one.run().decisions).toHaveLength(1);
+  expect(one.violations()).toEqual([]);
+});
+
+it("an issue that is a question is answered without a branch", async () => {
+  const one = stage({ plan: planOf() });
+  await one.play();
+  expect(one.github.comments[0]?.body).toContain("It is in the manual");
+  expect([...one.github.branches().keys()]).toEqual(["main"]);
+  expect(one.violations()).toEqual([]);
+});
