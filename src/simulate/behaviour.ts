@@ -18,11 +18,11 @@ export function observation(
     { script: i + 1, input: "say(null)", result: of === "regression" ? "throws" : "nothing" },
     { script: i + 1, input: "now()", result: unsteady ? null : "noon" },
   ]);
-  const runs = suites.map(({ key }) => {
+  const runs = suites.map(({ key, edits }) => {
     const expected = isRight(key) ? "right" : key;
     const passes = said === expected || (said === "otherwise" && isRight(key));
     const failed = passes ? [] : [{ name: `says ${expected}`, error: `it says ${said}` }];
-    return { suite: key, passed: Number(passes), failed };
+    return { suite: key, passed: passes ? edits.map(({ path }) => path) : [], failed };
   });
   return { of, cells, suites: runs };
 }
