@@ -51,7 +51,8 @@ export async function chooseModel(
   }
   if (file === null) {
     throw new Misuse(
-      "Without a model server give an answer book: --model book --answers FILE " +
+      "Set OPENAI_API_KEY, or OPENAI_BASE_URL for a server of your own. " +
+        "Without a model server give an answer book: --model book --answers FILE " +
         "(docs/answer-book.md).",
     );
   }

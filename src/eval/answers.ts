@@ -96,7 +96,8 @@ export function observe(
         name,
         error: resultOf(results, name),
       }));
-      return { suite: key, passed: Object.keys(tests).length - red.length, failed: red };
+      const passed = Object.keys(tests).filter((name) => !red.some((one) => one.name === name));
+      return { suite: key, passed, failed: red };
     }),
   };
 }

@@ -16,7 +16,7 @@ const write =
 const repair =
   "The change shown was made for the unit, and reviewers refuse some of its results. It is " +
   "already applied to the code that you see and edit. Fix the cause of those results, and keep " +
-  "its other results as they are.";
+  "its other results as they are. Where the unit prescribes what was refused, the reviewers win.";
 
 /** The question for new code, or for a repair. */
 export function askCode(sections: readonly Section[], task: TaskOf<"code" | "repair">): Asked {
@@ -52,11 +52,14 @@ export const refusedText = (refused: readonly Refusal[]): string =>
     .join("\n");
 
 const scriptsBehind = ({ refused, scripts }: Lessons): string =>
-  scripts
-    .filter((_, i) => refused.some((one) => one.kind === "result" && one.script === i + 1))
-    .map(scriptContext)
-    .join("\n\n");
+  scriptsText(
+    scripts.filter((_, i) => refused.some((one) => one.kind === "result" && one.script === i + 1)),
+  );
 
-/** A script without the one-line calls that label themselves: what inputs need to be understood. */
-export const scriptContext = (script: string): string =>
-  clipped(script.replace(/^(?:await )?show\((?:\(\) =>|lambda:).*\);?$\n?/gmu, "").trim(), 5000);
+const selfLabelled = /^(?:await )?show\((?:\(\) =>|lambda:).*\);?$\n?/gmu;
+
+/** Scripts without the one-line calls that label themselves: what is needed to read inputs. */
+export function scriptsText(scripts: readonly string[]): string {
+  const rests = new Set(scripts.map((one) => clipped(one.replace(selfLabelled, "").trim(), 5000)));
+  return [...rests].filter((one) => one !== "").join("\n--- another script, for later calls ---\n");
+}

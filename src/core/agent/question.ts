@@ -58,7 +58,8 @@ export interface Terms {
 export function opening({ task, sections, form }: Asked, { nonce, variant, replies, run }: Terms) {
   const requests = [
     `You have up to ${replies} replies. Answer in the first if what is shown is enough. If it is ` +
-      "not, request all that you need at once, symbols and lines rather than long files.",
+      "not, request all that you need at once, symbols and lines rather than long files: results " +
+      "are cut where they average more than some 150 lines.",
     requestForm,
     ...(run === null ? [] : [`A line RUN, then a fenced script, runs it on today's code. ${run}`]),
   ];

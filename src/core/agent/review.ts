@@ -6,7 +6,7 @@ import { verdicts, type Mark } from "../election/election.ts";
 import type { Finding } from "../election/findings.ts";
 import type { TaskOf } from "../election/task.ts";
 import { no, ok, type Result } from "../kernel.ts";
-import { scriptContext } from "./code.ts";
+import { scriptsText } from "./code.ts";
 import type { Asked, Section } from "./question.ts";
 import { versionSections } from "./script.ts";
 
@@ -14,7 +14,7 @@ const task =
   "You are an experienced maintainer. One or more versions of a change were written for the " +
   "unit, and run beside today's code where that is possible. Judge the numbered findings. The " +
   "issue decides, also against the unit; how many versions agree does not matter. What belongs " +
-  "to other units, and tests, are not missing from a version.";
+  "to other units, and tests, are not missing from a version. Look-ups show today's code.";
 
 const form = `asked: 1-3 6
 fine: 4 8
@@ -24,14 +24,16 @@ breaks: 7 - round(null) gave 0 and now throws
 asked: the issue calls for this result, and no other would do.
 fine: acceptable, such as a harmless side effect or a change for input that never worked. Where \
 versions differ and each result would do, all of them are fine.
-misses: the issue asks for something else. An old fault that it does not speak of is fine.
+misses: the issue asks for something else. A fault or limit that today's code has anyway, and \
+that the issue does not name, is fine, also where the change brings it to light.
 breaks: it worked for callers today and is worse now, without the issue asking for that.
 open: only if it matters and neither issue nor code tells what is right; a person is asked.
 A failing test is misses or breaks if the test is right, and fine (with a reason) if it is wrong \
 or demands what the issue does not. Object to a version as a whole only for a fault that no other \
 finding shows, never for style.
 Every number under "findings" needs a verdict; name those under "optional" only to object. Give a \
-reason after misses, breaks and open, and use as many lines as you need.`;
+reason after misses, breaks and open, for a reader who sees no numbers and no letters. Use as \
+many lines as you need.`;
 
 /** The findings in the order in which they are numbered from 1: required ones first. */
 export const numbered = (findings: readonly Finding[]): readonly Finding[] =>
@@ -55,7 +57,7 @@ export function askReview(sections: readonly Section[], review: TaskOf<"review">
       ...sections,
       ...versionSections(versions),
       ...failing.map(({ diff }): Section => ["new tests", diff]),
-      ["what the calls rely on", [...new Set(scripts.map(scriptContext))].join("\n\n")],
+      ["what the calls rely on", scriptsText(scripts)],
       ["findings", listed(true)],
       ["optional", listed(false)],
     ],
@@ -64,6 +66,8 @@ export function askReview(sections: readonly Section[], review: TaskOf<"review">
 
 function rowText(row: readonly Finding[], { versions, findings }: TaskOf<"review">): string {
   const results = row.flatMap((one) => (one.kind === "result" ? [one.today, one.result] : []));
+  // Many findings get less room each.
+  const chars = Math.max(100, Math.min(400, Math.floor(20_000 / findings.length)));
   const lines = row.map((one, i) => {
     const number = `[${findings.indexOf(one) + 1}]`;
     const letters = versions.flatMap(({ key }, j) =>
@@ -72,10 +76,11 @@ function rowText(row: readonly Finding[], { versions, findings }: TaskOf<"review
     const who = letters.join(" ");
     if (one.kind === "version") return `${number} version ${who} as a whole`;
     if (one.kind === "case")
-      return `${number} the test "${one.name}" fails on ${who}:\n${one.error}`;
+      return `${number} the test "${one.name}" fails on ${who}:\n${clipped(one.error, 4 * chars)}`;
     if (!one.required) return `${number} ${one.input} still gives ${clipped(one.result, 100)}`;
-    const head = i === 0 ? `${one.input}\n  today: ${around(one.today, results, 240)}\n` : "";
-    const result = one.result === one.today ? "as today" : around(one.result, results, 400);
+    const head =
+      i === 0 ? `${one.input}\n  today: ${around(one.today, results, Math.min(240, chars))}\n` : "";
+    const result = one.result === one.today ? "as today" : around(one.result, results, chars);
     return `${head}  ${number} ${who}: ${result}`;
   });
   return lines.join("\n");

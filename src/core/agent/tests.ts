@@ -1,7 +1,7 @@
 // The questions for a unit's tests: from authors who never see its code.
 import type { TaskOf } from "../election/task.ts";
 import { editForm } from "../patch/format.ts";
-import { refusedText, scriptContext } from "./code.ts";
+import { refusedText, scriptsText } from "./code.ts";
 import type { Asked, Section } from "./question.ts";
 
 const style =
@@ -19,7 +19,9 @@ const write =
 const amend =
   "The tests shown were written for the unit, and are already applied to the files that you see " +
   "and edit. Remove or correct each case listed as rejected, if any. Add a case for each call " +
-  "listed to keep, if any: some version of the code got it wrong, and the result given is right.";
+  "listed to keep, if any: some version of the code got it wrong, and the result given was " +
+  "accepted. Assert only what matters in it, and skip a call that a case already covers; with " +
+  "nothing to do, reply `ANSWER as it is`.";
 
 /** The question for new tests, or for the amendment of the best author's. */
 export function askTests(sections: readonly Section[], task: TaskOf<"tests" | "amend">): Asked {
@@ -33,10 +35,7 @@ export function askTests(sections: readonly Section[], task: TaskOf<"tests" | "a
       ["tests written for the unit", suite.diff],
       ["rejected", refusedText(wrong)],
       ["calls to keep", keep.map(({ input, result }) => `${input} gives ${result}`).join("\n")],
-      [
-        "scripts that made these calls",
-        keep.length > 0 ? scripts.map(scriptContext).join("\n\n") : "",
-      ],
+      ["scripts that made these calls", keep.length > 0 ? scriptsText(scripts) : ""],
     ],
   };
 }

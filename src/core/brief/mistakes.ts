@@ -19,6 +19,7 @@ export interface Bounds {
   /** Names of the measures in the settings. */
   readonly metrics: readonly string[];
   mayWrite(path: string): boolean;
+  isTest(path: string): boolean;
 }
 
 /** One sentence for each mistake; none for a brief that can be put to ballots. */
@@ -45,8 +46,8 @@ export function briefMistakes(brief: Brief, bounds: Bounds): readonly string[] {
 }
 
 function unitMistakes(unit: Unit, earlier: readonly Unit[], bounds: Bounds): readonly string[] {
-  const { filesMax, parts, mayWrite } = bounds;
-  const files = pathsOf({ ...unit, tests: [] }).length;
+  const { filesMax, parts, mayWrite, isTest } = bounds;
+  const files = pathsOf({ ...unit, tests: [] }).filter((path) => !isTest(path)).length;
   const rules: readonly (readonly [broken: boolean, mistake: string])[] = [
     [unit.title === "" || unit.does === "", "it needs a title and `does:`"],
     [
@@ -55,7 +56,11 @@ function unitMistakes(unit: Unit, earlier: readonly Unit[], bounds: Bounds): rea
     ],
     [isChild(unit) && !parts, "it cannot be a `part:` here; split it into units"],
     [isChild(unit) && unit.requirements.length === 0, "a part needs a requirement"],
-    [!isChild(unit) && files === 0, "it needs `files:`"],
+    [!isChild(unit) && files === 0, "it needs `files:` that are no tests"],
+    [
+      pathsOf({ ...unit, files: [] }).some((path) => parsePath(path) !== null && !isTest(path)),
+      "`tests:` may name only files that hold tests alone",
+    ],
     [!isChild(unit) && files > filesMax, `it may change at most ${filesMax} files besides tests`],
     ...pathsOf(unit).map(
       (path) => [parsePath(path) === null || !mayWrite(path), `${path} cannot be changed`] as const,

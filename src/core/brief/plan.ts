@@ -18,6 +18,8 @@ export interface Unit {
   readonly tests: readonly string[];
   /** Names of existing tests that assert what the issue calls wrong, or parts of such names. */
   readonly outdated: readonly string[];
+  /** A new brief, which no person approved, added to `outdated`. */
+  readonly revised?: true;
   /** The brief's estimate of its changed lines. */
   readonly lines: number;
   /** Too large for one unit: a child run splits it and makes one pull request. */

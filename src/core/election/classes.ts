@@ -10,11 +10,28 @@ export interface Candidate {
   readonly findings: readonly Ruled[];
   readonly refused: readonly Ruled[];
   /**
-   * Null where it misses what the issue asks for: it is out. A version whose only faults are
-   * regressions yields to every one without, and still confirms the rest of their behaviour.
+   * Null where it is out. A version that is refused only for single results yields to every one
+   * that is not, and still confirms the rest of their behaviour.
    */
   readonly class: string | null;
 }
+
+/**
+ * What puts a version out: a right test that fails, or what misses the issue. Missed results of
+ * agents' scripts are edge cases, and do not, while it gives twice as many that are asked for.
+ */
+export function disqualifying(own: readonly Ruled[]): readonly Ruled[] {
+  const times = (verdict: Ruled["verdict"]) =>
+    resultsIn(own).filter((one) => one.verdict === verdict).length;
+  const isEdge = (one: Ruled): boolean =>
+    one.kind === "result" && one.script > 0 && times("asked") >= 2 * times("misses");
+  return own.filter((one) =>
+    one.kind === "case" ? isRefused(one) : one.verdict === "misses" && !isEdge(one),
+  );
+}
+
+const findingsOn = (key: string, all: readonly Ruled[]): readonly Ruled[] =>
+  all.filter(({ versions }) => versions.includes(key));
 
 /** The findings that are results of scripts. */
 export const resultsIn = (findings: readonly Ruled[]): readonly (ResultFinding & Ruling)[] =>
@@ -27,7 +44,8 @@ export const resultsIn = (findings: readonly Ruled[]): readonly (ResultFinding &
 export function dividingRows(
   findings: readonly Ruled[],
 ): readonly (readonly (ResultFinding & Ruling)[])[] {
-  const out = findings.flatMap((one) => (one.verdict === "misses" ? one.versions : []));
+  const keys = new Set(findings.flatMap(({ versions }) => versions));
+  const out = [...keys].filter((key) => disqualifying(findingsOn(key, findings)).length > 0);
   const accepted = resultsIn(findings).filter(
     (one) => !isRefused(one) && one.versions.some((key) => !out.includes(key)),
   );
@@ -43,14 +61,14 @@ export function candidatesOf(
 ): readonly Candidate[] {
   const dividing = dividingRows(ruled).flat();
   return distinct(patches).map((patch) => {
-    const findings = ruled.filter(({ versions }) => versions.includes(patch.key));
+    const findings = findingsOn(patch.key, ruled);
     const column = dividing.filter((one) => findings.includes(one)).map(({ id }) => id);
     return {
       patch,
       authors: patches.filter(({ key }) => key === patch.key).length,
       findings,
       refused: findings.filter(isRefused),
-      class: findings.some(({ verdict }) => verdict === "misses") ? null : `[${column.join()}]`,
+      class: disqualifying(findings).length > 0 ? null : `[${column.join()}]`,
     };
   });
 }
@@ -60,9 +78,9 @@ export const distinct = <P extends Patch>(patches: readonly P[]): readonly P[] =
   patches.filter(({ key }, i) => patches.findIndex((one) => one.key === key) === i);
 
 /**
- * The candidate with the fewest refused results, objections and red flags; then one that changes
- * every file that most of them change; then the one whose results most others share, that most
- * wrote, and that is smallest.
+ * The candidate with the fewest refused results, objections and red flags; then one that ballots
+ * have read; then one that changes every file that most of them change; then the one whose
+ * results most others share, that most wrote, and that is smallest.
  */
 export function bestOf(candidates: readonly Candidate[]): Candidate | undefined {
   const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
@@ -79,6 +97,7 @@ export function bestOf(candidates: readonly Candidate[]): Candidate | undefined 
     one.refused.length,
     sum(one.findings.map(({ objections }) => objections)),
     one.patch.flags.length,
+    one.findings.some(({ kind, unread }) => kind === "version" && unread) ? 1 : 0,
     usual.filter((path) => !changes(one, path)).length,
     -sum(resultsIn(one.findings).map((result) => authors((c) => c.findings.includes(result)))),
     -one.authors,

@@ -1,9 +1,17 @@
 // The election of one unit. Code is drawn in batches of the fewest samples that could decide; each
 // batch is examined, the best version is repaired once, and classes of behaviour are counted.
+import type { Example } from "../brief/requirement.ts";
 import type { Ballot, ClassId } from "../vote/ballot.ts";
 import { standing, type Standing, type StopRule } from "../vote/rule.ts";
 import { cast, emptyTally, failedCheck } from "../vote/tally.ts";
-import { bestOf, candidatesOf, distinct, dividingRows, type Candidate } from "./classes.ts";
+import {
+  bestOf,
+  candidatesOf,
+  disqualifying,
+  distinct,
+  dividingRows,
+  type Candidate,
+} from "./classes.ts";
 import { failuresMax } from "./collect.ts";
 import { sampleAt, type Election, type Patch, type Sampled } from "./election.ts";
 import { examine, suitesOf, unexamined, type Examined, type Panels } from "./examine.ts";
@@ -11,10 +19,12 @@ import { findingLine, questionOn } from "./question.ts";
 import { isRefused } from "./rulings.ts";
 import { suiteFor } from "./suite.ts";
 import { blocked, open, type Blocked, type Open, type Task } from "./task.ts";
-import { behaviourOf, regression, type Won } from "./won.ts";
+import { behaviourOf, regression, unlikeExamples, type Won } from "./won.ts";
 
 export interface Rules extends Panels {
   readonly rule: StopRule;
+  /** Those of the unit's requirements. */
+  readonly examples?: readonly Example[];
   /** The stratum of a sample, and what its vote weighs. */
   originOf(sample: Sampled): { readonly stratum: number; readonly weight: number };
 }
@@ -117,7 +127,7 @@ function standingOf(votes: readonly Vote[], { rule, originOf }: Rules): Standing
 function commonCause(votes: readonly Vote[]): { readonly cause: string; readonly times: number } {
   const causes = votes.flatMap(({ sample: { answer }, candidate }) => {
     if (answer.kind === "spoiled") return [{ key: answer.cause, cause: answer.cause }];
-    const missed = candidate?.refused.filter(({ verdict }) => verdict === "misses") ?? [];
+    const missed = disqualifying(candidate?.findings ?? []);
     return missed.map((one) => {
       const key = one.kind === "result" ? one.row : one.kind === "case" ? one.suite + one.name : "";
       return { key, cause: findingLine(one) };
@@ -134,12 +144,15 @@ function undecided(
   { ruled }: Examined,
 ): Blocked {
   const drafts = votes.map(({ sample: { answer } }) => ("draft" in answer ? answer.draft : null));
-  const draft = bestOf(candidates)?.patch.diff ?? drafts.find((one) => one !== null);
+  const best = bestOf(candidates);
+  const draft = best?.patch.diff ?? drafts.find((one) => one !== null);
   const dividing = dividingRows(ruled)[0]?.[0];
   if (dividing) return blocked("the agents are divided", draft, questionOn(dividing, candidates));
   const { cause, times } = commonCause(votes);
   if (times === 0) return blocked("the limits under `vote` leave too few votes to decide", draft);
-  return blocked(`${times} of ${votes.length} answers failed because ${cause}`, draft);
+  const left = best?.refused.map(findingLine) ?? [];
+  const rest = left[0] && !left.includes(cause) ? `; in the best draft, ${left[0]}` : "";
+  return blocked(`${times} of ${votes.length} answers failed because ${cause}${rest}`, draft);
 }
 
 interface Count extends Pick<Won, "votes" | "runnerUp"> {
@@ -152,11 +165,11 @@ function elected(
   winner: Candidate,
   count: Count,
   examined: Examined,
-  { observes }: Rules,
+  { observes, examples = [] }: Rules,
 ): Decided {
   const suite = suiteFor(election, winner, examined);
   if (suite !== null && suite.kind !== "tests") return suite;
-  const { key, edits, lines, flags, warned } = winner.patch;
+  const { key, edits, diff, lines, flags, warned } = winner.patch;
   const behaviour = behaviourOf(winner, examined.ruled);
   const models = (agreed: boolean): readonly number[] =>
     count.cast.flatMap(({ sample, candidate }) =>
@@ -164,11 +177,15 @@ function elected(
     );
   // Without a sandbox, CI is what runs the tests.
   const tested = suite !== null && (suite.red || !observes);
+  const unlike = unlikeExamples(winner, examples);
   const unrepaired = winner.refused.length > 0 ? [regression] : [];
   const won: Won = {
     ...behaviour,
+    objections: [...behaviour.objections, ...unlike],
+    departs: unlike.length > 0,
     key,
     code: edits,
+    diff,
     tests: suite?.edits ?? [],
     cases: suite?.cases ?? [],
     lines,
@@ -179,7 +196,7 @@ function elected(
     agreed: models(true),
     disagreed: models(false),
     repaired: count.cast.every(({ sample }) => sample.answer !== winner.patch),
-    read: !tested && behaviour.changed.length === 0,
+    read: !tested && (suite !== null || !behaviour.changed.some(({ kind }) => kind === "asked")),
     flags: [...new Set([...flags, ...(suite?.flags ?? []), ...unrepaired])],
     warned: [...new Set([...warned, ...(suite?.warned ?? [])])],
   };

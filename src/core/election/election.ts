@@ -105,8 +105,8 @@ export interface Cell {
 export interface SuiteRun {
   /** The key of the tests. */
   readonly suite: string;
-  /** How many new cases passed. */
-  readonly passed: number;
+  /** The names of the new cases that passed. */
+  readonly passed: readonly string[];
   readonly failed: readonly { readonly name: string; readonly error: string }[];
 }
 

@@ -2,7 +2,7 @@
 // finding is put to ballots once.
 import { collect } from "./collect.ts";
 import { observationOf, today, type AnswerOf, type Election, type Patch } from "./election.ts";
-import { findingsOf } from "./findings.ts";
+import { findingsOf, type Finding } from "./findings.ts";
 import { review, type Ruled, type Ruling } from "./rulings.ts";
 import { blocked, open, type Blocked, type Open } from "./task.ts";
 
@@ -64,7 +64,13 @@ export function examine(
   if (observing.length > 0) return open([], observing);
 
   const all = findingsOf(election, versions, panels.read);
-  const findings = all.filter(({ id }) => !before.rulings.has(id));
+  const fresh = all.filter(({ id }) => !before.rulings.has(id));
+  // A result that seemed the only right one is judged again beside a rival: both may do.
+  const rivalled = (one: Finding): boolean =>
+    one.kind === "result" &&
+    before.rulings.get(one.id)?.verdict === "asked" &&
+    fresh.some((other) => other.kind === "result" && other.row === one.row);
+  const findings = all.filter((one) => fresh.includes(one) || rivalled(one));
   let { rulings, rounds } = before;
   // A later text is read where an earlier one was refused for what no script shows.
   const unseen = before.ruled.some(({ kind, objections }) => kind === "version" && objections > 0);
@@ -79,4 +85,4 @@ export function examine(
   return { kind: "examined", suites, scripts, ruled, rulings, rounds };
 }
 
-const unopposed: Ruling = { verdict: "fine", objections: 0, why: "" };
+const unopposed: Ruling = { verdict: "fine", objections: 0, why: "", unread: true };

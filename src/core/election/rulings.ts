@@ -10,6 +10,8 @@ export interface Ruling {
   /** Ballots that did not accept it. */
   readonly objections: number;
   readonly why: string;
+  /** No ballot saw it: it came late, and nothing about it was new. */
+  readonly unread?: true;
 }
 
 export type Ruled = Finding & Ruling;

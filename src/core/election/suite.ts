@@ -20,17 +20,19 @@ export function suiteFor(
     .map((suite) => ({
       suite,
       wrong: winner.findings.filter((one) => one.kind === "case" && one.suite === suite.key),
-      passed: runs.find((run) => run.suite === suite.key)?.passed ?? 0,
+      passed: runs.find((run) => run.suite === suite.key)?.passed ?? [],
     }))
     .toSorted(
       (a, b) =>
         Number(b.suite.red) - Number(a.suite.red) ||
         a.wrong.length - b.wrong.length ||
         a.suite.flags.length - b.suite.flags.length ||
-        b.passed - a.passed,
+        b.passed.length - a.passed.length,
     );
   if (!best) return null;
-  const { suite, wrong } = best;
+  const { wrong, passed } = best;
+  // Failing on today's code, cases may have had other names, or none.
+  const suite = { ...best.suite, cases: passed };
   // The brief's own examples (script 0) are what the authors tested already.
   const refused = resultsIn(ruled).filter((one) => isRefused(one) && one.script > 0);
   const keep = resultsIn(winner.findings)

@@ -1,6 +1,9 @@
 // The winner of a unit as it is kept: its edits, how it won, and what it changes for callers.
+import type { Example } from "../brief/requirement.ts";
+import { clipped } from "../clip.ts";
 import type { Edit } from "../patch/edit.ts";
 import { resultsIn, type Candidate } from "./classes.ts";
+import { unsteady } from "./findings.ts";
 import { findingLine } from "./question.ts";
 import { isRefused, type Ruled } from "./rulings.ts";
 
@@ -31,6 +34,7 @@ export interface Behaviour {
 export interface Won extends Behaviour {
   readonly key: string;
   readonly code: readonly Edit[];
+  readonly diff: string;
   readonly tests: readonly Edit[];
   /** Names of the new tests, which every verification demands. */
   readonly cases: readonly string[];
@@ -45,7 +49,9 @@ export interface Won extends Behaviour {
   readonly agreed: readonly number[];
   readonly disagreed: readonly number[];
   readonly repaired: boolean;
-  /** Neither a test nor a script shows the change: it was read, not run. */
+  /** An example of the brief gives another result than the brief says; see `objections`. */
+  readonly departs: boolean;
+  /** No test fails without it, or, where it has no tests, no script shows it: read, not run. */
   readonly read: boolean;
   /** Flags that ask for a person at the gate, and those that are only shown. */
   readonly flags: readonly string[];
@@ -77,4 +83,22 @@ function kindOf(one: Ruled): ChangedRow["kind"] {
   if (isRefused(one)) return "refused";
   if (one.objections > 0) return "doubted";
   return one.verdict === "asked" ? "asked" : "also";
+}
+
+/** A line for each example of the brief that a version contradicts, however either is spelled. */
+export function unlikeExamples({ findings }: Candidate, examples: readonly Example[]): string[] {
+  const plain = (text: string): string => text.replace(/[\s"'`\\,()[\]{}]/gu, "");
+  return examples.flatMap(({ call, expected }) => {
+    const row = resultsIn(findings).find(
+      (one) => one.script === 0 && plain(one.input) === plain(call),
+    );
+    if (!row) return [];
+    const wanted = expected === "" ? row.today : expected;
+    const [got, said] = [plain(row.result), plain(wanted)];
+    if (wanted === unsteady || got === said || (said.startsWith("throws") && got.startsWith(said)))
+      return [];
+    return [
+      `\`${row.input}\` gives ${clipped(row.result, 160)}; the brief says ${clipped(wanted, 160)}`,
+    ];
+  });
 }

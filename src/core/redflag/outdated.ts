@@ -9,7 +9,7 @@ import { nodesOf } from "./new-text.ts";
 const plain = (name: string): string => name.replace(/[^\p{L}\p{N}_]+/gu, " ").trim();
 
 const holdsPart = (name: string, part: string): boolean =>
-  plain(part) !== "" && plain(name).includes(plain(part));
+  plain(part) !== "" && ` ${plain(name)} `.includes(` ${plain(part)} `);
 
 /** The names that hold an outdated part, or that one spells out with its file or parameters. */
 export function outdatedNames(

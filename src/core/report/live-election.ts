@@ -18,7 +18,7 @@ export function answeredLine(event: EventOf<"answered">, run: Run): string {
 /** `u1 ran version 3fa2c1d: 24 calls, 6 of 6 new tests pass`. */
 export function observedLine(event: EventOf<"observed">, run: Run): string {
   const { of, cells, suites } = event.observation;
-  const passed = suites.reduce((sum, suite) => sum + suite.passed, 0);
+  const passed = suites.reduce((sum, suite) => sum + suite.passed.length, 0);
   const all = passed + suites.flatMap(({ failed }) => failed).length;
   const tests = all === 0 ? "" : `, ${passed} of ${many(all, "new test")} passed`;
   const what = of === today ? "today's code" : versionName(of);

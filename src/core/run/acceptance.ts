@@ -70,8 +70,13 @@ export function looksFor(run: Run, i: number): readonly string[] {
   if (run.single) return [];
   const lines = completed(run, i).flatMap((r) => seenOf(run, r));
   const phase = at(run.units, i)?.phase;
-  const read = phase?.kind === "elected" && phase.won?.read === true;
-  return read && lines.length === 0 ? ["the change was read, not run"] : lines;
+  const won = phase?.kind === "elected" ? phase.won : null;
+  const { revised, outdated = [] } = run.plan.units[i] ?? {};
+  return [
+    ...(won?.read && lines.length === 0 ? ["the change was read, not run"] : lines),
+    ...(won?.departs ? ["an example gives another result than the brief says"] : []),
+    ...(revised ? [`a new brief changes existing tests: ${outdated.join(", ")}`] : []),
+  ];
 }
 
 /** The numbers of unit `i` as measured on the commit that it is built onto. */

@@ -100,8 +100,10 @@ export function rebriefed(run: Run, i: number, sample: Sampled): Run {
   }
   // A branch that exists is named by the unit's title.
   const title = state.branch === null ? undefined : run.plan.units[i]?.title;
-  const units = brief.units.map((unit, j) => ({
+  const isApproved = (name: string) => run.plan.units[i]?.outdated.includes(name);
+  const units = brief.units.map((unit, j): Unit => ({
     ...unit,
+    ...(unit.outdated.every(isApproved) && !run.plan.units[i]?.revised ? {} : { revised: true }),
     title: j === 0 && title ? title : unit.title,
     requirements: unit.requirements.filter((id) => run.plan.units[i]?.requirements.includes(id)),
   }));

@@ -53,7 +53,12 @@ export function again(state: UnitState, frame: Frame, evidence: string): UnitSta
     return voting({ ...known, attempt: state.attempt + 1 }, frame.line);
   }
   const cause = `attempt ${state.attempt} of ${state.attemptsMax} failed: ${evidence}`;
-  return rebriefing({ ...known, phase: stuckPhase(cause) }, cause, frame);
+  const draft = state.phase.kind === "elected" ? (state.phase.won?.diff ?? null) : null;
+  return rebriefing(
+    { ...known, phase: { kind: "stuck", cause, question: null, draft } },
+    cause,
+    frame,
+  );
 }
 
 /** The cause goes into one new brief; without one, the unit goes on in the phase that it has. */

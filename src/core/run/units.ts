@@ -83,6 +83,7 @@ export function frameOf(run: Run, i: number): Frame {
       ballots: vote.ballots,
       observes,
       read: requirementsOf(run, i).some(({ read }) => read),
+      examples: requirementsOf(run, i).flatMap(({ example }) => example ?? []),
       originOf: (sample) => originOf(run.started, sample),
     },
     line: run.line.head,

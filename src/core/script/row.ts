@@ -72,3 +72,19 @@ function shorten(text: string, max: number): string {
   const ending = `… (digest ${digest(text).slice(0, 12)})`;
   return text.slice(0, max - ending.length).toWellFormed() + ending;
 }
+
+/**
+ * What two runs of one call have in common: the result, without object ids and timestamps where
+ * only those differ, or the type of an error. Null where they have nothing.
+ */
+export function steadyPart(first: string, second: string): string | null {
+  const views: readonly ((text: string) => string | undefined)[] = [
+    (text) => text.replace(/0x[\da-f]{4,}|\d{9,}/giu, "…"),
+    (text) => /^(?:throws [\w.]+|panics)/u.exec(text)?.[0],
+  ];
+  if (first === second) return first;
+  const same = views.find(
+    (view) => view(first) === view(second) && /\p{L}/u.test(view(first) ?? ""),
+  );
+  return same?.(first) ?? null;
+}

@@ -6,9 +6,14 @@ import type { Report } from "./reader.ts";
 import { readFailures } from "./report.ts";
 import { failuresOf } from "./why/failure.ts";
 
-const words = (name: string): string => ` ${name.replace(/::|[\s>›./[\]()]+/gu, " ").trim()} `;
+const file = /^\S+\.(?:py|rb|[cm]?[jt]sx?)(?: > |::|#)/u;
+const words = (name: string): string =>
+  ` ${name
+    .replace(file, "")
+    .replace(/::|[\s>›./[\]()]+/gu, " ")
+    .trim()} `;
 
-/** Whether a test is one that a brief names: by whole words, whatever stands between its parts. */
+/** Whether a test is one that a brief names: by whole words, and never by its file. */
 export const isOutdated = (name: string, outdated: readonly string[]): boolean =>
   outdated.some((one) => words(name).includes(words(one)));
 

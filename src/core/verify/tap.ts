@@ -1,5 +1,5 @@
 // Reads TAP: `node --test` with subtests, and the flat form that other runners write.
-import { collect, type Reader, type Status } from "./reader.ts";
+import { collect, nested, type Reader, type Status } from "./reader.ts";
 
 const point = /^( *)(ok|not ok) (\d+)(?: -)? ?(.*)$/u;
 const plan = /^( *)1\.\.(\d+)(?: #.*)?$/u;
@@ -39,7 +39,7 @@ export const readTap: Reader = (lines) => {
   let unannounced = false;
   let torn = false;
   let yamlIndent: string | null = null;
-  for (const text of lines) {
+  for (const text of titled(lines)) {
     if (yamlIndent !== null) {
       torn ||= text !== "" && !text.startsWith(yamlIndent);
       if (text === `${yamlIndent}...`) yamlIndent = null;
@@ -63,6 +63,16 @@ export const readTap: Reader = (lines) => {
   const nests = lines.some((text) => (point.exec(text)?.[1] ?? "") !== "");
   return closed(levels, torn || open || nests || lines.some((text) => swallowed.test(text)));
 };
+
+/** Tape's points are assertions, most of them named alike: each gets the title of its test. */
+export function titled(lines: readonly string[]): readonly string[] {
+  if (endsAsNode(lines) || !lines.some((text) => /^# pass {2}\d/u.test(text))) return lines;
+  let title = "";
+  return lines.map((text) => {
+    if (text.startsWith("# ")) title = text.slice(2).replace(/[\\#]/gu, "\\$&") + nested;
+    return text.replace(/^(?:not )?ok \d+ /u, (start) => start + title);
+  });
+}
 
 const endsAsNode = (lines: readonly string[]): boolean =>
   lines.some((text) => /^# duration_ms \d/u.test(text));

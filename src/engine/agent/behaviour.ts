@@ -3,14 +3,21 @@ import { fencedIn, spoiled } from "../../core/agent/reply.ts";
 import { askReview, numbered, readReview } from "../../core/agent/review.ts";
 import { askScript } from "../../core/agent/script.ts";
 import { requirementsText, unitText } from "../../core/brief/text.ts";
-import { excerpts } from "../../core/context/excerpts.ts";
 import { today, type Observation } from "../../core/election/election.ts";
 import type { TaskOf } from "../../core/election/task.ts";
 import { assert } from "../../core/kernel.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { requirementsOf } from "../../core/run/units.ts";
 import type { Workplace } from "../agents.ts";
-import { malformed, share, unitSections, wordsOf, type Job, type UnitContext } from "./job.ts";
+import {
+  codeOf,
+  malformed,
+  share,
+  unitSections,
+  wordsOf,
+  type Job,
+  type UnitContext,
+} from "./job.ts";
 import { cellsOf, examplesScript, harnessOf, isSlip, runScript } from "./scripts.ts";
 import { edited, failuresIn, tryTests } from "./suites.ts";
 
@@ -20,7 +27,7 @@ export async function scriptJob(task: TaskOf<"script">, context: UnitContext): P
   const harness = harnessOf(tree, unit);
   if (bench === null || harness === null) return null;
   const code = await read(tree, (sources) =>
-    excerpts([...unit.files, ...unit.context], sources, wordsOf(context), share(context, 7000)),
+    codeOf(unit, sources, wordsOf(context), share(context, 7000)),
   );
   const version = edited(tree, task.versions[0]?.edits ?? []);
   return {
@@ -83,7 +90,7 @@ export async function observe(action: ActionOf<"observe">, place: Workplace): Pr
   const runs = suites.map(async ({ key, edits }) => {
     const tried = await tryTests({ ...place, bench }, unit, code, edits);
     const passed = tried.fresh.filter((name) => !tried.failed.some((one) => one.name === name));
-    return { suite: key, passed: passed.length, failed: failuresIn(tried) };
+    return { suite: key, passed, failed: failuresIn(tried) };
   });
   return { of: version?.key ?? today, cells, suites: await Promise.all(runs) };
 }

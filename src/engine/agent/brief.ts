@@ -6,16 +6,15 @@ import { spoiled } from "../../core/agent/reply.ts";
 import { briefMistakes, type Bounds } from "../../core/brief/mistakes.ts";
 import { readBrief } from "../../core/brief/read.ts";
 import { requirementsText, unitText } from "../../core/brief/text.ts";
-import { excerpts } from "../../core/context/excerpts.ts";
 import { overview } from "../../core/context/overview.ts";
 import type { Answer } from "../../core/election/election.ts";
 import type { TaskOf } from "../../core/election/task.ts";
-import { protectedPath } from "../../core/redflag/paths.ts";
+import { isTestPath, protectedPath } from "../../core/redflag/paths.ts";
 import { requirementsOf } from "../../core/run/units.ts";
 import { harnessFor } from "../../core/script/harness.ts";
 import { at } from "../../core/vector.ts";
 import { tryBrief } from "./examples.ts";
-import { issueOf, malformed, share, type Context, type Job } from "./job.ts";
+import { codeOf, issueOf, malformed, share, type Context, type Job } from "./job.ts";
 
 /** The job of a brief's author. */
 export async function briefJob(task: TaskOf<"brief">, context: Context): Promise<Job> {
@@ -28,12 +27,14 @@ export async function briefJob(task: TaskOf<"brief">, context: Context): Promise
   const harness = bench && harnessFor(tree, paths);
   const faults: Section = ["faults of earlier briefs", task.faults.join("\n")];
   const sections = [...situation(context), faults, ["repository", text] as const];
+  const ran: string[] = [];
   let tried: Answer | null = null;
   return {
     task,
     asked: askBrief(sections, bounds, harness?.setupExample ?? null),
     effort: 5 / 6,
     harness,
+    ran,
     async check({ body, mode }) {
       if (mode === "as it is" && tried !== null) return { answer: tried };
       const parsed = readBrief(body, bounds.given);
@@ -42,9 +43,19 @@ export async function briefJob(task: TaskOf<"brief">, context: Context): Promise
       const problem = briefMistakes(parsed.value, bounds).join("\n");
       if (problem !== "")
         return { answer: spoiled("format", problem), feedback: { problem, next: again } };
+      if (parsed.value.kind === "holds" && harness) {
+        const reply = `${parsed.value.reply}\n\n${evidenceOf(ran)}`;
+        tried = { kind: "brief", brief: { kind: "holds", reply } };
+        const next = "Show it with RUN, or reply `ANSWER as it is` if it can only be read.";
+        const feedback = { problem: "Nothing was run that shows that it holds.", next };
+        return ran.length > 0 ? { answer: tried } : { answer: tried, feedback };
+      }
       if (parsed.value.kind !== "change") return { answer: { kind: "brief", brief: parsed.value } };
       const { brief, doubts } = await tryBrief(parsed.value, context);
       tried = { kind: "brief", brief };
+      ran.push(
+        ...brief.requirements.flatMap(({ example: e }) => (e ? `${e.call} gives ${e.today}` : [])),
+      );
       if (doubts.length === 0) return { answer: tried };
       const next = `${again} Or reply \`ANSWER as it is\`: examples that did not run are left out.`;
       return { answer: tried, feedback: { problem: doubts.join("\n"), next } };
@@ -52,16 +63,23 @@ export async function briefJob(task: TaskOf<"brief">, context: Context): Promise
   };
 }
 
+const evidenceOf = (ran: readonly string[]): string =>
+  ran.length === 0
+    ? "This was read, not run."
+    : ["Run on today's code:", "```", ...ran.slice(-10), "```"].join("\n");
+
 /** A ballot on briefs. Every other one sees them in reverse, so that no place is favoured. */
 export async function approvalJob(task: TaskOf<"approval">, context: Context): Promise<Job> {
   const { tree, read, run } = context;
   const turned = <T>(list: readonly T[]) => (task.n % 2 === 0 ? list : list.toReversed());
   const briefs = turned(task.briefs);
   const units = briefs.flatMap((brief) => (brief.kind === "change" ? brief.units : []));
-  const refs = [...new Set([...units.flatMap((u) => u.files), ...units.flatMap((u) => u.context)])];
+  const refs = { files: units.flatMap((u) => u.files), context: units.flatMap((u) => u.context) };
   const [words, chars] = [issueOf(run), share(context, 7000)];
   const code = await read(tree, (sources) =>
-    refs.length > 0 ? excerpts(refs, sources, words, chars) : overview(sources, words, chars).text,
+    refs.files.length > 0
+      ? codeOf(refs, sources, words, chars)
+      : overview(sources, words, chars).text,
   );
   return {
     task: { ...task, briefs },
@@ -76,7 +94,7 @@ export async function approvalJob(task: TaskOf<"approval">, context: Context): P
   };
 }
 
-function boundsOf({ run, index }: Context): Bounds {
+function boundsOf({ run, index, tree }: Context): Bounds {
   const { config, parent } = run.started;
   const { unitsMax, filesPerUnitMax, patchLinesMax, runDepthMax } = config.limits;
   // A pull request to the base branch cannot become one of several into the run branch.
@@ -90,6 +108,7 @@ function boundsOf({ run, index }: Context): Bounds {
     linesMax: patchLinesMax,
     parts: index === null && (parent?.depth ?? 0) < runDepthMax,
     metrics: Object.keys(config.measures),
+    isTest: (path) => isTestPath(path, tree),
     mayWrite: (path) => !protectedPath(path) && !parent?.taken.includes(path),
   };
 }
@@ -103,9 +122,16 @@ function situation(context: Context): readonly Section[] {
   const merged = run.plan.units.filter((_, i) => at(run.units, i)?.phase.kind === "merged");
   return [
     ["issue", issueOf(run)],
+    ["test command", run.started.config.test ?? ""],
     ["notes", run.briefing.notes.join("\n")],
     ["merged already, and no part of the brief", merged.map(({ title }) => title).join("\n")],
     ["settled requirements, all that the brief is for", requirementsText(boundsOf(context).given)],
     ["the unit that the brief replaces, and whose failure it has to avoid", failure],
+    [
+      "its best draft",
+      phase?.kind === "briefing" && phase.otherwise.kind === "stuck"
+        ? (phase.otherwise.draft ?? "")
+        : "",
+    ],
   ];
 }

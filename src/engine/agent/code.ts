@@ -1,7 +1,6 @@
 // The job of writing or repairing code. A try runs types, the existing tests and refused inputs.
 import { askCode, refusedText } from "../../core/agent/code.ts";
 import { spoiled } from "../../core/agent/reply.ts";
-import { excerpts } from "../../core/context/excerpts.ts";
 import { guidesIn } from "../../core/context/guides.ts";
 import type { Patch } from "../../core/election/election.ts";
 import type { Lessons, TaskOf } from "../../core/election/task.ts";
@@ -12,7 +11,7 @@ import { isOutdated } from "../../core/verify/cases.ts";
 import { newTypeErrors, typeCommand } from "../../core/verify/types.ts";
 import { listed } from "../../core/verify/verdict.ts";
 import { ran, type Bench } from "../bench.ts";
-import { evidenceSection, isLarge, share, unitSections, wordsOf } from "./job.ts";
+import { codeOf, evidenceSection, isLarge, share, unitSections, wordsOf } from "./job.ts";
 import type { Checked, Job, UnitContext } from "./job.ts";
 import { failed, patching } from "./patching.ts";
 import { cellsOf, examplesScript, harnessOf } from "./scripts.ts";
@@ -25,9 +24,12 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
   const patches = patching(context, "code", start, (patch) => tryCode(patch, task, context));
   const chars = share(context, isLarge(unit) ? 48_000 : 20_000);
   const code = await read(patches.tree(), (sources) =>
-    excerpts([...unit.files, ...unit.context], sources, wordsOf(context), chars),
+    codeOf(unit, sources, wordsOf(context), chars),
   );
-  const guides = guidesIn(tree).flatMap(({ lines }) => lines);
+  // Fragments of a long guide for people mislead more than they tell.
+  const guides = guidesIn(tree).flatMap(({ path, lines }) =>
+    /agents\.md$/iu.test(path) || !lines.some((line) => line.endsWith("not shown]")) ? lines : [],
+  );
   const sections = [
     ...unitSections(context),
     evidenceSection(context),
@@ -49,6 +51,11 @@ async function tryCode(patch: Patch, lessons: Lessons, context: UnitContext): Pr
     return failed(out(cause), `New type errors:\n${types.slice(0, 10).join("\n")}`);
   }
   const tried = await tryTests({ ...context, bench }, unit, patch.edits, []);
+  if (tried.broken !== null && unit.outdated.length > 0) {
+    // The authors' rewritten tests decide when the version is observed.
+    const problem = `With your edits, ${tried.broken}:\n${tried.tail}`;
+    return failed(answer, problem, "If an outdated test alone is the cause");
+  }
   const counts = (name: string): boolean => !isOutdated(name, unit.outdated);
   // A runner may report a group as failed beside the outdated test in it.
   const leaves = tried.failed.filter(
@@ -57,7 +64,8 @@ async function tryCode(patch: Patch, lessons: Lessons, context: UnitContext): Pr
   const failures = failuresIn({
     ...tried,
     failed: leaves.filter(({ name }) => counts(name)),
-    lost: tried.lost.filter(counts),
+    // A failure may end the run before later tests.
+    lost: tried.failed.length > 0 ? [] : tried.lost.filter(counts),
   });
   if (failures.length > 0) {
     const cause =
@@ -69,6 +77,10 @@ async function tryCode(patch: Patch, lessons: Lessons, context: UnitContext): Pr
       `Existing tests fail with your edits:\n${failuresText(failures)}`,
       offer,
     );
+  }
+  if (tried.objects) {
+    const problem = `No test fails, but the test command does:\n${tried.tail}`;
+    return failed(answer, problem, "If that is only because the new tests are missing");
   }
   const repeated = await repeatedIn(after, lessons, { ...context, bench });
   if (repeated.length === 0) return { answer };

@@ -15,7 +15,7 @@ type Turn = NonNullable<Prompt["turns"]>[number];
 const malformedMax = 2;
 const charsPerRequest = 5000;
 
-/** Talks until an answer passes its check or the replies are used up; the last usable one stands. */
+/** Talks until an answer passes its check or no reply is left; the last usable one stands. */
 export async function converse(
   job: Job,
   context: Context,
@@ -80,7 +80,7 @@ function checked(reply: Reply, job: Job): Checked | Promise<Checked> {
 
 async function served(
   { lines, script }: Extract<Reply, { readonly kind: "requests" }>,
-  { harness, tree: edited }: Job,
+  { harness, ran, tree: edited }: Job,
   { read, tree, bench }: Context,
   charsMax: number,
 ): Promise<string> {
@@ -90,6 +90,7 @@ async function served(
   if (!harness || !bench) return `${found}\nScripts cannot be run for this question.`;
   const { rows, noise } = await runScript(bench, harness, tree, script);
   const results = rows.map(({ input, result }) => `${input} gives ${clipped(result, 600)}`);
+  ran?.push(...results);
   const printed = [...results, noise].join("\n");
   return `${found}\nRUN\n${clipped(printed, Math.min(charsPerRequest, charsMax / 3))}`;
 }

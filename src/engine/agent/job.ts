@@ -4,6 +4,7 @@ import { spoiled, type Handed } from "../../core/agent/reply.ts";
 import { issueText } from "../../core/brief/issue.ts";
 import type { Unit } from "../../core/brief/plan.ts";
 import { requirementsText, unitText } from "../../core/brief/text.ts";
+import { excerpts } from "../../core/context/excerpts.ts";
 import type { Sources } from "../../core/context/look.ts";
 import type { Answer } from "../../core/election/election.ts";
 import type { Task } from "../../core/election/task.ts";
@@ -45,6 +46,8 @@ export interface Job {
   readonly effort: number;
   /** Where the agent may run scripts on today's code. */
   readonly harness?: Harness | null;
+  /** Collects what those scripts showed, a line for each call. */
+  readonly ran?: string[];
   /** What look-ups read, where that includes the agent's edits. */
   readonly tree?: () => Tree;
   check(reply: Handed): Checked | Promise<Checked>;
@@ -96,3 +99,17 @@ export const isLarge = ({ lines }: Unit): boolean => lines > 40;
 /** Characters of code for a first prompt: what is wanted, within about half of the room. */
 export const share = ({ room }: Context, wanted: number): number =>
   Math.min(wanted, Math.floor(room * 0.55));
+
+/** The code that changes and then, in the room that it leaves, the code around it. */
+export function codeOf(
+  { files, context }: Pick<Unit, "files" | "context">,
+  sources: Sources,
+  words: string,
+  charsMax: number,
+): string {
+  const own = excerpts(files, sources, words, charsMax);
+  if (own.length < charsMax / 2) return excerpts([...files, ...context], sources, words, charsMax);
+  const left = charsMax - own.length;
+  const rest = context.filter((ref) => !files.includes(ref));
+  return left < 1000 ? own : `${own}\n${excerpts(rest, sources, words, left)}`;
+}

@@ -3,6 +3,7 @@ import { redrafted } from "../../core/agent/draft.ts";
 import { spoiled } from "../../core/agent/reply.ts";
 import { unitText } from "../../core/brief/text.ts";
 import { clipped } from "../../core/clip.ts";
+import { digest } from "../../core/digest.ts";
 import type { Answer, Patch } from "../../core/election/election.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
 import { changedLines, diffOf } from "../../core/patch/diff.ts";
@@ -11,6 +12,7 @@ import { readEdits } from "../../core/patch/format.ts";
 import { voteKey } from "../../core/patch/key.ts";
 import { flagChange } from "../../core/redflag/judge.ts";
 import { isTestPath, protectedPath } from "../../core/redflag/paths.ts";
+import { requirementsOf } from "../../core/run/units.ts";
 import { textAt, type Path } from "../../core/tree.ts";
 import { issueOf, malformed, wordsOf, type Checked, type Job, type UnitContext } from "./job.ts";
 import { edited } from "./suites.ts";
@@ -110,6 +112,10 @@ function patchOf(
   }
   const ids = (shown: boolean) =>
     flags.filter((f) => (f.severity === "warn") === shown).map((f) => f.id);
-  const [key, lines] = [voteKey(tree, changes, syntax), changedLines(tree, changes)];
+  // K1 leaves comments out; where they are what is asked for, each text counts for itself.
+  const read =
+    unit.tests.length === 0 || requirementsOf(run, context.index).some((one) => one.read);
+  const key = read ? digest(JSON.stringify(changes)) : voteKey(tree, changes, syntax);
+  const lines = changedLines(tree, changes);
   return { key, edits, diff, lines, flags: ids(false), warned: ids(true) };
 }

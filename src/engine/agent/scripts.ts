@@ -3,7 +3,7 @@ import { pathsOf, type Unit } from "../../core/brief/plan.ts";
 import type { Requirement } from "../../core/brief/requirement.ts";
 import type { Cell } from "../../core/election/election.ts";
 import { harnessFor, type Harness } from "../../core/script/harness.ts";
-import { readRows } from "../../core/script/row.ts";
+import { readRows, steadyPart } from "../../core/script/row.ts";
 import type { Tree } from "../../core/tree.ts";
 import { ran, type Bench } from "../bench.ts";
 
@@ -32,7 +32,7 @@ export const isSlip = (result: string): boolean =>
   /^throws (?:Reference|Name|Import|ModuleNotFound)Error/u.test(result) ||
   /^does not compile|Cannot find (?:module|package)/u.test(result);
 
-/** Runs each script twice on a tree; a result that differs between the two is null. */
+/** Runs each script twice on a tree; what differs between the two does not count. */
 export async function cellsOf(
   bench: Bench,
   harness: Harness,
@@ -49,7 +49,7 @@ export async function cellsOf(
       .map(({ input, result }) => ({
         script,
         input,
-        result: again.get(input) === result ? result : null,
+        result: steadyPart(result, again.get(input) ?? ""),
       }));
   });
   return (await Promise.all(cells)).flat();

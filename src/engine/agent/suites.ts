@@ -32,6 +32,8 @@ export interface Tried extends Pick<Cases, "fresh" | "lost"> {
   readonly failed: SuiteRun["failed"];
   /** Why the run says nothing about single cases, in a few words; null where it does. */
   readonly broken: string | null;
+  /** No case fails and the command does, as under a threshold of coverage or a linter. */
+  readonly objects: boolean;
   readonly tail: string;
 }
 
@@ -63,15 +65,17 @@ export async function tryTests(
   }
   // Runners report a file that does not load as one failed test of that name, or by exit code.
   const unloaded = cases.failed.some((name) => paths.some((path) => name.endsWith(path)));
-  const unexplained = before.code === 0 && after.code !== 0 && cases.failed.length === 0;
+  const unexplained = after.code !== 0 && cases.failed.length === 0;
+  const absent =
+    cases.lost.length > 0 || (before.code === 0 && tests.length > 0 && cases.fresh.length === 0);
   const stopped = after.limit === "wall" ? "did not end in time" : `hit the ${after.limit} limit`;
-  const unrun =
-    !after.complete || unloaded || (unexplained && (!narrowed || cases.fresh.length === 0));
-  const failure = unrun ? "the test command fails before or after its cases" : null;
+  const unrun = !after.complete || unloaded || (unexplained && absent);
+  const failure = unrun ? "the tests do not build, load or run to their end" : null;
   return {
     ...cases,
     failed: errorsOf(after, after.output, cases.failed),
     broken: after.limit === null ? failure : `the tests ${stopped}`,
+    objects: unexplained && before.code === 0 && !narrowed,
     tail: tailOf(after.output),
   };
 }

@@ -55,7 +55,8 @@ async function tryNew(patch: Patch, context: Running): Promise<Checked> {
     const offer = "If that is only because the unit is not built yet";
     return failed(answer, `On today's code, ${broken}:\n${tail}`, offer);
   }
-  if (lost.length > 0) {
+  // A failing case may end the run before later tests; on the versions they all have to run.
+  if (!red && lost.length > 0) {
     const cause = `existing tests no longer run: ${listed(lost)}`;
     return failed(spoiled("check", cause), `With your edits, ${cause}`);
   }

@@ -9,5 +9,6 @@ export const bounds: Bounds = {
   linesMax: 200,
   parts: false,
   metrics: [],
+  isTest: (path) => path.startsWith("test/"),
   mayWrite: (path) => path !== "package.json",
 };

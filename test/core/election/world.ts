@@ -64,7 +64,11 @@ function observe({ version, suites }: Observing, { fails }: World): Observation 
   });
   const runs = suites.map(({ key }) => {
     const error = fails?.(of, key);
-    return { suite: key, passed: 1, failed: error ? [{ name: "a case", error }] : [] };
+    return {
+      suite: key,
+      passed: [`${key} works`],
+      failed: error ? [{ name: "a case", error }] : [],
+    };
   });
   return { of, cells, suites: runs };
 }

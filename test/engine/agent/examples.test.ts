@@ -104,7 +104,8 @@ describe.skipIf(!isolates)("a brief", () => {
       brief.replace("gives: -3", "gives: -2"),
       "kind: holds\nreply: It does.",
     );
-    expect(answer).toMatchObject({ brief: { kind: "holds", reply: "It does." } });
+    const reply = expect.stringMatching(/^It does\.[^]*round\(-2\.5\) gives -2/u);
+    expect(answer).toMatchObject({ brief: { kind: "holds", reply } });
   });
 
   it("answers a support question in one call", async () => {

@@ -124,7 +124,10 @@ describe.skipIf(!isolates)("tests", () => {
     const [winner, written] = [patchOf(swap(right)), tests("t", patchOf(append(away + towards)))];
     const { suites } = await observe(place, { version: winner, scripts: [], suites: [written] });
     expect(suites).toMatchObject([
-      { passed: 1, failed: [{ name: "goes towards zero", error: containing("-3") }] },
+      {
+        passed: ["goes away from zero"],
+        failed: [{ name: "goes towards zero", error: containing("-3") }],
+      },
     ]);
     const task = {
       role: "amend",

@@ -1,4 +1,5 @@
 // Why tests of `node --test` and of other writers of TAP failed.
+import { titled } from "../tap.ts";
 import { failure, parts, type FailureReader } from "./failure.ts";
 
 /** Below `failing tests:` each failure opens with its place and its mark. */
@@ -19,7 +20,7 @@ const point = /^( *)not ok \d+(?: -)? ?(.*)$/u;
 
 /** A point's own lines are deeper than it: Node's as YAML, mocha's as they are. */
 export const whyTap: FailureReader = (lines) =>
-  lines.flatMap((line, i) => {
+  titled(lines).flatMap((line, i) => {
     const [, indent, name = ""] = point.exec(line) ?? [];
     if (indent === undefined) return [];
     const isOwn = (text = ""): boolean => text.startsWith(`${indent}  `);
