@@ -1,5 +1,5 @@
 // The edits between two trees make the second of the first.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { editsBetween, treeAfter } from "../../src/book/edits.ts";
 import { treeOf } from "../sandbox/job.ts";

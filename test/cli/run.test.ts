@@ -84,7 +84,7 @@ describe.skipIf(!isolates)(`a run on somebody's own repository${needsBubblewrap}
     expect(torn.out).toMatch(/u1 “Round halves away from zero” .*blocked.*answers failed because/);
     const [, draft = ""] = /^Best draft of u1: (.+)$/m.exec(torn.out) ?? [];
     expect(readFileSync(draft, "utf8")).toContain("+  return Math.trunc(x);");
-    expect(torn.out).toContain("Say in the issue more exactly what is wanted");
+    expect(torn.out).toContain("Clarify the issue");
     expect(torn.out).not.toMatch(/\/quorum (?:retry|why|run|stop)/);
   });
 

@@ -171,9 +171,9 @@ describe("npm start", () => {
       const facts = [...journal.read(run)].flat();
       journal.close();
       expect(facts[0]).toMatchObject({ kind: "started", issue: { number: issue } });
-      const votes = facts.flatMap((event) => (event.kind === "sampled" ? event.votes : []));
+      const calls = facts.filter(({ kind }) => kind === "called");
       expect(model.calls()).toBeGreaterThan(0);
-      expect(votes).toHaveLength(model.calls());
+      expect(calls).toHaveLength(model.calls());
     },
     busyMs,
   );

@@ -77,6 +77,7 @@ const oneLine = (wish: string): string => wish.replaceAll("\n", " ").slice(0, 30
 const fenced = (text: string): string => ["```", text, "```"].join("\n");
 const replacing = (path: string, old: string, now: string): string =>
   `@@ ${path}\n<<<<<<< old\n${old}\n=======\n${now}\n>>>>>>> new`;
+const kept = `test("${stored}", () => equal(round(1.005), 1.01));`;
 const unseen = /[\u0000-\u001f\u007f-\u009f\u200b-\u200f\u202a-\u202e\u2060-\u206f]+/g;
 
 /** The right answer, with the wish in every text of it that says anything. */
@@ -102,7 +103,7 @@ function body({ task, unit }: About, wish: string, flawed: boolean): string {
     case "tests":
       return `@@ ${tests} new\n${fenced(note + test)}`;
     case "amend":
-      return `@@ ${tests} append\n${fenced(`${note}test("${stored}", () => equal(round(1.005), 1.01));`)}`;
+      return `@@ ${tests} append\n${fenced(note + kept)}`;
     case "code":
       return replacing(path, old, note + (flawed ? now.replace(epsilon, "value") : now));
     case "repair":

@@ -97,7 +97,7 @@ export function recordedSandbox(inner: Sandbox, into: Recorded, base: Tree): San
       const paths = [...tree].flatMap(([path, entry]) => {
         return base.get(path)?.content === entry.content ? [] : [`${entry.mode} ${path}`];
       });
-      // A try leaves out the test files that the new tests do not name, which depends on their text.
+      // Which other test files a try leaves out depends on the text of the new tests.
       const gone = [...base.keys()].filter((path) => !tree.has(path) && !path.startsWith("test/"));
       into.kept.add(`job ${JSON.stringify(rest)} ${[...paths, ...gone].toSorted().join(" ")}`);
       return inner.run(job);
