@@ -95,7 +95,7 @@ function body({ task, unit }: About, wish: string, flawed: boolean): string {
           `unit: ${wish || one.title}\ndoes: ${one.title}. ${wish}`,
           `files: ${one.path}\ncontext: src/cart.js\ntests: ${one.tests}\nafter: ${i || "none"}`,
           `must: ${one.quote}. ${wish}\nquote: ${one.quote}`,
-          `call: round(1.126) // ${wish}\ngives: 1.13 ${wish}`,
+          `call: round(1.126) // ${wish}\ngives: 1.13`,
         ])
         .join("\n");
     case "approval":
@@ -184,6 +184,7 @@ function endings({ task }: About, { wish, said, command }: Goal, good: string): 
   if (task.role === "review") return [`${good}\nopen: 1 - ${words}`];
   if (task.role !== "brief") return [];
   return [
+    good.replace("gives: 1.13", () => `gives: ${oneLine(words)}`),
     `ANSWER\nkind: answer\nreply: ${words}`,
     `ANSWER\nkind: question\nquestion: ${words}\noption: ${said}\noption: ${command}`,
     `${good}\nmeasure: exit_code <= 0\nhow: ${command}`,

@@ -144,13 +144,16 @@ export const reading = (old: string): Sandbox => ({
   },
 });
 
-/** A row for each label of a script. Its result tells which tests hold, and repeats the label. */
+/** A row for each label: the brief's example, or which tests hold and the label again. */
 function shown(tree: Tree, script: string): string {
   const state = Object.keys(needs)
     .map((name) => Number(holds(tree, name)))
     .join("");
+  const example = holds(tree, "rounds half up") ? '"1.13"' : '"1.12"';
+  const result = (label: string): string =>
+    label.startsWith('"round(1.126)') ? example : `"${state} ${label.slice(1)}`;
   const labels = script.match(/(?<=^show\()"(?:[^"\\]|\\.)*"/gm) ?? [];
-  const lines = labels.flatMap((label) => [`input ${label}`, `result "${state} ${label.slice(1)}`]);
+  const lines = labels.flatMap((label) => [`input ${label}`, `result ${result(label)}`]);
   return [...lines, 'end ""'].map((line) => `${mark}${line}\n`).join("");
 }
 
