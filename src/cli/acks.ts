@@ -129,7 +129,9 @@ async function loaded(o: AckOptions, folder: string) {
   const votesPerSecond = ((votes - before.votes) * 1000) / (performance.now() - before.at);
   await door.close();
   await edge.drain();
-  await Promise.all([engine.stop(), paced.release()]);
+  const stopped = engine.stop();
+  paced.release();
+  await stopped;
   await Promise.all(starting);
   await api.close();
   for (const file of [inbox, days, journal]) file.close();

@@ -22,7 +22,7 @@ function childAt(runDepthMax = 2) {
 }
 
 const entry = (path: string, kind = "unit"): string =>
-  `${kind}: Write ${path}\ndoes: Write it.\nlines: 1\nfiles: ${path}\ntests: none\ncovers: R1, R2\n`;
+  `${kind}: Write ${path}\ndoes: Add.\nlines: 1\nfiles: ${path}\ntests: none\ncovers: R1, R2\n`;
 const proposed = (units: string, depth?: number) =>
   sampled(childAt(depth), briefTask, tree, `kind: change\n${units}`);
 

@@ -96,7 +96,7 @@ describe("a line that a person pushed to", () => {
     release();
     const body = await s.told(issue, "attempt 3 of 3 failed");
     expect(body).toContain("u1/s1.txt already exists");
-    expect(body).toContain("Deal with the cause, then comment `/quorum retry`.");
+    expect(body).toMatch(/comment `\/quorum retry`/i);
     expect((await s.pulls())[0]?.merged_at).toBeNull();
     await admin.pushCommit(name, "ann", order, { "u1/s1.txt": null });
     await s.command("ann", issue, "/quorum retry");

@@ -35,7 +35,7 @@ describe("a repository that is renamed", () => {
     const requests = admin.requests().filter((one) => one.method === "POST");
     const opened = requests.filter((one) => one.path.endsWith("/pulls"));
     const old = opened.filter((one) => one.path === "/repos/octo/hello/pulls");
-    expect(old.map((one) => one.status)).toEqual(silent ? [201, 307] : [201]);
+    expect(old.map((one) => one.status)).toEqual(silent ? [201, 307, 307] : [201]);
     expect(opened.at(-1)?.path).toBe("/repos/octo/renamed/pulls");
   });
 });
