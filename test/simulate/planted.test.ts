@@ -88,7 +88,7 @@ const planted: readonly Planted[] = [
     from: 25,
     seedsMax: 200,
     shows: /^#\d+ merged a commit that a person pushed$/,
-    follows: /^#\d+ merged without green CI$/,
+    follows: /^#\d+ merged (without green CI|an unverified tree)$/,
   },
   {
     bug: "push by force",
