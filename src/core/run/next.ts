@@ -4,12 +4,12 @@ import { gate } from "../gate/gate.ts";
 import { at, items } from "../vector.ts";
 import { isWrite, keyOf, type Action, type Due, type Timed } from "./action.ts";
 import { decideBrief } from "../election/briefing.ts";
-import { decideUnit } from "../election/decide.ts";
 import type { Election } from "../election/election.ts";
 import { childActions, childClosings, childOrders } from "./children.ts";
 import type { Poll } from "./event.ts";
 import { beforeUpgrade } from "./format1/upgrade.ts";
 import { lineUnmeasured } from "./line-measures.ts";
+import { standingOf } from "./unit.ts";
 import { checksClasses, frameOf } from "./units.ts";
 import { conclusionOf, inputOf, unmeasured, verdictOf } from "./verdict.ts";
 import type { Falter } from "./falter.ts";
@@ -147,7 +147,7 @@ function lookOnCall(i: number, { phase, pull }: UnitState): Timed[] {
 function votingActions(run: Run, i: number, state: UnitState): Timed[] {
   const { phase, attempt } = state;
   if (phase.kind !== "voting") return [];
-  const result = decideUnit(phase.election, frameOf(run, i).rules);
+  const result = standingOf(phase.election, frameOf(run, i));
   if (result.kind !== "open") return [];
   const poll = { unit: i, attempt, onto: phase.onto };
   return [

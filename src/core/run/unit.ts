@@ -1,7 +1,8 @@
 // How a unit moves until it is verified: pure transitions of one unit's state.
 import { isChild, type Unit } from "../brief/plan.ts";
-import { decideUnit } from "../election/decide.ts";
-import { emptyElection, recorded, type Observation, type Sampled } from "../election/election.ts";
+import { decideUnit, type Decided } from "../election/decide.ts";
+import { emptyElection, recorded } from "../election/election.ts";
+import type { Election, Observation, Sampled } from "../election/election.ts";
 import type { Won } from "../election/won.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import * as child from "./child-unit.ts";
@@ -68,12 +69,22 @@ function rebriefing(state: UnitState, cause: string, { rebriefs, line }: Frame):
   return { ...state, rebriefed: true, phase: { ...fresh, cause, otherwise: state.phase } };
 }
 
+const standings = new WeakMap<Election, Decided>();
+
+/** What a unit's election has come to; worked out once, though every model call asks. */
+export function standingOf(election: Election, { rules }: Frame): Decided {
+  const result = standings.get(election) ?? decideUnit(election, rules);
+  // All units begin with the same empty record, under rules of their own.
+  if (election !== emptyElection) standings.set(election, result);
+  return result;
+}
+
 /** Records a sample or an observation of the unit's election, and moves on when that decides. */
 export function counted(state: UnitState, entry: Sampled | Observation, frame: Frame): UnitState {
   const { phase } = state;
   if (phase.kind !== "voting") return state;
   const election = recorded(phase.election, entry);
-  const result = decideUnit(election, frame.rules);
+  const result = standingOf(election, frame);
   switch (result.kind) {
     case "open":
       return election === phase.election ? state : { ...state, phase: { ...phase, election } };
