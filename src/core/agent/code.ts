@@ -19,10 +19,14 @@ const repair =
   "its other results as they are. Where the unit prescribes what was refused, the reviewers win.";
 
 /** The question for new code, or for a repair. */
-export function askCode(sections: readonly Section[], task: TaskOf<"code" | "repair">): Asked {
+export function askCode(
+  sections: readonly Section[],
+  task: TaskOf<"code" | "repair">,
+  filesMax: number,
+): Asked {
   const repairs = task.role === "repair";
   return {
-    task: `${repairs ? repair : write} ${rules}`,
+    task: `${repairs ? repair : write} ${rules} Change at most ${filesMax} files.`,
     form: editForm,
     sections: [
       ...sections,

@@ -36,7 +36,8 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
     ["the repository's guide", task.role === "code" ? guides.join("\n") : ""],
     ["code", code],
   ] as const;
-  return { task, asked: askCode(sections, task), effort: isLarge(unit) ? 1 : 2 / 3, ...patches };
+  const asked = askCode(sections, task, context.run.started.config.limits.filesPerUnitMax);
+  return { task, asked, effort: isLarge(unit) ? 1 : 2 / 3, ...patches };
 }
 
 async function tryCode(patch: Patch, lessons: Lessons, context: UnitContext): Promise<Checked> {
