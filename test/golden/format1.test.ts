@@ -2,12 +2,12 @@
 // outcomes in format1/ were written by commit 59ebab2 and cannot be recorded again.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { headline } from "../../src/core/report/headline.ts";
+import { headline, retiredNote } from "../../src/core/report/headline.ts";
 import { statusComment } from "../../src/core/report/status.ts";
 import { storedLine } from "../../src/core/report/stored.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { items } from "../../src/core/vector.ts";
-import { fold, maintainer, startedWith } from "../core/run/facts.ts";
+import { fold, maintainer, plus, startedWith } from "../core/run/facts.ts";
 import type { Stage } from "../engine/stage.ts";
 import { eventsOf, names, stateOf } from "./golden.ts";
 import { takenUp } from "./taken-up.ts";
@@ -74,6 +74,31 @@ describe("an unfinished run of format 1", () => {
       const dies = (n: number) => (n === call ? "after" : null);
       expect(pulls(await finished([half.slice(0, -1)], { dies }, [half]))).toEqual(replaced);
     }
+  });
+
+  it.each([
+    [{}, { proposals: 2, votesMax: 9, samplesMax: 12, failuresDissent: false }],
+    [{ lead: 20 }, { votesMax: 24, samplesMax: 27 }],
+    [
+      { votesMax: 30, proposals: 4 },
+      { votesMax: 30, samplesMax: 33, proposals: 4 },
+    ],
+    [
+      { lead: 39, samplesMax: 41 },
+      { votesMax: 41, samplesMax: 41 },
+    ],
+  ])("gets today's defaults in place of the old ones, beside %j", (set, vote) => {
+    const run = fold(half);
+    const then = { ...run.started.config.vote, lead: 5, votesMax: 40, samplesMax: 100, ...set };
+    const started = { ...run.started, config: { ...run.started.config, vote: then } };
+    expect(plus({ ...run, started }, { kind: "upgraded", at: 0 })).toMatchObject({
+      started: { config: { vote, limits: { outputTokensMax: 8000 } } },
+      rule: { capVotes: vote.votesMax, samplesMax: vote.samplesMax, failuresDissent: false },
+    });
+  });
+
+  it("does not report the defaults of retired settings as set", () => {
+    expect(retiredNote(fold(half, { kind: "upgraded", at: 0 }))).toEqual([]);
   });
 
   it("adopts a pull request that turns out merged", async () => {

@@ -74,11 +74,19 @@ const vote = z
     failuresDissent: z.boolean().default(false),
     ...retired.vote,
   })
-  // The caps follow the lead: there is room for two votes against the winner, and three failures.
-  .transform((given) => {
-    const votesMax = given.votesMax ?? Math.min(given.lead + 4, given.samplesMax ?? Infinity);
-    return { ...given, votesMax, samplesMax: given.samplesMax ?? votesMax + 3 };
-  });
+  .transform((given) => withCaps(given));
+
+interface Caps {
+  readonly lead: number;
+  readonly votesMax?: number | undefined;
+  readonly samplesMax?: number | undefined;
+}
+
+/** Unset caps follow the lead: room for two votes against the winner, and three failures. */
+export function withCaps<Given extends Caps>(given: Given) {
+  const votesMax = given.votesMax ?? Math.min(given.lead + 4, given.samplesMax ?? Infinity);
+  return { ...given, votesMax, samplesMax: given.samplesMax ?? votesMax + 3 };
+}
 
 const limits = z.strictObject({
   ...retired.limits,

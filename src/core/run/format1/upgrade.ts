@@ -1,8 +1,10 @@
 // How an unfinished run of format 1 goes on: merged units stay, and a new brief covers the rest.
 import { issueRefusal } from "../../brief/issue.ts";
+import { defaultConfig, withCaps, type Config } from "../../config/config.ts";
 import { at, items } from "../../vector.ts";
 import type { Timed } from "../action.ts";
 import { briefingAgain } from "../briefs.ts";
+import { ruleOf } from "../rule.ts";
 import { isOver, type Phase, type Run, type UnitState } from "../state.ts";
 import { noted, planned } from "../units.ts";
 
@@ -31,7 +33,8 @@ export function upgraded(before: Run): Run {
   const { format1, ...rest } = before;
   if (!format1) return before;
   const spend = { ...rest.spend, granted: rest.spend.children };
-  const run = noted({ ...rest, spend, falters: new Map() });
+  const started = { ...rest.started, config: withNewDefaults(rest.started.config) };
+  const run = noted({ ...rest, started, rule: ruleOf(started), spend, falters: new Map() });
   if (isOver(run) || (run.merged > 0 && run.merged === run.units.length)) return run;
   const waiting = { phase: { kind: "waiting", missing: 0 }, pull: null, child: null } as const;
   const states = items(run.units).map((state) =>
@@ -43,6 +46,35 @@ export function upgraded(before: Run): Run {
   );
   const note = `These parts of the issue are merged; cover only what is left: ${titles.join("; ")}`;
   return briefingAgain(after, titles.length > 0 ? note : undefined);
+}
+
+/** A journal does not say which values were set, so one that equals its old default was not. */
+function withNewDefaults(config: Config): Config {
+  const chosen = <T>(value: T, oldDefault: T) => (value === oldDefault ? undefined : value);
+  // Every old journal holds the retired keys, which would be reported as set.
+  const {
+    places: _p,
+    runoff: _r,
+    wrongMax: _w,
+    probes: _b,
+    shadowPercent: _s,
+    ...vote
+  } = config.vote;
+  const { stepsPerUnitMax: _steps, planDepthMax: _depth, ...limits } = config.limits;
+  return {
+    ...config,
+    vote: withCaps({
+      ...vote,
+      proposals: chosen(vote.proposals, 5) ?? defaultConfig.vote.proposals,
+      votesMax: chosen(vote.votesMax, 40),
+      samplesMax: chosen(vote.samplesMax, 100),
+      failuresDissent: chosen(vote.failuresDissent, true) ?? defaultConfig.vote.failuresDissent,
+    }),
+    limits: {
+      ...limits,
+      outputTokensMax: chosen(limits.outputTokensMax, 4000) ?? defaultConfig.limits.outputTokensMax,
+    },
+  };
 }
 
 function phaseOf({ phase, started }: Run): Phase {
