@@ -30,6 +30,7 @@ export type Said = Pick<EventOf<"verified">, "verdict" | "because" | "tests">;
 export interface Judged extends Said {
   /** With `passed`: its own new tests, and in how many runs each of them passed. */
   readonly own?: NonNullable<EventOf<"verified">["own"]>;
+  readonly red?: readonly string[];
 }
 
 export const said = (verdict: Said["verdict"], because: string, tests: number): Said => ({
@@ -73,14 +74,20 @@ export async function judge(candidate: Candidate, tests: Tests): Promise<Judged>
     return said("failed", because, after.ran.tests.size);
   }
   const all = await doubted(base, tree, { before, after, baseline }, tests);
-  const own = {
-    names: fresh.slice(0, namesMax).map((name) => name.slice(0, 200)),
-    runs: candidate.runs,
+  if (all.verdict !== "passed") return all;
+  const red = [...after.ran.tests.keys()].filter((name) =>
+    [baseline, after.ran].every((report) => report.tests.get(name) === "failed"),
+  );
+  return {
+    ...all,
+    ...(fresh.length > 0 && { own: { names: bounded(fresh), runs: candidate.runs } }),
+    ...(red.length > 0 && { red: bounded(red) }),
   };
-  return all.verdict === "passed" && fresh.length > 0 ? { ...all, own } : all;
 }
 
 const namesMax = 60;
+const bounded = (names: readonly string[]): readonly string[] =>
+  names.slice(0, namesMax).map((name) => name.slice(0, 200));
 
 function compared({ elected, outdated }: Candidate, base: Baseline, { ran }: Attempt): Verdict {
   const retired = elected.paths.length === 0 ? [] : retiredIn(base, ran, outdated);

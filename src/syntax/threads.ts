@@ -75,7 +75,13 @@ class Thread {
   #ask<How extends keyof Reads>(asked: Asked<How>, limitMs: number): Read<How> | null {
     Atomics.store(this.#signal, 0, 0);
     this.#port.postMessage(asked, []);
-    if (Atomics.wait(this.#signal, 0, 0, limitMs) === "timed-out") return null;
+    // On a busy machine the thread gets its time in pieces: it is waited for while it works.
+    const begun = process.cpuUsage();
+    for (let usedMs = 0; Atomics.wait(this.#signal, 0, 0, limitMs) === "timed-out";) {
+      const nowMs = process.cpuUsage(begun).user / 1000;
+      if (nowMs > limitMs / 2 || nowMs < usedMs + limitMs / 100) return null;
+      usedMs = nowMs;
+    }
     const received: { readonly message: Read<How> } | undefined = receiveMessageOnPort(this.#port);
     return received?.message ?? null;
   }

@@ -117,7 +117,7 @@ describe("a verification", () => {
   it("counts a test that fails in both runs of the base as failing anyway", async () => {
     const red = ran({ a: true, old: false });
     const { tests } = sandbox({ base: red, after: red });
-    expect(await judge(candidate(fixed), tests)).toMatchObject({ verdict: "passed" });
+    expect(await judge(candidate(fixed), tests)).toMatchObject({ verdict: "passed", red: ["old"] });
   });
 
   it.each([

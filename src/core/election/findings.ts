@@ -80,9 +80,13 @@ function resultsOf(election: Election, versions: readonly Patch[]): readonly Res
       (cells.get(place) ?? { result: notReached }).result;
     const was = at(before) ?? unsteady;
     const row = idOf(input, was);
-    const required = script === 0 || columns.some(({ cells }) => (at(cells) ?? was) !== was);
+    // What is unsteady does not count, unless the version is what makes a result unsteady.
+    const fails = /^(?:throws|panics|does not compile)/u.test(was);
+    const varying = fails || [unsteady, notReached].includes(was) ? null : unsteady;
+    const now = (cells: ReadonlyMap<string, Cell>) => at(cells) ?? varying;
+    const required = script === 0 || columns.some(({ cells }) => (now(cells) ?? was) !== was);
     return columns.flatMap(({ key, cells }): ResultFinding[] => {
-      const result = at(cells);
+      const result = now(cells);
       if (result === null) return [];
       const about = { id: idOf(row, result), versions: [key], required };
       return [{ kind: "result", ...about, row, script, input, today: was, result }];

@@ -4,6 +4,7 @@ import { resultsIn, type Candidate } from "./classes.ts";
 import { collect } from "./collect.ts";
 import { observationOf, type AnswerOf, type Election } from "./election.ts";
 import type { Examined } from "./examine.ts";
+import { notReached, unsteady } from "./findings.ts";
 import { isRefused } from "./rulings.ts";
 import { blocked, open, type Blocked, type Open } from "./task.ts";
 
@@ -37,6 +38,7 @@ export function suiteFor(
   const refused = resultsIn(ruled).filter((one) => isRefused(one) && one.script > 0);
   const keep = resultsIn(winner.findings)
     .filter((one) => !isRefused(one) && refused.some(({ row }) => row === one.row))
+    .filter(({ result }) => result !== unsteady && result !== notReached)
     .slice(0, keptMax)
     .map(({ input, result }) => ({ input, result }));
   if (wrong.length === 0 && keep.length === 0) return suite;

@@ -119,8 +119,9 @@ function voteLines(run: Run, i: number): readonly string[] {
 function testLines(run: Run, i: number): readonly string[] {
   const phase = at(run.units, i)?.phase;
   if (phase?.kind !== "elected" || phase.verifiedOnto === null) return [];
-  const { tests = 0, own = [], runs = 1 } = phase.proof ?? {};
-  const passed = tests > 0 ? `${many(tests, "named test")} passed` : "passed";
+  const { tests = 0, own = [], runs = 1, red = [] } = phase.proof ?? {};
+  const outcome = red.length > 0 ? "ran with no new failure" : "passed";
+  const passed = tests > 0 ? `${many(tests, "named test")} ${outcome}` : outcome;
   const steady =
     own.length > 0 ? `, its ${many(own.length, "new one")} in ${many(runs, "run")}` : "";
   return [
@@ -129,6 +130,12 @@ function testLines(run: Run, i: number): readonly string[] {
       own.map((name) => `  - ${code(name, 120)}`),
       800,
       (left) => `  - … and ${left} more`,
+    ),
+    ...(red.length > 0 ? ["- These tests fail with and without this change:"] : []),
+    ...fit(
+      red.map((name) => `  - ${code(name, 120)}`),
+      800,
+      () => "  - … and more",
     ),
   ];
 }

@@ -19,6 +19,8 @@ export type SandboxEvent =
       readonly tests: number;
       /** With `passed`: names of the unit's own new tests, and how often each passed. */
       readonly own?: { readonly names: readonly string[]; readonly runs: number };
+      /** The first tests that fail both on the base and with the unit. */
+      readonly red?: readonly string[];
     }
   /** The settings' commands were run for the numbers that the unit must show, on its tree. */
   | {

@@ -69,6 +69,8 @@ export interface Proof {
   /** The unit's own new tests by name, each of which passed in every one of `runs` runs. */
   readonly own: readonly string[];
   readonly runs: number;
+  /** The first tests that fail both on the base and with the unit. */
+  readonly red?: readonly string[];
 }
 
 export interface Look {

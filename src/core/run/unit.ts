@@ -120,12 +120,13 @@ export function restarted(state: UnitState, frame: Frame): UnitState {
 export function verified(state: UnitState, event: EventOf<"verified">, frame: Frame): UnitState {
   const { phase } = state;
   if (event.attempt !== state.attempt || phase.kind !== "elected") return state;
-  const { verdict, because, onto, tests, own } = event;
+  const { verdict, because, onto, tests, own, red } = event;
   if (verdict === "inconclusive") return unclear(state, event.at, because);
   if (verdict === "failed") {
     return again(state, frame, `verification on ${onto.slice(0, 12)}: ${because}`);
   }
-  const proof = { tests, own: own?.names ?? [], runs: (phase.proof?.runs ?? 0) + (own?.runs ?? 1) };
+  const runs = (phase.proof?.runs ?? 0) + (own?.runs ?? 1);
+  const proof = { tests, own: own?.names ?? [], runs, ...(red && { red }) };
   return { ...state, unclear: null, phase: { ...phase, verifiedOnto: onto, proof } };
 }
 

@@ -45,7 +45,7 @@ const behind = (text: string, ...lines: readonly string[]): string =>
   [text.trimEnd(), "", ...lines, ""].join("\n");
 
 const javascript: Failing = (text) => {
-  const word = /^[ \t]*(test|it)(?:\.\w+)*\s*\(/mu.exec(text)?.[1];
+  const word = /^[ \t]*(test|it|tape)(?:\.\w+)*\s*\(/mu.exec(text)?.[1];
   if (word === undefined) return null;
   return behind(text, `${word}("quorum control", () => {`, '  throw new Error("control");', "});");
 };

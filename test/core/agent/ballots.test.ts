@@ -105,3 +105,15 @@ describe("a ballot on results", () => {
     expect(read(example(askReview([], task)))).not.toBeNull();
   });
 });
+
+it("gives each finding less room where there are many", () => {
+  const sizeOfEach = (length: number): number => {
+    const findings = Array.from({ length }, (_, i): Finding => {
+      const row = { row: `${i}`, script: 1, input: "f()", today: "0", result: "x".repeat(900) };
+      return { kind: "result", id: `${i}`, versions: [], required: true, ...row };
+    });
+    const task = { role: "review", round: 0, n: 0, versions: [], suites: [], scripts: [] } as const;
+    return askReview([], { ...task, findings }).sections.join().length / length;
+  };
+  expect(sizeOfEach(200)).toBeLessThan(sizeOfEach(20) / 2);
+});

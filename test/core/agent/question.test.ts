@@ -2,9 +2,10 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { askBrief } from "../../../src/core/agent/brief.ts";
+import { scriptsText } from "../../../src/core/agent/code.ts";
 import { askTests } from "../../../src/core/agent/tests.ts";
 import { nonceOf } from "../../../src/core/agent/nonce.ts";
-import { opening, quoted, variants } from "../../../src/core/agent/question.ts";
+import { opening, quoted, variants, within } from "../../../src/core/agent/question.ts";
 import { briefMistakes } from "../../../src/core/brief/mistakes.ts";
 import { readBrief } from "../../../src/core/brief/read.ts";
 import { readEdits } from "../../../src/core/patch/format.ts";
@@ -74,4 +75,26 @@ describe("the example in a form", () => {
     const edits = readEdits(askTests([], { role: "tests", round: 0, n: 0 }).form);
     expect(edits.ok && new Set(edits.value.map(({ kind }) => kind)).size).toBe(4);
   });
+});
+
+describe("a question within a limit", () => {
+  const long = "x".repeat(3000);
+  const kept = ["issue", "unit", "findings", "brief A"].map((name) => [name, long] as const);
+  const sections = [["code", long], ["notes", "short"], ...kept] as const;
+  const asked = { task: "task", form: "form", sections };
+
+  it("is unchanged where it fits", () => {
+    expect(within(asked, 20_000)).toEqual(asked);
+  });
+
+  it.each([14_000, 5000])("cuts only long material, visibly, for %i characters", (charsMax) => {
+    const [code, ...rest] = within(asked, charsMax).sections;
+    expect(code?.[1]).toMatch(/^x{900,2900}\n\[.+\]$/u);
+    expect(rest).toEqual(sections.slice(1));
+  });
+});
+
+it("shows what scripts rely on once, without the calls that label themselves", () => {
+  const scripts = ["a = 1\nshow(() => a);", "", "a = 1\nshow(lambda: -a)", "a = 2"];
+  expect(scriptsText(scripts)).toMatch(/^a = 1\n.+\na = 2$/u);
 });

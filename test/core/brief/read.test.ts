@@ -22,6 +22,7 @@ describe("a brief", () => {
   it.each([
     ["a fence", `\`\`\`yaml\n${plain}\`\`\``],
     ["CRLF and blank lines", plain.replaceAll("\n", "\r\n\r\n")],
+    ["indented keys", plain.replace(/^(?=does|files|quote|call|gives)/gmu, "  ")],
     ["bold keys", plain.replace(/^(\w+):/gmu, "**$1:**")],
     ["bullets", plain.replace(/^\w/gmu, (first) => `- ${first.toUpperCase()}`)],
     ["backticks", plain.replace(/^(files|call|gives): (.*)/gmu, "$1: `$2`")],
@@ -60,6 +61,13 @@ describe("a brief", () => {
       });
     },
   );
+
+  it("takes no indented property for a key", () => {
+    const setup = "const o = {\n  unit: 1,\n  files: 2 };";
+    expect(read(`setup: ${setup}\n${plain}`)).toMatchObject({
+      requirements: [{ example: { setup } }],
+    });
+  });
 
   it("takes no claim about what stays: that is measured", () => {
     const text = `${unit("a.js")}stays: As today.\ncall: f(119)\ngives: an hour`;
@@ -109,10 +117,16 @@ describe("the mistakes of a brief", () => {
     [`${plain}files: b.js, c.js`, "at most 2 files"],
     [`${plain}files: package.json`, "package.json"],
     [`${plain}tests: ../a.js`, "../a.js"],
+    [`${plain}tests: b.js`, "tests:"],
+    [unit("test/a.js") + must, "files:"],
     [unit("none") + must, "files:"],
     [plain.replace("unit:", "part:"), "part:"],
   ])("are named one by one: %#", (text, named) => {
     expect(briefMistakes(read(text), bounds)).toEqual([expect.stringContaining(named)]);
+  });
+
+  it("do not count tests among the files", () => {
+    expect(briefMistakes(read(`${plain}files: b.js, test/a.js`), bounds)).toEqual([]);
   });
 
   it("include a settled requirement that no unit covers", () => {

@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { decideUnit } from "../../../src/core/election/decide.ts";
 import { recorded, verdicts } from "../../../src/core/election/election.ts";
 import { spoiled } from "../run/facts.ts";
+import { unsteady } from "../../../src/core/election/findings.ts";
 import { play, rules, type World } from "./world.ts";
 
 const version = fc
@@ -106,7 +107,14 @@ describe("every election", () => {
 
 describe("a version whose result differs between runs", () => {
   it("does not win on the votes of those that give what the issue asks for", () => {
-    const { end } = play({ code: ["new x", "new y", "? x"] });
-    expect(end).toMatchObject({ won: { key: "new x" } });
+    const code = ["new x", "new y", "? x"];
+    const ruled = (verdict: "misses" | "fine") =>
+      play({
+        code,
+        judge: (one) => (one.kind === "result" && one.result === unsteady ? verdict : undefined),
+      }).end;
+    expect(ruled("misses")).toMatchObject({ won: { key: "new x" } });
+    expect(ruled("fine")).toMatchObject({ kind: "blocked", draft: "+new x" });
+    expect(play({ code, today: "throws" }).end).toMatchObject({ won: { key: "new x" } });
   });
 });

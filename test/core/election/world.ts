@@ -19,6 +19,9 @@ export interface World {
   /** By sample number, round and round. */
   readonly code: readonly string[];
   readonly repair?: string;
+  readonly today?: string;
+  /** The script that makes the calls; 0 holds the brief's examples. */
+  readonly script?: number;
   /** Where a ballot says other than `usual`. */
   readonly judge?: (finding: Finding, ballot: number) => Mark["verdict"] | undefined;
   /** The error with which a version fails one case of an author's tests. */
@@ -55,12 +58,13 @@ function answerTo(task: Task, world: World): Answer {
   return { kind: "review", marks };
 }
 
-function observe({ version, suites }: Observing, { fails }: World): Observation {
+function observe({ version, suites }: Observing, world: World): Observation {
+  const { fails, script = 1 } = world;
   const of = version?.key ?? today;
-  const results = version?.key.replace(/#.*/u, "").split(" ") ?? [];
+  const results = (version?.key ?? world.today)?.replace(/#.*/u, "").split(" ") ?? [];
   const cells = [0, 1, 2].map((i) => {
     const result = results[i] ?? "old";
-    return { script: 1, input: `f(${i})`, result: result === "?" ? null : result };
+    return { script, input: `f(${i})`, result: result === "?" ? null : result };
   });
   const runs = suites.map(({ key }) => {
     const error = fails?.(of, key);

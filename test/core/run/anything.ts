@@ -112,6 +112,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
       verdict,
       because,
       tests: n,
+      red: fc.constantFrom(["red"], undefined),
       own: fc.constantFrom({ names: ["t"], runs: 3 }, undefined),
     }),
   },

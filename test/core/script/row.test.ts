@@ -1,6 +1,6 @@
 // Rows are read from marked lines only, and stay comparable when they are cut.
 import { expect, it } from "vitest";
-import { mark, readRows } from "../../../src/core/script/row.ts";
+import { mark, readRows, steadyPart } from "../../../src/core/script/row.ts";
 
 const say = (kind: string, text: string) => `${mark}${kind} ${JSON.stringify(text)}\n`;
 const row = (input: string, result: string) => say("input", input) + say("result", result);
@@ -30,4 +30,17 @@ it("keeps its limits without making different texts equal", () => {
   expect(new Set(rows.map((one) => one.result)).size).toBe(60);
   expect(rows.every((one) => one.input.length === 300 && one.result.length === 2000)).toBe(true);
   expect(noise).toBe(`${"x".repeat(1199)}!`);
+});
+
+it.each([
+  ["1700000000001", "1700000000001", "1700000000001"],
+  ["<Token at 0x7f01ab>", "<Token at 0x7f02cd>", "<Token at …>"],
+  ["throws KeyError: 1400000001", "throws KeyError: 1400000002", "throws KeyError: …"],
+  ["throws os.Error: /tmp/a", "throws os.Error: /tmp/b", "throws os.Error"],
+  ["panics: a", "panics: b", "panics"],
+  ["throws TypeError: a", "throws RangeError: a", null],
+  ["1700000000001", "1700000000002", null],
+  ["item 1", "item 2", null],
+])("keeps of the two runs %j and %j the part %j", (first, second, part) => {
+  expect(steadyPart(first, second)).toBe(part);
 });

@@ -117,3 +117,11 @@ describe("the type check", () => {
     ]);
   });
 });
+
+it.each(["test/parse.js > ", "tests/parse.py::", "test/parse.rb#"])(
+  "calls no test outdated for its file %s",
+  (file) => {
+    expect(isOutdated(`${file}keeps`, ["parse"])).toBe(false);
+    expect(isOutdated("keeps", [`${file}keeps`])).toBe(true);
+  },
+);

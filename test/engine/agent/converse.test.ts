@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { editForm } from "../../../src/core/patch/format.ts";
 import { tooLong } from "../../../src/engine/agents.ts";
 import { Faltered } from "../../../src/engine/ports.ts";
-import { answered, plus, tests } from "../../core/run/facts.ts";
+import { answered, patch, plus, tests } from "../../core/run/facts.ts";
 import {
   append,
   ask,
@@ -11,6 +11,7 @@ import {
   fenced,
   patchOf,
   right,
+  setup,
   source,
   swap,
   testCase,
@@ -105,6 +106,32 @@ describe("an agent", () => {
     ]);
   });
 
+  it("reviews with the examples' setup, and without the results that they expect", async () => {
+    const example = { setup, call: "round(1)", expected: "zebra", today: "1" };
+    const requirements = place.run.requirements.map((one) => ({ ...one, example }));
+    const where = { ...place, run: { ...place.run, requirements } };
+    const shown = { versions: [patch("a")], suites: [], scripts: [], findings: [] };
+    const [seen] = (await ask(where, { role: "review", ...shown })).seen;
+    expect([seen?.includes(setup), seen?.includes("zebra")]).toEqual([true, false]);
+    expect((await ask(where, coding)).seen[0]).toContain("zebra");
+  });
+
+  it("writes a brief with the test command in view", async () => {
+    const { seen } = await ask(place, { role: "brief", faults: [] });
+    expect(seen[0]).toContain(place.run.started.config.test);
+  });
+
+  it.each([
+    [1, place],
+    [2, workplace({ unit: { tests: [] } })],
+  ])("makes %i versions of two comments, by whether the unit has tests", async (count, where) => {
+    const keys = ["one", "two"].map(async (word) => {
+      const { answer } = await ask(where, coding, swap(`/* ${word} */ ${right}`));
+      return answer.kind === "code" && answer.key;
+    });
+    expect(new Set(await Promise.all(keys)).size).toBe(count);
+  });
+
   it.each([0, 1])("approves the brief that ballot %i was shown under that letter", async (n) => {
     const briefs = ["first", "second"].map((reply) => ({ kind: "answer", reply }) as const);
     const { answer, prompts } = await ask(place, { role: "approval", briefs, n }, "approve: A");
@@ -130,6 +157,28 @@ describe("a conversation", () => {
     ["long notes", `${long.slice(0, 12_000)}\nANSWER\n${swap("(x +")}`],
   ])("stays within its limit with %s", async (_, reply) => {
     expect(longest(await ask(small, coding, reply))).toBeLessThanOrEqual(charsMax);
+  });
+
+  it("stays within its limit with a long version to repair", async () => {
+    const version = { ...patchOf(swap(right)), diff: long };
+    const asked = await ask(small, { ...coding, role: "repair", version }, swap("-x", right));
+    expect(longest(asked)).toBeLessThanOrEqual(charsMax);
+  });
+
+  it("shows the code that changes before the code around it", async () => {
+    const own = long.slice(0, 14_000).replaceAll("goes on", "changes");
+    const unit = { files: ["b.txt 1-420"], context: ["a.txt 1-900"] };
+    const { seen } = await ask(workplace({ files: { "a.txt": long, "b.txt": own }, unit }), coding);
+    expect(seen[0]?.split("that changes").length).toBeGreaterThan(400);
+  });
+
+  it.each([
+    ["AGENTS.md", long, true],
+    ["CONTRIBUTING.md", "a text that goes on", true],
+    ["CONTRIBUTING.md", long, false],
+  ])("shows fragments only of a guide for agents: %s %#", async (path, text, shown) => {
+    const { seen } = await ask(workplace({ files: { [path]: text } }), coding);
+    expect(seen[0]?.includes("that goes on")).toBe(shown);
   });
 
   it("starts over in half the room where the prompt does not fit the model", async () => {

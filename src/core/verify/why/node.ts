@@ -32,8 +32,12 @@ export const whyTap: FailureReader = (lines) =>
     return [failure(test, own[0] === "---" ? ofYaml(own) : typedFirst(own))];
   });
 
-/** `name: error`, then the stack. */
+/** `name: error`, then the stack; of tape, the comparison without the stack. */
 function ofYaml(own: readonly string[]): readonly string[] {
+  if (own[1]?.startsWith("  operator: ")) {
+    const end = own.findIndex((text) => /^(?: {2}stack: |\.{3}$)/u.test(text));
+    return own.slice(1, end).map((text) => text.slice(2));
+  }
   const error = valueOf(own, "error");
   const type = valueOf(own, "name")[0] ?? "";
   const [first = "", ...rest] = error;
