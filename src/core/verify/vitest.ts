@@ -1,20 +1,31 @@
 // Reads vitest's verbose reporter; its default one does not name tests in files that pass.
-import { collect, nested, numberIn, onlyMatch, type Reader, type Status } from "./reader.ts";
+import {
+  collect,
+  lineMax,
+  nested,
+  numberIn,
+  onlyMatch,
+  type Reader,
+  type Status,
+} from "./reader.ts";
 
 const test = /^ ([✓✔×↓□]) (.+?)(?: \((?:retry|repeat) x\d+\))?(?: \d+ ?ms)?$/u;
 const summary = /^ +Tests {2}(.+) \((\d+)\)$/u;
+/** Tables put whole inputs into titles; cut here, a name never ends in a part of its duration. */
+const nameMax = lineMax - 50;
 
 /** Lines are `file > suite > name`; blocks that a test printed are skipped; counts must agree. */
-export const readVitest: Reader = (lines) => {
+export const readVitest: Reader = (lines, whole) => {
   const end = lines.findIndex((text) => /^⎯| +Test Files {2}/u.test(text));
   if (end === -1) return null;
   const found = collect();
   let printed = false;
-  for (const text of lines.slice(0, end)) {
+  for (const line of whole.slice(0, end)) {
+    const text = line.slice(0, lineMax);
     if (/^(stdout|stderr) \| /u.test(text)) printed = true;
     if (text === "") printed = false;
     const [, glyph = "", name = ""] = test.exec(text) ?? [];
-    if (!printed && name.includes(nested)) found.add([name], statusOf(glyph));
+    if (!printed && name.includes(nested)) found.add([name.slice(0, nameMax)], statusOf(glyph));
   }
   const hit = onlyMatch(lines, summary)?.match;
   const text = hit?.[1] ?? "";
