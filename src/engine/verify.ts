@@ -114,7 +114,7 @@ export function openVerifier(ports: Ports, trees: Trees): Verifier {
 }
 
 /** The files that a unit's test author wrote; of a child run, that its units' authors did. */
-const electedTests = (
+export const electedTests = (
   { won }: ElectedPhase,
   changes: readonly Change[],
   base: Tree,

@@ -87,7 +87,9 @@ function kindOf(one: Ruled): ChangedRow["kind"] {
 
 /** A line for each example of the brief that a version contradicts, however either is spelled. */
 export function unlikeExamples({ findings }: Candidate, examples: readonly Example[]): string[] {
-  const plain = (text: string): string => text.replace(/[\s"'`\\,()[\]{}]/gu, "");
+  // Inside strings every character counts; outside, layout and the kind of brackets do not.
+  const plain = (text: string): string =>
+    text.replace(/(["'])((?:\\.|(?!\1)[^\\])*)\1|[\s,()[\]{}]/gu, "$2").replaceAll("\\", "");
   return examples.flatMap(({ call, expected }) => {
     const row = resultsIn(findings).find(
       (one) => one.script === 0 && plain(one.input) === plain(call),

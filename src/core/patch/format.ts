@@ -6,7 +6,7 @@ import type { Edit } from "./edit.ts";
 
 /** Explains the form in a prompt. */
 export const editForm: string = [
-  "Write edits like this, as many as needed. They are applied in order.",
+  "Write edits like this, as many as needed, also under one @@ line. They are applied in order.",
   "@@ src/changed.ts",
   "<<<<<<< old",
   "lines copied exactly from the file, just enough to be found once",

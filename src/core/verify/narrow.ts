@@ -23,7 +23,8 @@ export function narrowing(
         .replace(/\[.*$/u, "")
         .split(/::| > /u)
         .at(-1) ?? "";
-    return files.filter((path) => textAt(tree, path)?.includes(title));
+    const method = title.replace(/^\w+\.(?=\w+$)/u, "");
+    return files.filter((path) => textAt(tree, path)?.includes(method));
   });
   if (holding.some(({ length }) => length === 0)) return [];
   const kept = [...files.filter((path) => wanted.includes(path)), ...holding.flat()];

@@ -26,9 +26,11 @@ export async function scriptJob(task: TaskOf<"script">, context: UnitContext): P
   const { bench, tree, unit, read } = context;
   const harness = harnessOf(tree, unit);
   if (bench === null || harness === null) return null;
-  const code = await read(tree, (sources) =>
-    codeOf(unit, sources, wordsOf(context), share(context, 7000)),
-  );
+  // Long diffs show enough of today's code themselves.
+  const long = task.versions.reduce((sum, { diff }) => sum + diff.length, 0) > 20_000;
+  const code = long
+    ? ""
+    : await read(tree, (sources) => codeOf(unit, sources, wordsOf(context), share(context, 7000)));
   const version = edited(tree, task.versions[0]?.edits ?? []);
   return {
     task,

@@ -22,7 +22,7 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
   const { unit, tree, read } = context;
   const start = task.role === "repair" ? task.version.edits : [];
   const patches = patching(context, "code", start, (patch) => tryCode(patch, task, context));
-  const chars = share(context, isLarge(unit) ? 48_000 : 20_000);
+  const chars = share(context, isLarge(unit) ? 62_000 : 20_000);
   const code = await read(patches.tree(), (sources) =>
     codeOf(unit, sources, wordsOf(context), chars),
   );
@@ -71,8 +71,7 @@ async function tryCode(patch: Patch, lessons: Lessons, context: UnitContext): Pr
   if (failures.length > 0) {
     const cause =
       tried.broken ?? `existing tests fail: ${listed(failures.map(({ name }) => name))}`;
-    const offer =
-      "If they assert just what the issue calls wrong, so that the unit has to be revised";
+    const offer = "If they assert just what the issue calls wrong, so that they are outdated";
     return failed(
       out(cause),
       `Existing tests fail with your edits:\n${failuresText(failures)}`,

@@ -96,9 +96,9 @@ export const evidenceSection = ({ run, index }: UnitContext): Section => [
 /** Whether a unit's agents get more code to read, and more replies. */
 export const isLarge = ({ lines }: Unit): boolean => lines > 40;
 
-/** Characters of code for a first prompt: what is wanted, within about half of the room. */
+/** Characters of code for a first prompt: what is wanted, as far as room stays for the rest. */
 export const share = ({ room }: Context, wanted: number): number =>
-  Math.min(wanted, Math.floor(room * 0.55));
+  Math.min(wanted, Math.floor(room * 0.72));
 
 /** The code that changes and then, in the room that it leaves, the code around it. */
 export function codeOf(

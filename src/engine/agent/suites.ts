@@ -53,7 +53,8 @@ export async function tryTests(
   const alone =
     others.length === 0 ? null : await reportOf(bench, withChanges(tree, others), 1, true);
   const narrowed =
-    alone !== null && alone.complete && ![...alone.tests.values()].includes("failed");
+    alone?.complete === true &&
+    casesOf(baselineOf(await reportOf(bench, tree)), alone).failed.length === 0;
   const report = (of: Tree, time: number) =>
     reportOf(bench, narrowed ? withChanges(of, others) : of, time, narrowed);
   const before = await report(tree, 1);
