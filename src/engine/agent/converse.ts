@@ -51,8 +51,10 @@ export async function converse(
     const { answer, feedback, malformed: unread } = await checked(reply, job);
     if (unread) faults += 1;
     else left -= 1;
+    // The same draft with the same failure: another try would only repeat it again.
+    const repeats = "draft" in answer && JSON.stringify(answer) === JSON.stringify(answers.at(-1));
     if (!unread) answers.push(answer);
-    if (!feedback || left === 0 || faults > malformedMax) {
+    if (!feedback || repeats || left === 0 || faults > malformedMax) {
       return answers.findLast(({ kind }) => kind !== "spoiled") ?? answers.at(-1) ?? answer;
     }
     if (faults === malformedMax) left = 1;

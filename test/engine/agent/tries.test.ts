@@ -42,6 +42,11 @@ describe.skipIf(!isolates)("code", () => {
     expect(answer).toMatchObject({ kind: "code", diff: containing(right) });
   });
 
+  it("that fails twice in the same way is not asked for a third time", async () => {
+    const { answer, told } = await ask(place, coding, swap(floor), swap(floor), swap(right, floor));
+    expect([answer.kind, told.length]).toEqual(["spoiled", 1]);
+  });
+
   it("that is left as it is does not count, for a cause that others share", async () => {
     const { answer } = await ask(place, coding, swap(floor), asItIs);
     expect(answer).toMatchObject({ flag: "check", cause: containing("rounds halves up") });
