@@ -12,7 +12,9 @@ import { sampleNames } from "./progress.ts";
 export function answeredLine(event: EventOf<"answered">, run: Run): string {
   const { role, round, n, answer } = event.sample;
   const name = `${sampleNames[role]} ${n + 1}${round > 0 ? ` of round ${round + 1}` : ""}`;
-  return line(event, run, `${name}: ${flat(answerWords(answer), 160)}`);
+  // Usable tests end no election, and may arrive after it has ended.
+  const decides = role !== "tests" || answer.kind === "spoiled";
+  return line(event, run, `${name}: ${flat(answerWords(answer), 160)}`, decides);
 }
 
 /** `u1 ran version 3fa2c1d: 24 calls, 6 of 6 new tests pass`. */
@@ -27,11 +29,11 @@ export function observedLine(event: EventOf<"observed">, run: Run): string {
 
 const versionName = (key: string): string => `version ${key.slice(-7)}`;
 
-function line({ unit, attempt }: Poll, run: Run, words: string): string {
+function line({ unit, attempt }: Poll, run: Run, words: string, decides = true): string {
   const who = unit === null ? "brief" : (run.plan.units[unit]?.id ?? `unit ${unit}`);
   const again = attempt > 1 ? ` (attempt ${attempt})` : "";
   const outcome = unit === null ? briefOutcome(run) : unitOutcome(run, unit, attempt);
-  return `${who}${again} ${words}${outcome && ` → ${outcome}`}`;
+  return `${who}${again} ${words}${decides && outcome ? ` → ${outcome}` : ""}`;
 }
 
 const noUnits = { answer: "an answer", holds: "holds already", question: "a question" } as const;
@@ -49,9 +51,10 @@ function answerWords(answer: Answer): string {
     case "code":
       return `${versionName(answer.key)}, ${many(answer.lines, "changed line")}`;
     case "tests":
+      if (answer.cases.length === 0) return answer.red ? "red on today's code" : "written";
       return `${many(answer.cases.length, "new test")}${answer.red ? ", red on today's code" : ""}`;
     case "script":
-      return "written";
+      return answer.text === "" ? "nothing to call" : "written";
     case "review": {
       const against = answer.marks.filter(
         ({ verdict }) => verdict !== "asked" && verdict !== "fine",
