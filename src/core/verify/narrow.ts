@@ -1,6 +1,6 @@
 // Running a few test files with any runner's unchanged command: the others are left out.
 import { isTestPath } from "../redflag/paths.ts";
-import { textAt, type Change, type Tree } from "../tree.ts";
+import { textAt, type Change, type Path, type Tree } from "../tree.ts";
 
 /** Files that hold nothing but cases. Compiled languages share helpers between their test files. */
 const caseFile = /[._](?:test|spec)\.(?:[cm]?[jt]sx?|py|rb)$|(?:^|\/)test_[^/]*\.(?:py|rb)$/u;
@@ -15,8 +15,12 @@ export function narrowing(
   outdated: readonly string[],
   command: string,
 ): readonly Change[] {
-  if (!wanted.every((path) => caseFile.test(path))) return [];
-  const files = [...tree.keys()].filter((path) => caseFile.test(path) && isTestPath(path, tree));
+  const declares = (path: Path): boolean =>
+    /\.[cm]?[jt]s$/u.test(path) && /^(?:describe|it|test)\(/mu.test(textAt(tree, path) ?? "");
+  const files = [...tree.keys()].filter(
+    (path) => isTestPath(path, tree) && (caseFile.test(path) || declares(path)),
+  );
+  if (!wanted.every((path) => caseFile.test(path) || files.some((one) => one === path))) return [];
   const holding = outdated.map((name) => {
     const title =
       name

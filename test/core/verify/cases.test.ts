@@ -99,6 +99,12 @@ describe("narrowing", () => {
   ])("%s", (_, wanted, outdated, command, gone) => {
     expect(narrowing(tree, [wanted], outdated, command).map(({ path }) => path)).toEqual(gone);
   });
+
+  it("knows JavaScript test files by their cases, and keeps their helpers", () => {
+    const files = { "test/x.js": 'it("1")', "test/y.js": 'it("2")', "test/support.js": "" };
+    const gone = narrowing(treeOf(files), ["test/x.js"], [], "mocha");
+    expect(gone.map(({ path }) => path)).toEqual(["test/y.js"]);
+  });
 });
 
 describe("the type check", () => {

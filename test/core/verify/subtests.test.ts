@@ -34,10 +34,10 @@ it("a title of jest with a line break, or an empty one, does not rename later te
   expect(report.complete).toBe(true);
 });
 
-it("reads vitest titles of any length, under the same name whatever their duration", () => {
+it("reads long vitest titles with carriage returns, alike whatever their duration", () => {
   const summary = " Test Files  1 passed (1)\n  Tests  1 passed (1)";
   const reportOf = (length: number, ms: number) =>
-    readReport(` ✓ a.test.ts > ${"x".repeat(length)} ${ms}ms\n\n${summary}`);
+    readReport(` ✓ a.test.ts > \r${"x".repeat(length)} ${ms}ms\n\n${summary}`);
   for (const length of [470, 482, 5000]) {
     expect(reportOf(length, 1).complete).toBe(true);
     expect(reportOf(length, 1)).toEqual(reportOf(length, 234));
