@@ -91,6 +91,7 @@ export { c };
       "function b#0 out",
       "function C.d#0",
     ]);
+    expect(shown("match.base = () => 1;", "javascript")).toEqual(["function match.base#0"]);
   });
 
   it("span doc comment, decorators, overloads and the closing semicolon, and nothing else", () => {

@@ -60,10 +60,10 @@ export function askBrief(
     "",
     "lines: your estimate of changed code. files: what changes, besides tests; context " +
       "(optional): what else its authors must see; both are lists with commas of path#symbol or " +
-      "path, and they are shown that, cut if long: prefer symbols. tests: where its tests " +
-      "belong, or `none` if nothing can be tested. outdated (optional, one a line): the name of " +
-      "an existing test that asserts what the issue calls wrong; every other test must keep " +
-      "passing. Manifests and CI cannot be changed.",
+      "path, and they are shown that, cut if long: prefer symbols, new ones too. tests: where " +
+      "its tests belong, or `none` if nothing can be tested. outdated (optional, one a line): " +
+      "the name of an existing test that asserts what the issue calls wrong; every other test " +
+      "must keep passing. Manifests and CI cannot be changed.",
     ...(settled ? ["The requirements are settled. covers: those that hold after the unit."] : own),
     unitsMax === 1
       ? "Write exactly one unit."

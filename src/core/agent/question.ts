@@ -59,7 +59,7 @@ export function opening({ task, sections, form }: Asked, { nonce, variant, repli
   const requests = [
     `You have up to ${replies} replies. Answer in the first if what is shown is enough. If it is ` +
       "not, request all that you need at once, symbols and lines rather than long files: results " +
-      "are cut where they average more than some 150 lines.",
+      "share the room that is left, and what is cut says how to go on.",
     requestForm,
     ...(run === null ? [] : [`A line RUN, then a fenced script, runs it on today's code. ${run}`]),
   ];

@@ -26,7 +26,8 @@ fine: acceptable, such as a harmless side effect or a change for input that neve
 versions differ and each result would do, all of them are fine.
 misses: the issue asks for something else. A fault or limit that today's code has anyway, and \
 that the issue does not name, is fine, also where the change brings it to light.
-breaks: it worked for callers today and is worse now, without the issue asking for that.
+breaks: a call that real callers may make worked today and is worse now, without the issue \
+asking for that.
 open: only if it matters and neither issue nor code tells what is right; a person is asked.
 A failing test is misses or breaks if the test is right, and fine (with a reason) if it is wrong \
 or demands what the issue does not. Object to a version as a whole only for a fault that no other \
@@ -45,6 +46,7 @@ export function askReview(sections: readonly Section[], review: TaskOf<"review">
   const failing = suites.filter(({ key }) =>
     findings.some((one) => one.kind === "case" && one.suite === key),
   );
+  const read = findings.some(({ kind, required }) => kind === "version" && required);
   const listed = (required: boolean): string => {
     const some = findings.filter((one) => one.required === required);
     const rows = Map.groupBy(some, (one) => (one.kind === "result" ? one.row : one.id));
@@ -55,7 +57,7 @@ export function askReview(sections: readonly Section[], review: TaskOf<"review">
     form,
     sections: [
       ...sections,
-      ...versionSections(versions),
+      ...versionSections(versions, read ? null : 0),
       ...failing.map(({ diff }): Section => ["new tests", diff]),
       ["what the calls rely on", scriptsText(scripts)],
       ["findings", listed(true)],
@@ -74,10 +76,12 @@ function rowText(row: readonly Finding[], { versions, findings }: TaskOf<"review
       one.versions.includes(key) ? letterOf(j) : [],
     );
     const who = letters.join(" ");
-    if (one.kind === "version") return `${number} version ${who} as a whole`;
+    if (one.kind === "version")
+      return `${number} version ${who} as a whole: does its text do what the unit says?`;
     if (one.kind === "case")
       return `${number} the test "${one.name}" fails on ${who}:\n${clipped(one.error, 4 * chars)}`;
-    if (!one.required) return `${number} ${one.input} still gives ${clipped(one.result, 100)}`;
+    if (!one.required)
+      return `${number} ${one.input} still gives ${around(one.result, [`${one.result}.`], 200)}`;
     const head =
       i === 0 ? `${one.input}\n  today: ${around(one.today, results, Math.min(240, chars))}\n` : "";
     const result = one.result === one.today ? "as today" : around(one.result, results, chars);

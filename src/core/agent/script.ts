@@ -19,9 +19,29 @@ const angles = [
     "together, reuse and mutation of objects, order, and errors.",
 ] as const;
 
-/** The diffs of versions, under their letters. */
-export const versionSections = (versions: readonly Patch[]): readonly Section[] =>
-  versions.map(({ diff }, i) => [`version ${letterOf(i)}`, diff]);
+const diffsCharsMax = 32_000;
+
+/**
+ * The diffs of versions, under their letters. Of large ones an agent gets some whole rather than
+ * all cut, and the next agent others.
+ * @param first index of the one that is shown in any case; null where all have to be.
+ */
+export function versionSections(
+  versions: readonly Patch[],
+  first: number | null,
+): readonly Section[] {
+  const start = (first ?? 0) % versions.length;
+  let chars = 0;
+  const shown = [...versions.slice(start), ...versions.slice(0, start)].filter(({ diff }, i) => {
+    chars += diff.length;
+    return first === null || i === 0 || chars <= diffsCharsMax;
+  });
+  const absent = "(Not shown, for lack of room. It is run like the others.)";
+  return versions.map((one, i) => [
+    `version ${letterOf(i)}`,
+    shown.includes(one) ? one.diff : absent,
+  ]);
+}
 
 /** @param instructions how a script is written in the repository's language. */
 export const askScript = (
@@ -31,5 +51,5 @@ export const askScript = (
 ): Asked => ({
   task: `${task} ${angles[n % angles.length] ?? ""}`,
   form: `the script in one fenced block. ${instructions}`,
-  sections: [...sections, ...versionSections(versions)],
+  sections: [...sections, ...versionSections(versions, n)],
 });

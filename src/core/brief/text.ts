@@ -7,8 +7,9 @@ import { measureLine, type Requirement } from "./requirement.ts";
 /** One requirement a line, each with its example and what that gives today. */
 export function requirementsText(requirements: readonly Requirement[]): string {
   const setup = requirements.find(({ example }) => example)?.example?.setup ?? "";
-  const lines = requirements.map(({ id, kind, says, example, measure }) => {
-    const head = `${id} ${kind}: ${says}${measure ? ` (${measureLine(measure)})` : ""}`;
+  const lines = requirements.map(({ id, kind, says, example, measure, read }) => {
+    const how = read ? " (checked by reading, needs no test)" : "";
+    const head = `${id} ${kind}${how}: ${says}${measure ? ` (${measureLine(measure)})` : ""}`;
     if (!example) return head;
     const today = around(example.today, [example.expected], 200);
     const then = kind === "must" && example.expected ? `; afterwards ${example.expected}` : "";

@@ -9,7 +9,7 @@ export const editForm: string = [
   "Write edits like this, as many as needed, also under one @@ line. They are applied in order.",
   "@@ src/changed.ts",
   "<<<<<<< old",
-  "lines copied exactly from the file, just enough to be found once",
+  "lines, or part of one, copied exactly from the file, just enough to be found once",
   "=======",
   "the lines that replace them",
   ">>>>>>> new",

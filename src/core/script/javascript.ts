@@ -5,7 +5,8 @@ import type { Harness } from "./language.ts";
 import { mark } from "./row.ts";
 import { supervised } from "./supervisor.ts";
 
-const exported = /^(?:export (?:async )?(?:function|class) |(?:module\.)?exports\.)([\w$]+)/mu;
+const exported =
+  /^(?:export (?:async )?(?:function|class) |(?:module\.)?exports\.)(?!default\b)([\w$]+)/mu;
 
 /** The harness for scripts about a JavaScript or TypeScript file. */
 export function javascriptHarness(path: Path, tree: Tree): Harness {

@@ -1,5 +1,5 @@
 // What to say where a test command's output does not name its tests, and what to set instead.
-import type { Report } from "./reader.ts";
+import { plainLines, type Report } from "./reader.ts";
 import { runners } from "./runners.ts";
 
 const examples = ["node-spec", "vitest", "pytest", "go", "cargo"];
@@ -30,7 +30,7 @@ const linesShown = 3;
  * at most 300 characters.
  */
 export function endWords(code: number, output: string): string {
-  const lines = output.split("\n").flatMap((line) => (line.trim() === "" ? [] : [line.trim()]));
+  const lines = plainLines(output).flatMap((line) => (line.trim() === "" ? [] : [line.trim()]));
   const last = lines.slice(-linesShown).join(" / ").slice(-240);
   if (code === 0 && last === "") return "; it printed nothing";
   const inside = code === 127 ? " (only the system's own programs are seen in the sandbox)" : "";

@@ -9,7 +9,7 @@ import {
   type Status,
 } from "./reader.ts";
 
-const test = /^ ([✓✔×↓□]) (.+?)(?: \((?:retry|repeat) x\d+\))?(?: \d+ ?ms)?$/u;
+const test = /^ ([✓✔×↓□]) (.+?)(?: \((?:retry|repeat) x\d+\))?(?: \d+ ?ms)?$/su;
 const summary = /^ +Tests {2}(.+) \((\d+)\)$/u;
 /** Tables put whole inputs into titles; cut here, a name never ends in a part of its duration. */
 const nameMax = lineMax - 50;

@@ -132,7 +132,7 @@ function valued(
   return { ...base, name, kind: "variable", bodyStart: value?.start ?? node.end, body: null };
 }
 
-/** `namespace N {}`; in CommonJS a function or class given to `exports.f` or `F.prototype.m`. */
+/** `namespace N {}`; a function or class given to `exports.f`, `F.m` or `F.prototype.m`. */
 function fromExpression(node: SyntaxNode, base: Base, text: string): Declared[] {
   const [inner] = node.children;
   if (!inner) return [];
@@ -144,7 +144,7 @@ function fromExpression(node: SyntaxNode, base: Base, text: string): Declared[] 
   const written = text.slice(left.start, left.end);
   const exported = /^(?:module\.)?exports\.([\w$]+)$/.exec(written)?.[1];
   if (exported) return [valued(exported, right, inner, { ...base, exported: true })];
-  const [, owner, method] = /^([\w$]+)\.prototype\.([\w$]+)$/.exec(written) ?? [];
+  const [, owner, method] = /^(?!module\.)([\w$]+)(?:\.prototype)?\.([\w$]+)$/.exec(written) ?? [];
   return owner && method ? [valued(`${owner}.${method}`, right, inner, base)] : [];
 }
 
