@@ -20,7 +20,8 @@ fault: B leaves ceil(-2.5) as it is.
 approve: A
 
 One demand line for each thing that the issue asks, with the requirement that covers it in each \
-brief (A:reply where a brief only replies). One fault line for each brief that you do not approve. \
+brief (A:reply where a reply settles it, A:none where \
+nothing does). One fault line for each brief that you do not approve. \
 Last, approve: the letters of all that would do, or none.`;
 
 /** @param briefs in the order in which they are shown. */

@@ -32,7 +32,8 @@ open: only if it matters and neither issue nor code tells what is right; a perso
 A failing test is misses or breaks if the test is right, and fine (with a reason) if it is wrong \
 or demands what the issue does not. Object to a version as a whole only for a fault that no other \
 finding shows, never for style.
-Every number under "findings" needs a verdict; name those under "optional" only to object. Give a \
+Every number under "findings" needs a verdict; read those under "unchanged" too, where a demand \
+may be left unmet, and name them only to object. Give a \
 reason after misses, breaks and open, for a reader who sees no numbers and no letters. Use as \
 many lines as you need.`;
 
@@ -61,7 +62,7 @@ export function askReview(sections: readonly Section[], review: TaskOf<"review">
       ...failing.map(({ diff }): Section => ["new tests", diff]),
       ["what the calls rely on", scriptsText(scripts)],
       ["findings", listed(true)],
-      ["optional", listed(false)],
+      ["unchanged", listed(false)],
     ],
   };
 }

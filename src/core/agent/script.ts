@@ -10,7 +10,8 @@ const task =
   "code and on each version; others judge the results. Read the changed lines closely, and " +
   "choose up to 15 inputs that callers may well use and on which a version could go wrong. Use " +
   "the public interface, short results, and nothing random or dependent on the clock. The " +
-  "unit's own examples are run anyway.";
+  "unit's own examples are run anyway. People read the rows without the script: show one case a " +
+  "row, as a direct call or under a label that says its input.";
 
 const angles = [
   "Your part: each demand of the issue at its limits, and every other path through the changed " +
