@@ -79,7 +79,9 @@ function answerOf(problem: Problem, { unit: i, task }: Sampling, run: Run, word:
       return errs ? failedTry : testsOf(unit, "amended");
     case "code":
     case "repair": {
-      if (trouble === "too hard") return failedTry;
+      // Some shared regressions resist their repair, so that a person has to weigh them.
+      const resists = trouble === "regression" && task.role === "repair" && word === "reworded";
+      if (trouble === "too hard" || resists) return failedTry;
       const patch = patchOf(unit.files, errs ? word : (sharedText(trouble, task) ?? word));
       return { kind: "code", ...patch, flags: trouble === "too large" ? ["large"] : [] };
     }
