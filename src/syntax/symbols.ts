@@ -1,4 +1,4 @@
-// The symbols of a file: what a step can name and a signature belongs to.
+// The symbols of a file: what a brief can name and a signature belongs to.
 import { familyOf, type Family } from "../core/patch/families.ts";
 import type { Language, SymbolSpan, SyntaxNode } from "../core/patch/syntax.ts";
 import { c } from "./declare/c.ts";

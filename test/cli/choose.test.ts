@@ -47,7 +47,7 @@ async function keptRun() {
   const server = createServer((request, response) => {
     request.resume();
     response.setHeader("content-type", "application/json");
-    response.end(JSON.stringify(completion(saying(`ANSWER\n${left.shift()}`))));
+    response.end(JSON.stringify(completion(saying(`ANSWER ${left.shift()}`))));
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
   onTestFinished(() => {
@@ -59,7 +59,8 @@ async function keptRun() {
   const env = { OPENAI_BASE_URL: url, QUORUM_MODEL: "m", XDG_STATE_HOME: folder };
   const args = ["run", "--repo", repo, "--issue", issue, "--keep", join(folder, "kept")];
   return (more: readonly string[], ...replies: readonly string[]) => {
-    left = ["@@ src/add.js new\n```\nexport const add = (a, b) => a + b;\n```", ...replies];
+    const selfCheck = "@@ src/add.js new\n```\nexport const add = (a, b) => a + b;\n```";
+    left = more.length === 0 ? [selfCheck, ...replies] : [...replies];
     return quorum([...args, "--model", "openai", ...more], env);
   };
 }
@@ -86,7 +87,7 @@ it.skipIf(!isolates)(
       err: expect.stringContaining("answer with A, B or your own words"),
     });
     expect(
-      await run(["--choose", "B"], "kind: holds\nreply: It rounds down.", "approve: A"),
+      await run(["--choose", "B"], "kind: holds\nreply: It rounds down.", "as it is", "approve: A"),
     ).toMatchObject({
       code: 0,
       out: expect.stringMatching(/chose: B[^]*done · holds already[^]*It rounds down\./),

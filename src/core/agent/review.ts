@@ -77,8 +77,8 @@ function rowText(row: readonly Finding[], { versions, findings }: TaskOf<"review
       one.versions.includes(key) ? letterOf(j) : [],
     );
     const who = letters.join(" ");
-    if (one.kind === "version")
-      return `${number} version ${who} as a whole: does its text do what the unit says?`;
+    const question = one.required ? ": does its text do what is asked?" : "";
+    if (one.kind === "version") return `${number} version ${who} as a whole${question}`;
     if (one.kind === "case")
       return `${number} the test "${one.name}" fails on ${who}:\n${clipped(one.error, 4 * chars)}`;
     if (!one.required)
