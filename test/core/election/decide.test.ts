@@ -59,6 +59,16 @@ describe("a refused result", () => {
     expect(asked("amend")).toMatchObject([{ keep: [{ input: "f(1)", result: "old" }], wrong: [] }]);
   });
 
+  it("loses against a version with more objections, if those were outvoted", () => {
+    const judge: World["judge"] = (one, ballot) => {
+      if (one.kind !== "result") return undefined;
+      if (one.result === "crash") return ballot < 2 ? "breaks" : "fine";
+      return one.result === "odd" && ballot === 0 ? "breaks" : undefined;
+    };
+    const won = winner({ code: ["a crash", "a crash", "odd odd odd"], judge });
+    expect(won).toMatchObject({ key: "odd odd odd", flags: [] });
+  });
+
   it("that all share is repaired, and only new findings go to ballots again", () => {
     const { end, asked } = play({ code: ["new crash"], repair: "new safe" });
     expect(end).toMatchObject({ won: { key: "new safe", repaired: true, flags: [], votes: 3 } });
@@ -190,5 +200,16 @@ describe("a change that nothing shows", () => {
     });
     expect(end.kind).toBe("blocked");
     expect(election.observations).toEqual([]);
+  });
+});
+
+describe("a result that stays as today", () => {
+  it.each([
+    ["needs a verdict in the brief's examples", 0, true],
+    ["needs none in an agent's script", 1, false],
+  ])("%s", (_, script, required) => {
+    const { tasks } = play({ code: ["new"], script });
+    const findings = tasks.flatMap((task) => (task.role === "review" ? task.findings : []));
+    expect(findings).toContainEqual(expect.objectContaining({ input: "f(1)", required }));
   });
 });
