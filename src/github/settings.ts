@@ -36,7 +36,7 @@ export const variables = {
     "for example from `openssl rand -hex 32`",
   WEBHOOK_SECRET_PREVIOUS: "the secret before it, accepted beside it while you rotate",
   GITHUB_API_URL: "only for GitHub Enterprise Server: `https://HOST/api/v3`",
-  QUORUM_LABEL: `label that starts a run whose plan waits; default ${defaultLabels.plan}`,
+  QUORUM_LABEL: `label that starts a run whose brief needs approval; default ${defaultLabels.plan}`,
   QUORUM_LABEL_AUTO: `label that starts a run that goes ahead; default ${defaultLabels.auto}`,
   QUORUM_WRITE_SPACING_MS:
     "milliseconds between two writes to GitHub in one installation, 0 to 60000; " +
