@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import { no, ok, type Result } from "./core/kernel.ts";
 import { questionOf } from "./core/run/decision.ts";
 import type { Event, EventOf, Pace } from "./core/run/event.ts";
-import { experienceOf, modelTerms } from "./core/run/past.ts";
+import { modelTerms, unitCostsOf, type CostRecord } from "./core/run/past.ts";
 import { isOver, type Run } from "./core/run/state.ts";
 import { isOrder, unfit, unfitChoice } from "./core/report/unfit.ts";
 import { explain } from "./core/report/why.ts";
@@ -26,6 +26,8 @@ export interface Frame {
   /** Fixed seed of all draws; random where null. */
   readonly seed: string | null;
   readonly watch?: Watcher;
+  /** Earlier runs for the estimate, newest first; by default those of the journal. */
+  readonly costs?: readonly CostRecord[];
 }
 
 /** Waits that suit GitHub: reads may lag, and people do not need an edit a second. */
@@ -42,12 +44,12 @@ export function openHouse(frame: Frame): { readonly engine: Engine; readonly hou
       const used = modelTerms(past, chosen.length > 0 ? chosen : models);
       const names = used.map(({ name }) => name);
       const sandboxed = ports.sandbox !== null && config.test !== null;
-      const experience = experienceOf(past, names);
+      const unitCosts = unitCostsOf(frame.costs ?? past, names);
       return {
         sandboxed,
         strata: strataOf(used.length),
         models: used,
-        ...(experience ? { experience } : {}),
+        ...(unitCosts.length > 0 ? { unitCosts } : {}),
         seed: frame.seed ?? randomBytes(16).toString("hex"),
         pace,
       };

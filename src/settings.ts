@@ -47,7 +47,7 @@ export const variables = {
     "the same seeds, again; default 1 for `demo`, a new one for each `run`, which prints it",
   XDG_STATE_HOME:
     "where `demo` and `run` keep, in `quorum/days.db`, what was spent on each day by all of your " +
-    "runs; default ~/.local/state",
+    "runs, and `run` its cost history, in `quorum/costs.jsonl`; default ~/.local/state",
 } as const;
 
 type Wrong = Complain<typeof variables>;

@@ -16,6 +16,7 @@ import { openHouse } from "../house.ts";
 import { openInbox, type SqliteInbox } from "../sqlite/inbox.ts";
 import type { SqliteJournal } from "../sqlite/journal.ts";
 import { openSyntax } from "../syntax/open.ts";
+import type { CostHistory } from "./costs.ts";
 import { edgeLog, terminalLog } from "./terminal.ts";
 
 export interface Furnishing {
@@ -25,6 +26,8 @@ export interface Furnishing {
   readonly models: readonly string[];
   readonly sandbox: Sandbox | null;
   readonly seed: string;
+  /** Absent for the demo and for answer books, whose runs say nothing about real costs. */
+  readonly costs?: CostHistory;
   /** The test command in place of the repository's own; null = as configured there. */
   readonly test: string | null;
   /**
@@ -84,7 +87,8 @@ export async function openLocalHouse(
   const agents = openAgents(syntax, machineTurns(), work.models);
   const { models, seed } = work;
   const log = hushed(terminalLog("error"), () => failed);
-  const { engine, house } = openHouse({ ports, agents, log, pace: localPace, models, seed, watch });
+  const frame = { ports, agents, log, pace: localPace, models, seed, watch };
+  const { engine, house } = openHouse({ ...frame, costs: work.costs?.read() ?? [] });
   const settings = {
     appId: app.appId,
     privateKey: app.privateKeyPem,

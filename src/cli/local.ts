@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { Refusal } from "./verb.ts";
 import type { Event } from "../core/run/event.ts";
 import type { Run } from "../core/run/state.ts";
+import { estimateLines } from "../core/report/estimate.ts";
 import { retiredNote } from "../core/report/headline.ts";
 import { oneLine } from "../core/report/live.ts";
 import type { Tree } from "../core/tree.ts";
@@ -108,11 +109,14 @@ function clear(folder: string): void {
 function watching(work: LocalWork, rests: (run: Run) => void) {
   const said = new Set<string>();
   return (event: Event, run: Run): void => {
-    const line = oneLine(event, run);
-    if (line !== null && !said.has(line)) work.say(line);
-    if (line !== null) said.add(line);
-    if (event.kind === "started") retiredNote(run).forEach((note) => work.say(`note: ${note}`));
     const isWhole = run.started.parent === undefined;
+    for (const line of [oneLine(event, run), ...(isWhole ? estimateLines(run) : [])]) {
+      if (line === null || said.has(line)) continue;
+      said.add(line);
+      work.say(line);
+    }
+    work.costs?.add(run);
+    if (event.kind === "started") retiredNote(run).forEach((note) => work.say(`note: ${note}`));
     if (event.kind !== "resumed" && isWhole && isAtRest(run)) rests(run);
   };
 }

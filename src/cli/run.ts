@@ -11,6 +11,7 @@ import { visible } from "../core/report/markdown.ts";
 import { openSandbox } from "../sandbox/sandbox.ts";
 import { judgeOf, nameOf, openCheckout, type Checkout } from "./checkout.ts";
 import { askOnTerminal } from "./choose.ts";
+import { openCostHistory } from "./costs.ts";
 import { interruptible } from "./interrupt.ts";
 import { decodeIssue, splitIssue } from "./issue.ts";
 import { readOrder, refuseOther, writeOrder, type Order as Begun } from "./kept.ts";
@@ -23,6 +24,8 @@ import { Misuse, Refusal, type Values, type Verb } from "./verb.ts";
 
 const issueBytesMax = 64 * 1024;
 const spacingMs = 20;
+
+const say = (line: string): void => console.log(visible(line));
 
 export const verb: Verb = {
   help: "Work an issue on your own git repository, on a copy; your checkout is not changed",
@@ -178,7 +181,8 @@ async function work({ checkout, folder, order, chosen, ...rest }: Work): Promise
     goesOn: true,
     choice: order.choice,
     ask: process.stdin.isTTY ? (question) => askOnTerminal(question, rest.stop) : null,
-    say: (line) => console.log(visible(line)),
+    say,
+    ...(chosen.format === undefined ? { costs: openCostHistory(process.env, say) } : {}),
   });
   const { run, question } = result;
   const git = result.forge.repositoryDir(result.repository);

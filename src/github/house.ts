@@ -2,7 +2,8 @@
 import type { Result } from "../core/kernel.ts";
 import type { Config } from "../core/config/config.ts";
 import type { Event, Pace, Started } from "../core/run/event.ts";
-import type { Experience, ModelTerm } from "../core/run/terms.ts";
+import type { Sum } from "../core/run/spend.ts";
+import type { ModelTerm } from "../core/run/terms.ts";
 import type { RunId } from "../core/run/names.ts";
 
 /** Where something happened; whatever is given narrows the runs that wake. */
@@ -19,7 +20,7 @@ export interface Terms {
   readonly sandboxed: boolean;
   readonly strata: number;
   readonly models: readonly ModelTerm[];
-  readonly experience?: Experience;
+  readonly unitCosts?: readonly Sum[];
   readonly seed: string;
   readonly pace: Pace;
 }

@@ -1,7 +1,6 @@
 // A whole run in memory: the real engine, rules and desk, a simulated GitHub, real tests as CI.
 import type { Config } from "../core/config/config.ts";
 import type { Event, IssueSnapshot } from "../core/run/event.ts";
-import type { Experience } from "../core/run/terms.ts";
 import { lineBranch, runId } from "../core/run/names.ts";
 import type { Run } from "../core/run/state.ts";
 import type { Tree } from "../core/tree.ts";
@@ -34,8 +33,6 @@ export interface Setting {
   readonly repository?: (repository: Repository) => Repository;
   /** Stands between the engine and what checks votes. */
   readonly sandbox?: (sandbox: Sandbox) => Sandbox;
-  /** What earlier runs taught. */
-  readonly experience?: Experience;
 }
 
 export interface Ended {
@@ -53,7 +50,7 @@ const silent: Log = { info: () => {}, warn: () => {}, error: () => {} };
 
 /** Resolves when the run is over or nothing moves for a day. Deterministic in its setting. */
 export async function wholeRun(setting: Setting): Promise<Ended> {
-  const { tree, config, desk, tests, checked, experience, models = desk.models } = setting;
+  const { tree, config, desk, tests, checked, models = desk.models } = setting;
   const { time, nap, once, awaited } = virtualTime();
   const github = hub(2000);
   const base = github.commit(tree, [], "person");
@@ -95,7 +92,6 @@ export async function wholeRun(setting: Setting): Promise<Ended> {
     models: models.map((name) => ({ name, weight: 1 })),
     seed: setting.seed,
     pace: { quietMs: 15_000, lookMs: 60_000, publishMs: 10_000 },
-    ...(experience ? { experience } : {}),
   });
   await time.run(() => journal.live().length === 0, dayMs);
   await begun;

@@ -44,6 +44,7 @@ export async function simulateWorld(
   seed: number,
   bug: Bug | null,
   log: Log = silent,
+  ended?: (life: Life) => void,
 ): Promise<WorldResult> {
   const chance = random(`world/${seed}`);
   const time = schedule(1_700_000_000_000);
@@ -62,6 +63,7 @@ export async function simulateWorld(
   const life = lives(scene);
   disturb(scene, life);
   await time.run(() => life.over(), limitMs);
+  ended?.(life);
   return {
     seed,
     crashes: life.crashes(),

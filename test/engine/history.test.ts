@@ -23,7 +23,7 @@ describe("the history", () => {
     expect(one.journal.live().length).toBe(1);
     expect(history()).toEqual(noPast);
     await one.play();
-    expect(history()).toMatchObject([{ calls: [2, 2], microUsd: 28 }]);
+    expect(history()).toMatchObject([{ unitCost: { microUsd: 14 } }]);
     expect(history()[0]?.models).toEqual([{ name: "big", right: 4, wrong: 0 }]);
     expect(read).toBe(1);
   });

@@ -22,8 +22,8 @@ const { house } = openHouse({
   seed: null,
 });
 
-it("gives the first run its models at full weight, and no experience", () => {
+it("gives the first run its models at full weight, and no cost history", () => {
   const terms = house.terms(defaultConfig);
   expect(terms.models).toEqual([{ name: "m", weight: 1 }]);
-  expect(terms).not.toHaveProperty("experience");
+  expect(terms).not.toHaveProperty("unitCosts");
 });

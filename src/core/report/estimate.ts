@@ -1,44 +1,74 @@
-// What a run was expected to take when its brief was elected, and beside it what it took.
+// What a run is expected to cost and what it did cost, its brief and child runs included.
 import { unitsPerChild } from "../run/forecast.ts";
-import type { RunForecast } from "../run/spend.ts";
-import type { Run } from "../run/state.ts";
+import type { Forecast, RunForecast } from "../run/spend.ts";
+import { isOver, type Run } from "../run/state.ts";
 import { dollars, many } from "./measure.ts";
 
-/** One line in Markdown; null while there is no brief to estimate. */
-export function estimateLine(run: Run): string | null {
-  const { forecast } = run;
-  if (forecast === null) return null;
-  const begun = run.spend.calls > forecast.before.calls;
-  return `**Estimate:** ${expected(forecast)}${begun ? ` So far: ${actual(run, forecast)}.` : ""}`;
+const tokens = (n: number): string => `${n.toLocaleString("en-US")} tokens`;
+const roughTokens = (n: number): string => tokens(Number(n.toPrecision(2)));
+
+/** Paragraphs for the status comment; none before there is a brief. */
+export function estimateMarkdown(run: Run): readonly string[] {
+  if (run.forecast === null) return [];
+  if (isOver(run)) return [costMarkdown(run)];
+  return [
+    `**Estimated cost:** ${expected(run.forecast)} So far: ${actual(run)}.`,
+    ...warnings(run, run.forecast).map((warning) => `**Warning:** ${warning}`),
+  ];
 }
 
-/** For the end: the estimate and what the units took. Null for a run without an estimate. */
-export function estimateAndActual(run: Run): string | null {
-  const { forecast } = run;
-  if (forecast === null) return null;
-  const took = `Actual: ${actual(run, forecast)}.`;
-  return `**Estimate and actual**\nEstimate: ${expected(forecast)} ${took}`;
+/** Lines for the terminal; none before there is a brief. */
+export function estimateLines(run: Run): readonly string[] {
+  if (run.forecast === null) return [];
+  return [
+    `estimated cost: ${expected(run.forecast)}`,
+    ...warnings(run, run.forecast).map((warning) => `warning: ${warning}`),
+  ];
 }
 
-function expected({ units, children, calls, microUsd, runs }: RunForecast): string {
-  const cost = (share: "mean" | "p90"): string =>
-    microUsd ? ` (${dollars(microUsd[share])})` : "";
-  const work = [
-    ...(units > 0 ? [many(units, "unit")] : []),
-    ...(children > 0 ? [`${many(children, "child run")} of about ${unitsPerChild} units`] : []),
-  ].join(" and ");
-  const basis =
+/** One paragraph: the actual cost, beside the estimate where there was one. */
+export function costMarkdown(run: Run): string {
+  const estimate = run.forecast ? ` The estimate was: ${range(run.forecast)}.` : "";
+  return `**Cost:** ${actual(run)}.${estimate}`;
+}
+
+function range(forecast: RunForecast): string {
+  const { median, p90 } = forecast.microUsd ?? forecast.tokens;
+  const shown = forecast.microUsd ? dollars : roughTokens;
+  return `usually ${shown(median)}, at most ${shown(p90)} in nine of ten runs`;
+}
+
+function expected(forecast: RunForecast): string {
+  const { children, runs, microUsd } = forecast;
+  return [
+    `${range(forecast)}.`,
     runs > 0
-      ? `Based on ${many(runs, "earlier run")} of the same models.`
-      : "This is a guess until a run of these models has ended.";
-  return (
-    `about ${many(Math.round(calls.mean), "model call")}${cost("mean")} for ${work}; ` +
-    `nine of ten such runs take at most ${calls.p90}${cost("p90")}. ${basis}`
-  );
+      ? `Based on ${many(runs, "finished run")} with the same models.`
+      : "This is a rough default from Quorum's evaluation: no run with these models is on record.",
+    ...(children > 0 ? [`Assumes ${many(children, "child run")} of ${unitsPerChild} units.`] : []),
+    ...(microUsd ? [] : ["No price is known."]),
+  ].join(" ");
 }
 
-function actual({ spend }: Run, { before, microUsd, children }: RunForecast): string {
-  const own = microUsd ? ` (${dollars(spend.spent - before.microUsd)})` : "";
-  const theirs = children > 0 ? `, and ${dollars(spend.children.microUsd)} in child runs` : "";
-  return `${many(spend.calls - before.calls, "model call")}${own}${theirs}`;
+function warnings(run: Run, forecast: RunForecast): readonly string[] {
+  const { runUsd, runTokens } = run.started.config.budget;
+  const above = (cost: Forecast | null, limit: number | null, shown: typeof dollars) => {
+    if (cost === null || limit === null || cost.p90 <= limit) return [];
+    const verb = cost.median > limit ? "will probably" : "may";
+    return [`this run ${verb} reach its budget of ${shown(limit)} before it is done.`];
+  };
+  return [
+    ...above(forecast.microUsd, runUsd * 1e6, dollars),
+    ...above(forecast.tokens, runTokens, tokens),
+  ];
+}
+
+function actual({ spend }: Run): string {
+  const { children } = spend;
+  const microUsd = spend.spent + children.microUsd;
+  const used = tokens(spend.tokens + children.tokens);
+  const all = microUsd > 0 ? `${dollars(microUsd)} for ${used}` : used;
+  if (children.tokens === 0 && children.microUsd === 0) return all;
+  const theirs = microUsd > 0 ? dollars(children.microUsd) : tokens(children.tokens);
+  return `${all}, including ${theirs} in child runs`;
 }

@@ -8,7 +8,7 @@ import type { Run } from "../run/state.ts";
 import { at } from "../vector.ts";
 import { flagMeanings } from "./gate.ts";
 import { fenced, fit, folded, neutral, plain } from "./markdown.ts";
-import { estimateAndActual } from "./estimate.ts";
+import { costMarkdown } from "./estimate.ts";
 import { many, score, short, usage, winnerOf } from "./measure.ts";
 import { inputsDigest } from "./status.ts";
 import { unitTable } from "./table.ts";
@@ -54,6 +54,7 @@ export function unitPull(run: Run, i: number): PullWords {
     ...decisionList(run),
     "### How it was checked",
     [...voteLines(run, i), ...testLines(run, i)].join("\n"),
+    ...(run.single ? [costMarkdown(run)] : []),
     folded("Requirements, gate, how to undo", details.join("\n\n")),
     folded("The same for machines", record(run, i)),
     `Run ${run.started.run}. Comment \`/quorum why\` on #${issue.number} to see what it waits for.`,
@@ -191,7 +192,6 @@ function record(run: Run, i: number): string {
  */
 export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false): PullWords {
   const { issue, base, parent } = run.started;
-  const estimated = draft ? [] : [estimateAndActual(run)].filter((line) => line !== null);
   const opening = draft
     ? `Part of #${issue.number}. A draft that lets CI run on this branch while units are merged; ` +
       "Quorum takes it out of draft when every unit is there."
@@ -210,7 +210,7 @@ export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false):
       run.requirements.map((r) => r.id),
     ),
     `**Units**\n\n${unitTable(run, 14_000)}`,
-    ...estimated,
+    ...(draft ? [] : [costMarkdown(run)]),
     `**Usage**\n${usage(run.spend)}; elections without agreement: ${run.spend.noAgreement}.`,
     "**How to undo**\nRevert the merge commit of this pull request; " +
       "one unit alone can be reverted by its own.",

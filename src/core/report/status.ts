@@ -2,7 +2,7 @@
 import { digest } from "../digest.ts";
 import { statusMarker } from "../run/names.ts";
 import type { Run } from "../run/state.ts";
-import { estimateLine } from "./estimate.ts";
+import { estimateMarkdown } from "./estimate.ts";
 import { asks, headline, retiredNote, statusLine } from "./headline.ts";
 import { flagLine } from "./flags.ts";
 import { folded, neutral } from "./markdown.ts";
@@ -41,7 +41,7 @@ const otherwise =
 /** The brief stands open while it waits for approval; afterwards progress comes first. */
 function work(run: Run): readonly string[] {
   if (run.plan.units.length === 0) return [];
-  const estimate = [estimateLine(run)].filter((line) => line !== null);
+  const estimate = estimateMarkdown(run);
   const graph = run.plan.units.length > 1 ? [folded("Graph", unitGraph(run))] : [];
   if (run.phase.kind === "approval") return [briefMarkdown(run, 40_000), ...estimate, ...graph];
   const trace = run.requirements.length > 0 ? [traceFold(run)] : [];

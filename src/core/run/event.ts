@@ -3,7 +3,8 @@ import type { Instant, Sha } from "../kernel.ts";
 import type { Config } from "../config/config.ts";
 import type { Check } from "../gate/checks.ts";
 import type { Sampled } from "../election/election.ts";
-import type { Experience, ModelTerm } from "./terms.ts";
+import type { Sum } from "./spend.ts";
+import type { ModelTerm } from "./terms.ts";
 import type { ChildEvent, Parent } from "./child-event.ts";
 import type { RepositoryRef, RunId } from "./names.ts";
 import type { SandboxEvent } from "./sandbox-event.ts";
@@ -72,8 +73,8 @@ export interface Started {
   readonly strata: number;
   /** The models drawn from, at least one. */
   readonly models: readonly ModelTerm[];
-  /** What ended runs taught, for the estimate; absent while none has ended. */
-  readonly experience?: Experience;
+  /** The cost per unit of finished runs with these models; absent while there is none. */
+  readonly unitCosts?: readonly Sum[];
   /** Random text that prompt markers and draws are made from; unknown to issue and repository. */
   readonly seed: string;
   /** Waits, in milliseconds, that the operator chose. */

@@ -1,40 +1,68 @@
-// What a run is expected to take, worked out once when its brief is elected: an estimate.
+// What a run is expected to cost, worked out once when its brief is elected (docs/cost.md).
 import { isChild } from "../brief/plan.ts";
 import { at } from "../vector.ts";
-import type { RunForecast } from "./spend.ts";
+import type { Forecast, RunForecast, Sum } from "./spend.ts";
 import type { Run } from "./state.ts";
 
-/** Model calls of a unit before any run has ended. */
-const assumed = { mean: 12, deviation: 6 };
+/** The median run of docs/evaluation.md sent 53,000 tokens in 17 calls; a brief takes 4 calls. */
+const defaultInputTokensPerUnit = 40_000;
 
-/** A part is more than a unit; how much more, nobody knows before its own brief is there. */
+/** The 90th percentile as a multiple of the median, while there are too few runs to rank. */
+const defaultSpread = 2.5;
+
+/** The size of a child run is unknown until it has its own brief. */
 export const unitsPerChild = 2;
 
-/** Nine of ten normal values are at most this many deviations above their mean. */
-const z90 = 1.2816;
-
 /**
- * Model calls and cost of the units that are not merged yet. Until there is experience, a call
- * costs what those so far did. A child run counts as `unitsPerChild` units and a brief like this
- * run's. Deviations add up in full, because the units of a hard issue are hard together.
+ * The cost of the whole run: what is spent, plus the units that are not merged yet. Percentiles of
+ * units add up in full, because the units of a hard issue are hard together.
  */
 export function forecastOf(run: Run): RunForecast {
   const { spend } = run;
-  const { experience } = run.started;
   const left = run.plan.units.filter((_, i) => at(run.units, i)?.phase.kind !== "merged");
   const children = left.filter(isChild).length;
   const units = left.length - children;
-  const size = units + children * unitsPerChild;
-  const each = experience?.callsPerUnit ?? assumed;
-  const mean = size * each.mean + children * run.briefing.election.samples.length;
-  const p90 = Math.ceil(mean + z90 * size * each.deviation);
-  const price = experience?.microUsdPerCall ?? spend.spent / Math.max(1, spend.calls);
+  const before = { microUsd: spend.spent, tokens: spend.tokens };
+  const briefShare = run.briefing.election.samples.length / Math.max(1, spend.samples);
+  const costs = pricedCosts(run);
+  const total = (key: keyof Sum): Forecast => {
+    const each = percentiles(costs.map((cost) => cost[key]));
+    const fixed = before[key] * (1 + children * briefShare) + spend.children[key];
+    const size = units + children * unitsPerChild;
+    return {
+      median: Math.round(fixed + size * each.median),
+      p90: Math.round(fixed + size * each.p90),
+    };
+  };
   return {
     units,
     children,
-    calls: { mean, p90 },
-    microUsd: price > 0 ? { mean: mean * price, p90: Math.ceil(p90 * price) } : null,
-    runs: experience?.runs ?? 0,
-    before: { calls: spend.calls, microUsd: spend.spent },
+    tokens: total("tokens"),
+    microUsd: spend.spent > 0 ? total("microUsd") : null,
+    runs: run.started.unitCosts?.length ?? 0,
+    before,
   };
+}
+
+/** At least one cost of a unit. A missing price or share of output is that of this run so far. */
+function pricedCosts({ spend, started }: Run): readonly Sum[] {
+  const withOutput = spend.inputTokens > 0 ? spend.tokens / spend.inputTokens : 1;
+  const fallback = { microUsd: 0, tokens: defaultInputTokensPerUnit * withOutput };
+  const price = spend.spent / Math.max(1, spend.tokens);
+  return (started.unitCosts?.length ? started.unitCosts : [fallback]).map((cost) => ({
+    microUsd: cost.microUsd || cost.tokens * price,
+    tokens: cost.tokens,
+  }));
+}
+
+/**
+ * A new value is at most the k-th smallest of n like it with probability k / (n + 1), whatever
+ * their distribution. Nine in ten therefore takes nine values.
+ */
+export function percentiles(values: readonly number[]): Forecast {
+  const sorted = values.toSorted((a, b) => a - b);
+  const middle = (sorted.length - 1) / 2;
+  const median = ((sorted[Math.floor(middle)] ?? 0) + (sorted[Math.ceil(middle)] ?? 0)) / 2;
+  const ranked = sorted[Math.ceil((9 * (sorted.length + 1)) / 10) - 1];
+  return { median, p90: ranked ?? Math.max(...sorted, median * defaultSpread) };
 }

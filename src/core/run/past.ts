@@ -3,17 +3,20 @@ import { items } from "../vector.ts";
 import { weightsOf, type Labelled } from "../vote/worth.ts";
 import type { Event } from "./event.ts";
 import { evolve } from "./evolve.ts";
+import type { Sum } from "./spend.ts";
 import type { Run } from "./state.ts";
-import type { Experience, ModelTerm } from "./terms.ts";
+import type { ModelTerm } from "./terms.ts";
+
+/** What estimates need to know of an ended run. */
+export interface CostRecord {
+  readonly models: readonly { readonly name: string }[];
+  readonly unitCost: Sum | null;
+}
 
 /** What one ended run teaches. */
-interface Lesson {
+interface Lesson extends CostRecord {
   /** The models that it asked, with their votes for and against the code that was merged. */
   readonly models: readonly (Labelled & { readonly name: string })[];
-  /** Model calls of each unit that made any. */
-  readonly calls: readonly number[];
-  /** What those calls cost, in millionths of a dollar. */
-  readonly microUsd: number;
 }
 
 export type Past = readonly Lesson[];
@@ -25,17 +28,19 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a +
 /** What one run teaches. @param chunks its events in order. */
 export function pastOf(chunks: Iterable<readonly Event[]>): Past {
   let run: Run | null = null;
-  const calls = new Map<number, number>();
-  let microUsd = 0;
-  for (const events of chunks) {
-    for (const event of events) {
-      run = evolve(run, event);
-      if (event.kind !== "called" || event.unit === null) continue;
-      calls.set(event.unit, (calls.get(event.unit) ?? 0) + 1);
-      microUsd += event.microUsd;
-    }
-  }
-  return run === null ? noPast : [{ models: votesOf(run), calls: [...calls.values()], microUsd }];
+  for (const events of chunks) for (const event of events) run = evolve(run, event);
+  return run === null ? noPast : [{ models: votesOf(run), unitCost: unitCostOf(run) }];
+}
+
+/**
+ * What a run spent after its brief, per unit of that brief: retries and later splits are included,
+ * child runs count by themselves. Null unless it is done, as abandoned work would look cheap.
+ */
+export function unitCostOf({ phase, forecast, spend, noChange }: Run): Sum | null {
+  if (phase.kind !== "done" || noChange || forecast === null || forecast.units === 0) return null;
+  const microUsd = Math.round((spend.spent - forecast.before.microUsd) / forecast.units);
+  const tokens = Math.round((spend.tokens - forecast.before.tokens) / forecast.units);
+  return microUsd > 0 || tokens > 0 ? { microUsd, tokens } : null;
 }
 
 function votesOf(run: Run): Lesson["models"] {
@@ -70,22 +75,13 @@ export function modelTerms(past: Past, names: readonly string[]): readonly Model
 
 const setOf = (names: readonly string[]): string => JSON.stringify([...new Set(names)].sort());
 
-/**
- * What the estimate of a new run goes by; undefined until a run has ended that asked exactly these
- * models, because others have other prices and need other numbers of calls.
- */
-export function experienceOf(past: Past, names: readonly string[]): Experience | undefined {
-  const alike = past.filter(
-    (one) => one.calls.length > 0 && setOf(one.models.map(({ name }) => name)) === setOf(names),
-  );
-  if (alike.length === 0) return undefined;
-  const calls = alike.flatMap((one) => one.calls);
-  const mean = sum(calls) / calls.length;
-  // One assumed deviation of half the mean keeps a few equal units from promising no spread.
-  const squares = sum(calls.map((n) => (n - mean) ** 2)) + (mean / 2) ** 2;
-  return {
-    runs: alike.length,
-    callsPerUnit: { mean, deviation: Math.sqrt(squares / calls.length) },
-    microUsdPerCall: sum(alike.map((one) => one.microUsd)) / sum(calls),
-  };
+/** Enough to rank, and few enough to follow a change of prices. */
+const costsMax = 50;
+
+/** Costs per unit of the newest runs with exactly these models. @param past newest first. */
+export function unitCostsOf(past: readonly CostRecord[], names: readonly string[]): readonly Sum[] {
+  return past
+    .filter(({ models }) => setOf(models.map(({ name }) => name)) === setOf(names))
+    .flatMap(({ unitCost }) => unitCost ?? [])
+    .slice(0, costsMax);
 }

@@ -27,21 +27,21 @@ export interface Spend {
 }
 
 /** The usual amount, and the one that nine of ten runs stay within. */
-interface Forecast {
-  readonly mean: number;
+export interface Forecast {
+  readonly median: number;
   readonly p90: number;
 }
 
-/** What a run and its child runs are expected to take from its brief on: an estimate. */
+/** What a run and its child runs are expected to cost in all, the brief included. */
 export interface RunForecast {
   /** Units that the run works on itself, and those that are child runs. */
   readonly units: number;
   readonly children: number;
-  readonly calls: Forecast;
+  readonly tokens: Forecast;
   /** Millionths of a dollar; null where no call has had a price yet. */
   readonly microUsd: Forecast | null;
   /** Ended runs that it rests on; 0: on assumptions. */
   readonly runs: number;
-  /** What was spent until the brief was elected. */
-  readonly before: { readonly calls: number; readonly microUsd: number };
+  /** What the run itself spent until the brief was elected. */
+  readonly before: Sum;
 }

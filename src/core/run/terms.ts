@@ -1,4 +1,4 @@
-// What a run is frozen with that ended runs taught: its models, and what a unit takes.
+// What a run is frozen with that ended runs taught: its models.
 
 /** A model as a run uses it from its start to its end. */
 export interface ModelTerm {
@@ -6,14 +6,4 @@ export interface ModelTerm {
   readonly name: string;
   /** What its votes weigh beside the best one's: above 0, at most 1, a multiple of 1/1024. */
   readonly weight: number;
-}
-
-/** What ended runs of the same models took, frozen when a run starts. */
-export interface Experience {
-  /** How many runs. */
-  readonly runs: number;
-  /** Model calls of one unit, over all its attempts. */
-  readonly callsPerUnit: { readonly mean: number; readonly deviation: number };
-  /** Mean cost of one such call, in millionths of a dollar. */
-  readonly microUsdPerCall: number;
 }

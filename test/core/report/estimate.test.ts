@@ -1,43 +1,85 @@
-// The estimate of a run, and beside it what the run took.
+// The estimated cost of a run, and its actual cost.
 import { describe, expect, it } from "vitest";
-import { estimateAndActual, estimateLine } from "../../../src/core/report/estimate.ts";
+import { estimateLines } from "../../../src/core/report/estimate.ts";
+import { finalPull, unitPull } from "../../../src/core/report/pull.ts";
+import { statusComment } from "../../../src/core/report/status.ts";
+import type { Started } from "../../../src/core/run/event.ts";
 import { childPart, planOf, unit } from "../run/answers.ts";
-import { briefed, called, fold, opened, plus, startedWith } from "../run/facts.ts";
+import { briefed, called, fold, plus, startedWith } from "../run/facts.ts";
 
-const plan = planOf(unit("u1"), unit("u2"));
-const priced = fold(startedWith(), called(null, 10_000), briefed(plan));
+const two = planOf(unit("u1"), unit("u2"));
+/** The brief takes 10,000 tokens, a fifth of them output, and costs $0.10. */
+const after = (terms: Partial<Started> = {}, plan = two, microUsd = 100_000) =>
+  fold(startedWith(terms), { ...called(null, microUsd, 8000), outputTokens: 2000 }, briefed(plan));
+const history = (...cents: number[]) => ({
+  unitCosts: cents.map((n) => ({ microUsd: n * 10_000, tokens: 5000 })),
+});
 
 describe("the estimate", () => {
-  it("is none before there is a brief", () => {
-    const run = fold(startedWith());
-    expect([estimateLine(run), estimateAndActual(run)]).toEqual([null, null]);
+  it("is absent before there is a brief", () => {
+    expect(estimateLines(fold(startedWith()))).toEqual([]);
   });
 
-  it("says that it is a guess when no run has ended, and no price where none is known", () => {
-    expect(estimateLine(opened(plan))).toBe(
-      "**Estimate:** about 24 model calls for 2 units; nine of ten such runs take at most 40. " +
-        "This is a guess until a run of these models has ended.",
+  it("prices the default like the brief, and calls it a default", () => {
+    expect(statusComment(after())).toContain(
+      "usually $1.10, at most $2.60 in nine of ten runs. This is a rough default",
     );
   });
 
-  it("prices calls like those of the brief", () => {
-    expect(estimateLine(priced)).toMatch(/24 model calls \(\$0\.24\).* 40 \(\$0\.40\)/);
+  it("is in tokens where no price is known", () => {
+    expect(statusComment(after(history(10), two, 0))).toMatch(
+      /usually 20,000 tokens, at most 35,000 tokens .* No price is known/,
+    );
   });
 
-  it("goes by ended runs", () => {
-    const experience = { runs: 3, callsPerUnit: { mean: 20, deviation: 1 }, microUsdPerCall: 5000 };
-    const line = estimateLine(opened(plan, { experience }));
-    expect(line).toMatch(/40 model calls \(\$0\.20\).* at most 43 .* 3 earlier runs/);
+  it.each([
+    ["leaves room above few runs", [10, 10], "$0.30, at most $0.60"],
+    ["covers the most expensive of few runs", [10, 90, 10], "$0.30, at most $1.90"],
+    ["ranks nine runs", [9, 8, 7, 6, 5, 4, 3, 2, 1], "$0.20, at most $0.28"],
+    ["ignores one outlier in 19", [900, ...Array<number>(18).fill(5)], "$0.20, at most $0.20"],
+    ["prices runs that had no price", [0], "$0.20, at most $0.35"],
+  ])("%s", (_, cents, range) => {
+    expect(statusComment(after(history(...cents)))).toContain(
+      `usually ${range} in nine of ten runs. Based on ${cents.length} finished run`,
+    );
   });
 
-  it("stands beside what the units took, without the brief", () => {
-    const run = plus(priced, called(0, 30_000));
-    expect(estimateLine(run)).toContain("So far: 1 model call ($0.03).");
-    expect(estimateAndActual(run)).toContain("Actual: 1 model call ($0.03).");
+  it("counts a child run as a brief and two units", () => {
+    const run = after(history(10), planOf(unit("u1"), childPart("u2")));
+    expect(statusComment(run)).toMatch(/usually \$0\.50.* Assumes 1 child run of 2 units/);
   });
 
-  it("counts child runs, and says so", () => {
-    const line = estimateLine(opened(planOf(unit("u1"), childPart("u2"))));
-    expect(line).toContain("38 model calls for 1 unit and 1 child run of about 2 units");
+  it("ignores the call counts in older journals", () => {
+    const old = { seed: "1", experience: { runs: 3, callsPerUnit: { mean: 2, deviation: 1 } } };
+    expect(after(old).forecast).toEqual(after().forecast);
+  });
+
+  it.each([
+    [{ runUsd: 3 }, undefined],
+    [{ runUsd: 2 }, "may reach its budget of $2.00"],
+    [{ runUsd: 1 }, "will probably reach its budget of $1.00"],
+    [{ runUsd: 3, runTokens: 50_000 }, "will probably reach its budget of 50,000 tokens"],
+  ])("is compared with the budget %o", (budget, warning) => {
+    const { config } = startedWith();
+    const run = after({ config: { ...config, budget: { ...config.budget, ...budget } } });
+    for (const text of [statusComment(run), estimateLines(run).join("\n")]) {
+      expect(/arning:\S* this run (.*) before/.exec(text)?.[1]).toBe(warning);
+    }
+  });
+});
+
+describe("the actual cost", () => {
+  it("is in the pull request of a single unit, with the brief", () => {
+    const run = plus(after({}, planOf(unit("u1"))), called(0, 30_000, 500));
+    expect(unitPull(run, 0).body).toContain("**Cost:** $0.13 for 10,500 tokens.");
+    expect(unitPull(after(), 0).body).not.toContain("**Cost:**");
+  });
+
+  it("is in the final pull request, with child runs", () => {
+    const run = after();
+    const spend = { ...run.spend, children: { microUsd: 250_000, tokens: 7000 } };
+    expect(finalPull({ ...run, spend }).body).toContain(
+      "**Cost:** $0.35 for 17,000 tokens, including $0.25 in child runs.",
+    );
   });
 });

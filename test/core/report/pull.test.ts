@@ -196,8 +196,7 @@ describe("the final pull request", () => {
       | u1 | Add keyOf |  | merged | 2–0 | green | #12 |
       | u2 | Join tables by key | u1 | merged | 2–0 | green | #13 |
 
-      **Estimate and actual**
-      Estimate: about 24 model calls ($0.96) for 2 units; nine of ten such runs take at most 40 ($1.60). This is a guess until a run of these models has ended. Actual: 0 model calls ($0.00).
+      **Cost:** $0.04 for 1,800 tokens. The estimate was: usually $1.82, at most $4.48 in nine of ten runs.
 
       **Usage**
       1 model call · 1,800 input tokens · 1 full test run; elections without agreement: 0.

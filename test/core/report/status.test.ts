@@ -79,7 +79,7 @@ describe("the status comment", () => {
 
       1 unit under way.
 
-      **Estimate:** about 24 model calls ($0.96) for 2 units; nine of ten such runs take at most 40 ($1.60). This is a guess until a run of these models has ended.
+      **Estimated cost:** usually $1.82, at most $4.48 in nine of ten runs. This is a rough default from Quorum's evaluation: no run with these models is on record. So far: $0.04 for 1,800 tokens.
 
       | unit | title | needs | state | votes | CI | PR |
       |---|---|---|---|---|---|---|

@@ -1,6 +1,6 @@
 // What ended runs teach: the weights of models, and what a unit takes.
 import { describe, expect, it } from "vitest";
-import { experienceOf, modelTerms, noPast, pastOf, together } from "../../../src/core/run/past.ts";
+import { modelTerms, noPast, pastOf, together, unitCostsOf } from "../../../src/core/run/past.ts";
 import { eventsOf } from "../../golden/golden.ts";
 import * as facts from "./facts.ts";
 
@@ -49,17 +49,18 @@ describe("the past", () => {
     expect(modelTerms(long, names)).toEqual([{ name: "big", weight: 1 }]);
   });
 
-  it("tells the calls and the cost of units, without those of the brief", () => {
-    const callsPerUnit = { mean: 2, deviation: Math.sqrt(1.5) };
-    expect(experienceOf(past, names)).toEqual({ runs: 1, callsPerUnit, microUsdPerCall: 10 });
+  it("takes no cost from a run that is not done", () => {
+    expect(unitCostsOf(past, names)).toEqual([]);
   });
 
-  it("goes by runs that asked the same models, and by no others", () => {
-    expect(experienceOf(together(past, past), names.toReversed())?.runs).toBe(2);
-    expect(experienceOf(past, ["big"])).toBeUndefined();
+  it("goes by the newest 50 runs that asked the same models, and by no others", () => {
+    const costs = Array.from({ length: 60 }, (_, tokens) => ({ microUsd: 1, tokens }));
+    const runs = costs.map((unitCost) => ({ models: names.map((name) => ({ name })), unitCost }));
+    expect(unitCostsOf(runs, names.toReversed())).toEqual(costs.slice(0, 50));
+    expect(unitCostsOf(runs, ["big"])).toEqual([]);
   });
 
   it("learns nothing from format 1, whose calls did other work", () => {
-    expect(experienceOf(pastOf([eventsOf("format1/done")]), ["model"])).toBeUndefined();
+    expect(pastOf([eventsOf("format1/done")])).toMatchObject([{ unitCost: null }]);
   });
 });

@@ -33,7 +33,7 @@ export interface OldPlan {
 }
 
 /** Its `config` lacks the settings that were added later. */
-export interface OldStarted extends Omit<Started, "format" | "models" | "experience" | "parent"> {
+export interface OldStarted extends Omit<Started, "format" | "models" | "unitCosts" | "parent"> {
   readonly format?: undefined;
   readonly models?: Started["models"];
   readonly experience?: unknown;
