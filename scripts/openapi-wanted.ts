@@ -35,6 +35,7 @@ export const operations: readonly string[] = [
   `GET ${R}/check-runs/{check_run_id}`,
   `PATCH ${R}/check-runs/{check_run_id}`,
   `GET ${R}/check-suites/{check_suite_id}`,
+  `GET ${R}/actions/runs`,
   `GET ${R}/git/ref/{ref}`,
   `GET ${R}/git/matching-refs/{ref}`,
   `POST ${R}/git/refs`,

@@ -5,7 +5,7 @@ import { resolve } from "node:path";
 import { registerApp } from "./accounts.ts";
 import { findRepository, makeAdmin, type Admin } from "./admin.ts";
 import { makeBackground, type Background } from "./background.ts";
-import { makeCi, type CiJob, type CiResult, type CiRunner } from "./ci/ci.ts";
+import { makeCi, type CiJob, type CiOptions, type CiResult } from "./ci/ci.ts";
 import { makeOutbox } from "./deliveries.ts";
 import type { FaultPlan } from "./faults.ts";
 import { makeKeeper, readStore } from "./keeping.ts";
@@ -33,7 +33,7 @@ export interface ForgeOptions {
   readonly readLagMs?: number;
   readonly now?: () => number;
   /** The forge executes nothing itself: without a runner there is no CI. */
-  readonly ci?: { readonly run: CiRunner };
+  readonly ci?: CiOptions;
   readonly faults?: FaultPlan;
   /** GitHub's own by default. */
   readonly rateLimit?: RateLimit;
@@ -82,7 +82,7 @@ export async function startForge(options: ForgeOptions): Promise<Forge> {
     ci: null,
   };
   made.world = bare;
-  if (options.ci) made.world = { ...bare, ci: ciOf(bare, world, options.ci.run, background) };
+  if (options.ci) made.world = { ...bare, ci: ciOf(bare, world, options.ci, background) };
   const settled = (): Promise<void> => background.settled();
   return {
     url: bare.url,
@@ -104,14 +104,14 @@ export async function startForge(options: ForgeOptions): Promise<Forge> {
 }
 
 /** The local CI is an app of its own, so that its suites and check runs are told apart. */
-function ciOf(bare: World, world: () => World, run: CiRunner, background: Background) {
+function ciOf(bare: World, world: () => World, ci: CiOptions, background: Background) {
   const { store, now } = bare;
   const owner: User = { id: id(bare), login: "forge", type: "Organization", createdAt: now() };
   store.users.set(owner.id, owner);
   const permissions = { checks: "write", contents: "read", metadata: "read" };
   const hook = { events: [], webhookUrl: null, webhookSecret: "" };
   const app = registerApp(bare, { slug: ciSlug, permissions, ...hook, owner: "forge" }, null);
-  return makeCi(world, app, run, (work) => background.track(work));
+  return makeCi(world, app, ci, (work) => background.track(work));
 }
 
 async function listen(server: Server, port: number): Promise<string> {

@@ -128,7 +128,18 @@ export interface Review {
 export type Conclusion =
   "success" | "failure" | "neutral" | "cancelled" | "skipped" | "timed_out" | "action_required";
 
+/** Unlike its suite, which only sums up existing check runs, it knows of jobs yet to start. */
+export interface WorkflowRun {
+  readonly id: number;
+  readonly name: string;
+  readonly file: string;
+  readonly event: "push" | "pull_request";
+  readonly jobs: number;
+}
+
 export interface Suite {
+  /** Only on suites of the local CI. */
+  workflow?: WorkflowRun;
   readonly id: number;
   readonly app: App;
   readonly headSha: string;

@@ -58,6 +58,8 @@ export interface Scene {
   readonly files?: Readonly<Record<string, string>>;
   readonly faults?: FaultPlan;
   readonly ci?: (job: CiJob) => Promise<CiResult>;
+  /** Delays a job whose `needs:` have ended; until it resolves, the job has no check run. */
+  readonly starting?: (job: string) => Promise<void>;
   /** What an agent says for code, by the key of the sample; `right` by default. */
   readonly answer?: (place: string) => string;
   /** Instead of GitHub's own. */
@@ -137,9 +139,9 @@ const passing = async (): Promise<CiResult> => ({ conclusion: "success", output:
 async function openForge(scene: Scene) {
   const dir = mkdtempSync(join(tmpdir(), "quorum-house-"));
   cleanups.push(() => rmSync(dir, { recursive: true, force: true }));
-  const { faults = {}, ci = passing, rateLimit } = scene;
+  const { faults = {}, ci = passing, starting, rateLimit } = scene;
   const limited = rateLimit === undefined ? {} : { rateLimit };
-  const forge = await startForge({ dir, faults, ci: { run: ci }, ...limited });
+  const forge = await startForge({ dir, faults, ci: { run: ci, starting }, ...limited });
   cleanups.push(() => forge.close());
   const { admin } = forge;
   for (const login of ["octo", "ann", "tom", "eve"]) await admin.createUser(login);

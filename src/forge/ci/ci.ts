@@ -8,9 +8,10 @@ import type { Scene } from "../events.ts";
 import { git } from "../git.ts";
 import { readBlob, readCommit } from "../objects.ts";
 import { readBranch } from "../refs.ts";
-import type { App, CheckRun, Conclusion, Repository, Suite } from "../store.ts";
+import type { App, CheckRun, Conclusion, Repository, Suite, WorkflowRun } from "../store.ts";
 import { listTree } from "../trees.ts";
-import { inTurn, type Push, type World } from "../world.ts";
+import { id, inTurn, type Push, type World } from "../world.ts";
+import { shouldRun } from "./condition.ts";
 import { listens, parseWorkflow, passes, type Job, type Workflow } from "./workflow.ts";
 
 export interface CiJob {
@@ -22,13 +23,21 @@ export interface CiJob {
 }
 
 export interface CiResult {
-  readonly conclusion: "success" | "failure" | "timed_out" | "cancelled";
+  readonly conclusion: "success" | "neutral" | "failure" | "timed_out" | "cancelled";
   readonly output: string;
 }
 
-export type CiRunner = (job: CiJob) => Promise<CiResult>;
+type CiRunner = (job: CiJob) => Promise<CiResult>;
+
+export interface CiOptions {
+  readonly run: CiRunner;
+  /** Awaited when a job's `needs:` have ended and before its check run exists. */
+  readonly starting?: ((job: string) => Promise<void>) | undefined;
+}
 
 interface Start {
+  readonly event: WorkflowRun["event"];
+  readonly ref: string;
   readonly scene: Scene;
   readonly sha: string;
   readonly branch: string;
@@ -43,24 +52,54 @@ interface Start {
 const jobsAtOnceMax = 2;
 const shownMax = 60_000;
 
-/** @param track is told of every job, so that somebody can wait for all of them. */
-export function makeCi(
-  world: () => World,
-  app: App,
-  run: CiRunner,
-  track: (work: Promise<unknown>) => void,
-): NonNullable<World["ci"]> {
-  const lanes: Promise<void>[] = Array.from({ length: jobsAtOnceMax }, () => Promise.resolve());
+type Track = (work: Promise<unknown>) => void;
+
+/** @returns what starts one workflow; it must be called in the repository's turn. */
+function makeScheduler(app: App, { run, starting }: CiOptions, track: Track) {
+  const lanes: Promise<unknown>[] = [];
   let turn = 0;
 
   /** Every job gets its place in one of the lanes. */
-  const queue = (job: () => Promise<void>): void => {
+  const queue = (job: () => Promise<Conclusion>): Promise<Conclusion> => {
     const lane = turn % jobsAtOnceMax;
     turn += 1;
     const mine = (lanes[lane] ?? Promise.resolve()).then(job);
     lanes[lane] = mine.catch(() => undefined);
-    track(mine);
+    return mine;
   };
+
+  return async (one: Start, { name, file, jobs }: Workflow): Promise<void> => {
+    const { scene, event, ref } = one;
+    const suite = addSuite(scene, app, one);
+    suite.workflow = { id: id(scene.world), name, file, event, jobs: jobs.length };
+    const ends = new Map<string, Promise<Conclusion>>();
+    const create = (job: Job, needed: readonly Conclusion[]): Promise<CheckRun> => {
+      const runs = shouldRun(job.condition, { event, ref, needed });
+      return addRun(scene, suite, job.name, runs ? {} : { conclusion: "skipped" });
+    };
+    const finish = async (job: Job, check: CheckRun): Promise<Conclusion> =>
+      check.conclusion ?? (await queue(() => perform(one, suite, job, check, run)));
+    const later = async (job: Job): Promise<Conclusion> => {
+      const needed = await Promise.all(job.needs.flatMap((key) => ends.get(key) ?? []));
+      await starting?.(job.name);
+      return await finish(job, await inTurn(scene.repository, () => create(job, needed)));
+    };
+    for (const job of jobs) {
+      const end = job.needs.length > 0 ? later(job) : finish(job, await create(job, []));
+      ends.set(job.key, end);
+      track(end);
+    }
+  };
+}
+
+/** @param track is told of every job, so that somebody can wait for all of them. */
+export function makeCi(
+  world: () => World,
+  app: App,
+  options: CiOptions,
+  track: Track,
+): NonNullable<World["ci"]> {
+  const schedule = makeScheduler(app, options, track);
 
   const start = async (one: Start): Promise<void> => {
     const { repository } = one.scene;
@@ -72,15 +111,7 @@ export function makeCi(
       ...(file.before === null ? [] : [file.before]),
     ]);
     for (const workflow of workflows.filter((each) => one.wants(each, paths))) {
-      const suite = addSuite(one.scene, app, {
-        sha: one.sha,
-        branch: one.branch,
-        before: one.before,
-      });
-      for (const job of workflow.jobs) {
-        const check = await addRun(one.scene, suite, job.name, { status: "queued" });
-        queue(() => perform(one, suite, job, check, run));
-      }
+      await schedule(one, workflow);
     }
   };
 
@@ -94,6 +125,8 @@ export function makeCi(
       if (after === null) return;
       await start({
         scene: sceneOf(repository),
+        event: "push",
+        ref: `refs/heads/${branch}`,
         sha: after,
         branch,
         before,
@@ -115,6 +148,8 @@ export function makeCi(
         passes(pullRequest, pull.baseRef, paths);
       await start({
         scene: sceneOf(repository),
+        event: "pull_request",
+        ref: `refs/pull/${number}/merge`,
         sha: pull.headSha,
         branch: pull.headRef,
         before: null,
@@ -156,7 +191,7 @@ async function perform(
   job: Job,
   check: CheckRun,
   run: CiRunner,
-): Promise<void> {
+): Promise<Conclusion> {
   const { scene } = one;
   await inTurn(scene.repository, () => editRun(scene, check, { status: "in_progress" }));
   const result = await resultOf(scene.repository, one.tree, job, run);
@@ -168,6 +203,7 @@ async function perform(
     ...(text === "" ? {} : { text }),
   };
   await inTurn(scene.repository, () => editRun(scene, check, { conclusion, output }));
+  return conclusion;
 }
 
 async function resultOf(

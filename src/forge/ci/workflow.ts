@@ -4,6 +4,11 @@ import { z } from "zod";
 import { matches } from "./glob.ts";
 
 export interface Job {
+  readonly key: string;
+  /** Keys of the jobs that must end first, indirect ones included. */
+  readonly needs: readonly string[];
+  /** Its `if:`. */
+  readonly condition: string;
   /** What the check run is called. */
   readonly name: string;
   readonly commands: readonly string[];
@@ -19,10 +24,12 @@ export interface Filter {
 }
 
 export interface Workflow {
+  readonly file: string;
   readonly name: string;
   /** Null where the workflow does not listen. */
   readonly push: Filter | null;
   readonly pullRequest: Filter | null;
+  /** Each after those that it needs. */
   readonly jobs: readonly Job[];
 }
 
@@ -78,6 +85,8 @@ const limitMinutes = 360;
 
 const job = z.object({
   name: z.string().optional(),
+  needs: list,
+  if: z.coerce.string().default("true"),
   "timeout-minutes": z.number().positive().optional(),
   steps: z.array(z.object({ run: z.string().optional() })).default([]),
 });
@@ -94,17 +103,39 @@ export function parseWorkflow(file: string, text: string): Workflow | null {
   if (document.errors.length > 0) return null;
   const read = workflow.safeParse(document.toJS({ maxAliasCount: 100 }));
   if (!read.success) return null;
-  const { on, jobs, name } = read.data;
+  const { on, name } = read.data;
+  const jobs = inOrder(read.data.jobs);
+  if (jobs === null || jobs.length === 0) return null;
   return {
+    file,
     name: name ?? file,
     push: filterOf(on, "push"),
     pullRequest: filterOf(on, "pull_request"),
-    jobs: Object.entries(jobs).map(([key, one]) => ({
+    jobs,
+  };
+}
+
+/** @returns null when `needs:` is circular or names an unknown job. */
+function inOrder(jobs: Readonly<Record<string, z.output<typeof job>>>): Job[] | null {
+  const all = Object.entries(jobs);
+  const placed = new Map<string, Job>();
+  while (placed.size < all.length) {
+    const next = all.find(
+      ([key, one]) => !placed.has(key) && (one.needs ?? []).every((need) => placed.has(need)),
+    );
+    if (next === undefined) return null;
+    const [key, one] = next;
+    const needs = one.needs?.flatMap((need) => [need, ...(placed.get(need)?.needs ?? [])]);
+    placed.set(key, {
+      key,
+      needs: [...new Set(needs)],
+      condition: one.if,
       name: one.name ?? key,
       commands: one.steps.flatMap((step) => step.run ?? []),
       limitMs: (one["timeout-minutes"] ?? limitMinutes) * minuteMs,
-    })),
-  };
+    });
+  }
+  return [...placed.values()];
 }
 
 function filterOf(on: Readonly<Record<string, unknown>>, event: string): Filter | null {

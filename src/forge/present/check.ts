@@ -1,7 +1,7 @@
-// Check runs, check suites and commit statuses as GitHub shows them.
+// Check runs, check suites, workflow runs and commit statuses as GitHub shows them.
 import type { JsonObject } from "../json.ts";
 import type { Commit } from "../objects.ts";
-import type { CheckRun, Repository, Status, Suite } from "../store.ts";
+import type { CheckRun, Repository, Status, Suite, WorkflowRun } from "../store.ts";
 import { htmlUrl, iso, isoOrNull, nodeId, repositoryUrl, type World } from "../world.ts";
 import { presentApp, presentUser } from "./account.ts";
 import { presentSimpleCommit } from "./commit.ts";
@@ -84,6 +84,49 @@ export function presentSuite(
     check_runs_url: `${url}/check-runs`,
     head_commit: presentSimpleCommit(head),
     repository: presentRepository(world, repository),
+  };
+}
+
+/** "workflow-run": completed only when every job has a completed check run. */
+export function presentWorkflowRun(
+  world: World,
+  repository: Repository,
+  suite: Suite,
+  run: WorkflowRun,
+): JsonObject {
+  const root = repositoryUrl(world, repository);
+  const url = `${root}/actions/runs/${run.id}`;
+  const between = suite.status === "completed" && runsOf(repository, suite).length < run.jobs;
+  const same = [...repository.suites.values()].filter((one) => one.workflow?.file === run.file);
+  return {
+    id: run.id,
+    node_id: nodeId("WorkflowRun", run.id),
+    name: run.name,
+    display_title: run.name,
+    path: `.github/workflows/${run.file}`,
+    event: run.event,
+    workflow_id: same[0]?.id ?? suite.id,
+    run_number: same.indexOf(suite) + 1,
+    check_suite_id: suite.id,
+    head_branch: suite.headBranch,
+    head_sha: suite.headSha,
+    head_commit: null,
+    status: between ? "in_progress" : suite.status,
+    conclusion: between ? null : suite.conclusion,
+    pull_requests: pullsAt(world, repository, suite.headSha),
+    created_at: iso(suite.createdAt),
+    updated_at: iso(suite.updatedAt),
+    url,
+    html_url: `${htmlUrl(world, repository)}/actions/runs/${run.id}`,
+    jobs_url: `${url}/jobs`,
+    logs_url: `${url}/logs`,
+    artifacts_url: `${url}/artifacts`,
+    cancel_url: `${url}/cancel`,
+    rerun_url: `${url}/rerun`,
+    check_suite_url: `${root}/check-suites/${suite.id}`,
+    workflow_url: `${root}/actions/workflows/${encodeURIComponent(run.file)}`,
+    repository: presentRepository(world, repository),
+    head_repository: presentRepository(world, repository),
   };
 }
 

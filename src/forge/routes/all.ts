@@ -1,5 +1,6 @@
 // Every route of the forge, the most literal first so that `{path}` takes only what is left.
 import type { Route } from "../route.ts";
+import { actionsRoutes } from "./actions.ts";
 import { appRoutes } from "./apps.ts";
 import { checksRoutes } from "./checks.ts";
 import { gitRoutes } from "./git.ts";
@@ -24,5 +25,6 @@ export const routes: readonly Route[] = [
   ...subIssuesRoutes,
   ...pullsRoutes,
   ...checksRoutes,
+  ...actionsRoutes,
   ...graphqlRoutes,
 ].toSorted((a, b) => literals(b) - literals(a));

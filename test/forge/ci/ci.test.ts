@@ -89,3 +89,31 @@ it("runs nothing where no workflow asks for it", async () => {
   await commit(stage.app, "main", { "c.txt": "1\n" }, "Quiet [skip ci]");
   expect(await checks("main")).toEqual([]);
 });
+
+it("creates a dependent job's check run late, and keeps the workflow run open for it", async () => {
+  const [reached, release] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  const jobs = "{ship: {needs: test}, test: {needs: build, steps: [{run: x}]}, build: {}}";
+  stage = await setStage({
+    files: { ".github/workflows/ci.yml": `on: {push: {branches: [beans]}}\njobs: ${jobs}` },
+    ci: {
+      run: async () => ({ conclusion: "failure", output: "" }),
+      starting() {
+        reached.resolve();
+        return release.promise;
+      },
+    },
+  });
+  const sha = await commit(stage.app, "beans", { "a.txt": "2\n" });
+  const path = `${root}/actions/runs?head_sha=${sha}`;
+  const odo = stage.as(await stage.forge.admin.createUserToken("odo"));
+  const runs = async () => at((await odo("GET", path)).body, "workflow_runs");
+  await reached.promise;
+  const early = await stage.app("GET", `${root}/commits/${sha}/check-runs`);
+  expect(at(early.body, "check_runs")).toMatchObject([{ name: "build", conclusion: "success" }]);
+  expect(await runs()).toMatchObject([{ status: "in_progress", conclusion: null }]);
+  release.resolve();
+  const skipped = expect.objectContaining({ name: "ship", conclusion: "skipped" });
+  expect(await checks(sha)).toContainEqual(skipped);
+  expect(await runs()).toMatchObject([{ status: "completed", conclusion: "failure" }]);
+  expect((await stage.app("GET", path)).status).toBe(403);
+});

@@ -1,5 +1,6 @@
 // Workflow files: when they run and what they run.
 import { describe, expect, it } from "vitest";
+import { shouldRun } from "../../../src/forge/ci/condition.ts";
 import { listens, parseWorkflow, passes } from "../../../src/forge/ci/workflow.ts";
 
 const jobs = "jobs:\n  test:\n    steps:\n      - run: npm test\n";
@@ -21,7 +22,7 @@ jobs:
   build:
     steps: [{ run: make }]
 `;
-    expect(parseWorkflow("x.yml", text)?.jobs).toEqual([
+    expect(parseWorkflow("x.yml", text)?.jobs).toMatchObject([
       { name: "Unit tests", commands: ["npm ci", "npm test\nnpm run lint\n"], limitMs: 120_000 },
       { name: "build", commands: ["make"], limitMs: 21_600_000 },
     ]);
@@ -73,5 +74,26 @@ describe("a filter", () => {
     expect(usual && listens(usual, "edited")).toBe(false);
     expect(named && listens(named, "labeled")).toBe(true);
     expect(named && listens(named, "opened")).toBe(false);
+  });
+});
+
+describe("a job", () => {
+  it.each(["{a: {needs: b}}", "{a: {needs: b}, b: {needs: a}}"])("is invalid in %s", (text) => {
+    expect(parseWorkflow("x.yml", `on: push\njobs: ${text}`)).toBeNull();
+  });
+
+  it.each([
+    ["true", "success", true],
+    ["true", "skipped", false],
+    ["${{ false }}", "success", false],
+    ["always()", "failure", true],
+    ["${{ !cancelled() }}", "failure", true],
+    ["failure()", "success", false],
+    ["github.event_name == 'push' && github.ref != 'refs/heads/main'", "success", false],
+    ["false || github.ref == 'refs/heads/main'", "success", true],
+    ["vars.UNKNOWN", "success", true],
+  ])("with `if: %s` after %s runs: %j", (condition, need, runs) => {
+    const context = { event: "push", ref: "refs/heads/main", needed: [need] };
+    expect(shouldRun(condition, context)).toBe(runs);
   });
 });
