@@ -125,7 +125,7 @@ export function makeAdmin(parts: AdminParts) {
     /** Every delivery, newest first. */
     deliveries: (): readonly Delivery[] => outbox.log(),
     /** Sends a delivery again under its old GUID. Throws 404 for an unknown one. */
-    async redeliver(id: number): Promise<void> {
+    async redeliver(id: string): Promise<void> {
       const found = known(outbox.log().find((one) => one.id === id) ?? null);
       outbox.redeliver(found.app, id);
     },

@@ -9,7 +9,8 @@ import { newId, type App, type Installation, type Repository } from "./store.ts"
 import { nodeId, type Event, type World } from "./world.ts";
 
 export interface Delivery {
-  readonly id: number;
+  /** Decimal digits, above 2^53 as on GitHub. */
+  readonly id: string;
   readonly guid: string;
   readonly app: App;
   readonly event: string;
@@ -31,7 +32,7 @@ export interface Outbox {
   /** Queues an event for every app that should hear of it. */
   emit(event: Event): void;
   /** Sends a logged delivery again, under its old GUID. @returns false when it is not known. */
-  redeliver(app: App, id: number): boolean;
+  redeliver(app: App, id: string): boolean;
   /** Tells an app something that belongs to no repository, such as `ping`. */
   tell(app: App, installation: Installation | null, event: Event): void;
   /** Newest first. */
@@ -44,6 +45,10 @@ const timeoutMs = 10_000;
 /** Source: GitHub docs, "Validating webhook deliveries". */
 export const sign = (secret: string, body: string): string =>
   `sha256=${createHmac("sha256", secret).update(body).digest("hex")}`;
+
+/** Always odd, so that a client that reads it as a double gets it wrong. */
+const deliveryId = ({ store }: World): string =>
+  String(3_800_000_000_000_000_001n + 2n * BigInt(newId(store)));
 
 export function makeOutbox(world: () => World, background: Background, faults: FaultPlan): Outbox {
   const log: Delivery[] = [];
@@ -116,7 +121,7 @@ export function makeOutbox(world: () => World, background: Background, faults: F
   const deliver = (app: App, installation: Installation | null, event: Event): void => {
     if (app.webhookUrl === null) return;
     dispatch({
-      id: newId(world().store),
+      id: deliveryId(world()),
       guid: randomUUID(),
       app,
       event: event.name,
@@ -143,12 +148,12 @@ export function makeOutbox(world: () => World, background: Background, faults: F
         if (hears && inside && installation.suspended === null) deliver(app, installation, event);
       }
     },
-    redeliver(app, id) {
-      const old = log.find((one) => one.id === id && one.app === app);
+    redeliver(app, oldId) {
+      const old = log.find((one) => one.id === oldId && one.app === app);
       if (old === undefined) return false;
       const fresh = { headers: {}, durationMs: 0, statusCode: 0, status: "", response: "" };
-      const { store, now } = world();
-      dispatch({ ...old, ...fresh, id: newId(store), redelivery: true, deliveredAt: now() });
+      const id = deliveryId(world());
+      dispatch({ ...old, ...fresh, id, redelivery: true, deliveredAt: world().now() });
       return true;
     },
     tell: deliver,

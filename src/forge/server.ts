@@ -6,6 +6,7 @@ import { callerOf, type Caller } from "./auth.ts";
 import type { Outbox } from "./deliveries.ts";
 import type { ApiFault, FaultPlan } from "./faults.ts";
 import { rateHeaders, type Rate, type Rates } from "./rates.ts";
+import { stringify } from "./json.ts";
 import { Moved, Refusal, notFound, refusalBody } from "./refusal.ts";
 import type { Answer, Route } from "./route.ts";
 import type { Permissions } from "./store.ts";
@@ -187,7 +188,7 @@ function write(response: ServerResponse, answer: Answer, rate: Rate, now: number
     return;
   }
   const type = { "content-type": "application/json; charset=utf-8" };
-  response.writeHead(answer.status, { ...type, ...headers }).end(JSON.stringify(answer.body));
+  response.writeHead(answer.status, { ...type, ...headers }).end(stringify(answer.body));
 }
 
 function spoil(response: ServerResponse, fault: ApiFault, rate: Rate): void {

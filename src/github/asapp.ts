@@ -10,7 +10,8 @@ import { faltered, readFailure } from "./failures.ts";
 import type { Tokens } from "./tokens.ts";
 
 export interface Attempt {
-  readonly id: number;
+  /** Decimal digits: delivery ids exceed 2^53. */
+  readonly id: string;
   readonly guid: string;
   readonly delivered_at: string;
   readonly status_code: number;
@@ -19,15 +20,16 @@ export interface Attempt {
 
 export interface AsApp {
   identity(): Promise<Identity>;
-  /** The app's latest deliveries, newest first, at most 100. */
-  attempts(): Promise<readonly Attempt[]>;
-  redeliver(id: number): Promise<void>;
+  /** One page of deliveries, newest first, and the next page's cursor. Null reads the first. */
+  attempts(cursor: string | null): Promise<{ attempts: readonly Attempt[]; next: string | null }>;
+  redeliver(id: string): Promise<void>;
   /** Everything the app is installed on and not suspended. */
   repositories(): Promise<readonly (RepositoryRef & { readonly defaultBranch: string })[]>;
 }
 
 const attemptShape = z.object({
-  id: z.number(),
+  // Octokit parses an integer above 2^53 as a bigint.
+  id: z.union([z.bigint(), z.int(), z.string().regex(/^\d+$/)]).transform(String),
   guid: z.string(),
   delivered_at: z.string(),
   status_code: z.number(),
@@ -58,7 +60,7 @@ type Send = <T>(
   authorization: string,
   parameters: object,
   shape: z.ZodType<T>,
-) => Promise<T>;
+) => Promise<{ readonly data: T; readonly link: string }>;
 
 const makeSend =
   (octokit: Octokit, clock: Clock): Send =>
@@ -70,7 +72,7 @@ const makeSend =
         headers: { authorization },
         request: { signal: AbortSignal.timeout(timeoutMs) },
       });
-      return shape.parse(answer.data);
+      return { data: shape.parse(answer.data), link: answer.headers.link ?? "" };
     } catch (error) {
       if (error instanceof z.ZodError) {
         const message = `While ${doing}, GitHub's answer could not be read.`;
@@ -90,19 +92,26 @@ async function pages<T>(read: (page: number) => Promise<readonly T[]>): Promise<
   return all;
 }
 
+/** Only the cursor is taken from a Link header, so the app's token goes to no other address. */
+function nextCursor(link: string): string | null {
+  const url = /<([^<>]+)>;\s*rel="next"/.exec(link)?.[1] ?? "";
+  return URL.parse(url)?.searchParams.get("cursor") ?? null;
+}
+
 /** Every method throws Faltered; all but redeliver only look. */
 export function makeAsApp(octokit: Octokit, tokens: Tokens, clock: Clock, appId: number): AsApp {
   const send = makeSend(octokit, clock);
 
   const asApp = async <T>(route: string, parameters: object, shape: z.ZodType<T>): Promise<T> =>
-    send(route, `bearer ${await tokens.app()}`, parameters, shape);
+    (await send(route, `bearer ${await tokens.app()}`, parameters, shape)).data;
 
   const installed = async (installation: number) => {
     const authorization = `token ${await tokens.listing(installation)}`;
     const route = "GET /installation/repositories";
-    const found = await pages((page) =>
-      send(route, authorization, { per_page: perPage, page }, repositoriesShape),
-    );
+    const found = await pages(async (page) => {
+      const parameters = { per_page: perPage, page };
+      return (await send(route, authorization, parameters, repositoriesShape)).data;
+    });
     return found
       .filter((one) => one.archived !== true)
       .map((one) => ({
@@ -119,7 +128,15 @@ export function makeAsApp(octokit: Octokit, tokens: Tokens, clock: Clock, appId:
       const self = await asApp("GET /app", {}, answers.self);
       return { appId, login: `${self.slug ?? "unknown"}[bot]` };
     },
-    attempts: () => asApp("GET /app/hook/deliveries", { per_page: perPage }, z.array(attemptShape)),
+    async attempts(cursor) {
+      const { data, link } = await send(
+        "GET /app/hook/deliveries",
+        `bearer ${await tokens.app()}`,
+        { per_page: perPage, ...(cursor === null ? {} : { cursor }) },
+        z.array(attemptShape),
+      );
+      return { attempts: data, next: nextCursor(link) };
+    },
     async redeliver(id) {
       const route = "POST /app/hook/deliveries/{delivery_id}/attempts";
       await asApp(route, { delivery_id: id }, answers.anything);

@@ -3,10 +3,11 @@ import { z } from "zod";
 import type { Clock } from "../engine/ports.ts";
 import type { Inbox } from "../engine/inbox.ts";
 import type { Api } from "./api.ts";
-import type { AsApp, Attempt } from "./asapp.ts";
+import type { AsApp } from "./asapp.ts";
 import type { House } from "./house.ts";
 import { causeOf, type Log } from "./log.ts";
 import type { Labels } from "./outcome.ts";
+import { makeRedeliver, reachMs } from "./redeliver.ts";
 import { missedLabel } from "./refusals.ts";
 import { labelKey, semanticKey } from "./semantic.ts";
 import type { Repository } from "../engine/ports.ts";
@@ -27,10 +28,6 @@ export interface SweepParts {
 
 type Repo = RepositoryRef & { readonly defaultBranch: string };
 
-/** GitHub can deliver again for three days. Source: GitHub docs, "Redelivering webhooks". */
-const reachMs = 3 * 24 * 3_600_000;
-const redeliveriesMax = 30;
-const attemptsMax = 3;
 const repositoriesMax = 25;
 /** GitHub's clock and ours may differ by this much. */
 const skewMs = 600_000;
@@ -42,6 +39,7 @@ const sameMs = 2000;
  * goes on from there the next time. It never throws: what fails is logged and done again later.
  */
 export function makeSweep(parts: SweepParts): () => Promise<void> {
+  const redeliver = makeRedeliver(parts);
   let next = 0;
   const guarded = async (what: string, job: () => Promise<void>): Promise<void> => {
     try {
@@ -52,7 +50,7 @@ export function makeSweep(parts: SweepParts): () => Promise<void> {
   };
   return async () => {
     await guarded("the inbox", async () => parts.inbox.prune(parts.clock.now() - 10 * reachMs));
-    await guarded("deliveries", () => redeliver(parts));
+    await guarded("deliveries", redeliver);
     await guarded("labels", async () => {
       const all = await parts.asApp.repositories();
       for (const { installation, id, owner, name } of all) {
@@ -65,26 +63,6 @@ export function makeSweep(parts: SweepParts): () => Promise<void> {
       }
     });
   };
-}
-
-async function redeliver(parts: SweepParts): Promise<void> {
-  const byGuid = new Map<string, Attempt[]>();
-  for (const one of await parts.asApp.attempts()) {
-    byGuid.set(one.guid, [...(byGuid.get(one.guid) ?? []), one]);
-  }
-  let asked = 0;
-  for (const [guid, attempts] of byGuid) {
-    const latest = attempts[0];
-    if (latest === undefined || asked >= redeliveriesMax) continue;
-    const arrived = attempts.some((one) => one.status_code >= 200 && one.status_code < 300);
-    const wanted = latest.event === "issues" || latest.event === "issue_comment";
-    const young = Date.parse(latest.delivered_at) > parts.clock.now() - reachMs;
-    if (arrived || !wanted || !young || attempts.length >= attemptsMax) continue;
-    if (parts.inbox.holds(guid)) continue;
-    await parts.asApp.redeliver(latest.id);
-    asked += 1;
-    parts.log.info("delivery asked for again", { delivery: guid });
-  }
 }
 
 const issueShape = z.looseObject({

@@ -56,7 +56,10 @@ describe("a delivery", () => {
     const log = await stage.jwt("GET", "/app/hook/deliveries?per_page=1");
     expect(log.body).toMatchObject([{ event: "issues", action: "opened", status_code: 500 }]);
     expect(log.headers.get("link")).toContain('rel="next"');
-    const path = `/app/hook/deliveries/${number(log.body, "0.id")}`;
+    const rounded = number(log.body, "0.id");
+    expect(rounded).toBeGreaterThan(2 ** 53);
+    expect((await stage.jwt("GET", `/app/hook/deliveries/${rounded}`)).status).toBe(404);
+    const path = `/app/hook/deliveries/${stage.forge.admin.deliveries()[0]?.id}`;
     const one = await stage.jwt("GET", path);
     expect(text(one.body, "request.payload.issue.title")).toBe("one");
     expect((await stage.jwt("POST", `${path}/attempts`)).status).toBe(202);
@@ -73,7 +76,7 @@ describe("a delivery", () => {
     expect(await stage.names()).toEqual([]);
     const [lost] = stage.forge.admin.deliveries();
     expect(lost).toMatchObject({ event: "issues", statusCode: 0 });
-    await stage.forge.admin.redeliver(lost?.id ?? 0);
+    await stage.forge.admin.redeliver(lost?.id ?? "");
     expect(await stage.names()).toEqual(["issues.opened"]);
   });
 

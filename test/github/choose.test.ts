@@ -90,7 +90,7 @@ it("takes `/quorum choose` once, and says why another answers nothing", async ()
     await say("/quorum choose C", /Nothing was done: the question has no options/);
     await say("/quorum choose Warmer", /Question:[^]*chose: Warmer/);
     const delivered = admin.deliveries().find((one) => one.body.includes("/quorum choose Warmer"));
-    await admin.redeliver(delivered?.id ?? -1);
+    await admin.redeliver(delivered?.id ?? "");
     await admin.settled();
     await say("/quorum choose Warm enough.\nShip it", /done · 1 of 1 unit merged/);
     expect(await comments()).toContain("maintainer chose: Warm enough. Ship it.");

@@ -8,6 +8,23 @@ import { until } from "../until.ts";
 
 afterEach(tearDown);
 
+describe("a lost comment", () => {
+  it.each([0, 120])("is redelivered by its exact id from behind %i deliveries", async (later) => {
+    const { forge, edge } = await stage({
+      delivery: ({ event, redelivery }) =>
+        event === "issue_comment" && !redelivery ? { kind: "lost" } : null,
+    });
+    const open = () => forge.admin.createIssue(name, "eve", { title: "T", body: "Do it" });
+    await forge.admin.comment(name, "ann", await open(), "So.");
+    for (let count = 0; count < later; count += 1) await open();
+    await forge.admin.settled();
+    await edge.sweep();
+    await forge.admin.settled();
+    const again = forge.admin.deliveries().filter((one) => one.redelivery);
+    expect(again).toMatchObject([{ event: "issue_comment", status: "OK" }]);
+  });
+});
+
 describe("a label", () => {
   it("of somebody who may write starts one run with the issue and the base frozen", async () => {
     const { forge, house, base } = await stage();

@@ -11,7 +11,7 @@ import {
   presentUser,
 } from "../present/account.ts";
 import { presentRepository } from "../present/repository.ts";
-import { notFound } from "../refusal.ts";
+import { notFound, Refusal } from "../refusal.ts";
 import {
   answer,
   asApp,
@@ -33,7 +33,7 @@ const narrowing = z.object({
 const none = z.unknown();
 
 const item = (one: Delivery): JsonObject => ({
-  id: one.id,
+  id: BigInt(one.id),
   guid: one.guid,
   delivered_at: iso(one.deliveredAt),
   redelivery: one.redelivery,
@@ -60,24 +60,26 @@ function whole(one: Delivery): JsonObject {
 const deliveries: readonly Route[] = [
   asApp("GET /app/hook/deliveries", none, ({ query: asked, outbox, world }, app) => {
     const size = Math.min(Number(asked.get("per_page") ?? 30) || 30, 100);
-    const cursor = Number(asked.get("cursor") ?? Number.POSITIVE_INFINITY);
+    const cursor = asked.get("cursor");
     const sent = outbox.log().filter((one) => one.app === app && one.status !== "");
-    const mine = sent.filter((one) => one.id < cursor);
+    const from = sent.findIndex((one) => `v1_${one.id}` === cursor) + 1;
+    if (cursor !== null && from === 0) throw new Refusal(400, "Invalid cursor");
+    const mine = sent.slice(from);
     const items = mine.slice(0, size);
     const last = items.at(-1);
-    const query = `per_page=${size}&cursor=${last?.id}`;
+    const query = `per_page=${size}&cursor=v1_${last?.id}`;
     const next = `<${world.url}/app/hook/deliveries?${query}>; rel="next"`;
     const headers = mine.length > size ? { link: next } : {};
     return { status: 200, body: items.map(item), headers };
   }),
   asApp("GET /app/hook/deliveries/{delivery_id}", none, ({ outbox, params }, app) => {
-    const id = numberIn(params, "delivery_id");
+    const id = params["delivery_id"] ?? "";
     const found = outbox.log().find((one) => one.app === app && one.id === id);
     if (found === undefined) throw notFound();
     return answer(whole(found));
   }),
   asApp("POST /app/hook/deliveries/{delivery_id}/attempts", none, ({ outbox, params }, app) => {
-    if (!outbox.redeliver(app, numberIn(params, "delivery_id"))) throw notFound();
+    if (!outbox.redeliver(app, params["delivery_id"] ?? "")) throw notFound();
     return answer({}, 202);
   }),
 ];
