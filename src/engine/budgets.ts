@@ -4,6 +4,7 @@ import type { Sum } from "../core/run/spend.ts";
 import type { Run } from "../core/run/state.ts";
 import { at } from "../core/vector.ts";
 import { dayOf, untilTomorrowMs, type DayStore } from "./day-store.ts";
+import { plus } from "./headroom.ts";
 import type { Owned } from "./owned.ts";
 import { Faltered, type Ports } from "./ports.ts";
 
@@ -61,6 +62,32 @@ export function hold(owned: Owned, unit: number | null, call: Sum): void {
     words: tokens("the unit's"),
     remedy: again + raise("unitTokens"),
   });
+}
+
+/** Whether every budget has room for a call that may take `need`, beside the run's other calls. */
+export function hasRoom(owned: Owned, unit: number | null, need: Sum, ports: Ports): boolean {
+  const { run, headroom } = owned;
+  const { spend, started } = run;
+  const { budget } = started.config;
+  const free = (dollars: number | null, tokens: number | null, used: Sum): Sum => ({
+    microUsd: (dollars ?? Infinity) * 1e6 - used.microUsd,
+    tokens: (tokens ?? Infinity) - used.tokens,
+  });
+  const spent = { microUsd: spend.spent, tokens: spend.tokens };
+  const ofRun = plus(plus(spent, spend.granted), owned.promised);
+  if (!headroom.allows(need, free(budget.runUsd, budget.runTokens, ofRun))) return false;
+  const state = unit === null ? undefined : at(run.units, unit);
+  if (unit !== null && state) {
+    const ofUnit = plus(state.spend, owned.promisedOf.get(unit) ?? { microUsd: 0, tokens: 0 });
+    if (!headroom.allows(need, free(budget.unitUsd, budget.unitTokens, ofUnit), unit)) return false;
+  }
+  const { repositoryDayUsd: dollars, repositoryDayTokens: tokens } = budget;
+  const { days, clock } = ports;
+  const { repository } = started;
+  if (!days || repository === null || (dollars ?? tokens) === null) return true;
+  const today = (key: keyof Sum): number => days.read(accountOf(repository.id, key, clock.now()));
+  const ofDay = { microUsd: today("microUsd"), tokens: today("tokens") };
+  return headroom.allows(need, free(dollars, tokens, ofDay));
 }
 
 /** What helps where a budget is used up; a child run has its share of what its parent has. */
@@ -149,12 +176,14 @@ interface Daily {
   readonly key: string;
 }
 
+const accountOf = (repository: number, unit: keyof Sum, now: number): string =>
+  `${dayOf(now)} repository ${repository}${unit === "tokens" ? " tokens" : ""}`;
+
 function setAside(run: Run, { days, clock }: Ports, daily: Daily): (taken: number) => void {
   const { unit, most, others, limit, words, key } = daily;
   const { repository } = run.started;
   if (limit === null || repository === null || !days || most === 0) return () => {};
-  const what = unit === "tokens" ? " tokens" : "";
-  const today = `${dayOf(clock.now())} repository ${repository.id}${what}`;
+  const today = accountOf(repository.id, unit, clock.now());
   if (days.reserve(today, most, limit)) return (taken) => settled(days, today, taken - most);
   const name = `today's budget of this repository, ${words(limit)},`;
   if (others >= 1)

@@ -7,6 +7,7 @@ import type { Event } from "../core/run/event.ts";
 import { dueIn, type Place } from "../core/run/next.ts";
 import type { Sum } from "../core/run/spend.ts";
 import type { Run } from "../core/run/state.ts";
+import { Headroom, plus } from "./headroom.ts";
 import type { Version } from "./ports.ts";
 
 export interface Owned {
@@ -22,6 +23,7 @@ export interface Owned {
   promised: Sum;
   /** The same for each unit that has samples under way. */
   readonly promisedOf: Map<number, Sum>;
+  readonly headroom: Headroom;
   /** Resolves once everything that was set aside is durable; null while nobody has seen to it. */
   covered: Promise<void> | null;
   /** Facts that were noted in this turn and are not yet appended. */
@@ -49,6 +51,7 @@ export function own(run: Run, version: Version): Owned {
     replies: new Map(),
     promised: { microUsd: 0, tokens: 0 },
     promisedOf: new Map(),
+    headroom: new Headroom(),
     covered: null,
     noted: [],
     draining: false,
@@ -64,13 +67,9 @@ export function own(run: Run, version: Version): Owned {
 
 /** Adds to what samples may take, of the run and of the unit that they are for. */
 export function promise(owned: Owned, unit: number | null, more: Sum): void {
-  const plus = (sum: Sum): Sum => ({
-    microUsd: sum.microUsd + more.microUsd,
-    tokens: sum.tokens + more.tokens,
-  });
-  owned.promised = plus(owned.promised);
+  owned.promised = plus(owned.promised, more);
   if (unit === null) return;
-  const sum = plus(owned.promisedOf.get(unit) ?? { microUsd: 0, tokens: 0 });
+  const sum = plus(owned.promisedOf.get(unit) ?? { microUsd: 0, tokens: 0 }, more);
   if (sum.microUsd === 0 && sum.tokens === 0) owned.promisedOf.delete(unit);
   else owned.promisedOf.set(unit, sum);
 }

@@ -6,6 +6,7 @@ import type { Pass } from "../core/gate/pass.ts";
 import type { Checks } from "../core/gate/checks.ts";
 import type { Event } from "../core/run/event.ts";
 import type { RepositoryRef, RunId } from "../core/run/names.ts";
+import type { Sum } from "../core/run/spend.ts";
 import type { DayStore } from "./day-store.ts";
 import type { Sandbox } from "../core/verify/sandboxing.ts";
 
@@ -55,6 +56,16 @@ export interface Model {
   sample(prompt: Prompt, draw: Draw, ended?: AbortSignal): Promise<Sample>;
   /** The most that one sample of this prompt can cost, in millionths of a dollar. */
   costMax(prompt: Prompt, draw: Draw): number;
+  /** Absent where no call can take more than its prompt and its output limit. */
+  thinking?(draw: Draw): Thinking;
+}
+
+/** An estimate of the thinking that one call is billed for beyond its output limit. */
+export interface Thinking {
+  /** Reserved for each call; `costMax` includes their price. */
+  readonly reservedTokens: number;
+  /** What it may take on top. Calls run concurrently only while budgets have room for that. */
+  readonly headroom: Sum;
 }
 
 export interface CommitDraft {

@@ -1,5 +1,5 @@
 // Drawing one sample: a conversation in which money is set aside before each model call.
-import type { Prompt, Usage } from "../core/agent/prompt.ts";
+import type { Draw, Prompt } from "../core/agent/prompt.ts";
 import type { Answered } from "../core/agent/reply.ts";
 import { digest } from "../core/digest.ts";
 import { keyOf, type ActionOf } from "../core/run/action.ts";
@@ -7,11 +7,12 @@ import type { Event } from "../core/run/event.ts";
 import { dueIn } from "../core/run/next.ts";
 import type { Sum } from "../core/run/spend.ts";
 import { tooLong, type Agents, type Workplace } from "./agents.ts";
-import { hold, raised, reserveDay, short, usd } from "./budgets.ts";
+import { hasRoom, hold, raised, reserveDay, short, usd } from "./budgets.ts";
 import { drawFor, type Drawn } from "./draws.ts";
+import { plus } from "./headroom.ts";
 import { promise, type Owned } from "./owned.ts";
 import { Faltered, type Ports } from "./ports.ts";
-import { messagesOf, tokensMax } from "./tokens.ts";
+import { messagesOf, sumOf, tokensMax } from "./tokens.ts";
 
 /** Calls that one reservation pays for, so that not every call waits for a flush. */
 const blockCalls = 32;
@@ -51,9 +52,13 @@ export async function draw(
   owned.replies.set(key, replies);
   try {
     const answer = await agents.sample(action, place, async (prompt) => {
+      const asked = digest(JSON.stringify([drawn.model, messagesOf(prompt)]));
+      // Nothing is awaited between this check and the reservation in `call`.
+      while (!replies.has(asked) && mustWait(prompt, drawn.how, unit, owned, ports)) {
+        await owned.headroom.released();
+      }
       const wanted = dueIn(owned.run, unit ?? "run").some((one) => one.key === key);
       if (!wanted || !purse.pays(owned)) throw new Unwanted();
-      const asked = digest(JSON.stringify([drawn.model, messagesOf(prompt)]));
       const reply = replies.get(asked) ?? (await call(prompt, drawn, unit, owned, ports, purse));
       replies.set(asked, reply);
       return reply;
@@ -76,7 +81,9 @@ async function call(
   purse: Purse,
 ): Promise<Answered> {
   const { ended } = purse;
-  const most = { microUsd: ports.model.costMax(prompt, how), tokens: tokensMax(prompt) };
+  const most = mostOf(prompt, how, ports);
+  const thinking = ports.model.thinking?.(how);
+  const release = thinking && owned.headroom.hold(thinking.headroom, unit);
   promise(owned, unit, most);
   let taken: Sum = { microUsd: 0, tokens: 0 };
   let settle: (taken: Sum) => void = () => {};
@@ -103,14 +110,22 @@ async function call(
       microUsd: taken.microUsd - most.microUsd,
       tokens: taken.tokens - most.tokens,
     });
+    release?.();
     settle(taken);
   }
 }
 
-const sumOf = ({ microUsd, inputTokens, outputTokens }: Usage): Sum => ({
-  microUsd,
-  tokens: inputTokens + outputTokens,
+const mostOf = (prompt: Prompt, how: Draw, { model }: Ports): Sum => ({
+  microUsd: model.costMax(prompt, how),
+  tokens: tokensMax(prompt) + (model.thinking?.(how).reservedTokens ?? 0),
 });
+
+/** Whether this call and those in flight could together exceed a budget by thinking. */
+function mustWait(prompt: Prompt, how: Draw, unit: number | null, owned: Owned, ports: Ports) {
+  const thinking = ports.model.thinking?.(how);
+  if (!thinking) return false;
+  return !hasRoom(owned, unit, plus(mostOf(prompt, how, ports), thinking.headroom), ports);
+}
 
 /**
  * Sets more aside when what is promised, this call's cost included, exceeds what is free. Calls

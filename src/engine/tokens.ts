@@ -1,5 +1,6 @@
 // The most tokens that a prompt and its answer can have, whatever the tokenizer.
-import type { Prompt } from "../core/agent/prompt.ts";
+import type { Prompt, Usage } from "../core/agent/prompt.ts";
+import type { Sum } from "../core/run/spend.ts";
 
 /** Tokens that a chat template may add around one message. */
 const templateTokens = 32;
@@ -29,3 +30,9 @@ export const inputTokensMax = (prompt: Prompt): number =>
 /** Input and output of one call at its most. */
 export const tokensMax = (prompt: Prompt): number =>
   inputTokensMax(prompt) + prompt.outputTokensMax;
+
+/** Usage as budgets count it. */
+export const sumOf = ({ microUsd, inputTokens, outputTokens }: Usage): Sum => ({
+  microUsd,
+  tokens: inputTokens + outputTokens,
+});

@@ -46,6 +46,17 @@ interface Amounts {
   readonly tokens: number;
 }
 
+/** What can still be reserved today; nothing while the account cannot be read. */
+export function leftOn(account: DayAccount | null): Amounts {
+  try {
+    const microUsd = account?.money?.left() ?? Infinity;
+    return { microUsd, tokens: account?.tokens?.left() ?? Infinity };
+  } catch (error) {
+    if (error instanceof Faltered) return { microUsd: 0, tokens: 0 };
+    throw error;
+  }
+}
+
 interface Reserved {
   readonly kind: "reserved";
   readonly settle: (taken: Amounts) => void;

@@ -1,11 +1,7 @@
 // A chat completion as servers really send it, made a sample; nothing is trusted to be there.
 import { z } from "zod";
 import type { Answered } from "../core/agent/reply.ts";
-import type { Prompt, Usage } from "../core/agent/prompt.ts";
-import { usageGuess, usageOf } from "./cost.ts";
-import type { ModelSetting } from "./settings.ts";
-
-const tokens = z.number().int().min(0).max(1e9);
+import type { Usage } from "../core/agent/prompt.ts";
 
 /** A text, or parts of which only those of text are the answer. */
 const content = z.union([
@@ -20,10 +16,14 @@ const completion = z.object({
   choices: z.array(
     z.object({
       finish_reason: z.string().nullish(),
-      message: z.object({ content: content.nullish(), refusal: z.string().nullish() }),
+      message: z.object({
+        content: content.nullish(),
+        refusal: z.string().nullish(),
+        reasoning_content: z.string().catch(""),
+        reasoning: z.string().catch(""),
+      }),
     }),
   ),
-  usage: z.object({ prompt_tokens: tokens, completion_tokens: tokens }).nullish().catch(null),
 });
 
 /** Words for "the model came to its end by itself" among compatible servers. */
@@ -38,22 +38,18 @@ const unopened = /^(?:(?!<think>|```|=====)[^])*?(?:^|\n)<\/think>\n\s*/;
 
 /**
  * @param value what the client parsed, or the text where it was no JSON.
+ * @param usageFor gives the usage, from all text that the model wrote where it has to be guessed.
  * @returns the sample, or null when this is no chat completion at all (an HTML page, another API).
  * No choice is an empty answer; a missing or unknown finish reason counts as cut off, because a
  * part must never be taken for the whole.
  */
-export function readCompletion(
-  value: unknown,
-  prompt: Prompt,
-  model: ModelSetting,
-): Answered | null {
+export function readCompletion(value: unknown, usageFor: (text: string) => Usage): Answered | null {
   const read = completion.safeParse(value);
   if (!read.success) return null;
   const [choice] = read.data.choices;
   const text = choice?.message.content ?? "";
-  const usage: Usage = read.data.usage
-    ? usageOf(read.data.usage.prompt_tokens, read.data.usage.completion_tokens, model)
-    : usageGuess(prompt, text, model);
+  const thought = choice?.message.reasoning_content || choice?.message.reasoning || "";
+  const usage = usageFor(thought + text);
   if (!choice) return { kind: "answered", text: "", finish: "stop", usage };
   const { refusal } = choice.message;
   if (refusal) return { kind: "refused", text: refusal, usage };

@@ -1,11 +1,14 @@
 // Tokens and money of one call: what it can cost at most, and what it did cost.
+import { z } from "zod";
 import type { Prompt, Usage } from "../core/agent/prompt.ts";
 import { inputTokensMax, messagesOf } from "../engine/tokens.ts";
 import type { ModelSetting } from "./settings.ts";
+import type { ThinkingLog } from "./thinking.ts";
 
-/** The most that a call can cost, in millionths of a dollar, rounded up. */
-export const costMax = (prompt: Prompt, model: ModelSetting): number =>
-  Math.ceil(inputTokensMax(prompt) * model.priceIn + prompt.outputTokensMax * model.priceOut);
+interface Priced {
+  readonly setting: ModelSetting;
+  readonly thinking: ThinkingLog;
+}
 
 /** A fair guess of all tokens of a call, for the rate limit: 3.6 characters each. */
 export const tokensGuess = (prompt: Prompt): number =>
@@ -13,15 +16,42 @@ export const tokensGuess = (prompt: Prompt): number =>
   prompt.outputTokensMax;
 
 /** Usage as the server counted it, priced. */
-export function usageOf(inputTokens: number, outputTokens: number, model: ModelSetting): Usage {
+function usageOf(inputTokens: number, outputTokens: number, model: ModelSetting): Usage {
   const microUsd = Math.ceil(inputTokens * model.priceIn + outputTokens * model.priceOut);
   return { inputTokens, outputTokens, microUsd };
 }
 
-/** Usage of an answer that came without a count: the input at its most, 3 characters a token. */
-export const usageGuess = (prompt: Prompt, text: string, model: ModelSetting): Usage =>
-  usageOf(inputTokensMax(prompt), Math.ceil(text.length / 3), model);
+/** What is reserved for a call, and charged for an answer that nobody read to its end. */
+export const usageMax = (prompt: Prompt, { setting, thinking }: Priced): Usage =>
+  usageOf(
+    inputTokensMax(prompt),
+    prompt.outputTokensMax + thinking.estimate().reservedTokens,
+    setting,
+  );
 
-/** Usage of an answer that nobody read to its end: everything that it can have cost. */
-export const usageMax = (prompt: Prompt, model: ModelSetting): Usage =>
-  usageOf(inputTokensMax(prompt), prompt.outputTokensMax, model);
+/** Usage of an answer that came without a count: the input at its most, 3 characters a token. */
+export function usageGuess(prompt: Prompt, text: string, { setting, thinking }: Priced): Usage {
+  const output = Math.ceil(text.length / 3) + thinking.estimate().reservedTokens;
+  return usageOf(inputTokensMax(prompt), output, setting);
+}
+
+const count = z.number().int().min(0).max(1e9);
+const optional = count.nullable().catch(null);
+const counted = z.object({
+  usage: z.object({ prompt_tokens: count, completion_tokens: optional, total_tokens: optional }),
+});
+
+/**
+ * Reads the counts of a response and records its thinking. Some servers count thinking only in the
+ * total, and omit the completion count when the answer was cut off before its first word.
+ * @returns null where the response has no usable counts.
+ */
+export function recordUsage(response: unknown, prompt: Prompt, model: Priced): Usage | null {
+  const usage = counted.safeParse(response).data?.usage;
+  if (!usage) return null;
+  const { prompt_tokens: input, completion_tokens: completion, total_tokens: total } = usage;
+  if (completion === null && (total === null || total < input)) return null;
+  const output = Math.max(completion ?? 0, (total ?? 0) - input);
+  model.thinking.record(output - Math.min(completion ?? 0, prompt.outputTokensMax));
+  return usageOf(input, output, model.setting);
+}

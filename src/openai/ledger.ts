@@ -67,6 +67,11 @@ export class DayLedger {
     return this.#store.read(day) - (day === this.#day ? this.#free : 0);
   }
 
+  /** What can still be reserved today. Throws Faltered when the account cannot be read. */
+  left(): number {
+    return this.#limit - this.today();
+  }
+
   /**
    * Replaces what was set aside by what was spent, on the day it was set aside for. Throws Faltered
    * when the account cannot be written: then all that was set aside stays counted.

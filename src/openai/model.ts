@@ -2,13 +2,14 @@
 import OpenAI from "openai";
 import type { Draw, Prompt, Sample } from "../core/agent/prompt.ts";
 import { assert } from "../core/kernel.ts";
+import { Headroom, plus } from "../engine/headroom.ts";
 import type { Clock, Model } from "../engine/ports.ts";
-import { tokensMax } from "../engine/tokens.ts";
+import { sumOf } from "../engine/tokens.ts";
 import { readCompletion } from "./answer.ts";
-import { costMax, tokensGuess } from "./cost.ts";
+import { recordUsage, tokensGuess, usageGuess, usageMax } from "./cost.ts";
 import { failureIn, failureOf, faltered } from "./failure.ts";
 import { cappedFetch } from "./fetch.ts";
-import { reserveOn, type DayAccount } from "./account.ts";
+import { leftOn, reserveOn, type DayAccount } from "./account.ts";
 import { blockOf, failed, requestOf, sampleOf, serverOf } from "./server.ts";
 import type { Outcome, Server } from "./server.ts";
 import type { OpenaiSettings } from "./settings.ts";
@@ -38,6 +39,7 @@ export function openModel(
   const { apiKey, baseUrl, deadlineMs } = settings;
   const client = clientOf(settings);
   const servers = settings.models.map((setting) => serverOf(setting, apiKey, clock));
+  const day = { account, headroom: new Headroom() };
   const serverFor = (draw: Draw): Server => {
     const server = servers[draw.model % servers.length];
     assert(server !== undefined, `no model ${draw.model}`);
@@ -55,13 +57,11 @@ export function openModel(
       const asked = client.chat.completions.create(body, { signal });
       const { data, response } = await asked.withResponse();
       const failure = failureIn(data, response.headers, clock.now());
-      if (failure) return failed(failure, server, prompt, without, clock.now());
-      const sample = readCompletion(data, prompt, server.setting);
-      if (sample) {
-        const { microUsd, inputTokens, outputTokens } = sample.usage;
-        return { sample, microUsd, tokens: inputTokens + outputTokens };
-      }
-      return failed(noCompletion, server, prompt, without, clock.now());
+      const usage = recordUsage(data, prompt, server);
+      const sample = readCompletion(data, (text) => usage ?? usageGuess(prompt, text, server));
+      if (sample && !failure) return { sample, ...sumOf(sample.usage) };
+      const outcome = failed(failure ?? noCompletion, server, prompt, without, clock.now());
+      return usage ? { sample: { ...outcome.sample, usage }, ...sumOf(usage) } : outcome;
     } catch (error) {
       const late = ended?.aborted ? stopped : `no answer within ${deadlineMs / 1000} s`;
       const failure = given.signal.aborted
@@ -74,9 +74,10 @@ export function openModel(
     }
   };
   return {
-    costMax: (prompt, draw) => costMax(prompt, serverFor(draw).setting),
+    costMax: (prompt, draw) => usageMax(prompt, serverFor(draw)).microUsd,
+    thinking: (draw) => serverFor(draw).thinking.estimate(),
     sample(prompt, draw, ended) {
-      return drawOne({ server: serverFor(draw), prompt, draw, ended }, clock, account, call);
+      return drawOne({ server: serverFor(draw), prompt, draw, ended }, clock, day, call);
     },
   };
 }
@@ -104,14 +105,20 @@ const noCompletion = faltered(
 async function drawOne(
   asked: Asked,
   clock: Clock,
-  account: DayAccount | null,
+  { account, headroom }: { readonly account: DayAccount | null; readonly headroom: Headroom },
   call: Call,
 ): Promise<Sample> {
   const { server, prompt, ended } = asked;
-  const most = { microUsd: costMax(prompt, server.setting), tokens: tokensMax(prompt) };
+  const need = () => plus(sumOf(usageMax(prompt, server)), server.thinking.estimate().headroom);
+  while (!ended?.aborted && !headroom.allows(need(), leftOn(account))) {
+    await headroom.released(ended);
+  }
+  const thinking = server.thinking.estimate();
+  const most = sumOf(usageMax(prompt, server));
   const reserved = reserveOn(account, most);
   if (reserved.kind === "faltered") return sampleOf(reserved);
-  const leave = await server.lane.enter(tokensGuess(prompt), ended);
+  const release = headroom.hold(thinking.headroom);
+  const leave = await server.lane.enter(tokensGuess(prompt) + thinking.reservedTokens, ended);
   let taken = most;
   try {
     const none = ended?.aborted ? sampleOf(faltered(stopped)) : blockOf(server, clock.now());
@@ -122,6 +129,7 @@ async function drawOne(
     return sample;
   } finally {
     leave(taken.tokens);
+    release();
     reserved.settle(taken);
   }
 }

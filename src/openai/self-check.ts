@@ -30,15 +30,20 @@ export async function selfCheck(model: Model, models = 1): Promise<Result<string
 async function checkOne(model: Model, index: number): Promise<Result<string, string>> {
   const prompt = question();
   const draw: Draw = { model: index, variant: 0, temperature: 0.2, seed: 1 };
+  let [input, output, microUsd] = [0, 0, 0];
   for (let tries = 1; ; tries += 1) {
     const sample = await model.sample(prompt, { ...draw, seed: tries });
+    input += sample.usage?.inputTokens ?? 0;
+    output += sample.usage?.outputTokens ?? 0;
+    microUsd += sample.usage?.microUsd ?? 0;
     const failed = sample.kind === "faltered";
     const result = failed ? no(`it could not be asked: ${sample.because}`) : verdictOn(sample);
-    if (result.ok || tries === triesMax || (failed && sample.retryAfterMs !== 0)) return result;
+    if (result.ok) return ok(`${input} + ${output} tokens, $${(microUsd / 1e6).toFixed(6)}`);
+    if (tries === triesMax || (failed && sample.retryAfterMs !== 0)) return result;
   }
 }
 
-function verdictOn(sample: Answered): Result<string, string> {
+function verdictOn(sample: Answered): Result<null, string> {
   const shown = `it answered ${JSON.stringify(redacted(sample.text, "").slice(0, 160))}`;
   const reply = readReply(sample, outputTokensMax);
   if (reply.kind === "spoiled") {
@@ -54,8 +59,7 @@ function verdictOn(sample: Answered): Result<string, string> {
   if (!edits.value.some((edit) => "text" in edit && /\badd\b/u.test(edit.text))) {
     return no(`it did not write the function that it was asked for (${shown}). ${advice}`);
   }
-  const { inputTokens, outputTokens, microUsd } = sample.usage;
-  return ok(`${inputTokens} + ${outputTokens} tokens, $${(microUsd / 1e6).toFixed(6)}`);
+  return ok(null);
 }
 
 const advice = "Nearly every sample would be spoiled; choose another model with QUORUM_MODEL.";

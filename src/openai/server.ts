@@ -3,12 +3,13 @@ import type OpenAI from "openai";
 import type { Draw, Prompt, Sample } from "../core/agent/prompt.ts";
 import type { Instant } from "../core/kernel.ts";
 import type { Clock } from "../engine/ports.ts";
-import { messagesOf, tokensMax } from "../engine/tokens.ts";
+import { messagesOf, sumOf } from "../engine/tokens.ts";
 import { usageMax } from "./cost.ts";
 import { faltered, type Failure, type Falter, type Field } from "./failure.ts";
 import { Lane } from "./lane.ts";
 import { redacted } from "./redact.ts";
 import type { ModelSetting } from "./settings.ts";
+import { thinkingLog, type ThinkingLog } from "./thinking.ts";
 
 /** How long nobody asks a server again that refused our key or account. */
 const blockMs = 60_000;
@@ -19,6 +20,7 @@ export interface Server {
   readonly setting: ModelSetting;
   readonly key: string;
   readonly lane: Lane;
+  readonly thinking: ThinkingLog;
   unsupported: ReadonlySet<Field>;
   blocked: { readonly until: Instant; readonly falter: Falter } | null;
 }
@@ -27,6 +29,7 @@ export const serverOf = (setting: ModelSetting, key: string, clock: Clock): Serv
   setting,
   key,
   lane: new Lane(setting, clock),
+  thinking: thinkingLog(setting.priceOut, clock),
   unsupported: new Set(),
   blocked: null,
 });
@@ -85,9 +88,9 @@ export function failed(
       return { sample: { kind: "answered", text: "", finish: "filter", usage }, ...nothing };
     }
     case "too large": {
-      const usage = usageMax(prompt, setting);
+      const usage = usageMax(prompt, server);
       const sample: Sample = { kind: "answered", text: "", finish: "length", usage };
-      return { sample, microUsd: usage.microUsd, tokens: tokensMax(prompt) };
+      return { sample, ...sumOf(usage) };
     }
     case "unsupported": {
       const because = `does not take "${failure.field}" (${failure.because})`;
@@ -104,8 +107,8 @@ export function failed(
       else if (falter.everybody) server.lane.pauseUntil(now + (falter.retryAfterMs ?? pauseMs));
       const sample = sampleOf(falter);
       if (falter.billed !== "unknown") return { sample, ...nothing };
-      const usage = usageMax(prompt, setting);
-      return { sample: { ...sample, usage }, microUsd: usage.microUsd, tokens: tokensMax(prompt) };
+      const usage = usageMax(prompt, server);
+      return { sample: { ...sample, usage }, ...sumOf(usage) };
     }
   }
 }

@@ -211,7 +211,7 @@ export function stage(play: Play = {}): Stage {
         flush: () => called(one, "flush", () => inner.flush()),
       },
       model: {
-        costMax: asked.costMax,
+        ...asked,
         sample: (...asking) => called(one, "sample", () => asked.sample(...asking)),
       },
       sandbox: { run: (job) => called(one, "sandbox", () => sandbox.run(job)) },
