@@ -26,6 +26,7 @@ const attemptsMax = 3;
 export function makeRedeliver(parts: Parts): () => Promise<void> {
   const read = makeReader(parts);
   const known = new Map<string, Attempt>();
+  let failing = { id: "", rounds: 0 };
   return async () => {
     for await (const page of read()) {
       for (const one of page) {
@@ -41,7 +42,9 @@ export function makeRedeliver(parts: Parts): () => Promise<void> {
         await parts.asApp.redeliver(id);
         parts.log.info("delivery asked for again", { delivery: guid });
       } catch (error) {
-        if (!(error instanceof Faltered && error.lasting)) throw error;
+        if (!(error instanceof Faltered)) throw error;
+        failing = { id, rounds: failing.id === id ? failing.rounds + 1 : 1 };
+        if (!error.lasting && failing.rounds < attemptsMax) throw error;
         known.delete(id);
         parts.log.warn("redelivery refused", { delivery: guid, because: error.message });
       }

@@ -61,7 +61,9 @@ export function openModel(
       const sample = readCompletion(data, (text) => usage ?? usageGuess(prompt, text, server));
       if (sample && !failure) return { sample, ...sumOf(sample.usage) };
       const outcome = failed(failure ?? noCompletion, server, prompt, without, clock.now());
-      return usage ? { sample: { ...outcome.sample, usage }, ...sumOf(usage) } : outcome;
+      // The counts of a broken answer may be incomplete, so they can only raise the charge.
+      if (!usage || usage.outputTokens <= (outcome.sample.usage?.outputTokens ?? 0)) return outcome;
+      return { sample: { ...outcome.sample, usage }, ...sumOf(usage) };
     } catch (error) {
       const late = ended?.aborted ? stopped : `no answer within ${deadlineMs / 1000} s`;
       const failure = given.signal.aborted

@@ -83,7 +83,7 @@ export interface Summary {
 const never = new Promise<never>(() => {});
 
 export function stage(play: Play = {}): Stage {
-  const time = schedule(1_700_000_000_000);
+  const time = schedule(1_700_000_000_000, play.busy);
   const github = hub(2000);
   const plan = play.plan ?? twoUnits;
   const base = github.commit(new Map(), [], "person");

@@ -13,7 +13,7 @@ function stage(statuses: readonly number[], redelivered = 202) {
   const clock = manualClock();
   const log: Attempt[] = [];
   const asked: string[] = [];
-  const github = { pages: 0, brokenPage: -1, refused: "" };
+  const github = { pages: 0, brokenPage: -1, refused: "", lasting: true };
   const add = (guid: string, status_code: number): void => {
     const delivered_at = new Date(clock.now()).toISOString();
     log.push({ id: String(log.length), guid, status_code, delivered_at, event: "issues" });
@@ -30,7 +30,8 @@ function stage(statuses: readonly number[], redelivered = 202) {
       return { attempts: log.slice(end - 1, end), next: end > 1 ? String(end - 1) : null };
     },
     async redeliver(id: string) {
-      if (id === github.refused) throw new Faltered("422", { outcome: "none", lasting: true });
+      const { refused, lasting } = github;
+      if (id === refused) throw new Faltered("refused", { outcome: "none", lasting });
       asked.push(id);
       add(id, redelivered);
     },
@@ -70,6 +71,14 @@ describe("redelivery", () => {
   it("continues past a delivery that GitHub refuses to repeat", async () => {
     const { round, asked, github } = stage([503, 503]);
     github.refused = "0";
+    await round();
+    expect(asked).toEqual(["1"]);
+  });
+
+  it("continues past a delivery whose request fails in three rounds", async () => {
+    const { round, asked, github } = stage([503, 503]);
+    Object.assign(github, { refused: "0", lasting: false });
+    for (const _ of [1, 2]) await expect(round()).rejects.toThrow("refused");
     await round();
     expect(asked).toEqual(["1"]);
   });
