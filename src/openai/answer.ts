@@ -12,17 +12,22 @@ const content = z.union([
 ]);
 const textual = new Set(["text", "output_text"]);
 
+const message = z.object({
+  content: content.nullish(),
+  refusal: z.string().nullish(),
+  reasoning_content: z.string().catch(""),
+  reasoning: z.string().catch(""),
+});
+
+const noMessage = { reasoning_content: "", reasoning: "" };
+
 const completion = z.object({
   choices: z.array(
-    z.object({
-      finish_reason: z.string().nullish(),
-      message: z.object({
-        content: content.nullish(),
-        refusal: z.string().nullish(),
-        reasoning_content: z.string().catch(""),
-        reasoning: z.string().catch(""),
-      }),
-    }),
+    z.union([
+      z.object({ finish_reason: z.string().nullish(), message }),
+      // Cut off while thinking, before there was a message.
+      z.object({ finish_reason: z.literal("length"), message: message.prefault(noMessage) }),
+    ]),
   ),
 });
 

@@ -112,7 +112,8 @@ async function drawOne(
 ): Promise<Sample> {
   const { server, prompt, ended } = asked;
   const need = () => plus(sumOf(usageMax(prompt, server)), server.thinking.estimate().headroom);
-  while (!ended?.aborted && !headroom.allows(need(), leftOn(account))) {
+  while (!headroom.allows(need(), leftOn(account))) {
+    if (ended?.aborted) return sampleOf(faltered(stopped));
     await headroom.released(ended);
   }
   const thinking = server.thinking.estimate();

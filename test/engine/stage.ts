@@ -28,6 +28,8 @@ export const twoUnits = planOf(unit("u1"), unit("u2", ["u1"]));
 const allRight: Odds = { wrong: 0, hidden: 0, spoiled: 0, faltered: 0 };
 
 export interface Play extends Partial<Problem> {
+  /** Real work that virtual time waits for. */
+  readonly busy?: () => Promise<unknown> | null;
   /** Whether the process dies around the n-th call of a port, counted from 1. */
   readonly dies?: (call: number) => "before" | "after" | null;
   readonly odds?: Odds;

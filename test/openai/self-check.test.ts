@@ -39,8 +39,11 @@ describe("selfCheck", () => {
     expect(model.asked).toBe(5);
   });
 
-  it("passes a model that leaves the form once", async () => {
-    expect(await selfCheck(modelOf(() => answered("hello"), obedient))).toMatchObject({ ok: true });
+  it("passes a model that leaves the form once, and counts both calls", async () => {
+    expect(await selfCheck(modelOf(() => answered("hello"), obedient))).toEqual({
+      ok: true,
+      value: "follows the answer format (600 + 80 tokens, $0.002468)",
+    });
   });
 
   it.each<[string, Sample, string]>([

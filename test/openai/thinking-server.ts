@@ -26,6 +26,9 @@ export async function thinkingServer(thinks: (nth: number) => number, more: obje
   await once(server.listen(0, "127.0.0.1"), "listening");
   onTestFinished(() => server.close().closeAllConnections());
   const { port } = z.object({ port: z.number() }).parse(server.address());
-  const env = { OPENAI_BASE_URL: `http://127.0.0.1:${port}/v1`, QUORUM_TPM: "100000000" };
+  const env = {
+    OPENAI_BASE_URL: `http://127.0.0.1:${port}/v1`,
+    QUORUM_MODEL_TOKENS_PER_MINUTE: "100000000",
+  };
   return { bill, env };
 }
