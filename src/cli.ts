@@ -2,6 +2,7 @@
 import { parseArgs } from "node:util";
 import { nearest } from "./core/config/config.ts";
 import { Interrupted } from "./cli/interrupt.ts";
+import { asInvoked, helpAsInvoked } from "./cli/invocation.ts";
 import { visible } from "./core/report/markdown.ts";
 import { exitCode, openTerminal, type Terminal } from "./cli/terminal.ts";
 import { Misuse, Refusal, type Values, type Verb } from "./cli/verb.ts";
@@ -47,7 +48,7 @@ export async function obey(argv: readonly string[], terminal: Terminal): Promise
     return await dispatch(argv, terminal);
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
-    console.error(visible(error.message));
+    console.error(visible(asInvoked(error.message)));
     if (error instanceof Interrupted) return error.code;
     return error instanceof Misuse ? exitCode.misuse : exitCode.refused;
   }
@@ -83,7 +84,7 @@ function valuesOf(verb: Verb, name: string, args: readonly string[]): Values | n
     });
     if (values.help) return null;
     const wrong = misgiven(tokens);
-    if (wrong !== null) throw new Misuse(`\`${name}\`: ${wrong}\n\n${verb.usage}`);
+    if (wrong !== null) throw new Misuse(`\`${name}\`: ${wrong}\n\n${helpAsInvoked(verb.usage)}`);
     return Object.fromEntries(
       Object.entries(values).map(([k, v]) => [k, typeof v === "boolean" ? v : String(v)]),
     );
@@ -91,7 +92,7 @@ function valuesOf(verb: Verb, name: string, args: readonly string[]): Values | n
     const code = error instanceof Error ? Reflect.get(error, "code") : null;
     if (!String(code).startsWith("ERR_PARSE_ARGS")) throw error;
     const said = error instanceof Error ? error.message : "";
-    throw new Misuse(`${misread(said, name, verb)}\n\n${verb.usage}`);
+    throw new Misuse(`${misread(said, name, verb)}\n\n${helpAsInvoked(verb.usage)}`);
   }
 }
 
@@ -134,7 +135,7 @@ function describe(verb: Verb): number {
   );
   const width = Math.max(...rows.map(([left]) => left.length));
   const table = rows.map(([left, help]) => `  ${left.padEnd(width)}  ${help}`);
-  console.log(`${verb.help}\n\n${verb.usage}`);
+  console.log(`${verb.help}\n\n${helpAsInvoked(verb.usage)}`);
   if (table.length > 0) console.log(`\n${table.join("\n")}`);
   return 0;
 }
@@ -145,6 +146,6 @@ async function listVerbs(): Promise<number> {
     const { verb } = await load();
     console.log(`  ${name.padEnd(10)} ${verb.help}`);
   }
-  console.log("\n`npm run quorum -- VERB --help` says how each is called.");
+  console.log(asInvoked("\n`npm run quorum -- VERB --help` says how each is called."));
   return 0;
 }

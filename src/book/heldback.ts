@@ -1,14 +1,16 @@
 // The sample's held-back tests. They judge behaviour alone, however the work was split or tested.
 import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { pathsOf } from "../core/brief/plan.ts";
 import { assert } from "../core/kernel.ts";
 import type { Run } from "../core/run/state.ts";
 import { parsePath, withChanges, type Tree } from "../core/tree.ts";
 import { at } from "../core/vector.ts";
 import type { Sandbox } from "../core/verify/sandboxing.ts";
+import { packageFile } from "../package.ts";
 
 /** `join.test.js` tests what the issue asks of `src/join.js`. */
-const folder = new URL("../../sample/heldback/", import.meta.url);
+const folder = packageFile("sample/heldback");
 
 /** Names of failing tests by the source file that they are about. */
 type Failures = ReadonlyMap<string, readonly string[]>;
@@ -27,7 +29,7 @@ export async function heldBackFailures(
     if (only && !only.includes(source)) return [source, []];
     const path = parsePath(`heldback/${name}`);
     assert(path !== null, `${name} is not a path`);
-    const content = readFileSync(new URL(name, folder), "utf8");
+    const content = readFileSync(join(folder, name), "utf8");
     const outcome = await sandbox.run({
       tree: withChanges(tree, [{ path, entry: { mode: "100644", content } }]),
       command: `node --test-reporter=tap ${path}`,

@@ -20,6 +20,7 @@ import { runsAtOnce, votingAgents, votingModel, votingRuns } from "../simulate/v
 import { openDays } from "../sqlite/days.ts";
 import { openInbox } from "../sqlite/inbox.ts";
 import { openJournal } from "../sqlite/journal.ts";
+import { packageFile } from "../package.ts";
 import { deliveredShape, type Ack, type Delivered, type Order } from "./deliver.ts";
 import { Refusal } from "./verb.ts";
 
@@ -172,7 +173,7 @@ function settingsWith(
 
 /** Another process sends, so that its work does not hold up the loop that answers. */
 async function delivered(order: Order): Promise<Delivered> {
-  const script = join(import.meta.dirname, "deliver.ts");
+  const script = packageFile("src/cli/deliver.ts");
   const child = spawn(process.execPath, [script, JSON.stringify(order)], {
     stdio: ["ignore", "pipe", "inherit"],
   });

@@ -3,7 +3,6 @@ import { execFileSync } from "node:child_process";
 import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { heldBackFailures, wrongUnits } from "../book/heldback.ts";
 import { conclusion } from "../core/report/conclusion.ts";
 import { lineBranch } from "../core/run/names.ts";
@@ -11,6 +10,7 @@ import type { Run } from "../core/run/state.ts";
 import type { Sandbox } from "../core/verify/sandboxing.ts";
 import { openPlain } from "../sandbox/plain.ts";
 import { openSandbox } from "../sandbox/sandbox.ts";
+import { packageFile } from "../package.ts";
 import { readFolder } from "./folder.ts";
 import { interruptible } from "./interrupt.ts";
 import { graceMs, within, workLocally, type LocalResult } from "./local.ts";
@@ -19,7 +19,7 @@ import { splitIssue } from "./issue.ts";
 import { needGit } from "./versions.ts";
 import { Refusal, type Verb } from "./verb.ts";
 
-const sample = fileURLToPath(new URL("../../sample", import.meta.url));
+const sample = packageFile("sample");
 const spacingMs = 20;
 
 export const verb: Verb = {

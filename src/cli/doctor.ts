@@ -16,6 +16,7 @@ import { selfCheck } from "../openai/self-check.ts";
 import { parseSettings } from "../openai/settings.ts";
 import { openSandbox } from "../sandbox/sandbox.ts";
 import { readProcess, withoutSandbox, type Environment } from "../settings.ts";
+import { helpAsInvoked } from "./invocation.ts";
 import { openAccount } from "./account.ts";
 import { namesServer } from "./model.ts";
 import { textOf } from "./numbers.ts";
@@ -46,7 +47,7 @@ export const verb: Verb = {
     ];
     const said = verdicts(findings);
     if (values["json"]) console.log(JSON.stringify({ findings, verdicts: said }));
-    else for (const line of readinessLines(findings)) console.log(line);
+    else for (const line of readinessLines(findings)) console.log(helpAsInvoked(line));
     return said.every(({ purpose, ready }) => ready || !wanted.includes(purpose)) ? 0 : 1;
   },
 };

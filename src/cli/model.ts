@@ -1,5 +1,4 @@
 // Which model answers: the bundled answer book, a book of the user's own, or a model server.
-import { fileURLToPath } from "node:url";
 import { machineClock } from "../clock.ts";
 import { openBook } from "../book/model.ts";
 import { readBook } from "../book/parse.ts";
@@ -10,6 +9,7 @@ import { selfCheck } from "../openai/self-check.ts";
 import { parseSettings } from "../openai/settings.ts";
 import type { Environment } from "../settings.ts";
 import { openSyntax } from "../syntax/open.ts";
+import { packageFile } from "../package.ts";
 import { openAccount } from "./account.ts";
 import { textOf } from "./numbers.ts";
 import { Misuse, Refusal, type Values } from "./verb.ts";
@@ -25,7 +25,7 @@ export interface ChosenModel {
   close(): void;
 }
 
-export const bundledBook = fileURLToPath(new URL("../../sample/answers.yaml", import.meta.url));
+export const bundledBook = packageFile("sample/answers.yaml");
 
 /**
  * `--model book [--answers FILE]` or `--model openai`; without `--model` a book where one is given

@@ -9,6 +9,7 @@ import { allChangesText } from "../core/report/changes.ts";
 import { changesFile, draftFile, ending } from "../core/report/ending.ts";
 import { visible } from "../core/report/markdown.ts";
 import { openSandbox } from "../sandbox/sandbox.ts";
+import { asInvoked } from "./invocation.ts";
 import { judgeOf, nameOf, openCheckout, type Checkout } from "./checkout.ts";
 import { askOnTerminal } from "./choose.ts";
 import { openCostHistory } from "./costs.ts";
@@ -195,7 +196,7 @@ async function work({ checkout, folder, order, chosen, ...rest }: Work): Promise
     const changes = allChangesText(run);
     if (changes !== "") writeFileSync(changesFile(folder), changes);
     const place = { repo: checkout.path, git, journal, seed, folder, kept, question };
-    console.log(`\n${ending(run, place)}`);
+    console.log(`\n${asInvoked(ending(run, place))}`);
   } finally {
     await result.close();
   }

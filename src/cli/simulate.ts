@@ -3,6 +3,7 @@ import { nearest } from "../core/config/config.ts";
 import { campaign } from "../simulate/campaign.ts";
 import { bugs, type Bug } from "../simulate/repository.ts";
 import { simulateWorld } from "../simulate/world.ts";
+import { asInvoked } from "./invocation.ts";
 import { numberOf, textOf } from "./numbers.ts";
 import { terminalLog } from "./terminal.ts";
 import { Misuse, Refusal, type Values, type Verb } from "./verb.ts";
@@ -45,7 +46,8 @@ export const verb: Verb = {
     const [first] = report.violations;
     if (!first) return 0;
     const planted = bug === null ? "" : ` --bug "${bug}"`;
-    console.error(`Replay one alone: npm run quorum -- simulate --seed ${first.seed}${planted}`);
+    const command = asInvoked(`npm run quorum -- simulate --seed ${first.seed}${planted}`);
+    console.error(`Replay one alone: ${command}`);
     return 1;
   },
 };

@@ -3,6 +3,7 @@ import { visible } from "../core/report/markdown.ts";
 import { troubleWords } from "../core/report/trouble.ts";
 import type { Log } from "../engine/log.ts";
 import type { Log as EdgeLog } from "../github/log.ts";
+import { asInvoked } from "./invocation.ts";
 import { troubleOf } from "./trouble.ts";
 
 /**
@@ -32,7 +33,8 @@ export function openTerminal(argv: readonly string[]): Terminal {
     },
     unexpected(error) {
       const trouble = troubleOf(error);
-      console.error(visible(troubleWords(trouble, { command: argv.join(" "), folder })));
+      const words = troubleWords(trouble, { command: argv.join(" "), folder });
+      console.error(visible(asInvoked(words)));
       if (next !== "") console.error(visible(next));
       if (process.env["LOG_LEVEL"] === "debug") console.error(error);
       return trouble.kind === "bug" ? exitCode.bug : exitCode.refused;

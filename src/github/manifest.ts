@@ -1,10 +1,10 @@
 // The app's permissions and events as app.yml states them: one source for GitHub and the forge.
 import { readFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
 import { parse } from "yaml";
 import { z } from "zod";
+import { packageFile } from "../package.ts";
 
-const file = fileURLToPath(new URL("../../app.yml", import.meta.url));
+const file = packageFile("app.yml");
 
 const shape = z.object({
   default_permissions: z.record(z.string(), z.enum(["read", "write"])),

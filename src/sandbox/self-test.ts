@@ -7,6 +7,7 @@ import { z } from "zod";
 import { assert, unreachable } from "../core/kernel.ts";
 import { type Entry, type Path, parsePath, type Tree } from "../core/tree.ts";
 import type { Sandbox } from "../core/verify/sandboxing.ts";
+import { packageFile } from "../package.ts";
 import { insideHome, insidePath } from "./command.ts";
 import { plainEnvironment } from "./environment.ts";
 import { type Attempt, probeProgram } from "./probe-program.ts";
@@ -107,7 +108,7 @@ function jsonIn(text: string): unknown {
 }
 
 function probeTree(arch: Arch, laid: object): Tree {
-  const source = readFileSync(new URL("probe.ts", import.meta.url), "utf8");
+  const source = readFileSync(packageFile("src/sandbox/probe.ts"), "utf8");
   const attempts = calls.map(([attempt]) => attempt);
   return new Map<Path, Entry>([
     [named("probe.ts"), { mode: "100644", content: source }],

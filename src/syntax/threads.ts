@@ -6,6 +6,7 @@ import {
   type MessagePort,
 } from "node:worker_threads";
 import type { Language } from "../core/patch/syntax.ts";
+import { packageFile } from "../package.ts";
 import type { Read, Reads } from "./parser.ts";
 
 /** In which a thread starts and loads its first grammar on a busy machine. */
@@ -55,7 +56,7 @@ class Thread {
     const flag = new SharedArrayBuffer(4);
     this.#signal = new Int32Array(flag);
     this.#port = port1;
-    this.#worker = new Worker(new URL("./thread.ts", import.meta.url), {
+    this.#worker = new Worker(packageFile("src/syntax/thread.ts"), {
       workerData: { port: port2, flag },
       transferList: [port2],
       resourceLimits: { maxYoungGenerationSizeMb: youngMbMax },

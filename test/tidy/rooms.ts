@@ -38,6 +38,8 @@ export const ownPackages: readonly (readonly [name: RegExp, edge: string])[] = [
 export type Room =
   | { readonly kind: "core"; readonly name: string; readonly floor: number }
   | { readonly kind: "engine" }
+  /** Finds the package's own files, for edges and entries. */
+  | { readonly kind: "package" }
   | { readonly kind: "edge"; readonly name: string }
   /** A file directly in src, a verb of the command line, or the evaluation, which wires edges. */
   | { readonly kind: "entry" }
@@ -45,6 +47,7 @@ export type Room =
 
 /** The room of a file below src. */
 export function roomOf(file: string): Room {
+  if (file === "src/package.ts") return { kind: "package" };
   const [, first = "", second = "", ...rest] = file.split("/");
   if (second === "" || first === "cli" || first === "eval") return { kind: "entry" };
   if (first === "engine") return { kind: "engine" };
@@ -63,6 +66,8 @@ export function objection(from: Room, to: Room): string | null {
   switch (from.kind) {
     case "entry":
       return null;
+    case "package":
+      return "is not needed to find a file: src/package.ts imports only from Node";
     case "unknown":
       return "is imported by a room that the table does not know";
     case "core":
