@@ -1,0 +1,63 @@
+// What the installed package depends on. `.ci/run` installs the real tarball and runs its demo.
+import { execFileSync } from "node:child_process";
+import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import manifest from "../package.json" with { type: "json" };
+import { packageFile } from "../src/package.ts";
+import build from "../tsconfig.build.json" with { type: "json" };
+import { sources, top } from "./tidy/source.ts";
+
+const shipped = sources(...build.include.filter((folder) => existsSync(join(top, folder))));
+const node = (...args: string[]) => execFileSync(process.execPath, args, { encoding: "utf8" });
+
+function temporaryFolder(): string {
+  const folder = mkdtempSync(join(tmpdir(), "quorum-package-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  return folder;
+}
+
+it("finds its own files only through packageFile", () => {
+  const ownLocation = /(?<!createRequire\()import\.meta\.(?:url|dirname|filename)/;
+  const locating = shipped.filter(({ lines }) => lines.some((line) => ownLocation.test(line)));
+  expect(locating.map(({ file }) => file)).toEqual(["src/package.ts"]);
+});
+
+it("ships every file that it looks for", () => {
+  const code = shipped.flatMap(({ lines }) => lines).join("\n");
+  const paths = code.match(/(?<=packageFile\(")[^"]+/g) ?? [];
+  expect(paths).toContain("app.yml");
+  for (const path of paths) {
+    expect(existsSync(packageFile(path)), path).toBe(true);
+    expect(path.endsWith(".ts") ? build.include : manifest.files).toContain(path.split("/")[0]);
+  }
+});
+
+it("imports no development dependency", () => {
+  const names = Object.keys(manifest.dependencies);
+  const missing = shipped
+    .flatMap(({ imports }) => imports)
+    .filter(({ file, from }) => file === null && !from.startsWith("node:"))
+    .filter(({ from }) => !names.some((name) => `${from}/`.startsWith(`${name}/`)));
+  expect(missing).toEqual([]);
+});
+
+it("runs dist/ only where there is no source", () => {
+  const folder = temporaryFolder();
+  for (const name of ["bin", "package.json"]) {
+    cpSync(join(top, name), join(folder, name), { recursive: true });
+  }
+  for (const entry of ["dist/src/cli.js", "src/cli.ts"]) {
+    mkdirSync(dirname(join(folder, entry)), { recursive: true });
+    writeFileSync(join(folder, entry), `export const main = () => console.log("${entry}");`);
+    expect(node(join(folder, "bin/quorum.js"))).toBe(`${entry}\n`);
+  }
+});
+
+it("names the installed command in its help, not npm scripts", () => {
+  const command = join(temporaryFolder(), "quorum");
+  symlinkSync(join(top, "bin/quorum.js"), command);
+  expect(node(command, "help", "demo")).toContain("\nquorum demo\nquorum demo --model openai");
+});
