@@ -30,7 +30,7 @@ import { openSyntax } from "./syntax/open.ts";
 
 export interface App {
   readonly url: string;
-  /** Takes nothing new, finishes what is under way, closes the files. */
+  /** Takes nothing new, aborts model calls and sandbox jobs, closes the files. */
   stop(): Promise<void>;
 }
 
@@ -60,15 +60,15 @@ export async function openApp(env: Environment): Promise<Result<App, readonly st
   for (const note of models.value.notes) log.warn({}, note);
   const settings = { github: github.value, models: models.value, own: own.value };
   const { engine, edge, account } = await build(settings, files, sandbox, logs);
-  const close = async (): Promise<void> => {
+  const stopWork = async (): Promise<void> => {
     await engine.stop();
     if (sandbox.ok) await sandbox.value.end();
     account.giveBack();
-    files.close();
   };
   const door = await listen(edge, own.value);
   if (!door.ok) {
-    await close();
+    await stopWork();
+    files.close();
     return door;
   }
   engine.resume();
@@ -79,9 +79,8 @@ export async function openApp(env: Environment): Promise<Result<App, readonly st
     url,
     async stop() {
       log.info({}, "draining");
-      await door.value.close();
-      await edge.drain();
-      await close();
+      await Promise.all([stopWork(), door.value.close().then(() => edge.drain())]);
+      files.close();
       log.info({}, "stopped");
     },
   });

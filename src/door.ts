@@ -13,8 +13,8 @@ export interface Door {
  * could meet a connection that this side is closing, and a delivery would be lost until the sweep.
  */
 const keepAliveMs = 75_000;
-/** Senders that are slower than this at the end send again: GitHub itself waits for 10 s. */
-const goodbyeMs = 10_000;
+/** Senders that are slower than this at the end are cut off; the sweep asks for them again. */
+const goodbyeMs = 5000;
 
 /** @param port 0 takes any that is free. Rejects when the address cannot be had. */
 export async function openDoor(handler: Handler, host: string, port: number): Promise<Door> {

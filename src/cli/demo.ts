@@ -38,7 +38,7 @@ export const verb: Verb = {
       const began = performance.now();
       const seconds = (): number => (performance.now() - began) / 1000;
       const seed = process.env["QUORUM_SEED"]?.trim() || "1";
-      const chosen = await chooseModel(values, seed, bundledBook);
+      const chosen = await chooseModel(values, seed, bundledBook, interrupt.signal);
       const say = (line: string): void =>
         console.log(`${seconds().toFixed(1).padStart(5)}s ${line}`);
       say(`answers come from ${chosen.words}`);

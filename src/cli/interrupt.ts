@@ -1,12 +1,20 @@
 // Ctrl-C, SIGTERM and a closed terminal: a command that works ends orderly, and at once when it is
 // told again.
+import { once } from "node:events";
 import { constants } from "node:os";
+import { setTimeout } from "node:timers/promises";
 import { Refusal } from "./verb.ts";
 
 type Signal = "SIGINT" | "SIGTERM" | "SIGHUP";
 
 /** npm hands on what the terminal has sent already: within this time it is the same one. */
 const sameMs = 1000;
+
+/** A command ends this long after a signal, whatever it waits for: `docker stop` kills at 10 s. */
+const deadlineMs = 9000;
+
+/** Resolves when a command that is told to end now may wait no longer. Keeps no process alive. */
+export const deadline = (): Promise<void> => setTimeout(deadlineMs, undefined, { ref: false });
 
 /** What a command ends with that was told to: 128 and the signal's number, as shells do. */
 export class Interrupted extends Refusal {
@@ -44,15 +52,21 @@ export function hearing(signals: readonly Signal[], told: (signal: Signal) => vo
   };
 }
 
-/** Does a job that is told of signals; it rejects with the signal's reason when it has ended. */
+/** Does a job that is told of signals; rejects with Interrupted at its end or at the deadline. */
 export async function interruptible<T>(job: (interrupt: Interrupt) => Promise<T>): Promise<T> {
   const controller = new AbortController();
   let next = "Nothing was started.";
   const deaf = hearing(["SIGINT", "SIGTERM", "SIGHUP"], (signal) =>
     controller.abort(new Interrupted(signal, next)),
   );
+  const { signal } = controller;
+  const overdue = async (): Promise<never> => {
+    await once(signal, "abort");
+    await deadline();
+    throw signal.reason;
+  };
   try {
-    return await job({ signal: controller.signal, next: (words) => void (next = words) });
+    return await Promise.race([job({ signal, next: (words) => void (next = words) }), overdue()]);
   } finally {
     deaf();
   }

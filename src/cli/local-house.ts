@@ -106,8 +106,7 @@ export async function openLocalHouse(
     engine,
     house,
     async close() {
-      await edge.drain();
-      await engine.stop();
+      await Promise.all([engine.stop(), edge.drain()]);
       inbox.close();
       journal.close();
     },

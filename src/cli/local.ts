@@ -10,7 +10,6 @@ import { estimateLines } from "../core/report/estimate.ts";
 import { retiredNote } from "../core/report/headline.ts";
 import { oneLine } from "../core/report/live.ts";
 import type { Tree } from "../core/tree.ts";
-import type { Sandbox } from "../core/verify/sandboxing.ts";
 import { startForge, type CiJob, type CiResult, type Forge } from "../forge/forge.ts";
 import type { GithubEdge } from "../github/edge.ts";
 import { webhookPath } from "../github/ingress.ts";
@@ -59,7 +58,7 @@ export async function workLocally(work: LocalWork): Promise<LocalResult> {
   // The oldest one: what came after it are its child runs.
   const known = journal.all().at(-1) ?? null;
   if (known === null) clear(folder);
-  const ci = work.ci ? { ci: { run: (job: CiJob) => runCi(job, work.sandbox) } } : {};
+  const ci = work.ci ? { ci: { run: (job: CiJob) => runCi(job, work) } } : {};
   const forge = await startForge({ dir: join(folder, "forge"), keep: work.goesOn, ...ci });
   const door = await openDoor();
   const repository = `${maintainer}/${work.name}`;
@@ -185,13 +184,13 @@ async function openDoor() {
 }
 
 /** The forge's CI never executes anything by itself: its jobs go through the same sandbox. */
-async function runCi(job: CiJob, sandbox: Sandbox | null): Promise<CiResult> {
+async function runCi(job: CiJob, { sandbox, stop: signal }: LocalWork): Promise<CiResult> {
   if (sandbox === null) {
     return { conclusion: "cancelled", output: "No sandbox is available: nothing was executed." };
   }
   const tree: Tree = readFolder(job.dir);
   const { commands, limitMs } = job;
-  const outcome = await sandbox.run({ tree, command: commands.join(" && "), limitMs });
+  const outcome = await sandbox.run({ tree, command: commands.join(" && "), limitMs, signal });
   switch (outcome.kind) {
     case "finished":
       return { conclusion: outcome.code === 0 ? "success" : "failure", output: outcome.output };

@@ -31,12 +31,14 @@ export const bundledBook = packageFile("sample/answers.yaml");
  * `--model book [--answers FILE]` or `--model openai`; without `--model` a book where one is given
  * or bundled, else the server where a key is set.
  * @param bundled the book to use where none is given. Throws Refusal with what to do.
+ * @param stop aborts the self-check; its reason is thrown then.
  * @param resumes the run goes on with models that passed their self-check when it began.
  */
 export async function chooseModel(
   values: Values,
   seed: string,
   bundled: string | null,
+  stop: AbortSignal,
   resumes = false,
 ): Promise<ChosenModel> {
   const answers = textOf(values, "answers");
@@ -47,7 +49,7 @@ export async function chooseModel(
     throw new Misuse(`--model is "book" or "openai", not "${kind}".`);
   if (kind === "openai") {
     if (answers !== null) throw new Misuse("--answers goes with --model book, not with openai.");
-    return openServer(resumes);
+    return openServer(stop, resumes);
   }
   if (file === null) {
     throw new Misuse(
@@ -77,7 +79,7 @@ async function openBookAt(file: string, seed: string): Promise<ChosenModel> {
   };
 }
 
-async function openServer(resumes: boolean): Promise<ChosenModel> {
+async function openServer(stop: AbortSignal, resumes: boolean): Promise<ChosenModel> {
   const settings = parseSettings(process.env);
   if (!settings.ok) throw new Refusal(settings.error.join("\n"));
   const account = openAccount(settings.value, process.env);
@@ -86,9 +88,10 @@ async function openServer(resumes: boolean): Promise<ChosenModel> {
   const model = openModel(settings.value, machineClock, account.value.account);
   const models = settings.value.models.map((m) => m.name);
   const names = models.join(", ");
-  const checked = resumes ? ok("as before") : await selfCheck(model, models.length);
+  const checked = resumes ? ok("as before") : await selfCheck(model, models.length, stop);
   if (!checked.ok) {
     close();
+    stop.throwIfAborted();
     throw new Refusal(`The model cannot be used (${names}): ${checked.error}`);
   }
   const words = [`${names}: ${checked.value}`, ...settings.value.notes].join("\n");

@@ -82,7 +82,8 @@ export const verb: Verb = {
       const sandbox = opened.value;
       try {
         interrupt.signal.throwIfAborted();
-        const chosen = await chooseModel(values, order.begun.seed, null, order.held !== null);
+        const stop = interrupt.signal;
+        const chosen = await chooseModel(values, order.begun.seed, null, stop, order.held !== null);
         try {
           interrupt.signal.throwIfAborted();
           begin(checkout, judge.command, provisions, chosen);
@@ -92,7 +93,6 @@ export const verb: Verb = {
           interrupt.next(next);
           console.log(`the copy and the journal are kept in ${folder}`);
           const test = judge.instead ? judge.command : null;
-          const stop = interrupt.signal;
           return await work({ checkout, issue, test, folder, order, sandbox, chosen, stop });
         } finally {
           chosen.close();

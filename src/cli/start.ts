@@ -1,6 +1,6 @@
 // `start`: the GitHub App; SIGTERM and SIGINT drain it.
 import { openApp } from "../app.ts";
-import { hearing } from "./interrupt.ts";
+import { deadline, hearing } from "./interrupt.ts";
 import { Refusal, type Verb } from "./verb.ts";
 import { readProcess } from "../settings.ts";
 
@@ -22,7 +22,10 @@ export const verb: Verb = {
         throw new Refusal(`Quorum was not started:\n${lines}`);
       }
       await told.promise;
-      await app.value.stop();
+      // A delivery that still waits for GitHub by then stays in the inbox for the next start.
+      await Promise.race([app.value.stop(), deadline()]);
+      // Nor may a request that was given up keep the process alive.
+      setTimeout(() => process.exit(0), 100).unref();
       return 0;
     } finally {
       deaf();

@@ -2,6 +2,7 @@
 import type { Run } from "../core/run/state.ts";
 import type { Tree } from "../core/tree.ts";
 import type { Sandbox, SandboxJob, SandboxOutcome } from "../core/verify/sandboxing.ts";
+import { Aborted } from "./abort.ts";
 import { Faltered } from "./ports.ts";
 import { treeDigest } from "./trees.ts";
 
@@ -17,18 +18,30 @@ export interface Bench {
   forget(): void;
 }
 
-/** @returns the bench of a run; `tested` is called for each run of its whole test suite. */
-export function openBenches(sandbox: Sandbox | null): (run: Run, tested: () => void) => Bench {
+/**
+ * @returns the bench of a run; `tested` is called for each run of its whole test suite. Its jobs
+ * throw Aborted once `signal` is aborted.
+ */
+export function openBenches(
+  sandbox: Sandbox | null,
+): (run: Run, tested: () => void, signal?: AbortSignal) => Bench {
   const outcomes = new Map<string, Promise<SandboxOutcome>>();
 
   function once(job: SandboxJob, time: number, started?: () => void): Promise<SandboxOutcome> {
     if (sandbox === null) return Promise.reject(noSandbox());
+    if (job.signal?.aborted) return Promise.reject(new Aborted());
     const key = JSON.stringify([time, job.command, job.setup, job.limitMs, treeDigest(job.tree)]);
     const known = outcomes.get(key);
-    const outcome = known ?? sandbox.run(job);
+    const outcome = known ?? runJob(sandbox, job);
     outcomes.delete(key);
     outcomes.set(key, outcome);
-    if (known) return known;
+    if (known) {
+      // The job may belong to another run, whose stop does not concern this one.
+      return known.catch((error: unknown) => {
+        if (error instanceof Aborted) return once(job, time, started);
+        throw error;
+      });
+    }
     started?.();
     const forget = (): void => void outcomes.delete(key);
     outcome.then(({ kind }) => (kind === "unavailable" ? forget() : undefined), forget);
@@ -37,18 +50,26 @@ export function openBenches(sandbox: Sandbox | null): (run: Run, tested: () => v
     return outcome;
   }
 
-  return ({ started }, tested) => {
+  return ({ started }, tested, signal) => {
     const { test: command, setup, limits } = started.config;
     return {
       tests(tree, time, narrowed = false) {
         if (command === null) return Promise.reject(noSandbox());
-        const job = { tree, command, setup, limitMs: limits.testSeconds * 1000 };
+        const job = { tree, command, setup, limitMs: limits.testSeconds * 1000, signal };
         return once(job, time, narrowed ? undefined : tested);
       },
-      command: (job, time) => once({ ...job, setup, limitMs: limits.scriptSeconds * 1000 }, time),
+      command: (job, time) =>
+        once({ ...job, setup, limitMs: limits.scriptSeconds * 1000, signal }, time),
       forget: () => outcomes.clear(),
     };
   };
+}
+
+/** Throws Aborted for a job that its signal ended, which says nothing about the tree. */
+export async function runJob(sandbox: Sandbox, job: SandboxJob): Promise<SandboxOutcome> {
+  const outcome = await sandbox.run(job);
+  if (outcome.kind === "unavailable" && job.signal?.aborted) throw new Aborted();
+  return outcome;
 }
 
 /** What is thrown where something has to be run and nothing may be. */

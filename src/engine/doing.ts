@@ -26,12 +26,13 @@ export function openDoing(ports: Ports, agents: Agents, purse: Purse, runs: Runs
     const { run } = owned;
     const now = (): number => ports.clock.now();
     if (isOfChild(action)) return ofChild(action, owned, ports, runs);
-    const bench = benchOf(run, () => purse.charge(owned, { kind: "tested", at: now() }));
+    const { signal } = owned.work;
+    const bench = benchOf(run, () => purse.charge(owned, { kind: "tested", at: now() }), signal);
     switch (action.kind) {
       case "sample": {
         const tree = await trees.at(run, action.onto);
         const place = { run, tree, bench: checksClasses(run) ? bench : null };
-        return draw(action, place, owned, ports, agents, purse);
+        return draw(action, place, owned, ports, agents, purse, signal);
       }
       case "observe": {
         const { unit, attempt, onto } = action;
@@ -50,7 +51,7 @@ export function openDoing(ports: Ports, agents: Agents, purse: Purse, runs: Runs
       }
       case "measure": {
         const { unit, attempt, onto } = action;
-        const measured = await measure(action, run);
+        const measured = await measure(action, run, signal);
         return [{ kind: "measured", at: now(), unit, attempt, onto, ...measured }];
       }
       case "measureLine": {
@@ -59,7 +60,7 @@ export function openDoing(ports: Ports, agents: Agents, purse: Purse, runs: Runs
         if (repository === null) return [];
         const elsewhere = await lineElsewhere(run, ports.repository(repository), now);
         if (elsewhere !== null) return [elsewhere];
-        const found = await measureLine(action, run);
+        const found = await measureLine(action, run, signal);
         return [{ kind: "lineMeasured", at: now(), head, found }];
       }
       case "rehearse": {

@@ -5,6 +5,7 @@ import { evolve } from "../core/run/evolve.ts";
 import { everything } from "../core/run/next.ts";
 import type { RunId } from "../core/run/names.ts";
 import { isOver, type Run } from "../core/run/state.ts";
+import { abort, Aborted, abortIfStopped, awaitsStop, isAbortable } from "./abort.ts";
 import type { Agents } from "./agents.ts";
 import { memoryDays } from "./day-store.ts";
 import { openDoing } from "./doing.ts";
@@ -32,8 +33,8 @@ export interface Engine {
   unreadable(run: RunId): string | null;
   live(): readonly Run[];
   /**
-   * Stops starting actions, waits for those under way (at most their own limits; for answers and
-   * the sandbox a minute), flushes. What is given up is logged, and the next process does it again.
+   * Stops starting actions, aborts model calls and sandbox jobs at once, waits up to 5 s for the
+   * rest, flushes. The next process repeats what was not finished.
    */
   stop(): Promise<void>;
 }
@@ -45,8 +46,6 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   const runs = new Map<RunId, Owned>();
   let stopping = false;
   const underWay = openUnderWay(clock, log);
-  /** Aborted when answers are waited for no longer. */
-  const ended = new AbortController();
 
   function note(owned: Owned, event: Event): void {
     owned.noted.push(event);
@@ -79,6 +78,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     if (watch) watch(event, owned.run);
     const parent = owned.run.started.parent && runs.get(owned.run.started.parent.run);
     const moved = owned.run.phase.kind !== before.phase.kind;
+    if (moved) abortIfStopped(owned, runs);
     if (parent && moved) queueMicrotask(() => call(parent));
   }
 
@@ -127,13 +127,14 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
 
   function disown(owned: Owned): void {
     owned.cancelTimer();
+    abort(owned);
     runs.delete(owned.run.started.run);
   }
 
   const startDue = (owned: Owned): void => unlessBroken(owned, () => launchDue(owned));
 
   function launchDue(owned: Owned): void {
-    if (stopping) return;
+    if (stopping || runs.get(owned.run.started.run) !== owned) return;
     const { ready, soonest } = dueNow(owned, clock.now());
     for (const { action, key } of ready) {
       if (!owned.inFlight.has(laneOf(action, key))) launch(owned, action, key);
@@ -172,10 +173,13 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     }
     owned.inFlight.add(laneOf(action, key));
     underWay.begin(action, owned.run.started.run, key);
-    doing(owned, action).then(
+    const held = isAbortable(action) && awaitsStop(owned.run, runs);
+    (held ? Promise.resolve([]) : doing(owned, action)).then(
       (events) => landed(owned, action, key, events),
       (error: unknown) =>
-        landed(owned, action, key, [failure(owned.run, key, error, clock.now(), log)]),
+        error instanceof Aborted
+          ? landed(owned, action, key, [])
+          : landed(owned, action, key, [failure(owned.run, key, error, clock.now(), log)]),
     );
   }
 
@@ -185,8 +189,6 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
       if (!drain(owned)) throw notRecorded();
     },
     charge: note,
-    pays: (owned: Owned) => !stopping && runs.get(owned.run.started.run) === owned,
-    ended: ended.signal,
   };
   const doing = openDoing(ports, agents, purse, { start, read, tell });
 
@@ -264,8 +266,11 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     live: () => [...runs.values()].map((o) => o.run),
     async stop() {
       stopping = true;
-      for (const owned of runs.values()) owned.cancelTimer();
-      const whole = await underWay.settled(() => ended.abort());
+      for (const owned of runs.values()) {
+        owned.cancelTimer();
+        abort(owned);
+      }
+      const whole = await underWay.settled();
       for (const owned of runs.values()) if (owned.noted.length > 0) drain(owned);
       await ports.journal.flush();
       if (!whole) putDown();

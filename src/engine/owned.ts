@@ -15,6 +15,8 @@ export interface Owned {
   version: Version;
   /** Lanes of the actions under way. */
   readonly inFlight: Set<string>;
+  /** Aborts the model calls and sandbox jobs of the actions under way. */
+  work: AbortController;
   /** Samples in flight; bounded by the run's limit. */
   sampling: number;
   /** Replies of unfinished samples: by the key of the action, then by the digest of the prompt. */
@@ -47,6 +49,7 @@ export function own(run: Run, version: Version): Owned {
     run,
     version,
     inFlight: new Set(),
+    work: new AbortController(),
     sampling: 0,
     replies: new Map(),
     promised: { microUsd: 0, tokens: 0 },

@@ -6,6 +6,7 @@ import { keyOf, type ActionOf } from "../core/run/action.ts";
 import type { Event } from "../core/run/event.ts";
 import { dueIn } from "../core/run/next.ts";
 import type { Sum } from "../core/run/spend.ts";
+import { Aborted } from "./abort.ts";
 import { tooLong, type Agents, type Workplace } from "./agents.ts";
 import { hasRoom, hold, raised, reserveDay, short, usd } from "./budgets.ts";
 import { drawFor, type Drawn } from "./draws.ts";
@@ -23,17 +24,10 @@ export interface Purse {
   reserve(owned: Owned, microUsd: number): void;
   /** Records what an action has taken while it is still under way. */
   charge(owned: Owned, event: Event): void;
-  /** False once the process is stopping or has lost the run: no further call is made for it. */
-  pays(owned: Owned): boolean;
-  /** Aborted when the process ends and waits for answers no longer. */
-  readonly ended: AbortSignal;
 }
 
-/** Ends a conversation whose sample nobody waits for any more. */
-class Unwanted extends Error {}
-
 /**
- * Draws one sample; none where the run or the process stopped meanwhile. Throws Faltered when the
+ * Draws one sample. Throws Aborted where the run or the process stopped, and Faltered when the
  * model said nothing, lasting when the run's money is used up. Replies are kept in memory until the
  * sample is done, so that a retry goes on where the conversation was.
  */
@@ -44,32 +38,30 @@ export async function draw(
   ports: Ports,
   agents: Agents,
   purse: Purse,
+  ended: AbortSignal,
 ): Promise<readonly Event[]> {
   const { unit, attempt, task } = action;
   const key = keyOf(action);
   const drawn = drawFor(place.run, action, agents.models);
   const replies = owned.replies.get(key) ?? new Map<string, Answered>();
   owned.replies.set(key, replies);
-  try {
-    const answer = await agents.sample(action, place, async (prompt) => {
-      const asked = digest(JSON.stringify([drawn.model, messagesOf(prompt)]));
-      // Nothing is awaited between this check and the reservation in `call`.
-      while (!replies.has(asked) && mustWait(prompt, drawn.how, unit, owned, ports)) {
-        await owned.headroom.released();
-      }
-      const wanted = dueIn(owned.run, unit ?? "run").some((one) => one.key === key);
-      if (!wanted || !purse.pays(owned)) throw new Unwanted();
-      const reply = replies.get(asked) ?? (await call(prompt, drawn, unit, owned, ports, purse));
-      replies.set(asked, reply);
-      return reply;
-    });
-    owned.replies.delete(key);
-    const sample = { role: task.role, round: task.round, n: task.n, model: drawn.model, answer };
-    return [{ kind: "answered", at: ports.clock.now(), unit, attempt, sample }];
-  } catch (error) {
-    if (error instanceof Unwanted) return [];
-    throw error;
-  }
+  const answer = await agents.sample(action, place, async (prompt) => {
+    ended.throwIfAborted();
+    const asked = digest(JSON.stringify([drawn.model, messagesOf(prompt)]));
+    // Nothing is awaited between this check and the reservation in `call`.
+    while (!replies.has(asked) && mustWait(prompt, drawn.how, unit, owned, ports)) {
+      await owned.headroom.released(ended);
+      ended.throwIfAborted();
+    }
+    if (!dueIn(owned.run, unit ?? "run").some((one) => one.key === key)) throw new Aborted();
+    const reply =
+      replies.get(asked) ?? (await call(prompt, drawn, unit, owned, ports, purse, ended));
+    replies.set(asked, reply);
+    return reply;
+  });
+  owned.replies.delete(key);
+  const sample = { role: task.role, round: task.round, n: task.n, model: drawn.model, answer };
+  return [{ kind: "answered", at: ports.clock.now(), unit, attempt, sample }];
 }
 
 async function call(
@@ -79,8 +71,8 @@ async function call(
   owned: Owned,
   ports: Ports,
   purse: Purse,
+  ended: AbortSignal,
 ): Promise<Answered> {
-  const { ended } = purse;
   const most = mostOf(prompt, how, ports);
   const thinking = ports.model.thinking?.(how);
   const release = thinking && owned.headroom.hold(thinking.headroom, unit);
@@ -94,14 +86,14 @@ async function call(
       cover(owned, most.microUsd, purse);
       await (owned.covered ??= ports.journal.flush());
     }
-    if (ended.aborted) throw new Unwanted();
+    ended.throwIfAborted();
     const sample = await ports.model.sample(prompt, how, ended);
     if (sample.usage) {
       taken = sumOf(sample.usage);
       purse.charge(owned, { kind: "called", at: ports.clock.now(), unit, ...sample.usage });
     }
     if (sample.kind !== "faltered") return sample;
-    if (ended.aborted) throw new Unwanted();
+    ended.throwIfAborted();
     const { because, retryAfterMs, lasting = false } = sample;
     const cause = sample.tooLong ? tooLong : undefined;
     throw new Faltered(because, { outcome: "none", retryAfterMs, lasting, model, cause });

@@ -10,7 +10,7 @@ import type { Change, Path, Tree } from "../core/tree.ts";
 import { at, items } from "../core/vector.ts";
 import { protect } from "../core/verify/protect.ts";
 import type { SandboxOutcome } from "../core/verify/sandboxing.ts";
-import { noSandbox, type Bench } from "./bench.ts";
+import { noSandbox, runJob, type Bench } from "./bench.ts";
 import { judge, rehearse, said, type Judged } from "./judge.ts";
 import { Faltered, type Ports } from "./ports.ts";
 import { treeDigest, type Trees } from "./trees.ts";
@@ -24,16 +24,20 @@ export interface Verifier {
   /** Judges a unit's elected code and tests on the commit that the action names. */
   verify(action: Verify, run: Run, bench: Bench): Promise<Judged>;
   /** Runs the settings' commands for the numbers that the unit must show, on its protected tree. */
-  measure(action: Measure, run: Run): Promise<Pick<EventOf<"measured">, "tree" | "found">>;
+  measure(
+    action: Measure,
+    run: Run,
+    signal: AbortSignal,
+  ): Promise<Pick<EventOf<"measured">, "tree" | "found">>;
   /** The same on the finished line as it stands; a tree that a unit showed is not run again. */
-  measureLine(action: MeasureLine, run: Run): Promise<readonly Reading[]>;
+  measureLine(action: MeasureLine, run: Run, signal: AbortSignal): Promise<readonly Reading[]>;
   /** Whether the test command names its tests on the base, and what to set where it does not. */
   rehearse(run: Run, bench: Bench): Promise<Pick<EventOf<"rehearsed">, "because" | "tests">>;
 }
 
 /** The verifier over the sandbox of these ports. */
 export function openVerifier(ports: Ports, trees: Trees): Verifier {
-  async function measure({ unit: i, onto }: Measure, run: Run) {
+  async function measure({ unit: i, onto }: Measure, run: Run, signal: AbortSignal) {
     const state = at(run.units, i);
     if (state?.phase.kind !== "elected") return { found: [] };
     const built = await trees.built(run, i, onto);
@@ -41,11 +45,11 @@ export function openVerifier(ports: Ports, trees: Trees): Verifier {
     const base = await trees.at(run, onto);
     const paths = electedTests(state.phase, built.value.changes, base);
     const { tree } = protect(base, built.value.tree, paths);
-    const found = await readings(run, tree, measuresOf(run, i));
+    const found = await readings(run, tree, measuresOf(run, i), signal);
     return { tree: treeDigest(tree), found };
   }
 
-  async function measureLine({ head }: MeasureLine, run: Run): Promise<readonly Reading[]> {
+  async function measureLine({ head }: MeasureLine, run: Run, signal: AbortSignal) {
     const tree = await trees.at(run, head);
     const digest = treeDigest(tree);
     const known = items(run.units).flatMap(({ phase }) =>
@@ -58,12 +62,13 @@ export function openVerifier(ports: Ports, trees: Trees): Verifier {
       run,
       tree,
       wanted.filter((one) => !isKnown(one)),
+      signal,
     );
     return [...known, ...found];
   }
 
   /** Runs each command on the tree and reads the number that it printed. */
-  async function readings(run: Run, tree: Tree, of: readonly Measuring[]): Promise<Reading[]> {
+  async function readings(run: Run, tree: Tree, of: readonly Measuring[], signal: AbortSignal) {
     const { sandbox } = ports;
     if (of.length === 0) return [];
     if (sandbox === null) throw noSandbox();
@@ -71,7 +76,7 @@ export function openVerifier(ports: Ports, trees: Trees): Verifier {
     const limitMs = limits.testSeconds * 1000;
     const list: Reading[] = [];
     for (const { requirement, measure: wanted, command } of of) {
-      const outcome = await sandbox.run({ tree, command, setup, limitMs });
+      const outcome = await runJob(sandbox, { tree, command, setup, limitMs, signal });
       if (outcome.kind === "unavailable") throw new Faltered(outcome.because, { outcome: "none" });
       list.push({ requirement, ...readingOf(outcome, wanted.metric) });
     }

@@ -17,22 +17,30 @@ const triesMax = 4;
  * @param models how many are configured; they are asked in order.
  * @returns one sentence that says what was seen, or one that says what is wrong and what to do.
  */
-export async function selfCheck(model: Model, models = 1): Promise<Result<string, string>> {
+export async function selfCheck(
+  model: Model,
+  models = 1,
+  stop?: AbortSignal,
+): Promise<Result<string, string>> {
   const said: string[] = [];
   for (let index = 0; index < models; index += 1) {
-    const checked = await checkOne(model, index);
+    const checked = await checkOne(model, index, stop);
     if (!checked.ok) return no(models > 1 ? `model ${index + 1}: ${checked.error}` : checked.error);
     said.push(checked.value);
   }
   return ok(`follows the answer format (${said.join("; ")})`);
 }
 
-async function checkOne(model: Model, index: number): Promise<Result<string, string>> {
+async function checkOne(
+  model: Model,
+  index: number,
+  stop?: AbortSignal,
+): Promise<Result<string, string>> {
   const prompt = question();
   const draw: Draw = { model: index, variant: 0, temperature: 0.2, seed: 1 };
   let [input, output, microUsd] = [0, 0, 0];
   for (let tries = 1; ; tries += 1) {
-    const sample = await model.sample(prompt, { ...draw, seed: tries });
+    const sample = await model.sample(prompt, { ...draw, seed: tries }, stop);
     input += sample.usage?.inputTokens ?? 0;
     output += sample.usage?.outputTokens ?? 0;
     microUsd += sample.usage?.microUsd ?? 0;

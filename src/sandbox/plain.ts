@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 import type { Sandbox, SandboxJob, SandboxOutcome } from "../core/verify/sandboxing.ts";
 import { plainEnvironment, refusedVariable } from "./environment.ts";
 import { openSlots } from "./slots.ts";
-import { supervise } from "./supervise.ts";
+import { aborted, supervise } from "./supervise.ts";
 import { writeTree } from "./write-tree.ts";
 
 const script = 'exec 2>&1; if [ -n "$1" ]; then sh -c "$1" || exit; fi; exec sh -c "$2"';
@@ -47,6 +47,7 @@ async function runPlain(job: SandboxJob, folder: string): Promise<SandboxOutcome
   });
   const unwritten = await writeTree(job.tree, tree ?? folder, []);
   if (unwritten !== null) return { kind: "unavailable", ...unwritten };
+  if (job.signal?.aborted) return aborted;
   const path = [dirname(process.execPath), "/usr/local/bin", "/usr/bin", "/bin"].join(":");
   const ended = await supervise({
     program: "/bin/sh",
@@ -57,7 +58,9 @@ async function runPlain(job: SandboxJob, folder: string): Promise<SandboxOutcome
     reports: false,
     limitMs: job.limitMs,
     memoryMaxBytes,
+    ends: [job.signal],
   });
+  if (job.signal?.aborted) return aborted;
   const { limit, output, ms, code, signal } = ended;
   if (limit !== null) return { kind: "limit", which: limit, output, ms };
   const exit = signal === null ? code : 128 + constants.signals[signal];

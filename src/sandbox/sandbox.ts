@@ -25,7 +25,7 @@ import { seccompProgram } from "./seccomp.ts";
 import { selfTest } from "./self-test.ts";
 import { openSlots } from "./slots.ts";
 import { openStage, type Stage } from "./stage.ts";
-import { type Ended, supervise } from "./supervise.ts";
+import { aborted, type Ended, supervise } from "./supervise.ts";
 import { type Arch, archOf } from "./syscalls.ts";
 import { findTools, npmFolder, systemFolders } from "./tools.ts";
 import { writeTree } from "./write-tree.ts";
@@ -124,6 +124,7 @@ function runner(parts: Parts): OpenSandbox {
     const slot = await slots.take();
     let folder: string | null = null;
     try {
+      if (job.signal?.aborted) return aborted;
       folder = stage.job();
       return await runJob({ ...parts, end: end.signal }, job, slot, folder);
     } catch (error) {
@@ -179,6 +180,7 @@ async function runJob(
   const whole = new Map([...(wanted.generated ?? []), ...job.tree]);
   const unwritten = await writeTree(whole, tree, mounted);
   if (unwritten !== null) return { kind: "unavailable", ...unwritten };
+  if (job.signal?.aborted) return aborted;
   if (end.aborted) return unavailable("The sandbox is closed.");
   const env = { ...plainEnvironment(insidePath(mounts.installed), insideHome, "/tmp"), ...job.env };
   const optionsAt = join(folder, "options");
@@ -199,10 +201,11 @@ async function runJob(
     reports: true,
     limitMs: job.limitMs,
     memoryMaxBytes: (wanted.memoryMaxMb ?? memoryDefaultMb) * 1024 * 1024,
-    end,
+    ends: [end, job.signal],
   });
   for (const file of files) closeSync(file);
-  return outcomeOf(await ending, mark);
+  const ended = await ending;
+  return job.signal?.aborted ? aborted : outcomeOf(ended, mark);
 }
 
 /** A limit counts first; then only a run that printed our mark and reported its exit code. */

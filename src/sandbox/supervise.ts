@@ -2,6 +2,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { closeSync, openSync } from "node:fs";
 import type { Readable } from "node:stream";
+import type { JobSignal, SandboxOutcome } from "../core/verify/sandboxing.ts";
 import { inheritedDescriptors } from "./descriptors.ts";
 import { heldBytes } from "./memory.ts";
 
@@ -16,9 +17,12 @@ export interface Launch {
   readonly reports: boolean;
   readonly limitMs: number;
   readonly memoryMaxBytes: number;
-  /** Kills the program when it is aborted. */
-  readonly end?: AbortSignal;
+  /** Kills the program when one of them is aborted. */
+  readonly ends?: readonly (JobSignal | undefined)[];
 }
+
+/** The outcome of a job whose signal was aborted, whatever its exit code. */
+export const aborted: SandboxOutcome = { kind: "unavailable", because: "The job was aborted." };
 
 export interface Ended {
   /** Exit code of the program itself; null when a signal ended it or it never started. */
@@ -105,9 +109,9 @@ export function supervise(launch: Launch): Promise<Ended> {
       const root = childIn(status.text()) ?? child.pid;
       if (root !== undefined && heldBytes(root) > launch.memoryMaxBytes) stop("memory");
     }, memoryPollMs);
-    launch.end?.addEventListener("abort", killAll);
+    for (const end of launch.ends ?? []) end?.addEventListener("abort", killAll);
     const stopWatching = (): void => {
-      launch.end?.removeEventListener("abort", killAll);
+      for (const end of launch.ends ?? []) end?.removeEventListener("abort", killAll);
       clearTimeout(wall);
       clearInterval(memory);
     };

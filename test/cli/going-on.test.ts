@@ -1,5 +1,6 @@
 // `run` and `demo` ended before their time: killed, told to, or out of room; and gone on with.
 import { execFile } from "node:child_process";
+import { once } from "node:events";
 import {
   cpSync,
   mkdirSync,
@@ -15,11 +16,14 @@ import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { Event } from "../../src/core/run/event.ts";
 import { openCheckout } from "../../src/cli/checkout.ts";
+import { splitIssue } from "../../src/cli/issue.ts";
 import { writeOrder } from "../../src/cli/kept.ts";
 import { readStore } from "../../src/forge/keeping.ts";
 import { openJournal } from "../../src/sqlite/journal.ts";
+import { holdingServer } from "../openai/holding.ts";
 import { isolates, needsBubblewrap } from "../sandbox/opened.ts";
 import { top } from "../tidy/source.ts";
+import { until } from "../until.ts";
 import * as halves from "./halves.ts";
 import { open, quorum, type Ended } from "./quorum.ts";
 
@@ -170,6 +174,44 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
       expect(new Set(samples).size).toBe(samples.length);
     },
     busyMs,
+  );
+
+  it.concurrent.for([
+    ["SIGINT", 130],
+    ["SIGTERM", 143],
+  ] as const)(
+    "by %s aborts the model call in flight and sends none that is queued",
+    { timeout: busyMs },
+    async ([signal, code], { onTestFinished }) => {
+      const server = await holdingServer("");
+      onTestFinished(server.close);
+      const interrupt = async (calls: number): Promise<void> => {
+        const files = ["--repo", repo, "--issue", path("issue.md"), "--keep", path(signal)];
+        const child = open(["run", ...files, "--test", "npm test"], {
+          TMPDIR: folder,
+          QUORUM_DATA: path(`${signal}-data`),
+          OPENAI_BASE_URL: server.url,
+          QUORUM_MODEL: "small",
+          QUORUM_MODEL_CONCURRENCY: "1",
+        });
+        const closed = once(child, "close");
+        await until("a call", () => server.calls.received === calls || child.exitCode !== null);
+        child.kill(signal);
+        expect(await closed).toEqual([code, null]);
+        await until("its connection is closed", () => server.calls.aborted >= calls);
+        expect(server.calls).toEqual({ received: calls, aborted: calls });
+      };
+      // First during the self-check, which a kept run skips; then in the run; then after a restart.
+      await interrupt(1);
+      const { path: at, head } = openCheckout(repo);
+      const order = { repo: at, head, ...splitIssue(halves.issue), judge: "npm test", seed: "7" };
+      mkdirSync(path(signal), { recursive: true });
+      writeOrder(path(signal), { ...order, models: ["small"] });
+      await interrupt(2);
+      await interrupt(3);
+      const kinds = factsIn(signal).facts.map(({ kind }) => kind);
+      expect(kinds.filter((kind) => /called|faltered/.test(kind))).toEqual(["called", "called"]);
+    },
   );
 
   it.concurrent(

@@ -1,7 +1,7 @@
 // `npm start` as a process, against a local forge: refuses, answers, takes, drains, loses nothing.
 import { once } from "node:events";
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
-import { createServer, type ServerResponse } from "node:http";
+import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
@@ -11,6 +11,8 @@ import { webhookPath } from "../../src/github/ingress.ts";
 import { events, permissions } from "../../src/github/manifest.ts";
 import { openInbox } from "../../src/sqlite/inbox.ts";
 import { openJournal } from "../../src/sqlite/journal.ts";
+import { holdingServer } from "../openai/holding.ts";
+import { until } from "../until.ts";
 import { open, quorum } from "./quorum.ts";
 
 const cleanups: (() => Promise<unknown> | void)[] = [];
@@ -35,32 +37,6 @@ async function listening(handler: Parameters<typeof createServer>[1]) {
   return { server, port: typeof address === "object" && address ? address.port : 0 };
 }
 
-/** A model server that answers nothing before it is told to; then at once, and no use. */
-async function slowModel() {
-  let held: ServerResponse[] | null = [];
-  let calls = 0;
-  const answer = (response: ServerResponse): void => {
-    const message = { role: "assistant", content: "I would rather not." };
-    const choices = [{ index: 0, finish_reason: "stop", message }];
-    const usage = { prompt_tokens: 10, completion_tokens: 5, total_tokens: 15 };
-    response.setHeader("content-type", "application/json");
-    response.end(JSON.stringify({ id: "1", object: "chat.completion", choices, usage }));
-  };
-  const first = Promise.withResolvers<void>();
-  const { port } = await listening((request, response) => {
-    request.resume();
-    calls += 1;
-    if (held) held.push(response);
-    else answer(response);
-    first.resolve();
-  });
-  const release = (): void => {
-    for (const response of held ?? []) answer(response);
-    held = null;
-  };
-  return { url: `http://127.0.0.1:${port}/v1`, asked: first.promise, release, calls: () => calls };
-}
-
 /** A forge with an issue, an app installed, and a port that nobody listens on yet. */
 async function stage() {
   const dir = mkdtempSync(join(tmpdir(), "quorum-start-"));
@@ -80,7 +56,8 @@ async function stage() {
   const app = await admin.createApp({ slug: "quorum", permissions, events, ...hook });
   await admin.install("quorum", [name]);
   const issue = await admin.createIssue(name, "octo", { title: "Add b", body: "Export b = 2." });
-  const model = await slowModel();
+  const model = await holdingServer("I would rather not.");
+  cleanups.push(model.close);
   const env = {
     APP_ID: String(app.appId),
     PRIVATE_KEY: app.privateKeyPem,
@@ -88,6 +65,7 @@ async function stage() {
     GITHUB_API_URL: forge.url,
     QUORUM_WRITE_SPACING_MS: "0",
     OPENAI_BASE_URL: model.url,
+    QUORUM_MODEL_CONCURRENCY: "1",
     PORT: String(port),
     QUORUM_DATA: join(dir, "data"),
     QUORUM_PUSH_UNVERIFIED: "1",
@@ -133,7 +111,7 @@ describe("npm start", () => {
   });
 
   it(
-    "takes a webhook, and ends on SIGTERM with every answer it waited for recorded",
+    "takes a webhook, aborts its model calls on SIGTERM, and resumes at the next start",
     async () => {
       const { forge, issue, model, env, url, dir } = await stage();
       const app = started(env);
@@ -151,10 +129,9 @@ describe("npm start", () => {
       expect(neighbour.err).toMatch(/^- PORT \d+ is taken on 127\.0\.0\.1 by another process;/m);
 
       await forge.admin.labelIssue(name, "octo", issue, "quorum");
-      await model.asked;
+      await until("a model call", () => model.calls.received > 0);
       app.child.kill("SIGTERM");
       await expect.poll(() => statusOf(`${url}/readyz`).catch(() => "closed")).toBe("closed");
-      model.release();
       expect(await app.ended).toBe(0);
       expect(app.said()).toContain('"msg":"stopped"');
 
@@ -172,8 +149,12 @@ describe("npm start", () => {
       journal.close();
       expect(facts[0]).toMatchObject({ kind: "started", issue: { number: issue } });
       const calls = facts.filter(({ kind }) => kind === "called");
-      expect(model.calls()).toBeGreaterThan(0);
-      expect(calls).toHaveLength(model.calls());
+      expect(model.calls).toEqual({ received: 1, aborted: 1 });
+      expect(calls).toHaveLength(1);
+      expect(facts.filter(({ kind }) => kind === "faltered")).toEqual([]);
+
+      await started(env).listens;
+      await until("the call is repeated", () => model.calls.received === 2);
     },
     busyMs,
   );
@@ -206,7 +187,7 @@ describe("npm start", () => {
       expect(await said()).toContain("Set `test:` in .github/quorum.yml");
       app.child.kill("SIGTERM");
       expect(await app.ended).toBe(0);
-      expect(model.calls()).toBe(0);
+      expect(model.calls.received).toBe(0);
       const branches = forge.admin.deliveries().filter((one) => one.event === "push");
       expect(branches).toEqual([]);
     },

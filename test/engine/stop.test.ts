@@ -14,7 +14,7 @@ const eventsOf = (one: Stage): Event[] => [...one.journal.read(one.started.run)]
 describe("a process that is stopped", () => {
   const givenUp = "not done in time and given up: the next start takes it up again";
 
-  it("waits a minute for the sandbox, and leaves its work to the next process", async () => {
+  it("leaves a sandbox job that ignores the abort to the next process", async () => {
     const held = Promise.withResolvers<void>();
     const sandbox = (inner: Sandbox): Sandbox => ({
       run: (job) => held.promise.then(() => inner.run(job)),
@@ -26,8 +26,7 @@ describe("a process that is stopped", () => {
     let done = false;
     void stopped.then(() => (done = true));
     await one.time.run(() => done, 60 * minute);
-    expect(one.time.now() - asked).toBeGreaterThanOrEqual(minute);
-    expect(one.time.now() - asked).toBeLessThan(2 * minute);
+    expect(one.time.now() - asked).toBeLessThan(10_000);
     expect(one.logged).toContain(givenUp);
     const known = eventsOf(one).length;
     let later = false;
@@ -38,7 +37,7 @@ describe("a process that is stopped", () => {
     expect(eventsOf(one)).toHaveLength(known);
   });
 
-  it("waits a minute for answers, keeps their cost, and leaves them to the next", async () => {
+  it("aborts model calls, keeps their cost, and leaves them to the next", async () => {
     const days = memoryDays();
     const never = new Promise<Sample>(() => {});
     const usage = { inputTokens: 10, outputTokens: 1, microUsd: 9 };
@@ -69,8 +68,7 @@ describe("a process that is stopped", () => {
       .stop()
       .then(() => (done = true));
     await one.time.run(() => done, 60 * minute);
-    expect(one.time.now() - asked).toBeGreaterThanOrEqual(minute);
-    expect(one.time.now() - asked).toBeLessThan(2 * minute);
+    expect(one.time.now() - asked).toBeLessThan(10_000);
     expect(one.logged).toContain(givenUp);
     expect(eventsOf(one).at(-1)).toMatchObject({ kind: "called", microUsd: 9 });
     expect(days.read("2023-11-14 repository 1")).toBe(10 + 9);

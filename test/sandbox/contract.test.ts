@@ -95,6 +95,17 @@ describe.each(kinds)("$name", ({ here, open }) => {
     await eventually(() => expect(processesWith("97531")).toEqual([]));
   });
 
+  suite("kills aborted jobs, starts none that waits, and runs the others", async () => {
+    const stop = new AbortController();
+    const jobs = [1, 2, 3].map(() => sandbox.run({ ...job("sleep 75319"), signal: stop.signal }));
+    const other = sandbox.run(job("echo other"));
+    await eventually(() => expect(processesWith("75319")).not.toEqual([]));
+    stop.abort();
+    await eventually(() => expect(processesWith("75319")).toEqual([]));
+    for (const outcome of await Promise.all(jobs)) expect(outcome.kind).toBe("unavailable");
+    expect(finished(await other).output).toBe("other\n");
+  });
+
   suite("ends at the output limit and keeps the first MiB of a gigabyte", async () => {
     const outcome = await sandbox.run(job("yes 0123456789 | head -c 1000000000"));
     expect(outcome).toMatchObject({ kind: "limit", which: "output" });

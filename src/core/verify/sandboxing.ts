@@ -12,6 +12,15 @@ export interface SandboxJob {
   readonly limitMs: number;
   /** Additional CI-like variables; never secrets. Names that could hold one are refused. */
   readonly env?: Readonly<Record<string, string>>;
+  /** Once it is aborted, the job is killed or never started, and is `unavailable`. */
+  readonly signal?: JobSignal | undefined;
+}
+
+/** What a sandbox needs of an AbortSignal, a type that core does not have. */
+export interface JobSignal {
+  readonly aborted: boolean;
+  addEventListener(type: "abort", listener: () => void): void;
+  removeEventListener(type: "abort", listener: () => void): void;
 }
 
 export type SandboxOutcome =

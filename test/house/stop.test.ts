@@ -1,0 +1,53 @@
+// A stop on GitHub as a model server sees it: no further request, and open ones closed.
+import { afterEach, expect, it, onTestFinished } from "vitest";
+import { machineClock } from "../../src/clock.ts";
+import type { Model } from "../../src/engine/ports.ts";
+import { openModel } from "../../src/openai/model.ts";
+import { holdingServer } from "../openai/holding.ts";
+import { settings } from "../openai/questions.ts";
+import { until } from "../until.ts";
+import { oneUnit, phase } from "./held.ts";
+import { name, stage, tearDown, type Stage } from "./stage.ts";
+
+afterEach(tearDown);
+
+/** A run with one model call in flight and two queued behind it. */
+async function waiting() {
+  const server = await holdingServer("right");
+  onTestFinished(server.close);
+  const env = { OPENAI_BASE_URL: server.url, QUORUM_MODEL_CONCURRENCY: "1" };
+  const client = openModel(settings(env), machineClock, null);
+  const asked: { readonly costMax: number; readonly ended: Promise<unknown> }[] = [];
+  const model: Model = {
+    ...client,
+    sample(prompt, draw, signal) {
+      const ended = client.sample(prompt, draw, signal);
+      asked.push({ costMax: client.costMax(prompt, draw), ended });
+      return ended;
+    },
+  };
+  const files = { ".github/quorum.yml": "vote: {proposals: 3}\n" };
+  const s = await stage({ plan: oneUnit, model, files });
+  const issue = await s.labelled("quorum");
+  await until("calls wait", () => asked.length === 3 && server.calls.received === 1);
+  return { s, issue, server, asked };
+}
+
+it.each<[string, (s: Stage, issue: number) => Promise<unknown>]>([
+  ["/quorum stop", (s, issue) => s.command("ann", issue, "/quorum stop")],
+  ["closing the issue", (s, issue) => s.forge.admin.closeIssue(name, "ann", issue)],
+  ["removing the label", (s, issue) => s.forge.admin.unlabelIssue(name, "ann", issue, "quorum")],
+])("%s drops queued model calls and aborts the one in flight", async (_how, stop) => {
+  const { s, issue, server, asked } = await waiting();
+  await stop(s, issue);
+  await s.told(issue, "stopped");
+  server.release();
+  await Promise.all(asked.map(({ ended }) => ended));
+  expect(server.calls).toEqual({ received: 1, aborted: 1 });
+  expect(s.run(issue).spend).toMatchObject({ calls: 1, spent: asked[0]?.costMax, samples: 0 });
+  expect(s.run(issue).spend.spent).toBeGreaterThan(0);
+
+  await s.command("ann", issue, "/quorum retry");
+  await until("a brief is elected", () => phase(s, issue) === "approval");
+  expect(s.events.filter(({ kind }) => kind === "faltered")).toEqual([]);
+});
