@@ -4,7 +4,7 @@ import type { Event } from "../../src/core/run/event.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
 import { percentiles } from "../../src/core/run/forecast.ts";
 import { unitCostOf } from "../../src/core/run/past.ts";
-import type { Forecast, Sum } from "../../src/core/run/spend.ts";
+import type { Forecast, UnitCost } from "../../src/core/run/spend.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { simulateWorld } from "../../src/simulate/world.ts";
 
@@ -20,14 +20,14 @@ function report(name: string, trials: readonly Trial[]): void {
 const before = <T>(all: readonly T[], i: number, n: number): T[] =>
   [...all.slice(i + 1), ...all.slice(0, i)].slice(-n);
 
-const fold = (events: readonly Event[], unitCosts: readonly Sum[]): Run | null =>
+const fold = (events: readonly Event[], unitCosts: readonly UnitCost[]): Run | null =>
   events.reduce<Run | null>(
     (run, event) => evolve(run, event.kind === "started" ? { ...event, unitCosts } : event),
     null,
   );
 
-const finished: { events: readonly Event[]; cost: Sum | null }[] = [];
-for (let seed = 1; seed <= Number(process.argv[2] ?? 300); seed += 1) {
+const finished: { events: readonly Event[]; cost: UnitCost | null }[] = [];
+for (let seed = 1; seed <= Number(process.argv[2] ?? 600); seed += 1) {
   await simulateWorld(seed, null, undefined, (life) => {
     const run = life.run();
     if (run?.phase.kind !== "done") return;

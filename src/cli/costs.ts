@@ -15,10 +15,11 @@ export interface CostHistory {
   add(run: Run): void;
 }
 
+const count = z.int().nonnegative();
 const entry = z.object({
   id: z.string(),
   models: z.array(z.object({ name: z.string() })),
-  unitCost: z.object({ microUsd: z.number().nonnegative(), tokens: z.number().nonnegative() }),
+  unitCost: z.object({ microUsd: count, tokens: count, units: count }),
 });
 
 /** Never throws: a run does not depend on its estimate. @param say told of the first failure. */

@@ -2,7 +2,7 @@
 import type { Result } from "../core/kernel.ts";
 import type { Config } from "../core/config/config.ts";
 import type { Event, Pace, Started } from "../core/run/event.ts";
-import type { Sum } from "../core/run/spend.ts";
+import type { UnitCost } from "../core/run/spend.ts";
 import type { ModelTerm } from "../core/run/terms.ts";
 import type { RunId } from "../core/run/names.ts";
 
@@ -20,7 +20,7 @@ export interface Terms {
   readonly sandboxed: boolean;
   readonly strata: number;
   readonly models: readonly ModelTerm[];
-  readonly unitCosts?: readonly Sum[];
+  readonly unitCosts?: readonly UnitCost[];
   readonly seed: string;
   readonly pace: Pace;
 }

@@ -3,7 +3,7 @@ import type { Instant, Sha } from "../kernel.ts";
 import type { Config } from "../config/config.ts";
 import type { Check } from "../gate/checks.ts";
 import type { Sampled } from "../election/election.ts";
-import type { Sum } from "./spend.ts";
+import type { UnitCost } from "./spend.ts";
 import type { ModelTerm } from "./terms.ts";
 import type { ChildEvent, Parent } from "./child-event.ts";
 import type { RepositoryRef, RunId } from "./names.ts";
@@ -74,7 +74,7 @@ export interface Started {
   /** The models drawn from, at least one. */
   readonly models: readonly ModelTerm[];
   /** The cost per unit of finished runs with these models; absent while there is none. */
-  readonly unitCosts?: readonly Sum[];
+  readonly unitCosts?: readonly UnitCost[];
   /** Random text that prompt markers and draws are made from; unknown to issue and repository. */
   readonly seed: string;
   /** Waits, in milliseconds, that the operator chose. */

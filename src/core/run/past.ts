@@ -3,14 +3,14 @@ import { items } from "../vector.ts";
 import { weightsOf, type Labelled } from "../vote/worth.ts";
 import type { Event } from "./event.ts";
 import { evolve } from "./evolve.ts";
-import type { Sum } from "./spend.ts";
+import type { UnitCost } from "./spend.ts";
 import type { Run } from "./state.ts";
 import type { ModelTerm } from "./terms.ts";
 
 /** What estimates need to know of an ended run. */
 export interface CostRecord {
   readonly models: readonly { readonly name: string }[];
-  readonly unitCost: Sum | null;
+  readonly unitCost: UnitCost | null;
 }
 
 /** What one ended run teaches. */
@@ -36,11 +36,11 @@ export function pastOf(chunks: Iterable<readonly Event[]>): Past {
  * What a run spent after its brief, per unit of that brief: retries and later splits are included,
  * child runs count by themselves. Null unless it is done, as abandoned work would look cheap.
  */
-export function unitCostOf({ phase, forecast, spend, noChange }: Run): Sum | null {
+export function unitCostOf({ phase, forecast, spend, noChange }: Run): UnitCost | null {
   if (phase.kind !== "done" || noChange || forecast === null || forecast.units === 0) return null;
   const microUsd = Math.round((spend.spent - forecast.before.microUsd) / forecast.units);
   const tokens = Math.round((spend.tokens - forecast.before.tokens) / forecast.units);
-  return microUsd > 0 || tokens > 0 ? { microUsd, tokens } : null;
+  return microUsd > 0 || tokens > 0 ? { microUsd, tokens, units: forecast.units } : null;
 }
 
 function votesOf(run: Run): Lesson["models"] {
@@ -79,7 +79,7 @@ const setOf = (names: readonly string[]): string => JSON.stringify([...new Set(n
 const costsMax = 50;
 
 /** Costs per unit of the newest runs with exactly these models. @param past newest first. */
-export function unitCostsOf(past: readonly CostRecord[], names: readonly string[]): readonly Sum[] {
+export function unitCostsOf(past: readonly CostRecord[], names: readonly string[]): UnitCost[] {
   return past
     .filter(({ models }) => setOf(models.map(({ name }) => name)) === setOf(names))
     .flatMap(({ unitCost }) => unitCost ?? [])

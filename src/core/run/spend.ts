@@ -7,6 +7,11 @@ export interface Sum {
   readonly tokens: number;
 }
 
+/** What a finished run spent per unit, and how many units it had. */
+export interface UnitCost extends Sum {
+  readonly units: number;
+}
+
 export interface Spend {
   /** Millionths of a dollar. */
   readonly reserved: number;

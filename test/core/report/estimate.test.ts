@@ -12,7 +12,7 @@ const two = planOf(unit("u1"), unit("u2"));
 const after = (terms: Partial<Started> = {}, plan = two, microUsd = 100_000) =>
   fold(startedWith(terms), { ...called(null, microUsd, 8000), outputTokens: 2000 }, briefed(plan));
 const history = (...cents: number[]) => ({
-  unitCosts: cents.map((n) => ({ microUsd: n * 10_000, tokens: 5000 })),
+  unitCosts: cents.map((n) => ({ microUsd: n * 10_000, tokens: 5000, units: 2 })),
 });
 
 describe("the estimate", () => {
@@ -41,6 +41,16 @@ describe("the estimate", () => {
   ])("%s", (_, cents, range) => {
     expect(statusComment(after(history(...cents)))).toContain(
       `usually ${range} in nine of ten runs. Based on ${cents.length} finished run`,
+    );
+  });
+
+  it("ranks runs of one unit apart from larger ones", () => {
+    const { unitCosts } = history(...Array<number>(10).fill(10));
+    const singles = Array.from({ length: 9 }, () => ({ microUsd: 300_000, tokens: 1, units: 1 }));
+    const one = planOf(unit("u1"));
+    expect(statusComment(after({ unitCosts }, one))).toContain("$0.20, at most $0.35");
+    expect(statusComment(after({ unitCosts: [...unitCosts, ...singles] }, one))).toContain(
+      "$0.40, at most $0.40 in nine of ten runs. Based on 9 finished runs",
     );
   });
 

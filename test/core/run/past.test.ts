@@ -54,7 +54,7 @@ describe("the past", () => {
   });
 
   it("goes by the newest 50 runs that asked the same models, and by no others", () => {
-    const costs = Array.from({ length: 60 }, (_, tokens) => ({ microUsd: 1, tokens }));
+    const costs = Array.from({ length: 60 }, (_, tokens) => ({ microUsd: 1, tokens, units: 1 }));
     const runs = costs.map((unitCost) => ({ models: names.map((name) => ({ name })), unitCost }));
     expect(unitCostsOf(runs, names.toReversed())).toEqual(costs.slice(0, 50));
     expect(unitCostsOf(runs, ["big"])).toEqual([]);

@@ -1,0 +1,65 @@
+// The estimate of `quorum run`, which learns from earlier runs without `--keep`.
+import { once } from "node:events";
+import { mkdtempSync, rmSync } from "node:fs";
+import { createServer } from "node:http";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { text } from "node:stream/consumers";
+import { expect, it, onTestFinished } from "vitest";
+import { completion, saying } from "../openai/questions.ts";
+import { isolates, needsBubblewrap } from "../sandbox/opened.ts";
+import * as halves from "./halves.ts";
+import { quorum } from "./quorum.ts";
+
+const file = (path: string, code: string): string => `@@ ${path} new\n\`\`\`\n${code}\n\`\`\``;
+const code = file("src/add.js", "export const add = (a, b) => a + b;");
+const replies = Object.entries({
+  "Write the brief":
+    "kind: change\nunit: Add numbers\ndoes: Export add(a, b).\nlines: 1\nfiles: src/add.js\n" +
+    "tests: test/add.test.js\nmust: add returns the sum.\nquote: add(1, 2) should be 3",
+  "Others wrote briefs": "approve: A",
+  "Judge the numbered findings": "fine: 1",
+  "You write the tests": file(
+    "test/add.test.js",
+    'import assert from "node:assert/strict";\nimport { test } from "node:test";\n' +
+      'test("adds", async () => assert.equal((await import("../src/add.js")).add(1, 2), 3));',
+  ),
+});
+
+it.skipIf(!isolates)(`estimates a run from the one before it${needsBubblewrap}`, async () => {
+  const folder = mkdtempSync(join(tmpdir(), "quorum-estimate-"));
+  const repo = join(folder, "repo");
+  halves.repository(repo, halves.committed);
+  halves.write(repo, halves.installed);
+  halves.write(folder, { "issue.md": "# Add numbers\n\nadd(1, 2) should be 3.\n" });
+  const usage = { prompt_tokens: 900, completion_tokens: 100, total_tokens: 1000 };
+  const server = createServer((request, response) => {
+    void text(request).then((prompt) => {
+      const reply = replies.find(([task]) => prompt.includes(task))?.[1] ?? code;
+      response.setHeader("content-type", "application/json");
+      return response.end(JSON.stringify(completion(saying(`ANSWER ${reply}`), { usage })));
+    });
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => {
+    server.close();
+    rmSync(folder, { recursive: true });
+  });
+  const address = server.address();
+  const run = () =>
+    quorum(["run", "--repo", repo, "--issue", join(folder, "issue.md")], {
+      OPENAI_BASE_URL: `http://127.0.0.1:${typeof address === "object" ? address?.port : 0}/v1`,
+      QUORUM_MODEL: "m",
+      QUORUM_PRICE_IN: "10",
+      QUORUM_PRICE_OUT: "10",
+      XDG_STATE_HOME: folder,
+      TMPDIR: folder,
+    });
+  const first = await run();
+  expect(first.out + first.err).toMatch(/\nestimated cost: .* rough default[^]*u1 solution 1/);
+  expect(first.out).toContain("Quorum: done");
+  const spent = /Quorum: done.*(\$[\d.]+) of/.exec(first.out)?.[1];
+  expect((await run()).out.match(/^estimated cost: .*/gm)).toEqual([
+    expect.stringMatching(`usually \\${spent}, .* Based on 1 finished run`),
+  ]);
+});
