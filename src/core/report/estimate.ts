@@ -63,12 +63,18 @@ function warnings(run: Run, forecast: RunForecast): readonly string[] {
   ];
 }
 
+/** Three significant digits below a dollar, where rounding to cents can be off by over 1%. */
+const exactDollars = (microUsd: number): string =>
+  microUsd >= 1e6 || microUsd % 10_000 === 0
+    ? dollars(microUsd)
+    : `$${(microUsd / 1e6).toPrecision(3)}`;
+
 function actual({ spend }: Run): string {
   const { children } = spend;
   const microUsd = spend.spent + children.microUsd;
   const used = tokens(spend.tokens + children.tokens);
-  const all = microUsd > 0 ? `${dollars(microUsd)} for ${used}` : used;
+  const all = microUsd > 0 ? `${exactDollars(microUsd)} for ${used}` : used;
   if (children.tokens === 0 && children.microUsd === 0) return all;
-  const theirs = microUsd > 0 ? dollars(children.microUsd) : tokens(children.tokens);
+  const theirs = microUsd > 0 ? exactDollars(children.microUsd) : tokens(children.tokens);
   return `${all}, including ${theirs} in child runs`;
 }

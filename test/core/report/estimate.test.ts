@@ -80,8 +80,8 @@ describe("the estimate", () => {
 
 describe("the actual cost", () => {
   it("is in the pull request of a single unit, with the brief", () => {
-    const run = plus(after({}, planOf(unit("u1"))), called(0, 30_000, 500));
-    expect(unitPull(run, 0).body).toContain("**Cost:** $0.13 for 10,500 tokens.");
+    const run = plus(after({}, planOf(unit("u1"))), called(0, 34_200, 500));
+    expect(unitPull(run, 0).body).toContain("**Cost:** $0.134 for 10,500 tokens.");
     expect(unitPull(after(), 0).body).not.toContain("**Cost:**");
   });
 
