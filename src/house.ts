@@ -5,6 +5,7 @@ import { questionOf } from "./core/run/decision.ts";
 import type { Event, EventOf, Pace } from "./core/run/event.ts";
 import { modelTerms, unitCostsOf, type CostRecord } from "./core/run/past.ts";
 import { isOver, type Run } from "./core/run/state.ts";
+import { raiseProblem } from "./core/report/budget.ts";
 import { isOrder, unfit, unfitChoice } from "./core/report/unfit.ts";
 import { explain } from "./core/report/why.ts";
 import { status } from "./core/report/status.ts";
@@ -61,6 +62,7 @@ export function openHouse(frame: Frame): { readonly engine: Engine; readonly hou
       const unreadable = engine.unreadable(id);
       if (unreadable !== null) return no(`Nothing was done: ${unreadable}.`);
       if (event.kind === "chosen") return await choose(engine, known, event);
+      if (event.kind === "budgetRaised") return await raise(engine, known, event);
       const because = isOrder(event) ? unfit(known, event.kind) : null;
       return because === null ? await record(engine, known, event) : no(because);
     },
@@ -90,6 +92,12 @@ async function choose(engine: Engine, run: Run, event: EventOf<"chosen">) {
   const because = unfitChoice(run, event.text);
   if (because !== null) return no(because);
   return await record(engine, run, { ...event, unit: questionOf(run)?.unit ?? null });
+}
+
+async function raise(engine: Engine, run: Run, event: EventOf<"budgetRaised">) {
+  if (run.raises?.some(({ key }) => key === event.key)) return ok(undefined);
+  const problem = isOver(run) ? null : raiseProblem(run, event);
+  return problem === null ? await record(engine, run, event) : no(`Nothing was done: ${problem}.`);
 }
 
 function standingOf(run: Run): RunSeen["standing"] {

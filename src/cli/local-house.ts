@@ -3,6 +3,7 @@ import { randomBytes } from "node:crypto";
 import { join } from "node:path";
 import { machineClock, machineTurns } from "../clock.ts";
 import type { Pace, Started } from "../core/run/event.ts";
+import type { BudgetAmount } from "../core/run/spend.ts";
 import type { Sandbox } from "../core/verify/sandboxing.ts";
 import { openAgents } from "../engine/agent/microagents.ts";
 import type { Log, Watcher } from "../engine/log.ts";
@@ -30,6 +31,8 @@ export interface Furnishing {
   readonly costs?: CostHistory;
   /** The test command in place of the repository's own; null = as configured there. */
   readonly test: string | null;
+  /** A limit in place of the repository's own. */
+  readonly budget?: BudgetAmount | null;
   /**
    * Whether the repository's workflows are run by the forge's CI. Without it the sandbox judges
    * alone, as most workflows install from a network that the sandbox does not have.
@@ -145,11 +148,12 @@ type Facade = ReturnType<typeof openHouse>["house"];
  * `--test` stands in for the repository's own test command; `approval: always` waits for nobody,
  * as whoever started the run is at the terminal, where nothing of theirs is merged.
  */
-function overruled(house: Facade, { test, ci }: Furnishing): Facade {
+function overruled(house: Facade, { test, ci, budget }: Furnishing): Facade {
   const own = (config: Started["config"]): Started["config"] => ({
     ...config,
     approval: "label",
     test: test ?? config.test,
+    budget: { ...config.budget, ...(budget && { [budget.limit]: budget.amount }) },
   });
   return {
     ...house,

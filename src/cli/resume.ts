@@ -2,9 +2,12 @@
 import { machineClock } from "../clock.ts";
 import type { Question } from "../core/brief/brief.ts";
 import { questionText } from "../core/report/blocked.ts";
+import { blockingBudget } from "../core/report/budget.ts";
 import { headline, statusLine } from "../core/report/headline.ts";
+import { budgetOf } from "../core/run/budget.ts";
 import { questionOf } from "../core/run/decision.ts";
 import type { RunId } from "../core/run/names.ts";
+import type { BudgetAmount } from "../core/run/spend.ts";
 import { isOver, type Run } from "../core/run/state.ts";
 import { unanswered } from "./choose.ts";
 import type { openLocalHouse } from "./local-house.ts";
@@ -16,6 +19,8 @@ type App = Awaited<ReturnType<typeof openLocalHouse>>;
 export interface Person {
   /** Their answer to the question that a kept run has asked. */
   readonly choice?: string | null;
+  /** The total that they want a kept run to have. */
+  readonly budget?: BudgetAmount | null;
   /** Asks them now; null: they answer later. */
   readonly ask?: ((question: Question) => Promise<string | null>) | null;
   say(line: string): void;
@@ -57,6 +62,14 @@ async function answer(app: App, run: Run, text: string): Promise<void> {
   if (!told.ok) throw new Refusal(told.error);
 }
 
+/** Throws Refusal where the amount is not above the run's limit. */
+async function raise({ house }: App, { started }: Run, budget: BudgetAmount): Promise<void> {
+  const key = `local:${budget.limit}:${budget.amount}`;
+  const from = { at: machineClock.now(), by: started.by, key };
+  const told = await house.tell(started.run, { kind: "budgetRaised", ...from, ...budget });
+  if (!told.ok) throw new Refusal(`--budget was not used. ${told.error}`);
+}
+
 /**
  * Resumes the run from its journal. What was blocked is retried, as by `/quorum retry`, unless the
  * run has a question: without its answer a retry would pay for the same question again.
@@ -75,16 +88,21 @@ export async function resume(
   if (run === null) throw new Error("A bug in Quorum: the journal lost the run that it named");
   person.say(`goes on with the run in ${folder}: ${statusLine(run)}`);
   if (isOver(run)) return run;
-  const { choice = null } = person;
+  const { choice = null, budget = null } = person;
+  const raises = budget !== null && budget.amount !== budgetOf(run)[budget.limit];
+  if (raises) await raise(app, run, budget);
   edge.start();
   engine.resume();
   if (choice !== null) await answer(app, run, choice);
   if (choice !== null || !isAtRest(run)) return null;
-  if (openQuestion(app, run)) return run;
+  // A retry on top would start the elections of other blocked units anew.
+  if (raises && blockingBudget(run) === budget.limit) return null;
+  const resting = raises ? null : run;
+  if (openQuestion(app, run)) return resting;
   const again = { kind: "retried", at: machineClock.now(), by: run.started.by } as const;
   // What it waits for may be a child run that is blocked.
   const told = await Promise.all(engine.live().map((one) => house.tell(one.started.run, again)));
-  return told.some(({ ok }) => ok) ? null : run;
+  return told.some(({ ok }) => ok) ? null : resting;
 }
 
 /** The run's next rest, or the error that ends the wait for it. */

@@ -4,10 +4,12 @@ import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { issueRefusal } from "../core/brief/issue.ts";
+import { parseBudget } from "../core/command/budget.ts";
 import { draftsOf } from "../core/report/blocked.ts";
 import { allChangesText } from "../core/report/changes.ts";
 import { changesFile, draftFile, ending } from "../core/report/ending.ts";
 import { visible } from "../core/report/markdown.ts";
+import type { BudgetAmount } from "../core/run/spend.ts";
 import { openSandbox } from "../sandbox/sandbox.ts";
 import { asInvoked } from "./invocation.ts";
 import { judgeOf, nameOf, openCheckout, type Checkout } from "./checkout.ts";
@@ -57,6 +59,11 @@ export const verb: Verb = {
       help:
         "folder for the copy and the journal, new or with a run that is to go on; " +
         "else a temporary one",
+    },
+    budget: {
+      type: "string",
+      value: "AMOUNT",
+      help: "the run's total budget in dollars; with --keep it raises that of a kept run",
     },
     choose: {
       type: "string",
@@ -111,6 +118,7 @@ interface Order {
   readonly held: Begun | null;
   /** What `--choose` says. */
   readonly choice: string | null;
+  readonly budget: BudgetAmount | null;
 }
 
 /** Throws Refusal when the folder holds another run, or something else. */
@@ -134,7 +142,15 @@ function orderOf(
   const { path: repo, head } = now.checkout;
   const begun = { repo, head, ...now.issue, judge: now.judge, seed };
   if (keep !== null && held !== null) refuseOther(keep, held, begun);
-  return { keep, begun, held, choice };
+  return { keep, begun, held, choice, budget: amountOf(values) };
+}
+
+function amountOf(values: Values): BudgetAmount | null {
+  const text = textOf(values, "budget");
+  if (text === null) return null;
+  const parsed = parseBudget(text);
+  if (!parsed.ok) throw new Misuse(`--budget was not used: ${parsed.error}.`);
+  return parsed.value;
 }
 
 /** The run's folder, with what it is begun with. Throws Refusal when other models began it. */
@@ -181,6 +197,7 @@ async function work({ checkout, folder, order, chosen, ...rest }: Work): Promise
     label: "quorum:auto",
     goesOn: true,
     choice: order.choice,
+    budget: order.budget,
     ask: process.stdin.isTTY ? (question) => askOnTerminal(question, rest.stop) : null,
     say,
     ...(chosen.format === undefined ? { costs: openCostHistory(process.env, say) } : {}),

@@ -1,6 +1,6 @@
 // The budgets of a run, its units and its repository: held against what is spent and promised.
-import type { Config } from "../core/config/config.ts";
-import type { Sum } from "../core/run/spend.ts";
+import { budgetOf } from "../core/run/budget.ts";
+import type { BudgetLimit, Sum } from "../core/run/spend.ts";
 import type { Run } from "../core/run/state.ts";
 import { at } from "../core/vector.ts";
 import { dayOf, untilTomorrowMs, type DayStore } from "./day-store.ts";
@@ -15,9 +15,9 @@ interface Account {
   readonly promised: number;
   readonly call: number;
   readonly unit: number | null;
-  /** `the run's budget of $5.00`, what was spent of it, and what a person can do. */
+  /** `the run's budget of $5.00`, and what was spent of it. */
   readonly words: (limit: number, spent: number) => readonly [name: string, spent: string];
-  readonly remedy: string;
+  readonly key: BudgetLimit;
 }
 
 /**
@@ -27,8 +27,7 @@ interface Account {
  */
 export function hold(owned: Owned, unit: number | null, call: Sum): void {
   const { run } = owned;
-  const { budget } = run.started.config;
-  const raise = (key: keyof Config["budget"]): string => raised(run, key);
+  const budget = budgetOf(run);
   const tokens = (whose: string) => (limit: number, spent: number) =>
     [`${whose} budget of ${limit} tokens`, `${spent} taken`] as const;
   within({
@@ -38,12 +37,11 @@ export function hold(owned: Owned, unit: number | null, call: Sum): void {
     call: call.tokens,
     unit: null,
     words: tokens("the run's"),
-    remedy: raise("runTokens"),
+    key: "runTokens",
   });
   const state = unit === null ? undefined : at(run.units, unit);
   if (unit === null || !state) return;
   const promised = owned.promisedOf.get(unit) ?? call;
-  const again = "`/quorum retry` gives it as much again; or ";
   within({
     limit: budget.unitUsd === null ? null : budget.unitUsd * 1e6,
     spent: state.spend.microUsd,
@@ -51,7 +49,7 @@ export function hold(owned: Owned, unit: number | null, call: Sum): void {
     call: call.microUsd,
     unit,
     words: (limit, spent) => [`the unit's budget of $${usd(limit)}`, `$${usd(spent)} spent`],
-    remedy: again + raise("unitUsd"),
+    key: "unitUsd",
   });
   within({
     limit: budget.unitTokens,
@@ -60,7 +58,7 @@ export function hold(owned: Owned, unit: number | null, call: Sum): void {
     call: call.tokens,
     unit,
     words: tokens("the unit's"),
-    remedy: again + raise("unitTokens"),
+    key: "unitTokens",
   });
 }
 
@@ -68,7 +66,7 @@ export function hold(owned: Owned, unit: number | null, call: Sum): void {
 export function hasRoom(owned: Owned, unit: number | null, need: Sum, ports: Ports): boolean {
   const { run, headroom } = owned;
   const { spend, started } = run;
-  const { budget } = started.config;
+  const budget = budgetOf(run);
   const free = (dollars: number | null, tokens: number | null, used: Sum): Sum => ({
     microUsd: (dollars ?? Infinity) * 1e6 - used.microUsd,
     tokens: (tokens ?? Infinity) - used.tokens,
@@ -90,19 +88,10 @@ export function hasRoom(owned: Owned, unit: number | null, need: Sum, ports: Por
   return headroom.allows(need, free(dollars, tokens, ofDay));
 }
 
-/** What helps where a budget is used up; a child run has its share of what its parent has. */
-export function raised({ started }: Run, key: keyof Config["budget"]): string {
-  const { parent } = started;
-  const whose = parent
-    ? `a new run of #${parent.issue}, which gave this one its share`
-    : "a new run";
-  return `raise budget.${key} in .github/quorum.yml and start ${whose}`;
-}
-
-function within({ limit, spent, promised, call, unit, words, remedy }: Account): void {
+function within({ limit, spent, promised, call, unit, words, key }: Account): void {
   if (limit === null || spent + promised <= limit) return;
   const [name, sum] = words(limit, spent);
-  throw short(promised - call >= 1, name, sum, remedy, unit);
+  throw short(promised - call >= 1, name, sum, key, unit);
 }
 
 /** Calls in flight may come out cheaper than promised: only without any is the budget used up. */
@@ -110,13 +99,13 @@ export function short(
   inFlight: boolean,
   name: string,
   spent: string,
-  remedy: string,
+  budget: BudgetLimit,
   unit: number | null = null,
 ): Faltered {
   const because = inFlight
     ? `${name} is promised to calls in flight`
-    : `${name} is used up (${spent}); ${remedy}`;
-  return new Faltered(because, { outcome: "none", lasting: !inFlight, unit });
+    : `${name} is used up (${spent})`;
+  return new Faltered(because, { outcome: "none", lasting: !inFlight, unit, budget });
 }
 
 /** An account that cannot be written keeps all that was set aside: it errs to the safe side. */

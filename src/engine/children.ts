@@ -4,11 +4,13 @@ import { unreachable } from "../core/kernel.ts";
 import { childClosing, childIssue } from "../core/report/child.ts";
 import { childView } from "../core/report/child-view.ts";
 import type { Action } from "../core/run/action.ts";
-import type { ChildView } from "../core/run/child-event.ts";
+import { budgetOf, childBudget } from "../core/run/budget.ts";
+import type { Child, ChildView } from "../core/run/child-event.ts";
 import { childStart } from "../core/run/child-start.ts";
 import { childRunId } from "../core/run/children.ts";
 import type { Event, Started } from "../core/run/event.ts";
 import type { RunId } from "../core/run/names.ts";
+import { budgetLimits } from "../core/run/spend.ts";
 import type { Run } from "../core/run/state.ts";
 import { at } from "../core/vector.ts";
 import type { Owned } from "./owned.ts";
@@ -66,6 +68,7 @@ export async function ofChild(
     case "lookChild": {
       const id = state.child?.run;
       if (!id) return [];
+      await passBudget(run, state.child, runs, ports);
       const child = runs.read(id);
       return [{ kind: "childSeen", ...about(), view: child ? childView(child) : unknown }];
     }
@@ -76,6 +79,18 @@ export async function ofChild(
     }
     default:
       return unreachable(action);
+  }
+}
+
+/** Raises each limit of a child that is below what its parent grants it now. */
+async function passBudget(run: Run, { run: id, grant }: Child, runs: Runs, { clock }: Ports) {
+  const child = run.raises && id && runs.read(id);
+  if (!child) return;
+  for (const limit of budgetLimits) {
+    const [before, amount] = [budgetOf(child)[limit], childBudget(run, grant)[limit]];
+    if (before === null || amount === null || amount <= before) continue;
+    const from = { at: clock.now(), by: run.started.by, key: `parent:${limit}:${amount}` };
+    await runs.tell(child.started.run, { kind: "budgetRaised", ...from, limit, amount });
   }
 }
 

@@ -9,6 +9,7 @@ import type { RepositoryRef, RunId } from "../core/run/names.ts";
 import type { Sum } from "../core/run/spend.ts";
 import type { DayStore } from "./day-store.ts";
 import type { Sandbox } from "../core/verify/sandboxing.ts";
+import type { BudgetLimit } from "../core/run/spend.ts";
 
 export interface Clock {
   now(): Instant;
@@ -186,6 +187,8 @@ export class Faltered extends Error {
   readonly model: number | null;
   /** The unit that alone is concerned, by its index. */
   readonly unit: number | null;
+  /** The limit of the run that a model call would exceed. */
+  readonly budget: BudgetLimit | null;
 
   constructor(
     message: string,
@@ -195,6 +198,7 @@ export class Faltered extends Error {
       readonly lasting?: boolean;
       readonly model?: number;
       readonly unit?: number | null;
+      readonly budget?: BudgetLimit;
       readonly cause?: unknown;
     },
   ) {
@@ -204,5 +208,6 @@ export class Faltered extends Error {
     this.lasting = more.lasting ?? false;
     this.model = more.model ?? null;
     this.unit = more.unit ?? null;
+    this.budget = more.budget ?? null;
   }
 }

@@ -3,12 +3,13 @@ import type { Draw, Prompt } from "../core/agent/prompt.ts";
 import type { Answered } from "../core/agent/reply.ts";
 import { digest } from "../core/digest.ts";
 import { keyOf, type ActionOf } from "../core/run/action.ts";
+import { budgetOf } from "../core/run/budget.ts";
 import type { Event } from "../core/run/event.ts";
 import { dueIn } from "../core/run/next.ts";
 import type { Sum } from "../core/run/spend.ts";
 import { Aborted } from "./abort.ts";
 import { tooLong, type Agents, type Workplace } from "./agents.ts";
-import { hasRoom, hold, raised, reserveDay, short, usd } from "./budgets.ts";
+import { hasRoom, hold, reserveDay, short, usd } from "./budgets.ts";
 import { drawFor, type Drawn } from "./draws.ts";
 import { plus } from "./headroom.ts";
 import { promise, type Owned } from "./owned.ts";
@@ -125,18 +126,17 @@ function mustWait(prompt: Prompt, how: Draw, unit: number | null, owned: Owned, 
  * the bill exceed the cap.
  */
 function cover(owned: Owned, cost: number, purse: Purse): void {
-  const { spend, started } = owned.run;
+  const { spend } = owned.run;
   const lacking = owned.promised.microUsd - (spend.reserved - spend.spent);
   if (lacking <= 0) return;
-  const budget = started.config.budget.runUsd * 1e6;
+  const budget = budgetOf(owned.run).runUsd * 1e6;
   const left = budget - spend.granted.microUsd - spend.reserved;
   if (left < lacking) {
     const inFlight = owned.promised.microUsd - cost >= 1;
     const name = `the run's budget of $${usd(budget)}`;
-    const remedy = raised(owned.run, "runUsd");
     const others = spend.granted.microUsd;
     const granted = others === 0 ? "" : `, $${usd(others)} set aside for child runs`;
-    throw short(inFlight, name, `$${usd(spend.spent)} spent${granted}`, remedy);
+    throw short(inFlight, name, `$${usd(spend.spent)} spent${granted}`, "runUsd");
   }
   owned.covered = null;
   purse.reserve(owned, Math.max(lacking, Math.min(left, cost * blockCalls)));

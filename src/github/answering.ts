@@ -73,17 +73,20 @@ async function perform(door: Doorway, comment: Commented, effect: Effect): Promi
     }
     case "tell":
       return await tell(door, comment, runsHere(door, comment).find(isOpen), effect.event);
-    case "choose": {
-      // A run that is over still knows an answer that is delivered again.
+    case "choose":
+    case "budget": {
+      // A run that is over still knows a comment that is delivered again.
       const runs = runsHere(door, comment);
-      return await tell(door, comment, runs.find(isOpen) ?? runs[0], {
-        kind: "chosen",
+      const from = {
         at: door.clock.now(),
         by: comment.sender,
-        unit: null,
         key: `comment:${comment.commentId}`,
-        text: effect.text,
-      });
+      };
+      const event: Event =
+        effect.kind === "choose"
+          ? { kind: "chosen", ...from, unit: null, text: effect.text }
+          : { ...effect, ...from, kind: "budgetRaised" };
+      return await tell(door, comment, runs.find(isOpen) ?? runs[0], event);
     }
     default:
       return unreachable(effect);

@@ -1,4 +1,4 @@
-// A local run's question: asked on the terminal, repeated by `--keep`, answered by `--choose`.
+// A local run that waits for a person: its question and `--choose`, its budget and `--budget`.
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
@@ -34,12 +34,15 @@ describe("a question on the terminal", () => {
   });
 });
 
+const selfCheck = "@@ src/add.js new\n```\nexport const add = (a, b) => a + b;\n```";
+
 /** `quorum run` in one kept folder, whose server passes the self-check, then gives `replies`. */
-async function keptRun() {
+async function keptRun(prices = {}, limits = "") {
   const folder = mkdtempSync(join(tmpdir(), "quorum-choose-"));
   const [repo, issue] = [join(folder, "repo"), join(folder, "issue.md")];
   mkdirSync(repo);
-  const settings = { ".github/quorum.yml": "vote:\n  proposals: 1\n  ballots: 1\n  runoff: 2\n" };
+  const vote = "vote:\n  proposals: 1\n  ballots: 1\n  runoff: 2\n";
+  const settings = { ".github/quorum.yml": vote + limits };
   halves.repository(repo, { ...halves.committed, ...settings });
   halves.write(repo, halves.installed);
   writeFileSync(issue, halves.issue);
@@ -56,10 +59,9 @@ async function keptRun() {
   });
   const address = server.address();
   const url = `http://127.0.0.1:${typeof address === "object" ? address?.port : 0}/v1`;
-  const env = { OPENAI_BASE_URL: url, QUORUM_MODEL: "m", XDG_STATE_HOME: folder };
+  const env = { OPENAI_BASE_URL: url, QUORUM_MODEL: "m", XDG_STATE_HOME: folder, ...prices };
   const args = ["run", "--repo", repo, "--issue", issue, "--keep", join(folder, "kept")];
   return (more: readonly string[], ...replies: readonly string[]) => {
-    const selfCheck = "@@ src/add.js new\n```\nexport const add = (a, b) => a + b;\n```";
     left = more.length === 0 ? [selfCheck, ...replies] : [...replies];
     return quorum([...args, "--model", "openai", ...more], env);
   };
@@ -92,6 +94,25 @@ it.skipIf(!isolates)(
       code: 0,
       out: expect.stringMatching(/chose: B[^]*done · holds already[^]*It rounds down\./),
     });
+  },
+  300_000,
+);
+
+it.skipIf(!isolates)(
+  `continues a kept run with a higher --budget${needsBubblewrap}`,
+  async () => {
+    // A call costs $0.0005 and is reserved at $1.
+    const prices = { QUORUM_PRICE_IN: "0", QUORUM_PRICE_OUT: "100" };
+    const run = await keptRun(prices, "limits: {outputTokensMax: 10000}\n");
+    expect(await run(["--budget", "ten"])).toMatchObject({ code: 2 });
+    const question = "kind: question\nquestion: Which way?\noption: Up\noption: Down";
+    expect(await run(["--budget", "1.0001"], selfCheck, question)).toMatchObject({
+      code: 1,
+      out: expect.stringMatching(/\n1 model call[^]*the same command with --budget 3/),
+    });
+    expect((await run(["--budget", "0.5"])).err).toContain("the budget is already $1.00");
+    const { out } = await run(["--budget", "$10"], "approve: A");
+    expect(out).toMatch(/of \$10\.00.*\n2 model calls[^]*Which way\?/);
   },
   300_000,
 );

@@ -84,9 +84,8 @@ describe("the money of a run", () => {
     expect(books.uncovered).toBe(0);
     const { phase } = one.run();
     expect(phase.kind).toBe("stuck");
-    expect(phase.kind === "stuck" && phase.cause).toMatch(
-      /^the run's budget of \$0\.00 is used up .*; raise budget\.runUsd in \.github\/quorum\.yml/,
-    );
+    const cause = "the run's budget of $0.00 is used up ($0.00 spent)";
+    expect(phase).toMatchObject({ cause, budget: "runUsd" });
   });
 
   it("lets calls wait for those in flight, which may cost less than was promised", async () => {

@@ -47,14 +47,11 @@ const causeOf = (one: Stage, i: number): string => {
 };
 
 describe("a unit's budget", () => {
-  it("that is used up makes that unit alone wait for a person, and says what to do", async () => {
+  it("that is used up makes that unit alone wait for a person", async () => {
     const [one, asked] = await played({ unitUsd: 9 / 1e6 });
     expect(asked).toBe(0);
     expect(one.run().phase.kind).toBe("units");
-    expect(causeOf(one, 0)).toBe(
-      "the unit's budget of $0.00 is used up ($0.00 spent); `/quorum retry` gives it as much " +
-        "again; or raise budget.unitUsd in .github/quorum.yml and start a new run",
-    );
+    expect(causeOf(one, 0)).toBe("the unit's budget of $0.00 is used up ($0.00 spent)");
   });
 
   it("lets calls wait for those in flight, which may come out cheaper", async () => {
@@ -63,22 +60,23 @@ describe("a unit's budget", () => {
     expect(one.run().phase.kind).toBe("done");
   });
 
-  it("is given again by a retry", async () => {
+  it("is given again by a retry, which keeps the election", async () => {
     const [one, asked] = await played({ unitUsd: 10 / 1e6 });
     expect(asked).toBe(2);
     expect(stateOf(one.run(), 0)).toMatchObject({ spend: { microUsd: 7, tokens: 11 } });
     const at = one.time.now();
     const told = one.engine().tell(one.started.run, { kind: "retried", at, by: one.started.by });
-    expect(stateOf(one.run(), 0)).toMatchObject({ spend: { microUsd: 0 }, attempt: 2 });
+    expect(stateOf(one.run(), 0)).toMatchObject({ spend: { microUsd: 0 }, attempt: 1 });
     expect(stateOf(one.run(), 0).phase.kind).toBe("voting");
     await one.play(hour);
     expect(await told).toBe(true);
+    expect(one.run()).toMatchObject({ phase: { kind: "done" }, spend: { calls: 4 } });
   });
 
   it("counts tokens as well", async () => {
     const [one, asked] = await played({ unitTokens: 78 + 10 });
     expect(asked).toBe(2);
-    expect(causeOf(one, 0)).toMatch(/^the unit's budget of 88 tokens is used up \(11 taken\); /);
+    expect(causeOf(one, 0)).toMatch(/^the unit's budget of 88 tokens is used up \(11 taken\)$/);
     const [enough] = await played({ unitTokens: 78 + 11 });
     expect(enough.run().phase.kind).toBe("done");
   });
@@ -90,8 +88,7 @@ describe("a run's budget of tokens", () => {
     expect(asked).toBe(3);
     const { phase } = one.run();
     expect(phase.kind === "stuck" && phase.cause).toBe(
-      "the run's budget of 110 tokens is used up (33 taken); raise budget.runTokens in " +
-        ".github/quorum.yml and start a new run",
+      "the run's budget of 110 tokens is used up (33 taken)",
     );
     const [enough] = await played({ runTokens: 3 * 11 + 78 });
     expect(enough.run().phase.kind).toBe("done");

@@ -1,6 +1,7 @@
 // A part of a plan that a child run works: from its issue to the one pull request into the line.
 import { describe, expect, it } from "vitest";
 import { defaultConfig } from "../../src/core/config/config.ts";
+import { asks } from "../../src/core/report/headline.ts";
 import { finalPull } from "../../src/core/report/pull.ts";
 import type { EventOf } from "../../src/core/run/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
@@ -134,9 +135,8 @@ describe("a child run", () => {
       config: { budget: { ...defaultConfig.budget, runUsd } },
     });
     await until(one, () => stateOf(one.run(), 1).child?.view?.standing === "waiting");
-    expect(childOf(one).phase).toMatchObject({
-      cause: expect.stringContaining("start a new run of #7, which gave this one its share"),
-    });
+    expect(asks(childOf(one))[0]?.ask).toContain("`/quorum budget AMOUNT` on #7");
+    expect(unitWait(one.run(), 1).ask).toContain("`/quorum budget 1`");
   });
 
   it("is stopped with its parent, and goes on with it", async () => {

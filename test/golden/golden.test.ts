@@ -47,6 +47,7 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
   rejected: true,
   stopped: true,
   retried: true,
+  budgetRaised: true,
   lineOpened: true,
   lineMoved: true,
   pushed: true,

@@ -140,6 +140,15 @@ export const stories: Readonly<Record<string, Story>> = {
     await one.play();
     return one;
   },
+  async "budget-raised"() {
+    const one = stage({ config: { budget: { ...usual.budget, runUsd: 15e-6 } } });
+    await until(one, isStuck);
+    const { run, by } = one.started;
+    const raise = { key: "comment:1", limit: "runUsd", amount: 1 } as const;
+    void one.engine().tell(run, { kind: "budgetRaised", at: one.time.now(), by, ...raise });
+    await one.play();
+    return one;
+  },
   async "no-money"() {
     const one = stage({ config: { budget: { ...usual.budget, runUsd: 15e-6 } } });
     await until(one, isStuck);

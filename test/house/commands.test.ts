@@ -16,6 +16,7 @@ const malformed: Readonly<Record<string, string>> = {
   why: "why not",
   stop: "stop now",
   retry: "retry twice",
+  budget: "budget lots",
   help: "help me!",
 };
 

@@ -1,6 +1,7 @@
 // What a command is: its pattern, the permission it needs, its words and what it comes to.
 import type { Actor, Event } from "../run/event.ts";
 import type { Instant } from "../kernel.ts";
+import type { BudgetAmount } from "../run/spend.ts";
 
 /** What somebody may do in a repository, ascending. */
 export type Level = "none" | "read" | "triage" | "write" | "admin";
@@ -9,6 +10,7 @@ export type Level = "none" | "read" | "triage" | "write" | "admin";
 export type Effect =
   | { readonly kind: "tell"; readonly event: Event }
   | { readonly kind: "choose"; readonly text: string }
+  | (BudgetAmount & { readonly kind: "budget" })
   | { readonly kind: "start"; readonly mode: "plan" | "auto" }
   | { readonly kind: "words"; readonly about: "status" | "why" }
   | { readonly kind: "help"; readonly verb: string | null };

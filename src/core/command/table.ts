@@ -1,5 +1,6 @@
 // Every command, in the order in which help and manual list them.
 import { approve } from "./approve.ts";
+import { budget } from "./budget.ts";
 import { choose } from "./choose.ts";
 import type { Command } from "./command.ts";
 import { help } from "./help.ts";
@@ -19,6 +20,7 @@ export const commands: readonly Command[] = [
   why,
   stop,
   retry,
+  budget,
   help,
 ];
 

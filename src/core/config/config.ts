@@ -8,8 +8,10 @@ import { retiredFlags, standings, switches, tooLenient } from "./red-flags.ts";
 const count = (min: number, max: number, standard: number) =>
   z.number().int().min(min).max(max).default(standard);
 /** Null: no limit of its own. */
-const usd = z.number().min(0).max(10_000).nullable().default(null);
-const tokens = z.number().int().min(1).max(1e12).nullable().default(null);
+export const usdMax = 10_000;
+export const tokensMax = 1e12;
+const usd = z.number().min(0).max(usdMax).nullable().default(null);
+const tokens = z.number().int().min(1).max(tokensMax).nullable().default(null);
 /** No process can be started with a null byte, and nobody could read the others in a log. */
 const command = z
   .string()
@@ -130,7 +132,7 @@ const schema = z.strictObject({
   models: z.array(z.string().min(1).max(100)).max(8).default([]),
   budget: z
     .strictObject({
-      runUsd: z.number().min(0).max(10_000).default(5),
+      runUsd: z.number().min(0).max(usdMax).default(5),
       /** Of one unit, before a person is asked; a retry gives it as much again. */
       unitUsd: usd,
       /** Of one UTC day, over all runs of the repository. */

@@ -2,6 +2,7 @@
 import type { ChildView } from "../run/child-event.ts";
 import { childIssues } from "../run/children.ts";
 import type { Run } from "../run/state.ts";
+import { blockingBudget } from "./budget.ts";
 import { headline } from "./headline.ts";
 import { flat } from "./markdown.ts";
 
@@ -9,9 +10,11 @@ import { flat } from "./markdown.ts";
 export function childView(run: Run): ChildView {
   const { state, doing, merged, units } = headline(run);
   const { spend, final, line } = run;
+  const budget = blockingBudget(run);
   return {
     standing: standings[state],
     because: flat(doing, 300),
+    ...(budget && { budget }),
     merged,
     units,
     pull: final === null || final.draft ? null : final.pull,

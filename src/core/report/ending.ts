@@ -11,6 +11,7 @@ import { unitWait } from "./waits.ts";
 import { questionOf } from "../run/decision.ts";
 import { overviewOf } from "./behaviour.ts";
 import { draftsOf, questionText } from "./blocked.ts";
+import { blockingBudget, doubled } from "./budget.ts";
 import { changesText } from "./changes.ts";
 import type { Question } from "../brief/brief.ts";
 import { lineBranch } from "../run/names.ts";
@@ -71,6 +72,13 @@ function nextSteps(run: Run, place: Place): readonly string[] {
     ];
   }
   if (run.phase.kind === "failed") return [whatNext(run, place)];
+  const limit = blockingBudget(run);
+  if (limit) {
+    const flags = `${keep} --budget ${quoted(doubled(run, limit))}`;
+    return [
+      `Finished work is kept. To continue with a higher total: the same command with${flags}`,
+    ];
+  }
   if (unfit(run, "retried") !== null) return [];
   return [whatNext(run, place), `To retry in this run: the same command${keep && ` with${keep}`}`];
 }

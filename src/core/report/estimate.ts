@@ -1,4 +1,5 @@
 // What a run is expected to cost and what it did cost, its brief and child runs included.
+import { budgetOf } from "../run/budget.ts";
 import { unitsPerChild } from "../run/forecast.ts";
 import type { Forecast, RunForecast } from "../run/spend.ts";
 import { isOver, type Run } from "../run/state.ts";
@@ -51,7 +52,7 @@ function expected(forecast: RunForecast): string {
 }
 
 function warnings(run: Run, forecast: RunForecast): readonly string[] {
-  const { runUsd, runTokens } = run.started.config.budget;
+  const { runUsd, runTokens } = budgetOf(run);
   const above = (cost: Forecast | null, limit: number | null, shown: typeof dollars) => {
     if (cost === null || limit === null || cost.p90 <= limit) return [];
     const verb = cost.median > limit ? "will probably" : "may";

@@ -8,6 +8,8 @@ import { chooseAsk } from "./blocked.ts";
 import { briefPending } from "./progress.ts";
 import { retiredSettings } from "../config/config.ts";
 import { at } from "../vector.ts";
+import { budgetOf } from "../run/budget.ts";
+import { budgetAsk } from "./budget.ts";
 
 export interface Headline {
   readonly state:
@@ -115,9 +117,10 @@ export function asks(run: Run): readonly Ask[] {
       if (awaitsPass(run)) {
         return [{ because: `Quorum cannot go on: ${phase.cause}`, ask: passAsk(run) }];
       }
-      const ask =
-        "Comment `/quorum retry` once the cause is dealt with; `/quorum stop`, then " +
-        "`/quorum run` starts anew.";
+      const ask = phase.budget
+        ? budgetAsk(run, phase.budget)
+        : "Comment `/quorum retry` once the cause is dealt with; `/quorum stop`, then " +
+          "`/quorum run` starts anew.";
       return [{ because: `Quorum cannot go on: ${phase.cause}`, ask }];
     }
     case "stopped": {
@@ -154,7 +157,7 @@ const passAsk = ({ line }: Run): string =>
 /** `working · 2 of 5 units merged · $0.12 of $5.00 · 3 min 12 s`. */
 export function statusLine(run: Run): string {
   const { state, merged, units } = headline(run);
-  const cap = run.started.config.budget.runUsd * 1e6;
+  const cap = budgetOf(run).runUsd * 1e6;
   const none = run.noChange ? noChangeWords[run.noChange.kind] : "no plan yet";
   const progress = units === 0 ? none : `${merged} of ${many(units, "unit")} merged`;
   const spend = `${dollars(run.spend.spent + run.spend.children.microUsd)} of ${dollars(cap)}`;

@@ -9,6 +9,7 @@ import { flat } from "./markdown.ts";
 import { many, short } from "./measure.ts";
 import { answeredLine, observedLine } from "./live-election.ts";
 import { isOrder, type Order } from "./unfit.ts";
+import { budgetWords } from "./budget.ts";
 
 const lineMax = 300;
 
@@ -32,6 +33,8 @@ function wordsOf(event: Event, run: Run): string | null {
       return answeredLine(event, run);
     case "rehearsed":
       return rehearsed(event);
+    case "budgetRaised":
+      return `the budget was raised to ${budgetWords(event)}`;
     case "chosen":
       return `${event.by.login} chose: ${event.text}`;
     case "verified":

@@ -10,6 +10,7 @@ import { many, short } from "./measure.ts";
 import { questionOf } from "../run/decision.ts";
 import { chooseAsk } from "./blocked.ts";
 import { briefPending, unitPending } from "./progress.ts";
+import { budgetAsk } from "./budget.ts";
 
 export interface Wait {
   readonly on: "units" | "agents" | "sandbox" | "GitHub" | "CI" | "person" | "nothing";
@@ -46,7 +47,7 @@ export function unitWait(run: Run, i: number): Wait {
       return wait(on, `waits for ${what}`);
     }
     case "child":
-      return childWait(state);
+      return childWait(run, state);
     case "elected":
       return elected(run, i, state, phase);
     case "merged":
@@ -67,6 +68,9 @@ function askOf(run: Run, i: number, { child }: UnitState, phase: Phase<"stuck">)
   if (phase.question) {
     return questionOf(run)?.unit === i ? chooseAsk(phase.question) : "Its question comes next.";
   }
+  if (phase.paused) {
+    return `${budgetAsk(run, phase.paused.budget)} \`/quorum retry\` gives it as much again.`;
+  }
   if (!planned || !isChild(planned)) return phase.draft === null ? stuckAsk : draftAsk;
   const ask = stuckAsk.slice(0, -1);
   return child?.spent === false
@@ -74,13 +78,15 @@ function askOf(run: Run, i: number, { child }: UnitState, phase: Phase<"stuck">)
     : `${ask}: it starts another child run.`;
 }
 
-function childWait({ child }: UnitState): Wait {
+function childWait(run: Run, { child }: UnitState): Wait {
   if (child === null) return wait("units", "waits for its turn to become a child run");
   const place = `#${child.issue}`;
   if (child.view === null) return wait("GitHub", `waits for its child run in ${place} to start`);
-  const { standing, because, merged, units } = child.view;
+  const { standing, because, budget, merged, units } = child.view;
   if (standing === "waiting") {
-    const ask = `Look at ${place}, and comment there what it asks for.`;
+    const ask = budget
+      ? budgetAsk(run, budget)
+      : `Look at ${place}, and comment there what it asks for.`;
     return wait("person", `is worked by a child run in ${place}, which waits: ${because}`, ask);
   }
   const so = units === 0 ? because : `${merged} of ${many(units, "unit")} merged`;

@@ -2,7 +2,7 @@
 import type { Instant, Sha } from "../kernel.ts";
 import type { Requirement } from "../brief/requirement.ts";
 import type { RunId } from "./names.ts";
-import type { Sum } from "./spend.ts";
+import type { BudgetLimit, Sum } from "./spend.ts";
 
 /** What a child run was given by the run that started it, frozen like all of its inputs. */
 export interface Parent {
@@ -13,6 +13,8 @@ export interface Parent {
   readonly title: string;
   /** 1 for a child of a run that a person set off, 2 for its child, … */
   readonly depth: number;
+  /** The issue of the run that a person set off, where that is not the parent's. */
+  readonly root?: number;
   /** What the part serves, as the parent elected it; ids are the parent's. */
   readonly requirements: readonly Requirement[];
   /** Files that units beside the part write: the child leaves them alone. */
@@ -34,6 +36,8 @@ export interface ChildView {
   readonly standing: "working" | "waiting" | "done" | "failed";
   /** Raw words: what it does, or why it stands still. */
   readonly because: string;
+  /** The limit that blocks it or a part of it. */
+  readonly budget?: BudgetLimit;
   readonly merged: number;
   /** 0 before it has a plan. */
   readonly units: number;

@@ -4,6 +4,7 @@ import { ancestorsOf } from "../brief/graph.ts";
 import { pathsOf, type Plan } from "../brief/plan.ts";
 import { digest } from "../digest.ts";
 import { at } from "../vector.ts";
+import { childBudget } from "./budget.ts";
 import type { Parent } from "./child-event.ts";
 import { childRunId } from "./children.ts";
 import type { IssueSnapshot, Started } from "./event.ts";
@@ -20,8 +21,6 @@ export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: In
   const state = at(run.units, unit);
   const { started, line } = run;
   assert(state?.child != null && line.head !== null, `unit ${unit} has no child run to start`);
-  const { grant } = state.child;
-  const budget = { ...started.config.budget, runUsd: grant.microUsd / 1e6 };
   return {
     ...started,
     at: now,
@@ -30,7 +29,7 @@ export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: In
     base: { branch: line.name, head: line.head },
     config: {
       ...started.config,
-      budget: { ...budget, runTokens: grant.tokens },
+      budget: childBudget(run, state.child.grant),
       // Its units go into a line of its own, wherever those of the parent go.
       merge: { into: "line" },
     },
@@ -49,6 +48,7 @@ function parentOf(run: Run, unit: number): Parent {
     unit: plan.units[unit]?.id ?? "",
     title: plan.units[unit]?.title ?? "",
     depth: (started.parent?.depth ?? 0) + 1,
+    ...(started.parent && { root: started.parent.root ?? started.parent.issue }),
     requirements: requirementsOf(run, unit),
     taken: [...new Set([...(started.parent?.taken ?? []), ...takenBeside(plan, unit)])],
   };

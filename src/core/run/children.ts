@@ -6,6 +6,7 @@ import { digest } from "../digest.ts";
 import { isChild } from "../brief/plan.ts";
 import { at, items } from "../vector.ts";
 import type { Timed } from "./action.ts";
+import { budgetOf } from "./budget.ts";
 import type { ChildEvent, Grant } from "./child-event.ts";
 import * as child from "./child-unit.ts";
 import type { Event } from "./event.ts";
@@ -54,8 +55,9 @@ function moved(
 }
 
 /** Half of what is neither spent, promised nor given to others; what is left over comes back. */
-function shareOf({ spend, started }: Run, promised: Sum): Grant {
-  const { runUsd, runTokens } = started.config.budget;
+function shareOf(run: Run, promised: Sum): Grant {
+  const { spend } = run;
+  const { runUsd, runTokens } = budgetOf(run);
   const { granted } = spend;
   const free = runUsd * 1e6 - spend.spent - promised.microUsd - granted.microUsd;
   const tokens =
@@ -74,11 +76,8 @@ function holdOf(state: UnitState | undefined): Sum {
   return view ?? nothing;
 }
 
-function spent(
-  { spend, started }: Run,
-  before: UnitState,
-  after: UnitState | undefined,
-): Run["spend"] {
+function spent(run: Run, before: UnitState, after: UnitState | undefined): Run["spend"] {
+  const { spend } = run;
   const plus = (sum: Sum, from: Sum, to: Sum): Sum => ({
     microUsd: sum.microUsd + to.microUsd - from.microUsd,
     tokens: sum.tokens + to.tokens - from.tokens,
@@ -88,7 +87,7 @@ function spent(
   // What was set aside for calls to come is the child's now.
   const reserved = Math.min(
     spend.reserved,
-    Math.max(spend.spent, started.config.budget.runUsd * 1e6 - granted.microUsd),
+    Math.max(spend.spent, budgetOf(run).runUsd * 1e6 - granted.microUsd),
   );
   return { ...spend, reserved, granted, children: plus(spend.children, was, is) };
 }

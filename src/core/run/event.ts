@@ -8,6 +8,7 @@ import type { ModelTerm } from "./terms.ts";
 import type { ChildEvent, Parent } from "./child-event.ts";
 import type { RepositoryRef, RunId } from "./names.ts";
 import type { SandboxEvent } from "./sandbox-event.ts";
+import type { BudgetLimit, Raise } from "./spend.ts";
 
 /** The issue as it was read at the trigger; later edits do not reach the run. */
 export interface IssueSnapshot {
@@ -137,6 +138,7 @@ export type Event =
       readonly because?: string;
     }
   | { readonly kind: "retried"; readonly at: Instant; readonly by: Actor }
+  | (Raise & { readonly kind: "budgetRaised"; readonly at: Instant; readonly by: Actor })
   | { readonly kind: "lineOpened"; readonly at: Instant; readonly head: Sha }
   | { readonly kind: "lineMoved"; readonly at: Instant; readonly head: Sha | null }
   | {
@@ -220,6 +222,8 @@ export type Event =
       readonly model?: number;
       /** With `lasting`: only this unit waits for a person; the others go on. */
       readonly unit?: number;
+      /** The limit that a model call would have exceeded. */
+      readonly budget?: BudgetLimit;
     }
   | ChildEvent
   | { readonly kind: "failed"; readonly at: Instant; readonly because: string };

@@ -13,6 +13,7 @@ import { upgraded } from "./format1/upgrade.ts";
 import { missedOnLine } from "./line-measures.ts";
 import { mergedInto, movedBy, movedTo } from "./line.ts";
 import { ordered, stuck } from "./orders.ts";
+import { budgetRaised } from "./raise.ts";
 import { answered, called, observed } from "./samples.ts";
 import type { Run } from "./state.ts";
 import * as outside from "./unit-outside.ts";
@@ -41,6 +42,7 @@ const isTelling = (event: Event): boolean =>
 
 function step(run: Run, event: Event): Run {
   if (isAboutChild(event)) return aboutChild(run, event);
+  if (event.kind === "budgetRaised") return budgetRaised(run, event);
   switch (event.kind) {
     case "started":
       return run;

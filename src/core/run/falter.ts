@@ -1,5 +1,6 @@
 // An action that faltered, as the run remembers it until it goes through.
 import type { Instant } from "../kernel.ts";
+import type { BudgetLimit } from "./spend.ts";
 
 export interface Falter {
   readonly times: number;
@@ -11,4 +12,5 @@ export interface Falter {
   readonly retryAfterMs: number | null;
   /** Trying again cannot help before somebody acts: the action waits for a call. */
   readonly lasting: boolean;
+  readonly budget?: BudgetLimit;
 }

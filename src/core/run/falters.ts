@@ -16,21 +16,22 @@ export function faltered(run: Run, event: EventOf<"faltered">): Run {
   const times = (known?.times ?? 0) + 1;
   const model = (known?.model ?? 0) + (event.model === undefined ? 0 : 1);
   const falters = new Map(run.falters);
-  const { at: when, because, outcome, retryAfterMs } = event;
+  const { at: when, because, outcome, retryAfterMs, budget } = event;
   const down = event.lasting ? downAfter(run, event.model) : null;
   // Where another model answers in its place, the question is asked again at once.
   const lasting = event.lasting && event.unit === undefined && down === null;
-  falters.set(event.key, { times, model, at: when, because, outcome, retryAfterMs, lasting });
+  const falter = { times, model, at: when, because, outcome, retryAfterMs, lasting };
+  falters.set(event.key, { ...falter, ...(budget && { budget }) });
   const unknownMerge = event.key.startsWith("merge/") && outcome === "unknown";
   const mergesHeldUntil = unknownMerge ? when + run.started.pace.quietMs : run.mergesHeldUntil;
   const after = { ...run, falters, mergesHeldUntil };
   if (event.lasting && event.unit !== undefined) {
-    return changed(after, event.unit, (s) => halted(s, because));
+    return changed(after, event.unit, (s) => halted(s, because, budget));
   }
   if (down !== null) return noted({ ...after, down });
-  if (lasting) return stuck(after, because);
+  if (lasting) return stuck(after, because, budget);
   if (times < faltersMax) return times === 1 ? after : noted(after);
-  return stuck(after, `gave up after ${times} tries: ${because}`);
+  return stuck(after, `gave up after ${times} tries: ${because}`, budget);
 }
 
 /** The models that are out from now on; null when none would be left, or it is no model's fault. */

@@ -5,6 +5,7 @@ import { letPass, missedOnLine } from "./line-measures.ts";
 import type { Phase, Run } from "./state.ts";
 import * as unit from "./unit.ts";
 import { closed, noted, openUnits, quietly } from "./units.ts";
+import type { BudgetLimit } from "./spend.ts";
 
 /** A person's order; one that does not fit the phase changes nothing. */
 export function ordered(
@@ -44,19 +45,25 @@ function retriedRun(run: Run): Run {
   for (const i of run.active) {
     after = quietly(after, i, (s, f) => unit.retried(s, f));
   }
-  if (resumed.kind !== "units") return briefed(after);
-  return after.merged === after.units.length ? closed(after) : openUnits(after);
+  return continued(after);
+}
+
+/** A run that is back in its phase acts on what finished while it was blocked or stopped. */
+export function continued(run: Run): Run {
+  if (run.phase.kind !== "units") return briefed(run);
+  return run.merged === run.units.length ? closed(run) : openUnits(run);
 }
 
 /**
  * The run waits for a person, who can let it go on from where it was. Its question
  * stays open when another cause comes on top.
  */
-export function stuck(run: Run, cause: string): Run {
+export function stuck(run: Run, cause: string, budget?: BudgetLimit): Run {
   const { phase } = run;
   if (phase.kind === "done" || phase.kind === "failed" || phase.kind === "stopped") return run;
   const again = phase.kind === "stuck";
   const resume = again ? phase.resume : phase;
   const question = again ? phase.question : null;
-  return noted({ ...run, phase: { kind: "stuck", cause, question, resume } });
+  const blocked = { kind: "stuck", cause, question, resume } as const;
+  return noted({ ...run, phase: { ...blocked, ...(budget && { budget }) } });
 }

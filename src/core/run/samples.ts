@@ -4,7 +4,7 @@ import { at } from "../vector.ts";
 import { briefed, rebriefed } from "./briefs.ts";
 import type { EventOf } from "./event.ts";
 import type { Run } from "./state.ts";
-import { charged } from "./unit-spend.ts";
+import { charged, halted } from "./unit-spend.ts";
 import { counted } from "./unit.ts";
 import { noted, quietly } from "./units.ts";
 
@@ -36,13 +36,24 @@ export function answered(before: Run, { unit, attempt, sample }: EventOf<"answer
     return briefed({ ...run, briefing: { ...run.briefing, election } });
   }
   if (at(run.units, unit)?.attempt !== attempt) return run;
-  if (role === "brief" || role === "approval") return rebriefed(run, unit, sample);
-  return entered(run, unit, sample);
+  const enter = role === "brief" || role === "approval" ? rebriefed : entered;
+  return evenIfPaused(run, unit, (open) => enter(open, unit, sample));
 }
 
 /** An observation enters the election of its unit's attempt. */
 export const observed = (run: Run, { unit, attempt, observation }: EventOf<"observed">): Run =>
-  at(run.units, unit)?.attempt === attempt ? entered(run, unit, observation) : run;
+  at(run.units, unit)?.attempt === attempt
+    ? evenIfPaused(run, unit, (open) => entered(open, unit, observation))
+    : run;
+
+/** What finishes after a unit's budget blocked it is paid for, so it still enters the election. */
+function evenIfPaused(run: Run, unit: number, enter: (run: Run) => Run): Run {
+  const phase = at(run.units, unit)?.phase;
+  if (phase?.kind !== "stuck" || !phase.paused) return enter(run);
+  const { cause, paused } = phase;
+  const after = enter(quietly(run, unit, (state) => ({ ...state, phase: paused.phase })));
+  return quietly(after, unit, (state) => halted(state, cause, paused.budget));
+}
 
 /** People are told when an election ends, not of each sample. */
 function entered(run: Run, unit: number, entry: Parameters<typeof counted>[1]): Run {

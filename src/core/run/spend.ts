@@ -12,6 +12,22 @@ export interface UnitCost extends Sum {
   readonly units: number;
 }
 
+/** The settings under `budget` that a person may raise while the run is under way. */
+export const budgetLimits = ["runUsd", "runTokens", "unitUsd", "unitTokens"] as const;
+
+export type BudgetLimit = (typeof budgetLimits)[number];
+
+export interface BudgetAmount {
+  readonly limit: BudgetLimit;
+  /** The total, in dollars or tokens. */
+  readonly amount: number;
+}
+
+export interface Raise extends BudgetAmount {
+  /** Names the comment, so that a second delivery gets the same reply. */
+  readonly key: string;
+}
+
 export interface Spend {
   /** Millionths of a dollar. */
   readonly reserved: number;

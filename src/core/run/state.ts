@@ -15,7 +15,7 @@ import type { Falter } from "./falter.ts";
 import type { Format1 } from "./format1/state.ts";
 import type { Line } from "./line.ts";
 import type { LineMeasurement, Measurement } from "./measurement.ts";
-import type { RunForecast, Spend, Sum } from "./spend.ts";
+import type { BudgetLimit, Raise, RunForecast, Spend, Sum } from "./spend.ts";
 
 /**
  * What a run waits for.
@@ -34,6 +34,8 @@ export type Phase =
       readonly cause: string;
       readonly question: Question | null;
       readonly resume: LivePhase;
+      /** The limit that blocks it, where that is the cause. */
+      readonly budget?: BudgetLimit;
     }
   | {
       readonly kind: "stopped";
@@ -135,6 +137,8 @@ export type UnitPhase =
       readonly question: Question | null;
       /** The diff of the best answer. */
       readonly draft: string | null;
+      /** Its own budget blocks it: the limit, and the election to continue. */
+      readonly paused?: { readonly budget: BudgetLimit; readonly phase: UnitPhase };
     };
 
 export type ElectedPhase = Extract<UnitPhase, { readonly kind: "elected" }>;
@@ -151,7 +155,7 @@ export const electedPhase = (won: Won | null): ElectedPhase => ({
 });
 
 /** The phase of a unit that waits for a retry. */
-export const stuckPhase = (cause: string): UnitPhase => ({
+export const stuckPhase = (cause: string): Extract<UnitPhase, { readonly kind: "stuck" }> => ({
   kind: "stuck",
   cause,
   question: null,
@@ -224,6 +228,8 @@ export interface Run {
   readonly lineMeasured: LineMeasurement | null;
   readonly final: { readonly pull: number; readonly draft: boolean } | null;
   readonly spend: Spend;
+  /** Limits that were raised, oldest first; absent before the first. */
+  readonly raises?: readonly Raise[];
   readonly falters: ReadonlyMap<string, Falter>;
   /** Models of the run, by index, that cannot be used before a person acts. */
   readonly down: readonly number[];

@@ -1,5 +1,5 @@
 // What one unit's samples take, and its turn to wait for a person when its budget is used up.
-import type { Sum } from "./spend.ts";
+import type { BudgetLimit, Sum } from "./spend.ts";
 import { stuckPhase, type UnitState } from "./state.ts";
 
 export const noSpend: Sum = { microUsd: 0, tokens: 0 };
@@ -14,8 +14,12 @@ export function charged(state: UnitState, { microUsd, tokens }: Sum): UnitState 
   };
 }
 
-/** The unit's own budget is used up: it alone waits for a person. */
-export function halted(state: UnitState, cause: string): UnitState {
+/**
+ * The unit's own budget is used up: it alone waits for a person, and keeps its election.
+ * @param budget absent in older journals, whose later events belong to a new election.
+ */
+export function halted(state: UnitState, cause: string, budget?: BudgetLimit): UnitState {
   if (state.phase.kind !== "voting" && state.phase.kind !== "briefing") return state;
-  return { ...state, phase: stuckPhase(cause) };
+  const kept = budget && { paused: { budget, phase: state.phase } };
+  return { ...state, phase: { ...stuckPhase(cause), ...kept } };
 }

@@ -137,8 +137,11 @@ function unclear(state: UnitState, at: Instant, because: string): UnitState {
   return { ...state, unclear: null, phase: stuckPhase(cause) };
 }
 
-/** A person asked for another try: what was stuck starts afresh, whatever was voted before. */
+/** A person asked for another try: a blocked unit starts afresh, unless a budget blocked it. */
 export function retried(state: UnitState, frame: Frame): UnitState {
   if (isChild(frame.unit)) return child.retried(state);
-  return state.phase.kind === "stuck" ? restarted({ ...state, spend: noSpend }, frame) : state;
+  if (state.phase.kind !== "stuck") return state;
+  const { paused } = state.phase;
+  const funded = { ...state, spend: noSpend };
+  return paused ? { ...funded, phase: paused.phase } : restarted(funded, frame);
 }
