@@ -20,6 +20,8 @@ default_permissions:
   checks: write
   # CI that still reports commit statuses
   statuses: read
+  # whether a workflow will start more jobs; without it, checks are read twice
+  actions: read
 default_events:
   - issues
   - issue_comment
@@ -27,6 +29,7 @@ default_events:
   - pull_request_review
   - check_suite
   - check_run
+  - workflow_run
   - status
   - push
   - repository

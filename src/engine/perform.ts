@@ -1,6 +1,6 @@
 // One short function per kind of action: does it through a port and returns what became of it.
 import { unreachable } from "../core/kernel.ts";
-import { readCi } from "../core/gate/checks.ts";
+import { readingOf } from "../core/gate/confirm.ts";
 import type { Action } from "../core/run/action.ts";
 import type { Event } from "../core/run/event.ts";
 import { branchOf } from "../core/run/children.ts";
@@ -12,6 +12,7 @@ import { finalPull, unitPull } from "../core/report/pull.ts";
 import { gateCheck } from "../core/report/gate.ts";
 import { statusComment } from "../core/report/status.ts";
 import { at } from "../core/vector.ts";
+import { lookAtCi } from "./ci.ts";
 import { displaced, lineElsewhere, missingLine } from "./displaced.ts";
 import { Faltered, type Ports, type PullState, type Repository } from "./ports.ts";
 import type { Trees } from "./trees.ts";
@@ -45,9 +46,9 @@ export async function perform(
     case "merge":
       return merge(action, run, github, now);
     case "lookLine": {
-      const ci = readCi(await github.checks(action.head), run.started.config.checks.required);
       const { head } = action;
-      return [{ kind: "lineLooked", at: now(), head, ci: ci.kind, because: ciWords(ci) }];
+      const ci = await lookAtCi({ head, last: run.lineLook, demanded: true }, run, github, now);
+      return [{ kind: "lineLooked", at: now(), head, ...readingOf(ci) }];
     }
     case "openFinal":
       return openFinal(action, run, github, now);
@@ -153,32 +154,19 @@ async function look(action: Of<"look">, run: Run, github: Repository, now: Now):
     const moved = { kind: "displaced", at: now(), unit, attempt } as const;
     return [{ ...moved, because: "branch moved", detail, head: pull.head }];
   }
-  const ci = readCi(await github.checks(head), run.started.config.checks.required);
-  const demanded = demandsCi(run);
+  const last = state.phase.kind === "elected" ? state.phase.look : null;
+  const ci = await lookAtCi({ head, last, demanded: demandsCi(run) }, run, github, now);
   return [
     {
       kind: "looked",
       at: now(),
       unit,
       head,
-      ci: demanded || ci.kind === "red" ? ci.kind : "green",
-      because: demanded ? ciWords(ci) : "the sandbox gates this unit",
-      failed: ci.kind === "red" ? ci.failed : [],
+      ...ci,
       changesRequestedBy: pull.changesRequestedBy,
       approvedBy: pull.approvedBy,
     },
   ];
-}
-
-function ciWords(ci: ReturnType<typeof readCi>): string {
-  switch (ci.kind) {
-    case "green":
-      return `${ci.names.join(", ")} succeeded`;
-    case "red":
-      return ci.failed.map((c) => `${c.name} ${c.conclusion ?? ""}`).join(", ");
-    case "pending":
-      return ci.because;
-  }
 }
 
 async function postGate(action: Of<"postGate">, run: Run, github: Repository, now: Now) {

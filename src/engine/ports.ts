@@ -3,7 +3,7 @@ import type { Instant, Result, Sha } from "../core/kernel.ts";
 import type { Change, Tree } from "../core/tree.ts";
 import type { Draw, Prompt, Sample } from "../core/agent/prompt.ts";
 import type { Pass } from "../core/gate/pass.ts";
-import type { Checks } from "../core/gate/checks.ts";
+import type { Checks, Upcoming } from "../core/gate/checks.ts";
 import type { Event } from "../core/run/event.ts";
 import type { RepositoryRef, RunId } from "../core/run/names.ts";
 import type { Sum } from "../core/run/spend.ts";
@@ -151,6 +151,7 @@ export interface Repository {
   /** Closes a pull request of ours; one that is closed or merged stays as it is. */
   close(number: number): Promise<void>;
   checks(head: Sha): Promise<Checks>;
+  upcoming(head: Sha): Promise<Upcoming>;
   /**
    * Merges exactly the head that the pass names; an already merged pull request is adopted. Falters
    * lastingly where a rule of the repository stands against it.

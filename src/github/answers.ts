@@ -100,6 +100,28 @@ export const checkRuns = z
   .object({ check_runs: z.array(checkRun) })
   .transform((answer): readonly CheckRun[] => answer.check_runs);
 
+const checkSuite = z.object({
+  id: z.number(),
+  status: z.string().nullable(),
+  latest_check_runs_count: z.number(),
+  app,
+});
+
+export const checkSuites = z
+  .object({ check_suites: z.array(checkSuite) })
+  .transform((answer) => answer.check_suites);
+
+const workflowRun = z.object({
+  name: z.string().nullish(),
+  path: z.string(),
+  status: z.string().nullable(),
+  check_suite_id: z.number().optional(),
+});
+
+export const workflowRuns = z
+  .object({ workflow_runs: z.array(workflowRun) })
+  .transform((answer) => answer.workflow_runs);
+
 const status = z.object({
   id: z.number(),
   context: z.string(),

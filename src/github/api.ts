@@ -37,6 +37,8 @@ export interface Api {
   want<T>(call: Omit<Call<T>, "expected">): Promise<T>;
   /** Every page of a list. Throws Faltered when there are more than 30 pages of 100. */
   list<T>(call: Omit<Call<readonly T[]>, "expected">): Promise<readonly T[]>;
+  /** Like list, but empty where the installation lacks the permission or the feature. */
+  listIfPermitted<T>(call: Omit<Call<readonly T[]>, "expected">): Promise<readonly T[]>;
 }
 
 const perPage = 100;
@@ -140,9 +142,10 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
     const all: T[] = [];
     for (let page = 1; page <= pagesMax; page += 1) {
       const parameters = { ...one.parameters, per_page: perPage, page };
-      const items = await want({ ...one, parameters });
-      all.push(...items);
-      if (items.length < perPage) return all;
+      const items = await call({ ...one, parameters });
+      if (!items.ok) return [];
+      all.push(...items.value);
+      if (items.value.length < perPage) return all;
     }
     throw new Faltered(
       `While ${one.doing}, GitHub listed more than ${pagesMax * perPage} entries. ` +
@@ -151,7 +154,12 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
     );
   };
 
-  return { repository, call, want, list };
+  const listIfPermitted = async <T>(one: Call<readonly T[]>): Promise<readonly T[]> => {
+    const granted = await budget.read(() => parts.tokens.grants(repository, one.phase));
+    return granted ? await list({ ...one, expected: [403, 404] }) : [];
+  };
+
+  return { repository, call, want, list, listIfPermitted };
 }
 
 function malformed(doing: string, write: boolean): Faltered {

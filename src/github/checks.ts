@@ -68,6 +68,7 @@ function fromRun(run: answers.CheckRun): Check {
   return {
     name: run.name,
     app: run.app?.slug ?? "unknown",
+    ...(run.check_suite ? { suite: run.check_suite.id } : {}),
     status: run.status === "completed" || run.status === "in_progress" ? run.status : "queued",
     conclusion: run.conclusion,
     url: run.html_url ?? run.details_url ?? null,

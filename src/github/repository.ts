@@ -8,6 +8,7 @@ import { makePulls } from "./pulls.ts";
 import { makeRefs } from "./refs.ts";
 import { makeReviews } from "./reviews.ts";
 import { makeTreeReader, treeLimits } from "./tree.ts";
+import { readUpcoming } from "./upcoming.ts";
 
 export interface RepositoryParts {
   readonly api: Api;
@@ -26,6 +27,7 @@ export function makeRepository({ api, appId, identity, apiUrl }: RepositoryParts
     ...makeRefs(api),
     ...makePulls(api, makeReviews(api), graphqlUrl(apiUrl)),
     ...makeChecks(api, appId),
+    upcoming: (head) => readUpcoming(api, appId, head),
   };
 }
 

@@ -6,7 +6,7 @@ import type { RepositoryRef } from "../core/run/names.ts";
 import { faltered, rateLimitMs, readFailure, short, type Failure } from "./failures.ts";
 
 /** read: look · refs: objects and branches · talk: comments, pull requests, checks · merge. */
-export type Phase = "read" | "refs" | "talk" | "merge";
+export type Phase = "read" | "refs" | "talk" | "merge" | "actions";
 
 /** The least that each phase needs. `list` names the repositories of an installation. */
 export const permissions = {
@@ -28,12 +28,16 @@ export const permissions = {
     checks: "write",
   },
   merge: { metadata: "read", contents: "write", pull_requests: "read" },
+  // Separate from `read`: GitHub refuses a whole token for one permission that was not accepted.
+  actions: { metadata: "read", actions: "read" },
   list: { metadata: "read" },
 } as const;
 
 export interface Tokens {
   /** A token for exactly this repository. Throws Faltered when GitHub gives none. */
   token(repository: RepositoryRef, phase: Phase): Promise<string>;
+  /** Whether the installation accepted a phase's permissions. Throws like token() otherwise. */
+  grants(repository: RepositoryRef, phase: Phase): Promise<boolean>;
   /** A token that can list an installation's repositories and nothing else. */
   listing(installation: number): Promise<string>;
   /** The app's own short-lived JWT, for /app routes. */
@@ -42,6 +46,9 @@ export interface Tokens {
   drop(installation: number): void;
 }
 
+/** A token was asked for with more than the installation accepted. */
+class NotGranted extends Faltered {}
+
 /** Why GitHub gives no token, in words about the installation rather than about the request. */
 function untold(failure: Failure, now: number): Faltered {
   const doing = "asking for an installation token";
@@ -49,7 +56,8 @@ function untold(failure: Failure, now: number): Faltered {
   const limited = rateLimitMs(failure, now) !== null;
   if (remedy === undefined || limited) return faltered(failure, doing, false, now);
   const what = `While ${doing}, GitHub answered ${failure.status} (${short(failure.message)}).`;
-  return new Faltered(`${what} ${remedy}`, { outcome: "none", lasting: true });
+  const Refused = failure.status === 422 ? NotGranted : Faltered;
+  return new Refused(`${what} ${remedy}`, { outcome: "none", lasting: true });
 }
 
 const remedies: Readonly<Record<number, string>> = {
@@ -62,6 +70,16 @@ const remedies: Readonly<Record<number, string>> = {
     "The app was taken from this repository or lacks a permission: check both in the " +
     "installation's settings, then comment `/quorum retry`.",
 };
+
+async function isGranted(token: Promise<string>): Promise<boolean> {
+  try {
+    await token;
+    return true;
+  } catch (error) {
+    if (error instanceof NotGranted) return false;
+    throw error;
+  }
+}
 
 const keepMs = 49 * 60_000;
 
@@ -94,12 +112,16 @@ export function makeTokens(
     if (found && found.until > clock.now()) return found.token;
     const token = mint(installation, repository, phase);
     kept.set(key, { token, until: clock.now() + keepMs });
-    token.catch(() => kept.delete(key));
+    // Only the optional permission stays refused; for the others, a retry must ask again.
+    token.catch((error: unknown) => {
+      if (phase !== "actions" || !(error instanceof NotGranted)) kept.delete(key);
+    });
     return token;
   };
 
   return {
     token: (repository, phase) => keep(repository.installation, repository.id, phase),
+    grants: (repository, phase) => isGranted(keep(repository.installation, repository.id, phase)),
     listing: (installation) => keep(installation, null, "list"),
     async app() {
       try {

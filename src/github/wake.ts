@@ -22,6 +22,10 @@ const checkSuite = z.object({
   check_suite: z.object({ head_sha: z.string(), head_branch: z.string().nullish(), app: byApp }),
 });
 
+const workflowRun = z.object({
+  workflow_run: z.object({ head_sha: z.string(), head_branch: z.string().nullish() }),
+});
+
 const status = z.object({ sha: z.string() });
 
 const pull = z.object({
@@ -53,6 +57,12 @@ const readers: Readonly<Record<string, (payload: unknown) => Seen | null>> = {
     if (!read.success) return null;
     const { head_sha: head, head_branch: branch, app } = read.data.check_suite;
     return { head, ...branchOf(branch), ...(app ? { app: app.id } : {}) };
+  },
+  workflow_run(payload) {
+    const read = workflowRun.safeParse(payload);
+    if (!read.success) return null;
+    const { head_sha: head, head_branch: branch } = read.data.workflow_run;
+    return { head, ...branchOf(branch) };
   },
   status(payload) {
     const read = status.safeParse(payload);
@@ -89,7 +99,7 @@ export function readWake(event: string, action: string, payload: unknown, own: O
   const { app, ...where } = seen;
   if (app === own.appId) return ignored("Quorum's own check");
   const { repository, sender } = base.data;
-  const isCheck = event === "check_run" || event === "check_suite" || event === "status";
+  const isCheck = ["check_run", "check_suite", "workflow_run", "status"].includes(event);
   if (!isCheck && own.login !== null && sender?.login === own.login) {
     return ignored("Quorum did it itself");
   }

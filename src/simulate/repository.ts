@@ -1,5 +1,6 @@
 // The Repository port over the simulated GitHub: latency, read lag, faults before and after
 // effects.
+import { nothingUpcoming } from "../core/gate/checks.ts";
 import { no, ok, type Sha } from "../core/kernel.ts";
 import { withChanges } from "../core/tree.ts";
 import {
@@ -188,6 +189,8 @@ export function simulatedRepository(world: World): Repository {
         const pull = hub.pulls.find((p) => p.number === number);
         if (pull?.state === "open") pull.state = "closed";
       }),
+    // The simulated CI has one job.
+    upcoming: () => Promise.resolve(nothingUpcoming),
     checks: (head) =>
       call(false, () => {
         const any = [...hub.ci].find(([, verdict]) => verdict.green && verdict.at <= world.now());

@@ -14,6 +14,7 @@ export function countedRepository(inner: Repository, called: Counted): Repositor
     describe: (number, draft) => called("describe", () => inner.describe(number, draft)),
     close: (number) => called("close", () => inner.close(number)),
     checks: (head) => called("checks", () => inner.checks(head)),
+    upcoming: (head) => called("upcoming", () => inner.upcoming(head)),
     merge: (pass) => called("merge", () => inner.merge(pass)),
     comment: (issue, marker, body) => called("comment", () => inner.comment(issue, marker, body)),
     check: (draft) => called("check", () => inner.check(draft)),

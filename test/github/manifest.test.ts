@@ -50,7 +50,9 @@ it("delivers them to where the app listens", () => {
 });
 
 it("asks for nothing that changes workflows, secrets, settings or people", () => {
-  const asked = Object.keys(permissions);
+  const { actions, ...others } = permissions;
+  expect(actions).toBe("read");
+  const asked = Object.keys(others);
   const harmless = ["metadata", "contents", "issues", "pull_requests", "checks", "statuses"];
   expect(asked.filter((one) => !harmless.includes(one))).toEqual([]);
 });

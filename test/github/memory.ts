@@ -35,6 +35,7 @@ export function fakeRepository(more: Partial<Repository> = {}): FakeRepository {
     describe: unused,
     close: unused,
     checks: unused,
+    upcoming: unused,
     merge: () => Promise.resolve(ok(shaOf("b"))),
     check: unused,
     openIssue: unused,

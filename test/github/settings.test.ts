@@ -102,6 +102,7 @@ describe("app.yml", () => {
       pull_requests: "write",
       checks: "write",
       statuses: "read",
+      actions: "read",
     });
   });
 
@@ -123,6 +124,7 @@ describe("app.yml", () => {
       "pull_request_review",
       "check_suite",
       "check_run",
+      "workflow_run",
       "status",
       "push",
       "repository",

@@ -137,6 +137,7 @@ describe("reading checks", () => {
       {
         name: "test",
         app: "github-actions",
+        suite: 1,
         status: "completed",
         conclusion: "success",
         url: "https://x/2",

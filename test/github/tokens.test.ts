@@ -70,6 +70,7 @@ describe("tokens", () => {
   it("never hold what the manifest does not ask for", () => {
     const granted = new Set(Object.values(permissions).flatMap((one) => Object.keys(one)));
     expect([...granted].toSorted()).toEqual([
+      "actions",
       "checks",
       "contents",
       "issues",
@@ -78,4 +79,14 @@ describe("tokens", () => {
       "statuses",
     ]);
   });
+});
+
+it("asks once for an optional permission that the installation has not accepted", async () => {
+  const message = "The permissions requested are not granted to this installation.";
+  nock(host).post(`/app/installations/${repo.installation}/access_tokens`).reply(422, { message });
+  const later = tokensFor();
+  const { api } = bench();
+  const call = { ...look("actions"), shape: anything.array() };
+  expect([await api.listIfPermitted(call), await api.listIfPermitted(call)]).toEqual([[], []]);
+  expect(later).toEqual([]);
 });

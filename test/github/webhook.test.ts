@@ -163,6 +163,7 @@ describe("a wake", () => {
   const ours = { login: "quorum[bot]" };
   it.each([
     ["check_run", { check_run: { ...check, check_suite: suite } }, { head, branch: "b" }],
+    ["workflow_run", { workflow_run: { head_sha: head, head_branch: "b" } }, { head, branch: "b" }],
     ["check_suite", { check_suite: { ...check, head_branch: null } }, { head }],
     ["status", { sha: head }, { head }],
     ["push", { ref: "refs/heads/main", after: head }, { branch: "main", head }],

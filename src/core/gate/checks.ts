@@ -4,6 +4,8 @@ export interface Check {
   readonly name: string;
   /** Slug of the app that posted it. */
   readonly app: string;
+  /** Id of its check suite; commit statuses have none. */
+  readonly suite?: number;
   readonly status: "queued" | "in_progress" | "completed";
   readonly conclusion: string | null;
   readonly url: string | null;
@@ -14,6 +16,16 @@ export interface Check {
 /** Every check run and commit status of one commit, the app's own excluded. */
 export type Checks = readonly Check[];
 
+/** Whether a commit will get more checks: a job behind `needs:` has none until it starts. */
+export interface Upcoming {
+  /** Unfinished workflow runs and check suites, in words. */
+  readonly running: readonly string[];
+  /** False when no workflow run could be read, so that an empty `running` proves little. */
+  readonly certain: boolean;
+}
+
+export const nothingUpcoming: Upcoming = { running: [], certain: true };
+
 /** Demands on CI, frozen with the run. Empty = every check that is there, at least one. */
 export interface RequiredCheck {
   readonly name: string;
@@ -22,18 +34,32 @@ export interface RequiredCheck {
 }
 
 export type CiVerdict =
-  | { readonly kind: "green"; readonly names: readonly string[] }
+  | { readonly kind: "green"; readonly passed: readonly Check[] }
   | { readonly kind: "red"; readonly failed: readonly Check[] }
   | { readonly kind: "pending"; readonly because: string };
 
+/** The conclusions with which GitHub lets a pull request merge. */
+const passing = ["success", "skipped", "neutral"];
+
+const hasFailed = (check: Check): boolean =>
+  check.status === "completed" && !passing.includes(check.conclusion ?? "");
+
 /**
- * Success only: `skipped` and `neutral` do not count as success, and zero checks is not success.
+ * Green when there is a check, all have passed and nothing is `running` (see Upcoming).
  * A check of the right name from another app than the expected one is not seen at all.
  */
-export function readCi(checks: Checks, required: readonly RequiredCheck[]): CiVerdict {
+export function readCi(
+  checks: Checks,
+  required: readonly RequiredCheck[],
+  running: readonly string[] = [],
+): CiVerdict {
   const seen =
     required.length === 0 ? checks : checks.filter((c) => required.some((r) => fits(c, r)));
-  const failed = seen.filter((c) => c.status === "completed" && c.conclusion !== "success");
+  // A job is also skipped when one that it needs fails, and that one may not be required.
+  const skipping = seen.flatMap((c) => (c.conclusion === "skipped" ? (c.suite ?? []) : []));
+  const failed = checks
+    .filter(hasFailed)
+    .filter((c) => seen.includes(c) || skipping.some((suite) => suite === c.suite));
   if (failed.length > 0) return { kind: "red", failed };
   const missing = required.filter((r) => !checks.some((c) => fits(c, r)));
   if (missing.length > 0) {
@@ -47,7 +73,20 @@ export function readCi(checks: Checks, required: readonly RequiredCheck[]): CiVe
   if (open.length > 0) {
     return { kind: "pending", because: `waiting for ${open.map((c) => c.name).join(", ")}` };
   }
-  return { kind: "green", names: seen.map((c) => c.name) };
+  if (running.length > 0) return { kind: "pending", because: `waiting for ${running.join(", ")}` };
+  return { kind: "green", passed: seen };
+}
+
+/** The verdict in one line. Check names are outside text and are not escaped. */
+export function ciWords(ci: CiVerdict): string {
+  if (ci.kind === "pending") return ci.because;
+  if (ci.kind === "red") return ci.failed.map((c) => `${c.name} ${c.conclusion ?? ""}`).join(", ");
+  const groups = passing.flatMap((conclusion) => {
+    const names = ci.passed.filter((c) => c.conclusion === conclusion).map((c) => c.name);
+    const word = conclusion === "success" ? "succeeded" : conclusion;
+    return names.length === 0 ? [] : [`${names.join(", ")} ${word}`];
+  });
+  return groups.join("; ");
 }
 
 function fits(check: Check, required: RequiredCheck): boolean {

@@ -169,6 +169,7 @@ export type Event =
       readonly head: Sha;
       readonly ci: "green" | "red" | "pending";
       readonly because: string;
+      readonly confirmAt?: Instant;
       readonly failed: readonly Check[];
       readonly changesRequestedBy: readonly string[];
       readonly approvedBy: readonly string[];
@@ -195,6 +196,7 @@ export type Event =
       readonly head: Sha;
       readonly ci: "green" | "red" | "pending";
       readonly because: string;
+      readonly confirmAt?: Instant;
     }
   /** What people see was brought up to this revision of the run. */
   | {

@@ -1,4 +1,5 @@
 // The only writer of a run's state: total and pure. An event that no longer fits changes nothing.
+import { awaitsCi, readingOf } from "../gate/confirm.ts";
 import { assert, unreachable, type Sha } from "../kernel.ts";
 import { at } from "../vector.ts";
 import { measured } from "./acceptance.ts";
@@ -166,10 +167,10 @@ function lineLooked(run: Run, event: EventOf<"lineLooked">): Run {
   const { at, head, ci, because } = event;
   const before = run.lineLook?.head === head ? run.lineLook : null;
   const since = before?.since ?? at;
-  const seen = { ...run, lineLook: { at, since, head, ci, because } };
+  const seen = { ...run, lineLook: { at, since, head, ...readingOf(event) } };
   const place = `the line at ${head.slice(0, 12)}`;
   if (ci === "red") return stuck(seen, `CI is red on ${place}: ${because}`);
-  if (ci === "pending" && at - since > run.started.config.limits.ciMinutes * 60_000) {
+  if (awaitsCi(event) && at - since > run.started.config.limits.ciMinutes * 60_000) {
     return stuck(seen, `CI did not report on ${place} in time: ${because}`);
   }
   return before?.ci === ci && before.because === because ? seen : noted(seen);

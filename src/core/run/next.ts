@@ -116,7 +116,7 @@ function lineActions(run: Run, head: Sha): Timed[] {
   if (carriesCi) {
     if (final === null) return [[{ kind: "openFinal", draft: true, head }, 0]];
     if (lineLook?.head !== head || lineLook.ci !== "green") {
-      const from = lineLook?.head === head ? lineLook.at + started.pace.lookMs : 0;
+      const from = lineLook?.head === head ? nextLookAt(run, lineLook) : 0;
       return [[{ kind: "lookLine", head }, from]];
     }
   }
@@ -159,6 +159,9 @@ function votingActions(run: Run, i: number, state: UnitState): Timed[] {
 const unclearUntil = (state: UnitState): Instant =>
   state.unclear ? state.unclear.at + unclearPauseMs * state.unclear.times : 0;
 
+const nextLookAt = (run: Run, last: { at: number; confirmAt?: number }): number =>
+  last.confirmAt ?? last.at + run.started.pace.lookMs;
+
 function electedActions(
   run: Run,
   i: number,
@@ -194,7 +197,7 @@ function electedActions(
   if (verdict.kind === "open" && turnOf(run) === i) {
     return [...list, [{ kind: "merge", unit: i, pass: verdict.pass }, 0]];
   }
-  const from = phase.look ? phase.look.at + run.started.pace.lookMs : 0;
+  const from = phase.look ? nextLookAt(run, phase.look) : 0;
   return [...list, [{ kind: "look", unit: i, head: push.head }, from]];
 }
 

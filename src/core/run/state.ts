@@ -80,6 +80,7 @@ export interface Look {
   readonly head: Sha;
   readonly ci: "green" | "red" | "pending";
   readonly because: string;
+  readonly confirmAt?: Instant;
   readonly changesRequestedBy: readonly string[];
   readonly approvedBy: readonly string[];
 }
@@ -223,6 +224,7 @@ export interface Run {
     readonly head: Sha;
     readonly ci: Look["ci"];
     readonly because: string;
+    readonly confirmAt?: Instant;
   } | null;
   /** The newest measurement of the finished line; null before. */
   readonly lineMeasured: LineMeasurement | null;

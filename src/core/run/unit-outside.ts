@@ -1,4 +1,5 @@
 // How an elected unit moves by what is seen of it outside: its branch, pull request, CI and merge.
+import { awaitsCi, readingOf } from "../gate/confirm.ts";
 import { isChild } from "../brief/plan.ts";
 import * as child from "./child-unit.ts";
 import type { EventOf } from "./event.ts";
@@ -41,14 +42,14 @@ export function looked(state: UnitState, event: EventOf<"looked">, frame: Frame)
     const cause = `CI was red on ${event.head.slice(0, 12)}: ${tails.join(" · ")}`;
     return isChild(frame.unit) ? child.red(state, cause) : again(state, frame, cause);
   }
-  const { at, head, ci, because, changesRequestedBy, approvedBy } = event;
-  if (ci === "pending" && at - phase.push.at > frame.ciMs) {
+  const { at, head, because, changesRequestedBy, approvedBy } = event;
+  if (awaitsCi(event) && at - phase.push.at > frame.ciMs) {
     const cause = `CI did not report on ${head.slice(0, 12)} in time: ${because}`;
     return { ...state, phase: stuckPhase(cause) };
   }
   return {
     ...state,
-    phase: { ...phase, look: { at, head, ci, because, changesRequestedBy, approvedBy } },
+    phase: { ...phase, look: { at, head, ...readingOf(event), changesRequestedBy, approvedBy } },
   };
 }
 

@@ -98,14 +98,15 @@ export function presentWorkflowRun(
   const url = `${root}/actions/runs/${run.id}`;
   const between = suite.status === "completed" && runsOf(repository, suite).length < run.jobs;
   const same = [...repository.suites.values()].filter((one) => one.workflow?.file === run.file);
+  const workflow = same[0]?.id ?? suite.id;
   return {
     id: run.id,
     node_id: nodeId("WorkflowRun", run.id),
     name: run.name,
     display_title: run.name,
-    path: `.github/workflows/${run.file}`,
+    path: run.file,
     event: run.event,
-    workflow_id: same[0]?.id ?? suite.id,
+    workflow_id: workflow,
     run_number: same.indexOf(suite) + 1,
     check_suite_id: suite.id,
     head_branch: suite.headBranch,
@@ -124,7 +125,7 @@ export function presentWorkflowRun(
     cancel_url: `${url}/cancel`,
     rerun_url: `${url}/rerun`,
     check_suite_url: `${root}/check-suites/${suite.id}`,
-    workflow_url: `${root}/actions/workflows/${encodeURIComponent(run.file)}`,
+    workflow_url: `${root}/actions/workflows/${workflow}`,
     repository: presentRepository(world, repository),
     head_repository: presentRepository(world, repository),
   };

@@ -1,4 +1,4 @@
-// What CI said: only success is green, and only from the app that was expected.
+// What CI said: conclusions count as on GitHub, and only from the app that was expected.
 import { describe, expect, it } from "vitest";
 import { readCi, type Check } from "../../../src/core/gate/checks.ts";
 
@@ -16,20 +16,32 @@ const test = { name: "test", app: "actions" };
 describe("CI on one commit", () => {
   it("is green when every check that is there succeeded", () => {
     const green = readCi([check("test", "success"), check("lint", "success")], []);
-    expect(green).toEqual({ kind: "green", names: ["test", "lint"] });
+    expect(green).toMatchObject({ kind: "green", passed: [{ name: "test" }, { name: "lint" }] });
   });
 
   it("is pending without any check: nothing is not success", () => {
     expect(readCi([], [])).toMatchObject({ kind: "pending", because: "no check has started yet" });
   });
 
-  it.each(["failure", "neutral", "skipped", "cancelled", "timed_out", "stale", "action_required"])(
+  it.each(["failure", "cancelled", "timed_out", "stale", "action_required"])(
     "is red when a check ended as %s",
     (conclusion) => {
       const red = readCi([check("test", "success"), check("lint", conclusion)], []);
       expect(red).toMatchObject({ kind: "red", failed: [{ name: "lint" }] });
     },
   );
+
+  it.each(["skipped", "neutral"])("is green when a check ended as %s", (conclusion) => {
+    expect(readCi([check("lint", "success"), check("test", conclusion)], []).kind).toBe("green");
+    expect(readCi([check("test", conclusion)], [test]).kind).toBe("green");
+  });
+
+  it("is red when a required check was skipped in a suite with a failure", () => {
+    const skipped = { ...check("test", "skipped"), suite: 1 };
+    const build = { ...check("build", "failure"), suite: 1 };
+    expect(readCi([build, skipped], [test])).toEqual({ kind: "red", failed: [build] });
+    expect(readCi([{ ...build, suite: 2 }, skipped], [test]).kind).toBe("green");
+  });
 
   it("is red at once, even while other checks are under way", () => {
     expect(readCi([check("a", null), check("b", "failure")], []).kind).toBe("red");

@@ -5,6 +5,7 @@ import type { Event, EventOf } from "../../../src/core/run/event.ts";
 import { briefOf, briefed, commit, elect, failing, maintainer, planOf, unit } from "./facts.ts";
 
 const at = fc.integer({ min: 0, max: 10_000_000 });
+const confirmAt = fc.option(at, { nil: undefined });
 /** One unit more than any plan here has, and one below. */
 const place = fc.integer({ min: -1, max: 4 });
 const attempt = fc.integer({ min: 1, max: 4 });
@@ -130,6 +131,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
   {
     weight: 3,
     arbitrary: record("looked", {
+      confirmAt,
       at,
       unit: place,
       head,
@@ -153,7 +155,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
   record("gatePosted", { at, unit: place, head, conclusion: fc.constant("success") }),
   { weight: 2, arbitrary: record("lineOpened", { at, head }) },
   record("lineMoved", { at, head: fc.option(head) }),
-  record("lineLooked", { at, head, ci, because }),
+  record("lineLooked", { confirmAt, at, head, ci, because }),
   record("finalOpened", { at, pull: n, draft: fc.boolean() }),
   record("published", { at, revision: n, comment: n }),
   fc.record<EventOf<"faltered">>(

@@ -1,0 +1,36 @@
+// Where GitHub cannot say whether more checks will come, green takes two equal readings.
+import type { Instant } from "../kernel.ts";
+
+/** One reading of CI on one commit. */
+export interface CiReading {
+  readonly ci: "green" | "red" | "pending";
+  readonly because: string;
+  /** Set while all checks have passed: from when the same reading counts as green. */
+  readonly confirmAt?: Instant;
+}
+
+/**
+ * Holds passed checks as pending until they have been the same for `waitMs`.
+ * @param passed the checks in words; other words restart the wait.
+ * @param last the previous reading of the same commit.
+ */
+export function confirm(
+  passed: string,
+  last: CiReading | null,
+  now: Instant,
+  waitMs: number,
+): CiReading {
+  const green = { ci: "green", because: passed } as const;
+  if (last?.ci === "green" && last.because === passed) return green;
+  const because = `${passed}; confirming that no more checks start`;
+  const confirmAt = (last?.because === because ? last.confirmAt : undefined) ?? now + waitMs;
+  return now >= confirmAt ? green : { ci: "pending", because, confirmAt };
+}
+
+/** The reading within an event, without the event's other fields. */
+export const readingOf = ({ ci, because, confirmAt }: CiReading): CiReading =>
+  confirmAt === undefined ? { ci, because } : { ci, because, confirmAt };
+
+/** Whether the wait is for CI itself, to which `limits.ciMinutes` applies. */
+export const awaitsCi = ({ ci, confirmAt }: CiReading): boolean =>
+  ci === "pending" && confirmAt === undefined;
