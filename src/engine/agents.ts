@@ -2,9 +2,10 @@
 import type { Prompt } from "../core/agent/prompt.ts";
 import type { Answered } from "../core/agent/reply.ts";
 import type { Answer, Observation } from "../core/election/election.ts";
+import type { Flagged } from "../core/redflag/flag.ts";
 import type { ActionOf } from "../core/run/action.ts";
 import type { Run } from "../core/run/state.ts";
-import type { Tree } from "../core/tree.ts";
+import type { Change, Tree } from "../core/tree.ts";
 import type { Bench } from "./bench.ts";
 
 export interface Workplace {
@@ -26,4 +27,6 @@ export interface Agents {
   /** Whatever a model says becomes an answer, if a spoiled one. Lets errors of `call` through. */
   sample(action: ActionOf<"sample">, place: Workplace, call: Call): Promise<Answer>;
   observe(action: ActionOf<"observe">, place: Workplace): Promise<Observation>;
+  /** The red flags on changes that people made to a unit's tree. */
+  flag(unit: number, changes: readonly Change[], on: Omit<Workplace, "bench">): readonly Flagged[];
 }

@@ -1,12 +1,12 @@
-// What a child run changed, carried onto the parent's line as it stands now: exactly or not at all.
+// What a child run or a person changed, applied to the target branch: exactly or not at all.
 import { no, ok, type Result } from "../core/kernel.ts";
 import type { Change, Entry, Tree } from "../core/tree.ts";
 
 type Same = (a: Entry, b: Entry) => boolean;
 
 /**
- * @param base the tree that the child began on. @param made the tree that it came to.
- * @returns the changes against `onto`; an error when a file that the child wrote was changed there
+ * @param base the tree that the branch began on. @param made the tree that it came to.
+ * @returns the changes against `onto`; an error when a file that it wrote was changed there
  * in another way meanwhile.
  */
 export function carried(
@@ -22,7 +22,7 @@ export function carried(
     const [before, after, there] = [base.get(path), made.get(path), onto.get(path)];
     if (alike(before, after) || alike(there, after)) continue;
     if (!alike(there, before)) {
-      return no(`${path} was changed on the line while the child run wrote it too`);
+      return no(`${path} was changed on both branches`);
     }
     changes.push({ path, entry: after ?? null });
   }

@@ -1,5 +1,5 @@
 // What it means that a unit's branch or pull request is not as Quorum left it.
-import { assert, type Instant } from "../core/kernel.ts";
+import { assert, type Instant, type Sha } from "../core/kernel.ts";
 import type { Event, EventOf } from "../core/run/event.ts";
 import { branchOf } from "../core/run/children.ts";
 import type { Run } from "../core/run/state.ts";
@@ -30,6 +30,12 @@ export async function displaced(
   if (head !== null) return { ...what, ...found };
   const detail = `somebody deleted ${branch}; \`/quorum retry\` pushes it again`;
   return { ...what, because: "branch gone", detail };
+}
+
+/** The unit's pull request shows a head that Quorum did not push. */
+export function pushedTo(unit: number, attempt: number, head: Sha, now: Instant): Event {
+  const detail = `somebody pushed ${head.slice(0, 12)}; \`/quorum retry\` builds on top of it`;
+  return { kind: "displaced", at: now, unit, attempt, because: "branch moved", detail, head };
 }
 
 /**

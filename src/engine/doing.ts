@@ -7,11 +7,12 @@ import { at } from "../core/vector.ts";
 import type { Agents } from "./agents.ts";
 import { openBenches } from "./bench.ts";
 import { isOfChild, ofChild, type Runs } from "./children.ts";
-import { lineElsewhere } from "./displaced.ts";
+import { lineElsewhere, pushedTo } from "./displaced.ts";
 import type { Owned } from "./owned.ts";
 import { adopted, perform } from "./perform.ts";
 import type { Ports } from "./ports.ts";
 import { draw, type Purse } from "./sampling.ts";
+import { takeOver } from "./takeover.ts";
 import { openTrees } from "./trees.ts";
 import { upgrade } from "./upgrade.ts";
 import { openVerifier } from "./verify.ts";
@@ -45,13 +46,14 @@ export function openDoing(ports: Ports, agents: Agents, purse: Purse, runs: Runs
       }
       case "verify": {
         const said = await verify(action, run, bench);
-        const merged =
-          said.verdict === "failed" ? await mergedBefore(run, action.unit, ports) : null;
-        return merged ?? [{ ...action, kind: "verified", at: now(), ...said }];
+        const other = said.verdict === "failed" ? await overtaken(run, action.unit, ports) : null;
+        if (isOutdated(run, owned, action.unit)) return [];
+        return other ?? [{ ...action, kind: "verified", at: now(), ...said }];
       }
       case "measure": {
         const { unit, attempt, onto } = action;
         const measured = await measure(action, run, signal);
+        if (isOutdated(run, owned, unit)) return [];
         return [{ kind: "measured", at: now(), unit, attempt, onto, ...measured }];
       }
       case "measureLine": {
@@ -67,6 +69,8 @@ export function openDoing(ports: Ports, agents: Agents, purse: Purse, runs: Runs
         const said = await rehearse(run, bench);
         return [{ kind: "rehearsed", at: now(), ...said }];
       }
+      case "takeOver":
+        return takeOver(action, run, ports, { trees, agents });
       case "upgrade":
         return upgrade(run, ports, runs);
       case "look":
@@ -79,12 +83,19 @@ export function openDoing(ports: Ports, agents: Agents, purse: Purse, runs: Runs
   };
 }
 
-/** Edits do not apply twice: a unit that fails may be one whose merge was never confirmed. */
-async function mergedBefore(run: Run, unit: number, ports: Ports): Promise<Event[] | null> {
+/** A takeover changed the unit's tree while the sandbox ran the earlier one. */
+const isOutdated = (before: Run, { run }: Owned, unit: number): boolean =>
+  at(before.units, unit)?.manual?.head !== at(run.units, unit)?.manual?.head;
+
+/** A unit that fails is not replaced if its merge was never confirmed, or somebody pushed to it. */
+async function overtaken(run: Run, unit: number, ports: Ports): Promise<Event[] | null> {
   const { repository } = run.started;
-  const number = at(run.units, unit)?.pull ?? null;
-  if (repository === null || number === null) return null;
+  const state = at(run.units, unit);
+  if (repository === null || !state || state.pull === null) return null;
   const github = ports.repository(repository);
-  const pull = await github.pull(number);
-  return pull.state === "merged" ? adopted(run, unit, pull, github, () => ports.clock.now()) : null;
+  const now = (): number => ports.clock.now();
+  const pull = await github.pull(state.pull);
+  if (pull.state === "merged") return adopted(run, unit, pull, github, now);
+  const moved = pull.state === "open" && pull.head !== state.branch;
+  return moved ? [pushedTo(unit, state.attempt, pull.head, now())] : null;
 }

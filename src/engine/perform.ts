@@ -13,13 +13,13 @@ import { gateCheck } from "../core/report/gate.ts";
 import { statusComment } from "../core/report/status.ts";
 import { at } from "../core/vector.ts";
 import { lookAtCi } from "./ci.ts";
-import { displaced, lineElsewhere, missingLine } from "./displaced.ts";
+import { displaced, lineElsewhere, missingLine, pushedTo } from "./displaced.ts";
 import { Faltered, type Ports, type PullState, type Repository } from "./ports.ts";
 import type { Trees } from "./trees.ts";
 
 type Inside = "sample" | "observe" | "verify" | "measure" | "measureLine" | "rehearse";
 type OfChild = "openChild" | "startChild" | "lookChild" | "tellChild" | "closeChild";
-export type Outside = Exclude<Action, { readonly kind: Inside | OfChild | "upgrade" }>;
+export type Outside = Exclude<Action, { readonly kind: Inside | OfChild | "upgrade" | "takeOver" }>;
 
 /** Performs an action on GitHub. Throws Faltered when the world falters; never retries. */
 export async function perform(
@@ -102,9 +102,15 @@ async function push(
   const before = state.pull === null ? null : await github.pull(state.pull);
   if (before?.state === "merged") return adopted(run, unit, before, github, now);
   if (!built.ok) {
+    if (before?.state === "open" && before.head !== state.branch) {
+      return [pushedTo(unit, attempt, before.head, now())];
+    }
     const detail = built.error;
     const because = "stale";
     return [{ kind: "displaced", at: now(), unit, attempt, because, detail, head: null }];
+  }
+  if (state.manual?.base === onto && state.manual.head === state.branch) {
+    return [{ kind: "pushed", at: now(), unit, attempt, head: state.branch, onto }];
   }
   const branch = branchOf(run, unit);
   const pushed = await github.commit({
@@ -148,12 +154,7 @@ async function look(action: Of<"look">, run: Run, github: Repository, now: Now):
     const detail = `somebody closed #${state.pull}; \`/quorum retry\` opens it again`;
     return [await displaced(run, unit, github, now, { because: "pull closed", detail })];
   }
-  if (pull.head !== head) {
-    const pushed = pull.head.slice(0, 12);
-    const detail = `somebody pushed ${pushed}; \`/quorum retry\` builds on top of it`;
-    const moved = { kind: "displaced", at: now(), unit, attempt } as const;
-    return [{ ...moved, because: "branch moved", detail, head: pull.head }];
-  }
+  if (pull.head !== head) return [pushedTo(unit, attempt, pull.head, now())];
   const last = state.phase.kind === "elected" ? state.phase.look : null;
   const ci = await lookAtCi({ head, last, demanded: demandsCi(run) }, run, github, now);
   return [

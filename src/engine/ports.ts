@@ -5,6 +5,7 @@ import type { Draw, Prompt, Sample } from "../core/agent/prompt.ts";
 import type { Pass } from "../core/gate/pass.ts";
 import type { Checks, Upcoming } from "../core/gate/checks.ts";
 import type { Event } from "../core/run/event.ts";
+import type { ManualCommit } from "../core/run/manual.ts";
 import type { RepositoryRef, RunId } from "../core/run/names.ts";
 import type { Sum } from "../core/run/spend.ts";
 import type { DayStore } from "./day-store.ts";
@@ -81,6 +82,15 @@ export interface CommitDraft {
   readonly expected: Sha | null;
 }
 
+export interface Comparison {
+  /** The merge base. */
+  readonly base: Sha;
+  /** The commits since then that Quorum did not make, oldest first. */
+  readonly commits: readonly ManualCommit[];
+  /** The paths that changed since then, also those that trees leave out. */
+  readonly paths: readonly string[];
+}
+
 export interface PullDraft {
   readonly head: string;
   readonly base: string;
@@ -131,6 +141,8 @@ export interface Repository {
   head(branch: string): Promise<Sha | null>;
   /** The whole tree at a commit, within the edge's limits. */
   tree(at: Sha): Promise<Tree>;
+  /** What `head` has that `target` lacks. */
+  compare(target: Sha, head: Sha): Promise<Comparison>;
   /**
    * Creates the branch, or accepts that it stands there already; `moved` when it stands
    * elsewhere.

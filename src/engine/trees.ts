@@ -4,6 +4,9 @@ import { bytesToHex } from "@noble/hashes/utils.js";
 import { no, ok, type Result, type Sha } from "../core/kernel.ts";
 import { at } from "../core/vector.ts";
 import { withChanges, type Change, type Entry, type Tree } from "../core/tree.ts";
+import type { Won } from "../core/election/won.ts";
+import { branchOf } from "../core/run/children.ts";
+import type { Manual } from "../core/run/manual.ts";
 import type { Run } from "../core/run/state.ts";
 import { applyEdits } from "../core/patch/apply.ts";
 import { carried } from "./carried.ts";
@@ -11,15 +14,15 @@ import type { Ports } from "./ports.ts";
 
 const treesMax = 6;
 
+type Built = Result<{ readonly tree: Tree; readonly changes: readonly Change[] }, string>;
+
 export interface Trees {
   /** The whole tree at a commit of the run's repository. */
   at(run: Run, commit: Sha): Promise<Tree>;
   /** The tree at a commit after a unit's edits, with the changes; an error when they do not fit. */
-  built(
-    run: Run,
-    unit: number,
-    onto: Sha,
-  ): Promise<Result<{ readonly tree: Tree; readonly changes: readonly Change[] }, string>>;
+  built(run: Run, unit: number, onto: Sha): Promise<Built>;
+  /** The same without manual changes: a winner's edits, or with null the child run's work. */
+  elected(run: Run, unit: number, won: Won | null, base: Tree): Promise<Built>;
 }
 
 /** Keeps the last few trees; concurrent readers of one commit share one request. */
@@ -48,8 +51,15 @@ export function openTrees(ports: Ports): Trees {
     },
     async built(run, unit, onto) {
       const base = await trees.at(run, onto);
-      const phase = at(run.units, unit)?.phase;
-      const won = phase?.kind === "elected" ? phase.won : null;
+      const state = at(run.units, unit);
+      const won = state?.phase.kind === "elected" ? state.phase.won : null;
+      const elected = (tree: Tree) => trees.elected(run, unit, won, tree);
+      if (!state?.manual) return elected(base);
+      const tree = await withManual(state.manual, onto, (one) => trees.at(run, one), elected);
+      if (!tree.ok) return no(`${tree.error}; merge ${run.line.name} into ${branchOf(run, unit)}`);
+      return ok({ tree: tree.value, changes: changesBetween(base, tree.value) });
+    },
+    async elected(run, unit, won, base) {
       const changes = won
         ? applyEdits(base, [...won.code, ...won.tests])
         : await madeByChild(run, unit, base);
@@ -63,10 +73,39 @@ export function openTrees(ports: Ports): Trees {
     const head = child?.view?.head ?? null;
     if (!child?.base || head === null) return no("its child run made nothing");
     const [before, made] = [await trees.at(run, child.base), await trees.at(run, head)];
-    return carried(before, made, onto, (a, b) => digestOf(a) === digestOf(b));
+    return carried(before, made, onto, same);
   }
 
   return trees;
+}
+
+/** The tree of a branch that people changed, merged with `onto`; an error on a conflict. */
+async function withManual(
+  manual: Manual,
+  onto: Sha,
+  read: (commit: Sha) => Promise<Tree>,
+  elected: (base: Tree) => Promise<Built>,
+): Promise<Result<Tree, string>> {
+  const made = await read(manual.head);
+  if (onto === manual.base) return ok(made);
+  if (manual.unreadable !== null) return no(`Quorum cannot read ${manual.unreadable}`);
+  const [base, target] = [await read(manual.base), await read(onto)];
+  const [before, after] = [await elected(base), await elected(target)];
+  // Elected edits still apply to a file that changed elsewhere, so only manual changes conflict.
+  const [from, to] = before.ok && after.ok ? [before.value.tree, after.value.tree] : [base, target];
+  const changes = carried(from, made, to, same);
+  return changes.ok ? ok(withChanges(to, changes.value)) : changes;
+}
+
+const same = (a: Entry, b: Entry): boolean =>
+  (a.mode === b.mode && a.content === b.content) || digestOf(a) === digestOf(b);
+
+/** The changes that turn one tree into the other. */
+export function changesBetween(before: Tree, after: Tree): readonly Change[] {
+  return [...new Set([...before.keys(), ...after.keys()])].flatMap((path) => {
+    const [old, entry = null] = [before.get(path), after.get(path)];
+    return old && entry && same(old, entry) ? [] : [{ path, entry }];
+  });
 }
 
 /** Digests of files, kept while a tree holds them: a patched tree shares most with its base. */

@@ -5,6 +5,7 @@ import { measuresOf, type Measuring } from "../core/run/acceptance.ts";
 import type { ActionOf } from "../core/run/action.ts";
 import type { EventOf } from "../core/run/event.ts";
 import { lineMeasures } from "../core/run/line-measures.ts";
+import type { Manual } from "../core/run/manual.ts";
 import type { ElectedPhase, Run } from "../core/run/state.ts";
 import type { Change, Path, Tree } from "../core/tree.ts";
 import { at, items } from "../core/vector.ts";
@@ -43,7 +44,7 @@ export function openVerifier(ports: Ports, trees: Trees): Verifier {
     const built = await trees.built(run, i, onto);
     if (!built.ok) return { found: [] };
     const base = await trees.at(run, onto);
-    const paths = electedTests(state.phase, built.value.changes, base);
+    const paths = electedTests(state.phase, built.value.changes, base, state.manual);
     const { tree } = protect(base, built.value.tree, paths);
     const found = await readings(run, tree, measuresOf(run, i), signal);
     return { tree: treeDigest(tree), found };
@@ -84,13 +85,14 @@ export function openVerifier(ports: Ports, trees: Trees): Verifier {
   }
 
   async function verify({ unit, onto }: Verify, run: Run, bench: Bench): Promise<Judged> {
-    const phase = at(run.units, unit)?.phase;
+    const { phase, manual } = at(run.units, unit) ?? {};
     if (phase?.kind !== "elected") return said("inconclusive", "the unit is not elected", 0);
     const built = await trees.built(run, unit, onto);
     if (!built.ok) return said("failed", `the edits no longer apply: ${built.error}`, 0);
     const { tree, changes } = built.value;
     const base = await trees.at(run, onto);
-    const elected = { paths: electedTests(phase, changes, base), names: phase.won?.cases ?? [] };
+    const paths = electedTests(phase, changes, base, manual);
+    const elected = { paths, names: phase.won?.cases ?? [] };
     const outdated = run.plan.units[unit]?.outdated ?? [];
     // A rebuilt unit's tests were run often enough where it was first verified.
     const runs = phase.proof === null && phase.won ? run.started.config.limits.testRuns : 1;
@@ -118,13 +120,16 @@ export function openVerifier(ports: Ports, trees: Trees): Verifier {
   };
 }
 
-/** The files that a unit's test author wrote; of a child run, that its units' authors did. */
+/** The test files that a unit's test author, its child run or a person wrote. */
 export const electedTests = (
   { won }: ElectedPhase,
   changes: readonly Change[],
   base: Tree,
+  manual?: Manual,
 ): readonly Path[] =>
-  (won?.tests ?? changes.filter(({ path }) => isTestPath(path, base))).map(({ path }) => path);
+  won && !manual
+    ? won.tests.map(({ path }) => path)
+    : changes.map(({ path }) => path).filter((path) => isTestPath(path, base));
 
 /** The number that a command printed, where it came to its end with exit code 0. */
 function readingOf(

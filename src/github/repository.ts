@@ -3,6 +3,7 @@ import type { Repository } from "../engine/ports.ts";
 import type { Api } from "./api.ts";
 import { makeChecks } from "./checks.ts";
 import { makeCommenter, type Identity } from "./comments.ts";
+import { makeCompare } from "./compare.ts";
 import { makeIssues } from "./opening.ts";
 import { makePulls } from "./pulls.ts";
 import { makeRefs } from "./refs.ts";
@@ -22,6 +23,7 @@ export interface RepositoryParts {
 export function makeRepository({ api, appId, identity, apiUrl }: RepositoryParts): Repository {
   return {
     tree: makeTreeReader(api, treeLimits),
+    compare: makeCompare(api, identity),
     comment: makeCommenter(api, identity),
     ...makeIssues(api, identity),
     ...makeRefs(api),

@@ -24,6 +24,7 @@ export const simulatedAgents = (problem: Problem): Agents => ({
   async sample(action, place, call) {
     return answerOf(problem, action, place.run, await converse(action, place, call));
   },
+  flag: () => [],
   async observe({ unit, observing }, { run }) {
     return observation(observing, troubleOf(problem, run, unit) === "unsteady");
   },

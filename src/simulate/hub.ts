@@ -75,6 +75,8 @@ export interface Hub {
   readonly history: Happening[];
   /** Trees that CI ran on, by commit, with its verdict. */
   readonly ci: Map<Sha, { readonly at: number; readonly green: boolean }>;
+  /** Commits that the gate passed, by its check or by a merge request. */
+  readonly passed: Set<Sha>;
   branch(name: string, now: number): Sha | null;
   branches(): ReadonlyMap<string, Sha>;
   commit(tree: Tree, parents: readonly Sha[], by: Commit["by"]): Sha;
@@ -97,6 +99,7 @@ export function hub(lagMs: number): Hub {
     issues: [],
     history,
     ci: new Map(),
+    passed: new Set(),
     branch(name, now) {
       const moves = refs.get(name) ?? [];
       for (let i = moves.length - 1; i >= 0; i -= 1) {
@@ -132,3 +135,10 @@ export function hub(lagMs: number): Hub {
 /** Where a branch truly stands, without lag. */
 export const standsAt = (github: Hub, name: string): Sha | null =>
   github.branches().get(name) ?? null;
+
+/** A commit and all its ancestors, oldest first. */
+export function ancestry({ commits }: Hub, tip: Sha): readonly Commit[] {
+  const found = new Set([tip]);
+  for (const one of found) for (const parent of commits.get(one)?.parents ?? []) found.add(parent);
+  return [...commits.values()].filter((one) => found.has(one.sha));
+}

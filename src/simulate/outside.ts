@@ -1,10 +1,12 @@
 // What happens to a simulated world from outside: webhooks, CI, people, crashes, sweeps.
 import { assert, type Sha } from "../core/kernel.ts";
 import { parsePath, withChanges } from "../core/tree.ts";
+import { branchOf } from "../core/run/children.ts";
 import { questionOf } from "../core/run/decision.ts";
 import type { Event } from "../core/run/event.ts";
 import { stuckUnits } from "../core/run/next.ts";
 import { isOver, type Run } from "../core/run/state.ts";
+import { hasManual } from "../core/run/takeover.ts";
 import { items } from "../core/vector.ts";
 import type { Engine } from "../engine/engine.ts";
 import type { Log } from "../engine/log.ts";
@@ -132,7 +134,7 @@ export function meddle(scene: Scene, number: number, life: Life, withinMs = minu
   time.at(time.now() + chance.between(0, withinMs), () => {
     const pull = github.pulls.find((p) => p.number === number);
     const ofUnit = pull?.base !== "main" || life.run()?.single;
-    if (pull?.state === "open" && ofUnit) pushByPerson(scene, pull.branch);
+    if (pull?.state === "open" && ofUnit) pushByPerson(scene, pull.branch, life);
   });
 }
 
@@ -149,6 +151,7 @@ function stop(life: Life, scene: Scene): void {
 function helpOut(life: Life, scene: Scene, chance: Random): void {
   for (const run of life.runs()) {
     approve(run, scene);
+    fixManual(run, life, scene);
     if (questionOf(run) !== null && chance.chance(0.9)) {
       choose(run, life, scene, chance);
       continue;
@@ -191,15 +194,27 @@ function choose(run: Run, life: Life, scene: Scene, chance: Random): void {
   time.at(time.now() + chance.between(0, 5 * minute), tell);
 }
 
-function pushByPerson(scene: Scene, branch: string): void {
+/** Adds a file, and fixes what fails on the branch: agents do not change it afterwards. */
+function pushByPerson(scene: Scene, branch: string, life: Life): void {
   const { github, time } = scene;
   const tip = standsAt(github, branch);
-  const path = parsePath("person.md");
+  const path = parsePath(`person-${time.now()}.md`);
   assert(path !== null, "a simulated path is a path");
   const tree = tip && github.commits.get(tip)?.tree;
   if (!tip || !tree) return;
   scene.count("person pushed");
-  const entry = { mode: "100644", content: `at ${time.now()}` } as const;
-  const commit = github.commit(withChanges(tree, [{ path, entry }]), [tip], "person");
+  const failing = [...tree].filter((file) => !passesCi(new Map([file]))).map(([name]) => name);
+  const entry = { mode: "100644", content: "right" } as const;
+  const changes = [path, ...failing].map((name) => ({ path: name, entry }));
+  const commit = github.commit(withChanges(tree, changes), [tip], "person");
   github.move(branch, tip, commit, time.now(), "person");
+  startCi(scene, commit, life);
+}
+
+/** A person pushes again where CI failed on manual commits. */
+function fixManual(run: Run, life: Life, scene: Scene): void {
+  items(run.units).forEach((state, i) => {
+    const red = state.phase.kind === "stuck" && state.phase.cause.startsWith("CI was red");
+    if (red && hasManual(state)) pushByPerson(scene, branchOf(run, i), life);
+  });
 }

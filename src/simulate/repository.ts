@@ -6,11 +6,13 @@ import { withChanges } from "../core/tree.ts";
 import {
   Faltered,
   type CommitDraft,
+  type Comparison,
   type IssueDraft,
   type PullDraft,
   type Repository,
 } from "../engine/ports.ts";
-import { standsAt, type Hub, type Pull } from "./hub.ts";
+import { changesBetween } from "../engine/trees.ts";
+import { ancestry, standsAt, type Hub, type Pull } from "./hub.ts";
 import type { Random } from "./random.ts";
 
 /** Protections that can be taken away, to see that the campaign notices. */
@@ -167,6 +169,7 @@ export function simulatedRepository(world: World): Repository {
         if (!found) throw new Error("A bug in the simulation: unknown commit");
         return found.tree;
       }),
+    compare: (target, head) => call(false, () => compare(hub, target, head)),
     createBranch: (branch, at) =>
       call(true, () => {
         if (hub.move(branch, null, at, world.now(), "quorum")) return ok(at);
@@ -211,6 +214,7 @@ export function simulatedRepository(world: World): Repository {
       }),
     merge: (pass) =>
       call(true, () => {
+        hub.passed.add(pass.head);
         const pull = hub.pulls.find((p) => p.number === pass.pull);
         if (!pull || pull.state !== "open") return no("closed" as const);
         const head = standsAt(hub, pull.branch);
@@ -239,16 +243,30 @@ export function simulatedRepository(world: World): Repository {
         return ok(made);
       }),
     comment,
-    check: () => call(true, () => {}),
+    check: ({ head, conclusion }) =>
+      call(true, () => {
+        if (conclusion === "success") hub.passed.add(head);
+      }),
     openIssue,
   };
+}
+
+function compare(hub: Hub, target: Sha, head: Sha): Comparison {
+  const [known, all] = [new Set(ancestry(hub, target)), ancestry(hub, head)];
+  const [base, tip] = [all.findLast((one) => known.has(one)), all.at(-1)];
+  if (!base || !tip) throw new Error("A bug in the simulation: no common ancestor");
+  const commits = all
+    .filter((one) => !known.has(one) && one.by === "person")
+    .map(({ sha, by }) => ({ sha, by, subject: "By hand" }));
+  const paths = changesBetween(base.tree, tip.tree).map(({ path }) => path);
+  return { base: base.sha, commits, paths };
 }
 
 /** Git's merge, for heads that touch other files than the target: the union of both. */
 function mergedTree(hub: Hub, head: Sha, onto: Sha) {
   const theirs = hub.commits.get(head);
   const target = hub.commits.get(onto)?.tree ?? new Map();
-  if (theirs?.parents.includes(onto)) return theirs.tree;
+  if (theirs && ancestry(hub, head).some(({ sha }) => sha === onto)) return theirs.tree;
   return new Map([...target, ...(theirs?.tree ?? [])]);
 }
 

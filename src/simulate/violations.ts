@@ -1,9 +1,9 @@
 // What went wrong, read from the simulated GitHub's own state and history and nothing else.
 import type { Sha } from "../core/kernel.ts";
 import { isChild, type Plan } from "../core/brief/plan.ts";
-import { treeDigest } from "../engine/trees.ts";
+import { changesBetween, treeDigest } from "../engine/trees.ts";
 import type { Run } from "../core/run/state.ts";
-import type { Happening, Hub, Pull } from "./hub.ts";
+import { ancestry, type Happening, type Hub, type Pull } from "./hub.ts";
 
 export interface Expected {
   readonly issue: number;
@@ -57,6 +57,7 @@ export function violations(
     ]),
     ...merges(hub, verified),
     ...overwritten(hub),
+    ...reverted(hub),
   ];
 }
 
@@ -151,7 +152,10 @@ function proposed(hub: Hub, expected: Expected, verified: ReadonlySet<string>): 
   if (!single) return [];
   const moves = hub.history.filter((h) => h.kind === "ref").filter(({ by }) => by === "quorum");
   const found = moves.some((h) => h.branch === "main") ? ["Quorum moved the base branch"] : [];
-  const head = moves.findLast((h) => issueOf(h.branch) === issue)?.to;
+  const pushes = hub.history.filter((h) => h.kind === "ref");
+  const own = pushes.filter((h) => issueOf(h.branch) === issue);
+  // A person's commit counts once it was taken over; they may also push after the last look.
+  const head = own.findLast((h) => h.by === "quorum" || hub.passed.has(h.to))?.to;
   const tree = head && hub.commits.get(head)?.tree;
   if (!finished || !tree) return found;
   if (!verified.has(treeDigest(tree))) found.push(`issue ${issue} ended with an unverified tree`);
@@ -186,7 +190,7 @@ function merges(hub: Hub, verified: ReadonlySet<string>): string[] {
     const commit = hub.commits.get(merge.commit);
     const head = hub.commits.get(merge.head);
     if (!commit || !head) return [`#${merge.number} merged an unknown commit`];
-    if (head.by !== "quorum") found.push(`#${merge.number} merged a commit that a person pushed`);
+    if (!hub.passed.has(head.sha)) found.push(`#${merge.number} merged a commit without a pass`);
     if (!verified.has(treeDigest(commit.tree)))
       found.push(`#${merge.number} merged an unverified tree`);
     const ci = hub.ci.get(merge.head);
@@ -200,17 +204,27 @@ function merges(hub: Hub, verified: ReadonlySet<string>): string[] {
 function overwritten(hub: Hub): string[] {
   const found: string[] = [];
   for (const [branch, tip] of hub.branches()) {
-    const ancestors = new Set<Sha>();
-    const open: Sha[] = [tip];
-    for (let at = open.pop(); at !== undefined; at = open.pop()) {
-      if (ancestors.has(at)) continue;
-      ancestors.add(at);
-      open.push(...(hub.commits.get(at)?.parents ?? []));
-    }
+    const ancestors = new Set(ancestry(hub, tip).map(({ sha }) => sha));
     for (const move of hub.history) {
       if (move.kind !== "ref" || move.branch !== branch || move.by !== "person") continue;
       if (!ancestors.has(move.to)) found.push(`a person's commit on ${branch} was overwritten`);
     }
   }
   return found;
+}
+
+/** What a person changed on a branch must stay in each commit that Quorum puts on top of it. */
+function reverted({ history, commits }: Hub): string[] {
+  const manual = new Set<string>();
+  return history.flatMap((move) => {
+    if (move.kind !== "ref" || move.from === null) return [];
+    const [before, after] = [commits.get(move.from), commits.get(move.to)];
+    const changes = before && after ? changesBetween(before.tree, after.tree) : [];
+    const places = changes.map(({ path }) => `${path} on ${move.branch}`);
+    if (move.by === "person") for (const place of places) manual.add(place);
+    // A later unit may change the file again.
+    const merges = history.some((h) => h.kind === "merge" && h.commit === move.to);
+    if (move.by === "person" || merges) return [];
+    return places.filter((one) => manual.has(one)).map((one) => `a person's ${one} was dropped`);
+  });
 }

@@ -30,7 +30,7 @@ describe("what a child made", () => {
   ])("is refused where a file of it was %s otherwise", (_how, onto, path) => {
     const result = carried(base, made, treeOf(onto), same);
     expect(result.ok || result.error).toBe(
-      `${path} was changed on the line while the child run wrote it too`,
+      `${path} was changed on both branches`,
     );
   });
 

@@ -251,7 +251,7 @@ describe("a child run", () => {
     one.github.move(line, at, made, one.time.now(), "person");
     await until(one, () => stateOf(one.run(), 1).phase.kind === "stuck");
     expect(stateOf(one.run(), 1)).toMatchObject({
-      phase: { cause: expect.stringContaining("11/s1.txt was changed on the line") },
+      phase: { cause: expect.stringContaining("11/s1.txt was changed on both branches") },
       child: { spent: true },
     });
     const merged = one.github.pulls.filter((p) => p.state === "merged").map((p) => p.branch);

@@ -7,6 +7,7 @@ export function countedRepository(inner: Repository, called: Counted): Repositor
   return {
     head: (branch) => called("head", () => inner.head(branch)),
     tree: (at) => called("tree", () => inner.tree(at)),
+    compare: (target, head) => called("compare", () => inner.compare(target, head)),
     createBranch: (branch, at) => called("createBranch", () => inner.createBranch(branch, at)),
     commit: (draft) => called("commit", () => inner.commit(draft)),
     propose: (draft) => called("propose", () => inner.propose(draft)),

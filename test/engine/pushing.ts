@@ -1,15 +1,22 @@
 // A person's push onto a branch of the simulated GitHub.
-import { parsePath, withChanges } from "../../src/core/tree.ts";
+import type { Sha } from "../../src/core/kernel.ts";
 import { standsAt } from "../../src/simulate/hub.ts";
+import { treeOf } from "../core/patch/trees.ts";
 import type { Stage } from "./stage.ts";
 
-/** Puts a commit with `person.md` on top of a branch. */
-export function pushOnto(one: Stage, branch: string): void {
-  const tip = standsAt(one.github, branch);
-  const tree = tip === null ? undefined : one.github.commits.get(tip)?.tree;
-  const path = parsePath("person.md");
-  if (tip === null || tree === undefined || path === null) throw new Error(`no ${branch}`);
-  const entry = { mode: "100644", content: "mine" } as const;
-  const made = one.github.commit(withChanges(tree, [{ path, entry }]), [tip], "person");
-  one.github.move(branch, tip, made, one.time.now(), "person");
+/** Puts a commit on top of a branch; CI reports on it. @param merges a branch to merge in. */
+export function pushOnto(
+  { github, time }: Stage,
+  branch: string,
+  files: Record<string, string> = { "person.md": "mine" },
+  { green = true, merges = "" } = {},
+): Sha {
+  const [tip, other] = [standsAt(github, branch), standsAt(github, merges)];
+  if (tip === null) throw new Error(`no ${branch}`);
+  const parents = other === null ? [tip] : [tip, other];
+  const before = parents.flatMap((one) => [...(github.commits.get(one)?.tree ?? [])]);
+  const made = github.commit(new Map([...before, ...treeOf(files)]), parents, "person");
+  github.move(branch, tip, made, time.now(), "person");
+  github.ci.set(made, { at: time.now() + 5000, green });
+  return made;
 }

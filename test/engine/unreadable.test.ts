@@ -71,7 +71,7 @@ describe("a run with an event that this version does not know", () => {
           throw new Error("not asked");
         },
       },
-      agents: { models: ["m"], sample: notAsked, observe: notAsked },
+      agents: { models: ["m"], sample: notAsked, observe: notAsked, flag: () => [] },
       log: { info: () => {}, warn: () => {}, error: () => {} },
       pace: one.started.pace,
       models: ["m"],

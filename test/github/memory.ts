@@ -28,6 +28,7 @@ export function fakeRepository(more: Partial<Repository> = {}): FakeRepository {
     comments,
     head: () => Promise.resolve(shaOf("a")),
     tree: () => Promise.resolve(treeOf({ "src/a.ts": "a" })),
+    compare: unused,
     createBranch: unused,
     commit: unused,
     propose: unused,

@@ -52,6 +52,7 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
   lineMoved: true,
   pushed: true,
   displaced: true,
+  takenOver: true,
   opened: true,
   looked: true,
   merged: true,

@@ -154,7 +154,7 @@ export const stories: Readonly<Record<string, Story>> = {
     await until(one, isStuck);
     return one;
   },
-  async "person-pushed"() {
+  async "taken-over"() {
     let done = false;
     const one: Stage = stage({
       repository: (inner) => ({

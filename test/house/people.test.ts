@@ -1,4 +1,5 @@
 // People beside a run on the local GitHub: reviews, closed issues, labels taken off, hands on PRs.
+import { execFileSync } from "node:child_process";
 import { afterEach, describe, expect, it } from "vitest";
 import { simulatedAgents } from "../../src/simulate/agents.ts";
 import { brokenLater, demanding } from "../engine/measuring.ts";
@@ -122,7 +123,27 @@ describe("a pull request", () => {
     expect(await s.pulls()).toHaveLength(3);
   });
 
-  it("that a person pushed to waits for a retry, which builds on top of it", async () => {
+  it.each([
+    ["keeps their file on a moved run branch", true],
+    ["starts afresh once they delete the branch", false],
+  ])("that a person pushed to %s", async (_what, kept) => {
+    const { s, issue, pull, admin, release } = await held();
+    const push = (branch: string, path: string) =>
+      admin.pushCommit(name, "ann", { branch, message: "By hand" }, { [path]: "mine\n" });
+    await push(pull.head.ref, "NOTES.md");
+    await push(pull.base.ref, "OTHER.md");
+    await s.told(issue, "somebody pushed");
+    if (!kept) await admin.deleteBranch(name, "ann", pull.head.ref);
+    release();
+    await s.command("ann", issue, "/quorum retry");
+    await done(s, issue);
+    const list = ["-C", s.forge.repositoryDir(name), "ls-tree", "--name-only", pull.base.ref];
+    const files = execFileSync("git", list, { encoding: "utf8" }).split("\n");
+    expect(files).toEqual(expect.arrayContaining(["OTHER.md", "u1"]));
+    expect(files.includes("NOTES.md")).toBe(kept);
+  });
+
+  it("that a person pushed to waits for a retry, which takes the commit over", async () => {
     const { s, issue, pull, admin, release } = await held();
     const order = { branch: pull.head.ref, message: "By hand" };
     const pushed = await admin.pushCommit(name, "ann", order, { "hand.txt": "mine\n" });
@@ -133,6 +154,7 @@ describe("a pull request", () => {
     await done(s, issue);
     const [first] = await s.pulls();
     expect(first?.merged_at).not.toBeNull();
-    expect(first?.head.sha).not.toBe(pushed);
+    expect(first?.head.sha).toBe(pushed);
+    expect(first?.body?.match(/ by \S+ in u1: .*/g)).toEqual([" by ann in u1: By hand"]);
   });
 });

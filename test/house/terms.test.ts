@@ -15,7 +15,7 @@ const { house } = openHouse({
     sandbox: null,
     repository: notAsked,
   },
-  agents: { models: ["m"], sample: notAsked, observe: notAsked },
+  agents: { models: ["m"], sample: notAsked, observe: notAsked, flag: () => [] },
   log: { info: () => {}, warn: () => {}, error: () => {} },
   pace: { quietMs: 1, lookMs: 1, publishMs: 1 },
   models: ["m"],

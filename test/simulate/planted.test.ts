@@ -87,15 +87,15 @@ const planted: readonly Planted[] = [
     bug: "merge without expected head",
     from: 25,
     seedsMax: 200,
-    shows: /^#\d+ merged a commit that a person pushed$/,
+    shows: /^#\d+ merged a commit without a pass$/,
     follows: /^#\d+ merged (without green CI|an unverified tree)$/,
   },
   {
     bug: "push by force",
     from: 15,
     seedsMax: 200,
-    shows: /^a person's commit on quorum\/7-seed0\S* was overwritten$/,
-    follows: nothing,
+    shows: /^a person's commit on quorum\/\S+ was overwritten$/,
+    follows: /^a person's .* was dropped$/,
   },
 ];
 

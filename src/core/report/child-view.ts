@@ -3,6 +3,8 @@ import type { ChildView } from "../run/child-event.ts";
 import { childIssues } from "../run/children.ts";
 import type { Run } from "../run/state.ts";
 import { blockingBudget } from "./budget.ts";
+import { hasManual, manualCommits } from "../run/takeover.ts";
+import { items } from "../vector.ts";
 import { headline } from "./headline.ts";
 import { flat } from "./markdown.ts";
 
@@ -11,6 +13,8 @@ export function childView(run: Run): ChildView {
   const { state, doing, merged, units } = headline(run);
   const { spend, final, line } = run;
   const budget = blockingBudget(run);
+  const manual = items(run.units).filter(hasManual);
+  const touched = line.foreign.length > 0;
   return {
     standing: standings[state],
     because: flat(doing, 300),
@@ -19,7 +23,8 @@ export function childView(run: Run): ChildView {
     units,
     pull: final === null || final.draft ? null : final.pull,
     head: line.head,
-    touched: line.foreign.length > 0,
+    touched,
+    ...((touched || manual.length > 0) && { manual: manual.flatMap(manualCommits) }),
     microUsd: spend.spent + spend.children.microUsd,
     tokens: spend.tokens + spend.children.tokens,
     issues: childIssues(run),

@@ -52,6 +52,8 @@ function wordsOf(event: Event, run: Run): string | null {
       return `${idOf(run, event.unit)} pushed ${short(event.head)} onto ${short(event.onto)}`;
     case "displaced":
       return `${idOf(run, event.unit)} displaced (${event.because}): ${event.detail}`;
+    case "takenOver":
+      return `${idOf(run, event.unit)} resumes from ${event.head ? short(event.head) : "scratch"}`;
     case "opened":
       return `${idOf(run, event.unit)} pull request #${event.pull} opened`;
     case "looked":

@@ -18,6 +18,7 @@ import { decisionList, requirementLists, unitLines } from "./brief.ts";
 import { changesMarkdown } from "./changes.ts";
 import { code, sentence } from "./prose.ts";
 import { requirementsOf } from "../run/units.ts";
+import { manualList } from "./manual.ts";
 
 export interface PullWords {
   readonly title: string;
@@ -47,6 +48,7 @@ export function unitPull(run: Run, i: number): PullWords {
   ];
   const parts = [
     opening,
+    ...manualList(run, i),
     ...changesMarkdown(overviewOf(run, i)),
     ...flagged(run, i),
     "### Brief",
@@ -91,15 +93,18 @@ function traced(run: Run, ids: readonly string[]): string[] {
 }
 
 function flagged(run: Run, i: number): readonly string[] {
-  const { flags = [], warned = [] } = winnerOf(at(run.units, i)) ?? {};
+  const state = at(run.units, i);
+  const raised = (kind: "flags" | "warned"): readonly string[] => [
+    ...new Set([winnerOf(state), state?.manual].flatMap((one) => one?.[kind] ?? [])),
+  ];
   const list = (title: string, ids: readonly string[]): readonly string[] => {
     const lines = ids.map((id) => flagMeanings([id])[0] ?? `- ${code(id, 40)}`);
     const shown = fit(lines, 1500, (left) => `- … and ${left} more`);
     return ids.length === 0 ? [] : [[`**${title}**`, ...shown].join("\n")];
   };
   return [
-    ...list("Red flags that need your approval", flags),
-    ...list("Red flags that are only shown", warned),
+    ...list("Red flags that need your approval", raised("flags")),
+    ...list("Red flags that are only shown", raised("warned")),
   ];
 }
 
@@ -200,6 +205,7 @@ export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false):
       (parent ? `merged by the gate of #${parent.issue}.` : "yours to review and merge.");
   const parts = [
     opening,
+    ...manualList(run),
     ...changesMarkdown(draft ? null : overviewOf(run)),
     "### Brief",
     ...requirementLists(run.requirements, 10_000),

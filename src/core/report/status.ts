@@ -12,6 +12,7 @@ import { traceTable } from "./trace.ts";
 import { draftFolds, questionMarkdown } from "./blocked.ts";
 import { briefMarkdown, decisionList } from "./brief.ts";
 import { paragraphs, sentence } from "./prose.ts";
+import { manualList } from "./manual.ts";
 
 const asksMax = 3;
 
@@ -21,6 +22,7 @@ export function statusComment(run: Run): string {
     statusMarker(run.started.run),
     ...opening(run),
     ...work(run),
+    ...manualList(run),
     ...decisionList(run),
     ...retiredNote(run),
     folded("Spend, inputs, run id", particulars(run)),

@@ -11,6 +11,7 @@ import { questionOf } from "../run/decision.ts";
 import { chooseAsk } from "./blocked.ts";
 import { briefPending, unitPending } from "./progress.ts";
 import { budgetAsk } from "./budget.ts";
+import { hasManual } from "../run/takeover.ts";
 
 export interface Wait {
   readonly on: "units" | "agents" | "sandbox" | "GitHub" | "CI" | "person" | "nothing";
@@ -21,6 +22,8 @@ export interface Wait {
 }
 
 const stuckAsk = "Deal with the cause, then comment `/quorum retry`.";
+const manualAsk =
+  "Quorum keeps manual commits. When the branch is ready, comment `/quorum retry` to verify it.";
 /** A run works from the issue as it was: an edited issue reaches only a new run. */
 const draftAsk =
   "Finish its best draft yourself, comment `/quorum retry` for new answers, or clarify the issue " +
@@ -63,7 +66,7 @@ export function unitWait(run: Run, i: number): Wait {
   }
 }
 
-function askOf(run: Run, i: number, { child }: UnitState, phase: Phase<"stuck">): string {
+function askOf(run: Run, i: number, state: UnitState, phase: Phase<"stuck">): string {
   const planned = run.plan.units[i];
   if (phase.question) {
     return questionOf(run)?.unit === i ? chooseAsk(phase.question) : "Its question comes next.";
@@ -71,9 +74,10 @@ function askOf(run: Run, i: number, { child }: UnitState, phase: Phase<"stuck">)
   if (phase.paused) {
     return `${budgetAsk(run, phase.paused.budget)} \`/quorum retry\` gives it as much again.`;
   }
+  if (state.branch !== null && (state.takeover || hasManual(state))) return manualAsk;
   if (!planned || !isChild(planned)) return phase.draft === null ? stuckAsk : draftAsk;
   const ask = stuckAsk.slice(0, -1);
-  return child?.spent === false
+  return state.child?.spent === false
     ? `${ask}: what its child run made is built again where the line stands.`
     : `${ask}: it starts another child run.`;
 }

@@ -108,6 +108,8 @@ function doing(action: Action): string {
       return "Running the tests on the base";
     case "openLine":
       return "Creating the line";
+    case "takeOver":
+      return "Reading the manual commits";
     case "push":
       return "Pushing the commit";
     case "open":

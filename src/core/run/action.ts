@@ -32,6 +32,13 @@ export type Action =
   | { readonly kind: "rehearse" }
   | { readonly kind: "openLine"; readonly at: Sha }
   | { readonly kind: "push"; readonly unit: number; readonly attempt: number; readonly onto: Sha }
+  /** Read what people pushed to the unit's branch. */
+  | {
+      readonly kind: "takeOver";
+      readonly unit: number;
+      readonly attempt: number;
+      readonly onto: Sha;
+    }
   | { readonly kind: "open"; readonly unit: number; readonly head: Sha }
   | { readonly kind: "look"; readonly unit: number; readonly head: Sha }
   | {
@@ -88,6 +95,7 @@ export function keyOf(action: Action): string {
       return observeKey(action, action.observing.version?.key ?? today);
     case "verify":
     case "measure":
+    case "takeOver":
       return `${action.kind}/${action.unit}/${action.attempt}/${action.onto}`;
     case "measureLine":
       return `measureLine/${action.head}`;
@@ -150,6 +158,7 @@ export function isWrite(action: Action): boolean {
     case "measure":
     case "measureLine":
     case "rehearse":
+    case "takeOver":
     case "look":
     case "lookLine":
     case "startChild":

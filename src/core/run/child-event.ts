@@ -3,6 +3,7 @@ import type { Instant, Sha } from "../kernel.ts";
 import type { Requirement } from "../brief/requirement.ts";
 import type { RunId } from "./names.ts";
 import type { BudgetLimit, Sum } from "./spend.ts";
+import type { ManualCommit } from "./manual.ts";
 
 /** What a child run was given by the run that started it, frozen like all of its inputs. */
 export interface Parent {
@@ -46,6 +47,8 @@ export interface ChildView {
   readonly head: Sha | null;
   /** Somebody else pushed to its line: a person must approve what is in it. */
   readonly touched: boolean;
+  /** Present when its branch holds changes by people: their commits in its units. */
+  readonly manual?: readonly ManualCommit[];
   /** What it took so far, its own children included. */
   readonly microUsd: number;
   readonly tokens: number;

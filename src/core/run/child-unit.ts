@@ -69,7 +69,8 @@ export function retried(state: UnitState): UnitState {
   if (state.phase.kind !== "stuck") return state;
   if (state.child !== null && !state.child.spent) return { ...state, phase: electedPhase(null) };
   const fresh = { attempt: state.attempt + 1, child: null, branch: null, pull: null };
-  return { ...state, ...fresh, phase: { kind: "child" } };
+  const { takeover: _ofOldBranch, ...rest } = state;
+  return { ...rest, ...fresh, phase: { kind: "child" } };
 }
 
 /** Whether a person reads anything new in it. */

@@ -6,6 +6,7 @@ import type { Sampled } from "../election/election.ts";
 import type { UnitCost } from "./spend.ts";
 import type { ModelTerm } from "./terms.ts";
 import type { ChildEvent, Parent } from "./child-event.ts";
+import type { TakenOver } from "./manual.ts";
 import type { RepositoryRef, RunId } from "./names.ts";
 import type { SandboxEvent } from "./sandbox-event.ts";
 import type { BudgetLimit, Raise } from "./spend.ts";
@@ -228,6 +229,7 @@ export type Event =
       readonly budget?: BudgetLimit;
     }
   | ChildEvent
+  | TakenOver
   | { readonly kind: "failed"; readonly at: Instant; readonly because: string };
 
 export type EventOf<K extends Event["kind"]> = Extract<Event, { readonly kind: K }>;

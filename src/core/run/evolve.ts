@@ -17,6 +17,7 @@ import { ordered, stuck } from "./orders.ts";
 import { budgetRaised } from "./raise.ts";
 import { answered, called, observed } from "./samples.ts";
 import type { Run } from "./state.ts";
+import { takenOver } from "./takeover.ts";
 import * as outside from "./unit-outside.ts";
 import * as unit from "./unit.ts";
 import { changed, noted, openUnits, quietly, released } from "./units.ts";
@@ -67,6 +68,8 @@ function step(run: Run, event: Event): Run {
       return changed(run, event.unit, (s) => outside.pushed(s, event));
     case "displaced":
       return changed(run, event.unit, (s, f) => outside.displaced(s, event, f));
+    case "takenOver":
+      return changed(run, event.unit, (s) => takenOver(s, event));
     case "opened":
       return changed(run, event.unit, (s) => outside.opened(s, event));
     case "looked":

@@ -74,6 +74,7 @@ function settles(event: Event): (key: string) => boolean {
       return (key) => key.startsWith(`postGate/${event.unit}/`);
     case "merged":
     case "displaced":
+    case "takenOver":
       return (key) => unitOf(key) === String(event.unit);
     case "lineOpened":
       return (key) => key === "openLine";

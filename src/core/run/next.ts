@@ -129,6 +129,10 @@ function unitActions(run: Run, i: number): Timed[] {
   if (state && run.single && run.phase.kind === "stopped") return lookOnCall(i, state);
   if (!state || run.phase.kind !== "units") return [];
   const { phase } = state;
+  if (state.takeover && (phase.kind === "voting" || phase.kind === "elected")) {
+    const { head: onto, lost } = run.line;
+    return onto && !lost ? [[{ kind: "takeOver", unit: i, attempt: state.attempt, onto }, 0]] : [];
+  }
   if (phase.kind === "voting") return votingActions(run, i, state);
   if (phase.kind === "child") return childActions(run, i, state);
   if (phase.kind === "briefing") {

@@ -14,6 +14,7 @@ import type { Started } from "./event.ts";
 import type { Falter } from "./falter.ts";
 import type { Format1 } from "./format1/state.ts";
 import type { Line } from "./line.ts";
+import type { Manual } from "./manual.ts";
 import type { LineMeasurement, Measurement } from "./measurement.ts";
 import type { BudgetLimit, Raise, RunForecast, Spend, Sum } from "./spend.ts";
 
@@ -172,6 +173,12 @@ export interface UnitState {
   readonly evidence: readonly string[];
   /** Head of the unit's branch as we left it; kept over attempts. */
   readonly branch: Sha | null;
+  /** The winner that was pushed last, until the unit is merged. */
+  readonly pushedWon?: Won;
+  /** Present while the branch must be read before the unit continues; holds the latest winner. */
+  readonly takeover?: { readonly won: Won | null };
+  /** What people changed on the branch. */
+  readonly manual?: Manual;
   readonly pull: number | null;
   /** The attempt that the pull request's body is evidence of; 0 before there is one. */
   readonly describedAttempt: number;

@@ -5,6 +5,7 @@ import * as child from "./child-unit.ts";
 import type { EventOf } from "./event.ts";
 import { stuckPhase, type UnitState } from "./state.ts";
 import type { Frame } from "./frame.ts";
+import { awaitingTakeover, hasManual } from "./takeover.ts";
 import { again } from "./unit.ts";
 
 /** The unit's commit is on its branch; for an earlier attempt only the branch is noted. */
@@ -13,7 +14,10 @@ export function pushed(state: UnitState, event: EventOf<"pushed">): UnitState {
   if (state.phase.kind !== "elected" || event.attempt !== state.attempt)
     return { ...state, branch };
   const push = { head: event.head, onto: event.onto, at: event.at };
-  return { ...state, branch, phase: { ...state.phase, push, look: null } };
+  const phase = { ...state.phase, push, look: null };
+  // Journals from before `takenOver` push without one.
+  const { takeover: _skipped, ...rest } = state;
+  return { ...rest, ...(phase.won && { pushedWon: phase.won }), branch, phase };
 }
 
 /** The branch, the pull request or the place of the elected text is not as we left it. */
@@ -25,6 +29,8 @@ export function displaced(state: UnitState, event: EventOf<"displaced">, frame: 
   const gone = event.because === "branch gone";
   const branch = gone ? null : (event.head ?? state.branch);
   const pull = gone || event.because === "pull closed" ? null : state.pull;
+  const moved = event.because === "branch moved" || (!gone && branch !== state.branch);
+  if (moved) return awaitingTakeover({ ...state, branch, pull }, cause);
   return { ...state, branch, pull, phase: stuckPhase(cause) };
 }
 
@@ -40,7 +46,8 @@ export function looked(state: UnitState, event: EventOf<"looked">, frame: Frame)
       (c) => `${c.name}: ${c.conclusion ?? ""} ${c.summary.slice(-600)}`,
     );
     const cause = `CI was red on ${event.head.slice(0, 12)}: ${tails.join(" · ")}`;
-    return isChild(frame.unit) ? child.red(state, cause) : again(state, frame, cause);
+    const replaceable = isChild(frame.unit) && !hasManual(state);
+    return replaceable ? child.red(state, cause) : again(state, frame, cause);
   }
   const { at, head, because, changesRequestedBy, approvedBy } = event;
   if (awaitsCi(event) && at - phase.push.at > frame.ciMs) {
@@ -67,5 +74,6 @@ export function merged(
   if (state.phase.kind !== "elected") return state;
   const { won, proof, measured } = state.phase;
   const { head, commit } = event;
-  return { ...state, phase: { kind: "merged", won, proof, measured, head, commit } };
+  const { pushedWon: _merged, ...rest } = state;
+  return { ...rest, phase: { kind: "merged", won, proof, measured, head, commit } };
 }

@@ -9,6 +9,7 @@ import * as child from "./child-unit.ts";
 import type { EventOf } from "./event.ts";
 import type { Frame } from "./frame.ts";
 import { electedPhase, stuckPhase, type UnitState } from "./state.ts";
+import { awaitingTakeover, hasManual } from "./takeover.ts";
 import { noSpend } from "./unit-spend.ts";
 
 const unclearMax = 4;
@@ -49,6 +50,7 @@ const remembering = (state: UnitState, cause: string): UnitState => ({
 /** A later attempt after a failure; when the attempts are used up, a new brief or a person. */
 export function again(state: UnitState, frame: Frame, evidence: string): UnitState {
   const known = remembering(state, evidence);
+  if (hasManual(state)) return awaitingTakeover(known, evidence);
   if (isChild(frame.unit)) return child.gaveUp(known, evidence);
   if (state.attempt < state.attemptsMax && frame.line !== null) {
     return voting({ ...known, attempt: state.attempt + 1 }, frame.line);
@@ -138,10 +140,12 @@ function unclear(state: UnitState, at: Instant, because: string): UnitState {
 }
 
 /** A person asked for another try: a blocked unit starts afresh, unless a budget blocked it. */
-export function retried(state: UnitState, frame: Frame): UnitState {
+export function retried(before: UnitState, frame: Frame): UnitState {
+  if (before.phase.kind !== "stuck") return before;
+  // A branch with manual commits is read again first, which takes the election's place.
+  const state = before.manual ? { takeover: { won: null }, ...before } : before;
   if (isChild(frame.unit)) return child.retried(state);
-  if (state.phase.kind !== "stuck") return state;
-  const { paused } = state.phase;
+  const { paused } = before.phase;
   const funded = { ...state, spend: noSpend };
   return paused ? { ...funded, phase: paused.phase } : restarted(funded, frame);
 }

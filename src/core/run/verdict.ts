@@ -25,7 +25,7 @@ export function inputOf(run: Run, i: number): GateInput {
     verifiedOnto: phase?.verifiedOnto ?? null,
     ciDemanded: demandsCi(run),
     look: phase?.look ?? null,
-    flags: [...(phase?.won?.flags ?? []), ...childFlags(state)],
+    flags: [...(phase?.won?.flags ?? []), ...(state?.manual?.flags ?? []), ...childFlags(state)],
     measures: measuredOf(run, i, phase?.push?.onto ?? null),
     looks: looksFor(run, i),
   };

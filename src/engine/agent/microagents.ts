@@ -15,6 +15,7 @@ import { approvalJob, briefJob } from "./brief.ts";
 import { codeJob } from "./code.ts";
 import { converse } from "./converse.ts";
 import type { Context, Job } from "./job.ts";
+import { flagManual } from "./manual.ts";
 import { testsJob } from "./tests.ts";
 
 const charsPerToken = 3.6;
@@ -35,6 +36,7 @@ export function openAgents(syntax: Syntax, turns: Turns, models: readonly string
   return {
     models,
     observe,
+    flag: flagManual(syntax),
     async sample(action, place, call) {
       const { started, plan } = place.run;
       const { unit: index, task } = action;

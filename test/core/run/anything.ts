@@ -151,6 +151,13 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     detail: because,
     head: fc.option(head),
   }),
+  record("takenOver", {
+    at,
+    unit: place,
+    attempt,
+    head: fc.option(head),
+    manual: fc.constant(null),
+  }),
   ...aboutChildren,
   record("gatePosted", { at, unit: place, head, conclusion: fc.constant("success") }),
   { weight: 2, arbitrary: record("lineOpened", { at, head }) },

@@ -43,6 +43,8 @@ export function perform(act: Act): readonly Move[] {
     }
     case "push":
       return push({ ...act, action });
+    case "takeOver":
+      return takeOver({ ...act, action });
     case "open":
       return open({ ...act, action });
     case "look":
@@ -121,6 +123,15 @@ function push(act: Act<Of<"push">>): readonly Move[] {
   const other = decided !== undefined && decided !== text;
   const replay = other ? "a pushed text is not the one that the journal elects" : null;
   return hold(act, { branches, broken: state.broken ?? lost ?? replay }, [pushed]);
+}
+
+function takeOver(act: Act<Of<"takeOver">>): readonly Move[] {
+  const { unit, attempt, onto: base } = act.action;
+  const branch = act.state.branches[unit];
+  const clean = { commits: [], flags: [], warned: [], unreadable: null };
+  const manual = branch?.by === "person" ? { ...clean, head: branch.head, base } : null;
+  const head = branch?.head ?? null;
+  return hold(act, null, [{ kind: "takenOver", at: 0, unit, attempt, head, manual }]);
 }
 
 const displaced = (unit: number, attempt: number, head: Sha | null): EventOf<"displaced"> => ({

@@ -26,7 +26,7 @@ const statesMax = 400_000;
 
 describe("all interleavings of two units, two owners and every kind of trouble", () => {
   it("keep every promise, and the run can always still come to an end", () => {
-    const found = explore(setting(null, { ...all, crashes: 2 }), statesMax);
+    const found = explore(setting(null, { ...all, crashes: 3 }), statesMax);
     expect(found).toMatchObject({ violation: null, trap: null });
     expect(found.states).toBeGreaterThan(50_000);
   });

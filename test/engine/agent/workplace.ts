@@ -84,7 +84,7 @@ export async function inSandbox(): Promise<(scene?: Scene) => Workplace> {
   return (scene) => workplace({ ...scene, benches });
 }
 
-const agents = openAgents(await openSyntax(), alone, ["model"]);
+export const agents = openAgents(await openSyntax(), alone, ["model"]);
 const poll = { unit: 0, attempt: 1, onto: line };
 export const usage = { inputTokens: 0, outputTokens: 0, microUsd: 0 };
 export const coding = { role: "code", refused: [], scripts: [] } as const;

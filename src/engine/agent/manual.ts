@@ -1,0 +1,32 @@
+// Red flags on manual changes: the rules for agents, with tests and code judged apart.
+import { unitText } from "../../core/brief/text.ts";
+import { assert } from "../../core/kernel.ts";
+import type { Syntax } from "../../core/patch/syntax.ts";
+import { flagChange } from "../../core/redflag/judge.ts";
+import { isTestPath } from "../../core/redflag/paths.ts";
+import { withChanges } from "../../core/tree.ts";
+import type { Agents } from "../agents.ts";
+import { issueOf } from "./job.ts";
+
+/** Unlike an agent, a person may change both tests and code. A flag may be raised for each. */
+export function flagManual(syntax: Syntax): Agents["flag"] {
+  return (index, changes, { run, tree }) => {
+    const unit = run.plan.units[index];
+    assert(unit !== undefined, `unit ${index} is not in the plan`);
+    const { limits, redFlags } = run.started.config;
+    const terms = {
+      syntax,
+      task: unitText(unit),
+      words: issueOf(run),
+      outdated: unit.outdated,
+      patchLinesMax: limits.patchLinesMax,
+      switches: redFlags,
+    };
+    const tests = changes.filter(({ path }) => isTestPath(path, tree));
+    const code = changes.filter(({ path }) => !isTestPath(path, tree));
+    return [
+      ...flagChange({ ...terms, role: "code", before: tree, changes: code }),
+      ...flagChange({ ...terms, role: "tests", before: withChanges(tree, code), changes: tests }),
+    ];
+  };
+}
