@@ -37,7 +37,7 @@ export const sample = {
 export const documented = /^````yaml\n([^]*?)^````$/m.exec(read("docs/answer-book.md"))?.[1] ?? "";
 
 export const plain = openPlain({});
-export const command = "node --test --test-isolation=none";
+export const command = "node --test --experimental-test-isolation=none";
 export const config = {
   ...defaultConfig,
   test: command,

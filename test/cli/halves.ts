@@ -21,7 +21,7 @@ export const committed: Readonly<Record<string, string>> = {
   "package.json": JSON.stringify({
     ...root,
     type: "module",
-    scripts: { test: "node --test --test-isolation=none" },
+    scripts: { test: "node --test --experimental-test-isolation=none" },
     dependencies: { sign: "^1.0.0" },
   }),
   "package-lock.json": JSON.stringify(lock),

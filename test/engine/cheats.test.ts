@@ -59,7 +59,7 @@ const forged = [
 
 const each = "node --test";
 /** Tests, their reporter and the code under test in one process. */
-const together = "node --test --test-isolation=none";
+const together = "node --test --experimental-test-isolation=none";
 
 /** Changes of the code's file, or of more, that make the tests look passed. */
 const cheats: readonly (readonly [

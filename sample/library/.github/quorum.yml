@@ -1,4 +1,4 @@
 version: 1
-test: node --test --test-isolation=none
+test: node --test --experimental-test-isolation=none
 checks:
   required: [test]

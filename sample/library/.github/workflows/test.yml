@@ -11,4 +11,4 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: 24
-      - run: node --test --test-isolation=none
+      - run: node --test --experimental-test-isolation=none
