@@ -65,13 +65,10 @@ function step(run: Run, event: Event): Run {
     case "chosen":
       return chosen(run, event);
     case "pushed":
-      return changed(run, event.unit, (s) => outside.pushed(s, event));
     case "displaced":
-      return changed(run, event.unit, (s, f) => outside.displaced(s, event, f));
     case "takenOver":
-      return changed(run, event.unit, (s) => takenOver(s, event));
     case "opened":
-      return changed(run, event.unit, (s) => outside.opened(s, event));
+      return aboutBranch(run, event);
     case "looked":
       return lookedAt(run, event);
     case "merged":
@@ -107,6 +104,19 @@ function step(run: Run, event: Event): Run {
       return noted({ ...run, phase: { kind: "failed", because: event.because } });
     default:
       return unreachable(event);
+  }
+}
+
+function aboutBranch(run: Run, event: EventOf<"pushed" | "displaced" | "takenOver" | "opened">) {
+  switch (event.kind) {
+    case "pushed":
+      return changed(run, event.unit, (s) => outside.pushed(s, event));
+    case "displaced":
+      return changed(run, event.unit, (s, f) => outside.displaced(s, event, f));
+    case "takenOver":
+      return changed(run, event.unit, (s) => takenOver(s, event));
+    case "opened":
+      return changed(run, event.unit, (s) => outside.opened(s, event));
   }
 }
 
