@@ -8,7 +8,7 @@ import { headline } from "./headline.ts";
 import { flat } from "./markdown.ts";
 import { many, short } from "./measure.ts";
 import { answeredLine, observedLine } from "./live-election.ts";
-import { isOrder, type Order } from "./unfit.ts";
+import { isOrder, type Order } from "../run/orders.ts";
 import { budgetWords } from "./budget.ts";
 
 const lineMax = 300;

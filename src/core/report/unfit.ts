@@ -1,6 +1,6 @@
 // Why a person's order would change nothing, in words for whoever gave it.
 import { unreachable } from "../kernel.ts";
-import type { Event, EventOf } from "../run/event.ts";
+import type { Order } from "../run/orders.ts";
 import { shortName } from "../run/names.ts";
 import { awaitsPass } from "../run/line-measures.ts";
 import { isOver, type Run } from "../run/state.ts";
@@ -8,14 +8,6 @@ import { items } from "../vector.ts";
 import { answerTo } from "../brief/brief.ts";
 import { questionOf } from "../run/decision.ts";
 import { noSuchOption, questionMarkdown } from "./blocked.ts";
-
-/** What people tell a run. */
-export type Order = (typeof orders)[number];
-
-const orders = ["approved", "rejected", "stopped", "retried"] as const;
-
-export const isOrder = (event: Event): event is EventOf<Order> =>
-  orders.some((kind) => kind === event.kind);
 
 /** @returns null when the order fits the run as it stands: then the fold changes by it. */
 export function unfit(run: Run, order: Order): string | null {

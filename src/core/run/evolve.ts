@@ -13,7 +13,7 @@ import { readStored } from "./format1/read.ts";
 import { upgraded } from "./format1/upgrade.ts";
 import { missedOnLine } from "./line-measures.ts";
 import { mergedInto, movedBy, movedTo } from "./line.ts";
-import { ordered, stuck } from "./orders.ts";
+import { isOrder, ordered, stuck } from "./orders.ts";
 import { budgetRaised } from "./raise.ts";
 import { answered, called, observed } from "./samples.ts";
 import type { Run } from "./state.ts";
@@ -44,6 +44,7 @@ const isTelling = (event: Event): boolean =>
 
 function step(run: Run, event: Event): Run {
   if (isAboutChild(event)) return aboutChild(run, event);
+  if (isOrder(event)) return ordered(run, event);
   if (event.kind === "budgetRaised") return budgetRaised(run, event);
   switch (event.kind) {
     case "started":
@@ -65,10 +66,13 @@ function step(run: Run, event: Event): Run {
     case "chosen":
       return chosen(run, event);
     case "pushed":
+      return changed(run, event.unit, (s) => outside.pushed(s, event));
     case "displaced":
+      return changed(run, event.unit, (s, f) => outside.displaced(s, event, f));
     case "takenOver":
+      return changed(run, event.unit, (s) => takenOver(s, event));
     case "opened":
-      return aboutBranch(run, event);
+      return changed(run, event.unit, (s) => outside.opened(s, event));
     case "looked":
       return lookedAt(run, event);
     case "merged":
@@ -95,28 +99,10 @@ function step(run: Run, event: Event): Run {
       return lineMeasured(run, event);
     case "finalOpened":
       return finalOpened(run, event);
-    case "approved":
-    case "rejected":
-    case "stopped":
-    case "retried":
-      return ordered(run, event);
     case "failed":
       return noted({ ...run, phase: { kind: "failed", because: event.because } });
     default:
       return unreachable(event);
-  }
-}
-
-function aboutBranch(run: Run, event: EventOf<"pushed" | "displaced" | "takenOver" | "opened">) {
-  switch (event.kind) {
-    case "pushed":
-      return changed(run, event.unit, (s) => outside.pushed(s, event));
-    case "displaced":
-      return changed(run, event.unit, (s, f) => outside.displaced(s, event, f));
-    case "takenOver":
-      return changed(run, event.unit, (s) => takenOver(s, event));
-    case "opened":
-      return changed(run, event.unit, (s) => outside.opened(s, event));
   }
 }
 

@@ -1,17 +1,22 @@
 // What people tell a run, and what stops it: approve, reject, stop, retry, stuck.
 import { briefed, briefingAgain } from "./briefs.ts";
-import type { EventOf } from "./event.ts";
+import type { Event, EventOf } from "./event.ts";
 import { letPass, missedOnLine } from "./line-measures.ts";
 import type { Phase, Run } from "./state.ts";
 import * as unit from "./unit.ts";
 import { closed, noted, openUnits, quietly } from "./units.ts";
 import type { BudgetLimit } from "./spend.ts";
 
+/** What people tell a run. */
+export type Order = (typeof orders)[number];
+
+const orders = ["approved", "rejected", "stopped", "retried"] as const;
+
+export const isOrder = (event: Event): event is EventOf<Order> =>
+  orders.some((kind) => kind === event.kind);
+
 /** A person's order; one that does not fit the phase changes nothing. */
-export function ordered(
-  run: Run,
-  event: EventOf<"approved" | "rejected" | "stopped" | "retried">,
-): Run {
+export function ordered(run: Run, event: EventOf<Order>): Run {
   const { phase } = run;
   switch (event.kind) {
     case "approved":

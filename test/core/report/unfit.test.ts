@@ -1,7 +1,8 @@
 // Orders that do not fit: said so, in words that name what would.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { unfit, unfitChoice, type Order } from "../../../src/core/report/unfit.ts";
+import { unfit, unfitChoice } from "../../../src/core/report/unfit.ts";
+import type { Order } from "../../../src/core/run/orders.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
 import type { Run } from "../../../src/core/run/state.ts";
