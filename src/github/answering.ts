@@ -7,30 +7,46 @@ import type { Event } from "../core/run/event.ts";
 import type { RunSeen } from "./house.ts";
 import type { Outcome } from "./outcome.ts";
 import { atLeast } from "./permission.ts";
-import { ageMsMax, trigger, type Doorway } from "./trigger.ts";
+import { ageMsMax, reply, trigger, type Doorway } from "./trigger.ts";
 
 type Commented = Extract<Outcome, { readonly kind: "comment" }>;
+
+/** Bounds the replies of deliveries that were given up. */
+const unsentMax = 1000;
 
 /**
  * People below triage are not answered: on a public repository anybody may comment, and every
  * answer costs the installation's writes. Throws Faltered when it has to be tried again.
+ * @param unsent replies not written yet, by comment id. A retry only writes the reply: running the
+ * command again could undo a later one, such as a stop.
  * @returns what came of it, for the log.
  */
-export async function answer(door: Doorway, comment: Commented): Promise<string> {
-  const parsed = parseCommand(comment.body);
-  if (parsed.kind === "none") return "no command";
-  if (door.clock.now() - Date.parse(comment.at) > ageMsMax) return "too old";
-  const level = await door.permission(comment.place.repository, comment.sender);
-  if (!atLeast(level, "triage")) return "not permitted";
-  const done: Done =
-    parsed.kind === "unknown"
-      ? { words: unknownWords(parsed.word, parsed.near) }
-      : await carryOut(door, comment, parsed.command, parsed.args, level);
+export async function answer(
+  door: Doorway,
+  comment: Commented,
+  unsent: Map<number, string>,
+): Promise<string> {
+  const id = comment.commentId;
+  const words = unsent.get(id);
+  const done = words === undefined ? await execute(door, comment) : { words };
   if ("result" in done) return done.result;
-  const { words } = done;
-  const marker = `<!-- quorum:answer ${comment.commentId} -->`;
-  await door.repository(comment.place.repository).comment(comment.issue.number, marker, words);
+  unsent.set(id, done.words);
+  const [oldest = id] = unsent.keys();
+  if (unsent.size > unsentMax) unsent.delete(oldest);
+  await reply(door, comment, `<!-- quorum:answer ${id} -->`, done.words);
+  unsent.delete(id);
   return "answered";
+}
+
+async function execute(door: Doorway, comment: Commented): Promise<Done> {
+  const parsed = parseCommand(comment.body);
+  if (parsed.kind === "none") return { result: "no command" };
+  if (door.clock.now() - Date.parse(comment.at) > ageMsMax) return { result: "too old" };
+  const level = await door.permission(comment.place.repository, comment.sender);
+  if (!atLeast(level, "triage")) return { result: "not permitted" };
+  return parsed.kind === "unknown"
+    ? { words: unknownWords(parsed.word, parsed.near) }
+    : await carryOut(door, comment, parsed.command, parsed.args, level);
 }
 
 /** Words to answer with, or, where somebody else has answered, what came of it for the log. */

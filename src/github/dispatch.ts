@@ -7,6 +7,8 @@ import { causeOf, type Log } from "./log.ts";
 export interface Dispatcher {
   /** Something new may be in the inbox. */
   wake(): void;
+  /** Frees the slot of a delivery that has only its reply left, so that no stop waits for it. */
+  release(delivery: string): void;
   /** Takes nothing new; resolves when what is in hand is finished. */
   drain(): Promise<void>;
 }
@@ -19,14 +21,19 @@ interface Parts {
 }
 
 const atOnceMax = 4;
+/** Released deliveries included, which stay in memory until their reply is written. */
+const inHandMax = 256;
 const triesMax = 10;
 
 export function makeDispatcher({ inbox, clock, log, handle }: Parts): Dispatcher {
   const inHand = new Set<Promise<void>>();
+  const slots = new Set<string>();
+  const hasRoom = (): boolean => slots.size < atOnceMax && inHand.size < inHandMax;
   let draining = false;
   let cancel = (): void => undefined;
 
   const work = async (delivery: Delivery): Promise<void> => {
+    slots.add(delivery.delivery);
     try {
       await handle(delivery);
       inbox.done(delivery.delivery);
@@ -37,12 +44,14 @@ export function makeDispatcher({ inbox, clock, log, handle }: Parts): Dispatcher
       const fields = { delivery: delivery.delivery, event: delivery.event, tries: delivery.tries };
       if (again === null) log.error("delivery given up", { ...fields, because: causeOf(cause) });
       else log.warn("delivery put back", { ...fields, because: causeOf(cause) });
+    } finally {
+      slots.delete(delivery.delivery);
     }
   };
 
   const pump = (): void => {
     cancel();
-    while (inHand.size < atOnceMax) {
+    while (hasRoom()) {
       const delivery = draining ? null : inbox.claim(clock.now());
       if (delivery === null) break;
       const job = work(delivery).finally(() => {
@@ -52,13 +61,16 @@ export function makeDispatcher({ inbox, clock, log, handle }: Parts): Dispatcher
       inHand.add(job);
     }
     cancel = (): void => undefined;
-    if (draining || inHand.size >= atOnceMax) return;
+    if (draining || !hasRoom()) return;
     const due = inbox.dueAt();
     if (due !== null) cancel = clock.at(Math.max(due, clock.now() + 1), pump);
   };
 
   return {
     wake: pump,
+    release(delivery) {
+      if (slots.delete(delivery)) pump();
+    },
     async drain() {
       draining = true;
       cancel();

@@ -62,6 +62,7 @@ export function githubEdge(
     log,
     own: () => ({ appId: settings.appId, login: outside.login() }),
     hear: places.hear,
+    replying: (delivery): void => dispatcher.release(delivery),
     installation(id, gone) {
       outside.tokens.drop(id);
       if (!gone) void takeUp(id);
@@ -72,8 +73,7 @@ export function githubEdge(
     await sweep();
     for (const repositoryId of places.under(installation)) house.wake({ repositoryId });
   };
-  const handle = makeReceiver(settings, react);
-  const dispatcher = makeDispatcher({ inbox, clock, log, handle });
+  const dispatcher = makeDispatcher({ inbox, clock, log, handle: makeReceiver(settings, react) });
   const arrived = (): void => dispatcher.wake();
   let state: "new" | "started" | "draining" = "new";
   const { learn } = places;

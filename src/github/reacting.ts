@@ -14,23 +14,31 @@ export interface ReactParts {
   own(): Own;
   /** Learns where repositories are from every body. */
   hear(payload: unknown): void;
+  /** A delivery has taken effect; only its reply is left. */
+  replying?(delivery: string): void;
   /** The app was installed, removed, suspended or taken up again somewhere. */
   installation(id: number, gone: boolean): void;
 }
 
 /** @returns the handler; it rejects with Faltered when the delivery has to be handled again. */
 export function makeReact(parts: ReactParts): (event: Event) => Promise<void> {
+  const unsent = new Map<number, string>();
   return async (event) => {
     parts.hear(event.payload);
     const outcome = readWebhook(event.name, event.payload, parts.own(), parts.door.labels);
-    const result = await act(parts, outcome);
+    const door = { ...parts.door, replying: () => parts.replying?.(event.delivery) };
+    const result = await act({ ...parts, door }, outcome, unsent);
     const fields = { delivery: event.delivery, event: event.name, outcome: outcome.kind, result };
     if (outcome.kind === "ignored") parts.log.debug("webhook handled", fields);
     else parts.log.info("webhook handled", fields);
   };
 }
 
-async function act(parts: ReactParts, outcome: Outcome): Promise<string> {
+async function act(
+  parts: ReactParts,
+  outcome: Outcome,
+  unsent: Map<number, string>,
+): Promise<string> {
   switch (outcome.kind) {
     case "ignored":
       return outcome.why;
@@ -39,7 +47,7 @@ async function act(parts: ReactParts, outcome: Outcome): Promise<string> {
       return await trigger(parts.door, { ...outcome, cause, at: Date.parse(outcome.at) });
     }
     case "comment":
-      return await answer(parts.door, outcome);
+      return await answer(parts.door, outcome, unsent);
     case "halt":
       return await halt(parts.door, outcome);
     case "wake":

@@ -28,6 +28,8 @@ export interface Doorway {
   discussion(ref: RepositoryRef, issue: IssueSeen, until: Instant): Promise<Discussion>;
   /** An issue as it is now; null when it is gone from there. */
   issue(ref: RepositoryRef, number: number): Promise<IssueNow | null>;
+  /** Called before a reply, which may wait long for the write limit. */
+  replying?(): void;
 }
 
 export interface Wish {
@@ -50,38 +52,52 @@ export const ageMsMax = 7 * 24 * 3_600_000;
  * has to be tried again.
  * @returns what came of it, for the log.
  */
-export const trigger = (door: Doorway, wish: Wish): Promise<string> =>
-  door.turns(`${wish.place.repository.id}/${wish.issue.number}`, () => attempt(door, wish));
-
-async function attempt(door: Doorway, wish: Wish): Promise<string> {
-  const { place, issue, sender } = wish;
-  if (issue.isPull) return "a pull request, not an issue";
-  if (door.clock.now() - wish.at > ageMsMax) return "too old";
+export async function trigger(door: Doorway, wish: Wish): Promise<string> {
+  const { place, issue } = wish;
   const run = runId(place.repository, issue.number, digest(wish.cause));
+  const key = `${place.repository.id}/${issue.number}`;
+  const result = await door.turns(key, () => attempt(door, wish, run));
+  if (result.ok) return result.value;
+  await reply(door, wish, `<!-- quorum:trigger ${run} -->`, result.error);
+  return "refused";
+}
+
+/** Writes one comment per marker. Call it outside the issue's turn, which a stop needs. */
+export async function reply(
+  door: Doorway,
+  { place, issue }: Pick<Wish, "place" | "issue">,
+  marker: string,
+  words: string,
+): Promise<void> {
+  door.replying?.();
+  const repository = door.repository(place.repository);
+  await door.turns(marker, () => repository.comment(issue.number, marker, words));
+}
+
+/** `value` is for the log, `error` is what to tell the person. */
+async function attempt(door: Doorway, wish: Wish, run: RunId): Promise<Result<string, string>> {
+  const { place, issue, sender } = wish;
+  if (issue.isPull) return ok("a pull request, not an issue");
+  if (door.clock.now() - wish.at > ageMsMax) return ok("too old");
   const runs = door.house.runsOf(place.repository.id, issue.number);
-  if (runs.some((one) => one.id === run)) return "exists";
+  if (runs.some((one) => one.id === run)) return ok("exists");
   const level = await door.permission(place.repository, sender);
-  if (!atLeast(level, "triage")) return "not permitted";
-  const refuse = async (words: string): Promise<string> => {
-    const marker = `<!-- quorum:trigger ${run} -->`;
-    await door.repository(place.repository).comment(issue.number, marker, words);
-    return "refused";
-  };
-  if (!atLeast(level, "write")) return await refuse(refusals.notAllowed(sender.login));
+  if (!atLeast(level, "triage")) return ok("not permitted");
+  if (!atLeast(level, "write")) return no(refusals.notAllowed(sender.login));
   const live = runs.find((one) => one.standing === "live");
-  if (live) return await refuse(refusals.alreadyRunning(live.id));
+  if (live) return no(refusals.alreadyRunning(live.id));
   const unfit = unfitness(issue);
-  if (unfit !== null) return await refuse(unfit);
+  if (unfit !== null) return no(unfit);
   const base = await readBase(door.repository(place.repository), place.defaultBranch);
-  if (!base.ok) return await refuse(base.error);
+  if (!base.ok) return no(base.error);
   const snapshot = await readIssue(door, wish);
-  if (!snapshot.ok) return await refuse(snapshot.error);
+  if (!snapshot.ok) return no(snapshot.error);
   const mode = await modeOf(door, wish, base.value.config);
   for (const old of runs.filter((one) => one.standing === "stopped")) {
     const because = `a new run was started in its place, ${shortName(run)}`;
     await door.house.tell(old.id, { kind: "failed", at: door.clock.now(), because });
   }
-  return await start(door, { ...wish, mode }, run, base.value, snapshot.value);
+  return ok(await start(door, { ...wish, mode }, run, base.value, snapshot.value));
 }
 
 /** `error` is what to tell the person. Throws Faltered when it has to be tried again. */

@@ -64,6 +64,8 @@ export interface Scene {
   readonly answer?: (place: string) => string;
   /** Instead of GitHub's own. */
   readonly rateLimit?: ForgeOptions["rateLimit"];
+  /** Sees the body of each request of the app first, and may delay or fail it. */
+  readonly sending?: (body: string) => Promise<void>;
   /** Instead of agents of one mind; `plan` and `answer` say nothing then. */
   readonly agents?: Agents;
   readonly model?: Model;
@@ -197,7 +199,10 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
       labels: defaultLabels,
       pacing: { ...defaultPacing, spacingMs: 0, writesPerMinuteMax: 10_000 },
       sweepMs: 3_600_000,
-      fetch: contract.fetch,
+      async fetch(url, init) {
+        if (typeof init?.body === "string") await scene.sending?.(init.body);
+        return contract.fetch(url, init);
+      },
     },
     house,
     inbox,

@@ -7,12 +7,12 @@ import { holdingServer } from "../openai/holding.ts";
 import { settings } from "../openai/questions.ts";
 import { until } from "../until.ts";
 import { oneUnit, phase } from "./held.ts";
-import { name, stage, tearDown, type Stage } from "./stage.ts";
+import { name, stage, tearDown, type Scene, type Stage } from "./stage.ts";
 
 afterEach(tearDown);
 
 /** A run with one model call in flight and two queued behind it. */
-async function waiting() {
+async function waiting(scene: Scene = {}) {
   const server = await holdingServer("right");
   onTestFinished(server.close);
   const env = { OPENAI_BASE_URL: server.url, QUORUM_MODEL_CONCURRENCY: "1" };
@@ -27,7 +27,7 @@ async function waiting() {
     },
   };
   const files = { ".github/quorum.yml": "vote: {proposals: 3}\n" };
-  const s = await stage({ plan: oneUnit, model, files });
+  const s = await stage({ plan: oneUnit, model, files, ...scene });
   const issue = await s.labelled("quorum");
   await until("calls wait", () => asked.length === 3 && server.calls.received === 1);
   return { s, issue, server, asked };
@@ -50,4 +50,47 @@ it.each<[string, (s: Stage, issue: number) => Promise<unknown>]>([
   await s.command("ann", issue, "/quorum retry");
   await until("a brief is elected", () => phase(s, issue) === "approval");
   expect(s.events.filter(({ kind }) => kind === "faltered")).toEqual([]);
+});
+
+it.each<[string, (s: Stage, issue: number) => Promise<unknown>]>([
+  ["/quorum stop", (s, issue) => s.forge.admin.comment(name, "ann", issue, "/quorum stop")],
+  ["closing the issue", (s, issue) => s.forge.admin.closeIssue(name, "ann", issue)],
+])("%s does not wait for replies to earlier commands", async (_how, stop) => {
+  const writable = Promise.withResolvers<void>();
+  let blocked = false;
+  const { s, issue, server } = await waiting({
+    async sending(body) {
+      if (!body.includes("quorum:trigger")) return;
+      blocked = true;
+      await writable.promise;
+    },
+  });
+  try {
+    await s.forge.admin.comment(name, "ann", issue, "/quorum run");
+    await until("a refusal blocks all writes", () => blocked);
+    for (let n = 0; n < 4; n += 1) await s.forge.admin.comment(name, "ann", issue, "/quorum help");
+    await stop(s, issue);
+    await until("the call is aborted", () => server.calls.aborted === 1);
+    expect(phase(s, issue)).toBe("stopped");
+  } finally {
+    writable.resolve();
+  }
+});
+
+it("an earlier /quorum retry whose reply failed does not undo a stop", async () => {
+  let failing = false;
+  const { s, issue } = await waiting({
+    async sending(body) {
+      if (failing && body.includes("quorum:answer")) throw new Error("connection reset");
+    },
+  });
+  await s.command("ann", issue, "/quorum stop");
+  failing = true;
+  const replied = s.command("ann", issue, "/quorum retry");
+  await until("the reply fails", () => s.logged.some((line) => line.includes("put back")));
+  await s.forge.admin.closeIssue(name, "ann", issue);
+  await until("a second stop", () => s.events.filter(({ kind }) => kind === "stopped").length > 1);
+  failing = false;
+  expect(await replied).toContain("Done");
+  expect(phase(s, issue)).toBe("stopped");
 });
