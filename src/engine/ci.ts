@@ -1,5 +1,6 @@
 // Reads CI on one commit: what is still to come, then the checks.
-import { ciWords, nothingUpcoming, readCi, type Checks } from "../core/gate/checks.ts";
+import { ciWords, nothingUpcoming, readCi, reliesOnSkip } from "../core/gate/checks.ts";
+import type { Checks } from "../core/gate/checks.ts";
 import { confirm, type CiReading } from "../core/gate/confirm.ts";
 import type { Instant, Sha } from "../core/kernel.ts";
 import type { Run } from "../core/run/state.ts";
@@ -22,10 +23,12 @@ export async function lookAtCi(
 ): Promise<CiReading & { readonly failed: Checks }> {
   const { config, pace } = run.started;
   const { required } = config.checks;
+  const named = required.length > 0 ? readCi(await github.checks(head), required) : null;
+  // A required job that one workflow run skipped may have yet to start in another.
+  const asks = demanded && (named === null || reliesOnSkip(named));
   // In this order: a workflow that ends between the two reads must not hide its last check.
-  const { running, certain } =
-    demanded && required.length === 0 ? await github.upcoming(head) : nothingUpcoming;
-  const verdict = readCi(await github.checks(head), required, running);
+  const { running, certain } = asks ? await github.upcoming(head) : nothingUpcoming;
+  const verdict = named && !asks ? named : readCi(await github.checks(head), required, running);
   const because = ciWords(verdict);
   if (verdict.kind === "red") return { ci: "red", because, failed: verdict.failed };
   if (!demanded) return { ci: "green", because: "the sandbox gates this unit", failed: [] };

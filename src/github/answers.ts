@@ -114,6 +114,7 @@ export const checkSuites = z
 const workflowRun = z.object({
   name: z.string().nullish(),
   path: z.string(),
+  event: z.string(),
   status: z.string().nullable(),
   check_suite_id: z.number().optional(),
 });

@@ -37,7 +37,9 @@ export async function readUpcoming(api: Api, appId: number, head: Sha): Promise<
       .filter((suite) => suite.latest_check_runs_count > 0 || (suite.status ?? idle) !== idle)
       .map((suite) => `the check suite of ${suite.app?.slug ?? "an unknown app"}`),
   ];
-  return { running: [...new Set(running)], certain: workflows.length > 0 };
+  // The runs of a push can end before GitHub has created those of the pull request.
+  const certain = workflows.some((run) => run.event === "pull_request");
+  return { running: [...new Set(running)], certain };
 }
 
 const idle = "queued";

@@ -38,8 +38,13 @@ it.each([
   ["waiting", "completed", ["workflow CI"]],
   ["completed", "in_progress", []],
 ])("believes a %s workflow run over its %s suite", async (status, ofSuite, running) => {
-  const run = { name: "CI", path: "ci.yml", status, check_suite_id: 1 };
+  const run = { name: "CI", path: "ci.yml", event: "pull_request", status, check_suite_id: 1 };
   expect(await read([suite(ofSuite, 1)], [run])).toEqual({ running, certain: true });
+});
+
+it("is not certain while only the push has a workflow run", async () => {
+  const run = { path: "ci.yml", event: "push", status: "completed" };
+  expect(await read([], [run])).toEqual({ running: [], certain: false });
 });
 
 it.each([200, 403, 404])("is not certain without workflow runs (%i)", async (status) => {

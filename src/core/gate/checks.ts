@@ -20,7 +20,7 @@ export type Checks = readonly Check[];
 export interface Upcoming {
   /** Unfinished workflow runs and check suites, in words. */
   readonly running: readonly string[];
-  /** False when no workflow run could be read, so that an empty `running` proves little. */
+  /** False without a workflow run of the pull request: an empty `running` proves little. */
   readonly certain: boolean;
 }
 
@@ -76,6 +76,13 @@ export function readCi(
   if (running.length > 0) return { kind: "pending", because: `waiting for ${running.join(", ")}` };
   return { kind: "green", passed: seen };
 }
+
+/** Whether a check passed only by being skipped: no other check of that name has run. */
+export const reliesOnSkip = (ci: CiVerdict): boolean =>
+  ci.kind === "green" &&
+  ci.passed.some(({ name }) =>
+    ci.passed.every((c) => c.name !== name || c.conclusion === "skipped"),
+  );
 
 /** The verdict in one line. Check names are outside text and are not escaped. */
 export function ciWords(ci: CiVerdict): string {
