@@ -89,6 +89,15 @@ describe("a manual commit", () => {
     expectKept(one, ["u1/s1.txt", "fixed"]);
   });
 
+  it("on a unit that ran out of attempts takes one retry and no model call", async () => {
+    const one = await proposed({ green: (name) => name !== branch });
+    await until(one, () => cause(one) !== undefined);
+    pushOnto(one, branch, { "u1/s1.txt": "fixed" });
+    await retry(one);
+    expect(stateOf(one.run(), 0)).toMatchObject({ spend: { tokens: 0 } });
+    expectKept(one, ["u1/s1.txt", "fixed"]);
+  });
+
   it("stays when its pull request was closed", async () => {
     const one = await proposed();
     pushOnto(one, branch);

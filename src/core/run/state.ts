@@ -176,7 +176,11 @@ export interface UnitState {
   /** The winner that was pushed last, until the unit is merged. */
   readonly pushedWon?: Won;
   /** Present while the branch must be read before the unit continues; holds the latest winner. */
-  readonly takeover?: { readonly won: Won | null };
+  readonly takeover?: {
+    readonly won: Won | null;
+    /** No push has been seen: if the branch has not moved, the unit continues as it is. */
+    readonly ifMoved?: true;
+  };
   /** What people changed on the branch. */
   readonly manual?: Manual;
   readonly pull: number | null;

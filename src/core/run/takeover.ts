@@ -18,12 +18,23 @@ export function awaitingTakeover(state: UnitState, cause: string): UnitState {
   return { ...state, takeover: { won }, phase: stuckPhase(cause) };
 }
 
+/** A blocked unit's branch is not watched, so a retry reads it before any model is called. */
+export function rereading(state: UnitState): UnitState {
+  if (state.takeover) return state;
+  if (state.manual) return { ...state, takeover: { won: null } };
+  if (!state.pushedWon || state.branch === null) return state;
+  return { ...state, takeover: { won: null, ifMoved: true } };
+}
+
 /** The unit is verified and described again; without its branch, the retry starts afresh. */
 export function takenOver(state: UnitState, { attempt, head, manual }: TakenOver): UnitState {
   const { takeover, manual: _before, pushedWon, ...rest } = state;
   const { kind } = state.phase;
   if (!takeover || attempt !== state.attempt || kind === "stuck" || kind === "merged") return state;
   if (head === null) return { ...rest, branch: null, pull: null };
+  if (takeover.ifMoved && head === state.branch) {
+    return { ...rest, ...(pushedWon && { pushedWon }) };
+  }
   // People built on the winner that was pushed, which need not be the latest one.
   const pushed = pushedWon ?? takeover.won;
   const won = manual ? pushed : (takeover.won ?? pushed);

@@ -9,7 +9,7 @@ import * as child from "./child-unit.ts";
 import type { EventOf } from "./event.ts";
 import type { Frame } from "./frame.ts";
 import { electedPhase, stuckPhase, type UnitState } from "./state.ts";
-import { awaitingTakeover, hasManual } from "./takeover.ts";
+import { awaitingTakeover, hasManual, rereading } from "./takeover.ts";
 import { noSpend } from "./unit-spend.ts";
 
 const unclearMax = 4;
@@ -142,8 +142,7 @@ function unclear(state: UnitState, at: Instant, because: string): UnitState {
 /** A person asked for another try: a blocked unit starts afresh, unless a budget blocked it. */
 export function retried(before: UnitState, frame: Frame): UnitState {
   if (before.phase.kind !== "stuck") return before;
-  // A branch with manual commits is read again first, which takes the election's place.
-  const state = before.manual ? { takeover: { won: null }, ...before } : before;
+  const state = rereading(before);
   if (isChild(frame.unit)) return child.retried(state);
   const { paused } = before.phase;
   const funded = { ...state, spend: noSpend };
