@@ -1,5 +1,5 @@
 // How every command ends: 2 for a mistake in typing, 1 for a refusal, 70 for a bug of ours.
-import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, afterEach, describe, expect, it, vi } from "vitest";
@@ -86,23 +86,16 @@ describe("the process", () => {
   });
 
   it("tells a bug without its stack, which LOG_LEVEL=debug shows, and ends with 70", async () => {
-    const file = join(folder, "torn.db");
-    const journal = openJournal(file);
-    const { budget: _none, ...config } = started.config;
-    const broken = { ...started, config };
-    journal.append(started.run, 0, [JSON.parse(JSON.stringify(broken))]);
-    journal.close();
-    cpSync(file, `${file}.copy`);
-    const replay = ["replay", "--journal", file];
+    const bug = { NODE_OPTIONS: "--import=data:text/javascript,console.log=null" };
     const [told, debug] = await Promise.all([
-      quorum(replay),
-      quorum(["replay", "--journal", `${file}.copy`], { LOG_LEVEL: "debug" }),
+      quorum(["help", "replay"], bug),
+      quorum(["help", "replay"], { ...bug, LOG_LEVEL: "debug" }),
     ]);
     expect(told.code).toBe(70);
     expect(told.err).toMatch(/^Quorum met what it does not expect: .+ a mistake in Quorum\.\n/);
-    expect(told.err).toContain(`LOG_LEVEL=debug npm run quorum -- replay --journal ${file}`);
+    expect(told.err).toContain("LOG_LEVEL=debug npm run quorum -- help replay");
     expect(told.err).not.toMatch(/^\s+at /m);
-    expect(debug.err).toMatch(/^\s+at .*replay\.ts/m);
+    expect(debug.err).toMatch(/^\s+at .*cli\.ts/m);
   });
 
   it("tells of a journal that ends in what it does not know how far it can be read", async () => {
