@@ -5,7 +5,6 @@ import { pathsOf } from "../core/brief/plan.ts";
 import { assert } from "../core/kernel.ts";
 import type { Run } from "../core/run/state.ts";
 import { parsePath, withChanges, type Tree } from "../core/tree.ts";
-import { at } from "../core/vector.ts";
 import type { Sandbox } from "../core/verify/sandboxing.ts";
 import { packageFile } from "../package.ts";
 
@@ -47,7 +46,7 @@ export async function heldBackFailures(
  * none does. While one of them is not merged, the work is unfinished and not wrong.
  */
 export function wrongUnits({ plan, units }: Run, failures: Failures) {
-  const all = plan.units.map((unit, i) => ({ unit, phase: at(units, i)?.phase.kind }));
+  const all = plan.units.map((unit, i) => ({ unit, phase: units[i]?.phase.kind }));
   const wrong = new Map<string, readonly string[]>();
   for (const [source, failed] of failures) {
     const naming = all.filter(({ unit }) => pathsOf(unit).includes(source));

@@ -12,7 +12,6 @@ import { isOver, type Run } from "../core/run/state.ts";
 import { unanswered } from "./choose.ts";
 import type { openLocalHouse } from "./local-house.ts";
 import { Refusal } from "./verb.ts";
-import { at } from "../core/vector.ts";
 
 type App = Awaited<ReturnType<typeof openLocalHouse>>;
 
@@ -39,7 +38,7 @@ export function openQuestion(app: App, run: Run): { run: Run; question: Question
   if (own) return { run, question: own.question };
   if (run.phase.kind !== "units") return null;
   const asked = run.active.flatMap((i) => {
-    const id = at(run.units, i)?.child?.run;
+    const id = run.units[i]?.child?.run;
     const child = id ? app.engine.read(id) : null;
     return (child && openQuestion(app, child)) ?? [];
   });

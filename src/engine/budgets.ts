@@ -2,7 +2,6 @@
 import { budgetOf } from "../core/run/budget.ts";
 import type { BudgetLimit, Sum } from "../core/run/spend.ts";
 import type { Run } from "../core/run/state.ts";
-import { at } from "../core/vector.ts";
 import { dayOf, untilTomorrowMs, type DayStore } from "./day-store.ts";
 import { plus } from "./headroom.ts";
 import type { Owned } from "./owned.ts";
@@ -39,7 +38,7 @@ export function hold(owned: Owned, unit: number | null, call: Sum): void {
     words: tokens("the run's"),
     key: "runTokens",
   });
-  const state = unit === null ? undefined : at(run.units, unit);
+  const state = unit === null ? undefined : run.units[unit];
   if (unit === null || !state) return;
   const promised = owned.promisedOf.get(unit) ?? call;
   within({
@@ -74,7 +73,7 @@ export function hasRoom(owned: Owned, unit: number | null, need: Sum, ports: Por
   const spent = { microUsd: spend.spent, tokens: spend.tokens };
   const ofRun = plus(plus(spent, spend.granted), owned.promised);
   if (!headroom.allows(need, free(budget.runUsd, budget.runTokens, ofRun))) return false;
-  const state = unit === null ? undefined : at(run.units, unit);
+  const state = unit === null ? undefined : run.units[unit];
   if (unit !== null && state) {
     const ofUnit = plus(state.spend, owned.promisedOf.get(unit) ?? { microUsd: 0, tokens: 0 });
     if (!headroom.allows(need, free(budget.unitUsd, budget.unitTokens, ofUnit), unit)) return false;

@@ -12,7 +12,6 @@ import type { Event, Started } from "../core/run/event.ts";
 import type { RunId } from "../core/run/names.ts";
 import { budgetLimits } from "../core/run/spend.ts";
 import type { Run } from "../core/run/state.ts";
-import { at } from "../core/vector.ts";
 import type { Owned } from "./owned.ts";
 import type { Ports } from "./ports.ts";
 
@@ -37,7 +36,7 @@ export async function ofChild(
   const { unit, attempt } = action;
   const { run } = owned;
   const { repository } = run.started;
-  const state = at(run.units, unit);
+  const state = run.units[unit];
   if (action.kind === "closeChild") return closeChild(action, run, ports);
   if (state?.attempt !== attempt || repository === null) return [];
   // What was set aside, and what is told of a child, is durable before anything rests on it.
@@ -101,7 +100,7 @@ async function closeChild(
   ports: Ports,
 ): Promise<readonly Event[]> {
   const { repository } = run.started;
-  const dropped = at(run.units, unit)?.dropped.find((one) => one.pull === pull);
+  const dropped = run.units[unit]?.dropped.find((one) => one.pull === pull);
   if (repository === null || dropped === undefined) return [];
   await ports.journal.flush();
   const github = ports.repository(repository);

@@ -3,7 +3,6 @@ import { assert, type Instant, type Sha } from "../core/kernel.ts";
 import type { Event, EventOf } from "../core/run/event.ts";
 import { branchOf } from "../core/run/children.ts";
 import type { Run } from "../core/run/state.ts";
-import { at } from "../core/vector.ts";
 import { Faltered, type Repository } from "./ports.ts";
 
 /** What was found, as far as nothing larger explains it. */
@@ -22,7 +21,7 @@ export async function displaced(
 ): Promise<Event> {
   const line = await github.head(run.line.name);
   if (line === null) return missingLine(run, now());
-  const state = at(run.units, unit);
+  const state = run.units[unit];
   assert(state !== undefined, `unit ${unit} is not in the plan`);
   const branch = branchOf(run, unit);
   const head = await github.head(branch);

@@ -3,7 +3,6 @@ import type { Action } from "../core/run/action.ts";
 import type { Event } from "../core/run/event.ts";
 import type { Run } from "../core/run/state.ts";
 import { checksClasses } from "../core/run/units.ts";
-import { at } from "../core/vector.ts";
 import type { Agents } from "./agents.ts";
 import { openBenches } from "./bench.ts";
 import { isOfChild, ofChild, type Runs } from "./children.ts";
@@ -85,12 +84,12 @@ export function openDoing(ports: Ports, agents: Agents, purse: Purse, runs: Runs
 
 /** A takeover changed the unit's tree while the sandbox ran the earlier one. */
 const isOutdated = (before: Run, { run }: Owned, unit: number): boolean =>
-  at(before.units, unit)?.manual?.head !== at(run.units, unit)?.manual?.head;
+  before.units[unit]?.manual?.head !== run.units[unit]?.manual?.head;
 
 /** A unit that fails is not replaced if its merge was never confirmed, or somebody pushed to it. */
 async function overtaken(run: Run, unit: number, ports: Ports): Promise<Event[] | null> {
   const { repository } = run.started;
-  const state = at(run.units, unit);
+  const state = run.units[unit];
   if (repository === null || !state || state.pull === null) return null;
   const github = ports.repository(repository);
   const now = (): number => ports.clock.now();

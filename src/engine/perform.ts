@@ -11,7 +11,6 @@ import { commitMessage } from "../core/report/commit.ts";
 import { finalPull, unitPull } from "../core/report/pull.ts";
 import { gateCheck } from "../core/report/gate.ts";
 import { statusComment } from "../core/report/status.ts";
-import { at } from "../core/vector.ts";
 import { lookAtCi } from "./ci.ts";
 import { displaced, lineElsewhere, missingLine, pushedTo } from "./displaced.ts";
 import { Faltered, type Ports, type PullState, type Repository } from "./ports.ts";
@@ -93,7 +92,7 @@ async function push(
   now: Now,
 ): Promise<Event[]> {
   const { unit, attempt, onto } = action;
-  const state = at(run.units, unit);
+  const state = run.units[unit];
   if (!state || state.phase.kind !== "elected") return [];
   const line = await github.head(run.line.name);
   if (line === null) return [missingLine(run, now())];
@@ -128,7 +127,7 @@ async function push(
 
 async function open(action: Of<"open">, run: Run, github: Repository, now: Now) {
   const { unit } = action;
-  const state = at(run.units, unit);
+  const state = run.units[unit];
   if (!state) return [];
   const { title, body } = unitPull(run, unit);
   const head = branchOf(run, unit);
@@ -145,7 +144,7 @@ async function open(action: Of<"open">, run: Run, github: Repository, now: Now) 
 
 async function look(action: Of<"look">, run: Run, github: Repository, now: Now): Promise<Event[]> {
   const { unit, head } = action;
-  const state = at(run.units, unit);
+  const state = run.units[unit];
   if (!state || state.pull === null) return [];
   const pull = await github.pull(state.pull);
   const { attempt } = state;
@@ -192,7 +191,7 @@ async function merge(
   now: Now,
 ): Promise<Event[]> {
   const { unit, pass } = action;
-  const state = at(run.units, unit);
+  const state = run.units[unit];
   if (!state || verdictOf(run, unit).kind !== "open") return [];
   const line = await github.head(run.line.name);
   if (line !== pass.onto) {

@@ -6,7 +6,6 @@ import type { Event } from "../core/run/event.ts";
 import type { Manual } from "../core/run/manual.ts";
 import type { Run } from "../core/run/state.ts";
 import { parsePath } from "../core/tree.ts";
-import { at } from "../core/vector.ts";
 import type { Agents } from "./agents.ts";
 import { lineElsewhere } from "./displaced.ts";
 import { adopted } from "./perform.ts";
@@ -28,7 +27,7 @@ export async function takeOver(
   readers: Readers,
 ): Promise<readonly Event[]> {
   const { unit, attempt } = action;
-  const state = at(run.units, unit);
+  const state = run.units[unit];
   const { repository } = run.started;
   if (!state || repository === null) return [];
   const github = ports.repository(repository);
@@ -59,7 +58,7 @@ async function manualAt(
   const { base, commits, paths } = await github.compare(onto, head);
   const unreadable = paths.find((path) => parsePath(path) === null) ?? null;
   const [before, after] = [await trees.at(run, base), await trees.at(run, head)];
-  const state = at(run.units, unit);
+  const state = run.units[unit];
   const won = state?.takeover?.won ?? null;
   const pushed = await trees.elected(run, unit, state?.pushedWon ?? won, before);
   // A push whose response was lost looks like somebody else's.

@@ -2,7 +2,6 @@
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { no, ok, type Result, type Sha } from "../core/kernel.ts";
-import { at } from "../core/vector.ts";
 import { withChanges, type Change, type Entry, type Tree } from "../core/tree.ts";
 import type { Won } from "../core/election/won.ts";
 import { branchOf } from "../core/run/children.ts";
@@ -51,7 +50,7 @@ export function openTrees(ports: Ports): Trees {
     },
     async built(run, unit, onto) {
       const base = await trees.at(run, onto);
-      const state = at(run.units, unit);
+      const state = run.units[unit];
       const won = state?.phase.kind === "elected" ? state.phase.won : null;
       const elected = (tree: Tree) => trees.elected(run, unit, won, tree);
       if (!state?.manual) return elected(base);
@@ -69,7 +68,7 @@ export function openTrees(ports: Ports): Trees {
   };
 
   async function madeByChild(run: Run, unit: number, onto: Tree) {
-    const child = at(run.units, unit)?.child;
+    const child = run.units[unit]?.child;
     const head = child?.view?.head ?? null;
     if (!child?.base || head === null) return no("its child run made nothing");
     const [before, made] = [await trees.at(run, child.base), await trees.at(run, head)];

@@ -5,7 +5,6 @@ import { branchOf, childRunId } from "../core/run/children.ts";
 import type { Event } from "../core/run/event.ts";
 import { lineBranch } from "../core/run/names.ts";
 import type { Run } from "../core/run/state.ts";
-import { at } from "../core/vector.ts";
 import type { Runs } from "./children.ts";
 import { adopted } from "./perform.ts";
 import type { Ports, PullState, Repository } from "./ports.ts";
@@ -35,7 +34,7 @@ export async function upgrade(run: Run, ports: Ports, runs: Runs): Promise<reado
   for (const unit of run.active) {
     const pull = await endUnit(run, unit, { github, runs, now });
     const child = childOf(run, unit, runs);
-    const attempt = at(run.units, unit)?.attempt ?? 1;
+    const attempt = run.units[unit]?.attempt ?? 1;
     // The last view of a child run holds what it spent.
     const last: Event[] = child
       ? [{ kind: "childSeen", at: now(), unit, attempt, view: childView(child) }]
@@ -48,14 +47,14 @@ export async function upgrade(run: Run, ports: Ports, runs: Runs): Promise<reado
 }
 
 function childOf(run: Run, unit: number, runs: Runs): Run | null {
-  const state = at(run.units, unit);
+  const state = run.units[unit];
   return state?.child ? runs.read(childRunId(run, unit, state.attempt)) : null;
 }
 
 /** @returns the unit's pull request as it is afterwards; null where it has none. */
 async function endUnit(run: Run, unit: number, world: World): Promise<PullState | null> {
   const { github, runs, now } = world;
-  const state = at(run.units, unit);
+  const state = run.units[unit];
   if (!state) return null;
   for (const { pull } of state.dropped) await close(pull, github);
   const child = childOf(run, unit, runs);

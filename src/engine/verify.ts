@@ -8,7 +8,6 @@ import { lineMeasures } from "../core/run/line-measures.ts";
 import type { Manual } from "../core/run/manual.ts";
 import type { ElectedPhase, Run } from "../core/run/state.ts";
 import type { Change, Path, Tree } from "../core/tree.ts";
-import { at, items } from "../core/vector.ts";
 import { protect } from "../core/verify/protect.ts";
 import type { SandboxOutcome } from "../core/verify/sandboxing.ts";
 import { noSandbox, runJob, type Bench } from "./bench.ts";
@@ -39,7 +38,7 @@ export interface Verifier {
 /** The verifier over the sandbox of these ports. */
 export function openVerifier(ports: Ports, trees: Trees): Verifier {
   async function measure({ unit: i, onto }: Measure, run: Run, signal: AbortSignal) {
-    const state = at(run.units, i);
+    const state = run.units[i];
     if (state?.phase.kind !== "elected") return { found: [] };
     const built = await trees.built(run, i, onto);
     if (!built.ok) return { found: [] };
@@ -53,7 +52,7 @@ export function openVerifier(ports: Ports, trees: Trees): Verifier {
   async function measureLine({ head }: MeasureLine, run: Run, signal: AbortSignal) {
     const tree = await trees.at(run, head);
     const digest = treeDigest(tree);
-    const known = items(run.units).flatMap(({ phase }) =>
+    const known = run.units.flatMap(({ phase }) =>
       phase.kind === "merged" && phase.measured?.tree === digest ? phase.measured.found : [],
     );
     const isKnown = ({ requirement }: Pick<Reading, "requirement">): boolean =>
@@ -85,7 +84,7 @@ export function openVerifier(ports: Ports, trees: Trees): Verifier {
   }
 
   async function verify({ unit, onto }: Verify, run: Run, bench: Bench): Promise<Judged> {
-    const { phase, manual } = at(run.units, unit) ?? {};
+    const { phase, manual } = run.units[unit] ?? {};
     if (phase?.kind !== "elected") return said("inconclusive", "the unit is not elected", 0);
     const built = await trees.built(run, unit, onto);
     if (!built.ok) return said("failed", `the edits no longer apply: ${built.error}`, 0);

@@ -9,7 +9,6 @@ import type { Edit } from "../core/patch/edit.ts";
 import { keyOf, type ActionOf } from "../core/run/action.ts";
 import type { Run } from "../core/run/state.ts";
 import { parsePath } from "../core/tree.ts";
-import { at } from "../core/vector.ts";
 import type { Agents, Call, Workplace } from "../engine/agents.ts";
 import { isRight, markOn, observation } from "./behaviour.ts";
 import { approvalOf, briefFor, newBriefFor } from "./briefs.ts";
@@ -51,7 +50,7 @@ async function converse(action: Sampling, { run, tree }: Workplace, call: Call):
 /** A new brief ends every trouble, and a person's decision ends an ambiguity. */
 function troubleOf({ troubles }: Problem, run: Run, i: number | null): Trouble | null {
   const unit = unitOf(run, i);
-  if (unit === null || i === null || at(run.units, i)?.rebriefed) return null;
+  if (unit === null || i === null || run.units[i]?.rebriefed) return null;
   const trouble = troubles?.[unit.title] ?? null;
   const decided = run.requirements.some(
     ({ id, quote }) =>
@@ -69,7 +68,7 @@ function answerOf(problem: Problem, { unit: i, task }: Sampling, run: Run, word:
   if (task.role === "approval") return approvalOf(task.briefs, errs);
   if (unit === null) return { kind: "brief", brief: briefFor(problem, run, task.n, errs) };
   const trouble = troubleOf(problem, run, i);
-  const published = run.single && at(run.units, 0)?.branch !== null;
+  const published = run.single && run.units[0]?.branch !== null;
   switch (task.role) {
     case "brief":
       return { kind: "brief", brief: newBriefFor(unit, published, errs) };

@@ -4,7 +4,6 @@ import { sampleKey } from "../core/run/action.ts";
 import type { Event } from "../core/run/event.ts";
 import type { Run } from "../core/run/state.ts";
 import type { Entry, Tree } from "../core/tree.ts";
-import { items } from "../core/vector.ts";
 import { isRight } from "./behaviour.ts";
 import { firstOnly } from "./briefs.ts";
 import type { Hub } from "./hub.ts";
@@ -94,7 +93,7 @@ function misrecorded({ spend, decisions }: Run, events: readonly Event[]): reado
 }
 
 function pathsTaken(run: Run, asked: Plan): readonly string[] {
-  const states = items(run.units);
+  const states = run.units;
   const winners = states.flatMap(({ phase }) => (phase.kind === "merged" ? (phase.won ?? []) : []));
   const taken = {
     answered: run.noChange !== null,

@@ -7,7 +7,6 @@ import type { Event } from "../core/run/event.ts";
 import { stuckUnits } from "../core/run/next.ts";
 import { isOver, type Run } from "../core/run/state.ts";
 import { hasManual } from "../core/run/takeover.ts";
-import { items } from "../core/vector.ts";
 import type { Engine } from "../engine/engine.ts";
 import type { Log } from "../engine/log.ts";
 import { passesCi } from "./craft.ts";
@@ -166,7 +165,7 @@ function helpOut(life: Life, scene: Scene, chance: Random): void {
 }
 
 function approve(run: Run, scene: Scene): void {
-  for (const state of items(run.units)) {
+  for (const state of run.units) {
     const pull = scene.github.pulls.find(({ number }) => number === state.pull);
     if (pull?.state !== "open" || !state.gatePosted?.endsWith(":action_required")) continue;
     scene.count("person approved");
@@ -213,7 +212,7 @@ function pushByPerson(scene: Scene, branch: string, life: Life): void {
 
 /** A person pushes again where CI failed on manual commits. */
 function fixManual(run: Run, life: Life, scene: Scene): void {
-  items(run.units).forEach((state, i) => {
+  run.units.forEach((state, i) => {
     const red = state.phase.kind === "stuck" && state.phase.cause.startsWith("CI was red");
     if (red && hasManual(state)) pushByPerson(scene, branchOf(run, i), life);
   });

@@ -3,7 +3,6 @@ import { readdirSync } from "node:fs";
 import { beforeAll, describe, expect, it } from "vitest";
 import { differing, treeAfter } from "../../src/book/edits.ts";
 import { heldBackFailures, wrongUnits } from "../../src/book/heldback.ts";
-import { at } from "../../src/core/vector.ts";
 import { top } from "../tidy/source.ts";
 import { bookOf, command, plain, play, read, sample, textIn, unchecked } from "./stage.ts";
 
@@ -50,7 +49,7 @@ describe("a run on the sample", () => {
   let ended: Awaited<ReturnType<typeof play>>;
   beforeAll(async () => void (ended = await play(book, sample)));
   const won = (i: number) => {
-    const phase = at(ended.run.units, i)?.phase;
+    const phase = ended.run.units[i]?.phase;
     return phase?.kind === "merged" ? phase.won : null;
   };
 

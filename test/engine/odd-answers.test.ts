@@ -5,7 +5,6 @@ import type { Prompt, Sample } from "../../src/core/agent/prompt.ts";
 import type { Role } from "../../src/core/election/election.ts";
 import { statusComment } from "../../src/core/report/status.ts";
 import type { Tree } from "../../src/core/tree.ts";
-import { items } from "../../src/core/vector.ts";
 import { realAgents } from "./real.ts";
 import { minute, stage } from "./stage.ts";
 
@@ -85,7 +84,7 @@ describe.each(["brief", "approval", "tests", "code", "review"] as const)(
       await one.play(60 * minute);
       const run = one.run();
       const events = [...one.journal.read(one.started.run)].flat();
-      const stuck = items(run.units)[0]?.phase ?? run.phase;
+      const stuck = run.units[0]?.phase ?? run.phase;
       expect(stuck?.kind).toBe("stuck");
       const cause = stuck?.kind === "stuck" ? stuck.cause : "";
       expect(cause).toMatch(/usable|answers failed/);

@@ -6,7 +6,6 @@ import { headline, retiredNote } from "../../src/core/report/headline.ts";
 import { statusComment } from "../../src/core/report/status.ts";
 import { storedLine } from "../../src/core/report/stored.ts";
 import type { Event } from "../../src/core/run/event.ts";
-import { items } from "../../src/core/vector.ts";
 import { fold, maintainer, plus, startedWith } from "../core/run/facts.ts";
 import type { Stage } from "../engine/stage.ts";
 import { eventsOf, names, stateOf } from "./golden.ts";
@@ -20,7 +19,7 @@ describe("a journal of format 1", () => {
     const { lines, ...then } = JSON.parse(readFileSync(stateOf(`format1/${name}`), "utf8"));
     const events = old(name);
     const run = fold(events);
-    const units = items(run.units).map(({ pull, phase }, i) => {
+    const units = run.units.map(({ pull, phase }, i) => {
       const { id, title } = run.plan.units[i] ?? {};
       return `${id} ${title}, pull ${pull}, merged ${phase.kind === "merged"}`;
     });

@@ -5,7 +5,6 @@ import type { Event } from "../../src/core/run/event.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
 import { everything } from "../../src/core/run/next.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { items } from "../../src/core/vector.ts";
 
 export const folder = import.meta.dirname;
 
@@ -34,6 +33,6 @@ export function shown(events: readonly Event[]): unknown {
   if (run === null) throw new Error("a journal has a first event");
   const { started, units, falters, ...rest } = run;
   const due = everything(run).map(({ key, due: at }) => `${key} from ${at}`);
-  const state = { run: started.run, units: items(units), falters: [...falters], ...rest, due };
+  const state = { run: started.run, units, falters: [...falters], ...rest, due };
   return JSON.parse(JSON.stringify(state));
 }

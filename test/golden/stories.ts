@@ -2,10 +2,8 @@
 import type { Config } from "../../src/core/config/config.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { at } from "../../src/core/vector.ts";
 import { no } from "../../src/core/kernel.ts";
 import { stuckUnits } from "../../src/core/run/next.ts";
-import { items } from "../../src/core/vector.ts";
 import { Faltered } from "../../src/engine/ports.ts";
 import { unit } from "../../src/simulate/plans.ts";
 import { maintainer } from "../core/run/facts.ts";
@@ -110,7 +108,7 @@ export const stories: Readonly<Record<string, Story>> = {
   },
   async measured() {
     const one = stage(measuring(() => "p99_ms: 312"));
-    await until(one, (run) => at(run.units, 1)?.gatePosted?.endsWith("action_required") ?? false);
+    await until(one, (run) => run.units[1]?.gatePosted?.endsWith("action_required") ?? false);
     return one;
   },
   async stopped() {
@@ -125,7 +123,7 @@ export const stories: Readonly<Record<string, Story>> = {
   async "child-stopped"() {
     const one = stage({ plan: parted, inner });
     const isUnderWay = (run: Run): boolean =>
-      items(run.units).some(({ child }) => child?.run != null);
+      run.units.some(({ child }) => child?.run != null);
     await until(one, isUnderWay);
     await order(one, "stopped");
     await one.play(minute);

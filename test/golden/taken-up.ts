@@ -3,7 +3,6 @@ import type { Sha } from "../../src/core/kernel.ts";
 import { branchOf } from "../../src/core/run/children.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { items } from "../../src/core/vector.ts";
 import type { Hub } from "../../src/simulate/hub.ts";
 import { unit } from "../../src/simulate/plans.ts";
 import { fold } from "../core/run/facts.ts";
@@ -30,7 +29,7 @@ function restore(github: Hub, run: Run): void {
     github.move(branch, null, sha, 0, "quorum");
   };
   create(run.line.name, run.line.head);
-  items(run.units).forEach(({ branch, pull, phase }, i) => {
+  run.units.forEach(({ branch, pull, phase }, i) => {
     create(branchOf(run, i), branch);
     if (pull === null) return;
     const merged = phase.kind === "merged" ? phase : null;

@@ -2,7 +2,6 @@
 import { expect, it } from "vitest";
 import { statusComment } from "../../src/core/report/status.ts";
 import { explain } from "../../src/core/report/why.ts";
-import { items } from "../../src/core/vector.ts";
 import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
 import { wholeRun } from "../book/whole-run.ts";
 import { treeOf } from "../sandbox/job.ts";
@@ -56,7 +55,7 @@ it("a unit that fails its tests stands still with their words, and none of them 
       tests: loud(words, oldTest(scene)),
       checked: true,
     });
-    expect(items(run.units)[0]?.phase.kind, id).toBe("stuck");
+    expect(run.units[0]?.phase.kind, id).toBe("stuck");
     const texted = [...github.comments.map((one) => one.body), statusComment(run), explain(run, 0)];
     expect(
       texted.flatMap((text) => livingMarkdown(text, own)),

@@ -3,7 +3,6 @@ import { around, clipped } from "../clip.ts";
 import type { Behaviour, ChangedRow, Won } from "../election/won.ts";
 import type { Run } from "../run/state.ts";
 import { requirementsOf } from "../run/units.ts";
-import { items } from "../vector.ts";
 import { many, winnerOf } from "./measure.ts";
 
 const tellingMax = 6;
@@ -21,7 +20,7 @@ export interface Overview extends Omit<Behaviour, "changed"> {
 
 /** The overview of unit `i`, or of all elected units; null where none has a winner of its own. */
 export function overviewOf(run: Run, i?: number): Overview | null {
-  const units = items(run.units)
+  const units = run.units
     .map((state, j) => ({ state, j, id: run.plan.units[j]?.id ?? "", won: winnerOf(state) }))
     .filter(({ j }) => i === undefined || j === i);
   const winners = units.flatMap(({ won }) => won ?? []);

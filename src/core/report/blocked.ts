@@ -2,7 +2,6 @@
 import { letterOf, type Question } from "../brief/brief.ts";
 import { questionOf } from "../run/decision.ts";
 import type { Run } from "../run/state.ts";
-import { at } from "../vector.ts";
 import { fenced, fit, flat, folded, neutral } from "./markdown.ts";
 import { code, exact, prose } from "./prose.ts";
 
@@ -46,7 +45,7 @@ export const questionText = ({ text, options }: Question): string =>
 /** The diff of the best answer of each blocked unit that has one. */
 export const draftsOf = (run: Run): readonly { readonly id: string; readonly diff: string }[] =>
   run.active.flatMap((i) => {
-    const phase = at(run.units, i)?.phase;
+    const phase = run.units[i]?.phase;
     const id = run.plan.units[i]?.id ?? "";
     return phase?.kind === "stuck" && phase.draft ? [{ id, diff: phase.draft }] : [];
   });

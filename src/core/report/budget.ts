@@ -3,7 +3,6 @@ import { tokensMax, usdMax } from "../config/config.ts";
 import { budgetOf } from "../run/budget.ts";
 import type { BudgetAmount, BudgetLimit } from "../run/spend.ts";
 import type { Run } from "../run/state.ts";
-import { at } from "../vector.ts";
 import { dollars } from "./measure.ts";
 
 const kinds = {
@@ -18,7 +17,7 @@ export function blockingBudget({ phase, active, units }: Run): BudgetLimit | nul
   if (phase.kind === "stuck") return phase.budget ?? null;
   if (phase.kind !== "units") return null;
   const limits = active.flatMap((i) => {
-    const state = at(units, i);
+    const state = units[i];
     if (state?.phase.kind === "stuck") return state.phase.paused?.budget ?? [];
     const view = state?.child?.view;
     return view?.standing === "waiting" ? (view.budget ?? []) : [];

@@ -4,7 +4,6 @@ import { childIssues } from "../run/children.ts";
 import type { Run } from "../run/state.ts";
 import { blockingBudget } from "./budget.ts";
 import { hasManual, manualCommits } from "../run/takeover.ts";
-import { items } from "../vector.ts";
 import { headline } from "./headline.ts";
 import { flat } from "./markdown.ts";
 
@@ -13,7 +12,7 @@ export function childView(run: Run): ChildView {
   const { state, doing, merged, units } = headline(run);
   const { spend, final, line } = run;
   const budget = blockingBudget(run);
-  const manual = items(run.units).filter(hasManual);
+  const manual = run.units.filter(hasManual);
   const touched = line.foreign.length > 0;
   return {
     standing: standings[state],

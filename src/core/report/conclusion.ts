@@ -1,6 +1,5 @@
 // How the demo ends: what was made and where it is, and one JSON object as the last line.
 import type { Run } from "../run/state.ts";
-import { at, items } from "../vector.ts";
 import { standing } from "./ending.ts";
 import { flat } from "./markdown.ts";
 import { lineBranch } from "../run/names.ts";
@@ -55,14 +54,14 @@ export function conclusion(
 /** What is not merged cannot be merged wrong. */
 function isMerged(run: Run, unit: string): boolean {
   const i = run.plan.units.findIndex(({ id }) => id === unit);
-  return i >= 0 && at(run.units, i)?.phase.kind === "merged";
+  return i >= 0 && run.units[i]?.phase.kind === "merged";
 }
 
 const unmerged = (run: Run): readonly string[] =>
   run.plan.units.flatMap(({ id }) => (isMerged(run, id) ? [] : [id]));
 
 function summary(run: Run, { wrong, testsPassed, writes, seconds }: Measured) {
-  const pulls = items(run.units).flatMap((unit) => (unit.pull === null ? [] : [unit.pull]));
+  const pulls = run.units.flatMap((unit) => (unit.pull === null ? [] : [unit.pull]));
   return {
     run: run.phase.kind,
     units: run.units.length,

@@ -2,7 +2,6 @@
 import { unreachable } from "../kernel.ts";
 import { branchOf } from "../run/children.ts";
 import type { Run } from "../run/state.ts";
-import { at } from "../vector.ts";
 import { headline, statusLine } from "./headline.ts";
 import { flat, visible } from "./markdown.ts";
 import { capital, many, usage } from "./measure.ts";
@@ -115,7 +114,7 @@ export function standing(run: Run): readonly string[] {
 
 function unitWords(run: Run, i: number): string {
   const unit = run.plan.units[i];
-  const state = at(run.units, i);
+  const state = run.units[i];
   const name = `${unit?.id ?? ""} “${flat(unit?.title ?? "", 80)}”`;
   const { on, words } = unitWait(run, i);
   const said = `${name} ${sentence(words, 900)}`;
@@ -147,8 +146,8 @@ function whatNext(run: Run, place: Place): string {
 
 /** A refspec with a star names whole refs, or git fetches nothing and does not say so. */
 function fetching(run: Run, { repo, git }: Place): readonly string[] {
-  const pushed = run.active.filter((i) => at(run.units, i)?.branch).map((i) => branchOf(run, i));
-  const children = run.active.some((i) => at(run.units, i)?.child);
+  const pushed = run.active.filter((i) => run.units[i]?.branch).map((i) => branchOf(run, i));
+  const children = run.active.some((i) => run.units[i]?.child);
   const branches = [...(run.merged > 0 ? [resultOf(run)] : []), ...pushed.slice(0, unitsMax)];
   if (branches.length === 0 && !children) return [];
   const all = "refs/heads/quorum/*";

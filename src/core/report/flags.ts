@@ -3,7 +3,6 @@ import { standings } from "../config/red-flags.ts";
 import { redFlags } from "../redflag/table.ts";
 import type { Flagging } from "../run/flagging.ts";
 import type { Run } from "../run/state.ts";
-import { items } from "../vector.ts";
 import { neutral } from "./markdown.ts";
 import { many } from "./measure.ts";
 
@@ -66,7 +65,7 @@ export function flagTable(of: Flagging): string {
 
 /** One line on the flags that elected code carries; null when it carries none. */
 export function flagLine(run: Run): string | null {
-  const ids = items(run.units).flatMap(({ phase }) =>
+  const ids = run.units.flatMap(({ phase }) =>
     "won" in phase && phase.won ? [...phase.won.flags, ...phase.won.warned] : [],
   );
   const words = [...new Set(ids)].slice(0, 8).map((id) => neutral(id, 40));

@@ -3,7 +3,6 @@ import { conditionNames, type Condition, type Verdict } from "../gate/gate.ts";
 import { unreachable } from "../kernel.ts";
 import { verdictOf } from "../run/verdict.ts";
 import type { Run } from "../run/state.ts";
-import { at } from "../vector.ts";
 import { flat, neutral } from "./markdown.ts";
 import { score, winnerOf } from "./measure.ts";
 import { regression, type Won } from "../election/won.ts";
@@ -23,7 +22,7 @@ export function gateCheck(
   i: number,
 ): { readonly title: string; readonly summary: string } {
   const verdict = verdictOf(run, i);
-  const won = winnerOf(at(run.units, i));
+  const won = winnerOf(run.units[i]);
   const lines = verdict.conditions.map((c) => {
     const detail = c.detail === "" ? "" : `: ${neutral(c.detail, 500)}`;
     const fix = c.state === "holds" ? "" : fixOf(c);

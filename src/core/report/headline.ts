@@ -7,7 +7,6 @@ import { unitWait } from "./waits.ts";
 import { chooseAsk } from "./blocked.ts";
 import { briefPending } from "./progress.ts";
 import { retiredSettings } from "../config/config.ts";
-import { at } from "../vector.ts";
 import { budgetOf } from "../run/budget.ts";
 import { budgetAsk } from "./budget.ts";
 
@@ -93,7 +92,7 @@ function done(run: Run): string {
 
 /** Somebody merged the pull request of a single unit before its gate opened. */
 function isMergedByPerson({ single, units }: Run): boolean {
-  const phase = single ? at(units, 0)?.phase : undefined;
+  const phase = single ? units[0]?.phase : undefined;
   return phase?.kind === "merged" && phase.commit !== phase.head;
 }
 

@@ -2,7 +2,6 @@
 import { today, type Answer } from "../election/election.ts";
 import type { EventOf, Poll } from "../run/event.ts";
 import type { Run } from "../run/state.ts";
-import { at } from "../vector.ts";
 import { headline } from "./headline.ts";
 import { flat } from "./markdown.ts";
 import { many, score } from "./measure.ts";
@@ -78,7 +77,7 @@ function briefOutcome(run: Run): string {
 }
 
 function unitOutcome(run: Run, i: number, attempt: number): string {
-  const state = at(run.units, i);
+  const state = run.units[i];
   if (!state) return "";
   if (state.attempt !== attempt) return `now at attempt ${state.attempt}`;
   const { phase } = state;

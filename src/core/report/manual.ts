@@ -1,7 +1,6 @@
 // The commits that people pushed to units' branches, each with its author.
 import type { Run } from "../run/state.ts";
 import { manualCommits } from "../run/takeover.ts";
-import { items } from "../vector.ts";
 import { fit, neutral } from "./markdown.ts";
 import { short } from "./measure.ts";
 
@@ -9,7 +8,7 @@ const title = "**Manual commits** (votes and behavior comparisons do not cover t
 
 /** One block of Markdown for the run or for unit `only`; none without such commits. */
 export function manualList(run: Run, only?: number): readonly string[] {
-  const lines = items(run.units).flatMap((state, i) =>
+  const lines = run.units.flatMap((state, i) =>
     (i === (only ?? i) ? manualCommits(state) : []).map(({ sha, by, subject }) => {
       const id = neutral(run.plan.units[i]?.id ?? "", 12);
       return `- ${short(sha)} by ${neutral(by, 60)} in ${id}: ${neutral(subject, 100)}`;

@@ -5,7 +5,6 @@ import type { Unit } from "../brief/plan.ts";
 import { childIssues } from "../run/children.ts";
 import { verdictOf } from "../run/verdict.ts";
 import type { Run } from "../run/state.ts";
-import { at } from "../vector.ts";
 import { flagMeanings } from "./gate.ts";
 import { fenced, fit, folded, neutral, plain } from "./markdown.ts";
 import { costMarkdown } from "./estimate.ts";
@@ -79,11 +78,7 @@ function position(run: Run, unit: Unit): string {
 
 /** `u1 (#12)`, or the id alone while it has no pull request. */
 function named(run: Run, id: string): string {
-  const pull =
-    at(
-      run.units,
-      run.plan.units.findIndex((u) => u.id === id),
-    )?.pull ?? null;
+  const pull = run.units[run.plan.units.findIndex((u) => u.id === id)]?.pull ?? null;
   return pull === null ? neutral(id, 12) : `${neutral(id, 12)} (#${pull})`;
 }
 
@@ -93,7 +88,7 @@ function traced(run: Run, ids: readonly string[]): string[] {
 }
 
 function flagged(run: Run, i: number): readonly string[] {
-  const state = at(run.units, i);
+  const state = run.units[i];
   const raised = (kind: "flags" | "warned"): readonly string[] => [
     ...new Set([winnerOf(state), state?.manual].flatMap((one) => one?.[kind] ?? [])),
   ];
@@ -109,7 +104,7 @@ function flagged(run: Run, i: number): readonly string[] {
 }
 
 function voteLines(run: Run, i: number): readonly string[] {
-  const won = winnerOf(at(run.units, i));
+  const won = winnerOf(run.units[i]);
   if (won === null) return [];
   const { unanimous, lead } = run.rule;
   return [
@@ -123,7 +118,7 @@ function voteLines(run: Run, i: number): readonly string[] {
 }
 
 function testLines(run: Run, i: number): readonly string[] {
-  const phase = at(run.units, i)?.phase;
+  const phase = run.units[i]?.phase;
   if (phase?.kind !== "elected" || phase.verifiedOnto === null) return [];
   const { tests = 0, own = [], runs = 1, red = [] } = phase.proof ?? {};
   const outcome = red.length > 0 ? "ran with no new failure" : "passed";
@@ -148,7 +143,7 @@ function testLines(run: Run, i: number): readonly string[] {
 
 /** Why earlier attempts came to nothing, such as a test that was elected and found wrong. */
 function earlier(run: Run, i: number): string[] {
-  const lines = (at(run.units, i)?.evidence ?? []).map((one) => `- ${sentence(one, 500)}`);
+  const lines = (run.units[i]?.evidence ?? []).map((one) => `- ${sentence(one, 500)}`);
   return lines.length === 0 ? [] : [`**Attempts before this one**\n${lines.join("\n")}`];
 }
 
@@ -164,7 +159,7 @@ function conditionLines(run: Run, i: number): string {
 /** Escaped so that nothing inside can be read as a mention, a reference or HTML. */
 function record(run: Run, i: number): string {
   const unit = run.plan.units[i];
-  const state = at(run.units, i);
+  const state = run.units[i];
   const won = winnerOf(state);
   const value = {
     run: run.started.run,

@@ -1,5 +1,4 @@
 // The units of a run as a markdown table and as a Mermaid graph; both stay within a size.
-import { items } from "../vector.ts";
 import type { Run, UnitState } from "../run/state.ts";
 import { fit, neutral } from "./markdown.ts";
 import { many, score, winnerOf } from "./measure.ts";
@@ -11,7 +10,7 @@ const graphEdgesMax = 200;
 
 /** @param charsMax the most characters that the table may take. */
 export function unitTable(run: Run, charsMax: number): string {
-  const states = items(run.units);
+  const states = run.units;
   const rows = run.plan.units.map((unit, i) => {
     const state = states[i];
     const won = winnerOf(state);
@@ -61,7 +60,7 @@ export function unitGraph(run: Run): string {
   if (units.length > graphUnitsMax || edges > graphEdgesMax) {
     return `A graph of ${many(units.length, "unit")} and ${edges} needs is too large to draw.`;
   }
-  const states = items(run.units);
+  const states = run.units;
   const look = (i: number): string => {
     const kind = states[i]?.phase.kind ?? "waiting";
     return kind === "child" || kind === "briefing" ? "voting" : kind;

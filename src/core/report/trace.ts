@@ -4,7 +4,6 @@ import { reaches } from "../brief/measured.ts";
 import { asksPeople, measuringOf, readingsOf } from "../run/acceptance.ts";
 import { missedOnLine, readingWords } from "../run/line-measures.ts";
 import type { Proof, Run, UnitState } from "../run/state.ts";
-import { at } from "../vector.ts";
 import { fit, neutral } from "./markdown.ts";
 import { many, winnerOf } from "./measure.ts";
 import { demandsCi } from "../run/verdict.ts";
@@ -47,14 +46,14 @@ function coverage(rows: readonly Row[]): string {
 }
 
 function named(run: Run, i: number): string {
-  const pull = at(run.units, i)?.pull ?? null;
+  const pull = run.units[i]?.pull ?? null;
   const id = neutral(run.plan.units[i]?.id ?? "", 12);
   return pull === null ? id : `${id} (#${pull})`;
 }
 
 function rowOf(run: Run, r: Requirement): Row {
   const units = run.plan.units.flatMap((u, i) => (u.requirements.includes(r.id) ? [i] : []));
-  const states = units.flatMap((i) => at(run.units, i) ?? []);
+  const states = units.flatMap((i) => run.units[i] ?? []);
   const read = r.read || (r.kind === "must" && states.some((state) => winnerOf(state)?.read));
   const result = read || r.measure ? otherwise(run, r, states) : tested(run, states);
   return { id: r.id, must: r.kind === "must", units, ...result };

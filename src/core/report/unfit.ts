@@ -4,7 +4,6 @@ import type { Order } from "../run/orders.ts";
 import { shortName } from "../run/names.ts";
 import { awaitsPass } from "../run/line-measures.ts";
 import { isOver, type Run } from "../run/state.ts";
-import { items } from "../vector.ts";
 import { answerTo } from "../brief/brief.ts";
 import { questionOf } from "../run/decision.ts";
 import { noSuchOption, questionMarkdown } from "./blocked.ts";
@@ -74,5 +73,5 @@ function unasked({ phase }: Run): string | null {
 function isHeld(run: Run): boolean {
   const { kind } = run.phase;
   const stands = kind === "stuck" || kind === "stopped" || run.falters.size > 0;
-  return stands || items(run.units).some((state) => state.phase.kind === "stuck");
+  return stands || run.units.some((state) => state.phase.kind === "stuck");
 }

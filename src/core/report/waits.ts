@@ -5,7 +5,6 @@ import { conditionNames, needsPerson, type Condition } from "../gate/gate.ts";
 import { dueIn, turnOf } from "../run/next.ts";
 import type { Run, UnitPhase, UnitState } from "../run/state.ts";
 import { verdictOf } from "../run/verdict.ts";
-import { at } from "../vector.ts";
 import { many, short } from "./measure.ts";
 import { questionOf } from "../run/decision.ts";
 import { chooseAsk } from "./blocked.ts";
@@ -39,7 +38,7 @@ const wait = (on: Wait["on"], words: string, ask: string | null = null): Wait =>
 
 /** What unit `i` waits for as the run stands. An index outside the plan waits for nothing. */
 export function unitWait(run: Run, i: number): Wait {
-  const state = at(run.units, i);
+  const state = run.units[i];
   if (!state) return wait("nothing", "is not in the plan");
   const { phase } = state;
   switch (phase.kind) {
@@ -101,7 +100,7 @@ function waitingFor(run: Run, i: number): Wait {
   const needs = run.plan.units[i]?.needs ?? [];
   const open = needs.filter((id) => {
     const need = run.plan.units.findIndex((unit) => unit.id === id);
-    return at(run.units, need)?.phase.kind !== "merged";
+    return run.units[need]?.phase.kind !== "merged";
   });
   if (open.length === 0) return wait("GitHub", `waits for the branch ${run.line.name}`);
   return wait("units", `waits for ${open.join(", ")} to be merged`);
@@ -185,7 +184,7 @@ function onCondition(
 
 /** One or two words for a table: where the unit stands. */
 export function stage(run: Run, i: number): string {
-  const phase = at(run.units, i)?.phase;
+  const phase = run.units[i]?.phase;
   switch (phase?.kind) {
     case "stuck":
       return phase.question ? "has a question" : "blocked";
@@ -194,7 +193,7 @@ export function stage(run: Run, i: number): string {
     case "merged":
       return run.single && phase.commit === phase.head ? "ready to merge" : "merged";
     case "child": {
-      const child = at(run.units, i)?.child ?? null;
+      const child = run.units[i]?.child ?? null;
       if (child === null) return "child run";
       const { merged = 0, units = 0, standing = "working" } = child.view ?? {};
       const so = units > 0 ? `, ${merged} of ${units} merged` : "";

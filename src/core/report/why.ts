@@ -3,7 +3,6 @@ import type { Instant } from "../kernel.ts";
 import type { Action } from "../run/action.ts";
 import { dueIn, type Place } from "../run/next.ts";
 import type { Run } from "../run/state.ts";
-import { at } from "../vector.ts";
 import { asks, headline, statusLine } from "./headline.ts";
 import { flagLine } from "./flags.ts";
 import { fenced, fit, neutral } from "./markdown.ts";
@@ -54,7 +53,7 @@ function evidenceOf(run: Run): string[] {
 }
 
 function unitParagraph(run: Run, i: number, now: Instant): string {
-  const state = at(run.units, i);
+  const state = run.units[i];
   const still = run.phase.kind !== "units" && state?.phase.kind !== "stuck";
   const { words, ask } = still
     ? { words: `stands still with the run (${stage(run, i)})`, ask: null }

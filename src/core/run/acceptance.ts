@@ -3,7 +3,6 @@ import type { Sha } from "../kernel.ts";
 import { reaches, type Reading } from "../brief/measured.ts";
 import { measureLine } from "../brief/requirement.ts";
 import type { Measure, Requirement } from "../brief/requirement.ts";
-import { at } from "../vector.ts";
 import type { EventOf } from "./event.ts";
 import type { Run, UnitState } from "./state.ts";
 import { checksClasses } from "./units.ts";
@@ -42,7 +41,7 @@ export const asksPeople = ({ started }: Run): boolean => started.parent === unde
 function completed(run: Run, i: number): readonly Requirement[] {
   if (!asksPeople(run) || run.serving.size === 0) return [];
   const ids = (run.plan.units[i]?.requirements ?? []).filter((id) =>
-    run.serving.get(id)?.every((j) => j === i || at(run.units, j)?.phase.kind === "merged"),
+    run.serving.get(id)?.every((j) => j === i || run.units[j]?.phase.kind === "merged"),
   );
   return run.requirements.filter((r) => ids.includes(r.id));
 }
@@ -69,7 +68,7 @@ export const seenOf = (run: Run, r: Requirement): readonly string[] => [
 export function looksFor(run: Run, i: number): readonly string[] {
   if (run.single) return [];
   const lines = completed(run, i).flatMap((r) => seenOf(run, r));
-  const phase = at(run.units, i)?.phase;
+  const phase = run.units[i]?.phase;
   const won = phase?.kind === "elected" ? phase.won : null;
   const { revised, outdated = [] } = run.plan.units[i] ?? {};
   return [
@@ -81,7 +80,7 @@ export function looksFor(run: Run, i: number): readonly string[] {
 
 /** The numbers of unit `i` as measured on the commit that it is built onto. */
 export function measuredOf(run: Run, i: number, onto: Sha | null): readonly Measured[] {
-  const phase = at(run.units, i)?.phase;
+  const phase = run.units[i]?.phase;
   const measured = phase?.kind === "elected" ? phase.measured : null;
   const found = measured !== null && measured.onto === onto ? measured.found : null;
   return measuresOf(run, i).map(({ requirement, measure }) => {

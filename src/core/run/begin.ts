@@ -1,12 +1,11 @@
 // How a run begins: its frozen rules, and the refusal of one that nothing could verify.
 import { issueRefusal } from "../brief/issue.ts";
 import { emptyElection } from "../election/election.ts";
-import { vector } from "../vector.ts";
 import type { Started } from "./event.ts";
 import { lineBranch } from "./names.ts";
 import { ruleOf } from "./rule.ts";
 import type { Spend } from "./spend.ts";
-import type { Run, UnitState } from "./state.ts";
+import type { Run } from "./state.ts";
 import { sandboxes } from "./units.ts";
 
 const noSpend: Spend = {
@@ -40,7 +39,7 @@ export function begin(started: Started): Run {
     forecast: null,
     dependents: [],
     serving: new Map(),
-    units: vector<UnitState>([]),
+    units: [],
     active: [],
     merged: 0,
     line: { name: lineName(started), openedAt: 0, head: null, heads: [], lost: false, foreign: [] },

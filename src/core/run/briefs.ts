@@ -4,7 +4,6 @@ import { isChild, lastNumber, type Unit } from "../brief/plan.ts";
 import { splitInPlace } from "../brief/split.ts";
 import { decideBrief } from "../election/briefing.ts";
 import { emptyElection, recorded, type Sampled } from "../election/election.ts";
-import { at, items } from "../vector.ts";
 import { forecastOf } from "./forecast.ts";
 import { lineBranch } from "./names.ts";
 import type { Run, UnitState } from "./state.ts";
@@ -64,7 +63,7 @@ function adopted(run: Run, { units, requirements }: Extract<Brief, { kind: "chan
 /** Merged units and their requirements stay; the brief's are numbered behind all that had begun. */
 function withUnits(run: Run, units: readonly Unit[], proposed: Run["requirements"]): Run {
   const isMerged = (state: UnitState | undefined): boolean => state?.phase.kind === "merged";
-  const merged = run.plan.units.filter((_, i) => isMerged(at(run.units, i)));
+  const merged = run.plan.units.filter((_, i) => isMerged(run.units[i]));
   const served = ({ id }: { readonly id: string }): boolean =>
     merged.some((unit) => unit.requirements.includes(id));
   const kept = run.started.parent ? run.requirements : run.requirements.filter(served);
@@ -78,13 +77,13 @@ function withUnits(run: Run, units: readonly Unit[], proposed: Run["requirements
     requirements: unit.requirements.map(requirementId),
   }));
   const requirements = [...kept, ...proposed.map((r) => ({ ...r, id: requirementId(r.id) }))];
-  const states = items(run.units).filter(isMerged);
+  const states = run.units.filter(isMerged);
   return planned({ ...run, requirements, active: [] }, { units: [...merged, ...fresh] }, states);
 }
 
 /** Records a sample of one unit's new brief; elected units take the old one's place. */
 export function rebriefed(run: Run, i: number, sample: Sampled): Run {
-  const state = at(run.units, i);
+  const state = run.units[i];
   if (state?.phase.kind !== "briefing") return run;
   const { phase } = state;
   const election = recorded(phase.election, sample);
@@ -107,7 +106,7 @@ export function rebriefed(run: Run, i: number, sample: Sampled): Run {
     title: j === 0 && title ? title : unit.title,
     requirements: unit.requirements.filter((id) => run.plan.units[i]?.requirements.includes(id)),
   }));
-  const after = planned(run, splitInPlace(run.plan, i, units), items(run.units));
+  const after = planned(run, splitInPlace(run.plan, i, units), run.units);
   const line = { ...run.line, name: lineBranch(run.started.run), lost: true };
   const grown = run.single && units.length > 1 ? { ...after, single: false, line } : after;
   return openUnits(changed(grown, i, restarted));

@@ -3,7 +3,6 @@ import { assert, type Instant } from "../kernel.ts";
 import { ancestorsOf } from "../brief/graph.ts";
 import { pathsOf, type Plan } from "../brief/plan.ts";
 import { digest } from "../digest.ts";
-import { at } from "../vector.ts";
 import { childBudget } from "./budget.ts";
 import type { Parent } from "./child-event.ts";
 import { childRunId } from "./children.ts";
@@ -18,7 +17,7 @@ import { requirementsOf } from "./units.ts";
  * @param issue the text that it works from; its number is the sub-issue's.
  */
 export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: Instant): Started {
-  const state = at(run.units, unit);
+  const state = run.units[unit];
   const { started, line } = run;
   assert(state?.child != null && line.head !== null, `unit ${unit} has no child run to start`);
   return {

@@ -4,7 +4,6 @@
 import { assert, unreachable, type Instant } from "../kernel.ts";
 import { digest } from "../digest.ts";
 import { isChild } from "../brief/plan.ts";
-import { at, items } from "../vector.ts";
 import type { Timed } from "./action.ts";
 import { budgetOf } from "./budget.ts";
 import type { ChildEvent, Grant } from "./child-event.ts";
@@ -22,14 +21,14 @@ export const isAboutChild = (event: Event): event is ChildEvent =>
 
 /** The run after a fact about a child; one about another attempt changes nothing. */
 export function aboutChild(run: Run, event: ChildEvent): Run {
-  const before = at(run.units, event.unit);
+  const before = run.units[event.unit];
   if (event.kind === "childClosed") {
     return changed(run, event.unit, (state) => child.closed(state, event));
   }
   if (before?.attempt !== event.attempt) return run;
   const after = quietly(run, event.unit, (state) => moved(run, state, event));
   if (after === run) return run;
-  const now = at(after.units, event.unit);
+  const now = after.units[event.unit];
   const told = event.kind !== "childSeen" || child.isNews(before.child?.view ?? null, event.view);
   const counted = { ...after, spend: spent(after, before, now) };
   return told ? noted(counted) : counted;
@@ -111,7 +110,7 @@ function mayStart(run: Run, i: number): boolean {
   return run.active.every((j) => {
     const planned = run.plan.units[j];
     if (j === i || planned === undefined || !isChild(planned)) return true;
-    const state = at(run.units, j);
+    const state = run.units[j];
     if (state?.phase.kind === "child") return state.child === null && j > i;
     return state?.phase.kind !== "elected";
   });
@@ -121,7 +120,7 @@ function mayStart(run: Run, i: number): boolean {
 export const childClosings = (run: Run): Timed[] =>
   run.plan.units.flatMap((planned, unit) => {
     // A later child run may have brought the unit to its end: what the first one left is there yet.
-    const dropped = isChild(planned) ? (at(run.units, unit)?.dropped ?? []) : [];
+    const dropped = isChild(planned) ? (run.units[unit]?.dropped ?? []) : [];
     return dropped.map(({ attempt, pull }): Timed => {
       return [{ kind: "closeChild", unit, attempt, pull }, 0];
     });
@@ -132,7 +131,7 @@ export function childOrders(run: Run): Timed[] {
   const { kind } = run.phase;
   const wanted = kind === "stopped" || kind === "failed" ? kind : null;
   return run.active.flatMap((unit): Timed[] => {
-    const state = at(run.units, unit);
+    const state = run.units[unit];
     if (state?.phase.kind !== "child" || state.child === null) return [];
     if (state.child.told === wanted || state.child.told === "failed") return [];
     return [[{ kind: "tellChild", unit, attempt: state.attempt, order: wanted ?? "retried" }, 0]];
@@ -145,7 +144,7 @@ export const childFlags = (state: UnitState | undefined): readonly string[] =>
 
 /** The issues of all child runs, those of their own children included. */
 export const childIssues = (run: Run): readonly number[] =>
-  items(run.units).flatMap(({ child: one }) =>
+  run.units.flatMap(({ child: one }) =>
     one === null ? [] : [one.issue, ...(one.view?.issues ?? [])],
   );
 
@@ -154,13 +153,13 @@ export function branchOf(run: Run, i: number): string {
   const planned = run.plan.units[i];
   assert(planned !== undefined, `unit ${i} is not in the plan`);
   if (run.single) return lineBranch(run.started.run);
-  const work = at(run.units, i)?.child?.run ?? null;
+  const work = run.units[i]?.child?.run ?? null;
   return work === null ? unitBranch(run.started.run, planned) : lineBranch(work);
 }
 
 /** The id of the child run of a unit's attempt: the same whoever asks, and however often. */
 export function childRunId(run: Run, unit: number, attempt: number): RunId {
-  const issue = at(run.units, unit)?.child?.issue;
+  const issue = run.units[unit]?.child?.issue;
   const { repository, run: id } = run.started;
   assert(issue !== undefined && repository !== null, `unit ${unit} has no issue of its own`);
   return runId(repository, issue, digest(`${id}/${unit}/${attempt}`).slice(0, 8));

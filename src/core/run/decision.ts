@@ -1,7 +1,6 @@
 // The question that a run has for a person, and what their answer does.
 import { answerTo, type Question } from "../brief/brief.ts";
 import { lastNumber } from "../brief/plan.ts";
-import { at } from "../vector.ts";
 import type { EventOf } from "./event.ts";
 import type { Run } from "./state.ts";
 import { retried } from "./unit.ts";
@@ -15,7 +14,7 @@ export function questionOf(
   if (phase.kind === "stuck" && phase.question) return { unit: null, question: phase.question };
   if (phase.kind !== "units") return null;
   const asking = run.active.flatMap((unit) => {
-    const own = at(run.units, unit)?.phase;
+    const own = run.units[unit]?.phase;
     return own?.kind === "stuck" && own.question ? [{ unit, question: own.question }] : [];
   });
   return asking[0] ?? null;
@@ -26,7 +25,7 @@ export function questionOf(
  * asked. The same answer delivered again, and one to no question, change nothing.
  */
 export function chosen(run: Run, { key, by, text, unit }: EventOf<"chosen">): Run {
-  const own = unit === null ? run.phase : at(run.units, unit)?.phase;
+  const own = unit === null ? run.phase : run.units[unit]?.phase;
   const question = own?.kind === "stuck" ? own.question : null;
   const answer = question && answerTo(question, text);
   if (!question || answer === null || run.decisions.some((one) => one.key === key)) return run;

@@ -1,7 +1,6 @@
 // The only writer of a run's state: total and pure. An event that no longer fits changes nothing.
 import { awaitsCi, readingOf } from "../gate/confirm.ts";
 import { assert, unreachable, type Sha } from "../kernel.ts";
-import { at } from "../vector.ts";
 import { measured } from "./acceptance.ts";
 import { begin } from "./begin.ts";
 import { aboutChild, isAboutChild } from "./children.ts";
@@ -124,13 +123,13 @@ function rehearsed(run: Run, { because }: EventOf<"rehearsed">): Run {
 /** An open gate ends a run of one unit: its commit is the run branch, and people take over. */
 function gatePosted(run: Run, { unit: i, head, conclusion }: EventOf<"gatePosted">): Run {
   const after = quietly(run, i, (s) => ({ ...s, gatePosted: `${head}:${conclusion}` }));
-  const phase = at(run.units, i)?.phase;
+  const phase = run.units[i]?.phase;
   const passed = conclusion === "success" && phase?.kind === "elected" && phase.push?.head === head;
   return run.single && passed ? finished(after, i, { head, commit: head }) : after;
 }
 
 function finished(run: Run, i: number, merge: Pick<EventOf<"merged">, "head" | "commit">): Run {
-  const pull = run.single ? (at(run.units, i)?.pull ?? null) : null;
+  const pull = run.single ? (run.units[i]?.pull ?? null) : null;
   const final = pull === null ? run.final : { pull, draft: false };
   const after = changed({ ...run, final }, i, (s) => outside.merged(s, merge));
   return released(after, i, run.line.head ?? merge.commit);
@@ -139,19 +138,19 @@ function finished(run: Run, i: number, merge: Pick<EventOf<"merged">, "head" | "
 /** People are told what is new: another word of CI, or that waiting for it has come to an end. */
 function lookedAt(run: Run, event: EventOf<"looked">): Run {
   const seen = { ...run, redChecks: event.ci === "red" ? event.failed : run.redChecks };
-  const before = at(run.units, event.unit);
+  const before = run.units[event.unit];
   const same =
     before?.phase.kind === "elected" &&
     before.phase.look?.ci === event.ci &&
     before.phase.look.because === event.because;
   const after = quietly(seen, event.unit, (s, f) => outside.looked(s, event, f));
-  const stays = at(after.units, event.unit)?.phase.kind === before?.phase.kind;
+  const stays = after.units[event.unit]?.phase.kind === before?.phase.kind;
   return after === seen || (same && stays) ? after : noted(after);
 }
 
 /** A look that began before a newer merge tells an older line: the line never goes back by it. */
 function mergedUnit(run: Run, event: EventOf<"merged">): Run {
-  if (at(run.units, event.unit)?.phase.kind !== "elected") return run;
+  if (run.units[event.unit]?.phase.kind !== "elected") return run;
   const line = mergedInto(run.line, event.commit, event.line);
   const after = finished({ ...run, line }, event.unit, event);
   return run.single ? { ...after, phase: { kind: "done" } } : after;

@@ -1,6 +1,5 @@
 // What a run is expected to cost, worked out once when its brief is elected (docs/cost.md).
 import { isChild } from "../brief/plan.ts";
-import { at } from "../vector.ts";
 import type { Forecast, RunForecast, Sum } from "./spend.ts";
 import type { Run } from "./state.ts";
 
@@ -22,7 +21,7 @@ export const unitsPerChild = 2;
  */
 export function forecastOf(run: Run): RunForecast {
   const { spend } = run;
-  const left = run.plan.units.filter((_, i) => at(run.units, i)?.phase.kind !== "merged");
+  const left = run.plan.units.filter((_, i) => run.units[i]?.phase.kind !== "merged");
   const children = left.filter(isChild).length;
   const units = left.length - children;
   const before = { microUsd: spend.spent, tokens: spend.tokens };

@@ -2,7 +2,6 @@
 // requirement had shown, so they are measured once more on the tree that is proposed to the base.
 import type { Sha } from "../kernel.ts";
 import { reaches, unworsened, type Reading } from "../brief/measured.ts";
-import { at } from "../vector.ts";
 import { asksPeople, barOf, measuringOf, readingsOf, type Measuring } from "./acceptance.ts";
 import type { Run } from "./state.ts";
 import { noted } from "./units.ts";
@@ -50,7 +49,7 @@ export const readingWords = ({ value, because }: Reading): string =>
 /** What was read with the unit that completed the requirement, and that unit's id. */
 function earlierReading(run: Run, requirement: string): (Reading & { unit: string }) | null {
   const readings = (run.serving.get(requirement) ?? []).flatMap((i) =>
-    readingsOf(at(run.units, i))
+    readingsOf(run.units[i])
       .filter((one) => one.requirement === requirement)
       .map((one) => ({ ...one, unit: run.plan.units[i]?.id ?? "" })),
   );

@@ -1,7 +1,6 @@
 // Everything that should be under way now, asked of the state alone; [] means waiting or done.
 import type { Instant, Sha } from "../kernel.ts";
 import { gate } from "../gate/gate.ts";
-import { at, items } from "../vector.ts";
 import { isWrite, keyOf, type Action, type Due, type Timed } from "./action.ts";
 import { decideBrief } from "../election/briefing.ts";
 import type { Election } from "../election/election.ts";
@@ -125,7 +124,7 @@ function lineActions(run: Run, head: Sha): Timed[] {
 }
 
 function unitActions(run: Run, i: number): Timed[] {
-  const state = at(run.units, i);
+  const state = run.units[i];
   if (state && run.single && run.phase.kind === "stopped") return lookOnCall(i, state);
   if (!state || run.phase.kind !== "units") return [];
   const { phase } = state;
@@ -210,7 +209,7 @@ function mayOpen(run: Run, i: number): boolean {
   let room = run.started.config.limits.openPullsMax;
   const queue: number[] = [];
   for (const j of run.active) {
-    const phase = at(run.units, j)?.phase;
+    const phase = run.units[j]?.phase;
     if (phase?.kind !== "elected") continue;
     if (phase.push === null) queue.push(j);
     else room -= 1;
@@ -226,7 +225,7 @@ export function turnOf(run: Run): number | null {
   let stale: number | null = null;
   let contested = false;
   for (const j of inOpeningOrder(run)) {
-    const state = at(run.units, j);
+    const state = run.units[j];
     if (state?.phase.kind !== "elected" || !state.phase.push) continue;
     const { onto } = state.phase.push;
     const current = onto === run.line.head;
@@ -242,14 +241,14 @@ export function turnOf(run: Run): number | null {
 }
 
 function inOpeningOrder(run: Run): readonly number[] {
-  const pullOf = (j: number): number => at(run.units, j)?.pull ?? Infinity;
+  const pullOf = (j: number): number => run.units[j]?.pull ?? Infinity;
   const opened = run.active.filter((j) => pullOf(j) < Infinity);
   return opened.sort((a, b) => pullOf(a) - pullOf(b));
 }
 
 /** What keeps the run from moving by itself, in the order a person should read it. */
 export function stuckUnits(run: Run): readonly { readonly unit: number; readonly cause: string }[] {
-  return items(run.units).flatMap((state, unit) =>
+  return run.units.flatMap((state, unit) =>
     state.phase.kind === "stuck" ? [{ unit, cause: state.phase.cause }] : [],
   );
 }

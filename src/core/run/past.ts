@@ -1,5 +1,4 @@
 // What ended runs teach the next one: how often each model was right, and what a unit takes.
-import { items } from "../vector.ts";
 import { weightsOf, type Labelled } from "../vote/worth.ts";
 import type { Event } from "./event.ts";
 import { evolve } from "./evolve.ts";
@@ -44,7 +43,7 @@ export function unitCostOf({ phase, forecast, spend, noChange }: Run): UnitCost 
 }
 
 function votesOf(run: Run): Lesson["models"] {
-  const won = items(run.units).flatMap(({ phase }) =>
+  const won = run.units.flatMap(({ phase }) =>
     phase.kind === "merged" && phase.won ? [phase.won] : [],
   );
   const [agreed, disagreed] = [won.flatMap((w) => w.agreed), won.flatMap((w) => w.disagreed)];

@@ -1,6 +1,5 @@
 // Raising a budget: what it blocked continues with every sample kept. Limits only grow, so the
 // same event twice, or an older one late, changes nothing.
-import { at } from "../vector.ts";
 import { budgetOf } from "./budget.ts";
 import type { EventOf } from "./event.ts";
 import { continued } from "./orders.ts";
@@ -41,7 +40,7 @@ function isBlockedBy({ phase, falters }: Run, limit: BudgetLimit): boolean {
 
 /** A child run under way gets half of the increase; the next look at it, due now, passes it on. */
 function shared(run: Run, i: number, limit: BudgetLimit, increase: number): Run {
-  const state = at(run.units, i);
+  const state = run.units[i];
   if (state?.phase.kind !== "child" || state.child === null) return run;
   const microUsd = limit === "runUsd" ? Math.floor((increase * 1e6) / 2) : 0;
   const tokens = limit === "runTokens" ? Math.floor(increase / 2) : 0;

@@ -1,6 +1,5 @@
 // Model calls and finished samples as they enter the run.
 import { recorded } from "../election/election.ts";
-import { at } from "../vector.ts";
 import { briefed, rebriefed } from "./briefs.ts";
 import type { EventOf } from "./event.ts";
 import type { Run } from "./state.ts";
@@ -35,20 +34,20 @@ export function answered(before: Run, { unit, attempt, sample }: EventOf<"answer
     const election = recorded(run.briefing.election, sample);
     return briefed({ ...run, briefing: { ...run.briefing, election } });
   }
-  if (at(run.units, unit)?.attempt !== attempt) return run;
+  if (run.units[unit]?.attempt !== attempt) return run;
   const enter = role === "brief" || role === "approval" ? rebriefed : entered;
   return evenIfPaused(run, unit, (open) => enter(open, unit, sample));
 }
 
 /** An observation enters the election of its unit's attempt. */
 export const observed = (run: Run, { unit, attempt, observation }: EventOf<"observed">): Run =>
-  at(run.units, unit)?.attempt === attempt
+  run.units[unit]?.attempt === attempt
     ? evenIfPaused(run, unit, (open) => entered(open, unit, observation))
     : run;
 
 /** What finishes after a unit's budget blocked it is paid for, so it still enters the election. */
 function evenIfPaused(run: Run, unit: number, enter: (run: Run) => Run): Run {
-  const phase = at(run.units, unit)?.phase;
+  const phase = run.units[unit]?.phase;
   if (phase?.kind !== "stuck" || !phase.paused) return enter(run);
   const { cause, paused } = phase;
   const after = enter(quietly(run, unit, (state) => ({ ...state, phase: paused.phase })));
@@ -58,7 +57,7 @@ function evenIfPaused(run: Run, unit: number, enter: (run: Run) => Run): Run {
 /** People are told when an election ends, not of each sample. */
 function entered(run: Run, unit: number, entry: Parameters<typeof counted>[1]): Run {
   const after = quietly(run, unit, (state, frame) => counted(state, entry, frame));
-  const phase = at(after.units, unit)?.phase;
+  const phase = after.units[unit]?.phase;
   if (after === run || phase?.kind === "voting") return after;
   const won = (phase?.kind === "briefing" ? phase.otherwise : phase)?.kind === "elected";
   const elections = run.spend.elections + 1;

@@ -7,7 +7,6 @@ import type { Serving } from "../brief/serving.ts";
 import type { Requirement } from "../brief/requirement.ts";
 import type { Election } from "../election/election.ts";
 import type { Won } from "../election/won.ts";
-import type { Vector } from "../vector.ts";
 import type { StopRule } from "../vote/rule.ts";
 import type { Child, Dropped } from "./child-event.ts";
 import type { Started } from "./event.ts";
@@ -221,7 +220,7 @@ export interface Run {
   /** For each unit, the units that need it. */
   readonly dependents: readonly (readonly number[])[];
   readonly serving: Serving;
-  readonly units: Vector<UnitState>;
+  readonly units: readonly UnitState[];
   /** Units that may have something under way: neither waiting nor merged, ascending. */
   readonly active: readonly number[];
   readonly merged: number;

@@ -4,7 +4,6 @@ import type { Plan } from "../brief/plan.ts";
 import type { Requirement } from "../brief/requirement.ts";
 import { servingOf } from "../brief/serving.ts";
 import { assert, type Sha } from "../kernel.ts";
-import { at, items, replaced, vector } from "../vector.ts";
 import type { Started } from "./event.ts";
 import type { Frame } from "./frame.ts";
 import { originOf } from "./origin.ts";
@@ -24,7 +23,7 @@ export function planned(run: Run, plan: Plan, known: readonly UnitState[] = []):
     return { ...state, phase: { kind: "waiting", missing } };
   });
   const serving = servingOf(plan, run.requirements);
-  return { ...run, plan, dependents: dependentsOf(plan), serving, units: vector(states) };
+  return { ...run, plan, dependents: dependentsOf(plan), serving, units: states };
 }
 
 /** Starts every unit that needs nothing (more), once the line stands. */
@@ -33,7 +32,7 @@ export function openUnits(run: Run): Run {
   const line = run.line.head;
   if (line === null) return run;
   let after = run;
-  items(run.units).forEach((state, i) => {
+  run.units.forEach((state, i) => {
     if (state.phase.kind === "waiting" && state.phase.missing === 0)
       after = starting(after, i, line);
   });
@@ -41,10 +40,10 @@ export function openUnits(run: Run): Run {
 }
 
 function starting(run: Run, i: number, line: Sha): Run {
-  const state = at(run.units, i);
+  const state = run.units[i];
   if (!state) return run;
   const begun = unit.begun(state, frameOf(run, i), line);
-  const units = replaced(run.units, i, begun);
+  const units = run.units.with(i, begun);
   const active = [...run.active, i].sort((a, b) => a - b);
   return { ...run, units, active };
 }
@@ -57,11 +56,11 @@ export function changed(run: Run, i: number, move: (s: UnitState, f: Frame) => U
 
 /** Applies a transition to one unit without telling people. */
 export function quietly(run: Run, i: number, move: (s: UnitState, f: Frame) => UnitState): Run {
-  const state = at(run.units, i);
+  const state = run.units[i];
   if (!state) return run;
   const after = move(state, frameOf(run, i));
   if (after === state) return run;
-  return { ...run, units: replaced(run.units, i, after) };
+  return { ...run, units: run.units.with(i, after) };
 }
 
 /** The requirements that hold after unit `i`. */
@@ -108,11 +107,11 @@ export function released(run: Run, i: number, line: Sha): Run {
     active: run.active.filter((a) => a !== i),
   };
   for (const j of run.dependents[i] ?? []) {
-    const state = at(after.units, j);
+    const state = after.units[j];
     if (state?.phase.kind !== "waiting") continue;
     const missing = state.phase.missing - 1;
     const waiting: UnitState = { ...state, phase: { kind: "waiting", missing } };
-    after = { ...after, units: replaced(after.units, j, waiting) };
+    after = { ...after, units: after.units.with(j, waiting) };
     if (missing === 0) after = starting(after, j, line);
   }
   return after.merged < after.units.length || after.phase.kind !== "units" ? after : closed(after);

@@ -1,7 +1,6 @@
 // What the gate says of a unit as the run stands, and the check that tells of it.
 import { gate, needsPerson, type GateInput, type Verdict } from "../gate/gate.ts";
 import type { Sha } from "../kernel.ts";
-import { at } from "../vector.ts";
 import { looksFor, measuredOf } from "./acceptance.ts";
 import type { GateConclusion } from "./action.ts";
 import { childFlags } from "./children.ts";
@@ -13,7 +12,7 @@ export const verdictOf = (run: Run, i: number): Verdict => gate(inputOf(run, i))
 
 /** What the decision on a unit rests on, as the run knows it. */
 export function inputOf(run: Run, i: number): GateInput {
-  const state = at(run.units, i);
+  const state = run.units[i];
   const phase = state?.phase.kind === "elected" ? state.phase : null;
   return {
     title: run.plan.units[i]?.title ?? "",

@@ -12,7 +12,6 @@ import type { TaskOf } from "../../core/election/task.ts";
 import { isTestPath, protectedPath } from "../../core/redflag/paths.ts";
 import { requirementsOf } from "../../core/run/units.ts";
 import { harnessFor } from "../../core/script/harness.ts";
-import { at } from "../../core/vector.ts";
 import { tryBrief } from "./examples.ts";
 import { codeOf, issueOf, malformed, share, type Context, type Job } from "./job.ts";
 
@@ -98,7 +97,7 @@ function boundsOf({ run, index, tree }: Context): Bounds {
   const { config, parent } = run.started;
   const { unitsMax, filesPerUnitMax, patchLinesMax, runDepthMax } = config.limits;
   // A pull request to the base branch cannot become one of several into the run branch.
-  const published = run.single && at(run.units, 0)?.branch !== null;
+  const published = run.single && run.units[0]?.branch !== null;
   const free = published ? 1 : Math.max(1, unitsMax - run.plan.units.length + 1);
   return {
     issue: issueOf(run),
@@ -116,10 +115,10 @@ function boundsOf({ run, index, tree }: Context): Bounds {
 /** The issue, and what is known beyond it. */
 function situation(context: Context): readonly Section[] {
   const { run, unit, index } = context;
-  const phase = index === null ? undefined : at(run.units, index)?.phase;
+  const phase = index === null ? undefined : run.units[index]?.phase;
   const failure =
     unit && phase?.kind === "briefing" ? `${unitText(unit)}\nIt failed: ${phase.cause}` : "";
-  const merged = run.plan.units.filter((_, i) => at(run.units, i)?.phase.kind === "merged");
+  const merged = run.plan.units.filter((_, i) => run.units[i]?.phase.kind === "merged");
   return [
     ["issue", issueOf(run)],
     ["test command", run.started.config.test ?? ""],

@@ -13,7 +13,6 @@ import type { Run } from "../../core/run/state.ts";
 import { requirementsOf } from "../../core/run/units.ts";
 import type { Harness } from "../../core/script/harness.ts";
 import type { Tree } from "../../core/tree.ts";
-import { at } from "../../core/vector.ts";
 import type { Workplace } from "../agents.ts";
 
 export interface Context extends Workplace {
@@ -90,7 +89,7 @@ export function unitSections(context: UnitContext, words = wordsOf(context)): re
 /** Why earlier attempts at the unit failed. */
 export const evidenceSection = ({ run, index }: UnitContext): Section => [
   "why earlier attempts failed",
-  at(run.units, index)?.evidence.join("\n") ?? "",
+  run.units[index]?.evidence.join("\n") ?? "",
 ];
 
 /** Whether a unit's agents get more code to read, and more replies. */

@@ -2,7 +2,6 @@
 import { describe, expect, it } from "vitest";
 import { heldBackFailures } from "../../../src/book/heldback.ts";
 import { readBrief } from "../../../src/core/brief/read.ts";
-import { at } from "../../../src/core/vector.ts";
 import { treeOf } from "../../sandbox/job.ts";
 import { bookOf, config, plain, play, read, sample, textIn, unchecked } from "../stage.ts";
 import * as timer from "./timer.ts";
@@ -43,7 +42,7 @@ describe("a book of format 1", () => {
     const once = { ...config, vote: { ...config.vote, replan: false } };
     const { run } = await play(bookOf({ ...written, plan: astray }), { ...setting, config: once });
     const cause = expect.stringContaining("has no entry for src/lost.ts");
-    expect(at(run.units, 0)?.phase).toMatchObject({ kind: "stuck", cause });
+    expect(run.units[0]?.phase).toMatchObject({ kind: "stuck", cause });
   });
 
   const briefOf = (more: object) =>

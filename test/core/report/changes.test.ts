@@ -7,17 +7,16 @@ import { gateCheck } from "../../../src/core/report/gate.ts";
 import { winnerOf } from "../../../src/core/report/measure.ts";
 import { finalPull, unitPull } from "../../../src/core/report/pull.ts";
 import { electedPhase, type Run } from "../../../src/core/run/state.ts";
-import { items, vector } from "../../../src/core/vector.ts";
 import * as story from "./story.ts";
 
 /** A run whose units are elected with these winners. */
 function won(...winners: readonly Partial<Won>[]): Run {
   const run = story.told(story.finished);
-  const states = items(run.units).map((state, i) => {
+  const states = run.units.map((state, i) => {
     const own = winnerOf(state);
     return { ...state, phase: electedPhase(own && winners[i] ? { ...own, ...winners[i] } : null) };
   });
-  return { ...run, units: vector(states) };
+  return { ...run, units: states };
 }
 
 const row = (

@@ -12,7 +12,6 @@ import { asksPeople } from "../../../src/core/run/acceptance.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
 import { everything, next } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
-import { vector } from "../../../src/core/vector.ts";
 import {
   childPart,
   commit,
@@ -222,7 +221,7 @@ describe("a child run", () => {
     const units = fresh.plan.units.map((_, i) =>
       i === 1 ? { ...stateOf(fresh, 1), phase: stateOf(fresh, 0).phase } : stateOf(fresh, i),
     );
-    const over = { ...fresh, units: vector(units), active: fresh.active.filter((i) => i !== 1) };
+    const over = { ...fresh, units: units, active: fresh.active.filter((i) => i !== 1) };
     expect(keys(over)).toEqual(["closeChild/1/1"]);
     const { because } = stateOf(twice, 1).dropped[0] ?? { because: "" };
     const words = childClosing(twice, 1, { attempt: 1, pull: 20, because });

@@ -3,7 +3,6 @@ import type { Sha } from "../../../src/core/kernel.ts";
 import type { Action } from "../../../src/core/run/action.ts";
 import type { Event, EventOf } from "../../../src/core/run/event.ts";
 import type { Run } from "../../../src/core/run/state.ts";
-import { at } from "../../../src/core/vector.ts";
 import { voted } from "./explorer-votes.ts";
 import { held } from "./explorer-shared.ts";
 import {
@@ -102,7 +101,7 @@ function sample(act: Act<Of<"sample">>): readonly Move[] {
 function push(act: Act<Of<"push">>): readonly Move[] {
   const { state, run, action, setting } = act;
   const { unit, attempt, onto } = action;
-  const known = at(run.units, unit);
+  const known = run.units[unit];
   if (known?.pull != null && isMerged(state, unit)) return hold(act, null, seen(act, unit));
   const text = known?.phase.kind === "elected" ? (known.phase.won?.key ?? "") : "";
   const standing = state.branches[unit];
@@ -117,7 +116,7 @@ function push(act: Act<Of<"push">>): readonly Move[] {
   const branch: Branch = { head, by: "quorum", text };
   const branches = { ...state.branches, [unit]: branch };
   const lost = !expected && standing?.by === "person" ? "a person's commit was overwritten" : null;
-  const truth = at(state.truth.units, unit)?.phase;
+  const truth = state.truth.units[unit]?.phase;
   const decided =
     truth?.kind === "elected" || truth?.kind === "merged" ? truth.won?.key : undefined;
   const other = decided !== undefined && decided !== text;
@@ -162,7 +161,7 @@ function open(act: Act<Of<"open">>): readonly Move[] {
 function look(act: Act<Of<"look">>): readonly Move[] {
   const { state, o, run, action, setting } = act;
   const woken = state.owners[o]?.woken === true;
-  const phase = at(run.units, action.unit)?.phase;
+  const phase = run.units[action.unit]?.phase;
   const last = phase?.kind === "elected" ? phase.look : null;
   const swept = setting.without !== "reconcile sweep" || last === null;
   if (!woken && !swept) return [];
@@ -174,7 +173,7 @@ function look(act: Act<Of<"look">>): readonly Move[] {
 
 /** What a look at the unit's pull request finds. */
 function seen({ state, run }: Act, unit: number): readonly Event[] {
-  const known = at(run.units, unit);
+  const known = run.units[unit];
   const branch = state.branches[unit];
   const head = known?.phase.kind === "elected" ? known.phase.push?.head : undefined;
   const pull = state.pulls.find((p) => p.unit === unit);

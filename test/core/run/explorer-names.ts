@@ -1,7 +1,6 @@
 // The name of a state tells it from all that can go on differently, and from no other.
 import type { Action } from "../../../src/core/run/action.ts";
 import type { Run } from "../../../src/core/run/state.ts";
-import { at } from "../../../src/core/vector.ts";
 import { due, numberOf } from "./explorer-shared.ts";
 import { reduces, type Owner, type Setting, type State } from "./explorer-state.ts";
 
@@ -18,7 +17,7 @@ function numberOfZombie(run: Run): number {
 }
 
 function readBy(run: Run, action: Action): unknown {
-  const known = action.kind === "push" ? at(run.units, action.unit) : undefined;
+  const known = action.kind === "push" ? run.units[action.unit] : undefined;
   if (!known) return null;
   const text = known.phase.kind === "elected" ? known.phase.won?.key : null;
   return [known.pull !== null, known.branch, text];

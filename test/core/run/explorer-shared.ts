@@ -32,7 +32,7 @@ export function numberOf(part: object, spell: () => unknown = () => part): numbe
 const spelt = (run: Run): unknown => [
   "run",
   numberOf(run.started),
-  run.units.root,
+  run.units,
   run.active,
   run.line,
   run.phase,

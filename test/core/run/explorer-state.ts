@@ -1,7 +1,6 @@
 // What the explorer walks over: two owners of one journal, a small GitHub, and what must never be.
 import { sha, type Sha } from "../../../src/core/kernel.ts";
 import type { Run } from "../../../src/core/run/state.ts";
-import { items } from "../../../src/core/vector.ts";
 import { after, canonical, due, type Held } from "./explorer-shared.ts";
 
 /** Protections that a test takes away one at a time. */
@@ -170,7 +169,7 @@ export function wrongWith(state: State, setting: Setting): string | null {
 }
 
 export const isStuck = (run: Run): boolean =>
-  run.phase.kind === "stuck" || items(run.units).some((u) => u.phase.kind === "stuck");
+  run.phase.kind === "stuck" || run.units.some((u) => u.phase.kind === "stuck");
 
 /** True when the run has come to an end that a person or nobody has to deal with. */
 export const ended = (state: State): boolean =>

@@ -2,7 +2,6 @@
 // outside is walked; one that can do nothing outside may as well have forgotten what it knew.
 import type { Due } from "../../../src/core/run/action.ts";
 import type { Run } from "../../../src/core/run/state.ts";
-import { at } from "../../../src/core/vector.ts";
 import { due } from "./explorer-shared.ts";
 import { nobody, reduces, type Owner, type Setting, type State } from "./explorer-state.ts";
 
@@ -54,4 +53,4 @@ function canChange(
   }
 }
 
-const expected = (run: Run, unit: number) => at(run.units, unit)?.branch ?? null;
+const expected = (run: Run, unit: number) => run.units[unit]?.branch ?? null;

@@ -11,7 +11,6 @@ import type { Event, EventOf, Poll, Started } from "../../../src/core/run/event.
 import { evolve } from "../../../src/core/run/evolve.ts";
 import { runId } from "../../../src/core/run/names.ts";
 import type { Run, UnitState } from "../../../src/core/run/state.ts";
-import { at } from "../../../src/core/vector.ts";
 import { agreeing, briefOf, code, spoiled } from "./answers.ts";
 
 export {
@@ -105,7 +104,7 @@ export function opened(plan: Plan, settings: Settings = {}, asked?: readonly Req
 }
 
 export function stateOf(run: Run, i: number): UnitState {
-  const state = at(run.units, i);
+  const state = run.units[i];
   if (!state) throw new Error(`no unit ${i}`);
   return state;
 }

@@ -3,7 +3,6 @@
 import { ancestorsOf, orderOf } from "../../brief/graph.ts";
 import { pathsOf, type Plan } from "../../brief/plan.ts";
 import { splitInPlace } from "../../brief/split.ts";
-import { at } from "../../vector.ts";
 import { stuck } from "../orders.ts";
 import type { Run } from "../state.ts";
 import { openUnits, planned } from "../units.ts";
@@ -85,7 +84,7 @@ export function replanned(run: Run, i: number, text: string): Plan | null {
   if (!old || !first) return null;
   const others = units.filter((unit) => unit !== first);
   const { requirements } = others.length === 0 ? old : first;
-  const { title } = others.length === 0 || at(run.units, i)?.branch ? old : first;
+  const { title } = others.length === 0 || run.units[i]?.branch ? old : first;
   const plan = splitInPlace(run.plan, i, [{ ...first, title, requirements, needs: [] }, ...others]);
   const [ancestors, paths] = [ancestorsOf(plan) ?? [], plan.units.map(pathsOf)];
   const beside = (a: number, b: number) => a < b && !ancestors[a]?.has(b) && !ancestors[b]?.has(a);

@@ -1,6 +1,5 @@
 // Folds a journal of format 1 into today's run, until the event `upgraded`.
 import { issueRefusal } from "../../brief/issue.ts";
-import { at } from "../../vector.ts";
 import { begin } from "../begin.ts";
 import type { Event } from "../event.ts";
 import { electedPhase, type Run } from "../state.ts";
@@ -89,7 +88,7 @@ function step(run: OldRun, event: Stored, fold: Fold): Run {
 
 /** A merge is a fact, whatever the unit was doing. */
 function mergeable(run: Run, unit: number): Run {
-  const kind = at(run.units, unit)?.phase.kind;
+  const kind = run.units[unit]?.phase.kind;
   if (kind === "elected" || kind === "merged") return run;
   return quietly(run, unit, (state) => ({ ...state, phase: electedPhase(null) }));
 }

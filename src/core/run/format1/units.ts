@@ -1,7 +1,6 @@
 // Where a unit of format 1 stands. No winner is worked out: a push shows that there was one, and
 // an event of a later attempt that the earlier one failed. Only that a unit is blocked has no event
 // of its own; that is inferred from its last votes, and any later event corrects it.
-import { at, items } from "../../vector.ts";
 import { emptyElection } from "../../election/election.ts";
 import { electedPhase, stuckPhase, type Run, type UnitPhase } from "../state.ts";
 import { merged } from "../unit-outside.ts";
@@ -16,7 +15,7 @@ const noVotes = { votes: [], runoff: [], checks: [] };
 
 /** What is known of an attempt; null where its events no longer count. */
 function progressOf({ format1, units }: OldRun, unit: number, attempt: number): Progress | null {
-  const [known, state] = [format1.progress.get(unit), at(units, unit)];
+  const [known, state] = [format1.progress.get(unit), units[unit]];
   if (!state || state.child || state.phase.kind === "merged") return null;
   if (format1.halted.includes(unit)) return null;
   if (known && attempt <= known.attempt) return attempt === known.attempt ? known : null;
@@ -60,7 +59,7 @@ export const checked = (run: OldRun, event: OldVerified): Run =>
 
 function stepped(run: OldRun, ref: StepRef, change: (known: Progress) => Progress): Run {
   const { unit, attempt, step } = ref;
-  const [before, state] = [progressOf(run, unit, attempt), at(run.units, unit)];
+  const [before, state] = [progressOf(run, unit, attempt), run.units[unit]];
   if (!before || !state || before.closed || step < before.step) return run;
   const known = change(step > before.step ? { ...before, ...noVotes, step } : before);
   const outcome = outcomeOf(run, known);
@@ -146,5 +145,5 @@ export function replanning(run: OldRun, poll: ChoicePoll, votes: readonly Vote[]
   const ended = placed(run, unit, { ...known, replan: null, closed: plan !== null }, phase);
   const after = quietly(ended, unit, (s) => ({ ...s, rebriefed: true }));
   if (!plan) return after;
-  return openUnits(quietly(planned(after, plan, items(after.units)), unit, restarted));
+  return openUnits(quietly(planned(after, plan, after.units), unit, restarted));
 }

@@ -1,7 +1,6 @@
 // How an unfinished run of format 1 goes on: merged units stay, and a new brief covers the rest.
 import { issueRefusal } from "../../brief/issue.ts";
 import { defaultConfig, withCaps, type Config } from "../../config/config.ts";
-import { at, items } from "../../vector.ts";
 import type { Timed } from "../action.ts";
 import { briefingAgain } from "../briefs.ts";
 import { ruleOf } from "../rule.ts";
@@ -25,7 +24,7 @@ function isBlocked({ phase, active, units }: Run): boolean {
   const waits = (state: UnitState | undefined): boolean =>
     state?.phase.kind === "stuck" || state?.child?.view?.standing === "waiting";
   if (phase.kind === "stuck" || phase.kind === "stopped") return true;
-  return active.length > 0 && active.every((i) => waits(at(units, i)));
+  return active.length > 0 && active.every((i) => waits(units[i]));
 }
 
 /** The run after `upgraded`. Its old plan stays until the new brief replaces what is unmerged. */
@@ -37,7 +36,7 @@ export function upgraded(before: Run): Run {
   const run = noted({ ...rest, started, rule: ruleOf(started), spend, falters: new Map() });
   if (isOver(run) || (run.merged > 0 && run.merged === run.units.length)) return run;
   const waiting = { phase: { kind: "waiting", missing: 0 }, pull: null, child: null } as const;
-  const states = items(run.units).map((state) =>
+  const states = run.units.map((state) =>
     state.phase.kind === "merged" ? state : { ...state, ...waiting, dropped: [] },
   );
   const after = planned({ ...run, active: [], phase: phaseOf(run) }, run.plan, states);
