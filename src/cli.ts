@@ -9,14 +9,14 @@ import { Misuse, Refusal, type Values, type Verb } from "./cli/verb.ts";
 
 const verbs = {
   start: () => import("./cli/start.ts"),
-  demo: () => import("./cli/demo.ts"),
+  demo: () => import("../lab/demo/verb.ts"),
   run: () => import("./cli/run.ts"),
-  odds: () => import("./cli/odds.ts"),
-  hanoi: () => import("./cli/hanoi.ts"),
-  simulate: () => import("./cli/simulate.ts"),
-  eval: () => import("./cli/eval.ts"),
-  webhooks: () => import("./cli/webhooks.ts"),
-  flags: () => import("./cli/flags.ts"),
+  odds: () => import("../lab/odds/verb.ts"),
+  hanoi: () => import("../lab/hanoi/verb.ts"),
+  simulate: () => import("../lab/simulate/verb.ts"),
+  eval: () => import("../lab/eval/verb.ts"),
+  webhooks: () => import("../lab/webhooks/verb.ts"),
+  flags: () => import("../lab/flags/verb.ts"),
   replay: () => import("./cli/replay.ts"),
   doctor: () => import("./cli/doctor.ts"),
 } as const;

@@ -5,7 +5,7 @@ import { describe, expect, it } from "vitest";
 import { corePackages, objection, ownPackages, roomOf } from "./tidy/rooms.ts";
 import { circle, isNode, lineAt, nodes, sources, top, type Source } from "./tidy/source.ts";
 
-const house = sources("src");
+const house = sources("src", "lab");
 const all = [...house, ...sources("test", "scripts")];
 
 const linesMax = 300;
@@ -62,7 +62,7 @@ describe("imports", () => {
           return fine ? [] : [` imports ${from}; core imports only ${corePackages.join(", ")}`];
         }
         const owner = ownPackages.find(([name]) => name.test(from))?.[1];
-        if (owner === undefined || room.kind === "entry") return [];
+        if (owner === undefined || room.kind === "entry" || room.kind === "lab") return [];
         if (room.kind === "edge" && room.name === owner) return [];
         return [` imports ${from}, which only src/${owner} uses: ask it through a port`];
       }),
@@ -75,7 +75,7 @@ describe("imports", () => {
     const wrong = complaints(all, (source) =>
       source.imports.flatMap(({ file, from }) => {
         if (file === null || from.endsWith(".json")) return [];
-        const reach = source.file.startsWith("src/") ? /^src\// : /^(src|test|scripts)\//;
+        const reach = house.includes(source) ? /^(src|lab)\// : /^(src|lab|test|scripts)\//;
         if (!reach.test(file)) return [` imports ${from}, which is out of its reach`];
         return known.has(file) ? [] : [` imports ${from}, which is no TypeScript file`];
       }),

@@ -8,7 +8,7 @@ import type { Sandbox } from "../core/verify/sandboxing.ts";
 import { openAgents } from "../engine/agent/microagents.ts";
 import type { Log, Watcher } from "../engine/log.ts";
 import type { Model } from "../engine/ports.ts";
-import type { Forge } from "../forge/forge.ts";
+import type { Forge } from "../../lab/forge/forge.ts";
 import { defaultPacing } from "../github/budget.ts";
 import { githubEdge, type GithubEdge } from "../github/edge.ts";
 import type { Log as EdgeLog } from "../github/log.ts";

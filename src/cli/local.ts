@@ -10,7 +10,7 @@ import { estimateLines } from "../core/report/estimate.ts";
 import { retiredNote } from "../core/report/headline.ts";
 import { oneLine } from "../core/report/live.ts";
 import type { Tree } from "../core/tree.ts";
-import { startForge, type CiJob, type CiResult, type Forge } from "../forge/forge.ts";
+import { startForge, type CiJob, type CiResult, type Forge } from "../../lab/forge/forge.ts";
 import type { GithubEdge } from "../github/edge.ts";
 import { webhookPath } from "../github/ingress.ts";
 import { events, permissions } from "../github/manifest.ts";

@@ -2,7 +2,7 @@
 import { readdirSync } from "node:fs";
 import { beforeAll, describe, expect, it } from "vitest";
 import { differing, treeAfter } from "../../src/book/edits.ts";
-import { heldBackFailures, wrongUnits } from "../../src/book/heldback.ts";
+import { heldBackFailures, wrongUnits } from "../../lab/demo/heldback.ts";
 import { top } from "../tidy/source.ts";
 import { bookOf, command, plain, play, read, sample, textIn, unchecked } from "./stage.ts";
 

@@ -11,7 +11,7 @@ import { defaultConfig } from "../../src/core/config/config.ts";
 import { parsePath, textAt, type Tree } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
 import { openPlain } from "../../src/sandbox/plain.ts";
-import type { Setting } from "../../src/simulate/whole-run.ts";
+import type { Setting } from "../../lab/simulate/whole-run.ts";
 import { top } from "../tidy/source.ts";
 import { syntax } from "./desk.ts";
 import { wholeRun } from "./whole-run.ts";

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { judgeOf, nameOf, openCheckout, type Checkout } from "../../src/cli/checkout.ts";
-import { startForge } from "../../src/forge/forge.ts";
+import { startForge } from "../../lab/forge/forge.ts";
 import { git, repository } from "./halves.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorum-checkout-"));

@@ -7,7 +7,7 @@ import { z } from "zod";
 import { obey } from "../../src/cli.ts";
 import { openTerminal } from "../../src/cli/terminal.ts";
 import { judged, programs } from "../../src/cli/versions.ts";
-import { startForge } from "../../src/forge/forge.ts";
+import { startForge } from "../../lab/forge/forge.ts";
 import { events, permissions } from "../../src/github/manifest.ts";
 import { privateKey } from "../github/world.ts";
 import { isolates } from "../sandbox/opened.ts";

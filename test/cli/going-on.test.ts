@@ -18,7 +18,7 @@ import type { Event } from "../../src/core/run/event.ts";
 import { openCheckout } from "../../src/cli/checkout.ts";
 import { splitIssue } from "../../src/cli/issue.ts";
 import { writeOrder } from "../../src/cli/kept.ts";
-import { readStore } from "../../src/forge/keeping.ts";
+import { readStore } from "../../lab/forge/keeping.ts";
 import { openJournal } from "../../src/sqlite/journal.ts";
 import { holdingServer } from "../openai/holding.ts";
 import { isolates, needsBubblewrap } from "../sandbox/opened.ts";

@@ -6,7 +6,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import { workLocally } from "../../src/cli/local.ts";
 import { breathe } from "../../src/clock.ts";
 import type { SandboxOutcome } from "../../src/core/verify/sandboxing.ts";
-import type { Forge } from "../../src/forge/forge.ts";
+import type { Forge } from "../../lab/forge/forge.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorum-local-"));
 afterAll(() => rmSync(folder, { recursive: true }));

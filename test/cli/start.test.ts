@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
 import { parseRunId } from "../../src/core/run/names.ts";
-import { startForge } from "../../src/forge/forge.ts";
+import { startForge } from "../../lab/forge/forge.ts";
 import { webhookPath } from "../../src/github/ingress.ts";
 import { events, permissions } from "../../src/github/manifest.ts";
 import { openInbox } from "../../src/sqlite/inbox.ts";

@@ -4,7 +4,7 @@ import type { Usage } from "../../src/core/agent/prompt.ts";
 import type { Config } from "../../src/core/config/config.ts";
 import { openDays } from "../../src/sqlite/days.ts";
 import type { DayStore } from "../../src/engine/day-store.ts";
-import { unit } from "../../src/simulate/plans.ts";
+import { unit } from "../../lab/simulate/plans.ts";
 import { planOf, stateOf } from "../core/run/facts.ts";
 import { payingForCode } from "./paying.ts";
 import { stage, type Stage } from "./stage.ts";

@@ -5,8 +5,8 @@ import { evolve } from "../../src/core/run/evolve.ts";
 import { parseRunId } from "../../src/core/run/names.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { Faltered, type Journal } from "../../src/engine/ports.ts";
-import type { MemoryJournal } from "../../src/simulate/journal.ts";
-import { unit } from "../../src/simulate/plans.ts";
+import type { MemoryJournal } from "../../lab/simulate/journal.ts";
+import { unit } from "../../lab/simulate/plans.ts";
 import { maintainer, planOf } from "../core/run/facts.ts";
 import { minute, stage, type Stage } from "./stage.ts";
 

@@ -1,7 +1,7 @@
 // A unit that comes out too large is split by the engine, and its halves are merged in order.
 import { expect, it } from "vitest";
 import { defaultConfig } from "../../src/core/config/config.ts";
-import { unit } from "../../src/simulate/plans.ts";
+import { unit } from "../../lab/simulate/plans.ts";
 import { opened, planOf } from "../core/run/facts.ts";
 import { codeTask, sampled } from "./real.ts";
 import { stage } from "./stage.ts";

@@ -3,7 +3,7 @@ import type { Requirement } from "../../src/core/brief/requirement.ts";
 import type { Agents } from "../../src/engine/agents.ts";
 import type { SandboxJob } from "../../src/core/verify/sandboxing.ts";
 import type { Tree } from "../../src/core/tree.ts";
-import { unit } from "../../src/simulate/plans.ts";
+import { unit } from "../../lab/simulate/plans.ts";
 import { planOf } from "../core/run/facts.ts";
 import type { Play } from "./stage.ts";
 

@@ -3,8 +3,8 @@ import type { Plan, Unit } from "../../src/core/brief/plan.ts";
 import type { Parent } from "../../src/core/run/child-event.ts";
 import type { Agents } from "../../src/engine/agents.ts";
 import type { Repository } from "../../src/engine/ports.ts";
-import { simulatedAgents } from "../../src/simulate/agents.ts";
-import { asPart, unit } from "../../src/simulate/plans.ts";
+import { simulatedAgents } from "../../lab/simulate/agents.ts";
+import { asPart, unit } from "../../lab/simulate/plans.ts";
 import { planOf, stateOf } from "../core/run/facts.ts";
 import type { Stage } from "./stage.ts";
 

@@ -5,11 +5,11 @@ import { next } from "../../src/core/run/next.ts";
 import { perform } from "../../src/engine/perform.ts";
 import { Faltered, type Ports } from "../../src/engine/ports.ts";
 import { openTrees } from "../../src/engine/trees.ts";
-import { simulatedModel } from "../../src/simulate/craft.ts";
-import { hub } from "../../src/simulate/hub.ts";
-import { memoryJournal } from "../../src/simulate/journal.ts";
-import { random } from "../../src/simulate/random.ts";
-import { simulatedRepository } from "../../src/simulate/repository.ts";
+import { simulatedModel } from "../../lab/simulate/craft.ts";
+import { hub } from "../../lab/simulate/hub.ts";
+import { memoryJournal } from "../../lab/simulate/journal.ts";
+import { random } from "../../lab/simulate/random.ts";
+import { simulatedRepository } from "../../lab/simulate/repository.ts";
 import { commit, opened, planOf, readyUnit, plus, unit } from "../core/run/facts.ts";
 
 const plan = planOf(unit("u1"), unit("u2", ["u1"]));

@@ -7,7 +7,7 @@ import type { Event } from "../../src/core/run/event.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
 import type { BudgetLimit } from "../../src/core/run/spend.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { unit } from "../../src/simulate/plans.ts";
+import { unit } from "../../lab/simulate/plans.ts";
 import { maintainer as by, planOf, stateOf } from "../core/run/facts.ts";
 import { eventsOf } from "../golden/golden.ts";
 import { childPart, inner, parted, planning } from "./parted.ts";

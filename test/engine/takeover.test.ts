@@ -4,7 +4,7 @@ import { finalPull, unitPull } from "../../src/core/report/pull.ts";
 import { statusComment } from "../../src/core/report/status.ts";
 import { stuckUnits } from "../../src/core/run/next.ts";
 import type { Repository } from "../../src/engine/ports.ts";
-import { unit } from "../../src/simulate/plans.ts";
+import { unit } from "../../lab/simulate/plans.ts";
 import { maintainer, planOf, stateOf } from "../core/run/facts.ts";
 import { inner, parted } from "./parted.ts";
 import { pushOnto } from "./pushing.ts";

@@ -4,7 +4,7 @@ import type { Config } from "../../src/core/config/config.ts";
 import { statusLine } from "../../src/core/report/headline.ts";
 import { memoryDays } from "../../src/engine/day-store.ts";
 import { openModel } from "../../src/openai/model.ts";
-import { unit } from "../../src/simulate/plans.ts";
+import { unit } from "../../lab/simulate/plans.ts";
 import { planOf } from "../core/run/facts.ts";
 import { manualClock } from "../openai/manual-clock.ts";
 import { settings } from "../openai/questions.ts";

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { defaultConfig } from "../../src/core/config/config.ts";
 import { questionOf } from "../../src/core/run/decision.ts";
-import { unit, type Trouble } from "../../src/simulate/plans.ts";
+import { unit, type Trouble } from "../../lab/simulate/plans.ts";
 import { maintainer, planOf } from "../core/run/facts.ts";
 import { minute, stage, type Stage } from "./stage.ts";
 

@@ -1,7 +1,7 @@
 // The whole edge over HTTP against the local GitHub: labels, commands, writes, broken answers.
 import { afterEach, describe, expect, it } from "vitest";
 import { z } from "zod";
-import type { FaultPlan } from "../../src/forge/forge.ts";
+import type { FaultPlan } from "../../lab/forge/forge.ts";
 import { draft, insist, line, name, path, stage, steps, tearDown, unit } from "./stage.ts";
 import { value } from "./stage.ts";
 import { until } from "../until.ts";

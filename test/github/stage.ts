@@ -11,7 +11,7 @@ import type { Result, Sha } from "../../src/core/kernel.ts";
 import type { RepositoryRef } from "../../src/core/run/names.ts";
 import { parsePath } from "../../src/core/tree.ts";
 import { Faltered, type Repository } from "../../src/engine/ports.ts";
-import { startForge, type FaultPlan, type Forge } from "../../src/forge/forge.ts";
+import { startForge, type FaultPlan, type Forge } from "../../lab/forge/forge.ts";
 import { defaultPacing } from "../../src/github/budget.ts";
 import { githubEdge, type GithubEdge } from "../../src/github/edge.ts";
 import { webhookPath } from "../../src/github/ingress.ts";

@@ -5,7 +5,7 @@ import type { Run } from "../../src/core/run/state.ts";
 import { no } from "../../src/core/kernel.ts";
 import { stuckUnits } from "../../src/core/run/next.ts";
 import { Faltered } from "../../src/engine/ports.ts";
-import { unit } from "../../src/simulate/plans.ts";
+import { unit } from "../../lab/simulate/plans.ts";
 import { maintainer } from "../core/run/facts.ts";
 import { diamond, eventful } from "../engine/eventful.ts";
 import { inner, parted, twiceRed } from "../engine/parted.ts";

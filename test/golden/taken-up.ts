@@ -3,8 +3,8 @@ import type { Sha } from "../../src/core/kernel.ts";
 import { branchOf } from "../../src/core/run/children.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import type { Hub } from "../../src/simulate/hub.ts";
-import { unit } from "../../src/simulate/plans.ts";
+import type { Hub } from "../../lab/simulate/hub.ts";
+import { unit } from "../../lab/simulate/plans.ts";
 import { fold } from "../core/run/facts.ts";
 import { minute, stage, type Play, type Stage } from "../engine/stage.ts";
 

@@ -3,11 +3,11 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
 import type { Run } from "../../src/core/run/state.ts";
-import { unit } from "../../src/simulate/plans.ts";
+import { unit } from "../../lab/simulate/plans.ts";
 import { planOf, stateOf } from "../core/run/facts.ts";
 import { childPart, inner } from "../engine/parted.ts";
 import { until } from "../until.ts";
-import type { CiJob, CiResult } from "../../src/forge/forge.ts";
+import type { CiJob, CiResult } from "../../lab/forge/forge.ts";
 import { stage, tearDown, type Scene, type Stage } from "./stage.ts";
 
 afterEach(tearDown);

@@ -1,5 +1,5 @@
 // A run that is held where its first pull request waits for CI until the test lets CI go on.
-import { unit } from "../../src/simulate/plans.ts";
+import { unit } from "../../lab/simulate/plans.ts";
 import { planOf } from "../core/run/facts.ts";
 import { until } from "../until.ts";
 import { stage, type Scene, type Stage } from "./stage.ts";

@@ -1,6 +1,6 @@
 // GitHub's rate limits, met by a whole run on the local GitHub: obeyed, told, and outlived.
 import { afterEach, describe, expect, it } from "vitest";
-import type { FaultPlan } from "../../src/forge/forge.ts";
+import type { FaultPlan } from "../../lab/forge/forge.ts";
 import { done, oneUnit } from "./held.ts";
 import { stage, tearDown, type Stage } from "./stage.ts";
 

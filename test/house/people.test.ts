@@ -1,7 +1,7 @@
 // People beside a run on the local GitHub: reviews, closed issues, labels taken off, hands on PRs.
 import { execFileSync } from "node:child_process";
 import { afterEach, describe, expect, it } from "vitest";
-import { simulatedAgents } from "../../src/simulate/agents.ts";
+import { simulatedAgents } from "../../lab/simulate/agents.ts";
 import { brokenLater, demanding } from "../engine/measuring.ts";
 import { until } from "../until.ts";
 import { done, held, phase } from "./held.ts";

@@ -1,7 +1,7 @@
 // A repository that is renamed, and an installation that is suspended, narrowed or removed, while a
 // run is under way on the local GitHub.
 import { afterEach, describe, expect, it } from "vitest";
-import type { FaultPlan } from "../../src/forge/forge.ts";
+import type { FaultPlan } from "../../lab/forge/forge.ts";
 import { permissions } from "../../src/github/manifest.ts";
 import { until } from "../until.ts";
 import { done, held, oneUnit } from "./held.ts";

@@ -20,18 +20,18 @@ import {
   type FaultPlan,
   type Forge,
   type ForgeOptions,
-} from "../../src/forge/forge.ts";
+} from "../../lab/forge/forge.ts";
 import { defaultPacing } from "../../src/github/budget.ts";
 import { githubEdge, type GithubEdge } from "../../src/github/edge.ts";
 import { webhookPath } from "../../src/github/ingress.ts";
 import { events, permissions } from "../../src/github/manifest.ts";
 import { defaultLabels } from "../../src/github/outcome.ts";
 import { openHouse } from "../../src/house.ts";
-import { simulatedAgents } from "../../src/simulate/agents.ts";
+import { simulatedAgents } from "../../lab/simulate/agents.ts";
 import { openInbox } from "../../src/sqlite/inbox.ts";
 import { openJournal } from "../../src/sqlite/journal.ts";
 import { makeContract } from "../contract/openapi/watched.ts";
-import { unit } from "../../src/simulate/plans.ts";
+import { unit } from "../../lab/simulate/plans.ts";
 import { planOf } from "../core/run/facts.ts";
 import { until } from "../until.ts";
 import { makeReader, type Reader } from "./reader.ts";

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { defaultConfig } from "../../src/core/config/config.ts";
 import { openHouse } from "../../src/house.ts";
-import { memoryJournal } from "../../src/simulate/journal.ts";
+import { memoryJournal } from "../../lab/simulate/journal.ts";
 
 const notAsked = (): never => {
   throw new Error("not asked");

@@ -18,8 +18,6 @@ export const edges = [
   "sandbox",
   "syntax",
   "dashboard",
-  "forge",
-  "simulate",
   "book",
 ] as const;
 
@@ -41,15 +39,17 @@ export type Room =
   /** Finds the package's own files, for edges and entries. */
   | { readonly kind: "package" }
   | { readonly kind: "edge"; readonly name: string }
-  /** A file directly in src, a verb of the command line, or the evaluation, which wires edges. */
+  /** A file directly in src, or part of the command line. */
   | { readonly kind: "entry" }
+  | { readonly kind: "lab" }
   | { readonly kind: "unknown"; readonly name: string };
 
 /** The room of a file below src. */
 export function roomOf(file: string): Room {
   if (file === "src/package.ts") return { kind: "package" };
+  if (/^(lab|src\/forge)\//.test(file)) return { kind: "lab" };
   const [, first = "", second = "", ...rest] = file.split("/");
-  if (second === "" || first === "cli" || first === "eval") return { kind: "entry" };
+  if (second === "" || first === "cli") return { kind: "entry" };
   if (first === "engine") return { kind: "engine" };
   if (first === "core") {
     const floor = floors.findIndex((names) => names.includes(second));
@@ -65,6 +65,7 @@ export function objection(from: Room, to: Room): string | null {
   if (to.kind === "unknown") return "is a room that the table does not know";
   switch (from.kind) {
     case "entry":
+    case "lab":
       return null;
     case "package":
       return "is not needed to find a file: src/package.ts imports only from Node";
@@ -80,6 +81,7 @@ export function objection(from: Room, to: Room): string | null {
         ? null
         : "is above the engine: declare a port in src/engine/ports.ts and let an entry wire it";
     case "edge":
+      if (to.kind === "lab") return "is in lab, which only the table of verbs loads";
       if (to.kind === "entry") return "is an entry: entries import edges, never the other way";
       return to.kind === "edge" && to.name !== from.name
         ? "is another edge: let an entry wire the two, or move what both need into core"

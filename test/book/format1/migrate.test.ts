@@ -1,6 +1,6 @@
 // Books of format 1, as they were released, answer today's questions.
 import { describe, expect, it } from "vitest";
-import { heldBackFailures } from "../../../src/book/heldback.ts";
+import { heldBackFailures } from "../../../lab/demo/heldback.ts";
 import { readBrief } from "../../../src/core/brief/read.ts";
 import { treeOf } from "../../sandbox/job.ts";
 import { bookOf, config, plain, play, read, sample, textIn, unchecked } from "../stage.ts";

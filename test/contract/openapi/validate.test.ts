@@ -1,6 +1,6 @@
 // The contract itself: it covers exactly the forge's routes, and sees what is wrong.
 import { describe, expect, it } from "vitest";
-import { routes } from "../../../src/forge/routes/all.ts";
+import { routes } from "../../../lab/forge/routes/all.ts";
 import { checkMutation, checkMutationAnswer } from "./graphql.ts";
 import {
   checkAnswer,

@@ -1,5 +1,5 @@
 // Everything that passes between a client and a forge, held against GitHub's own description.
-import type { Forge } from "../../../src/forge/forge.ts";
+import type { Forge } from "../../../lab/forge/forge.ts";
 import { validateWebhook, validatingFetch } from "./validate.ts";
 
 export interface Contract {

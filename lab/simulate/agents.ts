@@ -1,0 +1,118 @@
+// Agents whose work is one word a file. The model's word says whether a sample errs on its own;
+// the problem says which errors all samples share.
+import type { Prompt } from "../../src/core/agent/prompt.ts";
+import type { Unit } from "../../src/core/brief/plan.ts";
+import type { Answer, Patch } from "../../src/core/election/election.ts";
+import type { TaskOf } from "../../src/core/election/task.ts";
+import { assert } from "../../src/core/kernel.ts";
+import type { Edit } from "../../src/core/patch/edit.ts";
+import { keyOf, type ActionOf } from "../../src/core/run/action.ts";
+import type { Run } from "../../src/core/run/state.ts";
+import { parsePath } from "../../src/core/tree.ts";
+import type { Agents, Call, Workplace } from "../../src/engine/agents.ts";
+import { isRight, markOn, observation } from "./behaviour.ts";
+import { approvalOf, briefFor, newBriefFor } from "./briefs.ts";
+import type { Problem, Trouble } from "./plans.ts";
+import { random } from "./random.ts";
+
+type Sampling = ActionOf<"sample">;
+
+/** Each sample takes one to three calls; `user` of their prompts is the key of its action. */
+export const simulatedAgents = (problem: Problem): Agents => ({
+  models: ["simulated"],
+  async sample(action, place, call) {
+    return answerOf(problem, action, place.run, await converse(action, place, call));
+  },
+  flag: () => [],
+  async observe({ unit, observing }, { run }) {
+    return observation(observing, troubleOf(problem, run, unit) === "unsteady");
+  },
+});
+
+const unitOf = (run: Run, i: number | null): Unit | null =>
+  i === null ? null : (run.plan.units[i] ?? null);
+
+async function converse(action: Sampling, { run, tree }: Workplace, call: Call): Promise<string> {
+  const { task } = action;
+  const part = run.started.parent?.title ?? null;
+  const about = { task, unit: unitOf(run, action.unit), part, tree };
+  const user = keyOf(action);
+  const calls = random(user).between(1, 3);
+  let turns: NonNullable<Prompt["turns"]> = [];
+  for (;;) {
+    const reply = await call({ about, system: task.role, user, turns, outputTokensMax: 10 });
+    if (reply.kind === "refused") return "spoiled";
+    if (turns.length + 1 === calls) return reply.text;
+    turns = [...turns, { reply: reply.text, feedback: "Go on." }];
+  }
+}
+
+/** A new brief ends every trouble, and a person's decision ends an ambiguity. */
+function troubleOf({ troubles }: Problem, run: Run, i: number | null): Trouble | null {
+  const unit = unitOf(run, i);
+  if (unit === null || i === null || run.units[i]?.rebriefed) return null;
+  const trouble = troubles?.[unit.title] ?? null;
+  const decided = run.requirements.some(
+    ({ id, quote }) =>
+      unit.requirements.includes(id) && run.decisions.some((one) => one.answer === quote),
+  );
+  return trouble === "ambiguous" && decided ? null : trouble;
+}
+
+const failedTry: Answer = { kind: "spoiled", flag: "check", cause: "an existing test fails" };
+
+function answerOf(problem: Problem, { unit: i, task }: Sampling, run: Run, word: string): Answer {
+  if (word === "spoiled") return { kind: "spoiled", flag: "format", cause: "it has no answer" };
+  const errs = !isRight(word);
+  const unit = unitOf(run, i);
+  if (task.role === "approval") return approvalOf(task.briefs, errs);
+  if (unit === null) return { kind: "brief", brief: briefFor(problem, run, task.n, errs) };
+  const trouble = troubleOf(problem, run, i);
+  const published = run.single && run.units[0]?.branch !== null;
+  switch (task.role) {
+    case "brief":
+      return { kind: "brief", brief: newBriefFor(unit, published, errs) };
+    case "tests":
+      if (trouble === "misreading") return testsOf(unit, "misread");
+      return testsOf(unit, errs || trouble === "wrong tests" ? "wrong" : word);
+    case "amend":
+      return errs ? failedTry : testsOf(unit, "amended");
+    case "code":
+    case "repair": {
+      // Some shared regressions resist their repair, so that a person has to weigh them.
+      const resists = trouble === "regression" && task.role === "repair" && word === "reworded";
+      if (trouble === "too hard" || resists) return failedTry;
+      const patch = patchOf(unit.files, errs ? word : (sharedText(trouble, task) ?? word));
+      return { kind: "code", ...patch, flags: trouble === "too large" ? ["large"] : [] };
+    }
+    case "script":
+      return { kind: "script", text: `script ${task.n}` };
+    case "review": {
+      const doubt = trouble === "ambiguous" && word === "right" ? "open" : null;
+      return { kind: "review", marks: task.findings.map((one) => markOn(one, errs, doubt)) };
+    }
+  }
+}
+
+function sharedText(trouble: Trouble | null, task: TaskOf<"code" | "repair">): string | null {
+  if (trouble === "red in CI") return "unportable";
+  if (trouble === "ambiguous") return task.n % 2 === 1 ? "otherwise" : null;
+  if (task.refused.length > 0) return null;
+  return trouble === "misreading" ? "misread" : trouble === "regression" ? trouble : null;
+}
+
+const testsOf = ({ tests }: Unit, word: string): Answer => ({
+  kind: "tests",
+  red: true,
+  cases: tests,
+  ...patchOf(tests, word),
+});
+
+function patchOf(files: readonly string[], text: string): Patch {
+  const edits = files.map((file): Edit => {
+    const path = parsePath(file);
+    assert(path !== null, "a simulated path is a path");
+    return { kind: "create", path, text };
+  });
+  return { key: text, edits, diff: `+${text}`, lines: edits.length, flags: [], warned: [] };
+}

@@ -1,0 +1,54 @@
+// What simulated code does, and what ballots say of it. A version is one word, which is its key.
+import { today, type Cell, type Mark, type Observation } from "../../src/core/election/election.ts";
+import type { Finding } from "../../src/core/election/findings.ts";
+import type { Observing } from "../../src/core/election/task.ts";
+
+/** Texts that do what the issue asks for. */
+export const isRight = (text: unknown): boolean => text === "right" || text === "reworded";
+
+/** The results of all scripts and tests on one version. */
+export function observation(
+  { version, scripts, suites }: Observing,
+  unsteady: boolean,
+): Observation {
+  const of = version?.key ?? today;
+  const said = [today, "wrong", "misread", "otherwise"].includes(of) ? of : "right";
+  const cells = scripts.flatMap((_, i): Cell[] => [
+    { script: i + 1, input: "say()", result: said },
+    { script: i + 1, input: "say(null)", result: of === "regression" ? "throws" : "nothing" },
+    { script: i + 1, input: "now()", result: unsteady ? null : "noon" },
+  ]);
+  const runs = suites.map(({ key, edits }) => {
+    const expected = isRight(key) ? "right" : key;
+    const passes = said === expected || (said === "otherwise" && isRight(key));
+    const failed = passes ? [] : [{ name: `says ${expected}`, error: `it says ${said}` }];
+    return { suite: key, passed: passes ? edits.map(({ path }) => path) : [], failed };
+  });
+  return { of, cells, suites: runs };
+}
+
+/**
+ * One ballot's mark; one that errs says the opposite.
+ * @param doubt what it says of a result that the issue leaves open; null where it leaves none.
+ */
+export function markOn(finding: Finding, errs: boolean, doubt: Mark["verdict"] | null): Mark {
+  const truth = verdictOn(finding);
+  const opposite = truth === "misses" || truth === "breaks" ? "fine" : "misses";
+  const verdict =
+    errs && finding.required ? opposite : truth === "asked" ? (doubt ?? truth) : truth;
+  return { finding: finding.id, verdict, why: verdict === "fine" ? "" : "by the issue's words" };
+}
+
+function verdictOn(finding: Finding): Mark["verdict"] {
+  switch (finding.kind) {
+    case "result":
+      if (finding.result === finding.today) return "fine";
+      if (finding.result === "throws") return "breaks";
+      return ["wrong", "misread"].includes(finding.result) ? "misses" : "asked";
+    case "case":
+      return isRight(finding.suite) ? "misses" : "fine";
+    // Reading alone finds no error: without a sandbox, that is left to CI.
+    case "version":
+      return "fine";
+  }
+}

@@ -1,0 +1,109 @@
+// What a world has come to: violations of the protocol, and errors that the votes let through.
+import { isChild, type Plan, type Unit } from "../../src/core/brief/plan.ts";
+import { sampleKey } from "../../src/core/run/action.ts";
+import type { Event } from "../../src/core/run/event.ts";
+import type { Run } from "../../src/core/run/state.ts";
+import type { Entry, Tree } from "../../src/core/tree.ts";
+import { isRight } from "./behaviour.ts";
+import { firstOnly } from "./briefs.ts";
+import type { Hub } from "./hub.ts";
+import { asksForNumber, unmet } from "./measures.ts";
+import type { Life, Scene } from "./outside.ts";
+import { childrenIn, violations } from "./violations.ts";
+
+export interface Outcome {
+  readonly violations: readonly string[];
+  /** The wrong brief was elected: a matter of the odds, not of the protocol. */
+  readonly wrongPlan: boolean;
+  /** Units whose code is not right in the end: a matter of the odds as well. */
+  readonly wrongMerged: number;
+  readonly units: number;
+  /** Child runs whose issues were opened. */
+  readonly children: number;
+  readonly samples: number;
+  readonly calls: number;
+  /** The rarer paths that the run took, such as `repair`. */
+  readonly paths: readonly string[];
+}
+
+/** Judges a world whose time is over. */
+export function outcomeOf(scene: Scene, life: Life): Outcome {
+  const { github, base, problem } = scene;
+  const run = life.run();
+  const finished = run?.phase.kind === "done";
+  const plan = run?.plan ?? problem.plan;
+  const wrongPlan = plan.units[0]?.does === firstOnly;
+  const asked = wrongPlan ? { units: problem.plan.units.slice(0, 1) } : problem.plan;
+  const children = childrenIn(github, base, (issue) => life.on(issue));
+  const expected = { issue: 7, plan, base, finished, single: plan.units.length === 1 };
+  const final = finished ? finalTree(github) : null;
+  const units = [plan, ...children.map((one) => one.plan)].flatMap((one) => one.units);
+  return {
+    violations: [
+      ...violations(github, [expected, ...children], scene.verified),
+      ...(run && !finished ? [`it ended as ${JSON.stringify(run.phase).slice(0, 300)}`] : []),
+      ...(final && asksForNumber(scene.seed) ? unmet([final], scene.bars) : []),
+      ...(finished ? incomplete(github, asked, final ?? new Map()) : []),
+      ...life.runs().flatMap((one) => misrecorded(one, life.events(one))),
+    ],
+    wrongPlan,
+    wrongMerged: units.filter((one) => final && !textsOf(one, final).every(isAcceptable)).length,
+    units: plan.units.length,
+    children: children.length,
+    samples: run?.spend.samples ?? 0,
+    calls: run?.spend.calls ?? 0,
+    paths: run ? pathsTaken(run, asked) : [],
+  };
+}
+
+const isAcceptable = (text: unknown): boolean => isRight(text) || text === "otherwise";
+
+const textsOf = ({ files }: Unit, tree: ReadonlyMap<string, Entry>) =>
+  files.map((path) => tree.get(path)?.content);
+
+/** What Quorum last put on the branch that is proposed to the base branch. */
+function finalTree({ pulls, history, commits }: Hub): Tree | null {
+  const branch = pulls.find(({ base }) => base === "main")?.branch;
+  const moves = history.filter((one) => one.kind === "ref");
+  const head = moves.findLast((one) => one.branch === branch && one.by === "quorum")?.to;
+  return (head && commits.get(head)?.tree) ?? null;
+}
+
+/** However units were split, all files are there, and none came before those that it needs. */
+function incomplete({ commits }: Hub, { units }: Plan, final: Tree): readonly string[] {
+  const lacks = (unit: Unit, tree: Tree): boolean => textsOf(unit, tree).includes(undefined);
+  return units.flatMap((unit) => {
+    if (isChild(unit)) return [];
+    if (lacks(unit, final)) return [`files of ${unit.id} are missing in the end`];
+    const holding = [...commits.values()].filter(({ tree }) => textsOf(unit, tree).some(Boolean));
+    return units
+      .filter((one) => unit.needs.includes(one.id) && holding.some(({ tree }) => lacks(one, tree)))
+      .map(({ id }) => `${unit.id} was committed without all of ${id}`);
+  });
+}
+
+function misrecorded({ spend, decisions }: Run, events: readonly Event[]): readonly string[] {
+  const keys = [
+    ...events.flatMap((one) => (one.kind === "answered" ? [sampleKey(one, one.sample)] : [])),
+    ...decisions.map(({ key }) => `the choice ${key}`),
+  ];
+  const twice = keys.filter((key, i) => keys.indexOf(key) < i);
+  const overspent = spend.spent > spend.reserved ? ["more was spent than was reserved"] : [];
+  return [...twice.map((key) => `${key} was recorded twice`), ...overspent];
+}
+
+function pathsTaken(run: Run, asked: Plan): readonly string[] {
+  const states = run.units;
+  const winners = states.flatMap(({ phase }) => (phase.kind === "merged" ? (phase.won ?? []) : []));
+  const taken = {
+    answered: run.noChange !== null,
+    "single unit": run.single,
+    decision: run.decisions.length > 0,
+    "new brief": states.some(({ rebriefed }) => rebriefed),
+    split: run.plan.units.length > asked.units.length,
+    repair: winners.some(({ repaired }) => repaired),
+    amendment: winners.some(({ tests }) => tests.some((e) => "text" in e && e.text === "amended")),
+    "flag approved": winners.some(({ flags }) => flags.length > 0),
+  };
+  return Object.entries(taken).flatMap(([path, was]) => (was ? [path] : []));
+}

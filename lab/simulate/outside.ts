@@ -1,0 +1,219 @@
+// What happens to a simulated world from outside: webhooks, CI, people, crashes, sweeps.
+import { assert, type Sha } from "../../src/core/kernel.ts";
+import { parsePath, withChanges } from "../../src/core/tree.ts";
+import { branchOf } from "../../src/core/run/children.ts";
+import { questionOf } from "../../src/core/run/decision.ts";
+import type { Event } from "../../src/core/run/event.ts";
+import { stuckUnits } from "../../src/core/run/next.ts";
+import { isOver, type Run } from "../../src/core/run/state.ts";
+import { hasManual } from "../../src/core/run/takeover.ts";
+import type { Engine } from "../../src/engine/engine.ts";
+import type { Log } from "../../src/engine/log.ts";
+import { passesCi } from "./craft.ts";
+import { standsAt, type Hub } from "./hub.ts";
+import { letsPass, type Bars } from "./measures.ts";
+import type { Problem } from "./plans.ts";
+import type { Random } from "./random.ts";
+import type { Bug } from "./repository.ts";
+import type { Schedule } from "./schedule.ts";
+
+export const minute = 60_000;
+export const actor = { id: 1, login: "maintainer" };
+
+export interface Scene {
+  readonly seed: number;
+  readonly bug: Bug | null;
+  readonly chance: Random;
+  readonly time: Schedule;
+  readonly github: Hub;
+  readonly problem: Problem;
+  readonly base: Sha;
+  readonly verified: Set<string>;
+  readonly bars: Bars;
+  readonly log: Log;
+  count(kind: string): void;
+}
+
+export interface Life {
+  over(): boolean;
+  run(): Run | null;
+  /** The labelled run and its child runs. */
+  runs(): readonly Run[];
+  /** The runs on one issue, newest first. */
+  on(issue: number): readonly Run[];
+  events(run: Run): readonly Event[];
+  crashes(): number;
+  crash(): void;
+  label(delivery: number): void;
+  wake(): void;
+  engine(): Engine | null;
+}
+
+/** A webhook: lost, doubled or late; order is whatever the delays make of it. */
+export function deliver(scene: Scene, effect: (delivery: number) => void): void {
+  const { chance, time, count } = scene;
+  if (chance.chance(0.15)) return count("webhook lost");
+  const times = chance.chance(0.15) ? 2 : 1;
+  if (times === 2) count("webhook doubled");
+  for (let i = 0; i < times; i += 1) {
+    const late = chance.chance(0.1);
+    if (late) count("webhook late");
+    const delay = late ? chance.between(minute, 10 * minute) : chance.between(50, 3000);
+    if (!late && delay > 1500) count("webhook reordered");
+    time.at(time.now() + delay, () => effect(i));
+  }
+}
+
+export function startCi(scene: Scene, head: Sha, life: Life): void {
+  const { time, chance, github } = scene;
+  time.at(time.now() + chance.between(5000, 40_000), () => {
+    const tree = github.commits.get(head)?.tree;
+    const flaky = chance.chance(0.01);
+    if (flaky) scene.count("ci flaked");
+    github.ci.set(head, {
+      at: time.now(),
+      green: !flaky && tree !== undefined && passesCi(tree),
+    });
+    life.wake();
+    const pull = github.pulls.find(({ branch }) => standsAt(github, branch) === head);
+    if (pull && chance.chance(0.4)) meddle(scene, pull.number, life, 3500);
+  });
+}
+
+/** Crashes, people and sweeps: whatever comes from outside on a schedule of its own. */
+export function disturb(scene: Scene, life: Life): void {
+  const { time, chance, bug, github } = scene;
+  deliver(scene, (delivery) => life.label(delivery));
+  const every = (ms: () => number, what: () => void): void => {
+    time.at(time.now() + ms(), () => {
+      what();
+      every(ms, what);
+    });
+  };
+  every(
+    () => chance.between(20_000, 8 * minute),
+    () => chance.chance(0.7) && life.crash(),
+  );
+  if (bug !== "no sweep")
+    every(
+      () => 5 * minute,
+      () => life.run() === null && life.label(0),
+    );
+  const passes = chance.fork("passes");
+  every(
+    () => 7 * minute,
+    () => helpOut(life, scene, passes),
+  );
+  const stops = chance.fork("stops");
+  if (scene.problem.inner || stops.chance(0.3))
+    every(
+      () => stops.between(minute, 20 * minute),
+      () => stops.chance(0.5) && stop(life, scene),
+    );
+  every(
+    () => chance.between(minute, 20 * minute),
+    () => {
+      const open = github.pulls.filter((p) => p.state === "open");
+      const pull = open[chance.between(0, Math.max(0, open.length - 1))];
+      if (!pull) return;
+      if (pull.changesRequestedBy.length > 0) pull.changesRequestedBy = [];
+      else if (chance.chance(0.3)) {
+        scene.count("changes requested");
+        pull.changesRequestedBy = ["reviewer"];
+        time.at(time.now() + 12 * minute, () => (pull.changesRequestedBy = []));
+      }
+    },
+  );
+}
+
+/** Now and then a person pushes onto a unit's branch, soon after it was proposed or CI reported. */
+export function meddle(scene: Scene, number: number, life: Life, withinMs = minute): void {
+  const { chance, time, github } = scene;
+  if (!chance.chance(0.08)) return;
+  time.at(time.now() + chance.between(0, withinMs), () => {
+    const pull = github.pulls.find((p) => p.number === number);
+    const ofUnit = pull?.base !== "main" || life.run()?.single;
+    if (pull?.state === "open" && ofUnit) pushByPerson(scene, pull.branch, life);
+  });
+}
+
+/** A person who stops a run, its child run with it. */
+function stop(life: Life, scene: Scene): void {
+  const run = life.run();
+  if (run === null || run.phase.kind === "stopped" || isOver(run)) return;
+  scene.count("person stopped");
+  const stopped = { kind: "stopped", at: scene.time.now(), by: actor } as const;
+  void life.engine()?.tell(run.started.run, stopped);
+}
+
+/** A person who answers questions, approves flagged units, and retries whatever else waits. */
+function helpOut(life: Life, scene: Scene, chance: Random): void {
+  for (const run of life.runs()) {
+    approve(run, scene);
+    fixManual(run, life, scene);
+    if (questionOf(run) !== null && chance.chance(0.9)) {
+      choose(run, life, scene, chance);
+      continue;
+    }
+    const stopped = run.phase.kind === "stopped" && run.started.parent === undefined;
+    if (!stopped && run.phase.kind !== "stuck" && stuckUnits(run).length === 0) continue;
+    const passes = letsPass(run, scene.github, scene.bars, chance);
+    scene.count(passes ? "person let pass" : "person retried");
+    const kind = passes ? "approved" : "retried";
+    void life.engine()?.tell(run.started.run, { kind, at: scene.time.now(), by: actor });
+  }
+}
+
+function approve(run: Run, scene: Scene): void {
+  for (const state of run.units) {
+    const pull = scene.github.pulls.find(({ number }) => number === state.pull);
+    if (pull?.state !== "open" || !state.gatePosted?.endsWith(":action_required")) continue;
+    scene.count("person approved");
+    pull.approvedBy = [actor.login];
+  }
+}
+
+/** A letter or words. The comment may arrive again when the next question is open already. */
+function choose(run: Run, life: Life, scene: Scene, chance: Random): void {
+  const { time } = scene;
+  const id = run.started.run;
+  const comment = {
+    by: actor,
+    key: `${time.now()}`,
+    text: chance.chance(0.7) ? "A" : "Say right.",
+  };
+  const tell = (): void => {
+    const unit = questionOf(life.engine()?.read(id) ?? run)?.unit ?? null;
+    void life.engine()?.tell(id, { kind: "chosen", at: time.now(), unit, ...comment });
+  };
+  scene.count("person chose");
+  tell();
+  if (!chance.chance(0.4)) return;
+  scene.count("choice doubled");
+  time.at(time.now() + chance.between(0, 5 * minute), tell);
+}
+
+/** Adds a file, and fixes what fails on the branch: agents do not change it afterwards. */
+function pushByPerson(scene: Scene, branch: string, life: Life): void {
+  const { github, time } = scene;
+  const tip = standsAt(github, branch);
+  const path = parsePath(`person-${time.now()}.md`);
+  assert(path !== null, "a simulated path is a path");
+  const tree = tip && github.commits.get(tip)?.tree;
+  if (!tip || !tree) return;
+  scene.count("person pushed");
+  const failing = [...tree].filter((file) => !passesCi(new Map([file]))).map(([name]) => name);
+  const entry = { mode: "100644", content: "right" } as const;
+  const changes = [path, ...failing].map((name) => ({ path: name, entry }));
+  const commit = github.commit(withChanges(tree, changes), [tip], "person");
+  github.move(branch, tip, commit, time.now(), "person");
+  startCi(scene, commit, life);
+}
+
+/** A person pushes again where CI failed on manual commits. */
+function fixManual(run: Run, life: Life, scene: Scene): void {
+  run.units.forEach((state, i) => {
+    const red = state.phase.kind === "stuck" && state.phase.cause.startsWith("CI was red");
+    if (red && hasManual(state)) pushByPerson(scene, branchOf(run, i), life);
+  });
+}

@@ -1,0 +1,199 @@
+// One world from one seed: issues are labelled, everything that can falter falters, and time
+// passes.
+import { defaultConfig } from "../../src/core/config/config.ts";
+import type { Started } from "../../src/core/run/event.ts";
+import { runId } from "../../src/core/run/names.ts";
+import { openEngine, type Engine } from "../../src/engine/engine.ts";
+import type { Log } from "../../src/engine/log.ts";
+import type { Ports } from "../../src/engine/ports.ts";
+import { treeDigest } from "../../src/engine/trees.ts";
+import { simulatedAgents } from "./agents.ts";
+import { simulatedModel, simulatedSandbox, usualOdds } from "./craft.ts";
+import { hub } from "./hub.ts";
+import { memoryJournal } from "./journal.ts";
+import {
+  actor,
+  deliver,
+  disturb,
+  meddle,
+  minute,
+  startCi,
+  type Life,
+  type Scene,
+} from "./outside.ts";
+import { asksForNumber, measures, measuring, serving, type Bars } from "./measures.ts";
+import { outcomeOf, type Outcome } from "./outcome.ts";
+import { randomProblem } from "./plans.ts";
+import { random } from "./random.ts";
+import { simulatedRepository, type Bug } from "./repository.ts";
+import { schedule } from "./schedule.ts";
+
+export interface WorldResult extends Outcome {
+  readonly seed: number;
+  readonly crashes: number;
+  readonly faults: Readonly<Record<string, number>>;
+  readonly virtualMinutes: number;
+}
+
+/** Runs take about half an hour; one that is retried in vain for longer only costs time. */
+const limitMs = 4 * 60 * minute;
+const silent: Log = { info: () => {}, warn: () => {}, error: () => {} };
+
+/** Runs one issue through a faulty world. Deterministic in (seed, bug). */
+export async function simulateWorld(
+  seed: number,
+  bug: Bug | null,
+  log: Log = silent,
+  ended?: (life: Life) => void,
+): Promise<WorldResult> {
+  const chance = random(`world/${seed}`);
+  const time = schedule(1_700_000_000_000);
+  const github = hub(bug === "no quiet time" ? 4000 : 2000);
+  const faults: Record<string, number> = {};
+  const count = (kind: string): void => void (faults[kind] = (faults[kind] ?? 0) + 1);
+  const drawn = randomProblem(chance.fork("plan"));
+  const problem = asksForNumber(seed) ? { ...drawn, plan: serving(drawn.plan) } : drawn;
+  for (const trouble of Object.values(problem.troubles ?? {})) count(`unit: ${trouble}`);
+  const base = github.commit(new Map(), [], "person");
+  github.move("main", null, base, time.now() - minute, "person");
+  const verified = new Set<string>();
+  const bars: Bars = new Map();
+  const known = { base, verified, bars, log };
+  const scene: Scene = { seed, bug, chance, time, github, count, problem, ...known };
+  const life = lives(scene);
+  disturb(scene, life);
+  await time.run(() => life.over(), limitMs);
+  ended?.(life);
+  return {
+    seed,
+    crashes: life.crashes(),
+    faults,
+    ...outcomeOf(scene, life),
+    virtualMinutes: Math.round((time.now() - 1_700_000_000_000) / minute),
+  };
+}
+
+/** Incarnations of the process over one journal: each ends in a crash or with the run. */
+function lives(scene: Scene): Life {
+  const { time, chance, bug } = scene;
+  const pause = (ms: number): Promise<void> =>
+    new Promise((resolve) => time.at(time.now() + ms, resolve));
+  const disk = chance.fork("disk");
+  let current: { alive: boolean; engine: Engine } | null = null;
+  let crashes = 0;
+  const journal = memoryJournal(() => (current ? pauseIn(current, disk.between(1, 5)) : pause(1)));
+
+  function pauseIn(one: { alive: boolean }, ms: number): Promise<void> {
+    return new Promise((resolve) => time.at(time.now() + ms, () => one.alive && resolve()));
+  }
+
+  function born(): void {
+    const self = { alive: true };
+    const engine = openEngine(portsOf(self), simulatedAgents(scene.problem), scene.log);
+    current = Object.assign(self, { engine });
+    engine.resume();
+  }
+
+  function portsOf(self: { alive: boolean }): Ports {
+    const sleep = (ms: number): Promise<void> => pauseIn(self, ms);
+    const happened = (): void => life.wake();
+    const faults = { api: 0.05, count: scene.count };
+    const repository = simulatedRepository({
+      hub: scene.github,
+      random: chance.fork(`api/${crashes}`),
+      faults,
+      bug,
+      now: time.now,
+      sleep,
+      happened: (what) => {
+        if (what.head) startCi(scene, what.head, life);
+        if (what.pull) meddle(scene, what.pull, life);
+        happened();
+      },
+    });
+    const passed = (tree: Parameters<typeof treeDigest>[0]): void =>
+      void scene.verified.add(treeDigest(tree));
+    return {
+      clock: {
+        now: time.now,
+        at: (when, wake) => time.at(when, () => self.alive && wake()),
+      },
+      journal: bug === "flush does nothing" ? { ...journal, flush: async () => {} } : journal,
+      model: simulatedModel(String(scene.seed), usualOdds, sleep, scene.count),
+      sandbox: measuring(
+        simulatedSandbox(chance.fork(`sandbox/${crashes}`), sleep, scene, passed),
+        {
+          bars: scene.bars,
+          random: chance.fork(`measures/${crashes}`),
+          deaf: bug === "deaf to a missed bar",
+          closing: () => life.run()?.phase.kind === "closing",
+          sleep,
+          count: scene.count,
+        },
+      ),
+      repository: () => repository,
+    };
+  }
+
+  const life: Life = {
+    over: () => current !== null && journal.all().length > 0 && journal.live().length === 0,
+    run: () => life.on(7)[0] ?? null,
+    runs: () => [7, ...scene.github.issues.map((one) => one.number)].flatMap(life.on),
+    on: (issue) =>
+      journal.ofIssue(1, issue).flatMap(({ run: id }) => current?.engine.read(id) ?? []),
+    events: (run) => [...journal.read(run.started.run)].flat(),
+    crashes: () => crashes,
+    engine: () => current?.engine ?? null,
+    crash() {
+      if (!current) return;
+      current.alive = false;
+      current = null;
+      crashes += 1;
+      scene.count("crash");
+      journal.crash();
+      time.at(time.now() + chance.between(1000, 30_000), born);
+    },
+    label(delivery) {
+      if (!current) return scene.count("webhook while down");
+      void current.engine.start(startedBy(scene, bug === "a run for each delivery" ? delivery : 0));
+    },
+    wake() {
+      deliver(scene, () => {
+        if (!current) return scene.count("webhook while down");
+        current.engine.wake(() => true);
+      });
+    },
+  };
+  born();
+  return life;
+}
+
+function startedBy(scene: Scene, delivery: number): Started {
+  const { seed, bug, base } = scene;
+  return {
+    kind: "started",
+    format: 2,
+    at: scene.time.now(),
+    run: runId({ installation: 1, id: 1, owner: "o", name: "n" }, 7, `seed${delivery}`),
+    repository: { installation: 1, id: 1, owner: "o", name: "n" },
+    issue: { number: 7, title: "Say right", body: "Every file should say right." },
+    by: actor,
+    base: { branch: "main", head: base },
+    config: {
+      ...defaultConfig,
+      test: "test",
+      ...(asksForNumber(seed) ? { measures } : {}),
+    },
+    mode: "auto",
+    ciRoute: "units",
+    sandboxed: true,
+    strata: 4,
+    models: [{ name: "simulated", weight: 1 }],
+    seed: `seed-${seed}`,
+    pace: {
+      quietMs: bug === "no quiet time" ? 0 : 15_000,
+      lookMs: bug === "no sweep" ? limitMs * 2 : minute,
+      publishMs: 10_000,
+    },
+  };
+}
