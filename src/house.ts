@@ -1,13 +1,13 @@
 // The house put together: one engine over its ports, seen by the GitHub edge through one facade.
 import { randomBytes } from "node:crypto";
 import { no, ok, type Result } from "./core/kernel.ts";
-import { questionOf } from "./core/run/decision.ts";
+import { questionOf } from "./core/run/election/question.ts";
 import type { Event, EventOf, Pace } from "./core/run/event.ts";
-import { modelTerms, unitCostsOf, type CostRecord } from "./core/run/past.ts";
+import { modelTerms, unitCostsOf, type CostRecord } from "./core/run/history/past.ts";
 import { isOver, type Run } from "./core/run/state.ts";
 import { raiseProblem } from "./core/report/budget.ts";
 import { unfit, unfitChoice } from "./core/report/unfit.ts";
-import { isOrder } from "./core/run/orders.ts";
+import { isOrder } from "./core/run/control.ts";
 import { explain } from "./core/report/why.ts";
 import { status } from "./core/report/status.ts";
 import type { Agents } from "./engine/agents.ts";

@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import type { Event } from "../../src/core/run/event.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
-import { percentiles } from "../../src/core/run/forecast.ts";
-import { unitCostOf } from "../../src/core/run/past.ts";
-import type { Forecast, UnitCost } from "../../src/core/run/spend.ts";
+import { percentiles } from "../../src/core/run/history/forecast.ts";
+import { unitCostOf } from "../../src/core/run/history/past.ts";
+import type { Forecast, UnitCost } from "../../src/core/run/budget/spend.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { simulateWorld } from "../simulate/world.ts";
 

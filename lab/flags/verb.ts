@@ -1,6 +1,11 @@
 // `flags`: how often each red flag spoiled or marked a sample in a journal's runs.
 import { existsSync } from "node:fs";
-import { noFlagging, samplesIn, withSample, type Flagging } from "../../src/core/run/flagging.ts";
+import {
+  noFlagging,
+  samplesIn,
+  withSample,
+  type Flagging,
+} from "../../src/core/run/history/flagging.ts";
 import { flagRows, flagTable } from "../../src/core/report/flags.ts";
 import { many } from "../../src/core/report/measure.ts";
 import { fold, type Visitor } from "../../src/engine/fold.ts";

@@ -1,7 +1,7 @@
 // Worlds whose issue asks for a number: the unit that completes it shows it, and on the finished
 // line it is missed now and then, as if a later unit had broken it.
 import type { Plan } from "../../src/core/brief/plan.ts";
-import { awaitsPass } from "../../src/core/run/line-measures.ts";
+import { awaitsPass } from "../../src/core/run/branch/measures.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Tree } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandboxing.ts";

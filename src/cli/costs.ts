@@ -3,7 +3,7 @@ import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, join } from "node:path";
 import { z } from "zod";
-import { unitCostOf, type CostRecord } from "../core/run/past.ts";
+import { unitCostOf, type CostRecord } from "../core/run/history/past.ts";
 import type { Run } from "../core/run/state.ts";
 import { makeFolder } from "../make-folder.ts";
 import { stateFolder, type Environment } from "../settings.ts";

@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import { join } from "node:path";
 import { machineClock, machineTurns } from "../clock.ts";
 import type { Pace, Started } from "../core/run/event.ts";
-import type { BudgetAmount } from "../core/run/spend.ts";
+import type { BudgetAmount } from "../core/run/budget/spend.ts";
 import type { Sandbox } from "../core/verify/sandboxing.ts";
 import { openAgents } from "../engine/agent/microagents.ts";
 import type { Log, Watcher } from "../engine/log.ts";

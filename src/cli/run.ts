@@ -9,7 +9,7 @@ import { draftsOf } from "../core/report/blocked.ts";
 import { allChangesText } from "../core/report/changes.ts";
 import { changesFile, draftFile, ending } from "../core/report/ending.ts";
 import { visible } from "../core/report/markdown.ts";
-import type { BudgetAmount } from "../core/run/spend.ts";
+import type { BudgetAmount } from "../core/run/budget/spend.ts";
 import { openSandbox } from "../sandbox/sandbox.ts";
 import { asInvoked } from "./invocation.ts";
 import { judgeOf, nameOf, openCheckout, type Checkout } from "./checkout.ts";

@@ -1,6 +1,6 @@
 // Which work is aborted when a run stops. Aborted work records its cost and no failure.
 import type { Action } from "../core/run/action.ts";
-import { childOrders, childRunId } from "../core/run/children.ts";
+import { childOrders, childRunId } from "../core/run/children/parent.ts";
 import type { RunId } from "../core/run/names.ts";
 import { isOver, type Run } from "../core/run/state.ts";
 import type { Owned } from "./owned.ts";

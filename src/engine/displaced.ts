@@ -1,7 +1,7 @@
 // What it means that a unit's branch or pull request is not as Quorum left it.
 import { assert, type Instant, type Sha } from "../core/kernel.ts";
 import type { Event, EventOf } from "../core/run/event.ts";
-import { branchOf } from "../core/run/children.ts";
+import { branchOf } from "../core/run/children/parent.ts";
 import type { Run } from "../core/run/state.ts";
 import { Faltered, type Repository } from "./ports.ts";
 

@@ -2,7 +2,7 @@
 import type { Action } from "../core/run/action.ts";
 import type { Event } from "../core/run/event.ts";
 import type { Run } from "../core/run/state.ts";
-import { checksClasses } from "../core/run/units.ts";
+import { checksClasses } from "../core/run/unit/plan.ts";
 import type { Agents } from "./agents.ts";
 import { openBenches } from "./bench.ts";
 import { isOfChild, ofChild, type Runs } from "./children.ts";

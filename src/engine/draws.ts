@@ -3,7 +3,7 @@ import { nonceOf } from "../core/agent/nonce.ts";
 import type { Draw } from "../core/agent/prompt.ts";
 import { variants } from "../core/agent/question.ts";
 import { keyOf, type ActionOf } from "../core/run/action.ts";
-import { modelOf, modelsOf, roundOf, variantOf } from "../core/run/origin.ts";
+import { modelOf, modelsOf, roundOf, variantOf } from "../core/run/election/origin.ts";
 import type { Run } from "../core/run/state.ts";
 import { Faltered } from "./ports.ts";
 

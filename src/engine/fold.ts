@@ -2,7 +2,7 @@
 import { evolve } from "../core/run/evolve.ts";
 import type { Stored } from "../core/run/format1/event.ts";
 import type { RunId } from "../core/run/names.ts";
-import { stuck } from "../core/run/orders.ts";
+import { stuck } from "../core/run/control.ts";
 import type { Run } from "../core/run/state.ts";
 import { Faltered, type Journal, type Version } from "./ports.ts";
 

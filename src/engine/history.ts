@@ -1,5 +1,5 @@
 // What the newest ended runs of the journal teach, read once for each run.
-import { noPast, pastOf, together, type Past } from "../core/run/past.ts";
+import { noPast, pastOf, together, type Past } from "../core/run/history/past.ts";
 import type { RunId } from "../core/run/names.ts";
 import type { Journal } from "./ports.ts";
 

@@ -5,7 +5,7 @@ import type { Answered } from "../core/agent/reply.ts";
 import { isLook, laneOf, type Due } from "../core/run/action.ts";
 import type { Event } from "../core/run/event.ts";
 import { dueIn, type Place } from "../core/run/next.ts";
-import type { Sum } from "../core/run/spend.ts";
+import type { Sum } from "../core/run/budget/spend.ts";
 import type { Run } from "../core/run/state.ts";
 import { Headroom, plus } from "./headroom.ts";
 import type { Version } from "./ports.ts";

@@ -1,9 +1,9 @@
 // Reads what people changed on a unit's branch, so that the unit continues from there.
 import type { Sha } from "../core/kernel.ts";
 import type { ActionOf } from "../core/run/action.ts";
-import { branchOf } from "../core/run/children.ts";
+import { branchOf } from "../core/run/children/parent.ts";
 import type { Event } from "../core/run/event.ts";
-import type { Manual } from "../core/run/manual.ts";
+import type { Manual } from "../core/run/unit/manual.ts";
 import type { Run } from "../core/run/state.ts";
 import { parsePath } from "../core/tree.ts";
 import type { Agents } from "./agents.ts";

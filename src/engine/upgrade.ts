@@ -1,7 +1,7 @@
 // Ends what a run of format 1 left open, so that a new brief can take over. Every part of it can be
 // repeated after a crash.
 import { childView } from "../core/report/child-view.ts";
-import { branchOf, childRunId } from "../core/run/children.ts";
+import { branchOf, childRunId } from "../core/run/children/parent.ts";
 import type { Event } from "../core/run/event.ts";
 import { lineBranch } from "../core/run/names.ts";
 import type { Run } from "../core/run/state.ts";

@@ -1,11 +1,11 @@
 // Verification and measures in the sandbox: which trees an action means.
 import { readMeasure, type Reading } from "../core/brief/measured.ts";
 import { isTestPath } from "../core/redflag/paths.ts";
-import { measuresOf, type Measuring } from "../core/run/acceptance.ts";
+import { measuresOf, type Measuring } from "../core/run/unit/acceptance.ts";
 import type { ActionOf } from "../core/run/action.ts";
 import type { EventOf } from "../core/run/event.ts";
-import { lineMeasures } from "../core/run/line-measures.ts";
-import type { Manual } from "../core/run/manual.ts";
+import { lineMeasures } from "../core/run/branch/measures.ts";
+import type { Manual } from "../core/run/unit/manual.ts";
 import type { ElectedPhase, Run } from "../core/run/state.ts";
 import type { Change, Path, Tree } from "../core/tree.ts";
 import { protect } from "../core/verify/protect.ts";

@@ -1,7 +1,7 @@
 // What agents are asked for a child run, and where parts may stand in a brief.
 import { describe, expect, it } from "vitest";
 import { childIssue } from "../../src/core/report/child.ts";
-import { childStart } from "../../src/core/run/child-start.ts";
+import { childStart } from "../../src/core/run/children/start.ts";
 import { treeOf } from "../core/patch/trees.ts";
 import { fold, opened, planOf, plus, requirement, unit } from "../core/run/facts.ts";
 import { childPart } from "./parted.ts";

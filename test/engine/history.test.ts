@@ -1,6 +1,6 @@
 // The history that a new run starts from: ended runs only, each read once.
 import { describe, expect, it } from "vitest";
-import { noPast } from "../../src/core/run/past.ts";
+import { noPast } from "../../src/core/run/history/past.ts";
 import { openHistory } from "../../src/engine/history.ts";
 import { payingForCode } from "./paying.ts";
 import { stage } from "./stage.ts";

@@ -5,7 +5,7 @@ import { blockingBudget, raiseProblem } from "../../src/core/report/budget.ts";
 import { asks } from "../../src/core/report/headline.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
-import type { BudgetLimit } from "../../src/core/run/spend.ts";
+import type { BudgetLimit } from "../../src/core/run/budget/spend.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { unit } from "../../lab/simulate/plans.ts";
 import { maintainer as by, planOf, stateOf } from "../core/run/facts.ts";

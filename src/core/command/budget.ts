@@ -1,7 +1,7 @@
 // `/quorum budget`: raises a limit of the run; the daily limits are out of its reach.
 import { tokensMax, usdMax } from "../config/config.ts";
 import { no, ok, type Result } from "../kernel.ts";
-import type { BudgetAmount } from "../run/spend.ts";
+import type { BudgetAmount } from "../run/budget/spend.ts";
 import { misused, type Command } from "./command.ts";
 
 export const budget: Command = {

@@ -1,7 +1,7 @@
 // What a command is: its pattern, the permission it needs, its words and what it comes to.
 import type { Actor, Event } from "../run/event.ts";
 import type { Instant } from "../kernel.ts";
-import type { BudgetAmount } from "../run/spend.ts";
+import type { BudgetAmount } from "../run/budget/spend.ts";
 
 /** What somebody may do in a repository, ascending. */
 export type Level = "none" | "read" | "triage" | "write" | "admin";

@@ -1,6 +1,6 @@
 // What a person needs to unblock a run: the question that decides, and the best drafts.
 import { letterOf, type Question } from "../brief/brief.ts";
-import { questionOf } from "../run/decision.ts";
+import { questionOf } from "../run/election/question.ts";
 import type { Run } from "../run/state.ts";
 import { fenced, fit, flat, folded, neutral } from "./markdown.ts";
 import { code, exact, prose } from "./prose.ts";

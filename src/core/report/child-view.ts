@@ -1,9 +1,9 @@
 // A child run as its parent and the parent's readers see it.
-import type { ChildView } from "../run/child-event.ts";
-import { childIssues } from "../run/children.ts";
+import type { ChildView } from "../run/children/event.ts";
+import { childIssues } from "../run/children/parent.ts";
 import type { Run } from "../run/state.ts";
 import { blockingBudget } from "./budget.ts";
-import { hasManual, manualCommits } from "../run/takeover.ts";
+import { hasManual, manualCommits } from "../run/unit/takeover.ts";
 import { headline } from "./headline.ts";
 import { flat } from "./markdown.ts";
 

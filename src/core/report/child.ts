@@ -1,10 +1,10 @@
 // The issue of a child run: what it works from, and what people read on it.
 import { assert } from "../kernel.ts";
 import { requirementsText, unitText } from "../brief/text.ts";
-import { takenBeside } from "../run/child-start.ts";
-import type { Dropped } from "../run/child-event.ts";
+import { takenBeside } from "../run/children/start.ts";
+import type { Dropped } from "../run/children/event.ts";
 import type { Run } from "../run/state.ts";
-import { requirementsOf } from "../run/units.ts";
+import { requirementsOf } from "../run/unit/plan.ts";
 import { fenced, neutral, plain } from "./markdown.ts";
 import { sentence } from "./prose.ts";
 

@@ -1,13 +1,13 @@
 // How a run on somebody's own machine ended, in words for a terminal: there is no issue to answer.
 import { unreachable } from "../kernel.ts";
-import { branchOf } from "../run/children.ts";
+import { branchOf } from "../run/children/parent.ts";
 import type { Run } from "../run/state.ts";
 import { headline, statusLine } from "./headline.ts";
 import { flat, visible } from "./markdown.ts";
 import { capital, many, usage } from "./measure.ts";
 import { unfit } from "./unfit.ts";
 import { unitWait } from "./waits.ts";
-import { questionOf } from "../run/decision.ts";
+import { questionOf } from "../run/election/question.ts";
 import { overviewOf } from "./behaviour.ts";
 import { draftsOf, questionText } from "./blocked.ts";
 import { blockingBudget, doubled } from "./budget.ts";

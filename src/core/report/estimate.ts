@@ -1,7 +1,7 @@
 // What a run is expected to cost and what it did cost, its brief and child runs included.
-import { budgetOf } from "../run/budget.ts";
-import { unitsPerChild } from "../run/forecast.ts";
-import type { Forecast, RunForecast } from "../run/spend.ts";
+import { budgetOf } from "../run/budget/limits.ts";
+import { unitsPerChild } from "../run/history/forecast.ts";
+import type { Forecast, RunForecast } from "../run/budget/spend.ts";
 import { isOver, type Run } from "../run/state.ts";
 import { dollars, many } from "./measure.ts";
 

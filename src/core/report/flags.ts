@@ -1,7 +1,7 @@
 // What the red flags did, in words and as a table.
 import { standings } from "../config/red-flags.ts";
 import { redFlags } from "../redflag/table.ts";
-import type { Flagging } from "../run/flagging.ts";
+import type { Flagging } from "../run/history/flagging.ts";
 import type { Run } from "../run/state.ts";
 import { neutral } from "./markdown.ts";
 import { many } from "./measure.ts";

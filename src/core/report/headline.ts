@@ -1,13 +1,13 @@
 // The run in one line: its state, what it is doing, and what a person is asked to do.
 import { unreachable } from "../kernel.ts";
-import { awaitsPass, lineUnmeasured } from "../run/line-measures.ts";
+import { awaitsPass, lineUnmeasured } from "../run/branch/measures.ts";
 import type { Run } from "../run/state.ts";
 import { dollars, duration, many } from "./measure.ts";
 import { unitWait } from "./waits.ts";
 import { chooseAsk } from "./blocked.ts";
 import { briefPending } from "./progress.ts";
 import { retiredSettings } from "../config/config.ts";
-import { budgetOf } from "../run/budget.ts";
+import { budgetOf } from "../run/budget/limits.ts";
 import { budgetAsk } from "./budget.ts";
 
 export interface Headline {

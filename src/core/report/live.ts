@@ -1,14 +1,14 @@
 // One line a fact for whoever watches a run in a terminal; outside text comes without controls.
 import { unreachable } from "../kernel.ts";
-import type { ChildEvent } from "../run/child-event.ts";
-import { isAboutChild } from "../run/children.ts";
+import type { ChildEvent } from "../run/children/event.ts";
+import { isAboutChild } from "../run/children/parent.ts";
 import type { Event, EventOf } from "../run/event.ts";
 import type { Run } from "../run/state.ts";
 import { headline } from "./headline.ts";
 import { flat } from "./markdown.ts";
 import { many, short } from "./measure.ts";
 import { answeredLine, observedLine } from "./live-election.ts";
-import { isOrder, type Order } from "../run/orders.ts";
+import { isOrder, type Order } from "../run/control.ts";
 import { budgetWords } from "./budget.ts";
 
 const lineMax = 300;

@@ -1,6 +1,6 @@
 // The commits that people pushed to units' branches, each with its author.
 import type { Run } from "../run/state.ts";
-import { manualCommits } from "../run/takeover.ts";
+import { manualCommits } from "../run/unit/takeover.ts";
 import { fit, neutral } from "./markdown.ts";
 import { short } from "./measure.ts";
 

@@ -2,7 +2,7 @@
 import type { Instant, Sha } from "../kernel.ts";
 import type { Won } from "../election/won.ts";
 import type { UnitState } from "../run/state.ts";
-import type { Spend } from "../run/spend.ts";
+import type { Spend } from "../run/budget/spend.ts";
 
 const dayMs = 86_400_000;
 

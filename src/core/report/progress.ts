@@ -4,7 +4,7 @@ import { decideUnit } from "../election/decide.ts";
 import type { Election, Role } from "../election/election.ts";
 import type { Open } from "../election/task.ts";
 import type { Run } from "../run/state.ts";
-import { frameOf } from "../run/units.ts";
+import { frameOf } from "../run/unit/plan.ts";
 import { many } from "./measure.ts";
 
 /** What a sample of each role is called. */

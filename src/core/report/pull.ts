@@ -2,8 +2,8 @@
 import { assert } from "../kernel.ts";
 import { conditionNames } from "../gate/gate.ts";
 import type { Unit } from "../brief/plan.ts";
-import { childIssues } from "../run/children.ts";
-import { verdictOf } from "../run/verdict.ts";
+import { childIssues } from "../run/children/parent.ts";
+import { verdictOf } from "../run/unit/verdict.ts";
 import type { Run } from "../run/state.ts";
 import { flagMeanings } from "./gate.ts";
 import { fenced, fit, folded, neutral, plain } from "./markdown.ts";
@@ -16,7 +16,7 @@ import { overviewOf } from "./behaviour.ts";
 import { decisionList, requirementLists, unitLines } from "./brief.ts";
 import { changesMarkdown } from "./changes.ts";
 import { code, sentence } from "./prose.ts";
-import { requirementsOf } from "../run/units.ts";
+import { requirementsOf } from "../run/unit/plan.ts";
 import { manualList } from "./manual.ts";
 
 export interface PullWords {

@@ -3,7 +3,7 @@ import type { Run, UnitState } from "../run/state.ts";
 import { fit, neutral } from "./markdown.ts";
 import { many, score, winnerOf } from "./measure.ts";
 import { stage } from "./waits.ts";
-import { demandsCi } from "../run/verdict.ts";
+import { demandsCi } from "../run/unit/verdict.ts";
 
 const graphUnitsMax = 80;
 const graphEdgesMax = 200;

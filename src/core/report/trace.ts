@@ -1,12 +1,12 @@
 // From requirement to result: which units answer for each requirement and what they showed.
 import type { Requirement } from "../brief/requirement.ts";
 import { reaches } from "../brief/measured.ts";
-import { asksPeople, measuringOf, readingsOf } from "../run/acceptance.ts";
-import { missedOnLine, readingWords } from "../run/line-measures.ts";
+import { asksPeople, measuringOf, readingsOf } from "../run/unit/acceptance.ts";
+import { missedOnLine, readingWords } from "../run/branch/measures.ts";
 import type { Proof, Run, UnitState } from "../run/state.ts";
 import { fit, neutral } from "./markdown.ts";
 import { many, winnerOf } from "./measure.ts";
-import { demandsCi } from "../run/verdict.ts";
+import { demandsCi } from "../run/unit/verdict.ts";
 
 interface Row {
   readonly id: string;

@@ -1,11 +1,11 @@
 // Why a person's order would change nothing, in words for whoever gave it.
 import { unreachable } from "../kernel.ts";
-import type { Order } from "../run/orders.ts";
+import type { Order } from "../run/control.ts";
 import { shortName } from "../run/names.ts";
-import { awaitsPass } from "../run/line-measures.ts";
+import { awaitsPass } from "../run/branch/measures.ts";
 import { isOver, type Run } from "../run/state.ts";
 import { answerTo } from "../brief/brief.ts";
-import { questionOf } from "../run/decision.ts";
+import { questionOf } from "../run/election/question.ts";
 import { noSuchOption, questionMarkdown } from "./blocked.ts";
 
 /** @returns null when the order fits the run as it stands: then the fold changes by it. */

@@ -4,13 +4,13 @@ import { isChild } from "../brief/plan.ts";
 import { conditionNames, needsPerson, type Condition } from "../gate/gate.ts";
 import { dueIn, turnOf } from "../run/next.ts";
 import type { Run, UnitPhase, UnitState } from "../run/state.ts";
-import { verdictOf } from "../run/verdict.ts";
+import { verdictOf } from "../run/unit/verdict.ts";
 import { many, short } from "./measure.ts";
-import { questionOf } from "../run/decision.ts";
+import { questionOf } from "../run/election/question.ts";
 import { chooseAsk } from "./blocked.ts";
 import { briefPending, unitPending } from "./progress.ts";
 import { budgetAsk } from "./budget.ts";
-import { hasManual } from "../run/takeover.ts";
+import { hasManual } from "../run/unit/takeover.ts";
 
 export interface Wait {
   readonly on: "units" | "agents" | "sandbox" | "GitHub" | "CI" | "person" | "nothing";

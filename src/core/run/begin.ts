@@ -3,10 +3,10 @@ import { issueRefusal } from "../brief/issue.ts";
 import { emptyElection } from "../election/election.ts";
 import type { Started } from "./event.ts";
 import { lineBranch } from "./names.ts";
-import { ruleOf } from "./rule.ts";
-import type { Spend } from "./spend.ts";
+import { ruleOf } from "./election/rule.ts";
+import type { Spend } from "./budget/spend.ts";
 import type { Run } from "./state.ts";
-import { sandboxes } from "./units.ts";
+import { sandboxes } from "./unit/plan.ts";
 
 const noSpend: Spend = {
   reserved: 0,

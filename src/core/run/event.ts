@@ -3,13 +3,13 @@ import type { Instant, Sha } from "../kernel.ts";
 import type { Config } from "../config/config.ts";
 import type { Check } from "../gate/checks.ts";
 import type { Sampled } from "../election/election.ts";
-import type { UnitCost } from "./spend.ts";
-import type { ModelTerm } from "./terms.ts";
-import type { ChildEvent, Parent } from "./child-event.ts";
-import type { TakenOver } from "./manual.ts";
+import type { UnitCost } from "./budget/spend.ts";
+import type { ModelTerm } from "./history/terms.ts";
+import type { ChildEvent, Parent } from "./children/event.ts";
+import type { TakenOver } from "./unit/manual.ts";
 import type { RepositoryRef, RunId } from "./names.ts";
 import type { SandboxEvent } from "./sandbox-event.ts";
-import type { BudgetLimit, Raise } from "./spend.ts";
+import type { BudgetLimit, Raise } from "./budget/spend.ts";
 
 /** The issue as it was read at the trigger; later edits do not reach the run. */
 export interface IssueSnapshot {

@@ -1,25 +1,25 @@
 // The only writer of a run's state: total and pure. An event that no longer fits changes nothing.
 import { awaitsCi, readingOf } from "../gate/confirm.ts";
 import { assert, unreachable, type Sha } from "../kernel.ts";
-import { measured } from "./acceptance.ts";
+import { measured } from "./unit/acceptance.ts";
 import { begin } from "./begin.ts";
-import { aboutChild, isAboutChild } from "./children.ts";
-import { chosen } from "./decision.ts";
+import { aboutChild, isAboutChild } from "./children/parent.ts";
+import { chosen } from "./election/question.ts";
 import type { Event, EventOf } from "./event.ts";
-import { faltered, settledBy } from "./falters.ts";
+import { faltered, settledBy } from "./retries.ts";
 import type { Stored } from "./format1/event.ts";
 import { readStored } from "./format1/read.ts";
 import { upgraded } from "./format1/upgrade.ts";
-import { missedOnLine } from "./line-measures.ts";
-import { mergedInto, movedBy, movedTo } from "./line.ts";
-import { isOrder, ordered, stuck } from "./orders.ts";
-import { budgetRaised } from "./raise.ts";
-import { answered, called, observed } from "./samples.ts";
+import { missedOnLine } from "./branch/measures.ts";
+import { mergedInto, movedBy, movedTo } from "./branch/state.ts";
+import { isOrder, ordered, stuck } from "./control.ts";
+import { budgetRaised } from "./budget/raise.ts";
+import { answered, called, observed } from "./election/samples.ts";
 import type { Run } from "./state.ts";
-import { takenOver } from "./takeover.ts";
-import * as outside from "./unit-outside.ts";
-import * as unit from "./unit.ts";
-import { changed, noted, openUnits, quietly, released } from "./units.ts";
+import { takenOver } from "./unit/takeover.ts";
+import * as outside from "./unit/pull-request.ts";
+import * as unit from "./unit/transitions.ts";
+import { changed, noted, openUnits, quietly, released } from "./unit/plan.ts";
 
 /**
  * The run after the event. The first event of a run is `started`; a second `started` is ignored.

@@ -8,14 +8,14 @@ import type { Requirement } from "../brief/requirement.ts";
 import type { Election } from "../election/election.ts";
 import type { Won } from "../election/won.ts";
 import type { StopRule } from "../vote/rule.ts";
-import type { Child, Dropped } from "./child-event.ts";
+import type { Child, Dropped } from "./children/event.ts";
 import type { Started } from "./event.ts";
-import type { Falter } from "./falter.ts";
+import type { Falter } from "./outside-error.ts";
 import type { Format1 } from "./format1/state.ts";
-import type { Line } from "./line.ts";
-import type { Manual } from "./manual.ts";
+import type { Line } from "./branch/state.ts";
+import type { Manual } from "./unit/manual.ts";
 import type { LineMeasurement, Measurement } from "./measurement.ts";
-import type { BudgetLimit, Raise, RunForecast, Spend, Sum } from "./spend.ts";
+import type { BudgetLimit, Raise, RunForecast, Spend, Sum } from "./budget/spend.ts";
 
 /**
  * What a run waits for.

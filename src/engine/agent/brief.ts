@@ -10,7 +10,7 @@ import { overview } from "../../core/context/overview.ts";
 import type { Answer } from "../../core/election/election.ts";
 import type { TaskOf } from "../../core/election/task.ts";
 import { isTestPath, protectedPath } from "../../core/redflag/paths.ts";
-import { requirementsOf } from "../../core/run/units.ts";
+import { requirementsOf } from "../../core/run/unit/plan.ts";
 import { harnessFor } from "../../core/script/harness.ts";
 import { tryBrief } from "./examples.ts";
 import { codeOf, issueOf, malformed, share, type Context, type Job } from "./job.ts";

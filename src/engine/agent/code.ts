@@ -5,7 +5,7 @@ import { guidesIn } from "../../core/context/guides.ts";
 import type { Patch } from "../../core/election/election.ts";
 import type { Lessons, TaskOf } from "../../core/election/task.ts";
 import { isTestPath } from "../../core/redflag/paths.ts";
-import { requirementsOf } from "../../core/run/units.ts";
+import { requirementsOf } from "../../core/run/unit/plan.ts";
 import type { Tree } from "../../core/tree.ts";
 import { isOutdated } from "../../core/verify/cases.ts";
 import { newTypeErrors, typeCommand } from "../../core/verify/types.ts";

@@ -10,7 +10,7 @@ import type { Answer } from "../../core/election/election.ts";
 import type { Task } from "../../core/election/task.ts";
 import type { Syntax } from "../../core/patch/syntax.ts";
 import type { Run } from "../../core/run/state.ts";
-import { requirementsOf } from "../../core/run/units.ts";
+import { requirementsOf } from "../../core/run/unit/plan.ts";
 import type { Harness } from "../../core/script/harness.ts";
 import type { Tree } from "../../core/tree.ts";
 import type { Workplace } from "../agents.ts";

@@ -5,7 +5,7 @@ import { assert } from "../../core/kernel.ts";
 import type { Syntax } from "../../core/patch/syntax.ts";
 import { isTestPath } from "../../core/redflag/paths.ts";
 import { keyOf } from "../../core/run/action.ts";
-import { variantOf } from "../../core/run/origin.ts";
+import { variantOf } from "../../core/run/election/origin.ts";
 import { tooLong, type Agents } from "../agents.ts";
 import { openIndexes } from "../indexes.ts";
 import { Faltered } from "../ports.ts";

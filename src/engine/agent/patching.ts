@@ -12,7 +12,7 @@ import { readEdits } from "../../core/patch/format.ts";
 import { voteKey } from "../../core/patch/key.ts";
 import { flagChange } from "../../core/redflag/judge.ts";
 import { isTestPath, protectedPath } from "../../core/redflag/paths.ts";
-import { requirementsOf } from "../../core/run/units.ts";
+import { requirementsOf } from "../../core/run/unit/plan.ts";
 import { textAt, type Path } from "../../core/tree.ts";
 import { issueOf, malformed, wordsOf, type Checked, type Job, type UnitContext } from "./job.ts";
 import { edited } from "./suites.ts";

@@ -7,7 +7,7 @@ import type { Finding } from "../../../src/core/election/findings.ts";
 import type { Observing, Task } from "../../../src/core/election/task.ts";
 import type { Won } from "../../../src/core/election/won.ts";
 import { assert } from "../../../src/core/kernel.ts";
-import { frameOf } from "../../../src/core/run/units.ts";
+import { frameOf } from "../../../src/core/run/unit/plan.ts";
 import { agreeing } from "../run/answers.ts";
 import { code, opened, planOf, sandboxed, spoiled, unit } from "../run/facts.ts";
 

@@ -1,7 +1,7 @@
 // What the red flags did, in words and as a table.
 import { describe, expect, it } from "vitest";
 import { flagLine, flagTable, meanings } from "../../../src/core/report/flags.ts";
-import { noFlagging } from "../../../src/core/run/flagging.ts";
+import { noFlagging } from "../../../src/core/run/history/flagging.ts";
 import { elect, opened, planOf, plus, unit } from "../run/facts.ts";
 
 describe("the report on red flags", () => {

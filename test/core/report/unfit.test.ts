@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { unfit, unfitChoice } from "../../../src/core/report/unfit.ts";
-import type { Order } from "../../../src/core/run/orders.ts";
+import type { Order } from "../../../src/core/run/control.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
 import type { Run } from "../../../src/core/run/state.ts";

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { unitPull } from "../../../src/core/report/pull.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import type { Run } from "../../../src/core/run/state.ts";
-import { verdictOf } from "../../../src/core/run/verdict.ts";
+import { verdictOf } from "../../../src/core/run/unit/verdict.ts";
 import {
   briefed,
   commit,

@@ -2,7 +2,7 @@
 import type { Ballot, ClassId } from "../../vote/ballot.ts";
 import { standing, type Standing, type StopRule } from "../../vote/rule.ts";
 import { cast, emptyTally, failedCheck } from "../../vote/tally.ts";
-import { modelOf, originOf } from "../origin.ts";
+import { modelOf, originOf } from "../election/origin.ts";
 import type { Run } from "../state.ts";
 import type { ChoicePoll, Vote } from "./event.ts";
 import type { Choice, Format1 } from "./state.ts";

@@ -3,9 +3,9 @@
 import { ancestorsOf, orderOf } from "../../brief/graph.ts";
 import { pathsOf, type Plan } from "../../brief/plan.ts";
 import { splitInPlace } from "../../brief/split.ts";
-import { stuck } from "../orders.ts";
+import { stuck } from "../control.ts";
 import type { Run } from "../state.ts";
-import { openUnits, planned } from "../units.ts";
+import { openUnits, planned } from "../unit/plan.ts";
 import { parsePlan, parseRequirements, planOf } from "./convert.ts";
 import { choose, type OldRun } from "./count.ts";
 import type { ChoicePoll, OldPlan, Vote } from "./event.ts";

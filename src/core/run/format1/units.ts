@@ -3,9 +3,9 @@
 // of its own; that is inferred from its last votes, and any later event corrects it.
 import { emptyElection } from "../../election/election.ts";
 import { electedPhase, stuckPhase, type Run, type UnitPhase } from "../state.ts";
-import { merged } from "../unit-outside.ts";
-import { restarted } from "../unit.ts";
-import { openUnits, planned, quietly, released } from "../units.ts";
+import { merged } from "../unit/pull-request.ts";
+import { restarted } from "../unit/transitions.ts";
+import { openUnits, planned, quietly, released } from "../unit/plan.ts";
 import { choose, endOf, joined, standings, type OldRun } from "./count.ts";
 import type { ChoicePoll, OldVerified, StepPoll, StepRef, Vote } from "./event.ts";
 import { replanned } from "./plan.ts";

@@ -2,10 +2,10 @@
 import { issueRefusal } from "../../brief/issue.ts";
 import { defaultConfig, withCaps, type Config } from "../../config/config.ts";
 import type { Timed } from "../action.ts";
-import { briefingAgain } from "../briefs.ts";
-import { ruleOf } from "../rule.ts";
+import { briefingAgain } from "../election/briefs.ts";
+import { ruleOf } from "../election/rule.ts";
 import { isOver, type Phase, type Run, type UnitState } from "../state.ts";
-import { noted, planned } from "../units.ts";
+import { noted, planned } from "../unit/plan.ts";
 
 /**
  * What a run of format 1 does instead of its usual actions. One that waits for a retry is left as

@@ -1,0 +1,62 @@
+// Raising a budget: what it blocked continues with every sample kept. Limits only grow, so the
+// same event twice, or an older one late, changes nothing.
+import { budgetOf } from "./limits.ts";
+import type { EventOf } from "../event.ts";
+import { continued } from "../control.ts";
+import type { BudgetLimit } from "./spend.ts";
+import { isOver, type Run } from "../state.ts";
+import { noted, quietly } from "../unit/plan.ts";
+
+/** The run with a higher limit. A stopped run stays stopped, and other blocks stay as well. */
+export function budgetRaised(run: Run, { key, limit, amount }: EventOf<"budgetRaised">): Run {
+  const before = budgetOf(run)[limit];
+  if (isOver(run) || before === null || amount <= before) return run;
+  let after = noted({ ...run, raises: [...(run.raises ?? []), { key, limit, amount }] });
+  for (const i of run.active) {
+    after = quietly(shared(after, i, limit, amount - before), i, (state) => {
+      const paused = state.phase.kind === "stuck" ? state.phase.paused : undefined;
+      return paused?.budget === limit ? { ...state, phase: paused.phase } : state;
+    });
+  }
+  const waiting = [...run.falters].filter(([, { budget }]) => budget !== limit);
+  const { phase } = run;
+  if (phase.kind !== "stuck" || phase.question || !isBlockedBy(run, limit)) {
+    return { ...after, falters: new Map(waiting) };
+  }
+  // Another cause that the budget's block replaced is tried again, and blocks again if it remains.
+  const falters = new Map(waiting.filter(([, { lasting }]) => !lasting));
+  return continued({ ...after, falters, phase: phase.resume });
+}
+
+/** Older journals name no limit: there it is a sample that was refused, and not by a model. */
+function isBlockedBy({ phase, falters }: Run, limit: BudgetLimit): boolean {
+  if (phase.kind !== "stuck") return false;
+  if (phase.budget) return phase.budget === limit;
+  return [...falters].some(
+    ([key, { model, because }]) =>
+      key.startsWith("sample/") && model === 0 && because === phase.cause,
+  );
+}
+
+/** A child run under way gets half of the increase; the next look at it, due now, passes it on. */
+function shared(run: Run, i: number, limit: BudgetLimit, increase: number): Run {
+  const state = run.units[i];
+  if (state?.phase.kind !== "child" || state.child === null) return run;
+  const microUsd = limit === "runUsd" ? Math.floor((increase * 1e6) / 2) : 0;
+  const tokens = limit === "runTokens" ? Math.floor(increase / 2) : 0;
+  const { grant, view } = state.child;
+  const child = {
+    ...state.child,
+    seenAt: 0,
+    view: view?.budget === limit ? { ...view, ...continuing } : view,
+    grant: {
+      microUsd: grant.microUsd + microUsd,
+      tokens: grant.tokens === null ? null : grant.tokens + tokens,
+    },
+  };
+  const held = run.spend.granted;
+  const granted = { microUsd: held.microUsd + microUsd, tokens: held.tokens + tokens };
+  return quietly({ ...run, spend: { ...run.spend, granted } }, i, () => ({ ...state, child }));
+}
+
+const continuing = { standing: "working", because: "its budget was raised" } as const;

@@ -1,0 +1,74 @@
+// What people tell a run, and what stops it: approve, reject, stop, retry, stuck.
+import { briefed, briefingAgain } from "./election/briefs.ts";
+import type { Event, EventOf } from "./event.ts";
+import { letPass, missedOnLine } from "./branch/measures.ts";
+import type { Phase, Run } from "./state.ts";
+import * as unit from "./unit/transitions.ts";
+import { closed, noted, openUnits, quietly } from "./unit/plan.ts";
+import type { BudgetLimit } from "./budget/spend.ts";
+
+/** What people tell a run. */
+export type Order = (typeof orders)[number];
+
+const orders = ["approved", "rejected", "stopped", "retried"] as const;
+
+export const isOrder = (event: Event): event is EventOf<Order> =>
+  orders.some((kind) => kind === event.kind);
+
+/** A person's order; one that does not fit the phase changes nothing. */
+export function ordered(run: Run, event: EventOf<Order>): Run {
+  const { phase } = run;
+  switch (event.kind) {
+    case "approved":
+      return phase.kind === "approval"
+        ? openUnits(noted({ ...run, phase: { kind: "units" } }))
+        : letPass(run, event.by.login);
+    case "rejected": {
+      if (phase.kind !== "approval") return run;
+      const cause = `the brief was rejected: ${event.because || "no reason given"}`;
+      const again = briefingAgain(run, `A maintainer read an earlier brief, and ${cause}`);
+      const resume = { kind: "briefing" } as const;
+      return noted({ ...again, phase: { kind: "stopped", by: event.by.login, cause, resume } });
+    }
+    case "stopped": {
+      if (phase.kind === "done" || phase.kind === "failed" || phase.kind === "stopped") return run;
+      const resume = phase.kind === "stuck" ? phase.resume : phase;
+      const cause = event.because ?? "a person stopped it";
+      return noted({ ...run, phase: { kind: "stopped", by: event.by.login, cause, resume } });
+    }
+    case "retried":
+      return retriedRun(run);
+  }
+}
+
+function retriedRun(run: Run): Run {
+  const { phase } = run;
+  const resumed: Phase = phase.kind === "stuck" || phase.kind === "stopped" ? phase.resume : phase;
+  const lineMeasured = missedOnLine(run).length > 0 ? null : run.lineMeasured;
+  const fresh = { falters: new Map(), down: [], lineLook: null, lineMeasured };
+  let after: Run = noted({ ...run, ...fresh, phase: resumed });
+  for (const i of run.active) {
+    after = quietly(after, i, (s, f) => unit.retried(s, f));
+  }
+  return continued(after);
+}
+
+/** A run that is back in its phase acts on what finished while it was blocked or stopped. */
+export function continued(run: Run): Run {
+  if (run.phase.kind !== "units") return briefed(run);
+  return run.merged === run.units.length ? closed(run) : openUnits(run);
+}
+
+/**
+ * The run waits for a person, who can let it go on from where it was. Its question
+ * stays open when another cause comes on top.
+ */
+export function stuck(run: Run, cause: string, budget?: BudgetLimit): Run {
+  const { phase } = run;
+  if (phase.kind === "done" || phase.kind === "failed" || phase.kind === "stopped") return run;
+  const again = phase.kind === "stuck";
+  const resume = again ? phase.resume : phase;
+  const question = again ? phase.question : null;
+  const blocked = { kind: "stuck", cause, question, resume } as const;
+  return noted({ ...run, phase: { ...blocked, ...(budget && { budget }) } });
+}

@@ -1,0 +1,113 @@
+// How an elected brief enters the run: the run's own, or a new one for a unit that failed.
+import type { Brief } from "../../brief/brief.ts";
+import { isChild, lastNumber, type Unit } from "../../brief/plan.ts";
+import { splitInPlace } from "../../brief/split.ts";
+import { decideBrief } from "../../election/briefing.ts";
+import { emptyElection, recorded, type Sampled } from "../../election/election.ts";
+import { forecastOf } from "../history/forecast.ts";
+import { lineBranch } from "../names.ts";
+import type { Run, UnitState } from "../state.ts";
+import { restarted } from "../unit/transitions.ts";
+import { changed, closed, noted, openUnits, planned, quietly } from "../unit/plan.ts";
+
+/** The run with a fresh election of its brief. @param note what its agents are told. */
+export function briefingAgain(run: Run, note?: string): Run {
+  const { attempt, notes } = run.briefing;
+  const told = note === undefined ? notes : [...notes, note];
+  return { ...run, briefing: { attempt: attempt + 1, election: emptyElection, notes: told } };
+}
+
+/** Moves on where the run's election of a brief has come to something. */
+export function briefed(run: Run): Run {
+  if (run.phase.kind !== "briefing") return run;
+  const result = decideBrief(run.briefing.election, run.started.config.vote);
+  if (result.kind === "open") return run;
+  const brief = result.kind === "elected" ? result.brief : result;
+  const elections = run.spend.elections + 1;
+  const noAgreement = run.spend.noAgreement + (brief.kind === "blocked" ? 1 : 0);
+  const after = noted({ ...run, spend: { ...run.spend, elections, noAgreement } });
+  switch (brief.kind) {
+    case "change":
+      return adopted(after, brief);
+    case "answer":
+    case "holds":
+      if (run.merged > 0) return closed(withUnits(after, [], []));
+      return { ...withUnits(after, [], []), phase: { kind: "done" }, noChange: brief };
+    case "question":
+    case "blocked": {
+      const cause = brief.kind === "blocked" ? brief.cause : undecided;
+      const phase = { kind: "stuck", cause, question: brief.question, resume: run.phase } as const;
+      return { ...briefingAgain(after), phase };
+    }
+  }
+}
+
+const undecided = "the issue leaves a decision open";
+
+function adopted(run: Run, { units, requirements }: Extract<Brief, { kind: "change" }>): Run {
+  const { mode, config, base, parent } = run.started;
+  const after = withUnits(run, units, requirements);
+  const ownBranch = config.merge.into === "line" && run.line.head === null;
+  const single = ownBranch && !parent && units.length === 1 && !units.some(isChild);
+  const name = single ? base.branch : ownBranch ? lineBranch(run.started.run) : run.line.name;
+  const waits = mode === "plan" || config.approval === "always";
+  return openUnits({
+    ...after,
+    single,
+    line: { ...run.line, name },
+    forecast: forecastOf(after),
+    phase: { kind: waits ? "approval" : "units" },
+  });
+}
+
+/** Merged units and their requirements stay; the brief's are numbered behind all that had begun. */
+function withUnits(run: Run, units: readonly Unit[], proposed: Run["requirements"]): Run {
+  const isMerged = (state: UnitState | undefined): boolean => state?.phase.kind === "merged";
+  const merged = run.plan.units.filter((_, i) => isMerged(run.units[i]));
+  const served = ({ id }: { readonly id: string }): boolean =>
+    merged.some((unit) => unit.requirements.includes(id));
+  const kept = run.started.parent ? run.requirements : run.requirements.filter(served);
+  const behind = (last: number) => (id: string) => `${id[0]}${Number(id.slice(1)) + last}`;
+  const unitId = behind(run.line.head === null ? 0 : lastNumber(run.plan.units));
+  const requirementId = behind(proposed.length === 0 ? 0 : lastNumber(kept));
+  const fresh = units.map((unit) => ({
+    ...unit,
+    id: unitId(unit.id),
+    needs: unit.needs.map(unitId),
+    requirements: unit.requirements.map(requirementId),
+  }));
+  const requirements = [...kept, ...proposed.map((r) => ({ ...r, id: requirementId(r.id) }))];
+  const states = run.units.filter(isMerged);
+  return planned({ ...run, requirements, active: [] }, { units: [...merged, ...fresh] }, states);
+}
+
+/** Records a sample of one unit's new brief; elected units take the old one's place. */
+export function rebriefed(run: Run, i: number, sample: Sampled): Run {
+  const state = run.units[i];
+  if (state?.phase.kind !== "briefing") return run;
+  const { phase } = state;
+  const election = recorded(phase.election, sample);
+  const result = decideBrief(election, run.started.config.vote);
+  if (result.kind === "open")
+    return quietly(run, i, (s) => ({ ...s, phase: { ...phase, election } }));
+  const brief = result.kind === "elected" ? result.brief : null;
+  if (brief?.kind !== "change") {
+    const { otherwise } = phase;
+    const asks = brief?.kind === "question" && otherwise.kind === "stuck";
+    const next = asks ? { ...otherwise, question: brief.question } : otherwise;
+    return changed(run, i, (s) => ({ ...s, phase: next }));
+  }
+  // A branch that exists is named by the unit's title.
+  const title = state.branch === null ? undefined : run.plan.units[i]?.title;
+  const isApproved = (name: string) => run.plan.units[i]?.outdated.includes(name);
+  const units = brief.units.map((unit, j): Unit => ({
+    ...unit,
+    ...(unit.outdated.every(isApproved) && !run.plan.units[i]?.revised ? {} : { revised: true }),
+    title: j === 0 && title ? title : unit.title,
+    requirements: unit.requirements.filter((id) => run.plan.units[i]?.requirements.includes(id)),
+  }));
+  const after = planned(run, splitInPlace(run.plan, i, units), run.units);
+  const line = { ...run.line, name: lineBranch(run.started.run), lost: true };
+  const grown = run.single && units.length > 1 ? { ...after, single: false, line } : after;
+  return openUnits(changed(grown, i, restarted));
+}

@@ -1,0 +1,66 @@
+// Model calls and finished samples as they enter the run.
+import { recorded } from "../../election/election.ts";
+import { briefed, rebriefed } from "./briefs.ts";
+import type { EventOf } from "../event.ts";
+import type { Run } from "../state.ts";
+import { charged, halted } from "../unit/spend.ts";
+import { counted } from "../unit/transitions.ts";
+import { noted, quietly } from "../unit/plan.ts";
+
+/** A model call is paid for, whatever becomes of its sample. */
+export function called(run: Run, event: EventOf<"called">): Run {
+  const { unit, microUsd, inputTokens, outputTokens } = event;
+  const tokens = inputTokens + outputTokens;
+  const spend = {
+    ...run.spend,
+    spent: run.spend.spent + microUsd,
+    tokens: run.spend.tokens + tokens,
+    inputTokens: run.spend.inputTokens + inputTokens,
+    calls: run.spend.calls + 1,
+  };
+  const paid = { ...run, spend };
+  return unit === null ? paid : quietly(paid, unit, (s) => charged(s, { microUsd, tokens }));
+}
+
+/** A sample enters its election; one of another attempt is only counted as drawn. */
+export function answered(before: Run, { unit, attempt, sample }: EventOf<"answered">): Run {
+  const { answer, role } = sample;
+  const { spoiled, samples } = before.spend;
+  const more = answer.kind === "spoiled" ? { [answer.flag]: (spoiled[answer.flag] ?? 0) + 1 } : {};
+  const spend = { ...before.spend, samples: samples + 1, spoiled: { ...spoiled, ...more } };
+  const run = { ...before, spend };
+  if (unit === null) {
+    if (attempt !== run.briefing.attempt) return run;
+    const election = recorded(run.briefing.election, sample);
+    return briefed({ ...run, briefing: { ...run.briefing, election } });
+  }
+  if (run.units[unit]?.attempt !== attempt) return run;
+  const enter = role === "brief" || role === "approval" ? rebriefed : entered;
+  return evenIfPaused(run, unit, (open) => enter(open, unit, sample));
+}
+
+/** An observation enters the election of its unit's attempt. */
+export const observed = (run: Run, { unit, attempt, observation }: EventOf<"observed">): Run =>
+  run.units[unit]?.attempt === attempt
+    ? evenIfPaused(run, unit, (open) => entered(open, unit, observation))
+    : run;
+
+/** What finishes after a unit's budget blocked it is paid for, so it still enters the election. */
+function evenIfPaused(run: Run, unit: number, enter: (run: Run) => Run): Run {
+  const phase = run.units[unit]?.phase;
+  if (phase?.kind !== "stuck" || !phase.paused) return enter(run);
+  const { cause, paused } = phase;
+  const after = enter(quietly(run, unit, (state) => ({ ...state, phase: paused.phase })));
+  return quietly(after, unit, (state) => halted(state, cause, paused.budget));
+}
+
+/** People are told when an election ends, not of each sample. */
+function entered(run: Run, unit: number, entry: Parameters<typeof counted>[1]): Run {
+  const after = quietly(run, unit, (state, frame) => counted(state, entry, frame));
+  const phase = after.units[unit]?.phase;
+  if (after === run || phase?.kind === "voting") return after;
+  const won = (phase?.kind === "briefing" ? phase.otherwise : phase)?.kind === "elected";
+  const elections = run.spend.elections + 1;
+  const noAgreement = run.spend.noAgreement + (won ? 0 : 1);
+  return noted({ ...after, spend: { ...run.spend, elections, noAgreement } });
+}

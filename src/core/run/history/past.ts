@@ -1,0 +1,86 @@
+// What ended runs teach the next one: how often each model was right, and what a unit takes.
+import { weightsOf, type Labelled } from "../../vote/worth.ts";
+import type { Event } from "../event.ts";
+import { evolve } from "../evolve.ts";
+import type { UnitCost } from "../budget/spend.ts";
+import type { Run } from "../state.ts";
+import type { ModelTerm } from "./terms.ts";
+
+/** What estimates need to know of an ended run. */
+export interface CostRecord {
+  readonly models: readonly { readonly name: string }[];
+  readonly unitCost: UnitCost | null;
+}
+
+/** What one ended run teaches. */
+interface Lesson extends CostRecord {
+  /** The models that it asked, with their votes for and against the code that was merged. */
+  readonly models: readonly (Labelled & { readonly name: string })[];
+}
+
+export type Past = readonly Lesson[];
+
+export const noPast: Past = [];
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
+
+/** What one run teaches. @param chunks its events in order. */
+export function pastOf(chunks: Iterable<readonly Event[]>): Past {
+  let run: Run | null = null;
+  for (const events of chunks) for (const event of events) run = evolve(run, event);
+  return run === null ? noPast : [{ models: votesOf(run), unitCost: unitCostOf(run) }];
+}
+
+/**
+ * What a run spent after its brief, per unit of that brief: retries and later splits are included,
+ * child runs count by themselves. Null unless it is done, as abandoned work would look cheap.
+ */
+export function unitCostOf({ phase, forecast, spend, noChange }: Run): UnitCost | null {
+  if (phase.kind !== "done" || noChange || forecast === null || forecast.units === 0) return null;
+  const microUsd = Math.round((spend.spent - forecast.before.microUsd) / forecast.units);
+  const tokens = Math.round((spend.tokens - forecast.before.tokens) / forecast.units);
+  return microUsd > 0 || tokens > 0 ? { microUsd, tokens, units: forecast.units } : null;
+}
+
+function votesOf(run: Run): Lesson["models"] {
+  const won = run.units.flatMap(({ phase }) =>
+    phase.kind === "merged" && phase.won ? [phase.won] : [],
+  );
+  const [agreed, disagreed] = [won.flatMap((w) => w.agreed), won.flatMap((w) => w.disagreed)];
+  return run.started.models.map(({ name }, i) => ({
+    name,
+    right: agreed.filter((model) => model === i).length,
+    wrong: disagreed.filter((model) => model === i).length,
+  }));
+}
+
+/** What two pasts teach together. */
+export const together = (a: Past, b: Past): Past => [...a, ...b];
+
+/** The models that a new run draws from, and what their votes weigh. @param names at least one. */
+export function modelTerms(past: Past, names: readonly string[]): readonly ModelTerm[] {
+  const all = past.flatMap(({ models }) => models);
+  const weights = weightsOf(
+    names.map((name) => {
+      const own = all.filter((model) => model.name === name);
+      return { right: sum(own.map((m) => m.right)), wrong: sum(own.map((m) => m.wrong)) };
+    }),
+  );
+  return names.flatMap((name, i) => {
+    const weight = weights[i] ?? null;
+    return weight === null ? [] : [{ name, weight }];
+  });
+}
+
+const setOf = (names: readonly string[]): string => JSON.stringify([...new Set(names)].sort());
+
+/** Enough to rank, and few enough to follow a change of prices. */
+const costsMax = 50;
+
+/** Costs per unit of the newest runs with exactly these models. @param past newest first. */
+export function unitCostsOf(past: readonly CostRecord[], names: readonly string[]): UnitCost[] {
+  return past
+    .filter(({ models }) => setOf(models.map(({ name }) => name)) === setOf(names))
+    .flatMap(({ unitCost }) => unitCost ?? [])
+    .slice(0, costsMax);
+}

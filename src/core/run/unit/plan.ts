@@ -1,0 +1,127 @@
+// Units inside the run: opening the plan, moving one unit, and releasing those that waited for it.
+import { dependentsOf } from "../../brief/graph.ts";
+import type { Plan } from "../../brief/plan.ts";
+import type { Requirement } from "../../brief/requirement.ts";
+import { servingOf } from "../../brief/serving.ts";
+import { assert, type Sha } from "../../kernel.ts";
+import type { Started } from "../event.ts";
+import type { Frame } from "./frame.ts";
+import { originOf } from "../election/origin.ts";
+import type { Run, UnitState } from "../state.ts";
+import * as unit from "./transitions.ts";
+
+/** The run with a plan. @param known states of its first units; the others wait. */
+export function planned(run: Run, plan: Plan, known: readonly UnitState[] = []): Run {
+  const { attemptsMax } = run.started.config.limits;
+  const merged = new Set(
+    plan.units.flatMap(({ id }, i) => (known[i]?.phase.kind === "merged" ? [id] : [])),
+  );
+  const states = plan.units.map((one, i): UnitState => {
+    const state = known[i] ?? unit.unitAtStart(one, attemptsMax);
+    if (state.phase.kind !== "waiting") return state;
+    const missing = one.needs.filter((id) => !merged.has(id)).length;
+    return { ...state, phase: { kind: "waiting", missing } };
+  });
+  const serving = servingOf(plan, run.requirements);
+  return { ...run, plan, dependents: dependentsOf(plan), serving, units: states };
+}
+
+/** Starts every unit that needs nothing (more), once the line stands. */
+export function openUnits(run: Run): Run {
+  if (run.phase.kind !== "units") return run;
+  const line = run.line.head;
+  if (line === null) return run;
+  let after = run;
+  run.units.forEach((state, i) => {
+    if (state.phase.kind === "waiting" && state.phase.missing === 0)
+      after = starting(after, i, line);
+  });
+  return after;
+}
+
+function starting(run: Run, i: number, line: Sha): Run {
+  const state = run.units[i];
+  if (!state) return run;
+  const begun = unit.begun(state, frameOf(run, i), line);
+  const units = run.units.with(i, begun);
+  const active = [...run.active, i].sort((a, b) => a - b);
+  return { ...run, units, active };
+}
+
+/** Applies a transition to one unit and bumps the revision when it changed anything. */
+export function changed(run: Run, i: number, move: (s: UnitState, f: Frame) => UnitState): Run {
+  const after = quietly(run, i, move);
+  return after === run ? run : noted(after);
+}
+
+/** Applies a transition to one unit without telling people. */
+export function quietly(run: Run, i: number, move: (s: UnitState, f: Frame) => UnitState): Run {
+  const state = run.units[i];
+  if (!state) return run;
+  const after = move(state, frameOf(run, i));
+  if (after === state) return run;
+  return { ...run, units: run.units.with(i, after) };
+}
+
+/** The requirements that hold after unit `i`. */
+export const requirementsOf = (run: Run, i: number): readonly Requirement[] =>
+  run.requirements.filter(({ id }) => run.plan.units[i]?.requirements.includes(id));
+
+/** What the transitions of one unit need to know. */
+export function frameOf(run: Run, i: number): Frame {
+  const planUnit = run.plan.units[i];
+  assert(planUnit !== undefined, `unit ${i} is in the state but not in the plan`);
+  const { vote, limits } = run.started.config;
+  const observes = checksClasses(run);
+  return {
+    unit: planUnit,
+    rules: {
+      rule: run.rule,
+      testAuthors: planUnit.tests.length > 0 ? vote.testAuthors : 0,
+      scripts: observes ? vote.scripts : 0,
+      ballots: vote.ballots,
+      observes,
+      read: requirementsOf(run, i).some(({ read }) => read),
+      examples: requirementsOf(run, i).flatMap(({ example }) => example ?? []),
+      originOf: (sample) => originOf(run.started, sample),
+    },
+    line: run.line.head,
+    ciMs: limits.ciMinutes * 60_000,
+    rebriefs: vote.replan,
+    single: run.single,
+  };
+}
+
+/** Whether a run that starts so verifies anything in a sandbox. */
+export const sandboxes = ({ sandboxed, config, repository }: Started): boolean =>
+  sandboxed && config.test !== null && repository !== null;
+
+/** True when answers are tried and verified in the sandbox. */
+export const checksClasses = (run: Run): boolean => sandboxes(run.started);
+
+/** A unit is merged: its dependents wait for one less; the last one closes the run. */
+export function released(run: Run, i: number, line: Sha): Run {
+  let after: Run = {
+    ...run,
+    merged: run.merged + 1,
+    active: run.active.filter((a) => a !== i),
+  };
+  for (const j of run.dependents[i] ?? []) {
+    const state = after.units[j];
+    if (state?.phase.kind !== "waiting") continue;
+    const missing = state.phase.missing - 1;
+    const waiting: UnitState = { ...state, phase: { kind: "waiting", missing } };
+    after = { ...after, units: after.units.with(j, waiting) };
+    if (missing === 0) after = starting(after, j, line);
+  }
+  return after.merged < after.units.length || after.phase.kind !== "units" ? after : closed(after);
+}
+
+/** All units are merged: the run is done, unless its branch is still to be proposed. */
+export function closed(run: Run): Run {
+  const done = run.single || run.started.config.merge.into === "base";
+  return noted({ ...run, phase: { kind: done ? "done" : "closing" } });
+}
+
+/** Something happened that people should see. */
+export const noted = (run: Run): Run => ({ ...run, revision: run.revision + 1 });

@@ -1,0 +1,79 @@
+// How an elected unit moves by what is seen of it outside: its branch, pull request, CI and merge.
+import { awaitsCi, readingOf } from "../../gate/confirm.ts";
+import { isChild } from "../../brief/plan.ts";
+import * as child from "../children/unit.ts";
+import type { EventOf } from "../event.ts";
+import { stuckPhase, type UnitState } from "../state.ts";
+import type { Frame } from "./frame.ts";
+import { awaitingTakeover, hasManual } from "./takeover.ts";
+import { again } from "./transitions.ts";
+
+/** The unit's commit is on its branch; for an earlier attempt only the branch is noted. */
+export function pushed(state: UnitState, event: EventOf<"pushed">): UnitState {
+  const branch = event.head;
+  if (state.phase.kind !== "elected" || event.attempt !== state.attempt)
+    return { ...state, branch };
+  const push = { head: event.head, onto: event.onto, at: event.at };
+  const phase = { ...state.phase, push, look: null };
+  // Journals from before `takenOver` push without one.
+  const { takeover: _skipped, ...rest } = state;
+  return { ...rest, ...(phase.won && { pushedWon: phase.won }), branch, phase };
+}
+
+/** The branch, the pull request or the place of the elected text is not as we left it. */
+export function displaced(state: UnitState, event: EventOf<"displaced">, frame: Frame): UnitState {
+  if (event.attempt !== state.attempt) return state;
+  if (state.phase.kind !== "elected" && state.phase.kind !== "voting") return state;
+  if (event.because === "stale") return again(state, frame, event.detail);
+  const cause = `${event.because}: ${event.detail}`;
+  const gone = event.because === "branch gone";
+  const branch = gone ? null : (event.head ?? state.branch);
+  const pull = gone || event.because === "pull closed" ? null : state.pull;
+  const moved = event.because === "branch moved" || (!gone && branch !== state.branch);
+  if (moved) return awaitingTakeover({ ...state, branch, pull }, cause);
+  return { ...state, branch, pull, phase: stuckPhase(cause) };
+}
+
+/**
+ * A look at the pull request: green or pending CI is noted; red CI on our head opens a new
+ * attempt.
+ */
+export function looked(state: UnitState, event: EventOf<"looked">, frame: Frame): UnitState {
+  const { phase } = state;
+  if (phase.kind !== "elected" || phase.push?.head !== event.head) return state;
+  if (event.ci === "red") {
+    const tails = event.failed.map(
+      (c) => `${c.name}: ${c.conclusion ?? ""} ${c.summary.slice(-600)}`,
+    );
+    const cause = `CI was red on ${event.head.slice(0, 12)}: ${tails.join(" · ")}`;
+    const replaceable = isChild(frame.unit) && !hasManual(state);
+    return replaceable ? child.red(state, cause) : again(state, frame, cause);
+  }
+  const { at, head, because, changesRequestedBy, approvedBy } = event;
+  if (awaitsCi(event) && at - phase.push.at > frame.ciMs) {
+    const cause = `CI did not report on ${head.slice(0, 12)} in time: ${because}`;
+    return { ...state, phase: stuckPhase(cause) };
+  }
+  return {
+    ...state,
+    phase: { ...phase, look: { at, head, ...readingOf(event), changesRequestedBy, approvedBy } },
+  };
+}
+
+/** The pull request is there, and its body tells of the attempt under way. */
+export const opened = (state: UnitState, event: EventOf<"opened">): UnitState => ({
+  ...state,
+  pull: event.pull,
+  describedAttempt: state.attempt,
+});
+
+export function merged(
+  state: UnitState,
+  event: Pick<EventOf<"merged">, "head" | "commit">,
+): UnitState {
+  if (state.phase.kind !== "elected") return state;
+  const { won, proof, measured } = state.phase;
+  const { head, commit } = event;
+  const { pushedWon: _merged, ...rest } = state;
+  return { ...rest, phase: { kind: "merged", won, proof, measured, head, commit } };
+}

@@ -1,0 +1,35 @@
+// Red flags are counted from the events of both journal formats.
+import { expect, it } from "vitest";
+import { noFlagging, samplesIn, withSample } from "../../../../src/core/run/history/flagging.ts";
+import { code, spoiled } from "../answers.ts";
+import { answered, fold, lineOpened, startedWith } from "../facts.ts";
+
+const models = ["big", "small"].map((name) => ({ name, weight: 1 }));
+const run = fold(startedWith({ models, strata: 2 }));
+const poll = { kind: "step", unit: 0, attempt: 1, step: 0 } as const;
+
+it("counts how often each flag spoiled or marked a sample", () => {
+  const answers = [
+    spoiled("", "stub"),
+    code("a", { flags: ["large"], warned: ["stub"] }),
+    code("a"),
+  ];
+  const events = answers.map((one, n) => answered({ unit: 0, attempt: 1 }, "code", n, one));
+  const samples = [lineOpened, ...events].flatMap((event) => samplesIn(event, run));
+  const flags = new Map([
+    ["stub", { spoiled: 1, marked: 1 }],
+    ["large", { spoiled: 0, marked: 1 }],
+  ]);
+  expect(samples.reduce(withSample, noFlagging)).toEqual({ samples: 3, valid: 2, flags });
+});
+
+it("gives a vote of format 1 to the model that answered", () => {
+  const votes = [
+    { n: 1, spoiled: ["stub", "debug"] },
+    { n: 3, class: "a", warned: ["debug"], model: 0 },
+  ];
+  expect(samplesIn({ kind: "sampled", at: 0, poll, votes, microUsd: 0, tokens: 0 }, run)).toEqual([
+    { model: "small", spoiled: ["stub", "debug"], marked: [] },
+    { model: "big", spoiled: [], marked: ["debug"] },
+  ]);
+});
