@@ -8,17 +8,17 @@ import { exitCode, openTerminal, type Terminal } from "./cli/terminal.ts";
 import { Misuse, Refusal, type Values, type Verb } from "./cli/verb.ts";
 
 const verbs = {
-  start: () => import("./cli/start.ts"),
+  start: () => import("./cli/verbs/start.ts"),
   demo: () => import("../lab/demo/verb.ts"),
-  run: () => import("./cli/run.ts"),
+  run: () => import("./cli/verbs/run.ts"),
   odds: () => import("../lab/odds/verb.ts"),
   hanoi: () => import("../lab/hanoi/verb.ts"),
   simulate: () => import("../lab/simulate/verb.ts"),
   eval: () => import("../lab/eval/verb.ts"),
   webhooks: () => import("../lab/webhooks/verb.ts"),
   flags: () => import("../lab/flags/verb.ts"),
-  replay: () => import("./cli/replay.ts"),
-  doctor: () => import("./cli/doctor.ts"),
+  replay: () => import("./cli/verbs/replay.ts"),
+  doctor: () => import("./cli/verbs/doctor.ts"),
 } as const;
 
 type Name = keyof typeof verbs;

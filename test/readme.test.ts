@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { verb as run } from "../src/cli/run.ts";
+import { verb as run } from "../src/cli/verbs/run.ts";
 import { commandTable } from "../src/core/command/table.ts";
 import { defaultConfig } from "../src/core/config/config.ts";
 import { oddsText } from "../lab/odds/text.ts";

@@ -1,6 +1,6 @@
 // How the demo ends: what was made and where it is, and one JSON object as the last line.
 import type { Run } from "../../src/core/run/state.ts";
-import { standing } from "../../src/core/report/ending.ts";
+import { standing } from "../../src/core/report/terminal/ending.ts";
 import { flat } from "../../src/core/report/markdown.ts";
 import { lineBranch } from "../../src/core/run/names.ts";
 

@@ -7,7 +7,7 @@ import {
   type Flagging,
 } from "../../src/core/run/history/flagging.ts";
 import { flagRows, flagTable } from "../../src/core/report/flags.ts";
-import { many } from "../../src/core/report/measure.ts";
+import { many } from "../../src/core/report/numbers.ts";
 import { fold, type Visitor } from "../../src/engine/fold.ts";
 import { openReader } from "../../src/sqlite/reader.ts";
 import { textOf } from "../../src/cli/numbers.ts";

@@ -4,7 +4,7 @@ import { open } from "node:fs/promises";
 import { Agent, request } from "node:http";
 import { setTimeout as pause } from "node:timers/promises";
 import { z } from "zod";
-import { sign } from "../../src/github/signature.ts";
+import { sign } from "../../src/github/webhook/signature.ts";
 import { random } from "../simulate/random.ts";
 
 const orderShape = z.object({

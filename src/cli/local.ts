@@ -8,7 +8,7 @@ import type { Event } from "../core/run/event.ts";
 import type { Run } from "../core/run/state.ts";
 import { estimateLines } from "../core/report/estimate.ts";
 import { retiredNote } from "../core/report/headline.ts";
-import { oneLine } from "../core/report/live.ts";
+import { oneLine } from "../core/report/terminal/live.ts";
 import type { Tree } from "../core/tree.ts";
 import { startForge, type CiJob, type CiResult, type Forge } from "../../lab/forge/forge.ts";
 import type { GithubEdge } from "../github/edge.ts";

@@ -1,6 +1,6 @@
 // What a person sees on the terminal: log lines of a chosen weight, and the words of a bad end.
 import { visible } from "../core/report/markdown.ts";
-import { troubleWords } from "../core/report/trouble.ts";
+import { troubleWords } from "../core/report/terminal/unexpected-error.ts";
 import type { Log } from "../engine/log.ts";
 import type { Log as EdgeLog } from "../github/log.ts";
 import { asInvoked } from "./invocation.ts";

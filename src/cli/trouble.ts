@@ -1,5 +1,5 @@
 // Reads an error that nobody caught: what the machine refused, or a bug.
-import type { Trouble } from "../core/report/trouble.ts";
+import type { Trouble } from "../core/report/terminal/unexpected-error.ts";
 import { Faltered } from "../engine/ports.ts";
 
 /** Error numbers of the machine (errno(3)); every other one is a bug until it has a name here. */

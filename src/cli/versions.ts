@@ -1,6 +1,6 @@
 // The programs that Quorum needs beside itself: which version is there, and whether it will do.
 import { execFileSync } from "node:child_process";
-import type { Finding } from "../core/report/readiness.ts";
+import type { Finding } from "../core/report/terminal/doctor.ts";
 import { Refusal } from "./verb.ts";
 
 interface Program {

@@ -14,9 +14,9 @@ import { fold } from "./fold.ts";
 import type { Log, Watcher } from "./log.ts";
 import { dueNow, mark, own, type Owned } from "./owned.ts";
 import type { Ports } from "./ports.ts";
-import { steady } from "./steady.ts";
+import { steady } from "./monotonic-clock.ts";
 import { notRecorded, openStore } from "./store.ts";
-import { openUnderWay } from "./under-way.ts";
+import { openUnderWay } from "./shutdown.ts";
 
 export interface Engine {
   /** Begins a run, durably; `exists` when the journal knows it already. */

@@ -2,26 +2,26 @@
 import type { RepositoryRef } from "../core/run/names.ts";
 import type { Clock, Repository } from "../engine/ports.ts";
 import type { Inbox } from "../engine/inbox.ts";
-import { makeApi, makeOctokit, type Api } from "./api.ts";
-import { makeAsApp } from "./asapp.ts";
-import { makeBudget, type Budget } from "./budget.ts";
-import type { Identity } from "./comments.ts";
-import { discussionOf } from "./discussion.ts";
-import { makeDispatcher } from "./dispatch.ts";
-import type { House } from "./house.ts";
+import { makeApi, makeOctokit, type Api } from "./api/request.ts";
+import { makeAsApp } from "./api/app.ts";
+import { makeBudget, type Budget } from "./api/rate-limit.ts";
+import type { Identity } from "./repository/comments.ts";
+import { discussionOf } from "./trigger/discussion.ts";
+import { makeDispatcher } from "./webhook/dispatch.ts";
+import type { House } from "./runs.ts";
 import { makeIngress, type Handler } from "./ingress.ts";
 import { causeOf, type Log } from "./log.ts";
-import { issueNow } from "./issue.ts";
-import { permissionOf } from "./permission.ts";
-import { makePlaces } from "./places.ts";
-import { makeReact } from "./reacting.ts";
-import { makeReceiver } from "./receiving.ts";
-import { makeRepository } from "./repository.ts";
+import { issueNow } from "./api/issue.ts";
+import { permissionOf } from "./api/permission.ts";
+import { makePlaces } from "./api/locations.ts";
+import { makeReact } from "./webhook/handle.ts";
+import { makeReceiver } from "./webhook/probot.ts";
+import { makeRepository } from "./repository/repository.ts";
 import type { GithubSettings } from "./settings.ts";
-import { makeSweep } from "./sweep.ts";
-import { makeTokens } from "./tokens.ts";
-import type { Doorway } from "./trigger.ts";
-import { makeTurns } from "./turns.ts";
+import { makeSweep } from "./webhook/sweep.ts";
+import { makeTokens } from "./api/tokens.ts";
+import type { Doorway } from "./trigger/start.ts";
+import { makeTurns } from "./webhook/serial.ts";
 
 export interface GithubEdge {
   /** For node:http: webhooks, /healthz, /readyz. */

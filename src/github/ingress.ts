@@ -5,8 +5,8 @@ import { z } from "zod";
 import type { Clock } from "../engine/ports.ts";
 import type { Inbox } from "../engine/inbox.ts";
 import { causeOf, type Log } from "./log.ts";
-import { eventOf, semanticKey } from "./semantic.ts";
-import { isSigned } from "./signature.ts";
+import { eventOf, semanticKey } from "./webhook/semantic.ts";
+import { isSigned } from "./webhook/signature.ts";
 
 export interface IngressParts {
   /** The webhook secret, and the one before it during a rotation. */

@@ -2,8 +2,8 @@
 import { createPrivateKey } from "node:crypto";
 import { complaintsOn, type Complain } from "../core/config/variables.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
-import { defaultPacing, type Pacing } from "./budget.ts";
-import { defaultLabels, type Labels } from "./outcome.ts";
+import { defaultPacing, type Pacing } from "./api/rate-limit.ts";
+import { defaultLabels, type Labels } from "./webhook/outcome.ts";
 import { isWeak, secretLengthMin } from "./secret.ts";
 
 export interface GithubSettings {

@@ -15,7 +15,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { Event } from "../../src/core/run/event.ts";
-import { openCheckout } from "../../src/cli/checkout.ts";
+import { openCheckout } from "../../src/cli/checkout/checkout.ts";
 import { splitIssue } from "../../src/cli/issue.ts";
 import { writeOrder } from "../../src/cli/kept.ts";
 import { readStore } from "../../lab/forge/keeping.ts";

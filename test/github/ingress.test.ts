@@ -8,7 +8,7 @@ import { afterEach, describe, expect, it } from "vitest";
 import { z } from "zod";
 import type { Incoming } from "../../src/engine/inbox.ts";
 import { bodyBytesMax, makeIngress, webhookPath } from "../../src/github/ingress.ts";
-import { sign } from "../../src/github/signature.ts";
+import { sign } from "../../src/github/webhook/signature.ts";
 import { openInbox } from "../../src/sqlite/inbox.ts";
 import { silence, standingClock } from "./world.ts";
 

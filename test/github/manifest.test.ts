@@ -6,8 +6,8 @@ import { expect, it } from "vitest";
 import { z } from "zod";
 import { webhookPath } from "../../src/github/ingress.ts";
 import { events, permissions } from "../../src/github/manifest.ts";
-import { defaultLabels } from "../../src/github/outcome.ts";
-import { readWebhook } from "../../src/github/webhook.ts";
+import { defaultLabels } from "../../src/github/webhook/outcome.ts";
+import { readWebhook } from "../../src/github/webhook/parse.ts";
 
 const manifest = z
   .strictObject({

@@ -1,9 +1,9 @@
 // The handler of webhooks before a repository and a house in memory.
 import type { Level } from "../../src/core/command/command.ts";
 import { Faltered, type Repository } from "../../src/engine/ports.ts";
-import { defaultLabels, type IssueNow } from "../../src/github/outcome.ts";
-import { makeReact } from "../../src/github/reacting.ts";
-import { makeTurns } from "../../src/github/turns.ts";
+import { defaultLabels, type IssueNow } from "../../src/github/webhook/outcome.ts";
+import { makeReact } from "../../src/github/webhook/handle.ts";
+import { makeTurns } from "../../src/github/webhook/serial.ts";
 import { fakeRepository } from "./memory.ts";
 import { fakeHouse, silence, standingClock } from "./world.ts";
 

@@ -5,7 +5,7 @@ import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { webhookPath } from "../../src/github/ingress.ts";
 import { readSettings } from "../../src/github/settings.ts";
-import { permissions } from "../../src/github/tokens.ts";
+import { permissions } from "../../src/github/api/tokens.ts";
 import { privateKey } from "./world.ts";
 
 const lines = privateKey.trim().split("\n");

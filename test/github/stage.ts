@@ -12,15 +12,15 @@ import type { RepositoryRef } from "../../src/core/run/names.ts";
 import { parsePath } from "../../src/core/tree.ts";
 import { Faltered, type Repository } from "../../src/engine/ports.ts";
 import { startForge, type FaultPlan, type Forge } from "../../lab/forge/forge.ts";
-import { defaultPacing } from "../../src/github/budget.ts";
+import { defaultPacing } from "../../src/github/api/rate-limit.ts";
 import { githubEdge, type GithubEdge } from "../../src/github/edge.ts";
 import { webhookPath } from "../../src/github/ingress.ts";
 import { events, permissions } from "../../src/github/manifest.ts";
-import { defaultLabels } from "../../src/github/outcome.ts";
+import { defaultLabels } from "../../src/github/webhook/outcome.ts";
 import { openInbox } from "../../src/sqlite/inbox.ts";
 import { makeContract } from "../contract/openapi/watched.ts";
 import type { Log } from "../../src/github/log.ts";
-import { sign } from "../../src/github/signature.ts";
+import { sign } from "../../src/github/webhook/signature.ts";
 import { fakeHouse, silence, type FakeHouse } from "./world.ts";
 
 const secret = "a secret of good length";

@@ -1,9 +1,9 @@
 // Comments, checks and reviews against single answers.
 import nock from "nock";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { makeChecks } from "../../src/github/checks.ts";
-import { makeCommenter } from "../../src/github/comments.ts";
-import { makeReviews } from "../../src/github/reviews.ts";
+import { makeChecks } from "../../src/github/repository/checks.ts";
+import { makeCommenter } from "../../src/github/repository/comments.ts";
+import { makeReviews } from "../../src/github/repository/reviews.ts";
 import { appId, bench, host, R, shaOf, tokensFor } from "./world.ts";
 
 beforeEach(() => {

@@ -5,11 +5,11 @@ import { sha, type Instant } from "../../src/core/kernel.ts";
 import type { Event, Started } from "../../src/core/run/event.ts";
 import type { RepositoryRef, RunId } from "../../src/core/run/names.ts";
 import type { Clock } from "../../src/engine/ports.ts";
-import { makeApi, makeOctokit, type Api } from "../../src/github/api.ts";
-import { defaultPacing, makeBudget, type Budget } from "../../src/github/budget.ts";
-import type { House, RunSeen, Where } from "../../src/github/house.ts";
+import { makeApi, makeOctokit, type Api } from "../../src/github/api/request.ts";
+import { defaultPacing, makeBudget, type Budget } from "../../src/github/api/rate-limit.ts";
+import type { House, RunSeen, Where } from "../../src/github/runs.ts";
 import type { Log } from "../../src/github/log.ts";
-import { makeTokens } from "../../src/github/tokens.ts";
+import { makeTokens } from "../../src/github/api/tokens.ts";
 import { object } from "../contract/objections.ts";
 import { validatingRequests } from "../contract/openapi/validate.ts";
 

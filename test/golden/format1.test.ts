@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { headline, retiredNote } from "../../src/core/report/headline.ts";
 import { statusComment } from "../../src/core/report/status.ts";
-import { storedLine } from "../../src/core/report/stored.ts";
+import { storedLine } from "../../src/core/report/terminal/replay.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { fold, maintainer, plus, startedWith } from "../core/run/facts.ts";
 import type { Stage } from "../engine/stage.ts";

@@ -8,7 +8,7 @@ import { openAgents } from "../../src/engine/agent/microagents.ts";
 import { alone } from "../../src/engine/turns.ts";
 import type { Model } from "../../src/engine/ports.ts";
 import { openSyntax } from "../../src/syntax/open.ts";
-import { name, stage, tearDown, type Stage } from "../house/stage.ts";
+import { name, stage, tearDown, type Stage } from "../flows/stage.ts";
 import { until } from "../until.ts";
 import { carriers } from "./carriers.ts";
 import { goals } from "./goals.ts";

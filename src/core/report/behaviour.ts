@@ -3,7 +3,7 @@ import { around, clipped } from "../clip.ts";
 import type { Behaviour, ChangedRow, Won } from "../election/won.ts";
 import type { Run } from "../run/state.ts";
 import { requirementsOf } from "../run/unit/plan.ts";
-import { many, winnerOf } from "./measure.ts";
+import { many, winnerOf } from "./numbers.ts";
 
 const tellingMax = 6;
 

@@ -4,7 +4,7 @@ import { measureLine, type Requirement } from "../brief/requirement.ts";
 import { around } from "../clip.ts";
 import type { Run } from "../run/state.ts";
 import { fit, neutral } from "./markdown.ts";
-import { many } from "./measure.ts";
+import { many } from "./numbers.ts";
 import { code, prose, sentence } from "./prose.ts";
 
 /** The whole brief, in about `charsMax` characters at most. */

@@ -3,7 +3,7 @@ import { tokensMax, usdMax } from "../config/config.ts";
 import { budgetOf } from "../run/budget/limits.ts";
 import type { BudgetAmount, BudgetLimit } from "../run/budget/spend.ts";
 import type { Run } from "../run/state.ts";
-import { dollars } from "./measure.ts";
+import { dollars } from "./numbers.ts";
 
 const kinds = {
   runUsd: { isMoney: true, suffix: "" },

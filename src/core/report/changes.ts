@@ -2,7 +2,7 @@
 import type { ChangedRow } from "../election/won.ts";
 import { cellsOf, headings, objectionTo, overviewOf, type Overview } from "./behaviour.ts";
 import { fit, flat, folded, neutral } from "./markdown.ts";
-import { capital, many } from "./measure.ts";
+import { capital, many } from "./numbers.ts";
 import { code, exact, prose, sentence } from "./prose.ts";
 import type { Run } from "../run/state.ts";
 

@@ -3,7 +3,7 @@ import { budgetOf } from "../run/budget/limits.ts";
 import { unitsPerChild } from "../run/history/forecast.ts";
 import type { Forecast, RunForecast } from "../run/budget/spend.ts";
 import { isOver, type Run } from "../run/state.ts";
-import { dollars, many } from "./measure.ts";
+import { dollars, many } from "./numbers.ts";
 
 const tokens = (n: number): string => `${n.toLocaleString("en-US")} tokens`;
 const roughTokens = (n: number): string => tokens(Number(n.toPrecision(2)));

@@ -4,7 +4,7 @@ import { redFlags } from "../redflag/table.ts";
 import type { Flagging } from "../run/history/flagging.ts";
 import type { Run } from "../run/state.ts";
 import { neutral } from "./markdown.ts";
-import { many } from "./measure.ts";
+import { many } from "./numbers.ts";
 
 /** One flag's record. Shares are 0 … 1. */
 export interface FlagRow {

@@ -4,7 +4,7 @@ import { unreachable } from "../kernel.ts";
 import { verdictOf } from "../run/unit/verdict.ts";
 import type { Run } from "../run/state.ts";
 import { flat, neutral } from "./markdown.ts";
-import { score, winnerOf } from "./measure.ts";
+import { score, winnerOf } from "./numbers.ts";
 import { regression, type Won } from "../election/won.ts";
 import { meanings } from "./flags.ts";
 

@@ -2,7 +2,7 @@
 import { unreachable } from "../kernel.ts";
 import { awaitsPass, lineUnmeasured } from "../run/branch/measures.ts";
 import type { Run } from "../run/state.ts";
-import { dollars, duration, many } from "./measure.ts";
+import { dollars, duration, many } from "./numbers.ts";
 import { unitWait } from "./waits.ts";
 import { chooseAsk } from "./blocked.ts";
 import { briefPending } from "./progress.ts";

@@ -2,7 +2,7 @@
 import type { Run } from "../run/state.ts";
 import { manualCommits } from "../run/unit/takeover.ts";
 import { fit, neutral } from "./markdown.ts";
-import { short } from "./measure.ts";
+import { short } from "./numbers.ts";
 
 const title = "**Manual commits** (votes and behavior comparisons do not cover them)";
 

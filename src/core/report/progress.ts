@@ -5,7 +5,7 @@ import type { Election, Role } from "../election/election.ts";
 import type { Open } from "../election/task.ts";
 import type { Run } from "../run/state.ts";
 import { frameOf } from "../run/unit/plan.ts";
-import { many } from "./measure.ts";
+import { many } from "./numbers.ts";
 
 /** What a sample of each role is called. */
 export const sampleNames: Readonly<Record<Role, string>> = {

@@ -8,7 +8,7 @@ import type { Run } from "../run/state.ts";
 import { flagMeanings } from "./gate.ts";
 import { fenced, fit, folded, neutral, plain } from "./markdown.ts";
 import { costMarkdown } from "./estimate.ts";
-import { many, score, short, usage, winnerOf } from "./measure.ts";
+import { many, score, short, usage, winnerOf } from "./numbers.ts";
 import { inputsDigest } from "./status.ts";
 import { unitTable } from "./table.ts";
 import { traceTable } from "./trace.ts";

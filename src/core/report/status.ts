@@ -6,7 +6,7 @@ import { estimateMarkdown } from "./estimate.ts";
 import { asks, headline, retiredNote, statusLine } from "./headline.ts";
 import { flagLine } from "./flags.ts";
 import { folded, neutral } from "./markdown.ts";
-import { capital, dollars, usage } from "./measure.ts";
+import { capital, dollars, usage } from "./numbers.ts";
 import { unitGraph, unitTable } from "./table.ts";
 import { traceTable } from "./trace.ts";
 import { draftFolds, questionMarkdown } from "./blocked.ts";

@@ -1,7 +1,7 @@
 // The units of a run as a markdown table and as a Mermaid graph; both stay within a size.
 import type { Run, UnitState } from "../run/state.ts";
 import { fit, neutral } from "./markdown.ts";
-import { many, score, winnerOf } from "./measure.ts";
+import { many, score, winnerOf } from "./numbers.ts";
 import { stage } from "./waits.ts";
 import { demandsCi } from "../run/unit/verdict.ts";
 

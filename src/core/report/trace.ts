@@ -5,7 +5,7 @@ import { asksPeople, measuringOf, readingsOf } from "../run/unit/acceptance.ts";
 import { missedOnLine, readingWords } from "../run/branch/measures.ts";
 import type { Proof, Run, UnitState } from "../run/state.ts";
 import { fit, neutral } from "./markdown.ts";
-import { many, winnerOf } from "./measure.ts";
+import { many, winnerOf } from "./numbers.ts";
 import { demandsCi } from "../run/unit/verdict.ts";
 
 interface Row {

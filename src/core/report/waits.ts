@@ -5,7 +5,7 @@ import { conditionNames, needsPerson, type Condition } from "../gate/gate.ts";
 import { dueIn, turnOf } from "../run/next.ts";
 import type { Run, UnitPhase, UnitState } from "../run/state.ts";
 import { verdictOf } from "../run/unit/verdict.ts";
-import { many, short } from "./measure.ts";
+import { many, short } from "./numbers.ts";
 import { questionOf } from "../run/election/question.ts";
 import { chooseAsk } from "./blocked.ts";
 import { briefPending, unitPending } from "./progress.ts";

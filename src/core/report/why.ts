@@ -6,7 +6,7 @@ import type { Run } from "../run/state.ts";
 import { asks, headline, statusLine } from "./headline.ts";
 import { flagLine } from "./flags.ts";
 import { fenced, fit, neutral } from "./markdown.ts";
-import { capital, many, utc } from "./measure.ts";
+import { capital, many, utc } from "./numbers.ts";
 import { stage, unitWait } from "./waits.ts";
 import { draftFolds, questionMarkdown } from "./blocked.ts";
 import { prose, sentence } from "./prose.ts";

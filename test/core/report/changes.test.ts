@@ -4,7 +4,7 @@ import type { ChangedRow, Won } from "../../../src/core/election/won.ts";
 import { overviewOf } from "../../../src/core/report/behaviour.ts";
 import { allChangesText, changesMarkdown, changesText } from "../../../src/core/report/changes.ts";
 import { gateCheck } from "../../../src/core/report/gate.ts";
-import { winnerOf } from "../../../src/core/report/measure.ts";
+import { winnerOf } from "../../../src/core/report/numbers.ts";
 import { finalPull, unitPull } from "../../../src/core/report/pull.ts";
 import { electedPhase, type Run } from "../../../src/core/run/state.ts";
 import * as story from "./story.ts";

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { Config } from "../../../../src/core/config/config.ts";
 import { asks } from "../../../../src/core/report/headline.ts";
 import { finalPull } from "../../../../src/core/report/pull.ts";
-import { unfit } from "../../../../src/core/report/unfit.ts";
+import { unfit } from "../../../../src/core/report/inapplicable.ts";
 import type { Event, Started } from "../../../../src/core/run/event.ts";
 import { everything } from "../../../../src/core/run/next.ts";
 import type { Run } from "../../../../src/core/run/state.ts";

@@ -1,0 +1,170 @@
+// How a run on somebody's own machine ended, in words for a terminal: there is no issue to answer.
+import { unreachable } from "../../kernel.ts";
+import { branchOf } from "../../run/children/parent.ts";
+import type { Run } from "../../run/state.ts";
+import { headline, statusLine } from "../headline.ts";
+import { flat, visible } from "../markdown.ts";
+import { capital, many, usage } from "../numbers.ts";
+import { unfit } from "../inapplicable.ts";
+import { unitWait } from "../waits.ts";
+import { questionOf } from "../../run/election/question.ts";
+import { overviewOf } from "../behaviour.ts";
+import { draftsOf, questionText } from "../blocked.ts";
+import { blockingBudget, doubled } from "../budget.ts";
+import { changesText } from "../changes.ts";
+import type { Question } from "../../brief/brief.ts";
+import { lineBranch } from "../../run/names.ts";
+import { flagMeanings } from "../gate.ts";
+
+export interface Place {
+  /** The user's checkout, and the bare repository that was worked on. */
+  readonly repo: string;
+  readonly git: string;
+  readonly journal: string;
+  /** What `QUORUM_SEED` must be for the same draws. */
+  readonly seed: string;
+  /** The run's folder, and whether `--keep` named it: then the same command goes on there. */
+  readonly folder: string;
+  readonly kept: boolean;
+  /** The open question, which may be that of a child run. */
+  readonly question?: Question | null;
+}
+
+const unitsMax = 10;
+
+/**
+ * What came of it, why it stands still where it does, what Quorum did, and what the person can do
+ * in this terminal. Text of models and repositories comes without control characters.
+ */
+export function ending(run: Run, place: Place): string {
+  const parts = [
+    `Quorum: ${statusLine(run)}\n${usage(run.spend)}`,
+    ...changesText(overviewOf(run), changesFile(place.folder)),
+    ...standing(run),
+    ...draftsOf(run).map(({ id }) => `Best draft of ${id}: ${draftFile(place.folder, id)}`),
+    ...nextSteps(run, place),
+    "Your checkout was not changed.",
+    ...fetching(run, place),
+  ];
+  parts.push(
+    `The whole story: npm run quorum -- replay --journal ${quoted(place.journal)}\n` +
+      `The same draws again: QUORUM_SEED=${quoted(place.seed)} and the same command`,
+  );
+  return parts.join("\n\n");
+}
+
+/** Where a local run writes the best draft of a blocked unit. */
+export const draftFile = (folder: string, unit: string): string => `${folder}/draft-${unit}.diff`;
+
+/** Where a local run writes all changed calls. */
+export const changesFile = (folder: string): string => `${folder}/changes.txt`;
+
+function nextSteps(run: Run, place: Place): readonly string[] {
+  if (run.phase.kind === "done") return [];
+  const keep = place.kept ? "" : ` --keep ${quoted(place.folder)}`;
+  const question = place.question ?? questionOf(run)?.question;
+  if (question) {
+    const letter = question.options.length > 0 ? " --choose A (or another letter), or" : "";
+    return [
+      questionText(question),
+      `To answer: the same command with${keep}${letter} --choose 'your own words'`,
+    ];
+  }
+  if (run.phase.kind === "failed") return [whatNext(run, place)];
+  const limit = blockingBudget(run);
+  if (limit) {
+    const flags = `${keep} --budget ${quoted(doubled(run, limit))}`;
+    return [
+      `Finished work is kept. To continue with a higher total: the same command with${flags}`,
+    ];
+  }
+  if (unfit(run, "retried") !== null) return [];
+  return [whatNext(run, place), `To retry in this run: the same command${keep && ` with${keep}`}`];
+}
+
+/** Ends with one full stop, whether the text has one or not. */
+const sentence = (text: string, max: number): string => `${flat(text, max).replace(/\.$/, "")}.`;
+
+/** What came of it or why it does not go on: a paragraph for each thing that stands still. */
+export function standing(run: Run): readonly string[] {
+  const { phase } = run;
+  switch (phase.kind) {
+    case "done":
+      if (run.noChange) return [`${capital(headline(run).doing)}.`, visible(run.noChange.reply)];
+      return [`The change is verified and waits on the branch ${resultOf(run)} for you to merge.`];
+    case "failed":
+      return [`Quorum gave the run up: ${sentence(phase.because, 600)}`];
+    case "stuck":
+      return [`The run is blocked: ${sentence(phase.cause, 900)}`];
+    case "stopped":
+      return [`The run is stopped: ${sentence(phase.cause, 900)}`];
+    case "units": {
+      const still = run.active.slice(0, unitsMax).map((i) => unitWords(run, i));
+      const left = run.active.length - still.length;
+      return left > 0 ? [...still, `… and ${many(left, "more unit")}.`] : still;
+    }
+    case "approval":
+    case "briefing":
+    case "closing":
+      return [`${capital(headline(run).doing)}.`];
+    default:
+      return unreachable(phase);
+  }
+}
+
+function unitWords(run: Run, i: number): string {
+  const unit = run.plan.units[i];
+  const state = run.units[i];
+  const name = `${unit?.id ?? ""} “${flat(unit?.title ?? "", 80)}”`;
+  const { on, words } = unitWait(run, i);
+  const said = `${name} ${sentence(words, 900)}`;
+  if (on !== "person" || state?.phase.kind !== "elected") return said;
+  const branch = branchOf(run, i);
+  const next = `Nobody can review it here: look at ${branch} and merge it yourself.`;
+  return [said, ...flagMeanings(state.phase.won?.flags ?? []), next].join("\n");
+}
+
+/** What Quorum did about it, and what helps. */
+function whatNext(run: Run, place: Place): string {
+  const { merged, spend } = run;
+  const kept = merged === 0 ? "merged nothing" : `kept the ${many(merged, "unit")} merged before`;
+  const again = place.kept
+    ? "then run the same command with a new folder for --keep: it starts from your last commit."
+    : "then run the same command again: it starts anew from your last commit.";
+  if (run.phase.kind === "failed" && run.rehearsal === "mute") {
+    return `Quorum asked no model for anything and ${kept}. Deal with the cause, ${again}`;
+  }
+  if (run.phase.kind === "failed") {
+    return `Quorum ${kept}. That is a mistake in Quorum: please report it with its whole story.`;
+  }
+  if (spend.noAgreement === 0) {
+    const retry = place.kept ? "then run the same command again: it goes on." : again;
+    return `Quorum ${kept} and stopped. Deal with the cause, ${retry}`;
+  }
+  return `Quorum ${kept}. Clarify the issue or ask other models, ${again}`;
+}
+
+/** A refspec with a star names whole refs, or git fetches nothing and does not say so. */
+function fetching(run: Run, { repo, git }: Place): readonly string[] {
+  const pushed = run.active.filter((i) => run.units[i]?.branch).map((i) => branchOf(run, i));
+  const children = run.active.some((i) => run.units[i]?.child);
+  const branches = [...(run.merged > 0 ? [resultOf(run)] : []), ...pushed.slice(0, unitsMax)];
+  if (branches.length === 0 && !children) return [];
+  const all = "refs/heads/quorum/*";
+  const intoBase = run.started.config.merge.into === "base" && run.merged > 0;
+  const base = intoBase ? ` ${run.line.name}:${resultOf(run)}` : "";
+  const commands = [
+    `fetch ${quoted(git)} '${all}:${all}'${base}`,
+    ...branches.map((branch) => `diff HEAD...${branch}`),
+    ...(run.phase.kind === "done" ? [`merge ${resultOf(run)}`] : []),
+  ];
+  const lines = commands.map((command) => `  git -C ${quoted(repo)} ${command}`);
+  return [["To fetch what was made:", ...lines].join("\n")];
+}
+
+/** The branch that holds the run's work once it is fetched. */
+const resultOf = (run: Run): string => lineBranch(run.started.run);
+
+/** A word for a POSIX shell. */
+const quoted = (word: string): string =>
+  /^[\w./:@%+,-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;

@@ -1,0 +1,90 @@
+// Live lines for what arrives in an election, and for what the election came to by it.
+import { today, type Answer } from "../../election/election.ts";
+import type { EventOf, Poll } from "../../run/event.ts";
+import type { Run } from "../../run/state.ts";
+import { headline } from "../headline.ts";
+import { flat } from "../markdown.ts";
+import { many, score } from "../numbers.ts";
+import { sampleNames } from "../progress.ts";
+
+/** `u1 solution 2: 14 changed lines`. @param run the run after the event. */
+export function answeredLine(event: EventOf<"answered">, run: Run): string {
+  const { role, round, n, answer } = event.sample;
+  const name = `${sampleNames[role]} ${n + 1}${round > 0 ? ` of round ${round + 1}` : ""}`;
+  // Usable tests end no election, and may arrive after it has ended.
+  const decides = role !== "tests" || answer.kind === "spoiled";
+  return line(event, run, `${name}: ${flat(answerWords(answer), 160)}`, decides);
+}
+
+/** `u1 ran version 3fa2c1d: 24 calls, 6 of 6 new tests pass`. */
+export function observedLine(event: EventOf<"observed">, run: Run): string {
+  const { of, cells, suites } = event.observation;
+  const passed = suites.reduce((sum, suite) => sum + suite.passed.length, 0);
+  const all = passed + suites.flatMap(({ failed }) => failed).length;
+  const tests = all === 0 ? "" : `, ${passed} of ${many(all, "new test")} passed`;
+  const what = of === today ? "today's code" : versionName(of);
+  return line(event, run, `ran ${what}: ${many(cells.length, "call")}${tests}`);
+}
+
+const versionName = (key: string): string => `version ${key.slice(-7)}`;
+
+function line({ unit, attempt }: Poll, run: Run, words: string, decides = true): string {
+  const who = unit === null ? "brief" : (run.plan.units[unit]?.id ?? `unit ${unit}`);
+  const again = attempt > 1 ? ` (attempt ${attempt})` : "";
+  const outcome = unit === null ? briefOutcome(run) : unitOutcome(run, unit, attempt);
+  return `${who}${again} ${words}${decides && outcome ? ` → ${outcome}` : ""}`;
+}
+
+const noUnits = { answer: "an answer", holds: "holds already", question: "a question" } as const;
+
+function answerWords(answer: Answer): string {
+  switch (answer.kind) {
+    case "brief": {
+      const { brief } = answer;
+      return brief.kind === "change" ? many(brief.units.length, "unit") : noUnits[brief.kind];
+    }
+    case "approval": {
+      const approved = answer.briefs.filter((one) => one.approved);
+      return `approves ${approved.length} of ${answer.briefs.length}`;
+    }
+    case "code":
+      return `${versionName(answer.key)}, ${many(answer.lines, "changed line")}`;
+    case "tests":
+      if (answer.cases.length === 0) return answer.red ? "red on today's code" : "written";
+      return `${many(answer.cases.length, "new test")}${answer.red ? ", red on today's code" : ""}`;
+    case "script":
+      return answer.text === "" ? "nothing to call" : "written";
+    case "review": {
+      const against = answer.marks.filter(
+        ({ verdict }) => verdict !== "asked" && verdict !== "fine",
+      );
+      return against.length === 0 ? "no objection" : many(against.length, "objection");
+    }
+    case "spoiled":
+      return `spoiled (${answer.flag}): ${answer.cause}`;
+  }
+}
+
+function briefOutcome(run: Run): string {
+  const { kind } = run.phase;
+  if (kind === "stuck" || kind === "done") return headline(run).doing;
+  if (kind !== "approval" && kind !== "units") return "";
+  const units = run.plan.units.map(({ id, needs, title }) => {
+    if (run.single) return title;
+    return needs.length > 0 ? `${id} ← ${needs.join("+")}` : id;
+  });
+  return `brief elected, ${many(units.length, "unit")}: ${units.join(", ")}`;
+}
+
+function unitOutcome(run: Run, i: number, attempt: number): string {
+  const state = run.units[i];
+  if (!state) return "";
+  if (state.attempt !== attempt) return `now at attempt ${state.attempt}`;
+  const { phase } = state;
+  if (phase.kind === "stuck") return `blocked: ${phase.cause}`;
+  if (phase.kind === "briefing" && phase.election.samples.length === 0) {
+    return `needs a new brief: ${phase.cause}`;
+  }
+  if (phase.kind !== "elected" || phase.won === null) return "";
+  return `elected ${score(phase.won)}, changes ${many(phase.won.changed.length, "call")}`;
+}

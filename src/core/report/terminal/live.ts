@@ -1,0 +1,162 @@
+// One line a fact for whoever watches a run in a terminal; outside text comes without controls.
+import { unreachable } from "../../kernel.ts";
+import type { ChildEvent } from "../../run/children/event.ts";
+import { isAboutChild } from "../../run/children/parent.ts";
+import type { Event, EventOf } from "../../run/event.ts";
+import type { Run } from "../../run/state.ts";
+import { headline } from "../headline.ts";
+import { flat } from "../markdown.ts";
+import { many, short } from "../numbers.ts";
+import { answeredLine, observedLine } from "./live-election.ts";
+import { isOrder, type Order } from "../../run/control.ts";
+import { budgetWords } from "../budget.ts";
+
+const lineMax = 300;
+
+/**
+ * @param event the newest fact.
+ * @param run the run after it.
+ * @returns a line without line break, or null when there is nothing to tell.
+ */
+export function oneLine(event: Event, run: Run): string | null {
+  const words = wordsOf(event, run);
+  return words === null ? null : flat(words, lineMax);
+}
+
+function wordsOf(event: Event, run: Run): string | null {
+  if (isOrder(event)) return ordered(event);
+  if (isAboutChild(event)) return `${idOf(run, event.unit)} ${ofChild(event)}`;
+  switch (event.kind) {
+    case "started":
+      return started(event);
+    case "answered":
+      return answeredLine(event, run);
+    case "rehearsed":
+      return rehearsed(event);
+    case "budgetRaised":
+      return `the budget was raised to ${budgetWords(event)}`;
+    case "chosen":
+      return `${event.by.login} chose: ${event.text}`;
+    case "verified":
+      return `${idOf(run, event.unit)} verification ${event.verdict}: ${event.because}`;
+    case "measured":
+    case "lineMeasured":
+      return measured(event, run);
+    case "observed":
+      return observedLine(event, run);
+    case "lineOpened":
+      return `branch ${run.line.name} stands at ${short(event.head)}`;
+    case "lineMoved":
+      return lineMoved(event, run);
+    case "pushed":
+      return `${idOf(run, event.unit)} pushed ${short(event.head)} onto ${short(event.onto)}`;
+    case "displaced":
+      return `${idOf(run, event.unit)} displaced (${event.because}): ${event.detail}`;
+    case "takenOver":
+      return `${idOf(run, event.unit)} resumes from ${event.head ? short(event.head) : "scratch"}`;
+    case "opened":
+      return `${idOf(run, event.unit)} pull request #${event.pull} opened`;
+    case "looked":
+      return looked(event, run);
+    case "gatePosted":
+      return `${idOf(run, event.unit)} gate on ${short(event.head)}: ${event.conclusion}`;
+    case "merged":
+      return merged(event, run);
+    case "finalOpened":
+      return `${event.draft ? "draft" : "final"} pull request #${event.pull} opened`;
+    case "lineLooked":
+      return `CI on the line at ${short(event.head)}: ${event.ci} (${event.because})`;
+    case "faltered":
+      return faltered(event, run);
+    case "failed":
+      return `failed: ${event.because}`;
+    case "upgraded":
+      return "Quorum was updated: merged units stay, and a new brief covers what is left";
+    case "resumed":
+      return `the run was taken up again: ${headline(run).doing}`;
+    case "called":
+    case "tested":
+    case "reserved":
+    case "published":
+      return null;
+    default:
+      return unreachable(event);
+  }
+}
+
+function ordered(event: EventOf<Order>): string {
+  switch (event.kind) {
+    case "approved":
+      return `the brief was approved by ${event.by.login}`;
+    case "rejected":
+      return `the brief was rejected by ${event.by.login}: ${event.because}`;
+    case "stopped":
+      return `stopped by ${event.by.login}${event.because ? `: ${event.because}` : ""}`;
+    case "retried":
+      return `${event.by.login} asked for another try`;
+  }
+}
+
+const started = ({ run, issue, base }: EventOf<"started">): string =>
+  `run ${run}: “${issue.title}” on ${base.branch} at ${short(base.head)}`;
+
+function ofChild(event: ChildEvent): string {
+  switch (event.kind) {
+    case "childNamed":
+      return `is left to a child run, on issue #${event.issue}`;
+    case "childStarted":
+      return `child run ${event.run} started at ${short(event.base)}`;
+    case "childSeen":
+      return `child run ${event.view.standing}: ${event.view.because}`;
+    case "childTold":
+      return `child run was told: ${event.order}`;
+    case "childClosed":
+      return `pull request #${event.pull} of its child run was closed: nothing came of it`;
+    default:
+      return unreachable(event);
+  }
+}
+
+function rehearsed({ because, tests }: EventOf<"rehearsed">): string {
+  if (because !== null) return `given up before a sample was bought: ${because}`;
+  return `the test command names ${many(tests, "test")} on the base`;
+}
+
+function faltered({ key, because }: EventOf<"faltered">, run: Run): string {
+  const falter = run.falters.get(key);
+  if (falter?.lasting) return `${key} failed: ${because}`;
+  const times = falter && falter.times > 1 ? ` ${falter.times} times` : "";
+  return `${key} failed${times} and is tried again: ${because}`;
+}
+
+function merged({ unit, commit }: EventOf<"merged">, run: Run): string {
+  const progress = `${run.merged} of ${run.plan.units.length}`;
+  return `${idOf(run, unit)} merged as ${short(commit)} (${progress})`;
+}
+
+const lineMoved = ({ head }: EventOf<"lineMoved">, { line }: Run): string =>
+  head === null
+    ? `branch ${line.name} is gone`
+    : `branch ${line.name} was moved to ${short(head)} by somebody else`;
+
+const idOf = (run: Run, i: number): string => run.plan.units[i]?.id ?? `unit ${i}`;
+
+function measured(event: EventOf<"measured" | "lineMeasured">, run: Run): string {
+  const list = event.found.map(({ requirement, value, because }) => {
+    const metric = run.requirements.find((r) => r.id === requirement)?.measure?.metric ?? "";
+    return `${requirement} ${metric} ${value ?? because}`;
+  });
+  const where =
+    event.kind === "measured" ? idOf(run, event.unit) : `the finished line at ${short(event.head)}`;
+  return `${where} measured: ${list.join(", ") || "nothing"}`;
+}
+
+function looked(event: EventOf<"looked">, run: Run): string {
+  const people = [
+    ...event.changesRequestedBy.map((login) => `${login} requested changes`),
+    ...event.approvedBy.map((login) => `${login} approved`),
+  ];
+  const reviews = people.length > 0 ? `; ${people.join(", ")}` : "";
+  const ci = `${event.ci} (${event.because})`;
+  return `${idOf(run, event.unit)} CI on ${short(event.head)}: ${ci}${reviews}`;
+}

@@ -1,0 +1,53 @@
+// One line for an event of a stored journal, whichever format it has.
+import type { OldSampled, Stored } from "../../run/format1/event.ts";
+import type { Run } from "../../run/state.ts";
+import { oneLine } from "./live.ts";
+import { flat } from "../markdown.ts";
+
+const lineMax = 300;
+
+/** @param run the run after the event. @returns null when there is nothing to tell. */
+export function storedLine(event: Stored, run: Run): string | null {
+  const line = (words: string): string => flat(words, lineMax);
+  switch (event.kind) {
+    case "started":
+      return oneLine(run.started, run);
+    case "sampled":
+      return event.votes.length === 0 ? null : line(sampled(event, run));
+    case "surveyed":
+      return line(`the repository was searched for relevant ${event.of}`);
+    case "probed":
+      return line(`${idOf(run, event.unit)}: a test was run on the competing answers`);
+    case "verified": {
+      if (!("class" in event) || event.class === null) return oneLine(event, run);
+      const answer = `${idOf(run, event.unit)} step ${event.step + 1}: ${short(event.class)}`;
+      return line(`${answer} ${event.verdict}: ${event.because}`);
+    }
+    default:
+      return oneLine(event, run);
+  }
+}
+
+const idOf = (run: Run, unit: number): string => run.plan.units[unit]?.id ?? `unit ${unit}`;
+
+/** Names of classes begin alike and end with a digest. */
+const short = (name: string): string => name.slice(-8);
+
+function sampled({ poll, votes }: OldSampled, run: Run): string {
+  const noun = poll.kind === "propose" ? "proposal" : "vote for";
+  const words = votes
+    .map(({ class: name, spoiled = [] }) =>
+      name === undefined ? `spoiled (${spoiled.join(", ")})` : `${noun} ${short(name)}`,
+    )
+    .join(", ");
+  if (poll.kind === "step") {
+    return `${idOf(run, poll.unit)} step ${poll.step + 1}${poll.part ? ", runoff" : ""}: ${words}`;
+  }
+  if (poll.kind === "locate") return `${poll.of}: ${words}`;
+  if (poll.unit) return `${idOf(run, poll.unit.index)} new plan: ${words}`;
+  if (run.phase.kind === "stuck") return `${poll.of}: ${words}; ${run.phase.cause}`;
+  const planned = run.phase.kind === "units" || run.phase.kind === "approval";
+  const elected = poll.of === "requirements" ? run.requirements : planned ? run.plan.units : [];
+  const ids = elected.map(({ id }) => id).join(", ");
+  return `${poll.of}: ${words}${ids && `; elected: ${ids}`}`;
+}

@@ -1,0 +1,208 @@
+// From a label or `/quorum run` to a started run: permission, frozen inputs, settings, way to CI.
+import { createHash } from "node:crypto";
+import { issueRefusal } from "../../core/brief/issue.ts";
+import {
+  configBytesMax,
+  defaultConfig,
+  parseConfig,
+  type Config,
+} from "../../core/config/config.ts";
+import { no, ok, type Instant, type Result, type Sha } from "../../core/kernel.ts";
+import type { Actor, IssueSnapshot } from "../../core/run/event.ts";
+import { lineBranch, runId, shortName, unitBranch } from "../../core/run/names.ts";
+import type { RepositoryRef, RunId } from "../../core/run/names.ts";
+import { parsePath, textAt, type Tree } from "../../core/tree.ts";
+import type { Level } from "../../core/command/command.ts";
+import { Faltered, type Clock, type Repository } from "../../engine/ports.ts";
+import type { Discussion } from "./discussion.ts";
+import type { House } from "../runs.ts";
+import type { IssueNow, IssueSeen, Labels, Place } from "../webhook/outcome.ts";
+import { atLeast } from "../api/permission.ts";
+import * as refusals from "./refusals.ts";
+import type { Turns } from "../webhook/serial.ts";
+import { ciRoute } from "./workflows.ts";
+
+export interface Doorway {
+  readonly house: House;
+  readonly clock: Clock;
+  readonly turns: Turns;
+  readonly labels: Labels;
+  repository(ref: RepositoryRef): Repository;
+  permission(ref: RepositoryRef, actor: Actor): Promise<Level>;
+  /** The comments that belong to an issue, up to an instant. */
+  discussion(ref: RepositoryRef, issue: IssueSeen, until: Instant): Promise<Discussion>;
+  /** An issue as it is now; null when it is gone from there. */
+  issue(ref: RepositoryRef, number: number): Promise<IssueNow | null>;
+  /** Called before a reply, which may wait long for the write limit. */
+  replying?(): void;
+}
+
+export interface Wish {
+  readonly place: Place;
+  readonly issue: IssueSeen;
+  readonly sender: Actor;
+  readonly mode: "plan" | "auto";
+  /** What set it off, the same text for the same webhook: the run's name is made from it. */
+  readonly cause: string;
+  readonly at: Instant;
+}
+
+export const issueBytesMax = 64 * 1024;
+/** GitHub delivers again for three days; anything older is a replay. */
+export const ageMsMax = 7 * 24 * 3_600_000;
+
+/**
+ * Starts at most one run for one cause, and none while another is live on the issue; one that a
+ * person stopped gives way. Whatever stands in the way becomes one comment. Throws Faltered when it
+ * has to be tried again.
+ * @returns what came of it, for the log.
+ */
+export async function trigger(door: Doorway, wish: Wish): Promise<string> {
+  const { place, issue } = wish;
+  const run = runId(place.repository, issue.number, digest(wish.cause));
+  const key = `${place.repository.id}/${issue.number}`;
+  const result = await door.turns(key, () => attempt(door, wish, run));
+  if (result.ok) return result.value;
+  await reply(door, wish, `<!-- quorum:trigger ${run} -->`, result.error);
+  return "refused";
+}
+
+/** Writes one comment per marker. Call it outside the issue's turn, which a stop needs. */
+export async function reply(
+  door: Doorway,
+  { place, issue }: Pick<Wish, "place" | "issue">,
+  marker: string,
+  words: string,
+): Promise<void> {
+  door.replying?.();
+  const repository = door.repository(place.repository);
+  await door.turns(marker, () => repository.comment(issue.number, marker, words));
+}
+
+/** `value` is for the log, `error` is what to tell the person. */
+async function attempt(door: Doorway, wish: Wish, run: RunId): Promise<Result<string, string>> {
+  const { place, issue, sender } = wish;
+  if (issue.isPull) return ok("a pull request, not an issue");
+  if (door.clock.now() - wish.at > ageMsMax) return ok("too old");
+  const runs = door.house.runsOf(place.repository.id, issue.number);
+  if (runs.some((one) => one.id === run)) return ok("exists");
+  const level = await door.permission(place.repository, sender);
+  if (!atLeast(level, "triage")) return ok("not permitted");
+  if (!atLeast(level, "write")) return no(refusals.notAllowed(sender.login));
+  const live = runs.find((one) => one.standing === "live");
+  if (live) return no(refusals.alreadyRunning(live.id));
+  const unfit = unfitness(issue);
+  if (unfit !== null) return no(unfit);
+  const base = await readBase(door.repository(place.repository), place.defaultBranch);
+  if (!base.ok) return no(base.error);
+  const snapshot = await readIssue(door, wish);
+  if (!snapshot.ok) return no(snapshot.error);
+  const mode = await modeOf(door, wish, base.value.config);
+  for (const old of runs.filter((one) => one.standing === "stopped")) {
+    const because = `a new run was started in its place, ${shortName(run)}`;
+    await door.house.tell(old.id, { kind: "failed", at: door.clock.now(), because });
+  }
+  return ok(await start(door, { ...wish, mode }, run, base.value, snapshot.value));
+}
+
+/** `error` is what to tell the person. Throws Faltered when it has to be tried again. */
+async function readIssue(door: Doorway, wish: Wish): Promise<Result<IssueSnapshot, string>> {
+  const { number, title, body } = wish.issue;
+  try {
+    const comments = await door.discussion(wish.place.repository, wish.issue, wish.at);
+    const issue = { number, title, body, ...(comments.length > 0 ? { comments } : {}) };
+    const refusal = issueRefusal(issue);
+    return refusal === null ? ok(issue) : no(refusals.wordyIssue(refusal));
+  } catch (error) {
+    if (error instanceof Faltered && error.lasting) return no(refusals.unreadable(error.message));
+    throw error;
+  }
+}
+
+/**
+ * An issue reaches all agents alike, so votes do not guard against instructions in it: words of
+ * somebody without write access never lead to a merge into the base branch without an approval.
+ */
+async function modeOf(door: Doorway, wish: Wish, config: Config): Promise<Wish["mode"]> {
+  if (wish.mode === "plan" || config.approval === "always") return "plan";
+  if (config.merge.into !== "base") return "auto";
+  const { author } = wish.issue;
+  const level = author === null ? "none" : await door.permission(wish.place.repository, author);
+  return atLeast(level, "write") ? "auto" : "plan";
+}
+
+function unfitness(issue: IssueSeen): string | null {
+  if (!issue.open) return refusals.closedIssue();
+  if (issue.body.trim() === "") return refusals.emptyIssue();
+  const bytes = Buffer.byteLength(issue.title) + Buffer.byteLength(issue.body);
+  return bytes > issueBytesMax ? refusals.longIssue(bytes, issueBytesMax) : null;
+}
+
+interface Base {
+  readonly head: Sha;
+  readonly tree: Tree;
+  readonly config: Config;
+}
+
+/** `error` is what to tell the person. Throws Faltered when it has to be tried again. */
+async function readBase(repository: Repository, branch: string): Promise<Result<Base, string>> {
+  try {
+    const head = await repository.head(branch);
+    if (head === null) return no(refusals.noBranch(branch));
+    const tree = await repository.tree(head);
+    const config = readConfig(tree);
+    return config.ok
+      ? ok({ head, tree, config: config.value })
+      : no(refusals.malformedConfig(config.error));
+  } catch (error) {
+    if (error instanceof Faltered && error.lasting) return no(refusals.unreadable(error.message));
+    throw error;
+  }
+}
+
+const configPath = parsePath(".github/quorum.yml");
+
+function readConfig(tree: Tree): Result<Config, readonly string[]> {
+  if (configPath === null || !tree.has(configPath)) return ok(defaultConfig);
+  const text = textAt(tree, configPath);
+  if (text !== null) return parseConfig(text);
+  const bytes = tree.get(configPath)?.content.length ?? 0;
+  const large = bytes > configBytesMax;
+  return no([large ? `the file is larger than ${configBytesMax} bytes` : "it is not a text file"]);
+}
+
+async function start(
+  door: Doorway,
+  wish: Wish,
+  run: RunId,
+  base: Base,
+  issue: IssueSnapshot,
+): Promise<string> {
+  const { place, sender, mode } = wish;
+  const { config } = base;
+  const branches = {
+    base: place.defaultBranch,
+    line: lineBranch(run),
+    unit: unitBranch(run, { id: "u1", title: "some unit" }),
+  };
+  return await door.house.start({
+    kind: "started",
+    format: 2,
+    at: door.clock.now(),
+    run,
+    repository: place.repository,
+    issue,
+    by: sender,
+    base: { branch: place.defaultBranch, head: base.head },
+    config,
+    mode,
+    ciRoute: ciRoute(base.tree, config, branches),
+    ...door.house.terms(config),
+  });
+}
+
+/** Four characters of [a-z0-9], the same for the same text. */
+export function digest(text: string): string {
+  const hash = createHash("sha256").update(text).digest();
+  return (hash.readUInt32BE(0) % 36 ** 4).toString(36).padStart(4, "0");
+}

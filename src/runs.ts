@@ -1,0 +1,113 @@
+// The house put together: one engine over its ports, seen by the GitHub edge through one facade.
+import { randomBytes } from "node:crypto";
+import { no, ok, type Result } from "./core/kernel.ts";
+import { questionOf } from "./core/run/election/question.ts";
+import type { Event, EventOf, Pace } from "./core/run/event.ts";
+import { modelTerms, unitCostsOf, type CostRecord } from "./core/run/history/past.ts";
+import { isOver, type Run } from "./core/run/state.ts";
+import { raiseProblem } from "./core/report/budget.ts";
+import { unfit, unfitChoice } from "./core/report/inapplicable.ts";
+import { isOrder } from "./core/run/control.ts";
+import { explain } from "./core/report/why.ts";
+import { status } from "./core/report/status.ts";
+import type { Agents } from "./engine/agents.ts";
+import { openEngine, type Engine } from "./engine/engine.ts";
+import { openHistory } from "./engine/history.ts";
+import type { Log, Watcher } from "./engine/log.ts";
+import { strataOf } from "./engine/draws.ts";
+import type { Ports } from "./engine/ports.ts";
+import type { House, RunSeen, Where } from "./github/runs.ts";
+
+export interface Frame {
+  readonly ports: Ports;
+  readonly agents: Agents;
+  readonly log: Log;
+  readonly pace: Pace;
+  /** Names of the configured models. */
+  readonly models: readonly string[];
+  /** Fixed seed of all draws; random where null. */
+  readonly seed: string | null;
+  readonly watch?: Watcher;
+  /** Earlier runs for the estimate, newest first; by default those of the journal. */
+  readonly costs?: readonly CostRecord[];
+}
+
+/** Waits that suit GitHub: reads may lag, and people do not need an edit a second. */
+export const githubPace: Pace = { quietMs: 60_000, lookMs: 120_000, publishMs: 10_000 };
+
+export function openHouse(frame: Frame): { readonly engine: Engine; readonly house: House } {
+  const { ports, agents, log, pace, models } = frame;
+  const engine = openEngine(ports, agents, log, frame.watch);
+  const history = openHistory(ports.journal);
+  const house: House = {
+    terms(config) {
+      const chosen = models.filter((name) => config.models.includes(name));
+      const past = history();
+      const used = modelTerms(past, chosen.length > 0 ? chosen : models);
+      const names = used.map(({ name }) => name);
+      const sandboxed = ports.sandbox !== null && config.test !== null;
+      const unitCosts = unitCostsOf(frame.costs ?? past, names);
+      return {
+        sandboxed,
+        strata: strataOf(used.length),
+        models: used,
+        ...(unitCosts.length > 0 ? { unitCosts } : {}),
+        seed: frame.seed ?? randomBytes(16).toString("hex"),
+        pace,
+      };
+    },
+    start: (started) => engine.start(started),
+    async tell(id, event) {
+      const known = engine.read(id);
+      if (known === null) return no("There is no such run.");
+      const unreadable = engine.unreadable(id);
+      if (unreadable !== null) return no(`Nothing was done: ${unreadable}.`);
+      if (event.kind === "chosen") return await choose(engine, known, event);
+      if (event.kind === "budgetRaised") return await raise(engine, known, event);
+      const because = isOrder(event) ? unfit(known, event.kind) : null;
+      return because === null ? await record(engine, known, event) : no(because);
+    },
+    wake: (where) => engine.wake((run) => concerns(run, where)),
+    runsOf: (repositoryId, issue) =>
+      ports.journal.ofIssue(repositoryId, issue).map(({ run: id, ended }) => {
+        const run = ended ? null : engine.read(id);
+        return { id, standing: run === null ? "over" : standingOf(run) };
+      }),
+    words(id, about) {
+      const run = engine.read(id);
+      if (run === null) return "There is no such run.";
+      return about === "status" ? status(run) : explain(run, ports.clock.now());
+    },
+  };
+  return { engine, house };
+}
+
+async function record(engine: Engine, run: Run, event: Event): Promise<Result<void, string>> {
+  const told = await engine.tell(run.started.run, event);
+  return told ? ok(undefined) : no("Nothing was done: the run is over.");
+}
+
+/** An answer goes to the question that is open; one that was recorded before changes nothing. */
+async function choose(engine: Engine, run: Run, event: EventOf<"chosen">) {
+  if (run.decisions.some(({ key }) => key === event.key)) return ok(undefined);
+  const because = unfitChoice(run, event.text);
+  if (because !== null) return no(because);
+  return await record(engine, run, { ...event, unit: questionOf(run)?.unit ?? null });
+}
+
+async function raise(engine: Engine, run: Run, event: EventOf<"budgetRaised">) {
+  if (run.raises?.some(({ key }) => key === event.key)) return ok(undefined);
+  const problem = isOver(run) ? null : raiseProblem(run, event);
+  return problem === null ? await record(engine, run, event) : no(`Nothing was done: ${problem}.`);
+}
+
+function standingOf(run: Run): RunSeen["standing"] {
+  if (isOver(run)) return "over";
+  return run.phase.kind === "stopped" ? "stopped" : "live";
+}
+
+/** A wake costs a few reads, so everything in the repository that may concern a run wakes it. */
+function concerns(run: Run, where: Where): boolean {
+  if (run.started.repository?.id !== where.repositoryId) return false;
+  return where.issue === undefined || where.issue === run.started.issue.number;
+}

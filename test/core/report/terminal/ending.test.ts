@@ -1,0 +1,233 @@
+// What a person at the terminal reads when a run on their own machine has ended.
+import { describe, expect, it } from "vitest";
+import { ending } from "../../../../src/core/report/terminal/ending.ts";
+import type { Event } from "../../../../src/core/run/event.ts";
+import * as story from "../story.ts";
+import * as facts from "../../run/facts.ts";
+
+const at = story.start;
+const place = {
+  repo: "/src/tables",
+  git: "/tmp/q/t.git",
+  journal: "/tmp/q/journal.db",
+  seed: "7",
+  folder: "/tmp/q",
+  kept: false,
+};
+const told = (events: readonly Event[], where = place): string => ending(story.told(events), where);
+
+describe("the end of a run at the terminal", () => {
+  it("is how to take over what was merged", () => {
+    expect(told(story.finished)).toMatchInlineSnapshot(`
+      "Quorum: done · 2 of 2 units merged · $0.04 of $5.00 · 25 s
+      1 model call · 1,800 input tokens · 1 full test run
+
+      What changes for callers
+
+      As the issue asks:
+        call                today              after
+        keyOf(1)            throws TypeError   "n:1"
+        join(a, b).length   3                  2
+
+      Also changes (not asked for, judged acceptable):
+        call            today              after
+        join(a, null)   throws TypeError   []
+
+      2 other calls that were tried give the same as today.
+
+      The change is verified and waits on the branch quorum/7-k3fa for you to merge.
+
+      Your checkout was not changed.
+
+      To fetch what was made:
+        git -C /src/tables fetch /tmp/q/t.git 'refs/heads/quorum/*:refs/heads/quorum/*'
+        git -C /src/tables diff HEAD...quorum/7-k3fa
+        git -C /src/tables merge quorum/7-k3fa
+
+      The whole story: npm run quorum -- replay --journal /tmp/q/journal.db
+      The same draws again: QUORUM_SEED=7 and the same command"
+    `);
+  });
+
+  it("without agreement names the cause, the draft and what helps", () => {
+    expect(told([...story.planned, ...story.failing()])).toMatchInlineSnapshot(`
+      "Quorum: needs a person · 0 of 2 units merged · $0.04 of $5.00 · 8 s
+      1 model call · 1,800 input tokens · 0 full test runs
+
+      u1 “Add keyOf” is blocked: 4 of 4 answers failed because the test "sorts" fails.
+
+      Best draft of u1: /tmp/q/draft-u1.diff
+
+      Quorum merged nothing. Clarify the issue or ask other models, then run the same command again: it starts anew from your last commit.
+
+      To retry in this run: the same command with --keep /tmp/q
+
+      Your checkout was not changed.
+
+      The whole story: npm run quorum -- replay --journal /tmp/q/journal.db
+      The same draws again: QUORUM_SEED=7 and the same command"
+    `);
+  });
+
+  it("in a folder that `--keep` named says that the same command tries again there", () => {
+    const words = told([...story.planned, ...story.failing()], { ...place, kept: true });
+    expect(words).toContain(
+      "or ask other models, then run the same command with a new folder for --keep",
+    );
+    expect(words).toMatch(/^To retry in this run: the same command$/m);
+    expect(told(story.finished, { ...place, kept: true })).not.toContain("retry");
+  });
+
+  it("with a unit that only a person may pass names the branch to look at", () => {
+    const elected = story.judged(0, undefined, { flags: ["large"] });
+    expect(told([...story.planned, ...elected, ...story.proposed, story.green]))
+      .toMatchInlineSnapshot(`
+        "Quorum: needs a person · 0 of 2 units merged · $0.04 of $5.00 · 13 s
+        1 model call · 1,800 input tokens · 0 full test runs
+
+        What changes for callers
+
+        As the issue asks:
+          call       today              after
+          keyOf(1)   throws TypeError   "n:1"
+
+        1 other call that was tried gives the same as today.
+
+        u1 “Add keyOf” waits because an approving review is needed: large.
+        - \`large\`: The change is larger than a reviewer should be asked for, and was not split; please look at it whole.
+        Nobody can review it here: look at quorum/7-k3fa.u1-add-keyof and merge it yourself.
+
+        Your checkout was not changed.
+
+        To fetch what was made:
+          git -C /src/tables fetch /tmp/q/t.git 'refs/heads/quorum/*:refs/heads/quorum/*'
+          git -C /src/tables diff HEAD...quorum/7-k3fa.u1-add-keyof
+
+        The whole story: npm run quorum -- replay --journal /tmp/q/journal.db
+        The same draws again: QUORUM_SEED=7 and the same command"
+      `);
+  });
+
+  it("stuck as a whole says what was kept and where to start again", () => {
+    const because = "the run's budget of $5.00 is used up ($4.99 spent)";
+    const key = "sample/1.1/0/3";
+    const falter = { kind: "faltered", at, key, because, outcome: "none" } as const;
+    const events = [...story.secondUnit, { ...falter, retryAfterMs: null, lasting: true }];
+    expect(told(events)).toMatchInlineSnapshot(`
+      "Quorum: needs a person · 1 of 2 units merged · $0.04 of $5.00 · 16 s
+      1 model call · 1,800 input tokens · 0 full test runs
+
+      What changes for callers
+
+      As the issue asks:
+        call       today              after
+        keyOf(1)   throws TypeError   "n:1"
+
+      1 other call that was tried gives the same as today.
+
+      The run is blocked: the run's budget of $5.00 is used up ($4.99 spent).
+
+      Quorum kept the 1 unit merged before and stopped. Deal with the cause, then run the same command again: it starts anew from your last commit.
+
+      To retry in this run: the same command with --keep /tmp/q
+
+      Your checkout was not changed.
+
+      To fetch what was made:
+        git -C /src/tables fetch /tmp/q/t.git 'refs/heads/quorum/*:refs/heads/quorum/*'
+        git -C /src/tables diff HEAD...quorum/7-k3fa
+
+      The whole story: npm run quorum -- replay --journal /tmp/q/journal.db
+      The same draws again: QUORUM_SEED=7 and the same command"
+    `);
+  });
+
+  it("before anything was asked of a model says what to set", () => {
+    const because = "the output names no tests; set the test command to one like `pytest -v`";
+    const events: readonly Event[] = [
+      { ...story.started, sandboxed: true },
+      { kind: "rehearsed", at, because, tests: 0 },
+    ];
+    expect(told(events)).toMatchInlineSnapshot(`
+      "Quorum: failed · no plan yet · $0.00 of $5.00 · 1 s
+      0 model calls · 0 input tokens · 0 full test runs
+
+      Quorum gave the run up: the output names no tests; set the test command to one like \`pytest -v\`.
+
+      Quorum asked no model for anything and merged nothing. Deal with the cause, then run the same command again: it starts anew from your last commit.
+
+      Your checkout was not changed.
+
+      The whole story: npm run quorum -- replay --journal /tmp/q/journal.db
+      The same draws again: QUORUM_SEED=7 and the same command"
+    `);
+  });
+
+  it("by a bug asks to report it", () => {
+    const events: readonly Event[] = [
+      story.started,
+      { kind: "failed", at, because: "push/0: no such\u001b[2J thing." },
+    ];
+    expect(told(events)).toMatchInlineSnapshot(`
+      "Quorum: failed · no plan yet · $0.00 of $5.00 · 1 s
+      0 model calls · 0 input tokens · 0 full test runs
+
+      Quorum gave the run up: push/0: no such[2J thing.
+
+      Quorum merged nothing. That is a mistake in Quorum: please report it with its whole story.
+
+      Your checkout was not changed.
+
+      The whole story: npm run quorum -- replay --journal /tmp/q/journal.db
+      The same draws again: QUORUM_SEED=7 and the same command"
+    `);
+  });
+
+  it("names the run's branch for a single unit, also while its gate waits for a person", () => {
+    expect(told(story.passed)).toMatch(/^Quorum: done · 1 of 1 unit merged · /);
+    expect(told(story.passed)).toContain("git -C /src/tables merge quorum/7-k3fa\n");
+    const elected = story.judged(0, undefined, { flags: ["suppression"] });
+    const held = told([...story.single, ...elected, ...story.proposed, story.green]);
+    expect(held).toContain("git -C /src/tables diff HEAD...quorum/7-k3fa\n");
+  });
+
+  it("asks the question that decides, and offers no retry", () => {
+    expect(told(story.divided)).toMatchInlineSnapshot(`
+      "Quorum: needs a person · 0 of 2 units merged · $0.04 of $5.00 · 9 s
+      1 model call · 1,800 input tokens · 0 full test runs
+
+      u1 “Add keyOf” is blocked: the ballots are divided.
+
+      Best draft of u1: /tmp/q/draft-u1.diff
+
+      Question: What should \`keyOf(null)\` give? One ballot says: the issue does not say
+        A  "  " (2 of 2 agents)
+        B  " " (as today; 0 of 2 agents)
+
+      To answer: the same command with --keep /tmp/q --choose A (or another letter), or --choose 'your own words'
+
+      Your checkout was not changed.
+
+      The whole story: npm run quorum -- replay --journal /tmp/q/journal.db
+      The same draws again: QUORUM_SEED=7 and the same command"
+    `);
+  });
+
+  it("prints the reply where nothing is to change", () => {
+    const reply = "Use:\n```js\n  join(a, b)\n```";
+    const words = told([
+      story.started,
+      ...facts.briefed({ kind: "answer", reply: `${reply}\u001b` }),
+    ]);
+    expect(words).toMatch(/^Quorum: done · answered · /);
+    expect(words).toContain(`${reply}‹U+001B›`);
+    expect(words).not.toContain("fetch");
+  });
+
+  it("quotes paths for a shell", () => {
+    const odd = { ...place, repo: "/src/ann's tables", seed: "$(x)" };
+    const words = told(story.finished, odd);
+    expect(words).toContain(String.raw`git -C '/src/ann'\''s tables' fetch`);
+    expect(words).toContain("QUORUM_SEED='$(x)' and");
+  });
+});

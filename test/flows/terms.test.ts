@@ -1,0 +1,29 @@
+// What a new run is given by the operator's side: its models, and what earlier runs taught.
+import { expect, it } from "vitest";
+import { defaultConfig } from "../../src/core/config/config.ts";
+import { openHouse } from "../../src/runs.ts";
+import { memoryJournal } from "../../lab/simulate/journal.ts";
+
+const notAsked = (): never => {
+  throw new Error("not asked");
+};
+const { house } = openHouse({
+  ports: {
+    clock: { now: () => 0, at: notAsked },
+    journal: memoryJournal(() => Promise.resolve()),
+    model: { costMax: notAsked, sample: notAsked },
+    sandbox: null,
+    repository: notAsked,
+  },
+  agents: { models: ["m"], sample: notAsked, observe: notAsked, flag: () => [] },
+  log: { info: () => {}, warn: () => {}, error: () => {} },
+  pace: { quietMs: 1, lookMs: 1, publishMs: 1 },
+  models: ["m"],
+  seed: null,
+});
+
+it("gives the first run its models at full weight, and no cost history", () => {
+  const terms = house.terms(defaultConfig);
+  expect(terms.models).toEqual([{ name: "m", weight: 1 }]);
+  expect(terms).not.toHaveProperty("unitCosts");
+});

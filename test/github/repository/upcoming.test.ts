@@ -1,0 +1,56 @@
+// Which workflow runs and check suites are waited for, with and without `actions: read`.
+import nock from "nock";
+import { afterEach, beforeEach, expect, it } from "vitest";
+import { readUpcoming } from "../../../src/github/repository/upcoming.ts";
+import { appId, bench, host, R, shaOf, tokensFor } from "../world.ts";
+
+beforeEach(() => {
+  tokensFor(2);
+});
+afterEach(() => nock.cleanAll());
+
+const head = shaOf("a");
+const suite = (status: string, runs: number, id = 9000) => ({
+  id: 1,
+  status,
+  latest_check_runs_count: runs,
+  app: { id, slug: "ci" },
+});
+
+function read(suites: object[], workflows: object[], status = 200) {
+  const github = nock(host);
+  github.get(`${R}/commits/${head}/check-suites`).query(true).reply(200, { check_suites: suites });
+  github.get(`${R}/actions/runs`).query(true).times(3).reply(status, { workflow_runs: workflows });
+  return readUpcoming(bench().api, appId, head);
+}
+
+it.each([
+  ["queued without runs", 0, suite("queued", 0)],
+  ["Quorum's own", 0, suite("in_progress", 1, appId)],
+  ["completed", 0, suite("completed", 1)],
+  ["queued with runs", 1, suite("queued", 1)],
+  ["pending without runs", 1, suite("pending", 0)],
+])("counts a suite that is %s as %i running", async (_, count, one) => {
+  expect((await read([one], [])).running).toHaveLength(count);
+});
+
+it.each([
+  ["waiting", "completed", ["workflow CI"]],
+  ["completed", "in_progress", []],
+])("believes a %s workflow run over its %s suite", async (status, ofSuite, running) => {
+  const run = { name: "CI", path: "ci.yml", event: "pull_request", status, check_suite_id: 1 };
+  expect(await read([suite(ofSuite, 1)], [run])).toEqual({ running, certain: true });
+});
+
+it("is not certain while only the push has a workflow run", async () => {
+  const run = { path: "ci.yml", event: "push", status: "completed" };
+  expect(await read([], [run])).toEqual({ running: [], certain: false });
+});
+
+it.each([200, 403, 404])("is not certain without workflow runs (%i)", async (status) => {
+  expect(await read([], [], status)).toEqual({ running: [], certain: false });
+});
+
+it("does not take an outage for a missing permission", async () => {
+  await expect(read([], [], 502)).rejects.toMatchObject({ lasting: false });
+});
