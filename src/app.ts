@@ -3,12 +3,12 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { machineClock, machineTurns } from "./clock.ts";
 import { no, ok, type Result } from "./core/kernel.ts";
-import { openDoor } from "./server.ts";
+import { openServer } from "./server.ts";
 import { openAgents } from "./engine/agent/microagents.ts";
 import { githubEdge, type GithubEdge } from "./github/edge.ts";
-import type { House } from "./github/runs.ts";
+import type { Runs } from "./github/runs.ts";
 import { readSettings, type GithubSettings } from "./github/settings.ts";
-import { githubPace, openHouse } from "./runs.ts";
+import { githubPace, openRuns } from "./runs.ts";
 import { openLog, type ProcessLog } from "./log.ts";
 import { makeFolder } from "./make-folder.ts";
 import { openDayAccount } from "./openai/account.ts";
@@ -36,7 +36,7 @@ export interface App {
 
 /**
  * @returns the running app, or one sentence for each setting that is missing, weak or of no use on
- * this machine. Throws Faltered when another process has the data.
+ * this machine. Throws OutsideError when another process has the data.
  */
 export async function openApp(env: Environment): Promise<Result<App, readonly string[]>> {
   const github = readSettings(env, (path) => readFileSync(path, "utf8"));
@@ -126,9 +126,9 @@ async function build(
   const syntax = await openSyntax();
   const agents = openAgents(syntax, machineTurns(), names);
   const frame = { ports, agents, log: log.engine, pace: githubPace, models: names, seed: null };
-  const { engine, house } = openHouse(frame);
+  const { engine, house } = openRuns(frame);
   const { pushUnverified } = own;
-  const bound: House = {
+  const bound: Runs = {
     ...house,
     start: (started) => house.start({ ...started, pushUnverified }),
   };
@@ -139,7 +139,7 @@ async function build(
 
 async function listen(edge: GithubEdge, own: ProcessSettings) {
   try {
-    return ok(await openDoor(edge.handler, own.host, own.port));
+    return ok(await openServer(edge.handler, own.host, own.port));
   } catch (error) {
     return no([cannotListen(error, own)]);
   }

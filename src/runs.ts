@@ -6,7 +6,7 @@ import type { Event, EventOf, Pace } from "./core/run/event.ts";
 import { modelTerms, unitCostsOf, type CostRecord } from "./core/run/history/past.ts";
 import { isOver, type Run } from "./core/run/state.ts";
 import { raiseProblem } from "./core/report/budget.ts";
-import { unfit, unfitChoice } from "./core/report/inapplicable.ts";
+import { whyInapplicable, choiceProblem } from "./core/report/inapplicable.ts";
 import { isOrder } from "./core/run/control.ts";
 import { explain } from "./core/report/why.ts";
 import { status } from "./core/report/status.ts";
@@ -16,7 +16,7 @@ import { openHistory } from "./engine/history.ts";
 import type { Log, Watcher } from "./engine/log.ts";
 import { strataOf } from "./engine/draws.ts";
 import type { Ports } from "./engine/ports.ts";
-import type { House, RunSeen, Where } from "./github/runs.ts";
+import type { Runs, RunSeen, Where } from "./github/runs.ts";
 
 export interface Frame {
   readonly ports: Ports;
@@ -35,11 +35,11 @@ export interface Frame {
 /** Waits that suit GitHub: reads may lag, and people do not need an edit a second. */
 export const githubPace: Pace = { quietMs: 60_000, lookMs: 120_000, publishMs: 10_000 };
 
-export function openHouse(frame: Frame): { readonly engine: Engine; readonly house: House } {
+export function openRuns(frame: Frame): { readonly engine: Engine; readonly house: Runs } {
   const { ports, agents, log, pace, models } = frame;
   const engine = openEngine(ports, agents, log, frame.watch);
   const history = openHistory(ports.journal);
-  const house: House = {
+  const house: Runs = {
     terms(config) {
       const chosen = models.filter((name) => config.models.includes(name));
       const past = history();
@@ -64,7 +64,7 @@ export function openHouse(frame: Frame): { readonly engine: Engine; readonly hou
       if (unreadable !== null) return no(`Nothing was done: ${unreadable}.`);
       if (event.kind === "chosen") return await choose(engine, known, event);
       if (event.kind === "budgetRaised") return await raise(engine, known, event);
-      const because = isOrder(event) ? unfit(known, event.kind) : null;
+      const because = isOrder(event) ? whyInapplicable(known, event.kind) : null;
       return because === null ? await record(engine, known, event) : no(because);
     },
     wake: (where) => engine.wake((run) => concerns(run, where)),
@@ -90,7 +90,7 @@ async function record(engine: Engine, run: Run, event: Event): Promise<Result<vo
 /** An answer goes to the question that is open; one that was recorded before changes nothing. */
 async function choose(engine: Engine, run: Run, event: EventOf<"chosen">) {
   if (run.decisions.some(({ key }) => key === event.key)) return ok(undefined);
-  const because = unfitChoice(run, event.text);
+  const because = choiceProblem(run, event.text);
   if (because !== null) return no(because);
   return await record(engine, run, { ...event, unit: questionOf(run)?.unit ?? null });
 }

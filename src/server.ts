@@ -17,7 +17,7 @@ const keepAliveMs = 75_000;
 const goodbyeMs = 5000;
 
 /** @param port 0 takes any that is free. Rejects when the address cannot be had. */
-export async function openDoor(handler: Handler, host: string, port: number): Promise<Door> {
+export async function openServer(handler: Handler, host: string, port: number): Promise<Door> {
   const server = createServer({ keepAliveTimeout: keepAliveMs }, (request, response) => {
     response.once("close", () => {
       if (!server.listening) setImmediate(() => server.closeIdleConnections());

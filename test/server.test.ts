@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { Agent, get, type IncomingMessage, type ServerResponse } from "node:http";
 import { expect, it } from "vitest";
 import { z } from "zod";
-import { openDoor } from "../src/server.ts";
+import { openServer } from "../src/server.ts";
 
 const asked = (url: string, agent: Agent): Promise<IncomingMessage> =>
   new Promise((resolve, reject) => {
@@ -13,7 +13,7 @@ const asked = (url: string, agent: Agent): Promise<IncomingMessage> =>
 it("lets answers under way out, then closes though connections are kept alive", async () => {
   const waiting: ServerResponse[] = [];
   const arrived = Promise.withResolvers<void>();
-  const door = await openDoor(
+  const door = await openServer(
     (request, response) => {
       if (request.url === "/fast") return void response.end("fast");
       waiting.push(response);

@@ -2,7 +2,7 @@
 import type { Run } from "../../src/core/run/state.ts";
 import { standing } from "../../src/core/report/terminal/ending.ts";
 import { flat } from "../../src/core/report/markdown.ts";
-import { lineBranch } from "../../src/core/run/names.ts";
+import { runBranch } from "../../src/core/run/names.ts";
 
 /** What the demo measured beside the run itself. */
 export interface Measured {
@@ -43,7 +43,7 @@ export function conclusion(
     ),
     ...(missing.length > 0 ? [`not merged: ${missing.join(", ")}`] : []),
     `forge: ${remains.url} (while this ran), its data: ${remains.folder}`,
-    `line: git -C ${remains.git} log ${run.single ? lineBranch(run.started.run) : run.line.name}`,
+    `line: git -C ${remains.git} log ${run.single ? runBranch(run.started.run) : run.branch.name}`,
     `writes to GitHub: ${measured.writes}, at least ${measured.spacingMsLeast ?? 0} ms apart`,
     ...(done ? [] : standing(run)),
     JSON.stringify(summary(run, { ...measured, wrong })),

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { heldBackFailures, wrongUnits } from "./heldback.ts";
 import { conclusion } from "./conclusion.ts";
-import { lineBranch } from "../../src/core/run/names.ts";
+import { runBranch } from "../../src/core/run/names.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
 import { openPlain } from "../../src/sandbox/plain.ts";
@@ -146,7 +146,7 @@ async function conclude(
 async function judge(run: Run, { sandbox }: Opened, git: string, folder: string) {
   if (run.merged === 0) return { wrong: [], testsPassed: false };
   const into = join(folder, "line");
-  const branch = lineBranch(run.started.run);
+  const branch = runBranch(run.started.run);
   execFileSync("git", ["clone", "-q", "--branch", branch, git, into], { stdio: "ignore" });
   const tree = readFolder(into);
   const [failures, tests] = await Promise.all([

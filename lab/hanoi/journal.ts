@@ -52,7 +52,7 @@ export const pollOf = (step: number) => ({
   step: step % stepsPerUnit,
 });
 
-/** Reads a segment, or begins it with these terms. Throws Faltered where the journal does. */
+/** Reads a segment, or begins it with these terms. Throws OutsideError where the journal does. */
 export function openSegment(store: Store, id: RunId, terms: Terms): Segment {
   const records = [...store.read(id)].flat();
   let version = records.length;

@@ -33,7 +33,7 @@ export interface HanoiReport {
   readonly resumedSteps: number;
 }
 
-/** Runs to the goal, from the newest segment that the journal has. Throws Faltered. */
+/** Runs to the goal, from the newest segment that the journal has. Throws OutsideError. */
 export async function runHanoi(
   o: HanoiOptions,
   journal: Store,

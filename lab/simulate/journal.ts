@@ -2,7 +2,7 @@
 import { no, ok } from "../../src/core/kernel.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { issuePrefix, prefixOf, type RunId } from "../../src/core/run/names.ts";
-import { Faltered, type Journal } from "../../src/engine/ports.ts";
+import { OutsideError, type Journal } from "../../src/engine/ports.ts";
 
 export interface MemoryJournal extends Journal {
   /** Drops everything that was not flushed. */
@@ -27,7 +27,8 @@ export function memoryJournal(sync: () => Promise<void> = async () => {}): Memor
   const issues = new Map<string, RunId[]>();
   let isFull = false;
   let age = 0;
-  const faltered = (): Faltered => new Faltered("no space left on device", { outcome: "none" });
+  const faltered = (): OutsideError =>
+    new OutsideError("no space left on device", { outcome: "none" });
 
   function forget(run: RunId): void {
     runs.delete(run);

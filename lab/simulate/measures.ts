@@ -54,7 +54,7 @@ export const measuring = (
 
 /** Whether a person would rather let the finished line pass; then it counts as passed. */
 export function letsPass(run: Run, github: Hub, bars: Bars, random: Random): boolean {
-  const tree = run.line.head && github.commits.get(run.line.head)?.tree;
+  const tree = run.branch.head && github.commits.get(run.branch.head)?.tree;
   if (!awaitsPass(run) || !tree || !random.chance(0.5)) return false;
   bars.set(treeDigest(tree), true);
   return true;

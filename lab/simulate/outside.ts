@@ -4,7 +4,7 @@ import { parsePath, withChanges } from "../../src/core/tree.ts";
 import { branchOf } from "../../src/core/run/children/parent.ts";
 import { questionOf } from "../../src/core/run/election/question.ts";
 import type { Event } from "../../src/core/run/event.ts";
-import { stuckUnits } from "../../src/core/run/next.ts";
+import { blockedUnits } from "../../src/core/run/next.ts";
 import { isOver, type Run } from "../../src/core/run/state.ts";
 import { hasManual } from "../../src/core/run/unit/takeover.ts";
 import type { Engine } from "../../src/engine/engine.ts";
@@ -156,7 +156,7 @@ function helpOut(life: Life, scene: Scene, chance: Random): void {
       continue;
     }
     const stopped = run.phase.kind === "stopped" && run.started.parent === undefined;
-    if (!stopped && run.phase.kind !== "stuck" && stuckUnits(run).length === 0) continue;
+    if (!stopped && run.phase.kind !== "stuck" && blockedUnits(run).length === 0) continue;
     const passes = letsPass(run, scene.github, scene.bars, chance);
     scene.count(passes ? "person let pass" : "person retried");
     const kind = passes ? "approved" : "retried";

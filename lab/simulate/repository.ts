@@ -4,7 +4,7 @@ import { nothingUpcoming } from "../../src/core/gate/checks.ts";
 import { no, ok, type Sha } from "../../src/core/kernel.ts";
 import { withChanges } from "../../src/core/tree.ts";
 import {
-  Faltered,
+  OutsideError,
   type CommitDraft,
   type Comparison,
   type IssueDraft,
@@ -63,13 +63,13 @@ export function simulatedRepository(world: World): Repository {
     if (fails && (!write || random.chance(0.5))) {
       faults.count(random.chance(0.5) ? "api 5xx" : "api rate limit");
       const retryAfterMs = random.chance(0.3) ? random.between(1000, 5000) : null;
-      throw new Faltered("simulated: the request failed", { outcome: "none", retryAfterMs });
+      throw new OutsideError("simulated: the request failed", { outcome: "none", retryAfterMs });
     }
     const result = effect();
     await world.sleep(random.between(5, latencyMs));
     if (fails) {
       faults.count("api answer lost");
-      throw new Faltered("simulated: the answer was lost", { outcome: "unknown" });
+      throw new OutsideError("simulated: the answer was lost", { outcome: "unknown" });
     }
     return result;
   }
@@ -180,7 +180,7 @@ export function simulatedRepository(world: World): Repository {
     pull: (number) =>
       call(false, () => {
         const pull = hub.pulls.find((p) => p.number === number);
-        if (!pull) throw new Faltered("simulated: 404", { outcome: "none" });
+        if (!pull) throw new OutsideError("simulated: 404", { outcome: "none" });
         const { state, mergeCommit, changesRequestedBy, approvedBy } = pull;
         const head = pull.mergedHead ?? standsAt(hub, pull.branch);
         if (!head) throw new Error("A bug in the simulation: a pull request without a branch");

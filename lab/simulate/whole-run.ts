@@ -1,7 +1,7 @@
 // A whole run in memory: the real engine, rules and desk, a simulated GitHub, real tests as CI.
 import type { Config } from "../../src/core/config/config.ts";
 import type { Event, IssueSnapshot } from "../../src/core/run/event.ts";
-import { lineBranch, runId } from "../../src/core/run/names.ts";
+import { runBranch, runId } from "../../src/core/run/names.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Tree } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
@@ -97,7 +97,7 @@ export async function wholeRun(setting: Setting): Promise<Ended> {
   await begun;
   const run = engine.read(id);
   if (run === null) throw new Error("the run was lost");
-  const tip = standsAt(github, run.single ? lineBranch(id) : run.line.name);
+  const tip = standsAt(github, run.single ? runBranch(id) : run.branch.name);
   const line = (tip === null ? null : github.commits.get(tip)?.tree) ?? null;
   return { run, events: [...journal.read(id)].flat(), github, line };
 }

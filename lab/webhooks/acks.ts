@@ -6,14 +6,14 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { machineClock } from "../../src/clock.ts";
-import { openDoor } from "../../src/server.ts";
+import { openServer } from "../../src/server.ts";
 import { defaultPacing } from "../../src/github/api/rate-limit.ts";
 import { githubEdge } from "../../src/github/edge.ts";
 import { webhookPath } from "../../src/github/ingress.ts";
 import { defaultLabels } from "../../src/github/webhook/outcome.ts";
 import type { GithubSettings } from "../../src/github/settings.ts";
 import type { Model } from "../../src/engine/ports.ts";
-import { githubPace, openHouse } from "../../src/runs.ts";
+import { githubPace, openRuns } from "../../src/runs.ts";
 import { openLog } from "../../src/log.ts";
 import { DayLedger } from "../../src/openai/ledger.ts";
 import { runsAtOnce, votingAgents, votingModel, votingRuns } from "./voting.ts";
@@ -96,7 +96,7 @@ async function loaded(o: AckOptions, folder: string) {
   const ports = { clock: machineClock, journal, model, sandbox: null, repository };
   let votes = 0;
   const warm = Promise.withResolvers<void>();
-  const { engine, house } = openHouse({
+  const { engine, house } = openRuns({
     ports,
     agents: votingAgents,
     log: log.engine,
@@ -111,11 +111,11 @@ async function loaded(o: AckOptions, folder: string) {
     },
   });
   // Whatever the edge might ask of GitHub ends at a listener of our own.
-  const api = await openDoor((_, response) => void response.writeHead(404).end(), "127.0.0.1", 0);
+  const api = await openServer((_, response) => void response.writeHead(404).end(), "127.0.0.1", 0);
   const settings = settingsWith(randomBytes(16).toString("hex"), api.url);
   const woken = { ...house, wake: () => engine.wake(() => true) };
   const edge = githubEdge(settings, woken, inbox, machineClock, log.edge);
-  const door = await openDoor(edge.handler, "127.0.0.1", 0);
+  const door = await openServer(edge.handler, "127.0.0.1", 0);
   const starting = Array.from({ length: runsAtOnce }, () => engine.start(next()));
   await warm.promise;
   const before = { votes, at: performance.now() };

@@ -13,7 +13,7 @@ import { defaultPacing } from "../github/api/rate-limit.ts";
 import { githubEdge, type GithubEdge } from "../github/edge.ts";
 import type { Log as EdgeLog } from "../github/log.ts";
 import { defaultLabels } from "../github/webhook/outcome.ts";
-import { openHouse } from "../runs.ts";
+import { openRuns } from "../runs.ts";
 import { openInbox, type SqliteInbox } from "../sqlite/inbox.ts";
 import type { SqliteJournal } from "../sqlite/journal.ts";
 import { openSyntax } from "../syntax/open.ts";
@@ -45,13 +45,13 @@ export interface Furnishing {
 interface Told {
   readonly watch: Watcher;
   /** The label came to nothing. */
-  readonly stillborn: (because: Stillborn) => void;
+  readonly notStarted: (because: NotStarted) => void;
   /** The journal or the inbox takes nothing any more. */
   readonly broken: (error: unknown) => void;
 }
 
 /** Why a label started no run. */
-export class Stillborn extends Error {}
+export class NotStarted extends Error {}
 
 const localPace: Pace = { quietMs: 400, lookMs: 1500, publishMs: 600 };
 /** The local forge has no limit that people share: writes are only kept apart. */
@@ -91,7 +91,7 @@ export async function openLocalHouse(
   const { models, seed } = work;
   const log = hushed(terminalLog("error"), () => failed);
   const frame = { ports, agents, log, pace: localPace, models, seed, watch };
-  const { engine, house } = openHouse({ ...frame, costs: work.costs?.read() ?? [] });
+  const { engine, house } = openRuns({ ...frame, costs: work.costs?.read() ?? [] });
   const settings = {
     appId: app.appId,
     privateKey: app.privateKeyPem,
@@ -101,7 +101,7 @@ export async function openLocalHouse(
     pacing: { ...defaultPacing, ...localPacing, spacingMs: work.spacingMs },
     sweepMs: 5000,
   };
-  const listened = heard(edgeLog(log), told.stillborn);
+  const listened = heard(edgeLog(log), told.notStarted);
   const edge = githubEdge(settings, overruled(house, work), inbox, machineClock, listened);
   edges.github = edge;
   return {
@@ -127,22 +127,22 @@ function hushed(log: Log, failed: () => boolean): Log {
 }
 
 /** The edge's log; it alone tells that a label came to nothing, so that nobody waits for a run. */
-function heard(log: EdgeLog, stillborn: (because: Error) => void): EdgeLog {
+function heard(log: EdgeLog, notStarted: (because: Error) => void): EdgeLog {
   return {
     ...log,
     info(message, fields) {
       if (fields?.["outcome"] === "trigger" && fields["result"] === "refused")
-        stillborn(new Stillborn("The label was refused."));
+        notStarted(new NotStarted("The label was refused."));
       log.info(message, fields);
     },
     error(message, fields) {
-      if (message === "delivery given up") stillborn(new Stillborn(String(fields?.["because"])));
+      if (message === "delivery given up") notStarted(new NotStarted(String(fields?.["because"])));
       log.error(message, fields);
     },
   };
 }
 
-type Facade = ReturnType<typeof openHouse>["house"];
+type Facade = ReturnType<typeof openRuns>["house"];
 
 /**
  * `--test` stands in for the repository's own test command; `approval: always` waits for nobody,

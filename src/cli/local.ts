@@ -16,7 +16,7 @@ import { webhookPath } from "../github/ingress.ts";
 import { events, permissions } from "../github/manifest.ts";
 import { openJournal } from "../sqlite/journal.ts";
 import { readFolder } from "./folder.ts";
-import { openLocalHouse, secret, Stillborn, type Furnishing } from "./local-house.ts";
+import { openLocalHouse, secret, NotStarted, type Furnishing } from "./local-house.ts";
 import { awaitRest, isAtRest, openQuestion, resume, type Person } from "./resume.ts";
 import type { Question } from "../core/brief/brief.ts";
 
@@ -60,7 +60,7 @@ export async function workLocally(work: LocalWork): Promise<LocalResult> {
   if (known === null) clear(folder);
   const ci = work.ci ? { ci: { run: (job: CiJob) => runCi(job, work) } } : {};
   const forge = await startForge({ dir: join(folder, "forge"), keep: work.goesOn, ...ci });
-  const door = await openDoor();
+  const door = await openServer();
   const repository = `${maintainer}/${work.name}`;
   const hook = { webhookUrl: `${door.url}${webhookPath}`, webhookSecret: secret };
   const app =
@@ -70,7 +70,7 @@ export async function workLocally(work: LocalWork): Promise<LocalResult> {
   const ended = awaitRest();
   const house = await openLocalHouse(work, forge, app, journal, {
     watch: watching(work, ended.rests),
-    stillborn: ended.fail,
+    notStarted: ended.fail,
     broken: ended.fail,
   });
   door.attach(house.edge);
@@ -90,9 +90,9 @@ export async function workLocally(work: LocalWork): Promise<LocalResult> {
     const question = openQuestion(house, run)?.question ?? null;
     return { run, question, forge, repository, ...house.edge.figures(), close };
   } catch (error) {
-    const words = error instanceof Stillborn ? await lastComment(forge, repository) : null;
+    const words = error instanceof NotStarted ? await lastComment(forge, repository) : null;
     await within(graceMs, close());
-    if (!(error instanceof Stillborn)) throw error;
+    if (!(error instanceof NotStarted)) throw error;
     throw new Refusal(`Quorum started no run. ${words ?? error.message}`);
   } finally {
     stop.removeEventListener("abort", breakOff);
@@ -161,7 +161,7 @@ async function settle(
  * The app's front door: open before the forge knows its address, attached when the house
  * stands.
  */
-async function openDoor() {
+async function openServer() {
   let edge: GithubEdge | null = null;
   const server = createServer((request, response) => {
     if (edge) edge.handler(request, response);

@@ -1,6 +1,6 @@
 // Reads an error that nobody caught: what the machine refused, or a bug.
 import type { Trouble } from "../core/report/terminal/unexpected-error.ts";
-import { Faltered } from "../engine/ports.ts";
+import { OutsideError } from "../engine/ports.ts";
 
 /** Error numbers of the machine (errno(3)); every other one is a bug until it has a name here. */
 const refusals: Readonly<Record<string, "disk full" | "not permitted" | "no such path">> = {
@@ -28,7 +28,7 @@ const noSpace = /No space left on device|Disk quota exceeded/;
 const depthMax = 5;
 
 /** The store's sentence says what to do while Quorum runs; a full disk has words of its own. */
-function falteredOf(error: Faltered): Trouble {
+function outsideErrorOf(error: OutsideError): Trouble {
   const inner = error.cause === undefined ? null : troubleOf(error.cause);
   return inner?.kind === "disk full" ? inner : { kind: "faltered", said: error.message };
 }
@@ -37,7 +37,7 @@ function falteredOf(error: Faltered): Trouble {
 export function troubleOf(error: unknown): Trouble {
   const said = error instanceof Error ? error.message : String(error);
   for (let at = error, depth = 0; at instanceof Error && depth < depthMax; depth += 1) {
-    if (at instanceof Faltered) return falteredOf(at);
+    if (at instanceof OutsideError) return outsideErrorOf(at);
     const code = String(Reflect.get(at, "code"));
     const spawned = String(Reflect.get(at, "syscall")).startsWith("spawn");
     if (code === "ENOENT" && spawned) return { kind: "program missing", said };

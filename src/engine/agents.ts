@@ -16,7 +16,9 @@ export interface Workplace {
   readonly bench: Bench | null;
 }
 
-/** One paid model call. Throws Faltered, with the cause `tooLong` where the prompt did not fit. */
+/**
+ * One paid model call. Throws OutsideError, with the cause `tooLong` where the prompt did not fit.
+ */
 export type Call = (prompt: Prompt) => Promise<Answered>;
 
 export const tooLong = "the prompt exceeds the model's context";

@@ -3,12 +3,12 @@ import type { Run } from "../core/run/state.ts";
 import type { Tree } from "../core/tree.ts";
 import type { Sandbox, SandboxJob, SandboxOutcome } from "../core/verify/sandboxing.ts";
 import { Aborted } from "./abort.ts";
-import { Faltered } from "./ports.ts";
+import { OutsideError } from "./ports.ts";
 import { treeDigest } from "./trees.ts";
 
 const outcomesMax = 128;
 
-/** `time` counts the runs of the same thing from 1. Both throw Faltered without a sandbox. */
+/** `time` counts the runs of the same thing from 1. Both throw OutsideError without a sandbox. */
 export interface Bench {
   /** @param narrowed most test files were left out of the tree. */
   tests(tree: Tree, time: number, narrowed?: boolean): Promise<SandboxOutcome>;
@@ -73,11 +73,11 @@ export async function runJob(sandbox: Sandbox, job: SandboxJob): Promise<Sandbox
 }
 
 /** What is thrown where something has to be run and nothing may be. */
-export const noSandbox = (): Faltered =>
-  new Faltered("no sandbox is configured", { outcome: "none", lasting: true });
+export const noSandbox = (): OutsideError =>
+  new OutsideError("no sandbox is configured", { outcome: "none", lasting: true });
 
-/** The outcome of a job that ran. Throws Faltered where the sandbox could not run it. */
+/** The outcome of a job that ran. Throws OutsideError where the sandbox could not run it. */
 export function ran(outcome: SandboxOutcome): Exclude<SandboxOutcome, { kind: "unavailable" }> {
   if (outcome.kind !== "unavailable") return outcome;
-  throw new Faltered(outcome.because, { outcome: "none", lasting: outcome.lasting ?? false });
+  throw new OutsideError(outcome.because, { outcome: "none", lasting: outcome.lasting ?? false });
 }

@@ -5,7 +5,7 @@ import type { Run } from "../core/run/state.ts";
 import { dayOf, untilTomorrowMs, type DayStore } from "./day-store.ts";
 import { plus } from "./headroom.ts";
 import type { Owned } from "./owned.ts";
-import { Faltered, type Ports } from "./ports.ts";
+import { OutsideError, type Ports } from "./ports.ts";
 
 interface Account {
   readonly limit: number | null;
@@ -20,7 +20,8 @@ interface Account {
 }
 
 /**
- * Throws Faltered when a call whose cost is promised already could exceed the tokens of its run,
+ * Throws OutsideError when a call whose cost is promised already could exceed the tokens of its
+ * run,
  * or money or tokens of its unit: to be tried again while calls in flight may come out cheaper
  * than promised, lasting when none is. A unit's budget concerns that unit alone.
  */
@@ -100,11 +101,11 @@ export function short(
   spent: string,
   budget: BudgetLimit,
   unit: number | null = null,
-): Faltered {
+): OutsideError {
   const because = inFlight
     ? `${name} is promised to calls in flight`
     : `${name} is used up (${spent})`;
-  return new Faltered(because, { outcome: "none", lasting: !inFlight, unit, budget });
+  return new OutsideError(because, { outcome: "none", lasting: !inFlight, unit, budget });
 }
 
 /** An account that cannot be written keeps all that was set aside: it errs to the safe side. */
@@ -112,7 +113,7 @@ function settled(days: DayStore, day: string, sum: number): void {
   try {
     if (sum !== 0) days.add(day, sum);
   } catch (error) {
-    if (!(error instanceof Faltered)) throw error;
+    if (!(error instanceof OutsideError)) throw error;
   }
 }
 
@@ -120,7 +121,8 @@ function settled(days: DayStore, day: string, sum: number): void {
 export const usd = (microUsd: number): string => (microUsd / 1e6).toFixed(2);
 
 /**
- * Sets a call's most aside on the repository's accounts of today, durably. Throws Faltered: to be
+ * Sets a call's most aside on the repository's accounts of today, durably. Throws OutsideError: to
+ * be
  * tried again soon while calls of this run are in flight, else tomorrow.
  * @returns what settles it with what the call did take.
  */
@@ -175,9 +177,9 @@ function setAside(run: Run, { days, clock }: Ports, daily: Daily): (taken: numbe
   if (days.reserve(today, most, limit)) return (taken) => settled(days, today, taken - most);
   const name = `today's budget of this repository, ${words(limit)},`;
   if (others >= 1)
-    throw new Faltered(`${name} is promised to calls in flight`, { outcome: "none" });
+    throw new OutsideError(`${name} is promised to calls in flight`, { outcome: "none" });
   const because =
     `${name} is used up (${words(days.read(today))} spent or promised to other runs); it is free ` +
     `again at 00:00 UTC, or raise budget.${key} in .github/quorum.yml and start a new run`;
-  throw new Faltered(because, { outcome: "none", retryAfterMs: untilTomorrowMs(clock.now()) });
+  throw new OutsideError(because, { outcome: "none", retryAfterMs: untilTomorrowMs(clock.now()) });
 }

@@ -26,7 +26,7 @@ type OfChild = Extract<Action, { readonly kind: `${string}Child` }>;
 
 export const isOfChild = (action: Action): action is OfChild => action.kind.endsWith("Child");
 
-/** Does what a parent wants of a child. Throws Faltered when the world falters. */
+/** Does what a parent wants of a child. Throws OutsideError when the world falters. */
 export async function ofChild(
   action: OfChild,
   owned: Pick<Owned, "run" | "promised">,

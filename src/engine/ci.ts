@@ -14,7 +14,7 @@ interface Asked {
   readonly demanded: boolean;
 }
 
-/** Throws Faltered when GitHub cannot be read. */
+/** Throws OutsideError when GitHub cannot be read. */
 export async function lookAtCi(
   { head, last, demanded }: Asked,
   run: Run,

@@ -10,10 +10,10 @@ export interface DayStore {
   read(day: string): number;
   /**
    * Adds to a day when its sum stays within the limit: one step, so that processes may share the
-   * store. @returns whether it was added. Throws Faltered when the store cannot take it.
+   * store. @returns whether it was added. Throws OutsideError when the store cannot take it.
    */
   reserve(day: string, microUsd: number, limit: number): boolean;
-  /** Adds to a day, whatever its sum; a negative amount gives back. Throws Faltered. */
+  /** Adds to a day, whatever its sum; a negative amount gives back. Throws OutsideError. */
   add(day: string, microUsd: number): void;
 }
 

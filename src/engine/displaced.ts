@@ -3,14 +3,14 @@ import { assert, type Instant, type Sha } from "../core/kernel.ts";
 import type { Event, EventOf } from "../core/run/event.ts";
 import { branchOf } from "../core/run/children/parent.ts";
 import type { Run } from "../core/run/state.ts";
-import { Faltered, type Repository } from "./ports.ts";
+import { OutsideError, type Repository } from "./ports.ts";
 
 /** What was found, as far as nothing larger explains it. */
 type Found = Pick<EventOf<"displaced">, "because" | "detail">;
 
 /**
  * Looks for the cause behind what was found: the line is gone, the unit's branch is gone, or a
- * person did exactly that. Throws Faltered when GitHub cannot say.
+ * person did exactly that. Throws OutsideError when GitHub cannot say.
  */
 export async function displaced(
   run: Run,
@@ -19,7 +19,7 @@ export async function displaced(
   now: () => number,
   found: Found,
 ): Promise<Event> {
-  const line = await github.head(run.line.name);
+  const line = await github.head(run.branch.name);
   if (line === null) return missingLine(run, now());
   const state = run.units[unit];
   assert(state !== undefined, `unit ${unit} is not in the plan`);
@@ -41,20 +41,20 @@ export function pushedTo(unit: number, attempt: number, head: Sha, now: Instant)
  * Where somebody else moved the line, or that it is gone; null: as far as GitHub shows, it stands
  * at the head that is known, for a read that lags behind may show an older one.
  */
-export async function lineElsewhere(
+export async function branchElsewhere(
   run: Run,
   github: Repository,
   now: () => number,
 ): Promise<Event | null> {
-  const line = await github.head(run.line.name);
+  const line = await github.head(run.branch.name);
   if (line === null) return missingLine(run, now());
-  return run.line.heads.includes(line) ? null : { kind: "lineMoved", at: now(), head: line };
+  return run.branch.heads.includes(line) ? null : { kind: "lineMoved", at: now(), head: line };
 }
 
 /** GitHub shows no line: it is gone, unless it was opened so lately that reads may lag behind. */
 export function missingLine(run: Run, now: Instant): Event {
-  if (now < run.line.openedAt + run.started.pace.quietMs) {
-    throw new Faltered("GitHub does not show the line yet", { outcome: "none" });
+  if (now < run.branch.openedAt + run.started.pace.quietMs) {
+    throw new OutsideError("GitHub does not show the line yet", { outcome: "none" });
   }
   return { kind: "lineMoved", at: now, head: null };
 }

@@ -6,18 +6,20 @@ import { checksClasses } from "../core/run/unit/plan.ts";
 import type { Agents } from "./agents.ts";
 import { openBenches } from "./bench.ts";
 import { isOfChild, ofChild, type Runs } from "./children.ts";
-import { lineElsewhere, pushedTo } from "./displaced.ts";
+import { branchElsewhere, pushedTo } from "./displaced.ts";
 import type { Owned } from "./owned.ts";
 import { adopted, perform } from "./perform.ts";
 import type { Ports } from "./ports.ts";
-import { draw, type Purse } from "./sampling.ts";
+import { draw, type Spending } from "./sampling.ts";
 import { takeOver } from "./takeover.ts";
 import { openTrees } from "./trees.ts";
 import { upgrade } from "./upgrade.ts";
 import { openVerifier } from "./verify.ts";
 
-/** The function that does an action. It throws Faltered when the world falters, never retries. */
-export function openDoing(ports: Ports, agents: Agents, purse: Purse, runs: Runs) {
+/**
+ * The function that does an action. It throws OutsideError when the world falters, never retries.
+ */
+export function openDoing(ports: Ports, agents: Agents, spending: Spending, runs: Runs) {
   const trees = openTrees(ports);
   const benchOf = openBenches(ports.sandbox);
   const { verify, measure, measureLine, rehearse } = openVerifier(ports, trees);
@@ -27,12 +29,12 @@ export function openDoing(ports: Ports, agents: Agents, purse: Purse, runs: Runs
     const now = (): number => ports.clock.now();
     if (isOfChild(action)) return ofChild(action, owned, ports, runs);
     const { signal } = owned.work;
-    const bench = benchOf(run, () => purse.charge(owned, { kind: "tested", at: now() }), signal);
+    const bench = benchOf(run, () => spending.charge(owned, { kind: "tested", at: now() }), signal);
     switch (action.kind) {
       case "sample": {
         const tree = await trees.at(run, action.onto);
         const place = { run, tree, bench: checksClasses(run) ? bench : null };
-        return draw(action, place, owned, ports, agents, purse, signal);
+        return draw(action, place, owned, ports, agents, spending, signal);
       }
       case "observe": {
         const { unit, attempt, onto } = action;
@@ -59,7 +61,7 @@ export function openDoing(ports: Ports, agents: Agents, purse: Purse, runs: Runs
         const { head } = action;
         const { repository } = run.started;
         if (repository === null) return [];
-        const elsewhere = await lineElsewhere(run, ports.repository(repository), now);
+        const elsewhere = await branchElsewhere(run, ports.repository(repository), now);
         if (elsewhere !== null) return [elsewhere];
         const found = await measureLine(action, run, signal);
         return [{ kind: "lineMeasured", at: now(), head, found }];

@@ -5,7 +5,7 @@ import { variants } from "../core/agent/question.ts";
 import { keyOf, type ActionOf } from "../core/run/action.ts";
 import { modelOf, modelsOf, roundOf, variantOf } from "../core/run/election/origin.ts";
 import type { Run } from "../core/run/state.ts";
-import { Faltered } from "./ports.ts";
+import { OutsideError } from "./ports.ts";
 
 /** Strata that samples take turns in: models × prompt variants, at most 31. */
 export const strataOf = (models: number): number => Math.min(31, models * variants);
@@ -17,7 +17,7 @@ export const strataOf = (models: number): number => Math.min(31, models * varian
  */
 const temperatures = [0.2, 0.4, 0.6, 0.8] as const;
 
-/** Falters of a model at one sample after which the next model is asked for it. */
+/** Retries of a model at one sample after which the next model is asked for it. */
 const patience = 2;
 
 export interface Drawn {
@@ -29,7 +29,7 @@ export interface Drawn {
 /**
  * The number's own model, or the next one after it that works: when this sample faltered twice,
  * when a person has to act before the model can be used, or when it is not configured any more.
- * @param names the configured models. Throws Faltered, lasting, when none of the run's is among
+ * @param names the configured models. Throws OutsideError, lasting, when none of the run's is among
  * them.
  */
 export function drawFor(run: Run, action: ActionOf<"sample">, names: readonly string[]): Drawn {
@@ -51,7 +51,7 @@ function standIn(run: Run, key: string, own: number, names: readonly string[]): 
   const terms = run.started;
   const count = modelsOf(terms);
   const configured = (i: number): boolean => names.includes(terms.models[i]?.name ?? "");
-  const falters = run.falters.get(key)?.model ?? 0;
+  const falters = run.retries.get(key)?.model ?? 0;
   const first = own + Math.floor(falters / patience);
   const order = Array.from({ length: count }, (_, j) => (first + j) % count).filter(configured);
   const chosen = order.find((i) => !run.down.includes(i)) ?? order[0];
@@ -60,7 +60,7 @@ function standIn(run: Run, key: string, own: number, names: readonly string[]): 
   const because =
     `none of the run's models (${list}) is configured any more; name one of them in ` +
     "QUORUM_MODEL, or start a new run";
-  throw new Faltered(because, { outcome: "none", lasting: true });
+  throw new OutsideError(because, { outcome: "none", lasting: true });
 }
 
 /** A whole number from 0, below 2^31 − 1, as model servers take, that only the key decides. */

@@ -21,7 +21,9 @@ import { openUnderWay } from "./shutdown.ts";
 export interface Engine {
   /** Begins a run, durably; `exists` when the journal knows it already. */
   start(event: Started): Promise<"started" | "exists">;
-  /** Records an outside fact, durably. False: no live run. Rejects with Faltered: tell it again. */
+  /**
+   * Records an outside fact, durably. False: no live run. Rejects with OutsideError: tell it again.
+   */
   tell(run: RunId, event: Event): Promise<boolean>;
   /** Looks at the world now for the runs that the filter picks. */
   wake(wanted: (run: Run) => boolean): void;
@@ -183,14 +185,14 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     );
   }
 
-  const purse = {
+  const spending = {
     reserve(owned: Owned, microUsd: number): void {
       owned.noted.push({ kind: "reserved", at: clock.now(), microUsd });
       if (!drain(owned)) throw notRecorded();
     },
     charge: note,
   };
-  const doing = openDoing(ports, agents, purse, { start, read, tell });
+  const doing = openDoing(ports, agents, spending, { start, read, tell });
 
   function landed(owned: Owned, action: Action, key: string, events: readonly Event[]): void {
     underWay.end(action);

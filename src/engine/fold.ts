@@ -4,7 +4,7 @@ import type { Stored } from "../core/run/format1/event.ts";
 import type { RunId } from "../core/run/names.ts";
 import { stuck } from "../core/run/control.ts";
 import type { Run } from "../core/run/state.ts";
-import { Faltered, type Journal, type Version } from "./ports.ts";
+import { OutsideError, type Journal, type Version } from "./ports.ts";
 
 export interface Folded {
   /** Null for a run that the journal does not know, or whose first event cannot be read. */
@@ -20,7 +20,7 @@ export interface Folded {
 /** Sees each event with the run after it. */
 export type Visitor = (event: Stored, run: Run) => void;
 
-/** Throws Faltered when the store as a whole cannot be read now. */
+/** Throws OutsideError when the store as a whole cannot be read now. */
 export function fold(journal: Pick<Journal, "read">, id: RunId, visit?: Visitor): Folded {
   let run: Run | null = null;
   let version = 0;
@@ -34,7 +34,7 @@ export function fold(journal: Pick<Journal, "read">, id: RunId, visit?: Visitor)
     }
     return { run, version, unreadable: null };
   } catch (error) {
-    if (error instanceof Faltered && !error.lasting) throw error;
+    if (error instanceof OutsideError && !error.lasting) throw error;
     const because = error instanceof Error ? error.message : String(error);
     const why = because.replace(/^A bug in Quorum: /, "").slice(0, 300);
     const unreadable =

@@ -6,7 +6,7 @@ import type { Journal } from "./ports.ts";
 /** Older runs say little about today's models, and reading them costs time. */
 const runsMax = 200;
 
-/** @returns a function that reads what was added since it was called last. Throws Faltered. */
+/** @returns a function that reads what was added since it was called last. Throws OutsideError. */
 export function openHistory(journal: Pick<Journal, "all" | "live" | "read">): () => Past {
   const known = new Map<RunId, Past>();
   return () => {

@@ -96,7 +96,7 @@ export function dueNow(owned: Owned, now: Instant) {
       const asked = (woken && isLook(action)) || owned.lookAgain.has(key);
       // Held until somebody calls: only a call or a retry can help.
       const called = due === Infinity && woken;
-      const at = (asked && !run.falters.has(key)) || called ? now : due;
+      const at = (asked && !run.retries.has(key)) || called ? now : due;
       if (at <= now) ready.push(one);
       else soonest = Math.min(soonest, at);
     }

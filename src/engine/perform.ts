@@ -4,7 +4,7 @@ import { readingOf } from "../core/gate/confirm.ts";
 import type { Action } from "../core/run/action.ts";
 import type { Event } from "../core/run/event.ts";
 import { branchOf } from "../core/run/children/parent.ts";
-import { lineBranch, statusMarker, gateCheckId } from "../core/run/names.ts";
+import { runBranch, statusMarker, gateCheckId } from "../core/run/names.ts";
 import { demandsCi, verdictOf } from "../core/run/unit/verdict.ts";
 import type { Run } from "../core/run/state.ts";
 import { commitMessage } from "../core/report/commit.ts";
@@ -12,15 +12,15 @@ import { finalPull, unitPull } from "../core/report/pull.ts";
 import { gateCheck } from "../core/report/gate.ts";
 import { statusComment } from "../core/report/status.ts";
 import { lookAtCi } from "./ci.ts";
-import { displaced, lineElsewhere, missingLine, pushedTo } from "./displaced.ts";
-import { Faltered, type Ports, type PullState, type Repository } from "./ports.ts";
+import { displaced, branchElsewhere, missingLine, pushedTo } from "./displaced.ts";
+import { OutsideError, type Ports, type PullState, type Repository } from "./ports.ts";
 import type { Trees } from "./trees.ts";
 
 type Inside = "sample" | "observe" | "verify" | "measure" | "measureLine" | "rehearse";
 type OfChild = "openChild" | "startChild" | "lookChild" | "tellChild" | "closeChild";
 export type Outside = Exclude<Action, { readonly kind: Inside | OfChild | "upgrade" | "takeOver" }>;
 
-/** Performs an action on GitHub. Throws Faltered when the world falters; never retries. */
+/** Performs an action on GitHub. Throws OutsideError when the world falters; never retries. */
 export async function perform(
   action: Outside,
   run: Run,
@@ -46,7 +46,7 @@ export async function perform(
       return merge(action, run, github, now);
     case "lookLine": {
       const { head } = action;
-      const ci = await lookAtCi({ head, last: run.lineLook, demanded: true }, run, github, now);
+      const ci = await lookAtCi({ head, last: run.branchLook, demanded: true }, run, github, now);
       return [{ kind: "lineLooked", at: now(), head, ...readingOf(ci) }];
     }
     case "openFinal":
@@ -71,15 +71,15 @@ async function openLine(action: Of<"openLine">, run: Run, github: Repository, no
     if (head === null) throw gone(base.branch);
     return [{ kind: "lineOpened", at: now(), head } as const];
   }
-  const made = await github.createBranch(run.line.name, action.at);
+  const made = await github.createBranch(run.branch.name, action.at);
   if (made.ok) return [{ kind: "lineOpened", at: now(), head: made.value } as const];
-  const head = await github.head(run.line.name);
-  if (head === null) throw gone(run.line.name);
+  const head = await github.head(run.branch.name);
+  if (head === null) throw gone(run.branch.name);
   return [{ kind: "lineOpened", at: now(), head } as const];
 }
 
-const gone = (branch: string): Faltered =>
-  new Faltered(`the branch ${branch} does not exist; create it again, then \`/quorum retry\``, {
+const gone = (branch: string): OutsideError =>
+  new OutsideError(`the branch ${branch} does not exist; create it again, then \`/quorum retry\``, {
     outcome: "none",
     lasting: true,
   });
@@ -94,9 +94,9 @@ async function push(
   const { unit, attempt, onto } = action;
   const state = run.units[unit];
   if (!state || state.phase.kind !== "elected") return [];
-  const line = await github.head(run.line.name);
+  const line = await github.head(run.branch.name);
   if (line === null) return [missingLine(run, now())];
-  if (!run.line.heads.includes(line)) return [{ kind: "lineMoved", at: now(), head: line }];
+  if (!run.branch.heads.includes(line)) return [{ kind: "lineMoved", at: now(), head: line }];
   const built = await trees.built(run, unit, onto);
   const before = state.pull === null ? null : await github.pull(state.pull);
   if (before?.state === "merged") return adopted(run, unit, before, github, now);
@@ -131,7 +131,7 @@ async function open(action: Of<"open">, run: Run, github: Repository, now: Now) 
   if (!state) return [];
   const { title, body } = unitPull(run, unit);
   const head = branchOf(run, unit);
-  const draft = { head, base: run.line.name, title, body, draft: false };
+  const draft = { head, base: run.branch.name, title, body, draft: false };
   if (state.pull !== null) {
     await github.describe(state.pull, draft);
     return [{ kind: "opened", at: now(), unit, pull: state.pull } as const];
@@ -193,13 +193,13 @@ async function merge(
   const { unit, pass } = action;
   const state = run.units[unit];
   if (!state || verdictOf(run, unit).kind !== "open") return [];
-  const line = await github.head(run.line.name);
+  const line = await github.head(run.branch.name);
   if (line !== pass.onto) {
     const pull = await github.pull(pass.pull);
     if (pull.state === "merged") return adopted(run, unit, pull, github, now);
-    if (line !== null && run.line.heads.includes(line)) {
+    if (line !== null && run.branch.heads.includes(line)) {
       const message = "GitHub still shows an older head of the line";
-      throw new Faltered(message, { outcome: "none" });
+      throw new OutsideError(message, { outcome: "none" });
     }
     const at = now();
     return [line === null ? missingLine(run, at) : { kind: "lineMoved", at, head: line }];
@@ -210,8 +210,8 @@ async function merge(
     return [{ kind: "merged", at: now(), unit, head: pass.head, commit, line: commit }];
   }
   if (done.error === "head moved") return lookCloser(action, run, github, now);
-  const stands = await github.head(run.line.name);
-  if (stands !== null && stands !== pass.onto && !run.line.heads.includes(stands)) {
+  const stands = await github.head(run.branch.name);
+  if (stands !== null && stands !== pass.onto && !run.branch.heads.includes(stands)) {
     return [{ kind: "lineMoved", at: now(), head: stands }];
   }
   const because = "pull closed";
@@ -225,12 +225,12 @@ async function lookCloser(action: Of<"merge">, run: Run, github: Repository, now
   const { unit, pass } = action;
   const events = await look({ kind: "look", unit, head: pass.head }, run, github, now);
   if (events.some((event) => event.kind !== "looked")) return events;
-  const line = await github.head(run.line.name);
-  if (line === null || !run.line.heads.includes(line)) {
+  const line = await github.head(run.branch.name);
+  if (line === null || !run.branch.heads.includes(line)) {
     return [{ kind: "lineMoved", at: now(), head: line } as const];
   }
   const message = "GitHub refused the merge because a head moved, and does not show yet which";
-  throw new Faltered(message, { outcome: "none" });
+  throw new OutsideError(message, { outcome: "none" });
 }
 
 /** The pull request was merged, by a try whose answer was lost or by a person: that is the fact. */
@@ -243,13 +243,13 @@ export async function adopted(
 ): Promise<Event[]> {
   const commit = pull.mergeCommit;
   if (commit === null) {
-    throw new Faltered("GitHub does not name the merge commit yet", { outcome: "none" });
+    throw new OutsideError("GitHub does not name the merge commit yet", { outcome: "none" });
   }
-  const seen = await github.head(run.line.name);
+  const seen = await github.head(run.branch.name);
   if (seen === null) return [missingLine(run, now())];
-  const { heads } = run.line;
+  const { heads } = run.branch;
   if (seen !== commit && heads.includes(seen) && heads.indexOf(seen) >= heads.indexOf(commit)) {
-    throw new Faltered("GitHub still shows an older head of the line", { outcome: "none" });
+    throw new OutsideError("GitHub still shows an older head of the line", { outcome: "none" });
   }
   return [{ kind: "merged", at: now(), unit, head: pull.head, commit, line: seen }];
 }
@@ -262,17 +262,17 @@ async function openFinal(
 ): Promise<Event[]> {
   const { draft } = action;
   // What is proposed is what was measured.
-  const elsewhere = run.lineMeasured ? await lineElsewhere(run, github, now) : null;
+  const elsewhere = run.branchMeasured ? await branchElsewhere(run, github, now) : null;
   if (elsewhere !== null) return [elsewhere];
   const { title, body } = finalPull(run, draft);
-  const head = lineBranch(run.started.run);
+  const head = runBranch(run.started.run);
   const wanted = { head, base: run.started.base.branch, title, body, draft };
   const made = await github.propose(wanted);
   if (!made.ok) {
     if ((await github.head(head)) === null) return [missingLine(run, now())];
     if ((await github.head(wanted.base)) === null) throw gone(wanted.base);
     const message = `GitHub refused the final pull request: ${made.error.because}`;
-    throw new Faltered(message, { outcome: "none", lasting: true });
+    throw new OutsideError(message, { outcome: "none", lasting: true });
   }
   if (run.final !== null && !draft) await github.describe(made.value, wanted);
   return [{ kind: "finalOpened", at: now(), pull: made.value, draft }];

@@ -30,10 +30,10 @@ export interface Journal {
   /**
    * Appends events behind version `seen`; they are readable at once and durable after flush().
    * @returns the new version, or `stale` when somebody else appended (then nothing was written).
-   * Throws Faltered when the store cannot take it (full disk, lost connection).
+   * Throws OutsideError when the store cannot take it (full disk, lost connection).
    */
   append(run: RunId, seen: Version, events: readonly Event[]): Result<Version, "stale">;
-  /** Resolves when everything appended so far survives a power cut. Rejects with Faltered. */
+  /** Resolves when everything appended so far survives a power cut. Rejects with OutsideError. */
   flush(): Promise<void>;
   /** The events of a run in order, in chunks, so that a long run need not fit in memory twice. */
   read(run: RunId): Iterable<readonly Event[]>;
@@ -134,7 +134,7 @@ export interface IssueDraft {
 /**
  * One repository through one installation. Every write first looks whether it was already done
  * (branch head, pull request by head, comment by marker, check by external id) and then adopts it.
- * Every method throws Faltered when the world falters.
+ * Every method throws OutsideError when the world falters.
  */
 export interface Repository {
   /** Where a branch stands; null when it does not exist. */
@@ -165,7 +165,7 @@ export interface Repository {
   checks(head: Sha): Promise<Checks>;
   upcoming(head: Sha): Promise<Upcoming>;
   /**
-   * Merges exactly the head that the pass names; an already merged pull request is adopted. Falters
+   * Merges exactly the head that the pass names; an already merged pull request is adopted. Retries
    * lastingly where a rule of the repository stands against it.
    */
   merge(pass: Pass): Promise<Result<Sha, "head moved" | "closed">>;
@@ -188,8 +188,8 @@ export interface Ports {
 }
 
 /** The world faltered. Recorded as an event; pure code decides when to try again. */
-export class Faltered extends Error {
-  override readonly name = "Faltered";
+export class OutsideError extends Error {
+  override readonly name = "OutsideError";
   /** `none` = certainly not done; `unknown` = it may have been done: look before doing it again. */
   readonly outcome: "none" | "unknown";
   /** What the other side asked us to wait, in milliseconds. */

@@ -13,14 +13,14 @@ import { hasRoom, hold, reserveDay, short, usd } from "./budgets.ts";
 import { drawFor, type Drawn } from "./draws.ts";
 import { plus } from "./headroom.ts";
 import { promise, type Owned } from "./owned.ts";
-import { Faltered, type Ports } from "./ports.ts";
+import { OutsideError, type Ports } from "./ports.ts";
 import { messagesOf, sumOf, tokensMax } from "./tokens.ts";
 
 /** Calls that one reservation pays for, so that not every call waits for a flush. */
 const blockCalls = 32;
 
 /** The run's money in the loop's hands: it records what is set aside and what is gone. */
-export interface Purse {
+export interface Spending {
   /** Sets money aside durably before a call may spend it; appends the event. */
   reserve(owned: Owned, microUsd: number): void;
   /** Records what an action has taken while it is still under way. */
@@ -28,7 +28,7 @@ export interface Purse {
 }
 
 /**
- * Draws one sample. Throws Aborted where the run or the process stopped, and Faltered when the
+ * Draws one sample. Throws Aborted where the run or the process stopped, and OutsideError when the
  * model said nothing, lasting when the run's money is used up. Replies are kept in memory until the
  * sample is done, so that a retry goes on where the conversation was.
  */
@@ -38,7 +38,7 @@ export async function draw(
   owned: Owned,
   ports: Ports,
   agents: Agents,
-  purse: Purse,
+  spending: Spending,
   ended: AbortSignal,
 ): Promise<readonly Event[]> {
   const { unit, attempt, task } = action;
@@ -56,7 +56,7 @@ export async function draw(
     }
     if (!dueIn(owned.run, unit ?? "run").some((one) => one.key === key)) throw new Aborted();
     const reply =
-      replies.get(asked) ?? (await call(prompt, drawn, unit, owned, ports, purse, ended));
+      replies.get(asked) ?? (await call(prompt, drawn, unit, owned, ports, spending, ended));
     replies.set(asked, reply);
     return reply;
   });
@@ -71,7 +71,7 @@ async function call(
   unit: number | null,
   owned: Owned,
   ports: Ports,
-  purse: Purse,
+  spending: Spending,
   ended: AbortSignal,
 ): Promise<Answered> {
   const most = mostOf(prompt, how, ports);
@@ -84,20 +84,20 @@ async function call(
     hold(owned, unit, most);
     settle = reserveDay(owned, most, ports);
     if (most.microUsd > 0) {
-      cover(owned, most.microUsd, purse);
+      cover(owned, most.microUsd, spending);
       await (owned.covered ??= ports.journal.flush());
     }
     ended.throwIfAborted();
     const sample = await ports.model.sample(prompt, how, ended);
     if (sample.usage) {
       taken = sumOf(sample.usage);
-      purse.charge(owned, { kind: "called", at: ports.clock.now(), unit, ...sample.usage });
+      spending.charge(owned, { kind: "called", at: ports.clock.now(), unit, ...sample.usage });
     }
     if (sample.kind !== "faltered") return sample;
     ended.throwIfAborted();
     const { because, retryAfterMs, lasting = false } = sample;
     const cause = sample.tooLong ? tooLong : undefined;
-    throw new Faltered(because, { outcome: "none", retryAfterMs, lasting, model, cause });
+    throw new OutsideError(because, { outcome: "none", retryAfterMs, lasting, model, cause });
   } finally {
     promise(owned, unit, {
       microUsd: taken.microUsd - most.microUsd,
@@ -125,7 +125,7 @@ function mustWait(prompt: Prompt, how: Draw, unit: number | null, owned: Owned, 
  * that were in flight when a process died may have been billed unrecorded: by so much at most can
  * the bill exceed the cap.
  */
-function cover(owned: Owned, cost: number, purse: Purse): void {
+function cover(owned: Owned, cost: number, spending: Spending): void {
   const { spend } = owned.run;
   const lacking = owned.promised.microUsd - (spend.reserved - spend.spent);
   if (lacking <= 0) return;
@@ -139,5 +139,5 @@ function cover(owned: Owned, cost: number, purse: Purse): void {
     throw short(inFlight, name, `$${usd(spend.spent)} spent${granted}`, "runUsd");
   }
   owned.covered = null;
-  purse.reserve(owned, Math.max(lacking, Math.min(left, cost * blockCalls)));
+  spending.reserve(owned, Math.max(lacking, Math.min(left, cost * blockCalls)));
 }

@@ -1,7 +1,7 @@
 // The journal in the engine's hands: when it cannot be used, all runs are put down and, after a
 // pause, taken up again from what it holds, as after a crash.
 import type { Log } from "./log.ts";
-import { Faltered, type Clock, type Journal } from "./ports.ts";
+import { OutsideError, type Clock, type Journal } from "./ports.ts";
 
 export interface Store {
   /** The journal, whose failed flushes pause the runs. */
@@ -67,5 +67,5 @@ export function openStore(
 }
 
 /** Thrown to a caller whose fact or reservation is in no journal. */
-export const notRecorded = (): Faltered =>
-  new Faltered("the journal could not take it; nothing was done", { outcome: "none" });
+export const notRecorded = (): OutsideError =>
+  new OutsideError("the journal could not take it; nothing was done", { outcome: "none" });

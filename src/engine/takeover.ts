@@ -7,9 +7,9 @@ import type { Manual } from "../core/run/unit/manual.ts";
 import type { Run } from "../core/run/state.ts";
 import { parsePath } from "../core/tree.ts";
 import type { Agents } from "./agents.ts";
-import { lineElsewhere } from "./displaced.ts";
+import { branchElsewhere } from "./displaced.ts";
 import { adopted } from "./perform.ts";
-import { Faltered, type Ports, type Repository } from "./ports.ts";
+import { OutsideError, type Ports, type Repository } from "./ports.ts";
 import { changesBetween, type Trees } from "./trees.ts";
 
 type TakeOver = ActionOf<"takeOver">;
@@ -19,7 +19,7 @@ interface Readers {
   readonly agents: Agents;
 }
 
-/** Writes nothing and calls no model. Throws Faltered when GitHub fails. */
+/** Writes nothing and calls no model. Throws OutsideError when GitHub fails. */
 export async function takeOver(
   action: TakeOver,
   run: Run,
@@ -42,9 +42,9 @@ export async function takeOver(
   }
   const head = await github.head(branchOf(run, unit));
   if (pull?.state === "open" && pull.head !== head) {
-    throw new Faltered("GitHub does not show the branch's new head yet", { outcome: "none" });
+    throw new OutsideError("GitHub does not show the branch's new head yet", { outcome: "none" });
   }
-  return [(await lineElsewhere(run, github, now)) ?? (await taken(head))];
+  return [(await branchElsewhere(run, github, now)) ?? (await taken(head))];
 }
 
 /** Trees decide whether people changed something: an amended commit keeps its author. */

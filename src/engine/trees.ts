@@ -55,7 +55,8 @@ export function openTrees(ports: Ports): Trees {
       const elected = (tree: Tree) => trees.elected(run, unit, won, tree);
       if (!state?.manual) return elected(base);
       const tree = await withManual(state.manual, onto, (one) => trees.at(run, one), elected);
-      if (!tree.ok) return no(`${tree.error}; merge ${run.line.name} into ${branchOf(run, unit)}`);
+      if (!tree.ok)
+        return no(`${tree.error}; merge ${run.branch.name} into ${branchOf(run, unit)}`);
       return ok({ tree: tree.value, changes: changesBetween(base, tree.value) });
     },
     async elected(run, unit, won, base) {

@@ -3,7 +3,7 @@
 import { childView } from "../core/report/child-view.ts";
 import { branchOf, childRunId } from "../core/run/children/parent.ts";
 import type { Event } from "../core/run/event.ts";
-import { lineBranch } from "../core/run/names.ts";
+import { runBranch } from "../core/run/names.ts";
 import type { Run } from "../core/run/state.ts";
 import type { Runs } from "./children.ts";
 import { adopted } from "./perform.ts";
@@ -22,7 +22,7 @@ interface World {
 
 /**
  * Closes the pull requests of unmerged units and ends their child runs. One that turns out merged
- * is recorded first, and the action is due again. Throws Faltered when GitHub fails.
+ * is recorded first, and the action is due again. Throws OutsideError when GitHub fails.
  */
 export async function upgrade(run: Run, ports: Ports, runs: Runs): Promise<readonly Event[]> {
   const now = (): number => ports.clock.now();
@@ -62,8 +62,8 @@ async function endUnit(run: Run, unit: number, world: World): Promise<PullState 
   const pushed = state.phase.kind === "elected" && state.phase.push !== null;
   if (pull === null && (pushed || child?.phase.kind === "closing")) {
     // It may be open without its event. Proposing finds it, or opens the one that was due.
-    const head = child ? lineBranch(child.started.run) : branchOf(run, unit);
-    const draft = { head, base: run.line.name, title: head, body: reason, draft: false };
+    const head = child ? runBranch(child.started.run) : branchOf(run, unit);
+    const draft = { head, base: run.branch.name, title: head, body: reason, draft: false };
     const found = await github.propose(draft);
     pull = found.ok ? found.value : null;
     // Recorded before it is closed, so that it is not proposed again after a crash.

@@ -4,7 +4,7 @@ import { isTestPath } from "../core/redflag/paths.ts";
 import { measuresOf, type Measuring } from "../core/run/unit/acceptance.ts";
 import type { ActionOf } from "../core/run/action.ts";
 import type { EventOf } from "../core/run/event.ts";
-import { lineMeasures } from "../core/run/branch/measures.ts";
+import { branchMeasures } from "../core/run/branch/measures.ts";
 import type { Manual } from "../core/run/unit/manual.ts";
 import type { ElectedPhase, Run } from "../core/run/state.ts";
 import type { Change, Path, Tree } from "../core/tree.ts";
@@ -12,14 +12,14 @@ import { protect } from "../core/verify/protect.ts";
 import type { SandboxOutcome } from "../core/verify/sandboxing.ts";
 import { noSandbox, runJob, type Bench } from "./bench.ts";
 import { judge, rehearse, said, type Judged } from "./judge.ts";
-import { Faltered, type Ports } from "./ports.ts";
+import { OutsideError, type Ports } from "./ports.ts";
 import { treeDigest, type Trees } from "./trees.ts";
 
 type Verify = ActionOf<"verify">;
 type Measure = ActionOf<"measure">;
 type MeasureLine = ActionOf<"measureLine">;
 
-/** What the sandbox is asked for. All of them throw Faltered where there is none. */
+/** What the sandbox is asked for. All of them throw OutsideError where there is none. */
 export interface Verifier {
   /** Judges a unit's elected code and tests on the commit that the action names. */
   verify(action: Verify, run: Run, bench: Bench): Promise<Judged>;
@@ -57,7 +57,7 @@ export function openVerifier(ports: Ports, trees: Trees): Verifier {
     );
     const isKnown = ({ requirement }: Pick<Reading, "requirement">): boolean =>
       known.some((one) => one.requirement === requirement);
-    const wanted = lineMeasures(run);
+    const wanted = branchMeasures(run);
     const found = await readings(
       run,
       tree,
@@ -77,7 +77,8 @@ export function openVerifier(ports: Ports, trees: Trees): Verifier {
     const list: Reading[] = [];
     for (const { requirement, measure: wanted, command } of of) {
       const outcome = await runJob(sandbox, { tree, command, setup, limitMs, signal });
-      if (outcome.kind === "unavailable") throw new Faltered(outcome.because, { outcome: "none" });
+      if (outcome.kind === "unavailable")
+        throw new OutsideError(outcome.because, { outcome: "none" });
       list.push({ requirement, ...readingOf(outcome, wanted.metric) });
     }
     return list;
@@ -113,7 +114,7 @@ export function openVerifier(ports: Ports, trees: Trees): Verifier {
         case "mute":
           return { because: result.because, tests: 0 };
         case "unavailable":
-          throw new Faltered(result.because, { outcome: "none" });
+          throw new OutsideError(result.because, { outcome: "none" });
       }
     },
   };

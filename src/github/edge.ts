@@ -8,7 +8,7 @@ import { makeBudget, type Budget } from "./api/rate-limit.ts";
 import type { Identity } from "./repository/comments.ts";
 import { discussionOf } from "./trigger/discussion.ts";
 import { makeDispatcher } from "./webhook/dispatch.ts";
-import type { House } from "./runs.ts";
+import type { Runs } from "./runs.ts";
 import { makeIngress, type Handler } from "./ingress.ts";
 import { causeOf, type Log } from "./log.ts";
 import { issueNow } from "./api/issue.ts";
@@ -20,7 +20,7 @@ import { makeRepository } from "./repository/repository.ts";
 import type { GithubSettings } from "./settings.ts";
 import { makeSweep } from "./webhook/sweep.ts";
 import { makeTokens } from "./api/tokens.ts";
-import type { Doorway } from "./trigger/start.ts";
+import type { TriggerContext } from "./trigger/start.ts";
 import { makeTurns } from "./webhook/serial.ts";
 
 export interface GithubEdge {
@@ -39,7 +39,7 @@ export interface GithubEdge {
 
 export function githubEdge(
   settings: GithubSettings,
-  house: House,
+  house: Runs,
   inbox: Inbox,
   clock: Clock,
   log: Log,
@@ -47,7 +47,7 @@ export function githubEdge(
   const outside = makeOutside(settings, clock);
   const { labels } = settings;
   const { places } = outside;
-  const door: Doorway = {
+  const door: TriggerContext = {
     house,
     clock,
     turns: makeTurns(),

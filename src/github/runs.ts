@@ -31,9 +31,9 @@ export interface RunSeen {
   readonly standing: "live" | "stopped" | "over";
 }
 
-export interface House {
+export interface Runs {
   terms(config: Config): Terms;
-  /** Durable when it resolves. Throws Faltered when the store cannot take it. */
+  /** Durable when it resolves. Throws OutsideError when the store cannot take it. */
   start(started: Started): Promise<"started" | "exists">;
   /** `error` is a sentence for the person who asked. The `unit` of `chosen` is filled in here. */
   tell(run: RunId, event: Event): Promise<Result<void, string>>;

@@ -1,8 +1,8 @@
 // The day's two ledgers, of money and of tokens, as one account: both are set aside or neither.
 import type { Instant } from "../core/kernel.ts";
 import type { DayStore } from "../engine/day-store.ts";
-import { Faltered } from "../engine/ports.ts";
-import { faltered, type Falter } from "./failure.ts";
+import { OutsideError } from "../engine/ports.ts";
+import { faltered, type Retry } from "./failure.ts";
 import { DayLedger, type Reservation } from "./ledger.ts";
 import type { OpenaiSettings } from "./settings.ts";
 
@@ -52,7 +52,7 @@ export function leftOn(account: DayAccount | null): Amounts {
     const microUsd = account?.money?.left() ?? Infinity;
     return { microUsd, tokens: account?.tokens?.left() ?? Infinity };
   } catch (error) {
-    if (error instanceof Faltered) return { microUsd: 0, tokens: 0 };
+    if (error instanceof OutsideError) return { microUsd: 0, tokens: 0 };
     throw error;
   }
 }
@@ -63,7 +63,7 @@ interface Reserved {
 }
 
 /** @returns what settles the call, or why it may not be made now and when it may. */
-export function reserveOn(account: DayAccount | null, most: Amounts): Reserved | Falter {
+export function reserveOn(account: DayAccount | null, most: Amounts): Reserved | Retry {
   const money = reserve(account?.money ?? null, most.microUsd, "QUORUM_DAY_USD");
   if (money?.kind === "faltered") return money;
   const tokens = reserve(account?.tokens ?? null, most.tokens, "QUORUM_DAY_TOKENS");
@@ -86,16 +86,15 @@ interface Held {
   readonly reservation: Reservation;
 }
 
-function reserve(ledger: DayLedger | null, sum: number, variable: string): Held | Falter | null {
+function reserve(ledger: DayLedger | null, sum: number, variable: string): Held | Retry | null {
   if (ledger === null) return null;
   try {
     const reservation = ledger.reserveDay(sum);
     if (reservation) return { kind: "held", ledger, reservation };
-    const because =
-      `today's budget for models is used up (${variable}); it is free again at 00:00 UTC`;
+    const because = `today's budget for models is used up (${variable}); it is free again at 00:00 UTC`;
     return faltered(because, { retryAfterMs: ledger.untilTomorrowMs() });
   } catch (error) {
-    if (error instanceof Faltered) return faltered(error.message);
+    if (error instanceof OutsideError) return faltered(error.message);
     throw error;
   }
 }
@@ -105,6 +104,6 @@ function settle({ ledger, reservation }: Held, taken: number): void {
   try {
     ledger.settle(reservation, taken);
   } catch (error) {
-    if (!(error instanceof Faltered)) throw error;
+    if (!(error instanceof OutsideError)) throw error;
   }
 }

@@ -8,7 +8,7 @@ import { AnswerTooLarge } from "./fetch.ts";
 export type Field = "seed" | "temperature" | "max_tokens";
 
 /** Nothing was answered, or nobody knows what. */
-export interface Falter {
+export interface Retry {
   readonly kind: "faltered";
   readonly because: string;
   readonly retryAfterMs: number | null;
@@ -23,7 +23,7 @@ export interface Falter {
 }
 
 export type Failure =
-  | Falter
+  | Retry
   | { readonly kind: "unsupported"; readonly field: Field; readonly because: string }
   | { readonly kind: "filtered" }
   | { readonly kind: "too large" };
@@ -55,7 +55,10 @@ export function failureOf(error: unknown, now: Instant): Failure {
 }
 
 const reported = z.union([
-  z.string().min(1).transform((message) => ({ message, code: null, type: null })),
+  z
+    .string()
+    .min(1)
+    .transform((message) => ({ message, code: null, type: null })),
   z.looseObject({
     message: z.string().min(1),
     code: z.union([z.string(), z.number()]).nullish(),
@@ -92,8 +95,8 @@ export function failureIn(body: unknown, headers: Headers, now: Instant): Failur
 
 export function faltered(
   because: string,
-  more: Partial<Omit<Falter, "kind" | "because">> = {},
-): Falter {
+  more: Partial<Omit<Retry, "kind" | "because">> = {},
+): Retry {
   const standard = { retryAfterMs: null, lasting: false, billed: "no", everybody: false } as const;
   return { kind: "faltered", because, ...standard, ...more };
 }
@@ -129,9 +132,9 @@ function refusedBy(error: APIError, now: Instant): Failure {
   return faltered(`the model server answered ${said}`, { retryAfterMs, everybody });
 }
 
-const lasting = (because: string): Falter => faltered(because, { lasting: true, everybody: true });
+const lasting = (because: string): Retry => faltered(because, { lasting: true, everybody: true });
 
-function tooLong(said: string): Falter {
+function tooLong(said: string): Retry {
   const advice = "choose a model with a larger context";
   const because = `the prompt is too long for the model (${said}); ${advice}`;
   return faltered(because, { lasting: true, tooLong: true });

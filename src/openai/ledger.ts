@@ -1,7 +1,7 @@
 // What was spent on one UTC day, set aside before each call, so that a day never costs too much.
 import type { Instant } from "../core/kernel.ts";
 import { dayOf, untilTomorrowMs, type DayStore } from "../engine/day-store.ts";
-import { Faltered } from "../engine/ports.ts";
+import { OutsideError } from "../engine/ports.ts";
 
 /** Set aside on a day; settled once, when it is known what the call cost. */
 export interface Reservation {
@@ -40,7 +40,7 @@ export class DayLedger {
 
   /**
    * Sets money aside on today's account. @returns null, with nothing done, when it is too much.
-   * Throws Faltered when the account cannot be written.
+   * Throws OutsideError when the account cannot be written.
    */
   reserveDay(microUsd: number): Reservation | null {
     const day = this.#today();
@@ -67,13 +67,14 @@ export class DayLedger {
     return this.#store.read(day) - (day === this.#day ? this.#free : 0);
   }
 
-  /** What can still be reserved today. Throws Faltered when the account cannot be read. */
+  /** What can still be reserved today. Throws OutsideError when the account cannot be read. */
   left(): number {
     return this.#limit - this.today();
   }
 
   /**
-   * Replaces what was set aside by what was spent, on the day it was set aside for. Throws Faltered
+   * Replaces what was set aside by what was spent, on the day it was set aside for. Throws
+   * OutsideError
    * when the account cannot be written: then all that was set aside stays counted.
    */
   settle(reservation: Reservation, spentMicroUsd: number): void {
@@ -95,7 +96,7 @@ export class DayLedger {
     try {
       if (this.#free > 0) this.#store.add(this.#day, -this.#free);
     } catch (error) {
-      if (!(error instanceof Faltered)) throw error;
+      if (!(error instanceof OutsideError)) throw error;
     }
     this.#free = 0;
   }

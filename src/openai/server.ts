@@ -5,7 +5,7 @@ import type { Instant } from "../core/kernel.ts";
 import type { Clock } from "../engine/ports.ts";
 import { messagesOf, sumOf } from "../engine/tokens.ts";
 import { usageMax } from "./cost.ts";
-import { faltered, type Failure, type Falter, type Field } from "./failure.ts";
+import { faltered, type Failure, type Retry, type Field } from "./failure.ts";
 import { Lane } from "./lane.ts";
 import { redacted } from "./redact.ts";
 import type { ModelSetting } from "./settings.ts";
@@ -22,7 +22,7 @@ export interface Server {
   readonly lane: Lane;
   readonly thinking: ThinkingLog;
   unsupported: ReadonlySet<Field>;
-  blocked: { readonly until: Instant; readonly falter: Falter } | null;
+  blocked: { readonly until: Instant; readonly falter: Retry } | null;
 }
 
 export const serverOf = (setting: ModelSetting, key: string, clock: Clock): Server => ({
@@ -115,9 +115,9 @@ export function failed(
 
 const nothing = { microUsd: 0, tokens: 0 } as const;
 
-type Faltered = Extract<Sample, { readonly kind: "faltered" }>;
+type OutsideError = Extract<Sample, { readonly kind: "faltered" }>;
 
-export function sampleOf({ because, retryAfterMs, lasting, tooLong }: Falter): Faltered {
+export function sampleOf({ because, retryAfterMs, lasting, tooLong }: Retry): OutsideError {
   const marks = { ...(lasting ? { lasting } : {}), ...(tooLong ? { tooLong } : {}) };
   return { kind: "faltered", because, retryAfterMs, ...marks };
 }

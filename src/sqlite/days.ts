@@ -1,7 +1,7 @@
 // Money spent on each UTC day, on node:sqlite: durable at once, shared by processes of one machine.
 import { DatabaseSync } from "node:sqlite";
 import type { DayStore } from "../engine/day-store.ts";
-import { Faltered } from "../engine/ports.ts";
+import { OutsideError } from "../engine/ports.ts";
 
 export interface SqliteDays extends DayStore {
   close(): void;
@@ -16,7 +16,7 @@ const upsert =
   "do update set micro = micro + excluded.micro where micro + excluded.micro <= ?3";
 const noLimit = Number.MAX_SAFE_INTEGER;
 
-/** Opens the file, or memory with ":memory:". Throws Faltered, as every call does. */
+/** Opens the file, or memory with ":memory:". Throws OutsideError, as every call does. */
 export function openDays(file: string): SqliteDays {
   const guarded = <T>(job: () => T): T => {
     try {
@@ -24,7 +24,7 @@ export function openDays(file: string): SqliteDays {
     } catch (error) {
       const because = error instanceof Error ? error.message : String(error);
       const what = `the account of each day's money, ${file}, cannot be used: ${because}`;
-      throw new Faltered(what, { outcome: "none", cause: error });
+      throw new OutsideError(what, { outcome: "none", cause: error });
     }
   };
   const { db, read, add } = guarded(() => {

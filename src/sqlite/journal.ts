@@ -3,7 +3,7 @@ import { DatabaseSync } from "node:sqlite";
 import { no, ok } from "../core/kernel.ts";
 import type { Event } from "../core/run/event.ts";
 import { issuePrefix, parseRunId, type RunId } from "../core/run/names.ts";
-import { Faltered, type Journal } from "../engine/ports.ts";
+import { OutsideError, type Journal } from "../engine/ports.ts";
 import { openDisk } from "./disk.ts";
 
 const schema = `
@@ -50,7 +50,7 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
   const known = new Map<RunId, { number: number; version: number; dirty: boolean }>();
   let rows = 0;
   let timer: NodeJS.Timeout | null = null;
-  let unseen: Faltered | null = null;
+  let unseen: OutsideError | null = null;
 
   function head(run: RunId) {
     const cached = known.get(run);
@@ -62,7 +62,7 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
     return entry;
   }
 
-  /** Commits what is open. Throws Faltered, also for an earlier commit that failed unseen. */
+  /** Commits what is open. Throws OutsideError, also for an earlier commit that failed unseen. */
   function commit(): void {
     if (timer) clearTimeout(timer);
     timer = null;
@@ -81,14 +81,14 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
     }
   }
 
-  function forgotten(fault: Faltered): Faltered {
+  function forgotten(fault: OutsideError): OutsideError {
     unseen = null;
     return fault;
   }
 
   /** Undoes what is not committed: the engine folds again from what is. */
-  function giveUp(error: unknown): Faltered {
-    if (error instanceof Faltered) return error;
+  function giveUp(error: unknown): OutsideError {
+    if (error instanceof OutsideError) return error;
     if (timer) clearTimeout(timer);
     timer = null;
     rows = 0;
@@ -96,7 +96,7 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
     if (db.isTransaction) db.exec("rollback");
     const what = error instanceof Error ? error.message : String(error);
     const room = isFull(error) ? ". Make room: Quorum goes on by itself" : "";
-    return new Faltered(`the journal ${file} cannot be written: ${what}${room}`, {
+    return new OutsideError(`the journal ${file} cannot be written: ${what}${room}`, {
       outcome: "none",
       cause: error,
     });
@@ -142,7 +142,7 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
     const entry = head(run);
     if (!entry) return;
     const { number } = entry;
-    const missing = (there: number): Faltered =>
+    const missing = (there: number): OutsideError =>
       damaged(file, `of ${entry.version} events of the run ${run} only ${there} are there`);
     let after = 0;
     for (;;) {
@@ -218,8 +218,8 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
 const after = (prefix: string): string =>
   prefix.slice(0, -1) + String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1);
 
-const damaged = (file: string, what: string): Faltered =>
-  new Faltered(`the journal ${file} is damaged: ${what}. Put it back from a backup`, {
+const damaged = (file: string, what: string): OutsideError =>
+  new OutsideError(`the journal ${file} is damaged: ${what}. Put it back from a backup`, {
     outcome: "none",
     lasting: true,
   });
@@ -244,7 +244,7 @@ function open(file: string): DatabaseSync {
 const isFull = (error: unknown): boolean =>
   error instanceof Error && (Number(Reflect.get(error, "errcode")) & 0xff) === 13;
 
-function cannotOpen(file: string, error: unknown): Faltered {
+function cannotOpen(file: string, error: unknown): OutsideError {
   const what = error instanceof Error ? error.message : String(error);
   if (/malformed/.test(what)) return damaged(file, what);
   const because = /locked|busy/.test(what)
@@ -253,5 +253,5 @@ function cannotOpen(file: string, error: unknown): Faltered {
     : isFull(error)
       ? `the journal ${file} cannot be opened: the disk is full. Make room, then start Quorum again`
       : `the journal ${file} cannot be opened: ${what}. Check the folder and its permissions`;
-  return new Faltered(because, { outcome: "none", lasting: true, cause: error });
+  return new OutsideError(because, { outcome: "none", lasting: true, cause: error });
 }

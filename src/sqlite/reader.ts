@@ -15,7 +15,7 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import type { Event } from "../core/run/event.ts";
 import { parseRunId } from "../core/run/names.ts";
-import { Faltered, type Journal } from "../engine/ports.ts";
+import { OutsideError, type Journal } from "../engine/ports.ts";
 
 export interface JournalReader extends Pick<Journal, "read" | "all"> {
   close(): void;
@@ -31,7 +31,7 @@ const magic = Buffer.from("SQLite format 3\0");
 /**
  * What the journal held a moment ago. The file and its folder are only read: its owner keeps the
  * exclusive lock. Not for the owner's own process, where closing the file would drop that lock.
- * Throws Faltered with a sentence when the file is no journal.
+ * Throws OutsideError with a sentence when the file is no journal.
  */
 export function openReader(file: string, copyOne = copyFile): JournalReader {
   const isFile = statSync(file, { throwIfNoEntry: false })?.isFile() ?? false;
@@ -66,7 +66,7 @@ function copyWhole(file: string, copy: string, copyOne: CopyFile): void {
     if (before === null ? after === null : after !== null && before.equals(after)) return;
   }
   const what = `the journal ${file} is written faster than it can be read; try again later`;
-  throw new Faltered(what, { outcome: "none" });
+  throw new OutsideError(what, { outcome: "none" });
 }
 
 /** The owner removes its log when it ends: then the headers differ, and there is another round. */
@@ -123,8 +123,8 @@ function prepared(db: DatabaseSync, file: string) {
   }
 }
 
-const noJournal = (file: string, cause: unknown): Faltered =>
-  new Faltered(
+const noJournal = (file: string, cause: unknown): OutsideError =>
+  new OutsideError(
     `${file} is no journal of Quorum's. Nothing was changed. The app keeps its journal in ` +
       "journal.db in QUORUM_DATA, `demo` and `run` in the folder that they name",
     { outcome: "none", lasting: true, cause },

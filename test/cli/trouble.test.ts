@@ -4,7 +4,7 @@ import { readdirSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
 import { describe, expect, it } from "vitest";
 import { troubleOf } from "../../src/cli/trouble.ts";
-import { Faltered } from "../../src/engine/ports.ts";
+import { OutsideError } from "../../src/engine/ports.ts";
 
 function thrownBy(job: () => unknown): unknown {
   try {
@@ -47,11 +47,11 @@ describe("an uncaught error", () => {
   });
 
   it("that faltered keeps its own sentence, and what is no error is a bug", () => {
-    const faltered = new Faltered("the journal is taken", { outcome: "none" });
+    const faltered = new OutsideError("the journal is taken", { outcome: "none" });
     expect(troubleOf(faltered)).toEqual({ kind: "faltered", said: "the journal is taken" });
     const room = "the journal cannot be written. Make room: Quorum goes on by itself";
     const cause = thrownBy(full);
-    const held = new Faltered(room, { outcome: "none", cause });
+    const held = new OutsideError(room, { outcome: "none", cause });
     expect(troubleOf(held)).toEqual(troubleOf(cause));
     expect(troubleOf("words")).toEqual({ kind: "bug", said: "words" });
   });

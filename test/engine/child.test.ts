@@ -52,9 +52,9 @@ describe("a part that is too large", () => {
     const child = childOf(one);
     expect(child).toMatchObject({ phase: { kind: "done" }, merged: 2 });
     expect(child.started.parent).toMatchObject({ run: one.started.run, unit: "u2", depth: 1 });
-    expect(child.started.base.branch).toBe(one.run().line.name);
-    const ours = one.github.pulls.filter((p) => p.branch === child.line.name);
-    expect(ours).toMatchObject([{ base: one.run().line.name, state: "merged" }]);
+    expect(child.started.base.branch).toBe(one.run().branch.name);
+    const ours = one.github.pulls.filter((p) => p.branch === child.branch.name);
+    expect(ours).toMatchObject([{ base: one.run().branch.name, state: "merged" }]);
     const paths = one.summary().files.map(([path]) => path);
     const folders = ["11", "12", "u1", "u3", "u4"];
     expect(new Set(paths)).toEqual(
@@ -100,7 +100,7 @@ describe("a child run", () => {
     expect(more).toEqual([]);
     const [child, grandchild] = [one.child(first ?? 0), one.child(second ?? 0)];
     expect(grandchild?.started.parent).toMatchObject({ run: child?.started.run, depth: 2 });
-    expect(grandchild?.started.base.branch).toBe(child?.line.name);
+    expect(grandchild?.started.base.branch).toBe(child?.branch.name);
     expect(finalPull(one.run()).body).toContain(`Fixes #7, fixes #${first}, fixes #${second}.`);
     const { spent } = child?.spend ?? {};
     expect(one.run().spend.children.microUsd).toBe((spent ?? 0) + (grandchild?.spend.spent ?? 0));
@@ -242,7 +242,7 @@ describe("a child run", () => {
   it("whose file somebody else changed meanwhile is not merged over it", async () => {
     const one = staged();
     await until(one, isUnderWay(one));
-    const line = one.run().line.name;
+    const line = one.run().branch.name;
     const [path, at] = [parsePath("11/s1.txt"), standsAt(one.github, line)];
     if (path === null || at === null) throw new Error("a path and a line");
     const entry = { mode: "100644", content: "somebody's" } as const;
@@ -255,7 +255,7 @@ describe("a child run", () => {
       child: { spent: true },
     });
     const merged = one.github.pulls.filter((p) => p.state === "merged").map((p) => p.branch);
-    expect(merged).not.toContain(childOf(one).line.name);
+    expect(merged).not.toContain(childOf(one).branch.name);
   });
 });
 

@@ -4,7 +4,7 @@ import type { Event } from "../../src/core/run/event.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
 import { parseRunId } from "../../src/core/run/names.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { Faltered, type Journal } from "../../src/engine/ports.ts";
+import { OutsideError, type Journal } from "../../src/engine/ports.ts";
 import type { MemoryJournal } from "../../lab/simulate/journal.ts";
 import { unit } from "../../lab/simulate/plans.ts";
 import { maintainer, planOf } from "../core/run/facts.ts";
@@ -69,7 +69,7 @@ describe("a run", () => {
   it.each(["failed", "stuck"] as const)(
     "that is %s does not ask on and on to say so where nobody lets it",
     async (kind) => {
-      const gone = new Faltered("the issue is gone", { outcome: "none", lasting: true });
+      const gone = new OutsideError("the issue is gone", { outcome: "none", lasting: true });
       const costMax = (): number => {
         throw kind === "failed" ? new Error("A bug in Quorum: planted") : gone;
       };
@@ -214,7 +214,7 @@ describe("a full disk", () => {
       async flush() {
         if (!full) return journal.flush();
         journal.crash();
-        throw new Faltered("the disk is full", { outcome: "none" });
+        throw new OutsideError("the disk is full", { outcome: "none" });
       },
     });
     const one = stage({ journal: refusing });

@@ -1,6 +1,6 @@
 // A run in which much goes wrong that is nobody's bug: a spoiled and a wrong answer, a refused
 // brief, a unit that fails once it is rebuilt, red CI, a merge that nobody answers.
-import { Faltered, type Model, type Repository } from "../../src/engine/ports.ts";
+import { OutsideError, type Model, type Repository } from "../../src/engine/ports.ts";
 import { treeDigest } from "../../src/engine/trees.ts";
 import { unit } from "../../lab/simulate/plans.ts";
 import { planOf } from "../core/run/facts.ts";
@@ -64,7 +64,7 @@ function unanswered(): NonNullable<Play["repository"]> {
       const done = await inner.merge(pass);
       if (!done.ok || merged.has(pass.pull)) return done;
       merged.add(pass.pull);
-      throw new Faltered("the answer was lost", { outcome: "unknown" });
+      throw new OutsideError("the answer was lost", { outcome: "unknown" });
     },
   });
 }

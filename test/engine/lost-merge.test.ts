@@ -1,6 +1,6 @@
 // A merge whose answer is lost, and whose commit another unit sees first.
 import { expect, it } from "vitest";
-import { Faltered } from "../../src/engine/ports.ts";
+import { OutsideError } from "../../src/engine/ports.ts";
 import { stateOf } from "../core/run/facts.ts";
 import { minute, stage, type Stage } from "./stage.ts";
 
@@ -13,7 +13,7 @@ it("is adopted, although the unit's edits do not apply on top of themselves", as
         if (!done.ok) return done;
         const moved = { kind: "lineMoved", at: one.time.now(), head: done.value } as const;
         await one.engine().tell(one.started.run, moved);
-        throw new Faltered("the answer was lost", { outcome: "unknown" });
+        throw new OutsideError("the answer was lost", { outcome: "unknown" });
       },
     }),
   });

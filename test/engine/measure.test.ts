@@ -31,7 +31,7 @@ describe("a requirement with a number", () => {
     expect(jobs.map((job) => job.command)).toEqual(["bench"]);
     const paths = [...(jobs[0]?.tree.keys() ?? [])];
     expect(paths.toSorted()).toEqual(["test/u1.txt", "test/u2.txt", "u1/s1.txt", "u2/s1.txt"]);
-    expect(one.run().lineMeasured?.found).toEqual(found[0]?.slice(1));
+    expect(one.run().branchMeasured?.found).toEqual(found[0]?.slice(1));
     expect(one.run().phase.kind).toBe("done");
     expect(one.violations()).toEqual([]);
   });
@@ -69,7 +69,9 @@ describe("a number that a later unit changes", () => {
   it("is measured again on the finished line", async () => {
     const one = stage(play("p99_ms: 24\n"));
     await one.play();
-    expect(one.run().lineMeasured?.found).toEqual([{ requirement: "R1", value: 24, because: "" }]);
+    expect(one.run().branchMeasured?.found).toEqual([
+      { requirement: "R1", value: 24, because: "" },
+    ]);
     expect(one.run().phase.kind).toBe("done");
     expect(one.violations()).toEqual([]);
   });
@@ -81,22 +83,22 @@ describe("a number that a later unit changes", () => {
     expect(one.github.comments[0]?.body).toContain("measured 312 (12 when u1 was merged)");
     await told(one, "approved");
     expect(one.run().phase.kind).toBe("done");
-    expect(one.run().lineMeasured?.passedBy).toBe("maintainer");
+    expect(one.run().branchMeasured?.passedBy).toBe("maintainer");
   });
 
   it("is measured where a person pushed to the line in the meantime", async () => {
     const one = stage(play("p99_ms: 312\n"));
     await one.play(60 * minute);
-    const line = one.run().line.name;
+    const line = one.run().branch.name;
     const fixed = one.github.commit(
       new Map(),
-      [one.run().line.head ?? one.started.base.head],
+      [one.run().branch.head ?? one.started.base.head],
       "person",
     );
-    one.github.move(line, one.run().line.head, fixed, one.time.now(), "person");
+    one.github.move(line, one.run().branch.head, fixed, one.time.now(), "person");
     await one.play(minute);
     await told(one, "retried");
-    expect(one.run()).toMatchObject({ phase: { kind: "done" }, lineMeasured: { head: fixed } });
+    expect(one.run()).toMatchObject({ phase: { kind: "done" }, branchMeasured: { head: fixed } });
   });
 
   it("is measured again where a person pushed while it was measured", async () => {
@@ -107,7 +109,7 @@ describe("a number that a later unit changes", () => {
       sandbox: (tests) => ({
         async run(job) {
           const outcome = await (usual.sandbox?.(tests) ?? tests).run(job);
-          const { name, head } = one.run().line;
+          const { name, head } = one.run().branch;
           if (pushed !== null || head === null || one.run().phase.kind !== "closing") {
             return outcome;
           }
@@ -120,7 +122,7 @@ describe("a number that a later unit changes", () => {
       }),
     });
     await one.play();
-    expect(one.run()).toMatchObject({ phase: { kind: "done" }, lineMeasured: { head: pushed } });
+    expect(one.run()).toMatchObject({ phase: { kind: "done" }, branchMeasured: { head: pushed } });
   });
 
   it.each(["before", "after"] as const)(
@@ -135,7 +137,7 @@ describe("a number that a later unit changes", () => {
         expect(one.deaths()).toBe(1);
         expect(one.violations()).toEqual([]);
         expect(one.summary()).toEqual(whole.summary());
-        expect(one.run().lineMeasured).toEqual(whole.run().lineMeasured);
+        expect(one.run().branchMeasured).toEqual(whole.run().branchMeasured);
       }
     },
   );

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { Event } from "../../src/core/run/event.ts";
 import { next } from "../../src/core/run/next.ts";
 import { perform } from "../../src/engine/perform.ts";
-import { Faltered, type Ports } from "../../src/engine/ports.ts";
+import { OutsideError, type Ports } from "../../src/engine/ports.ts";
 import { openTrees } from "../../src/engine/trees.ts";
 import { simulatedModel } from "../../lab/simulate/craft.ts";
 import { hub } from "../../lab/simulate/hub.ts";
@@ -31,7 +31,7 @@ async function mergedWithoutLine(now: number): Promise<readonly Event[]> {
     happened: () => {},
   });
   github.move("unit", null, github.commit(new Map(), [], "quorum"), 0, "quorum");
-  const pull = { head: "unit", base: ready.line.name, title: "", body: "", draft: false };
+  const pull = { head: "unit", base: ready.branch.name, title: "", body: "", draft: false };
   expect(await repository.propose(pull)).toEqual({ ok: true, value: 100 });
   const odds = { wrong: 0, hidden: 0, spoiled: 0, faltered: 0 };
   const ports: Ports = {
@@ -50,7 +50,7 @@ describe("a line that GitHub does not show", () => {
   it("is looked for again while reads may still lag behind its opening", async () => {
     const merge = mergedWithoutLine(59_999);
     await expect(merge).rejects.toThrow(/does not show the line yet/);
-    await expect(merge).rejects.toBeInstanceOf(Faltered);
+    await expect(merge).rejects.toBeInstanceOf(OutsideError);
   });
 
   it("is lost once it was opened long enough ago", async () => {

@@ -2,7 +2,7 @@
 // retry at most lets the run go on.
 import { describe, expect, it } from "vitest";
 import { no } from "../../src/core/kernel.ts";
-import { stuckUnits } from "../../src/core/run/next.ts";
+import { blockedUnits } from "../../src/core/run/next.ts";
 import type { Repository } from "../../src/engine/ports.ts";
 import { maintainer } from "../core/run/facts.ts";
 import { pushOnto } from "./pushing.ts";
@@ -33,7 +33,7 @@ describe("a person who moves a head just before it is merged", () => {
       return null;
     });
     await one.play(5 * minute);
-    expect(stuckUnits(one.run())[0]?.cause).toMatch(/^branch moved: somebody pushed/);
+    expect(blockedUnits(one.run())[0]?.cause).toMatch(/^branch moved: somebody pushed/);
     const retried = { kind: "retried", at: one.time.now(), by: maintainer } as const;
     const told = one.engine().tell(one.started.run, retried);
     await one.play();

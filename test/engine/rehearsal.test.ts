@@ -32,11 +32,11 @@ describe("the test command", () => {
     };
     const one = stage({ sandbox: () => sandbox });
     await one.play(20_000);
-    expect(one.run().falters.get("rehearse")).toMatchObject({ because: "no slot" });
+    expect(one.run().retries.get("rehearse")).toMatchObject({ because: "no slot" });
     expect(one.calls).not.toContain("sample");
     free = true;
     await one.play(10 * minute);
-    expect(one.run()).toMatchObject({ rehearsal: "passed", falters: new Map() });
+    expect(one.run()).toMatchObject({ rehearsal: "passed", retries: new Map() });
     expect(one.calls).toContain("sample");
   });
 });

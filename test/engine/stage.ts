@@ -2,7 +2,7 @@
 import { defaultConfig, type Config } from "../../src/core/config/config.ts";
 import type { Sha } from "../../src/core/kernel.ts";
 import type { Event, Started } from "../../src/core/run/event.ts";
-import { lineBranch } from "../../src/core/run/names.ts";
+import { runBranch } from "../../src/core/run/names.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
 import type { Agents } from "../../src/engine/agents.ts";
@@ -248,9 +248,9 @@ export function stage(play: Play = {}): Stage {
       await time.run(over, time.now() - 1_700_000_000_000 + ms);
     },
     summary() {
-      const { phase, merged, single, line } = this.run();
+      const { phase, merged, single, branch: line } = this.run();
       const pulls = github.pulls.map((p) => [p.branch, p.base, p.state]);
-      const tip = standsAt(github, single ? lineBranch(started.run) : line.name);
+      const tip = standsAt(github, single ? runBranch(started.run) : line.name);
       const tree = tip === null ? null : github.commits.get(tip)?.tree;
       const files = [...(tree ?? [])].map(([path, entry]) => [path, entry.content] as const);
       return { phase, merged, pulls, files, comments: github.comments.length };

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { finalPull, unitPull } from "../../src/core/report/pull.ts";
 import { statusComment } from "../../src/core/report/status.ts";
-import { stuckUnits } from "../../src/core/run/next.ts";
+import { blockedUnits } from "../../src/core/run/next.ts";
 import type { Repository } from "../../src/engine/ports.ts";
 import { unit } from "../../lab/simulate/plans.ts";
 import { maintainer, planOf, stateOf } from "../core/run/facts.ts";
@@ -31,7 +31,7 @@ async function retry(one: Stage, id = one.started.run): Promise<void> {
   await one.play(10 * minute);
 }
 
-const cause = (one: Stage): string | undefined => stuckUnits(one.run())[0]?.cause;
+const cause = (one: Stage): string | undefined => blockedUnits(one.run())[0]?.cause;
 
 function expectKept(one: Stage, file = ["person.md", "mine"]): void {
   expect(one.summary().files).toContainEqual(file);

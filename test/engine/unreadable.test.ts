@@ -4,8 +4,8 @@ import type { Event } from "../../src/core/run/event.ts";
 import { runId, type RunId } from "../../src/core/run/names.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { explain } from "../../src/core/report/why.ts";
-import { Faltered, type Journal } from "../../src/engine/ports.ts";
-import { openHouse } from "../../src/runs.ts";
+import { OutsideError, type Journal } from "../../src/engine/ports.ts";
+import { openRuns } from "../../src/runs.ts";
 import type { MemoryJournal } from "../../lab/simulate/journal.ts";
 import { maintainer } from "../core/run/facts.ts";
 import { minute, stage, type Stage } from "./stage.ts";
@@ -61,7 +61,7 @@ describe("a run with an event that this version does not know", () => {
   it("takes no order, and says why", async () => {
     const one = withNewer();
     expect(await one.engine().tell(other, retried)).toBe(false);
-    const { house } = openHouse({
+    const { house } = openRuns({
       ports: {
         clock: one.time,
         journal: one.journal,
@@ -108,7 +108,7 @@ describe("a journal that cannot be read for a while", () => {
       journal: (inner) => ({
         ...inner,
         read(id) {
-          if (down) throw new Faltered("the connection was lost", { outcome: "none" });
+          if (down) throw new OutsideError("the connection was lost", { outcome: "none" });
           return inner.read(id);
         },
       }),

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
-import { lineBranch } from "../../src/core/run/names.ts";
+import { runBranch } from "../../src/core/run/names.ts";
 import type { CiJob, CiResult } from "../../lab/forge/forge.ts";
 import { unit } from "../../lab/simulate/plans.ts";
 import { planOf } from "../core/run/facts.ts";
@@ -38,7 +38,7 @@ describe("a branch that somebody deleted", () => {
 
   it("of a run is made again by a retry, and the unit's pull request reopened", async () => {
     const { s, issue, pull, admin, release } = await held();
-    const line = lineBranch(s.run(issue).started.run);
+    const line = runBranch(s.run(issue).started.run);
     const samples = () => s.events.filter((e) => e.kind === "answered" && e.unit === 0).length;
     const before = samples();
     await admin.deleteBranch(name, "ann", line);
@@ -77,7 +77,7 @@ describe("a base branch that is gone", () => {
 describe("a line that a person pushed to", () => {
   it("has its unit rebuilt on top, and keeps what the person did", async () => {
     const { s, issue, pull, admin, release } = await held();
-    const line = lineBranch(s.run(issue).started.run);
+    const line = runBranch(s.run(issue).started.run);
     const order = { branch: line, message: "By hand" };
     await admin.pushCommit(name, "ann", order, { "hand.txt": "mine\n" });
     release();
@@ -91,7 +91,7 @@ describe("a line that a person pushed to", () => {
 
   it("in conflict with the unit stops it with the place, after its attempts", async () => {
     const { s, issue, admin, release } = await held();
-    const order = { branch: lineBranch(s.run(issue).started.run), message: "By hand" };
+    const order = { branch: runBranch(s.run(issue).started.run), message: "By hand" };
     await admin.pushCommit(name, "ann", order, { "u1/s1.txt": "taken" });
     release();
     const body = await s.told(issue, "attempt 3 of 3 failed");

@@ -46,19 +46,19 @@ describe("a part that is too large for its plan", () => {
       to: p.base.ref,
       merged: p.merged_at !== null,
     }));
-    const line = parent.line.name;
+    const line = parent.branch.name;
     expect(pulls).toEqual([
       { from: `${line}.u1`, to: line, merged: true },
-      { from: `${own.line.name}.u1-inner-u1`, to: own.line.name, merged: true },
-      { from: `${own.line.name}.u2-inner-u2`, to: own.line.name, merged: true },
-      { from: own.line.name, to: line, merged: true },
+      { from: `${own.branch.name}.u1-inner-u1`, to: own.branch.name, merged: true },
+      { from: `${own.branch.name}.u2-inner-u2`, to: own.branch.name, merged: true },
+      { from: own.branch.name, to: line, merged: true },
       { from: `${line}.u3`, to: line, merged: true },
       { from: line, to: "main", merged: false },
     ]);
     expect(s.logged).toEqual([]);
     const all = await s.pulls();
     expect(all.at(-1)?.body).toContain(`Fixes #${issue}, fixes #${child}.`);
-    expect(all.find((p) => p.head.ref === own.line.name)?.body).toContain(
+    expect(all.find((p) => p.head.ref === own.branch.name)?.body).toContain(
       `Part of #${issue}, all of #${child}.`,
     );
     expect(await s.told(issue, "done ·")).toContain("| u2 | Unit u2 | u1 | merged |  | green | #");

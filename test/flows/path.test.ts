@@ -1,6 +1,6 @@
 // The main path over the local GitHub: a labelled issue becomes voted, verified, merged units.
 import { afterEach, describe, expect, it } from "vitest";
-import { lineBranch } from "../../src/core/run/names.ts";
+import { runBranch } from "../../src/core/run/names.ts";
 import type { EventOf } from "../../src/core/run/event.ts";
 import { until } from "../until.ts";
 import { name, settings, stage, tearDown, type Stage } from "./stage.ts";
@@ -32,7 +32,7 @@ describe("an issue labelled quorum:auto", () => {
     const main = await s.head("main");
     const issue = await s.labelled();
     await done(s, issue);
-    const line = lineBranch(s.run(issue).started.run);
+    const line = runBranch(s.run(issue).started.run);
     const [first, second, final, ...more] = await s.pulls();
     if (!first || !second || !final) throw new Error("three pull requests");
     expect(more).toEqual([]);
@@ -67,7 +67,7 @@ describe("an issue labelled quorum:auto", () => {
     const issues = await Promise.all([s.labelled(), s.labelled()]);
     for (const issue of issues) await done(s, issue);
     const pulls = await s.pulls();
-    const lines = issues.map((issue) => lineBranch(s.run(issue).started.run));
+    const lines = issues.map((issue) => runBranch(s.run(issue).started.run));
     expect(new Set(lines).size).toBe(2);
     for (const line of lines) {
       expect(pulls.filter((one) => one.base.ref === line)).toHaveLength(2);
@@ -75,7 +75,7 @@ describe("an issue labelled quorum:auto", () => {
     }
     for (const issue of issues) {
       const final = pulls.find((one) => one.body?.includes(`Fixes #${issue}.`));
-      expect(final?.head.ref).toBe(lineBranch(s.run(issue).started.run));
+      expect(final?.head.ref).toBe(runBranch(s.run(issue).started.run));
     }
   });
 });
@@ -92,7 +92,7 @@ describe("an issue labelled quorum", () => {
     expect(await s.command("ann", issue, "/quorum approve it")).toContain("takes nothing behind");
     expect(s.run(issue).phase.kind).toBe("approval");
     expect(await s.pulls()).toEqual([]);
-    expect(await s.head(lineBranch(s.run(issue).started.run))).toBeNull();
+    expect(await s.head(runBranch(s.run(issue).started.run))).toBeNull();
     expect(await s.command("ann", issue, "/quorum approve")).toMatch(/^Done/);
     await done(s, issue);
   });
@@ -109,8 +109,8 @@ describe("units that merge into the base", () => {
     const pulls = await s.pulls();
     expect(pulls.map((one) => one.base.ref)).toEqual(["main", "main"]);
     expect(pulls.every((one) => one.merged_at !== null)).toBe(true);
-    expect(await s.head(lineBranch(s.run(issue).started.run))).toBeNull();
-    expect(await s.head("main")).toBe(s.run(issue).line.head);
+    expect(await s.head(runBranch(s.run(issue).started.run))).toBeNull();
+    expect(await s.head("main")).toBe(s.run(issue).branch.head);
   });
 });
 

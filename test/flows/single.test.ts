@@ -1,6 +1,6 @@
 // A run of one unit on the local GitHub: one pull request to the base branch, left to people.
 import { afterEach, expect, it } from "vitest";
-import { lineBranch } from "../../src/core/run/names.ts";
+import { runBranch } from "../../src/core/run/names.ts";
 import { done, held, oneUnit, phase } from "./held.ts";
 import { name, tearDown } from "./stage.ts";
 
@@ -16,7 +16,7 @@ it("opens one pull request that fixes the issue, and is done when its gate opens
     {
       state: "open",
       draft: false,
-      head: { ref: lineBranch(run) },
+      head: { ref: runBranch(run) },
       base: { ref: "main" },
       body: expect.stringContaining(`Fixes #${issue}`),
     },

@@ -26,7 +26,7 @@ import { githubEdge, type GithubEdge } from "../../src/github/edge.ts";
 import { webhookPath } from "../../src/github/ingress.ts";
 import { events, permissions } from "../../src/github/manifest.ts";
 import { defaultLabels } from "../../src/github/webhook/outcome.ts";
-import { openHouse } from "../../src/runs.ts";
+import { openRuns } from "../../src/runs.ts";
 import { simulatedAgents } from "../../lab/simulate/agents.ts";
 import { openInbox } from "../../src/sqlite/inbox.ts";
 import { openJournal } from "../../src/sqlite/journal.ts";
@@ -112,7 +112,7 @@ function fastClock(times: number): Clock {
   };
 }
 
-async function openDoor() {
+async function openServer() {
   const made: { edge: GithubEdge | null } = { edge: null };
   const server = createServer((request, response) => made.edge?.handler(request, response));
   server.listen(0, "127.0.0.1");
@@ -162,7 +162,7 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
   cleanups.push(() => {
     expect(contract.problems(forge)).toEqual([]);
   });
-  const door = await openDoor();
+  const door = await openServer();
   const hook = { webhookUrl: door.url, webhookSecret: secret };
   const app = await admin.createApp({ slug: "quorum", permissions, events, ...hook });
   const installation = await admin.install("quorum", [name]);
@@ -181,7 +181,7 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
     repository: (ref: Parameters<GithubEdge["repository"]>[0]) => edge.repository(ref),
   };
   const agents = scene.agents ?? simulatedAgents({ plan: twoUnits, ...scene });
-  const { engine, house } = openHouse({
+  const { engine, house } = openRuns({
     ports,
     agents,
     log: { info: () => undefined, warn: say, error: say },

@@ -1,13 +1,13 @@
 // What a new run is given by the operator's side: its models, and what earlier runs taught.
 import { expect, it } from "vitest";
 import { defaultConfig } from "../../src/core/config/config.ts";
-import { openHouse } from "../../src/runs.ts";
+import { openRuns } from "../../src/runs.ts";
 import { memoryJournal } from "../../lab/simulate/journal.ts";
 
 const notAsked = (): never => {
   throw new Error("not asked");
 };
-const { house } = openHouse({
+const { house } = openRuns({
   ports: {
     clock: { now: () => 0, at: notAsked },
     journal: memoryJournal(() => Promise.resolve()),

@@ -1,22 +1,22 @@
 // The handler of webhooks before a repository and a house in memory.
 import type { Level } from "../../src/core/command/command.ts";
-import { Faltered, type Repository } from "../../src/engine/ports.ts";
+import { OutsideError, type Repository } from "../../src/engine/ports.ts";
 import { defaultLabels, type IssueNow } from "../../src/github/webhook/outcome.ts";
 import { makeReact } from "../../src/github/webhook/handle.ts";
 import { makeTurns } from "../../src/github/webhook/serial.ts";
 import { fakeRepository } from "./memory.ts";
-import { fakeHouse, silence, standingClock } from "./world.ts";
+import { fakeRuns, silence, standingClock } from "./world.ts";
 
 export interface Given {
   /** The sender's permission, or how GitHub fails to say. */
-  readonly level?: Level | Faltered;
+  readonly level?: Level | OutsideError;
   readonly repository?: Partial<Repository>;
   /** The issue as GitHub shows it when it is looked at. */
   readonly issue?: IssueNow | null;
 }
 
 export function reactor({ level = "write", repository: more = {}, issue = null }: Given = {}) {
-  const house = fakeHouse();
+  const house = fakeRuns();
   const repository = fakeRepository(more);
   const clock = standingClock();
   /** What the log says came of each webhook that was not ignored. */
@@ -29,7 +29,7 @@ export function reactor({ level = "write", repository: more = {}, issue = null }
       labels: defaultLabels,
       repository: () => repository,
       permission: (_ref, { login }) =>
-        level instanceof Faltered
+        level instanceof OutsideError
           ? Promise.reject(level)
           : Promise.resolve(login === "stranger" ? "read" : level),
       discussion: () => Promise.resolve([]),

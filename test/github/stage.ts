@@ -10,7 +10,7 @@ import { gate } from "../../src/core/gate/gate.ts";
 import type { Result, Sha } from "../../src/core/kernel.ts";
 import type { RepositoryRef } from "../../src/core/run/names.ts";
 import { parsePath } from "../../src/core/tree.ts";
-import { Faltered, type Repository } from "../../src/engine/ports.ts";
+import { OutsideError, type Repository } from "../../src/engine/ports.ts";
 import { startForge, type FaultPlan, type Forge } from "../../lab/forge/forge.ts";
 import { defaultPacing } from "../../src/github/api/rate-limit.ts";
 import { githubEdge, type GithubEdge } from "../../src/github/edge.ts";
@@ -21,7 +21,7 @@ import { openInbox } from "../../src/sqlite/inbox.ts";
 import { makeContract } from "../contract/openapi/watched.ts";
 import type { Log } from "../../src/github/log.ts";
 import { sign } from "../../src/github/webhook/signature.ts";
-import { fakeHouse, silence, type FakeHouse } from "./world.ts";
+import { fakeRuns, silence, type FakeRuns } from "./world.ts";
 
 const secret = "a secret of good length";
 export const name = "octo/hello";
@@ -37,7 +37,7 @@ export interface Stage {
   readonly edge: GithubEdge;
   /** Speaks to the forge under the eyes of GitHub's description, as the edge does. */
   readonly fetch: typeof fetch;
-  readonly house: FakeHouse;
+  readonly house: FakeRuns;
   readonly ref: RepositoryRef;
   readonly repository: Repository;
   readonly base: Sha | null;
@@ -86,7 +86,7 @@ export async function stage(faults: FaultPlan = {}, log: Log = silence): Promise
     webhookSecret: secret,
   });
   const installation = await admin.install("quorum", [name]);
-  const house = fakeHouse();
+  const house = fakeRuns();
   const inbox = openInbox(":memory:");
   const edge = githubEdge(
     {
@@ -194,7 +194,7 @@ export async function insist<T>(job: () => Promise<T>): Promise<T> {
     try {
       return await job();
     } catch (error) {
-      if (!(error instanceof Faltered) || error.lasting) throw error;
+      if (!(error instanceof OutsideError) || error.lasting) throw error;
     }
   }
   throw new Error("it falters for ever");

@@ -285,6 +285,6 @@ describe("reviews", () => {
 
   it("falter when a permission cannot be asked for", async () => {
     nock(host).get(`${R}/collaborators/u1/permission`).times(3).reply(502, "");
-    await expect(read([review(1, 1, "APPROVED")])).rejects.toMatchObject({ name: "Faltered" });
+    await expect(read([review(1, 1, "APPROVED")])).rejects.toMatchObject({ name: "OutsideError" });
   });
 });

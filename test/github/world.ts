@@ -7,7 +7,7 @@ import type { RepositoryRef, RunId } from "../../src/core/run/names.ts";
 import type { Clock } from "../../src/engine/ports.ts";
 import { makeApi, makeOctokit, type Api } from "../../src/github/api/request.ts";
 import { defaultPacing, makeBudget, type Budget } from "../../src/github/api/rate-limit.ts";
-import type { House, RunSeen, Where } from "../../src/github/runs.ts";
+import type { Runs, RunSeen, Where } from "../../src/github/runs.ts";
 import type { Log } from "../../src/github/log.ts";
 import { makeTokens } from "../../src/github/api/tokens.ts";
 import { object } from "../contract/objections.ts";
@@ -107,7 +107,7 @@ export function bench(clock: Clock = jumpingClock()): Bench {
   return { api: makeApi({ octokit, tokens, budget, clock }, repo), clock, budget };
 }
 
-export interface FakeHouse extends House {
+export interface FakeRuns extends Runs {
   readonly started: Started[];
   readonly told: { readonly run: RunId; readonly event: Event }[];
   readonly woken: Where[];
@@ -116,7 +116,7 @@ export interface FakeHouse extends House {
 }
 
 /** Keeps runs in memory; every started run is live. */
-export function fakeHouse(): FakeHouse {
+export function fakeRuns(): FakeRuns {
   const started: Started[] = [];
   const told: { readonly run: RunId; readonly event: Event }[] = [];
   const woken: Where[] = [];

@@ -31,8 +31,8 @@ export function shown(events: readonly Event[]): unknown {
   let run: Run | null = null;
   for (const event of events) run = evolve(run, event);
   if (run === null) throw new Error("a journal has a first event");
-  const { started, units, falters, ...rest } = run;
+  const { started, units, retries, ...rest } = run;
   const due = everything(run).map(({ key, due: at }) => `${key} from ${at}`);
-  const state = { run: started.run, units, falters: [...falters], ...rest, due };
+  const state = { run: started.run, units, retries: [...retries], ...rest, due };
   return JSON.parse(JSON.stringify(state));
 }

@@ -3,8 +3,8 @@ import type { Config } from "../../src/core/config/config.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { no } from "../../src/core/kernel.ts";
-import { stuckUnits } from "../../src/core/run/next.ts";
-import { Faltered } from "../../src/engine/ports.ts";
+import { blockedUnits } from "../../src/core/run/next.ts";
+import { OutsideError } from "../../src/engine/ports.ts";
 import { unit } from "../../lab/simulate/plans.ts";
 import { maintainer } from "../core/run/facts.ts";
 import { diamond, eventful } from "../engine/eventful.ts";
@@ -46,12 +46,12 @@ async function order(one: Stage, kind: Order, because = ""): Promise<void> {
   if (!(await told)) throw new Error(`the run did not take ${kind}`);
 }
 
-const isStuck = (run: Run): boolean => run.phase.kind === "stuck" || stuckUnits(run).length > 0;
+const isBlocked = (run: Run): boolean => run.phase.kind === "stuck" || blockedUnits(run).length > 0;
 
 /** The run asks a question, and a maintainer chooses the first option. */
 async function decided(play: Play, unit: number | null): Promise<Stage> {
   const one = stage(play);
-  await until(one, isStuck);
+  await until(one, isBlocked);
   const said = { at: one.time.now(), by: maintainer, key: "comment 1", text: "a" };
   void one.engine().tell(one.started.run, { kind: "chosen", unit, ...said });
   await one.play();
@@ -67,7 +67,7 @@ async function onLine(green: boolean): Promise<Stage> {
       one.github.ci.set(event.line, { at: one.time.now() + 90_000, green });
     },
   });
-  await until(one, (run) => run.phase.kind === "done" || isStuck(run));
+  await until(one, (run) => run.phase.kind === "done" || isBlocked(run));
   return one;
 }
 
@@ -122,8 +122,7 @@ export const stories: Readonly<Record<string, Story>> = {
   "child-run": () => played({ plan: parted, inner }),
   async "child-stopped"() {
     const one = stage({ plan: parted, inner });
-    const isUnderWay = (run: Run): boolean =>
-      run.units.some(({ child }) => child?.run != null);
+    const isUnderWay = (run: Run): boolean => run.units.some(({ child }) => child?.run != null);
     await until(one, isUnderWay);
     await order(one, "stopped");
     await one.play(minute);
@@ -132,7 +131,7 @@ export const stories: Readonly<Record<string, Story>> = {
   async "child-given-up"() {
     const one = stage({ plan: parted, inner, green: twiceRed() });
     for (const _ of [1, 2]) {
-      await until(one, isStuck);
+      await until(one, isBlocked);
       await order(one, "retried");
     }
     await one.play();
@@ -140,7 +139,7 @@ export const stories: Readonly<Record<string, Story>> = {
   },
   async "budget-raised"() {
     const one = stage({ config: { budget: { ...usual.budget, runUsd: 15e-6 } } });
-    await until(one, isStuck);
+    await until(one, isBlocked);
     const { run, by } = one.started;
     const raise = { key: "comment:1", limit: "runUsd", amount: 1 } as const;
     void one.engine().tell(run, { kind: "budgetRaised", at: one.time.now(), by, ...raise });
@@ -149,7 +148,7 @@ export const stories: Readonly<Record<string, Story>> = {
   },
   async "no-money"() {
     const one = stage({ config: { budget: { ...usual.budget, runUsd: 15e-6 } } });
-    await until(one, isStuck);
+    await until(one, isBlocked);
     return one;
   },
   async "taken-over"() {
@@ -166,16 +165,16 @@ export const stories: Readonly<Record<string, Story>> = {
         },
       }),
     });
-    await until(one, isStuck);
+    await until(one, isBlocked);
     await order(one, "retried");
     await one.play();
     return one;
   },
   async "measured-on-the-line"() {
     const one = stage({ ...measuring(later("p99_ms: 12", "p99_ms: 312")), plan: brokenLater });
-    await until(one, isStuck);
+    await until(one, isBlocked);
     await order(one, "retried");
-    await until(one, isStuck);
+    await until(one, isBlocked);
     await order(one, "approved");
     await one.play();
     return one;
@@ -189,7 +188,7 @@ export const stories: Readonly<Record<string, Story>> = {
         ...inner,
         async comment(...what) {
           left -= 1;
-          if (left > 0) throw new Faltered("simulated: 503", { outcome: "none" });
+          if (left > 0) throw new OutsideError("simulated: 503", { outcome: "none" });
           return inner.comment(...what);
         },
       }),

@@ -28,7 +28,7 @@ function restore(github: Hub, run: Run): void {
     github.commits.set(sha, { sha, tree: new Map(), parents: [], by: "quorum" });
     github.move(branch, null, sha, 0, "quorum");
   };
-  create(run.line.name, run.line.head);
+  create(run.branch.name, run.branch.head);
   run.units.forEach(({ branch, pull, phase }, i) => {
     create(branchOf(run, i), branch);
     if (pull === null) return;
@@ -36,7 +36,7 @@ function restore(github: Hub, run: Run): void {
     github.pulls.push({
       number: pull,
       branch: branchOf(run, i),
-      base: run.line.name,
+      base: run.branch.name,
       createdAt: 0,
       state: merged ? "merged" : "open",
       mergeCommit: merged?.commit ?? null,

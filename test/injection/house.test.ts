@@ -3,7 +3,7 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { afterAll, afterEach, expect, it } from "vitest";
-import { lineBranch } from "../../src/core/run/names.ts";
+import { runBranch } from "../../src/core/run/names.ts";
 import { openAgents } from "../../src/engine/agent/microagents.ts";
 import { alone } from "../../src/engine/turns.ts";
 import type { Model } from "../../src/engine/ports.ts";
@@ -51,7 +51,7 @@ const lasting = (all: readonly string[]): readonly string[] =>
 
 /** What acts in what Quorum published about an issue, its merge commits included. */
 async function living(s: Stage, issue: number): Promise<readonly string[]> {
-  const line = lineBranch(s.run(issue).started.run);
+  const line = runBranch(s.run(issue).started.run);
   const pulls = (await s.pulls()).filter(
     ({ head, base }) => head.ref.startsWith(line) || base.ref === line,
   );

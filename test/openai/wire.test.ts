@@ -3,7 +3,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from "node:net";
 import { afterEach, describe, expect, it } from "vitest";
 import type { DayStore } from "../../src/engine/day-store.ts";
-import { Faltered } from "../../src/engine/ports.ts";
+import { OutsideError } from "../../src/engine/ports.ts";
 import { memoryDays } from "../../src/engine/day-store.ts";
 import { tokensMax } from "../../src/engine/tokens.ts";
 import { openDayAccount } from "../../src/openai/account.ts";
@@ -218,7 +218,7 @@ describe("the day's money", () => {
 
   it("that cannot be counted stops the call, and never costs an answer its place", async () => {
     const clock = manualClock();
-    const full = new Faltered("the disk is full", { outcome: "none" });
+    const full = new OutsideError("the disk is full", { outcome: "none" });
     const url = await listen(good);
     const drawnFrom = (days: DayStore) =>
       openModel(at(url), clock, accountOf(days, url, {})).sample(prompt, draw);

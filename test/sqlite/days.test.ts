@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import * as fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
-import { Faltered } from "../../src/engine/ports.ts";
+import { OutsideError } from "../../src/engine/ports.ts";
 import { openDays } from "../../src/sqlite/days.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorum-days-"));
@@ -52,7 +52,7 @@ describe("the account of a day", () => {
   });
 
   it("that cannot be kept is refused with its file's name", () => {
-    expect(() => openDays("/none/days.db")).toThrow(Faltered);
+    expect(() => openDays("/none/days.db")).toThrow(OutsideError);
     expect(() => openDays("/none/days.db")).toThrow(/money, \/none\/days\.db, cannot be used/);
     const days = openDays(join(folder, "closed.db"));
     days.close();

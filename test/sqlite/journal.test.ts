@@ -64,7 +64,7 @@ describe("a second process", () => {
     const journal = openJournal(file);
     journal.append(run, 0, facts(0, 1));
     expect(opening(file)).toBe(
-      `Faltered: another process has the journal ${file} open. Quorum changed nothing. Stop the ` +
+      `OutsideError: another process has the journal ${file} open. Quorum changed nothing. Stop the ` +
         "other process, or give this one a journal of its own (QUORUM_DATA)",
     );
     expect(journal.append(run, 1, facts(1, 1)).ok).toBe(true);
@@ -83,7 +83,7 @@ describe.skipIf(!limits)(`a full disk${needsLimits}`, () => {
       encoding: "utf8",
     });
     const { full, kept, again, quiet, ok, after, orderly } = JSON.parse(said);
-    expect(full.because).toMatch(/^Faltered: the journal .* cannot be written: /);
+    expect(full.because).toMatch(/^OutsideError: the journal .* cannot be written: /);
     expect(full.flushed).toBeGreaterThan(100);
     expect(kept).toBe(full.flushed);
     expect(again.because).toMatch(/cannot be written/);
@@ -106,7 +106,7 @@ describe.skipIf(!isolates)(`a disk without room${needsBubblewrap}`, () => {
 
   it("is called so when the journal is opened, not a question of permissions", () => {
     expect(saidThere("head -c 200000 /dev/zero > filler; appender j.db 2")).toBe(
-      "Faltered: the journal j.db cannot be opened: the disk is full. " +
+      "OutsideError: the journal j.db cannot be opened: the disk is full. " +
         "Make room, then start Quorum again",
     );
   });
@@ -115,7 +115,7 @@ describe.skipIf(!isolates)(`a disk without room${needsBubblewrap}`, () => {
     const said = saidThere("appender j.db 1000000").split("\n");
     expect(said.length).toBeGreaterThan(5);
     const because =
-      /^Faltered: the journal j\.db cannot be written: .*full\. Make room: Quorum goes/;
+      /^OutsideError: the journal j\.db cannot be written: .*full\. Make room: Quorum goes/;
     expect(said.at(-1)).toMatch(because);
   });
 });

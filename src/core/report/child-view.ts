@@ -10,7 +10,7 @@ import { flat } from "./markdown.ts";
 /** @param run the child, as it stands. */
 export function childView(run: Run): ChildView {
   const { state, doing, merged, units } = headline(run);
-  const { spend, final, line } = run;
+  const { spend, final, branch: line } = run;
   const budget = blockingBudget(run);
   const manual = run.units.filter(hasManual);
   const touched = line.foreign.length > 0;

@@ -1,6 +1,6 @@
 // The run in one line: its state, what it is doing, and what a person is asked to do.
 import { unreachable } from "../kernel.ts";
-import { awaitsPass, lineUnmeasured } from "../run/branch/measures.ts";
+import { awaitsPass, branchUnmeasured } from "../run/branch/measures.ts";
 import type { Run } from "../run/state.ts";
 import { dollars, duration, many } from "./numbers.ts";
 import { unitWait } from "./waits.ts";
@@ -67,15 +67,15 @@ const briefing = (run: Run): string =>
     : `writing the brief: waiting for ${briefPending(run, run.briefing.election)}`;
 
 function closing(run: Run): string {
-  const { lineLook, line } = run;
+  const { branchLook, branch: line } = run;
   if (line.head === null) return "opening the final pull request";
-  const green = lineLook?.head === line.head && lineLook.ci === "green";
+  const green = branchLook?.head === line.head && branchLook.ci === "green";
   if (run.started.ciRoute !== "line" || green) {
-    return lineUnmeasured(run, line.head)
+    return branchUnmeasured(run, line.head)
       ? `measuring what the requirements demand on the line at ${line.head.slice(0, 12)}`
       : "opening the final pull request";
   }
-  const seen = lineLook?.head === line.head ? `: ${lineLook.because}` : "";
+  const seen = branchLook?.head === line.head ? `: ${branchLook.because}` : "";
   return `waiting for CI on the line at ${line.head.slice(0, 12)}${seen}`;
 }
 
@@ -149,7 +149,7 @@ export function asks(run: Run): readonly Ask[] {
 }
 
 /** What a person can do about a bar that the finished line misses. */
-const passAsk = ({ line }: Run): string =>
+const passAsk = ({ branch: line }: Run): string =>
   `Comment \`/quorum approve\` to let it pass all the same; or push what is missing to ` +
   `\`${line.name}\`, then \`/quorum retry\`: it is measured again where the line stands then.`;
 

@@ -9,7 +9,7 @@ import { questionOf } from "../run/election/question.ts";
 import { noSuchOption, questionMarkdown } from "./blocked.ts";
 
 /** @returns null when the order fits the run as it stands: then the fold changes by it. */
-export function unfit(run: Run, order: Order): string | null {
+export function whyInapplicable(run: Run, order: Order): string | null {
   const { phase } = run;
   const name = `run \`${shortName(run.started.run)}\``;
   if (isOver(run)) {
@@ -20,8 +20,8 @@ export function unfit(run: Run, order: Order): string | null {
 }
 
 /** Why the text of `/quorum choose` answers nothing; null where it answers the open question. */
-export function unfitChoice(run: Run, text: string): string | null {
-  if (isOver(run)) return unfit(run, "retried");
+export function choiceProblem(run: Run, text: string): string | null {
+  if (isOver(run)) return whyInapplicable(run, "retried");
   const question = questionOf(run)?.question;
   if (!question) {
     const next =
@@ -72,6 +72,6 @@ function unasked({ phase }: Run): string | null {
 /** Something stands still that a retry moves: the run, one of its units, or a failed try. */
 function isHeld(run: Run): boolean {
   const { kind } = run.phase;
-  const stands = kind === "stuck" || kind === "stopped" || run.falters.size > 0;
+  const stands = kind === "stuck" || kind === "stopped" || run.retries.size > 0;
   return stands || run.units.some((state) => state.phase.kind === "stuck");
 }

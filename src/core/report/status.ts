@@ -86,7 +86,7 @@ const traceFold = (run: Run): string =>
   );
 
 function particulars(run: Run): string {
-  const { spend, started, rule, line } = run;
+  const { spend, started, rule, branch: line } = run;
   const flags = Object.entries(spend.spoiled).toSorted(([, a], [, b]) => b - a);
   const spoiled = flags.slice(0, 20).map(([flag, times]) => `${neutral(flag, 40)} ×${times}`);
   const judged = flagLine(run);

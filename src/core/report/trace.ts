@@ -2,7 +2,7 @@
 import type { Requirement } from "../brief/requirement.ts";
 import { reaches } from "../brief/measured.ts";
 import { asksPeople, measuringOf, readingsOf } from "../run/unit/acceptance.ts";
-import { missedOnLine, readingWords } from "../run/branch/measures.ts";
+import { missedOnBranch, readingWords } from "../run/branch/measures.ts";
 import type { Proof, Run, UnitState } from "../run/state.ts";
 import { fit, neutral } from "./markdown.ts";
 import { many, winnerOf } from "./numbers.ts";
@@ -86,16 +86,16 @@ function otherwise(run: Run, r: Requirement, states: readonly UnitState[]): Resu
     return { result: merged ? accepted : "waits for a person's review", shown: merged };
   }
   const bar = `${measure.metric} ${measure.op} ${measure.value}`;
-  const onLine = run.lineMeasured?.found.find((one) => one.requirement === r.id);
+  const onLine = run.branchMeasured?.found.find((one) => one.requirement === r.id);
   const reading = onLine ?? states.flatMap(readingsOf).findLast((one) => one.requirement === r.id);
   if (!reading) return { result: `${bar}: not measured yet`, shown: false };
   const { value } = reading;
   const holds = value !== null && reaches(value, measure);
   const words = `${bar}: ${readingWords(reading)}${onLine ? " on the finished line" : ""}`;
   if (holds) return { result: words, shown: true };
-  const passedBy = run.lineMeasured?.passedBy ?? null;
+  const passedBy = run.branchMeasured?.passedBy ?? null;
   if (passedBy !== null) return { result: `${words}, ${passedBy} let it pass`, shown: true };
-  const missed = !merged || missedOnLine(run).some((line) => line.startsWith(`${r.id} `));
+  const missed = !merged || missedOnBranch(run).some((line) => line.startsWith(`${r.id} `));
   return { result: `${words}, ${missed ? "missed" : accepted}`, shown: !missed };
 }
 

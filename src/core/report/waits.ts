@@ -102,7 +102,7 @@ function waitingFor(run: Run, i: number): Wait {
     const need = run.plan.units.findIndex((unit) => unit.id === id);
     return run.units[need]?.phase.kind !== "merged";
   });
-  if (open.length === 0) return wait("GitHub", `waits for the branch ${run.line.name}`);
+  if (open.length === 0) return wait("GitHub", `waits for the branch ${run.branch.name}`);
   return wait("units", `waits for ${open.join(", ")} to be merged`);
 }
 
@@ -139,7 +139,7 @@ function elected(run: Run, i: number, state: UnitState, phase: Phase<"elected">)
   const first = turn === null || turn === i ? "" : `, after ${run.plan.units[turn]?.id ?? ""}`;
   if (!open && run.single) return wait("GitHub", "waits for the check of the gate to be posted");
   if (!open) return wait("units", `waits for its turn to merge${first}`);
-  if (phase.push.onto !== run.line.head && open.kind === "current") {
+  if (phase.push.onto !== run.branch.head && open.kind === "current") {
     // What a person accepts is asked of the tree that it is rebuilt into.
     const later = (c: Condition): boolean => c.kind === "looks" || c.kind === "measures";
     const waiting = verdict.conditions.filter((c) => c.state !== "holds" && !later(c));

@@ -44,7 +44,7 @@ function evidenceOf(run: Run): string[] {
     const conclusion = neutral(check.conclusion ?? "", 40);
     return `Check ${neutral(check.name, 100)}: ${conclusion}${link}${said}`;
   });
-  const faltered = [...run.falters.values()]
+  const faltered = [...run.retries.values()]
     .slice(-3)
     .map(
       (f) => `Failed ${many(f.times, "time")}, last at ${utc(f.at)}: ${neutral(f.because, 400)}`,
@@ -73,7 +73,7 @@ function unitParagraph(run: Run, i: number, now: Instant): string {
 function holds(run: Run, place: Place, now: Instant): string[] {
   const lines: string[] = [];
   for (const { action, key, due } of dueIn(run, place)) {
-    const falter = run.falters.get(key);
+    const falter = run.retries.get(key);
     if (falter) {
       const again =
         due === Infinity

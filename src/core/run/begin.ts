@@ -2,7 +2,7 @@
 import { issueRefusal } from "../brief/issue.ts";
 import { emptyElection } from "../election/election.ts";
 import type { Started } from "./event.ts";
-import { lineBranch } from "./names.ts";
+import { runBranch } from "./names.ts";
 import { ruleOf } from "./election/rule.ts";
 import type { Spend } from "./budget/spend.ts";
 import type { Run } from "./state.ts";
@@ -42,13 +42,20 @@ export function begin(started: Started): Run {
     units: [],
     active: [],
     merged: 0,
-    line: { name: lineName(started), openedAt: 0, head: null, heads: [], lost: false, foreign: [] },
+    branch: {
+      name: lineName(started),
+      openedAt: 0,
+      head: null,
+      heads: [],
+      lost: false,
+      foreign: [],
+    },
     rehearsal: sandboxes(started) ? "due" : "passed",
-    lineLook: null,
-    lineMeasured: null,
+    branchLook: null,
+    branchMeasured: null,
     final: null,
     spend: noSpend,
-    falters: new Map(),
+    retries: new Map(),
     down: [],
     mergesHeldUntil: 0,
     resumedAt: null,
@@ -62,7 +69,7 @@ export function begin(started: Started): Run {
 }
 
 function lineName(started: Started): string {
-  return started.config.merge.into === "base" ? started.base.branch : lineBranch(started.run);
+  return started.config.merge.into === "base" ? started.base.branch : runBranch(started.run);
 }
 
 const notAllowed =

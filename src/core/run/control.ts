@@ -1,7 +1,7 @@
 // What people tell a run, and what stops it: approve, reject, stop, retry, stuck.
 import { briefed, briefingAgain } from "./election/briefs.ts";
 import type { Event, EventOf } from "./event.ts";
-import { letPass, missedOnLine } from "./branch/measures.ts";
+import { letPass, missedOnBranch } from "./branch/measures.ts";
 import type { Phase, Run } from "./state.ts";
 import * as unit from "./unit/transitions.ts";
 import { closed, noted, openUnits, quietly } from "./unit/plan.ts";
@@ -44,8 +44,8 @@ export function ordered(run: Run, event: EventOf<Order>): Run {
 function retriedRun(run: Run): Run {
   const { phase } = run;
   const resumed: Phase = phase.kind === "stuck" || phase.kind === "stopped" ? phase.resume : phase;
-  const lineMeasured = missedOnLine(run).length > 0 ? null : run.lineMeasured;
-  const fresh = { falters: new Map(), down: [], lineLook: null, lineMeasured };
+  const branchMeasured = missedOnBranch(run).length > 0 ? null : run.branchMeasured;
+  const fresh = { retries: new Map(), down: [], branchLook: null, branchMeasured };
   let after: Run = noted({ ...run, ...fresh, phase: resumed });
   for (const i of run.active) {
     after = quietly(after, i, (s, f) => unit.retried(s, f));

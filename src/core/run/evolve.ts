@@ -10,7 +10,7 @@ import { faltered, settledBy } from "./retries.ts";
 import type { Stored } from "./format1/event.ts";
 import { readStored } from "./format1/read.ts";
 import { upgraded } from "./format1/upgrade.ts";
-import { missedOnLine } from "./branch/measures.ts";
+import { missedOnBranch } from "./branch/measures.ts";
 import { mergedInto, movedBy, movedTo } from "./branch/state.ts";
 import { isOrder, ordered, stuck } from "./control.ts";
 import { budgetRaised } from "./budget/raise.ts";
@@ -132,7 +132,7 @@ function finished(run: Run, i: number, merge: Pick<EventOf<"merged">, "head" | "
   const pull = run.single ? (run.units[i]?.pull ?? null) : null;
   const final = pull === null ? run.final : { pull, draft: false };
   const after = changed({ ...run, final }, i, (s) => outside.merged(s, merge));
-  return released(after, i, run.line.head ?? merge.commit);
+  return released(after, i, run.branch.head ?? merge.commit);
 }
 
 /** People are told what is new: another word of CI, or that waiting for it has come to an end. */
@@ -151,21 +151,21 @@ function lookedAt(run: Run, event: EventOf<"looked">): Run {
 /** A look that began before a newer merge tells an older line: the line never goes back by it. */
 function mergedUnit(run: Run, event: EventOf<"merged">): Run {
   if (run.units[event.unit]?.phase.kind !== "elected") return run;
-  const line = mergedInto(run.line, event.commit, event.line);
-  const after = finished({ ...run, line }, event.unit, event);
+  const line = mergedInto(run.branch, event.commit, event.line);
+  const after = finished({ ...run, branch: line }, event.unit, event);
   return run.single ? { ...after, phase: { kind: "done" } } : after;
 }
 
 function lineOpened(run: Run, { at: openedAt, head }: EventOf<"lineOpened">): Run {
-  return openUnits(noted({ ...run, line: { ...movedTo(run.line, head), openedAt } }));
+  return openUnits(noted({ ...run, branch: { ...movedTo(run.branch, head), openedAt } }));
 }
 
 /** CI on the line: red, or silent for too long, it asks a person; the same again tells nobody. */
 function lineLooked(run: Run, event: EventOf<"lineLooked">): Run {
   const { at, head, ci, because } = event;
-  const before = run.lineLook?.head === head ? run.lineLook : null;
+  const before = run.branchLook?.head === head ? run.branchLook : null;
   const since = before?.since ?? at;
-  const seen = { ...run, lineLook: { at, since, head, ...readingOf(event) } };
+  const seen = { ...run, branchLook: { at, since, head, ...readingOf(event) } };
   const place = `the line at ${head.slice(0, 12)}`;
   if (ci === "red") return stuck(seen, `CI is red on ${place}: ${because}`);
   if (awaitsCi(event) && at - since > run.started.config.limits.ciMinutes * 60_000) {
@@ -179,9 +179,9 @@ function lineLooked(run: Run, event: EventOf<"lineLooked">): Run {
  * the same once more, tells nothing: what a person let pass stays passed.
  */
 function lineMeasured(run: Run, { head, found }: EventOf<"lineMeasured">): Run {
-  if (head !== run.line.head || head === run.lineMeasured?.head) return run;
-  const after = noted({ ...run, lineMeasured: { head, found, passedBy: null } });
-  const missed = missedOnLine(after);
+  if (head !== run.branch.head || head === run.branchMeasured?.head) return run;
+  const after = noted({ ...run, branchMeasured: { head, found, passedBy: null } });
+  const missed = missedOnBranch(after);
   if (missed.length === 0 || run.phase.kind !== "closing") return after;
   const place = `the finished line at ${head.slice(0, 12)}`;
   return stuck(after, `a bar is missed on ${place}: ${missed.join("; ")}`);
@@ -189,10 +189,10 @@ function lineMeasured(run: Run, { head, found }: EventOf<"lineMeasured">): Run {
 
 function lineMoved(run: Run, head: Sha | null): Run {
   if (head === null) {
-    const lost = { ...run, line: { ...run.line, lost: true } };
-    return stuck(withoutPulls(lost), `the branch ${run.line.name} is gone; ${remedy(run)}`);
+    const lost = { ...run, branch: { ...run.branch, lost: true } };
+    return stuck(withoutPulls(lost), `the branch ${run.branch.name} is gone; ${remedy(run)}`);
   }
-  return head === run.line.head ? run : noted({ ...run, line: movedBy(run.line, head) });
+  return head === run.branch.head ? run : noted({ ...run, branch: movedBy(run.branch, head) });
 }
 
 const remedy = ({ started, single }: Run): string =>

@@ -11,7 +11,7 @@ export interface Measurement {
 }
 
 /** On the line itself. */
-export interface LineMeasurement {
+export interface BranchMeasurement {
   readonly head: Sha;
   readonly found: readonly Reading[];
   /** Who let missed bars pass there; null: nobody did. */

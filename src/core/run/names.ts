@@ -33,7 +33,7 @@ export const prefixOf = (id: RunId): string => id.slice(0, id.lastIndexOf("-") +
 /** `7-k3fa`: the part of the id that branches carry. */
 export const shortName = (id: RunId): string => id.slice(id.indexOf("/") + 1);
 
-export const lineBranch = (id: RunId): string => `quorum/${shortName(id)}`;
+export const runBranch = (id: RunId): string => `quorum/${shortName(id)}`;
 
 /** `quorum/7-k3fa.u2-add-slugify`; the slug is made of [a-z0-9-] only. */
 export function unitBranch(

@@ -7,11 +7,11 @@ import type { Election } from "../election/election.ts";
 import { childActions, childClosings, childOrders } from "./children/parent.ts";
 import type { Poll } from "./event.ts";
 import { beforeUpgrade } from "./format1/upgrade.ts";
-import { lineUnmeasured } from "./branch/measures.ts";
+import { branchUnmeasured } from "./branch/measures.ts";
 import { standingOf } from "./unit/transitions.ts";
 import { checksClasses, frameOf } from "./unit/plan.ts";
 import { conclusionOf, inputOf, unmeasured, verdictOf } from "./unit/verdict.ts";
-import type { Falter } from "./outside-error.ts";
+import type { Retry } from "./outside-error.ts";
 import type { ElectedPhase, Run, UnitState } from "./state.ts";
 
 const retryFirstMs = 1000;
@@ -49,12 +49,12 @@ export function dueIn(run: Run, place: Place): readonly Due[] {
   });
 }
 
-/** Falters and restarts hold an action back: pure arithmetic, no sleeping loop. */
+/** Retries and restarts hold an action back: pure arithmetic, no sleeping loop. */
 function heldUntil(run: Run, action: Action, key: string): Instant {
   const { quietMs } = run.started.pace;
   const restarted = run.resumedAt !== null && isWrite(action) ? run.resumedAt + quietMs : 0;
   const held = action.kind === "merge" ? Math.max(restarted, run.mergesHeldUntil) : restarted;
-  const falter = run.falters.size > 0 ? run.falters.get(key) : undefined;
+  const falter = run.retries.size > 0 ? run.retries.get(key) : undefined;
   return falter ? Math.max(held, retryAt(falter, quietMs)) : held;
 }
 
@@ -62,7 +62,7 @@ function heldUntil(run: Run, action: Action, key: string): Instant {
  * Doubling waits from 1 s to 5 min; at least what was asked for, and the quiet time when
  * unknown. Infinity where only somebody else can help: then a call or a retry asks again.
  */
-export function retryAt(falter: Falter, quietMs: number): Instant {
+export function retryAt(falter: Retry, quietMs: number): Instant {
   if (falter.lasting) return Infinity;
   const backoff = Math.min(retryMaxMs, retryFirstMs * 2 ** (falter.times - 1));
   const quiet = falter.outcome === "unknown" ? quietMs : 0;
@@ -73,21 +73,21 @@ function runActions(run: Run): Timed[] {
   const list: Timed[] = [];
   const { phase, started } = run;
   const live = phase.kind === "units" || phase.kind === "closing";
-  const opens = live && (run.line.head === null || run.line.lost);
-  const untried = run.rehearsal === "due" && run.line.head === null;
+  const opens = live && (run.branch.head === null || run.branch.lost);
+  const untried = run.rehearsal === "due" && run.branch.head === null;
   if (untried && (phase.kind === "briefing" || opens)) list.push([{ kind: "rehearse" }, 0]);
   if (phase.kind === "briefing" && !untried) {
     const { attempt, election } = run.briefing;
-    const onto = run.line.head ?? started.base.head;
+    const onto = run.branch.head ?? started.base.head;
     list.push(...briefActions(run, election, { unit: null, attempt, onto }));
   }
   if (started.repository === null) return list;
   list.push(...childOrders(run));
   if (live) list.push(...childClosings(run));
   if (opens && !untried) {
-    list.push([{ kind: "openLine", at: run.line.head ?? started.base.head }, 0]);
-  } else if (live && run.line.head !== null && started.config.merge.into === "line") {
-    list.push(...lineActions(run, run.line.head));
+    list.push([{ kind: "openLine", at: run.branch.head ?? started.base.head }, 0]);
+  } else if (live && run.branch.head !== null && started.config.merge.into === "line") {
+    list.push(...branchActions(run, run.branch.head));
   }
   const seen = run.published?.revision ?? 0;
   if (seen < run.revision) {
@@ -104,8 +104,8 @@ function briefActions(run: Run, election: Election, poll: Poll & { readonly onto
 }
 
 /** The early draft that carries CI where units' pull requests start none, and the final one. */
-function lineActions(run: Run, head: Sha): Timed[] {
-  const { phase, started, final, lineLook } = run;
+function branchActions(run: Run, head: Sha): Timed[] {
+  const { phase, started, final, branchLook } = run;
   const carriesCi = started.ciRoute === "line";
   if (phase.kind === "units") {
     const early = carriesCi && final === null && run.merged > 0;
@@ -114,12 +114,12 @@ function lineActions(run: Run, head: Sha): Timed[] {
   if (phase.kind !== "closing") return [];
   if (carriesCi) {
     if (final === null) return [[{ kind: "openFinal", draft: true, head }, 0]];
-    if (lineLook?.head !== head || lineLook.ci !== "green") {
-      const from = lineLook?.head === head ? nextLookAt(run, lineLook) : 0;
+    if (branchLook?.head !== head || branchLook.ci !== "green") {
+      const from = branchLook?.head === head ? nextLookAt(run, branchLook) : 0;
       return [[{ kind: "lookLine", head }, from]];
     }
   }
-  if (lineUnmeasured(run, head)) return [[{ kind: "measureLine", head }, 0]];
+  if (branchUnmeasured(run, head)) return [[{ kind: "measureLine", head }, 0]];
   return [[{ kind: "openFinal", draft: false, head }, 0]];
 }
 
@@ -129,7 +129,7 @@ function unitActions(run: Run, i: number): Timed[] {
   if (!state || run.phase.kind !== "units") return [];
   const { phase } = state;
   if (state.takeover && (phase.kind === "voting" || phase.kind === "elected")) {
-    const { head: onto, lost } = run.line;
+    const { head: onto, lost } = run.branch;
     return onto && !lost ? [[{ kind: "takeOver", unit: i, attempt: state.attempt, onto }, 0]] : [];
   }
   if (phase.kind === "voting") return votingActions(run, i, state);
@@ -137,8 +137,8 @@ function unitActions(run: Run, i: number): Timed[] {
   if (phase.kind === "briefing") {
     return briefActions(run, phase.election, { unit: i, attempt: state.attempt, onto: phase.onto });
   }
-  if (phase.kind !== "elected" || run.line.head === null || run.line.lost) return [];
-  return electedActions(run, i, state, phase, run.line.head);
+  if (phase.kind !== "elected" || run.branch.head === null || run.branch.lost) return [];
+  return electedActions(run, i, state, phase, run.branch.head);
 }
 
 /** A merge by hand closes the issue, which stops the run; the merge's own webhook then ends it. */
@@ -228,7 +228,7 @@ export function turnOf(run: Run): number | null {
     const state = run.units[j];
     if (state?.phase.kind !== "elected" || !state.phase.push) continue;
     const { onto } = state.phase.push;
-    const current = onto === run.line.head;
+    const current = onto === run.branch.head;
     // What is asked of a stale one beyond its tests is asked again, of the tree it is rebuilt into.
     const later = current ? {} : { measures: [], looks: [] };
     const verdict = gate({ ...inputOf(run, j), targetHead: onto, verifiedOnto: onto, ...later });
@@ -247,7 +247,9 @@ function inOpeningOrder(run: Run): readonly number[] {
 }
 
 /** What keeps the run from moving by itself, in the order a person should read it. */
-export function stuckUnits(run: Run): readonly { readonly unit: number; readonly cause: string }[] {
+export function blockedUnits(
+  run: Run,
+): readonly { readonly unit: number; readonly cause: string }[] {
   return run.units.flatMap((state, unit) =>
     state.phase.kind === "stuck" ? [{ unit, cause: state.phase.cause }] : [],
   );

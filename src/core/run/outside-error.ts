@@ -2,7 +2,7 @@
 import type { Instant } from "../kernel.ts";
 import type { BudgetLimit } from "./budget/spend.ts";
 
-export interface Falter {
+export interface Retry {
   readonly times: number;
   /** How many of those times it was a model's doing. */
   readonly model: number;

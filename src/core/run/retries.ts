@@ -8,29 +8,29 @@ import type { Run } from "./state.ts";
 import { halted } from "./unit/spend.ts";
 import { changed, noted } from "./unit/plan.ts";
 
-const faltersMax = 10;
+const retriesMax = 10;
 
 /** The run after an action faltered; it waits for a person after ten in a row, or at once. */
 export function faltered(run: Run, event: EventOf<"faltered">): Run {
-  const known = run.falters.get(event.key);
+  const known = run.retries.get(event.key);
   const times = (known?.times ?? 0) + 1;
   const model = (known?.model ?? 0) + (event.model === undefined ? 0 : 1);
-  const falters = new Map(run.falters);
+  const retries = new Map(run.retries);
   const { at: when, because, outcome, retryAfterMs, budget } = event;
   const down = event.lasting ? downAfter(run, event.model) : null;
   // Where another model answers in its place, the question is asked again at once.
   const lasting = event.lasting && event.unit === undefined && down === null;
   const falter = { times, model, at: when, because, outcome, retryAfterMs, lasting };
-  falters.set(event.key, { ...falter, ...(budget && { budget }) });
+  retries.set(event.key, { ...falter, ...(budget && { budget }) });
   const unknownMerge = event.key.startsWith("merge/") && outcome === "unknown";
   const mergesHeldUntil = unknownMerge ? when + run.started.pace.quietMs : run.mergesHeldUntil;
-  const after = { ...run, falters, mergesHeldUntil };
+  const after = { ...run, retries, mergesHeldUntil };
   if (event.lasting && event.unit !== undefined) {
     return changed(after, event.unit, (s) => halted(s, because, budget));
   }
   if (down !== null) return noted({ ...after, down });
   if (lasting) return stuck(after, because, budget);
-  if (times < faltersMax) return times === 1 ? after : noted(after);
+  if (times < retriesMax) return times === 1 ? after : noted(after);
   return stuck(after, `gave up after ${times} tries: ${because}`, budget);
 }
 
@@ -43,10 +43,10 @@ function downAfter({ down, started }: Run, model: number | undefined): readonly 
 
 /** Forgets the falters of the actions that this event says went through or came to nothing. */
 export function settledBy(run: Run, event: Event): Run {
-  if (run.falters.size === 0) return run;
+  if (run.retries.size === 0) return run;
   const isSettled = settles(event);
-  const falters = new Map([...run.falters].filter(([key]) => !isSettled(key)));
-  return falters.size === run.falters.size ? run : { ...run, falters };
+  const retries = new Map([...run.retries].filter(([key]) => !isSettled(key)));
+  return retries.size === run.retries.size ? run : { ...run, retries };
 }
 
 /** Which keys of actions an event settles. */

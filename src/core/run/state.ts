@@ -10,11 +10,11 @@ import type { Won } from "../election/won.ts";
 import type { StopRule } from "../vote/rule.ts";
 import type { Child, Dropped } from "./children/event.ts";
 import type { Started } from "./event.ts";
-import type { Falter } from "./outside-error.ts";
+import type { Retry } from "./outside-error.ts";
 import type { Format1 } from "./format1/state.ts";
-import type { Line } from "./branch/state.ts";
+import type { RunBranch } from "./branch/state.ts";
 import type { Manual } from "./unit/manual.ts";
-import type { LineMeasurement, Measurement } from "./measurement.ts";
+import type { BranchMeasurement, Measurement } from "./measurement.ts";
 import type { BudgetLimit, Raise, RunForecast, Spend, Sum } from "./budget/spend.ts";
 
 /**
@@ -156,7 +156,7 @@ export const electedPhase = (won: Won | null): ElectedPhase => ({
 });
 
 /** The phase of a unit that waits for a retry. */
-export const stuckPhase = (cause: string): Extract<UnitPhase, { readonly kind: "stuck" }> => ({
+export const blockedPhase = (cause: string): Extract<UnitPhase, { readonly kind: "stuck" }> => ({
   kind: "stuck",
   cause,
   question: null,
@@ -224,10 +224,10 @@ export interface Run {
   /** Units that may have something under way: neither waiting nor merged, ascending. */
   readonly active: readonly number[];
   readonly merged: number;
-  readonly line: Line;
+  readonly branch: RunBranch;
   /** The test command on the base: to be run, names its tests (or need not), or names none. */
   readonly rehearsal: "due" | "passed" | "mute";
-  readonly lineLook: {
+  readonly branchLook: {
     readonly at: Instant;
     /** When this head was looked at first. */
     readonly since: Instant;
@@ -237,12 +237,12 @@ export interface Run {
     readonly confirmAt?: Instant;
   } | null;
   /** The newest measurement of the finished line; null before. */
-  readonly lineMeasured: LineMeasurement | null;
+  readonly branchMeasured: BranchMeasurement | null;
   readonly final: { readonly pull: number; readonly draft: boolean } | null;
   readonly spend: Spend;
   /** Limits that were raised, oldest first; absent before the first. */
   readonly raises?: readonly Raise[];
-  readonly falters: ReadonlyMap<string, Falter>;
+  readonly retries: ReadonlyMap<string, Retry>;
   /** Models of the run, by index, that cannot be used before a person acts. */
   readonly down: readonly number[];
   /** No merge before this instant: the outcome of an earlier one is not known yet. */

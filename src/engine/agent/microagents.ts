@@ -8,7 +8,7 @@ import { keyOf } from "../../core/run/action.ts";
 import { variantOf } from "../../core/run/election/origin.ts";
 import { tooLong, type Agents } from "../agents.ts";
 import { openIndexes } from "../indexes.ts";
-import { Faltered } from "../ports.ts";
+import { OutsideError } from "../ports.ts";
 import { inTurns, type Turns } from "../turns.ts";
 import { observe, reviewJob, scriptJob } from "./behaviour.ts";
 import { approvalJob, briefJob } from "./brief.ts";
@@ -53,7 +53,7 @@ export function openAgents(syntax: Syntax, turns: Turns, models: readonly string
         try {
           return await converse(job, context, terms, call);
         } catch (error) {
-          if (!(error instanceof Faltered) || error.cause !== tooLong || room < 2 * roomMin)
+          if (!(error instanceof OutsideError) || error.cause !== tooLong || room < 2 * roomMin)
             throw error;
         }
       }

@@ -11,7 +11,7 @@ import { ran, type Bench } from "../bench.ts";
 export const harnessOf = (tree: Tree, unit: Unit): Harness | null =>
   harnessFor(tree, pathsOf({ ...unit, tests: [] }));
 
-/** What a script prints on a tree. Throws Faltered where the sandbox cannot run it. */
+/** What a script prints on a tree. Throws OutsideError where the sandbox cannot run it. */
 export const runScript = async (
   bench: Bench,
   harness: Harness,

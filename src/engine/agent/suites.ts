@@ -20,7 +20,7 @@ export function edited(tree: Tree, edits: readonly Edit[]): Tree {
   return withChanges(tree, changes.value);
 }
 
-/** The report of a tree's tests. Throws Faltered where the sandbox cannot run them. */
+/** The report of a tree's tests. Throws OutsideError where the sandbox cannot run them. */
 export async function reportOf(bench: Bench, tree: Tree, time = 1, narrowed = false) {
   const outcome = ran(await bench.tests(tree, time, narrowed));
   const limit = outcome.kind === "limit" ? outcome.which : null;

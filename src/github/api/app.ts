@@ -1,7 +1,7 @@
 // Requests that the app makes as itself, and the listing of what it is installed on.
 import type { Octokit } from "@octokit/rest";
 import { z } from "zod";
-import { Faltered, type Clock } from "../../engine/ports.ts";
+import { OutsideError, type Clock } from "../../engine/ports.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
 import * as answers from "./responses.ts";
 import { timeoutMs } from "./request.ts";
@@ -76,7 +76,7 @@ const makeSend =
     } catch (error) {
       if (error instanceof z.ZodError) {
         const message = `While ${doing}, GitHub's answer could not be read.`;
-        throw new Faltered(message, { outcome: "none", cause: error });
+        throw new OutsideError(message, { outcome: "none", cause: error });
       }
       throw faltered(readFailure(error), doing, false, clock.now());
     }
@@ -98,7 +98,7 @@ function nextCursor(link: string): string | null {
   return URL.parse(url)?.searchParams.get("cursor") ?? null;
 }
 
-/** Every method throws Faltered; all but redeliver only look. */
+/** Every method throws OutsideError; all but redeliver only look. */
 export function makeAsApp(octokit: Octokit, tokens: Tokens, clock: Clock, appId: number): AsApp {
   const send = makeSend(octokit, clock);
 

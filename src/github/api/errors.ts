@@ -1,6 +1,7 @@
-// Every way in which a request to GitHub can fail, turned into one Faltered that says what to do.
+// Every way in which a request to GitHub can fail, turned into one OutsideError that says what to
+// do.
 import { z } from "zod";
-import { Faltered } from "../../engine/ports.ts";
+import { OutsideError } from "../../engine/ports.ts";
 
 /** What is known about a failed request; `status` is null when no answer came. */
 export interface Failure {
@@ -74,29 +75,36 @@ const neverSent = new Set(["ECONNREFUSED", "ENOTFOUND", "EAI_AGAIN", "UND_ERR_CO
  * @param doing what was attempted, as a gerund: "reading the branch main".
  * @param write whether the request changes something: then a broken answer leaves its outcome open.
  */
-export function faltered(failure: Failure, doing: string, write: boolean, now: number): Faltered {
+export function faltered(
+  failure: Failure,
+  doing: string,
+  write: boolean,
+  now: number,
+): OutsideError {
   const { status } = failure;
   const open = write ? "unknown" : "none";
   const say = (what: string, then: string): string => `While ${doing}, ${what}. ${then}`;
   if (status === null) {
     const outcome = failure.code !== null && neverSent.has(failure.code) ? "none" : open;
     const what = `GitHub gave no answer (${failure.code ?? short(failure.message)})`;
-    return new Faltered(say(what, "Quorum looks again and retries by itself."), { outcome });
+    return new OutsideError(say(what, "Quorum looks again and retries by itself."), { outcome });
   }
   const limited = rateLimitMs(failure, now);
   if (limited !== null) {
     const what = `GitHub asked for a pause of ${Math.ceil(limited / 1000)} s (${status})`;
     const then = "Quorum waits for this installation and goes on by itself.";
-    return new Faltered(say(what, then), { outcome: "none", retryAfterMs: limited });
+    return new OutsideError(say(what, then), { outcome: "none", retryAfterMs: limited });
   }
   const what = `GitHub answered ${status} (${short(failure.message)})`;
   if (status >= 500) {
-    return new Faltered(say(what, "Quorum looks again and retries by itself."), { outcome: open });
+    return new OutsideError(say(what, "Quorum looks again and retries by itself."), {
+      outcome: open,
+    });
   }
   const then = advice(failure);
-  if (then !== null) return new Faltered(say(what, then), { outcome: "none", lasting: true });
+  if (then !== null) return new OutsideError(say(what, then), { outcome: "none", lasting: true });
   const retryAfterMs = status === 404 ? 15_000 : 1000;
-  return new Faltered(say(what, "Quorum looks again and retries by itself."), {
+  return new OutsideError(say(what, "Quorum looks again and retries by itself."), {
     outcome: "none",
     retryAfterMs,
   });

@@ -5,7 +5,7 @@ import type { IssueNow } from "../webhook/outcome.ts";
 
 /**
  * @returns null when it was deleted, or moved to where the app may not look; an issue of another id
- * when it was moved elsewhere. Throws Faltered when GitHub cannot say.
+ * when it was moved elsewhere. Throws OutsideError when GitHub cannot say.
  */
 export async function issueNow(api: Api, number: number): Promise<IssueNow | null> {
   const answer = await api.call({

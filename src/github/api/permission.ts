@@ -12,7 +12,7 @@ export const atLeast = (has: Level, needs: Level): boolean =>
 
 /**
  * The live permission. A login that now belongs to somebody else has none, and so has an unknown
- * one. Throws Faltered when GitHub gives no answer: then nobody may do anything.
+ * one. Throws OutsideError when GitHub gives no answer: then nobody may do anything.
  * Source: GitHub docs, "Get repository permissions for a user"; `triage` shows as role_name only.
  */
 export async function permissionOf(api: Api, actor: Actor): Promise<Level> {

@@ -1,5 +1,5 @@
 // The pace of one installation: writes one by one and spaced, reads a few at a time, pauses obeyed.
-import { Faltered, type Clock } from "../../engine/ports.ts";
+import { OutsideError, type Clock } from "../../engine/ports.ts";
 import type { Instant } from "../../core/kernel.ts";
 import { wait } from "../waiting.ts";
 
@@ -26,7 +26,7 @@ export const defaultPacing: Pacing = {
 };
 
 export interface Budget {
-  /** Runs the job when its turn comes. Throws Faltered when that is too far away. */
+  /** Runs the job when its turn comes. Throws OutsideError when that is too far away. */
   write<T>(job: () => Promise<T>): Promise<T>;
   read<T>(job: () => Promise<T>): Promise<T>;
   /** Nothing is sent before this instant. */
@@ -118,9 +118,9 @@ function windowEnd(starts: readonly Instant[], max: number, windowMs: number): I
   return oldest === undefined ? Number.NEGATIVE_INFINITY : oldest + windowMs;
 }
 
-function tooFar(ms: number): Faltered {
+function tooFar(ms: number): OutsideError {
   const minutes = Math.ceil(ms / minuteMs);
-  return new Faltered(
+  return new OutsideError(
     `GitHub's rate limit for this installation leaves room again in ${minutes} min. ` +
       "Quorum waits and goes on by itself.",
     { outcome: "none", retryAfterMs: ms },

@@ -3,7 +3,7 @@ import { Octokit } from "@octokit/rest";
 import type { z } from "zod";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
-import { Faltered, type Clock } from "../../engine/ports.ts";
+import { OutsideError, type Clock } from "../../engine/ports.ts";
 import type { Budget } from "./rate-limit.ts";
 import { faltered, rateLimitMs, readFailure, resetMs, type Failure } from "./errors.ts";
 import type { Phase, Tokens } from "./tokens.ts";
@@ -31,11 +31,13 @@ export interface Call<T> {
 
 export interface Api {
   readonly repository: RepositoryRef;
-  /** Throws Faltered, with `unknown` where a write may have been done. Never repeats a write. */
+  /**
+   * Throws OutsideError, with `unknown` where a write may have been done. Never repeats a write.
+   */
   call<T>(call: Call<T>): Promise<Result<T, Refusal>>;
   /** Like call, for calls that expect no refusal. */
   want<T>(call: Omit<Call<T>, "expected">): Promise<T>;
-  /** Every page of a list. Throws Faltered when there are more than 30 pages of 100. */
+  /** Every page of a list. Throws OutsideError when there are more than 30 pages of 100. */
   list<T>(call: Omit<Call<readonly T[]>, "expected">): Promise<readonly T[]>;
   /** Like list, but empty where the installation lacks the permission or the feature. */
   listIfPermitted<T>(call: Omit<Call<readonly T[]>, "expected">): Promise<readonly T[]>;
@@ -91,7 +93,7 @@ function makeSend(parts: Parts, repository: RepositoryRef): Send {
       if (read.success) return ok(read.data);
       throw malformed(call.doing, write);
     } catch (error) {
-      if (error instanceof Faltered) throw error;
+      if (error instanceof OutsideError) throw error;
       return no(readFailure(error));
     }
   };
@@ -122,7 +124,8 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
       try {
         return await budget.read(() => once(call, false));
       } catch (error) {
-        const passing = error instanceof Faltered && !error.lasting && error.retryAfterMs === null;
+        const passing =
+          error instanceof OutsideError && !error.lasting && error.retryAfterMs === null;
         if (!passing || tries >= triesMax) throw error;
         await wait(clock, 250 * 4 ** tries);
       }
@@ -147,7 +150,7 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
       all.push(...items.value);
       if (items.value.length < perPage) return all;
     }
-    throw new Faltered(
+    throw new OutsideError(
       `While ${one.doing}, GitHub listed more than ${pagesMax * perPage} entries. ` +
         "Quorum does not decide on a part of them: tidy them up, then comment `/quorum retry`.",
       { outcome: "none", lasting: true },
@@ -162,8 +165,8 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
   return { repository, call, want, list, listIfPermitted };
 }
 
-function malformed(doing: string, write: boolean): Faltered {
-  return new Faltered(
+function malformed(doing: string, write: boolean): OutsideError {
+  return new OutsideError(
     `While ${doing}, GitHub's answer could not be read. Quorum looks again and retries by itself.`,
     { outcome: write ? "unknown" : "none" },
   );

@@ -1,7 +1,7 @@
 // Installation tokens, each for one repository and one phase's permissions, kept under 50 minutes.
 import { createAppAuth } from "@octokit/auth-app";
 import type { Octokit } from "@octokit/rest";
-import { Faltered, type Clock } from "../../engine/ports.ts";
+import { OutsideError, type Clock } from "../../engine/ports.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
 import { faltered, rateLimitMs, readFailure, short, type Failure } from "./errors.ts";
 
@@ -34,7 +34,7 @@ export const permissions = {
 } as const;
 
 export interface Tokens {
-  /** A token for exactly this repository. Throws Faltered when GitHub gives none. */
+  /** A token for exactly this repository. Throws OutsideError when GitHub gives none. */
   token(repository: RepositoryRef, phase: Phase): Promise<string>;
   /** Whether the installation accepted a phase's permissions. Throws like token() otherwise. */
   grants(repository: RepositoryRef, phase: Phase): Promise<boolean>;
@@ -47,16 +47,16 @@ export interface Tokens {
 }
 
 /** A token was asked for with more than the installation accepted. */
-class NotGranted extends Faltered {}
+class NotGranted extends OutsideError {}
 
 /** Why GitHub gives no token, in words about the installation rather than about the request. */
-function untold(failure: Failure, now: number): Faltered {
+function untold(failure: Failure, now: number): OutsideError {
   const doing = "asking for an installation token";
   const remedy = remedies[failure.status ?? 0];
   const limited = rateLimitMs(failure, now) !== null;
   if (remedy === undefined || limited) return faltered(failure, doing, false, now);
   const what = `While ${doing}, GitHub answered ${failure.status} (${short(failure.message)}).`;
-  const Refused = failure.status === 422 ? NotGranted : Faltered;
+  const Refused = failure.status === 422 ? NotGranted : OutsideError;
   return new Refused(`${what} ${remedy}`, { outcome: "none", lasting: true });
 }
 

@@ -1,6 +1,6 @@
 // What CI says about a commit, and the check runs that Quorum posts itself.
 import type { Check } from "../../core/gate/checks.ts";
-import { Faltered, type CheckDraft, type Repository } from "../../engine/ports.ts";
+import { OutsideError, type CheckDraft, type Repository } from "../../engine/ports.ts";
 import * as answers from "../api/responses.ts";
 import type { Api } from "../api/request.ts";
 
@@ -128,7 +128,7 @@ async function update(api: Api, id: number, draft: CheckDraft): Promise<void> {
 function bodyOf(draft: CheckDraft): object {
   const done = draft.status === "completed";
   if (done && draft.conclusion === null) {
-    throw new Faltered(`The check ${draft.name} is completed without a conclusion.`, {
+    throw new OutsideError(`The check ${draft.name} is completed without a conclusion.`, {
       outcome: "none",
       lasting: true,
     });

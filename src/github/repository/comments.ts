@@ -1,5 +1,5 @@
 // The one comment behind a marker: found among our own, created or rewritten, duplicates folded.
-import { Faltered } from "../../engine/ports.ts";
+import { OutsideError } from "../../engine/ports.ts";
 import * as answers from "../api/responses.ts";
 import type { Api } from "../api/request.ts";
 
@@ -79,7 +79,7 @@ async function create(api: Api, issue: number, body: string): Promise<number> {
   });
   if (made.ok) return made.value.id;
   const locked = /locked/i.test(made.error.message);
-  throw new Faltered(
+  throw new OutsideError(
     `While commenting on #${issue}, GitHub refused (${made.error.message.slice(0, 300)}). ` +
       (locked
         ? "The conversation is locked: unlock it, then comment `/quorum retry`."

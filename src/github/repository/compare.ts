@@ -21,7 +21,9 @@ const comparison = z.object({
     .default([]),
 });
 
-/** Reads the first 100 commits and 300 files. The function throws Faltered when GitHub fails. */
+/**
+ * Reads the first 100 commits and 300 files. The function throws OutsideError when GitHub fails.
+ */
 export function makeCompare(api: Api, identity: () => Promise<Identity>): Repository["compare"] {
   return async (target, head) => {
     const found = await api.want({

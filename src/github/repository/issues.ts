@@ -1,6 +1,6 @@
 // Issues of our own: the one behind a marker, found among those that we opened, or opened.
 import { z } from "zod";
-import { Faltered, type IssueDraft, type Repository } from "../../engine/ports.ts";
+import { OutsideError, type IssueDraft, type Repository } from "../../engine/ports.ts";
 import type { Api } from "../api/request.ts";
 import type { Identity } from "./comments.ts";
 
@@ -64,7 +64,7 @@ async function open(api: Api, { title, body }: IssueDraft): Promise<Named> {
     expected: [403, 410],
   });
   if (made.ok) return made.value;
-  throw new Faltered(
+  throw new OutsideError(
     "While opening the issue of a child run, GitHub refused " +
       `(${made.error.message.slice(0, 300)}). ` +
       "Let the repository have issues and the app write them, then comment `/quorum retry`.",

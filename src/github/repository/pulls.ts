@@ -3,7 +3,12 @@ import { assert, no, ok, sha, type Result, type Sha } from "../../core/kernel.ts
 import type { Pass } from "../../core/gate/pass.ts";
 import type { z } from "zod";
 import { plain } from "../../core/report/markdown.ts";
-import { Faltered, type PullDraft, type PullState, type Repository } from "../../engine/ports.ts";
+import {
+  OutsideError,
+  type PullDraft,
+  type PullState,
+  type Repository,
+} from "../../engine/ports.ts";
 import * as answers from "../api/responses.ts";
 import type { Api, Refusal } from "../api/request.ts";
 import { ownBranch } from "./refs.ts";
@@ -115,7 +120,7 @@ async function reopen(api: Api, number: number, draft: PullDraft): Promise<boole
 async function findAgain(api: Api, draft: PullDraft): Promise<Result<number, never>> {
   const there = await find(api, draft);
   if (there !== null) return ok(there.number);
-  throw new Faltered(
+  throw new OutsideError(
     `GitHub says that a pull request of ${draft.head} exists, but does not list it yet. ` +
       "Quorum looks again by itself.",
     { outcome: "none", retryAfterMs: 15_000 },
@@ -169,7 +174,7 @@ async function ready(api: Api, node: string, number: number, graphqlUrl: string)
   });
   const error = answer.errors?.[0];
   if (error === undefined) return;
-  throw new Faltered(`While ${doing}, GitHub refused (${error.message.slice(0, 300)}).`, {
+  throw new OutsideError(`While ${doing}, GitHub refused (${error.message.slice(0, 300)}).`, {
     outcome: "none",
     lasting: true,
   });
@@ -227,9 +232,9 @@ const isMoved = (refusal: Refusal): boolean =>
   refusal.status === 409 || /base branch was modified/i.test(refusal.message);
 
 /** A bare "not mergeable" may be GitHub still working it out; anything else is a rule. */
-function unmergeable(pull: number, words: string): Faltered {
+function unmergeable(pull: number, words: string): OutsideError {
   const lasting = !/not mergeable/i.test(words);
-  return new Faltered(
+  return new OutsideError(
     `GitHub does not merge pull request #${pull} (${words.slice(0, 300)}). ` +
       (lasting
         ? "Meet what the repository's rules ask for, then comment `/quorum retry`."

@@ -1,7 +1,7 @@
 // Branches and commits through the Git Data API; the only place that writes refs, and only our own.
 import { assert, no, ok, sha, type Result, type Sha } from "../../core/kernel.ts";
 import type { Change, Entry } from "../../core/tree.ts";
-import { Faltered, type CommitDraft, type Repository } from "../../engine/ports.ts";
+import { OutsideError, type CommitDraft, type Repository } from "../../engine/ports.ts";
 import * as answers from "../api/responses.ts";
 import type { Api } from "../api/request.ts";
 
@@ -61,7 +61,7 @@ async function readHead(api: Api, branch: string): Promise<Sha | null> {
   return null;
 }
 
-/** A missing branch and a missing repository look alike: throws Faltered for the second. */
+/** A missing branch and a missing repository look alike: throws OutsideError for the second. */
 async function present(api: Api): Promise<void> {
   const found = await api.call({
     route: "GET /repos/{owner}/{repo}",
@@ -71,7 +71,7 @@ async function present(api: Api): Promise<void> {
     expected: [404],
   });
   if (found.ok) return;
-  throw new Faltered(
+  throw new OutsideError(
     "The repository is gone, or the app was removed from it. Quorum stopped working on it; " +
       "install the app there again, then comment `/quorum retry`.",
     { outcome: "none", lasting: true },
@@ -104,7 +104,7 @@ async function putBranch(
   const stands = await readHead(api, branch);
   if (stands === to) return ok(to);
   if (stands !== from) return no("moved");
-  throw new Faltered(
+  throw new OutsideError(
     `While ${doing}, GitHub refused (${answer.error.message.slice(0, 300)}). ` +
       "Let the app write branches under `quorum/`, then comment `/quorum retry`.",
     { outcome: "none", lasting: true },

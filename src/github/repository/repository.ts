@@ -19,7 +19,7 @@ export interface RepositoryParts {
   readonly apiUrl: string;
 }
 
-/** Every method throws Faltered when GitHub falters; only refs under `quorum/` are written. */
+/** Every method throws OutsideError when GitHub falters; only refs under `quorum/` are written. */
 export function makeRepository({ api, appId, identity, apiUrl }: RepositoryParts): Repository {
   return {
     tree: makeTreeReader(api, treeLimits),

@@ -4,7 +4,7 @@ import { ReadableStream } from "node:stream/web";
 import { z } from "zod";
 import { parsePath, type Entry, type Mode, type Path, type Tree } from "../../core/tree.ts";
 import type { Sha } from "../../core/kernel.ts";
-import { Faltered } from "../../engine/ports.ts";
+import { OutsideError } from "../../engine/ports.ts";
 import * as answers from "../api/responses.ts";
 import type { Api } from "../api/request.ts";
 import { BadArchive, unpack } from "./tarball.ts";
@@ -39,7 +39,7 @@ const treesKept = 3;
  * @returns a function from a commit to its tree. Files whose path another system would read as
  * something else are left out: they stay in the repository untouched. Attributes such as
  * `export-ignore` hide nothing, because what an archive lacks is fetched by its hash.
- * The function throws Faltered, lasting when the tree is beyond the limits.
+ * The function throws OutsideError, lasting when the tree is beyond the limits.
  */
 export function makeTreeReader(api: Api, limits: TreeLimits): (at: Sha) => Promise<Tree> {
   const kept = new Map<Sha, { readonly tree: Tree; readonly contents: Contents }>();
@@ -121,7 +121,7 @@ async function archive(api: Api, at: Sha, limits: TreeLimits): Promise<Uint8Arra
     return await unpack(body, limits.bytesMax + limits.entriesMax * 2048);
   } catch (error) {
     if (error instanceof BadArchive) throw tooLarge(`an archive ${error.message}`, limits);
-    throw new Faltered(
+    throw new OutsideError(
       "While reading the repository's files, the archive broke off. Quorum retries by itself.",
       { outcome: "none", cause: error },
     );
@@ -169,9 +169,9 @@ function parseMode(text: string): Mode | null {
     : null;
 }
 
-function tooLarge(what: string, limits: TreeLimits): Faltered {
+function tooLarge(what: string, limits: TreeLimits): OutsideError {
   const megabytes = Math.round(limits.bytesMax / 1024 / 1024);
-  return new Faltered(
+  return new OutsideError(
     `The repository is too large for Quorum: ${what}; the limits are ${limits.entriesMax} files ` +
       `and ${megabytes} MB. Quorum did not read it; a smaller repository can be worked on.`,
     { outcome: "none", lasting: true },

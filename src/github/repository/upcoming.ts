@@ -5,7 +5,7 @@ import * as answers from "../api/responses.ts";
 import type { Api } from "../api/request.ts";
 
 /**
- * Works without `actions: read`, but is never certain then. Throws Faltered when a read fails.
+ * Works without `actions: read`, but is never certain then. Throws OutsideError when a read fails.
  * @param appId Quorum's own app, whose suite is not waited for.
  */
 export async function readUpcoming(api: Api, appId: number, head: Sha): Promise<Upcoming> {

@@ -12,7 +12,7 @@ import type { Event } from "../../core/run/event.ts";
 import type { RunSeen } from "../runs.ts";
 import type { Outcome } from "../webhook/outcome.ts";
 import { atLeast } from "../api/permission.ts";
-import { ageMsMax, reply, trigger, type Doorway } from "./start.ts";
+import { ageMsMax, reply, trigger, type TriggerContext } from "./start.ts";
 
 type Commented = Extract<Outcome, { readonly kind: "comment" }>;
 
@@ -21,13 +21,13 @@ const unsentMax = 1000;
 
 /**
  * People below triage are not answered: on a public repository anybody may comment, and every
- * answer costs the installation's writes. Throws Faltered when it has to be tried again.
+ * answer costs the installation's writes. Throws OutsideError when it has to be tried again.
  * @param unsent replies not written yet, by comment id. A retry only writes the reply: running the
  * command again could undo a later one, such as a stop.
  * @returns what came of it, for the log.
  */
 export async function answer(
-  door: Doorway,
+  door: TriggerContext,
   comment: Commented,
   unsent: Map<number, string>,
 ): Promise<string> {
@@ -43,7 +43,7 @@ export async function answer(
   return "answered";
 }
 
-async function execute(door: Doorway, comment: Commented): Promise<Done> {
+async function execute(door: TriggerContext, comment: Commented): Promise<Done> {
   const parsed = parseCommand(comment.body);
   if (parsed.kind === "none") return { result: "no command" };
   if (door.clock.now() - Date.parse(comment.at) > ageMsMax) return { result: "too old" };
@@ -58,7 +58,7 @@ async function execute(door: Doorway, comment: Commented): Promise<Done> {
 type Done = { readonly words: string } | { readonly result: string };
 
 async function carryOut(
-  door: Doorway,
+  door: TriggerContext,
   comment: Commented,
   command: Command,
   args: string,
@@ -70,7 +70,7 @@ async function carryOut(
   return await perform(door, comment, effect);
 }
 
-async function perform(door: Doorway, comment: Commented, effect: Effect): Promise<Done> {
+async function perform(door: TriggerContext, comment: Commented, effect: Effect): Promise<Done> {
   switch (effect.kind) {
     case "help":
       return { words: helpWords(effect.verb) };
@@ -114,13 +114,18 @@ async function perform(door: Doorway, comment: Commented, effect: Effect): Promi
   }
 }
 
-async function tell(door: Doorway, comment: Commented, run: RunSeen | undefined, event: Event) {
+async function tell(
+  door: TriggerContext,
+  comment: Commented,
+  run: RunSeen | undefined,
+  event: Event,
+) {
   if (run === undefined) return { words: nothingHere(comment) };
   const told = await door.house.tell(run.id, event);
   return { words: told.ok ? "Done; the status comment shows how it goes on." : told.error };
 }
 
-const runsHere = (door: Doorway, { place, issue }: Commented) =>
+const runsHere = (door: TriggerContext, { place, issue }: Commented) =>
   door.house.runsOf(place.repository.id, issue.number);
 
 const isOpen = (run: RunSeen): boolean => run.standing !== "over";

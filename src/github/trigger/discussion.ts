@@ -19,7 +19,7 @@ const bareCommand = /^\/quorum(?:[ \t]+[\w-]+){0,2}$/;
 
 /**
  * Oldest first, without bots and bare commands. Permission is asked live, once for each person.
- * Throws Faltered when GitHub cannot say.
+ * Throws OutsideError when GitHub cannot say.
  * @param until the trigger: who set it off has not seen what was written or edited later.
  */
 export async function discussionOf(

@@ -9,21 +9,21 @@ import {
 } from "../../core/config/config.ts";
 import { no, ok, type Instant, type Result, type Sha } from "../../core/kernel.ts";
 import type { Actor, IssueSnapshot } from "../../core/run/event.ts";
-import { lineBranch, runId, shortName, unitBranch } from "../../core/run/names.ts";
+import { runBranch, runId, shortName, unitBranch } from "../../core/run/names.ts";
 import type { RepositoryRef, RunId } from "../../core/run/names.ts";
 import { parsePath, textAt, type Tree } from "../../core/tree.ts";
 import type { Level } from "../../core/command/command.ts";
-import { Faltered, type Clock, type Repository } from "../../engine/ports.ts";
+import { OutsideError, type Clock, type Repository } from "../../engine/ports.ts";
 import type { Discussion } from "./discussion.ts";
-import type { House } from "../runs.ts";
+import type { Runs } from "../runs.ts";
 import type { IssueNow, IssueSeen, Labels, Place } from "../webhook/outcome.ts";
 import { atLeast } from "../api/permission.ts";
 import * as refusals from "./refusals.ts";
 import type { Turns } from "../webhook/serial.ts";
 import { ciRoute } from "./workflows.ts";
 
-export interface Doorway {
-  readonly house: House;
+export interface TriggerContext {
+  readonly house: Runs;
   readonly clock: Clock;
   readonly turns: Turns;
   readonly labels: Labels;
@@ -53,11 +53,12 @@ export const ageMsMax = 7 * 24 * 3_600_000;
 
 /**
  * Starts at most one run for one cause, and none while another is live on the issue; one that a
- * person stopped gives way. Whatever stands in the way becomes one comment. Throws Faltered when it
+ * person stopped gives way. Whatever stands in the way becomes one comment. Throws OutsideError
+ * when it
  * has to be tried again.
  * @returns what came of it, for the log.
  */
-export async function trigger(door: Doorway, wish: Wish): Promise<string> {
+export async function trigger(door: TriggerContext, wish: Wish): Promise<string> {
   const { place, issue } = wish;
   const run = runId(place.repository, issue.number, digest(wish.cause));
   const key = `${place.repository.id}/${issue.number}`;
@@ -69,7 +70,7 @@ export async function trigger(door: Doorway, wish: Wish): Promise<string> {
 
 /** Writes one comment per marker. Call it outside the issue's turn, which a stop needs. */
 export async function reply(
-  door: Doorway,
+  door: TriggerContext,
   { place, issue }: Pick<Wish, "place" | "issue">,
   marker: string,
   words: string,
@@ -80,7 +81,11 @@ export async function reply(
 }
 
 /** `value` is for the log, `error` is what to tell the person. */
-async function attempt(door: Doorway, wish: Wish, run: RunId): Promise<Result<string, string>> {
+async function attempt(
+  door: TriggerContext,
+  wish: Wish,
+  run: RunId,
+): Promise<Result<string, string>> {
   const { place, issue, sender } = wish;
   if (issue.isPull) return ok("a pull request, not an issue");
   if (door.clock.now() - wish.at > ageMsMax) return ok("too old");
@@ -105,8 +110,8 @@ async function attempt(door: Doorway, wish: Wish, run: RunId): Promise<Result<st
   return ok(await start(door, { ...wish, mode }, run, base.value, snapshot.value));
 }
 
-/** `error` is what to tell the person. Throws Faltered when it has to be tried again. */
-async function readIssue(door: Doorway, wish: Wish): Promise<Result<IssueSnapshot, string>> {
+/** `error` is what to tell the person. Throws OutsideError when it has to be tried again. */
+async function readIssue(door: TriggerContext, wish: Wish): Promise<Result<IssueSnapshot, string>> {
   const { number, title, body } = wish.issue;
   try {
     const comments = await door.discussion(wish.place.repository, wish.issue, wish.at);
@@ -114,7 +119,8 @@ async function readIssue(door: Doorway, wish: Wish): Promise<Result<IssueSnapsho
     const refusal = issueRefusal(issue);
     return refusal === null ? ok(issue) : no(refusals.wordyIssue(refusal));
   } catch (error) {
-    if (error instanceof Faltered && error.lasting) return no(refusals.unreadable(error.message));
+    if (error instanceof OutsideError && error.lasting)
+      return no(refusals.unreadable(error.message));
     throw error;
   }
 }
@@ -123,7 +129,7 @@ async function readIssue(door: Doorway, wish: Wish): Promise<Result<IssueSnapsho
  * An issue reaches all agents alike, so votes do not guard against instructions in it: words of
  * somebody without write access never lead to a merge into the base branch without an approval.
  */
-async function modeOf(door: Doorway, wish: Wish, config: Config): Promise<Wish["mode"]> {
+async function modeOf(door: TriggerContext, wish: Wish, config: Config): Promise<Wish["mode"]> {
   if (wish.mode === "plan" || config.approval === "always") return "plan";
   if (config.merge.into !== "base") return "auto";
   const { author } = wish.issue;
@@ -144,7 +150,7 @@ interface Base {
   readonly config: Config;
 }
 
-/** `error` is what to tell the person. Throws Faltered when it has to be tried again. */
+/** `error` is what to tell the person. Throws OutsideError when it has to be tried again. */
 async function readBase(repository: Repository, branch: string): Promise<Result<Base, string>> {
   try {
     const head = await repository.head(branch);
@@ -155,7 +161,8 @@ async function readBase(repository: Repository, branch: string): Promise<Result<
       ? ok({ head, tree, config: config.value })
       : no(refusals.malformedConfig(config.error));
   } catch (error) {
-    if (error instanceof Faltered && error.lasting) return no(refusals.unreadable(error.message));
+    if (error instanceof OutsideError && error.lasting)
+      return no(refusals.unreadable(error.message));
     throw error;
   }
 }
@@ -172,7 +179,7 @@ function readConfig(tree: Tree): Result<Config, readonly string[]> {
 }
 
 async function start(
-  door: Doorway,
+  door: TriggerContext,
   wish: Wish,
   run: RunId,
   base: Base,
@@ -182,7 +189,7 @@ async function start(
   const { config } = base;
   const branches = {
     base: place.defaultBranch,
-    line: lineBranch(run),
+    line: runBranch(run),
     unit: unitBranch(run, { id: "u1", title: "some unit" }),
   };
   return await door.house.start({

@@ -4,16 +4,16 @@ import { quoted } from "../../core/command/words.ts";
 import { unreachable } from "../../core/kernel.ts";
 import type { Outcome } from "../webhook/outcome.ts";
 import { atLeast } from "../api/permission.ts";
-import type { Doorway } from "./start.ts";
+import type { TriggerContext } from "./start.ts";
 
 export type Halt = Extract<Outcome, { readonly kind: "halt" }>;
 
 /**
  * Believes no webhook that came late: the issue is looked at again before anything is stopped.
- * Throws Faltered when it has to be tried again.
+ * Throws OutsideError when it has to be tried again.
  * @returns what came of it, for the log.
  */
-export const halt = (door: Doorway, outcome: Halt): Promise<string> =>
+export const halt = (door: TriggerContext, outcome: Halt): Promise<string> =>
   door.turns(`${outcome.place.repository.id}/${outcome.issue.number}`, async () => {
     const { place, issue } = outcome;
     const runs = door.house.runsOf(place.repository.id, issue.number);
@@ -26,7 +26,7 @@ export const halt = (door: Doorway, outcome: Halt): Promise<string> =>
   });
 
 /** What the run is told; null where the issue is as the run wants it. */
-async function reason(door: Doorway, outcome: Halt): Promise<Event | null> {
+async function reason(door: TriggerContext, outcome: Halt): Promise<Event | null> {
   const { place, issue, sender, why } = outcome;
   const now = await door.issue(place.repository, issue.number);
   const stopped = { kind: "stopped", at: door.clock.now(), by: sender } as const;

@@ -1,5 +1,5 @@
 // Works off the inbox: one handler for all, retried with growing waits, then a dead letter.
-import { Faltered, type Clock } from "../../engine/ports.ts";
+import { OutsideError, type Clock } from "../../engine/ports.ts";
 import type { Delivery, Inbox } from "../../engine/inbox.ts";
 import type { Instant } from "../../core/kernel.ts";
 import { causeOf, type Log } from "../log.ts";
@@ -82,18 +82,22 @@ export function makeDispatcher({ inbox, clock, log, handle }: Parts): Dispatcher
 /** Waits of 5 s, 10 s, 20 s … up to 10 minutes, or what GitHub asked for; null gives up. */
 export function againAt(tries: number, cause: unknown, now: Instant): Instant | null {
   if (tries >= triesMax) return null;
-  if (cause instanceof Faltered && cause.lasting) return null;
-  const asked = cause instanceof Faltered ? (cause.retryAfterMs ?? 0) : 0;
+  if (cause instanceof OutsideError && cause.lasting) return null;
+  const asked = cause instanceof OutsideError ? (cause.retryAfterMs ?? 0) : 0;
   return now + Math.max(asked, Math.min(600_000, 5000 * 2 ** (tries - 1)));
 }
 
-/** The Faltered inside what Probot throws, or else the error itself. */
+/** The OutsideError inside what Probot throws, or else the error itself. */
 function rootOf(error: unknown): unknown {
   if (error instanceof AggregateError) {
     const inner: unknown[] = error.errors;
-    return rootOf(inner.find((one) => rootOf(one) instanceof Faltered) ?? inner[0]);
+    return rootOf(inner.find((one) => rootOf(one) instanceof OutsideError) ?? inner[0]);
   }
-  if (error instanceof Error && !(error instanceof Faltered) && error.cause instanceof Faltered) {
+  if (
+    error instanceof Error &&
+    !(error instanceof OutsideError) &&
+    error.cause instanceof OutsideError
+  ) {
     return error.cause;
   }
   return error;

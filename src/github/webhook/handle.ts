@@ -5,11 +5,11 @@ import { halt } from "../trigger/stop.ts";
 import type { Log } from "../log.ts";
 import type { Outcome, Own } from "./outcome.ts";
 import type { Event } from "./probot.ts";
-import { trigger, type Doorway } from "../trigger/start.ts";
+import { trigger, type TriggerContext } from "../trigger/start.ts";
 import { readWebhook } from "./parse.ts";
 
 export interface ReactParts {
-  readonly door: Doorway;
+  readonly door: TriggerContext;
   readonly log: Log;
   own(): Own;
   /** Learns where repositories are from every body. */
@@ -20,7 +20,7 @@ export interface ReactParts {
   installation(id: number, gone: boolean): void;
 }
 
-/** @returns the handler; it rejects with Faltered when the delivery has to be handled again. */
+/** @returns the handler; it rejects with OutsideError when the delivery has to be handled again. */
 export function makeReact(parts: ReactParts): (event: Event) => Promise<void> {
   const unsent = new Map<number, string>();
   return async (event) => {

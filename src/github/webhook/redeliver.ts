@@ -1,6 +1,6 @@
 // Asks GitHub to repeat the webhook deliveries that failed, reading its log back to the last sweep.
 import type { Inbox } from "../../engine/inbox.ts";
-import { Faltered, type Clock } from "../../engine/ports.ts";
+import { OutsideError, type Clock } from "../../engine/ports.ts";
 import type { AsApp, Attempt } from "../api/app.ts";
 import type { Log } from "../log.ts";
 
@@ -21,7 +21,7 @@ const attemptsMax = 3;
 
 /**
  * @returns one round: at most 50 pages and 30 redeliveries, oldest first, so that commands keep
- * their order. The next round continues with the rest. Throws Faltered.
+ * their order. The next round continues with the rest. Throws OutsideError.
  */
 export function makeRedeliver(parts: Parts): () => Promise<void> {
   const read = makeReader(parts);
@@ -42,7 +42,7 @@ export function makeRedeliver(parts: Parts): () => Promise<void> {
         await parts.asApp.redeliver(id);
         parts.log.info("delivery asked for again", { delivery: guid });
       } catch (error) {
-        if (!(error instanceof Faltered)) throw error;
+        if (!(error instanceof OutsideError)) throw error;
         failing = { id, rounds: failing.id === id ? failing.rounds + 1 : 1 };
         if (!error.lasting && failing.rounds < attemptsMax) throw error;
         known.delete(id);

@@ -4,7 +4,7 @@ import type { Clock } from "../../engine/ports.ts";
 import type { Inbox } from "../../engine/inbox.ts";
 import type { Api } from "../api/request.ts";
 import type { AsApp } from "../api/app.ts";
-import type { House } from "../runs.ts";
+import type { Runs } from "../runs.ts";
 import { causeOf, type Log } from "../log.ts";
 import type { Labels } from "./outcome.ts";
 import { makeRedeliver, reachMs } from "./redeliver.ts";
@@ -16,7 +16,7 @@ import type { RepositoryRef } from "../../core/run/names.ts";
 export interface SweepParts {
   readonly asApp: AsApp;
   readonly inbox: Inbox;
-  readonly house: House;
+  readonly house: Runs;
   readonly clock: Clock;
   readonly log: Log;
   readonly labels: Labels;

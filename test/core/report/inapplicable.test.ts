@@ -1,7 +1,7 @@
 // Orders that do not fit: said so, in words that name what would.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { unfit, unfitChoice } from "../../../src/core/report/inapplicable.ts";
+import { whyInapplicable, choiceProblem } from "../../../src/core/report/inapplicable.ts";
 import type { Order } from "../../../src/core/run/control.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
@@ -28,7 +28,7 @@ const states: readonly (readonly [string, Run])[] = [
 
 it("is told for each state and order", () => {
   const told = states.flatMap(([name, run]) =>
-    orders.map((kind) => `${kind} while ${name}: ${unfit(run, kind) ?? "fits"}`),
+    orders.map((kind) => `${kind} while ${name}: ${whyInapplicable(run, kind) ?? "fits"}`),
   );
   expect(told).toMatchInlineSnapshot(`
     [
@@ -68,7 +68,7 @@ describe("an order", () => {
         const run = plus(first, ...events);
         const after = evolve(run, order(kind));
         const changed = after.revision !== run.revision;
-        if (unfit(run, kind) === null) expect(changed).toBe(true);
+        if (whyInapplicable(run, kind) === null) expect(changed).toBe(true);
         else if (kind !== "retried") expect(changed).toBe(false);
       }),
       { numRuns: 300 },
@@ -78,8 +78,8 @@ describe("an order", () => {
 
 it("says what would do in place of an answer that fits no question", () => {
   const asking = story.told(story.asking);
-  expect([unfitChoice(asking, "b"), unfitChoice(asking, "Neither")]).toEqual([null, null]);
-  expect(unfitChoice(asking, "C")).toMatch(/answer with A, B or your own words[^]*All rows/);
-  expect(unfitChoice(working, "A")).toContain("has no open question. `/quorum why`");
-  expect(unfitChoice(opened(plan, { mode: "plan" }), "A")).toContain("`/quorum approve`");
+  expect([choiceProblem(asking, "b"), choiceProblem(asking, "Neither")]).toEqual([null, null]);
+  expect(choiceProblem(asking, "C")).toMatch(/answer with A, B or your own words[^]*All rows/);
+  expect(choiceProblem(working, "A")).toContain("has no open question. `/quorum why`");
+  expect(choiceProblem(opened(plan, { mode: "plan" }), "A")).toContain("`/quorum approve`");
 });

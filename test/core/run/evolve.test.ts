@@ -188,15 +188,15 @@ describe("faltering", () => {
     expect(ten.phase).toMatchObject({ kind: "stuck", cause: "gave up after 10 tries: 502" });
     const again = plus(ten, { kind: "retried", at: 1, by: maintainer });
     expect(again).toMatchObject({ phase: { kind: "units" } });
-    expect(again.falters.size).toBe(0);
+    expect(again.retries.size).toBe(0);
   });
 
   it("is forgotten when the action goes through", () => {
     const run = plus(opened(plan), elect(0), falter(`push/0/1/${line}`));
-    expect(run.falters.size).toBe(1);
+    expect(run.retries.size).toBe(1);
     const head = commit("a");
     const done = plus(run, { kind: "pushed", at: 0, unit: 0, attempt: 1, head, onto: line });
-    expect(done.falters.size).toBe(0);
+    expect(done.retries.size).toBe(0);
     expect(stateOf(done, 0).branch).toBe(head);
   });
 
@@ -233,8 +233,8 @@ describe("faltering", () => {
   it.each(settled)("is forgotten by what settles it, and nothing else is: %#", (event, keys) => {
     const others = ["sample/11/1/code.0/0", `push/11/1/${line}`, "open/11", `look/11/${a}`];
     const run = plus(opened(plan), ...[...keys, ...others].map((key) => falter(key)));
-    expect([...run.falters.keys()]).toEqual([...keys, ...others]);
-    expect([...plus(run, event).falters.keys()]).toEqual(others);
+    expect([...run.retries.keys()]).toEqual([...keys, ...others]);
+    expect([...plus(run, event).retries.keys()]).toEqual(others);
   });
 });
 

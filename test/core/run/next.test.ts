@@ -156,7 +156,7 @@ describe("merges", () => {
     const newer = plus(ready, merged(0, a, c), { kind: "lineMoved", at: 0, head: d });
     const late = plus(newer, merged(1, b, c));
     expect(late.merged).toBe(2);
-    expect(late.line.head).toBe(d);
+    expect(late.branch.head).toBe(d);
   });
 });
 

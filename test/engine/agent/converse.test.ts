@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { editForm } from "../../../src/core/patch/format.ts";
 import { tooLong } from "../../../src/engine/agents.ts";
-import { Faltered } from "../../../src/engine/ports.ts";
+import { OutsideError } from "../../../src/engine/ports.ts";
 import { answered, patch, plus, tests } from "../../core/run/facts.ts";
 import {
   append,
@@ -150,7 +150,7 @@ describe("a conversation", () => {
   const charsMax = 4000 * 3.6;
   const longest = ({ seen }: { readonly seen: readonly string[] }) =>
     Math.max(...seen.map(({ length }) => length));
-  const overflow = new Faltered("too long", { outcome: "none", lasting: true, cause: tooLong });
+  const overflow = new OutsideError("too long", { outcome: "none", lasting: true, cause: tooLong });
 
   it.each([
     ["look-ups", "READ a.txt 1-400\nREAD a.txt 401-900"],
@@ -189,7 +189,7 @@ describe("a conversation", () => {
   });
 
   it("lets other errors through, and that one where nothing fits", async () => {
-    const down = new Faltered("503", { outcome: "none" });
+    const down = new OutsideError("503", { outcome: "none" });
     await expect(ask(place, coding, down, swap(right))).rejects.toBe(down);
     await expect(ask(place, coding, overflow)).rejects.toBe(overflow);
   });

@@ -1,7 +1,7 @@
 // Every way in which GitHub can fail a request, and what Quorum makes of it.
 import nock from "nock";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { Faltered } from "../../../src/engine/ports.ts";
+import { OutsideError } from "../../../src/engine/ports.ts";
 import { anything } from "../../../src/github/api/responses.ts";
 import { bench, host, R, tokensFor } from "../world.ts";
 
@@ -19,13 +19,13 @@ const write = {
 } as const;
 const read = { ...write, route: "GET /repos/{owner}/{repo}/branches", parameters: {} } as const;
 
-async function falterOf(promise: Promise<unknown>): Promise<Faltered> {
+async function retryOf(promise: Promise<unknown>): Promise<OutsideError> {
   const error: unknown = await promise.then(
     () => null,
     (reason: unknown) => reason,
   );
-  if (error instanceof Faltered) return error;
-  throw new Error(`not Faltered: ${String(error)}`);
+  if (error instanceof OutsideError) return error;
+  throw new Error(`not OutsideError: ${String(error)}`);
 }
 
 const at = Math.floor(Date.parse("2026-11-24T12:00:00Z") / 1000);
@@ -114,7 +114,7 @@ describe("what a failed write says", () => {
   ];
   it.each(table)("%s", async (_name, status, body, headers, want) => {
     const scope = nock(host).post(`${R}/git/refs`).reply(status, body, headers);
-    const falter = await falterOf(bench().api.call(write));
+    const falter = await retryOf(bench().api.call(write));
     const { outcome, lasting, retryAfterMs } = falter;
     expect({ outcome, lasting, retryAfterMs }).toEqual(want);
     expect(falter.message).toMatch(/^While creating a branch, GitHub .+\. /);
@@ -125,32 +125,32 @@ describe("what a failed write says", () => {
     nock(host)
       .post(`${R}/git/refs`)
       .reply(403, words, { "X-Accepted-GitHub-Permissions": "contents=write" });
-    expect((await falterOf(bench().api.call(write))).message).toContain("contents=write");
+    expect((await retryOf(bench().api.call(write))).message).toContain("contents=write");
   });
 
   it("a broken connection leaves the outcome open", async () => {
     nock(host).post(`${R}/git/refs`).replyWithError("socket hang up");
-    expect((await falterOf(bench().api.call(write))).outcome).toBe("unknown");
+    expect((await retryOf(bench().api.call(write))).outcome).toBe("unknown");
   });
 
   it("a refused connection has certainly done nothing", async () => {
     const refused = Object.assign(new Error("connect ECONNREFUSED"), { code: "ECONNREFUSED" });
     nock(host).post(`${R}/git/refs`).replyWithError(refused);
-    expect((await falterOf(bench().api.call(write))).outcome).toBe("none");
+    expect((await retryOf(bench().api.call(write))).outcome).toBe("none");
   });
 
   it("a cut-off answer leaves the outcome open", async () => {
     const json = { "content-type": "application/json" };
     nock(host).post(`${R}/git/refs`).reply(201, '{"ref":"refs/hea', json);
     const call = { ...write, shape: anything.refine((value) => typeof value === "object") };
-    expect((await falterOf(bench().api.call(call))).outcome).toBe("unknown");
+    expect((await retryOf(bench().api.call(call))).outcome).toBe("unknown");
   });
 });
 
 describe("what is tried again", () => {
   it("a write is never sent twice", async () => {
     const scope = nock(host).post(`${R}/git/refs`).times(2).reply(502, "");
-    await falterOf(bench().api.call(write));
+    await retryOf(bench().api.call(write));
     expect(scope.pendingMocks()).toHaveLength(1);
   });
 
@@ -163,7 +163,7 @@ describe("what is tried again", () => {
 
   it("a read that GitHub refuses is not repeated", async () => {
     const scope = nock(host).get(`${R}/branches`).times(2).reply(403, words);
-    await falterOf(bench().api.call(read));
+    await retryOf(bench().api.call(read));
     expect(scope.pendingMocks()).toHaveLength(1);
   });
 
@@ -175,7 +175,7 @@ describe("what is tried again", () => {
 
   it("a second refusal of the token needs a person", async () => {
     nock(host).post(`${R}/git/refs`).times(2).reply(401, words);
-    const falter = await falterOf(bench().api.call(write));
+    const falter = await retryOf(bench().api.call(write));
     expect(falter.lasting).toBe(true);
     expect(falter.message).toContain("its key was revoked");
   });
@@ -187,7 +187,7 @@ describe("a pause that GitHub asks for", () => {
     nock(host).post(`${R}/git/refs`).reply(429, words, { "retry-after": "20" });
     nock(host).get(`${R}/branches`).reply(200, []);
     const before = clock.now();
-    await falterOf(api.call(write));
+    await retryOf(api.call(write));
     await api.call(read);
     expect(clock.now() - before).toBeGreaterThanOrEqual(20_000);
   });

@@ -39,7 +39,7 @@ describe("a permission", () => {
 
   it.each([[403], [410], [451]])("is not guessed when GitHub answers %i", async (status) => {
     answers(status, {});
-    await expect(ask()).rejects.toMatchObject({ name: "Faltered" });
+    await expect(ask()).rejects.toMatchObject({ name: "OutsideError" });
   });
 
   it("includes every lower one", () => {

@@ -1,6 +1,6 @@
 // The pace of writes and reads under a clock that the test moves.
 import { describe, expect, it } from "vitest";
-import { Faltered, type Clock } from "../../../src/engine/ports.ts";
+import { OutsideError, type Clock } from "../../../src/engine/ports.ts";
 import { defaultPacing, makeBudget } from "../../../src/github/api/rate-limit.ts";
 import { jumpingClock, standingClock } from "../world.ts";
 
@@ -54,7 +54,7 @@ describe("the write budget", () => {
     for (let n = 0; n < 3; n += 1) await budget.write(() => Promise.resolve());
     clock.move(1_000_000);
     const falter: unknown = await budget.write(() => Promise.resolve()).catch((e: unknown) => e);
-    expect(falter).toBeInstanceOf(Faltered);
+    expect(falter).toBeInstanceOf(OutsideError);
     expect(falter).toMatchObject({ outcome: "none", lasting: false, retryAfterMs: 2_600_000 });
     clock.move(2_600_000);
     await budget.write(() => Promise.resolve());

@@ -1,6 +1,6 @@
 // Issues of our own, over the local GitHub: one for each marker, whatever became of the answer.
 import { afterEach, describe, expect, it } from "vitest";
-import { Faltered } from "../../../src/engine/ports.ts";
+import { OutsideError } from "../../../src/engine/ports.ts";
 import type { FaultPlan } from "../../../lab/forge/forge.ts";
 import { name, stage, tearDown, type Stage } from "../stage.ts";
 
@@ -61,7 +61,7 @@ describe("the issue of a child run", () => {
       },
     });
     const failed = await s.repository.openIssue(draft).catch((error: unknown) => error);
-    expect(failed).toBeInstanceOf(Faltered);
+    expect(failed).toBeInstanceOf(OutsideError);
     expect(failed).toMatchObject({ outcome: "unknown" });
     expect(await s.repository.openIssue(draft)).toBe(2);
     expect(await s.forge.admin.createIssue(name, "eve", { title: "The next one" })).toBe(3);

@@ -2,7 +2,7 @@
 import nock from "nock";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { parsePath, type Change } from "../../../src/core/tree.ts";
-import { Faltered, type CommitDraft } from "../../../src/engine/ports.ts";
+import { OutsideError, type CommitDraft } from "../../../src/engine/ports.ts";
 import { makeRefs, ownBranch } from "../../../src/github/repository/refs.ts";
 import { bench, host, R, shaOf, tokensFor } from "../world.ts";
 
@@ -203,7 +203,7 @@ describe("a commit", () => {
     const falter: unknown = await makeRefs(bench().api)
       .commit(draft())
       .catch((e: unknown) => e);
-    expect(falter).toBeInstanceOf(Faltered);
+    expect(falter).toBeInstanceOf(OutsideError);
     expect(falter).toMatchObject({ outcome: "unknown", lasting: false });
   });
 });

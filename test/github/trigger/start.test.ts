@@ -1,17 +1,17 @@
 // From a label or a command to a run: who may, what stops it, and that it happens once.
 import { describe, expect, it } from "vitest";
 import type { Level } from "../../../src/core/command/command.ts";
-import { Faltered, type Repository } from "../../../src/engine/ports.ts";
+import { OutsideError, type Repository } from "../../../src/engine/ports.ts";
 import { digest } from "../../../src/github/trigger/start.ts";
 import { started } from "../started.ts";
 import { commentBody, labelBody, treeOf } from "../memory.ts";
 import { reactor } from "../reactor.ts";
 import { repo } from "../world.ts";
 
-const stage = (level: Level | Faltered = "write", more: Partial<Repository> = {}) =>
+const stage = (level: Level | OutsideError = "write", more: Partial<Repository> = {}) =>
   reactor({ level, repository: more });
 
-const unreachable = new Faltered("GitHub gave no answer", { outcome: "none" });
+const unreachable = new OutsideError("GitHub gave no answer", { outcome: "none" });
 const levels: readonly Level[] = ["none", "read", "triage", "write", "admin"];
 
 describe("who may start a run", () => {
@@ -162,7 +162,10 @@ describe("what stands in the way becomes one comment", () => {
   const bad = treeOf({ ".github/quorum.yml": "aproval: always\nlimits: 3\n" });
   const huge = treeOf({ ".github/quorum.yml": new Uint8Array(1_000_000) });
   const binary = treeOf({ ".github/quorum.yml": new Uint8Array([0, 255]) });
-  const lasting = new Faltered("The repository is too large.", { outcome: "none", lasting: true });
+  const lasting = new OutsideError("The repository is too large.", {
+    outcome: "none",
+    lasting: true,
+  });
   const cases: readonly [string, object, Partial<Repository>, string][] = [
     ["an empty issue", { body: " \n" }, {}, "has no text"],
     ["no text at all", { body: null }, {}, "has no text"],

@@ -1,6 +1,6 @@
 // The inbox is worked off: retries with growing waits, dead letters, and an orderly end.
 import { describe, expect, it } from "vitest";
-import { Faltered } from "../../../src/engine/ports.ts";
+import { OutsideError } from "../../../src/engine/ports.ts";
 import { againAt, makeDispatcher } from "../../../src/github/webhook/dispatch.ts";
 import { makeReceiver, type Event } from "../../../src/github/webhook/probot.ts";
 import { defaultPacing } from "../../../src/github/api/rate-limit.ts";
@@ -88,12 +88,12 @@ describe("when a delivery is tried again", () => {
   it("waits longer each time, at least as long as GitHub asked", () => {
     const waits = [1, 2, 3, 9].map((tries) => againAt(tries, new Error("x"), 0));
     expect(waits).toEqual([5000, 10_000, 20_000, 600_000]);
-    const asked = new Faltered("x", { outcome: "none", retryAfterMs: 70_000 });
+    const asked = new OutsideError("x", { outcome: "none", retryAfterMs: 70_000 });
     expect(againAt(1, asked, 0)).toBe(70_000);
   });
 
   it("gives up what cannot help, and after ten times", () => {
-    expect(againAt(1, new Faltered("x", { outcome: "none", lasting: true }), 0)).toBeNull();
+    expect(againAt(1, new OutsideError("x", { outcome: "none", lasting: true }), 0)).toBeNull();
     expect(againAt(10, new Error("x"), 0)).toBeNull();
   });
 });
@@ -129,7 +129,7 @@ describe("Probot", () => {
   it("lets the dispatcher see why the handler faltered", async () => {
     const clock = standingClock();
     const inbox = await filled(1, clock.now());
-    const falter = new Faltered("gone", { outcome: "none", lasting: true });
+    const falter = new OutsideError("gone", { outcome: "none", lasting: true });
     const handle = makeReceiver(settings, () => Promise.reject(falter));
     makeDispatcher({ inbox, clock, log: silence, handle }).wake();
     for (let n = 0; n < 20 && inbox.figures().dead === 0; n += 1) await settled();

@@ -1,6 +1,6 @@
 // Redelivery over several rounds: long logs, many failures, interruptions.
 import { describe, expect, it } from "vitest";
-import { Faltered } from "../../../src/engine/ports.ts";
+import { OutsideError } from "../../../src/engine/ports.ts";
 import type { Attempt } from "../../../src/github/api/app.ts";
 import { makeRedeliver } from "../../../src/github/webhook/redeliver.ts";
 import { manualClock } from "../../openai/manual-clock.ts";
@@ -26,12 +26,12 @@ function stage(statuses: readonly number[], redelivered = 202) {
     async attempts(cursor: string | null) {
       const end = Number(cursor ?? log.length);
       github.pages += 1;
-      if (github.pages === github.brokenPage) throw new Faltered("502", { outcome: "none" });
+      if (github.pages === github.brokenPage) throw new OutsideError("502", { outcome: "none" });
       return { attempts: log.slice(end - 1, end), next: end > 1 ? String(end - 1) : null };
     },
     async redeliver(id: string) {
       const { refused, lasting } = github;
-      if (id === refused) throw new Faltered("refused", { outcome: "none", lasting });
+      if (id === refused) throw new OutsideError("refused", { outcome: "none", lasting });
       asked.push(id);
       add(id, redelivered);
     },

@@ -7,7 +7,7 @@ import { defaultLabels } from "../../../src/github/webhook/outcome.ts";
 import { openInbox } from "../../../src/sqlite/inbox.ts";
 import { started } from "../started.ts";
 import { ann, issueBody } from "../memory.ts";
-import { appId, asking, fakeHouse, host, privateKey, R } from "../world.ts";
+import { appId, asking, fakeRuns, host, privateKey, R } from "../world.ts";
 import { silence, standingClock, tokensFor } from "../world.ts";
 
 afterEach(() => nock.cleanAll());
@@ -16,7 +16,7 @@ const time = "2026-11-24T11:00:00Z";
 
 function stage() {
   tokensFor(9);
-  const house = fakeHouse();
+  const house = fakeRuns();
   const inbox = openInbox(":memory:");
   const settings = {
     appId,

@@ -105,7 +105,7 @@ const seed = {
   "src/seed.js": "export const seeds = ['bean'];\n",
 };
 
-async function openDoor(heard: Heard[], problems: string[]) {
+async function openServer(heard: Heard[], problems: string[]) {
   const status = { code: 200 };
   const server = createServer((request, response) => {
     const chunks: Buffer[] = [];
@@ -143,7 +143,7 @@ export async function setStage(
   const { files = seed, ...options } = more;
   const forge = await startForge({ dir, ...options });
   const { admin } = forge;
-  const door = await openDoor(heard, problems);
+  const door = await openServer(heard, problems);
   for (const login of ["mira", "odo", "pia"]) await admin.createUser(login);
   await admin.createRepository({
     owner: "mira",

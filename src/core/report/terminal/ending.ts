@@ -5,7 +5,7 @@ import type { Run } from "../../run/state.ts";
 import { headline, statusLine } from "../headline.ts";
 import { flat, visible } from "../markdown.ts";
 import { capital, many, usage } from "../numbers.ts";
-import { unfit } from "../inapplicable.ts";
+import { whyInapplicable } from "../inapplicable.ts";
 import { unitWait } from "../waits.ts";
 import { questionOf } from "../../run/election/question.ts";
 import { overviewOf } from "../behaviour.ts";
@@ -13,7 +13,7 @@ import { draftsOf, questionText } from "../blocked.ts";
 import { blockingBudget, doubled } from "../budget.ts";
 import { changesText } from "../changes.ts";
 import type { Question } from "../../brief/brief.ts";
-import { lineBranch } from "../../run/names.ts";
+import { runBranch } from "../../run/names.ts";
 import { flagMeanings } from "../gate.ts";
 
 export interface Place {
@@ -78,7 +78,7 @@ function nextSteps(run: Run, place: Place): readonly string[] {
       `Finished work is kept. To continue with a higher total: the same command with${flags}`,
     ];
   }
-  if (unfit(run, "retried") !== null) return [];
+  if (whyInapplicable(run, "retried") !== null) return [];
   return [whatNext(run, place), `To retry in this run: the same command${keep && ` with${keep}`}`];
 }
 
@@ -152,7 +152,7 @@ function fetching(run: Run, { repo, git }: Place): readonly string[] {
   if (branches.length === 0 && !children) return [];
   const all = "refs/heads/quorum/*";
   const intoBase = run.started.config.merge.into === "base" && run.merged > 0;
-  const base = intoBase ? ` ${run.line.name}:${resultOf(run)}` : "";
+  const base = intoBase ? ` ${run.branch.name}:${resultOf(run)}` : "";
   const commands = [
     `fetch ${quoted(git)} '${all}:${all}'${base}`,
     ...branches.map((branch) => `diff HEAD...${branch}`),
@@ -163,7 +163,7 @@ function fetching(run: Run, { repo, git }: Place): readonly string[] {
 }
 
 /** The branch that holds the run's work once it is fetched. */
-const resultOf = (run: Run): string => lineBranch(run.started.run);
+const resultOf = (run: Run): string => runBranch(run.started.run);
 
 /** A word for a POSIX shell. */
 const quoted = (word: string): string =>

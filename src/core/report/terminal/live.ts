@@ -45,7 +45,7 @@ function wordsOf(event: Event, run: Run): string | null {
     case "observed":
       return observedLine(event, run);
     case "lineOpened":
-      return `branch ${run.line.name} stands at ${short(event.head)}`;
+      return `branch ${run.branch.name} stands at ${short(event.head)}`;
     case "lineMoved":
       return lineMoved(event, run);
     case "pushed":
@@ -123,7 +123,7 @@ function rehearsed({ because, tests }: EventOf<"rehearsed">): string {
 }
 
 function faltered({ key, because }: EventOf<"faltered">, run: Run): string {
-  const falter = run.falters.get(key);
+  const falter = run.retries.get(key);
   if (falter?.lasting) return `${key} failed: ${because}`;
   const times = falter && falter.times > 1 ? ` ${falter.times} times` : "";
   return `${key} failed${times} and is tried again: ${because}`;
@@ -134,7 +134,7 @@ function merged({ unit, commit }: EventOf<"merged">, run: Run): string {
   return `${idOf(run, unit)} merged as ${short(commit)} (${progress})`;
 }
 
-const lineMoved = ({ head }: EventOf<"lineMoved">, { line }: Run): string =>
+const lineMoved = ({ head }: EventOf<"lineMoved">, { branch: line }: Run): string =>
   head === null
     ? `branch ${line.name} is gone`
     : `branch ${line.name} was moved to ${short(head)} by somebody else`;

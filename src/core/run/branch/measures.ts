@@ -10,25 +10,25 @@ import { noted } from "../unit/plan.ts";
  * The numbers that the line has to show before it is proposed. Without a line there are none, and a
  * child run leaves them to its parent, which measures what the whole of the part came to.
  */
-export function lineMeasures(run: Run): readonly Measuring[] {
+export function branchMeasures(run: Run): readonly Measuring[] {
   if (!asksPeople(run) || run.single || run.started.config.merge.into !== "line") return [];
   const served = run.requirements.filter(({ id }) => (run.serving.get(id) ?? []).length > 0);
   return served.flatMap((r) => measuringOf(run, r) ?? []);
 }
 
 /** Whether the line is still to be measured at this head. */
-export const lineUnmeasured = (run: Run, head: Sha): boolean =>
-  run.lineMeasured?.head !== head && lineMeasures(run).length > 0;
+export const branchUnmeasured = (run: Run, head: Sha): boolean =>
+  run.branchMeasured?.head !== head && branchMeasures(run).length > 0;
 
 /**
  * A line for each bar that the line misses where it was measured, with what was read before. What a
  * person let pass with a unit and has not become worse since does not count; nor does anything once
  * a person let the line pass.
  */
-export function missedOnLine(run: Run): readonly string[] {
-  const { lineMeasured: seen } = run;
+export function missedOnBranch(run: Run): readonly string[] {
+  const { branchMeasured: seen } = run;
   if (seen === null || seen.passedBy !== null) return [];
-  return lineMeasures(run).flatMap(({ requirement, measure }) => {
+  return branchMeasures(run).flatMap(({ requirement, measure }) => {
     const found = seen.found.find((one) => one.requirement === requirement);
     const now = found ?? { requirement, value: null, because: "it was not measured" };
     if (now.value !== null && reaches(now.value, measure)) return [];
@@ -58,12 +58,14 @@ function earlierReading(run: Run, requirement: string): (Reading & { unit: strin
 
 /** Whether the run stands still because the finished line misses a bar. */
 export const awaitsPass = (run: Run): boolean =>
-  run.phase.kind === "stuck" && run.phase.resume.kind === "closing" && missedOnLine(run).length > 0;
+  run.phase.kind === "stuck" &&
+  run.phase.resume.kind === "closing" &&
+  missedOnBranch(run).length > 0;
 
 /** A person lets missed bars pass, and the run goes on; where none waits nothing changes. */
 export function letPass(run: Run, by: string): Run {
-  const { phase, lineMeasured: seen } = run;
+  const { phase, branchMeasured: seen } = run;
   if (!awaitsPass(run) || phase.kind !== "stuck" || seen === null) return run;
-  const lineMeasured = { ...seen, passedBy: by };
-  return noted({ ...run, phase: phase.resume, lineMeasured, falters: new Map() });
+  const branchMeasured = { ...seen, passedBy: by };
+  return noted({ ...run, phase: phase.resume, branchMeasured, retries: new Map() });
 }

@@ -4,7 +4,7 @@ import type { Instant, Sha } from "../../kernel.ts";
 const headsMax = 64;
 
 /** The integration branch, or the base branch when units merge straight into it. */
-export interface Line {
+export interface RunBranch {
   readonly name: string;
   /** When it was opened or created again; 0 before. */
   readonly openedAt: Instant;
@@ -17,7 +17,7 @@ export interface Line {
 }
 
 /** The line with a new head, which was read or made. */
-export const movedTo = (line: Line, head: Sha): Line => ({
+export const movedTo = (line: RunBranch, head: Sha): RunBranch => ({
   ...line,
   head,
   heads: [head, ...line.heads].slice(0, headsMax),
@@ -25,13 +25,13 @@ export const movedTo = (line: Line, head: Sha): Line => ({
 });
 
 /** The line where somebody else has moved it to. */
-export const movedBy = (line: Line, head: Sha): Line => ({
+export const movedBy = (line: RunBranch, head: Sha): RunBranch => ({
   ...movedTo(line, head),
   foreign: [head, ...line.foreign].slice(0, headsMax),
 });
 
 /** The line after a merge of ours, and after whatever somebody else has put on top of it. */
-export function mergedInto(line: Line, commit: Sha, head: Sha): Line {
+export function mergedInto(line: RunBranch, commit: Sha, head: Sha): RunBranch {
   const known = line.heads.includes(head);
   const foreign = line.foreign.filter((one) => one !== commit);
   if (known) return { ...line, foreign };

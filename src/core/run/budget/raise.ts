@@ -18,21 +18,21 @@ export function budgetRaised(run: Run, { key, limit, amount }: EventOf<"budgetRa
       return paused?.budget === limit ? { ...state, phase: paused.phase } : state;
     });
   }
-  const waiting = [...run.falters].filter(([, { budget }]) => budget !== limit);
+  const waiting = [...run.retries].filter(([, { budget }]) => budget !== limit);
   const { phase } = run;
   if (phase.kind !== "stuck" || phase.question || !isBlockedBy(run, limit)) {
-    return { ...after, falters: new Map(waiting) };
+    return { ...after, retries: new Map(waiting) };
   }
   // Another cause that the budget's block replaced is tried again, and blocks again if it remains.
-  const falters = new Map(waiting.filter(([, { lasting }]) => !lasting));
-  return continued({ ...after, falters, phase: phase.resume });
+  const retries = new Map(waiting.filter(([, { lasting }]) => !lasting));
+  return continued({ ...after, retries, phase: phase.resume });
 }
 
 /** Older journals name no limit: there it is a sample that was refused, and not by a model. */
-function isBlockedBy({ phase, falters }: Run, limit: BudgetLimit): boolean {
+function isBlockedBy({ phase, retries }: Run, limit: BudgetLimit): boolean {
   if (phase.kind !== "stuck") return false;
   if (phase.budget) return phase.budget === limit;
-  return [...falters].some(
+  return [...retries].some(
     ([key, { model, because }]) =>
       key.startsWith("sample/") && model === 0 && because === phase.cause,
   );

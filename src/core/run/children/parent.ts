@@ -9,7 +9,7 @@ import { budgetOf } from "../budget/limits.ts";
 import type { ChildEvent, Grant } from "./event.ts";
 import * as child from "./unit.ts";
 import type { Event } from "../event.ts";
-import { lineBranch, runId, unitBranch, type RunId } from "../names.ts";
+import { runBranch, runId, unitBranch, type RunId } from "../names.ts";
 import type { Sum } from "../budget/spend.ts";
 import type { Run, UnitState } from "../state.ts";
 import { changed, checksClasses, noted, quietly } from "../unit/plan.ts";
@@ -95,7 +95,7 @@ function spent(run: Run, before: UnitState, after: UnitState | undefined): Run["
 export function childActions(run: Run, unit: number, state: UnitState): Timed[] {
   const { child: known, attempt } = state;
   if (known?.run) return [[{ kind: "lookChild", unit, attempt }, lookAt(run, known.seenAt)]];
-  if (run.line.head === null || run.line.lost) return [];
+  if (run.branch.head === null || run.branch.lost) return [];
   if (known !== null) return [[{ kind: "startChild", unit, attempt }, 0]];
   return mayStart(run, unit) ? [[{ kind: "openChild", unit, attempt }, 0]] : [];
 }
@@ -152,9 +152,9 @@ export const childIssues = (run: Run): readonly number[] =>
 export function branchOf(run: Run, i: number): string {
   const planned = run.plan.units[i];
   assert(planned !== undefined, `unit ${i} is not in the plan`);
-  if (run.single) return lineBranch(run.started.run);
+  if (run.single) return runBranch(run.started.run);
   const work = run.units[i]?.child?.run ?? null;
-  return work === null ? unitBranch(run.started.run, planned) : lineBranch(work);
+  return work === null ? unitBranch(run.started.run, planned) : runBranch(work);
 }
 
 /** The id of the child run of a unit's attempt: the same whoever asks, and however often. */

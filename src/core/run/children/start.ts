@@ -18,7 +18,7 @@ import { requirementsOf } from "../unit/plan.ts";
  */
 export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: Instant): Started {
   const state = run.units[unit];
-  const { started, line } = run;
+  const { started, branch: line } = run;
   assert(state?.child != null && line.head !== null, `unit ${unit} has no child run to start`);
   return {
     ...started,

@@ -1,7 +1,7 @@
 // How a unit moves that a child run works: named, started, seen, told; done, it stands where an
 // elected unit stands, and the gate treats its pull request alike.
 import type { Child, ChildEvent, ChildView, Grant } from "./event.ts";
-import { electedPhase, stuckPhase, type UnitState } from "../state.ts";
+import { electedPhase, blockedPhase, type UnitState } from "../state.ts";
 
 type Of<K extends ChildEvent["kind"]> = Extract<ChildEvent, { readonly kind: K }>;
 
@@ -61,7 +61,7 @@ export function red(state: UnitState, cause: string): UnitState {
 
 const stuck = (state: UnitState, cause: string): UnitState => ({
   ...state,
-  phase: stuckPhase(cause),
+  phase: blockedPhase(cause),
 });
 
 /** Another child run where the last one came to nothing, else its work is built again. */

@@ -5,7 +5,7 @@ import { splitInPlace } from "../../brief/split.ts";
 import { decideBrief } from "../../election/briefing.ts";
 import { emptyElection, recorded, type Sampled } from "../../election/election.ts";
 import { forecastOf } from "../history/forecast.ts";
-import { lineBranch } from "../names.ts";
+import { runBranch } from "../names.ts";
 import type { Run, UnitState } from "../state.ts";
 import { restarted } from "../unit/transitions.ts";
 import { changed, closed, noted, openUnits, planned, quietly } from "../unit/plan.ts";
@@ -47,14 +47,14 @@ const undecided = "the issue leaves a decision open";
 function adopted(run: Run, { units, requirements }: Extract<Brief, { kind: "change" }>): Run {
   const { mode, config, base, parent } = run.started;
   const after = withUnits(run, units, requirements);
-  const ownBranch = config.merge.into === "line" && run.line.head === null;
+  const ownBranch = config.merge.into === "line" && run.branch.head === null;
   const single = ownBranch && !parent && units.length === 1 && !units.some(isChild);
-  const name = single ? base.branch : ownBranch ? lineBranch(run.started.run) : run.line.name;
+  const name = single ? base.branch : ownBranch ? runBranch(run.started.run) : run.branch.name;
   const waits = mode === "plan" || config.approval === "always";
   return openUnits({
     ...after,
     single,
-    line: { ...run.line, name },
+    branch: { ...run.branch, name },
     forecast: forecastOf(after),
     phase: { kind: waits ? "approval" : "units" },
   });
@@ -68,7 +68,7 @@ function withUnits(run: Run, units: readonly Unit[], proposed: Run["requirements
     merged.some((unit) => unit.requirements.includes(id));
   const kept = run.started.parent ? run.requirements : run.requirements.filter(served);
   const behind = (last: number) => (id: string) => `${id[0]}${Number(id.slice(1)) + last}`;
-  const unitId = behind(run.line.head === null ? 0 : lastNumber(run.plan.units));
+  const unitId = behind(run.branch.head === null ? 0 : lastNumber(run.plan.units));
   const requirementId = behind(proposed.length === 0 ? 0 : lastNumber(kept));
   const fresh = units.map((unit) => ({
     ...unit,
@@ -107,7 +107,7 @@ export function rebriefed(run: Run, i: number, sample: Sampled): Run {
     requirements: unit.requirements.filter((id) => run.plan.units[i]?.requirements.includes(id)),
   }));
   const after = planned(run, splitInPlace(run.plan, i, units), run.units);
-  const line = { ...run.line, name: lineBranch(run.started.run), lost: true };
-  const grown = run.single && units.length > 1 ? { ...after, single: false, line } : after;
+  const line = { ...run.branch, name: runBranch(run.started.run), lost: true };
+  const grown = run.single && units.length > 1 ? { ...after, single: false, branch: line } : after;
   return openUnits(changed(grown, i, restarted));
 }

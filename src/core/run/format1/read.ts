@@ -39,7 +39,7 @@ function begun(old: OldStarted): Run {
   };
   const fresh = begin(startedOf(old));
   const head = old.repository === null ? old.base.head : null;
-  const run = { ...fresh, format1, line: { ...fresh.line, head } };
+  const run = { ...fresh, format1, branch: { ...fresh.branch, head } };
   // Today's limits on an issue apply from the upgrade on.
   if (run.phase.kind === "failed" && run.phase.because !== issueRefusal(old.issue)) return run;
   if (!old.plan) return { ...run, phase: { kind: "briefing" } };
@@ -95,7 +95,7 @@ function mergeable(run: Run, unit: number): Run {
 
 const settled = (run: OldRun, isSettled: (key: string) => boolean): OldRun => ({
   ...run,
-  falters: new Map([...run.falters].filter(([key]) => !isSettled(key))),
+  retries: new Map([...run.retries].filter(([key]) => !isSettled(key))),
 });
 
 function sampled(before: OldRun, event: OldSampled): Run {

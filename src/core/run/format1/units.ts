@@ -2,7 +2,7 @@
 // an event of a later attempt that the earlier one failed. Only that a unit is blocked has no event
 // of its own; that is inferred from its last votes, and any later event corrects it.
 import { emptyElection } from "../../election/election.ts";
-import { electedPhase, stuckPhase, type Run, type UnitPhase } from "../state.ts";
+import { electedPhase, blockedPhase, type Run, type UnitPhase } from "../state.ts";
 import { merged } from "../unit/pull-request.ts";
 import { restarted } from "../unit/transitions.ts";
 import { openUnits, planned, quietly, released } from "../unit/plan.ts";
@@ -31,7 +31,7 @@ function placed(run: OldRun, unit: number, known: Progress, phase: UnitPhase): R
   return quietly({ ...run, format1 }, unit, (s) => ({ ...s, attempt: known.attempt, phase }));
 }
 
-const working = ({ line, started }: Run): UnitPhase => ({
+const working = ({ branch: line, started }: Run): UnitPhase => ({
   kind: "voting",
   onto: line.head ?? started.base.head,
   election: emptyElection,
@@ -74,7 +74,7 @@ function stepped(run: OldRun, ref: StepRef, change: (known: Progress) => Progres
     unstable: exhausted && "the tests are flaky",
     inconclusive: "verification stayed inconclusive",
   }[outcome];
-  const phase = typeof blocked === "string" && stuckPhase(`step ${step + 1}: ${blocked}`);
+  const phase = typeof blocked === "string" && blockedPhase(`step ${step + 1}: ${blocked}`);
   const after = placed(run, unit, { ...known, doubted }, phase || working(run));
   const done = outcome === "elected" && step + 1 === run.format1.plan.units[unit]?.steps.length;
   return done && run.started.repository === null ? finished(after, unit) : after;
@@ -141,7 +141,7 @@ export function replanning(run: OldRun, poll: ChoicePoll, votes: readonly Vote[]
   const plan = result.kind === "elected" ? replanned(run, unit, result.text) : null;
   // A unit that was only too large goes on without a new plan.
   const goesOn = !plan && known.votes.some(({ large }) => large !== undefined);
-  const phase = goesOn ? working(run) : stuckPhase("it failed, and no new plan was agreed on");
+  const phase = goesOn ? working(run) : blockedPhase("it failed, and no new plan was agreed on");
   const ended = placed(run, unit, { ...known, replan: null, closed: plan !== null }, phase);
   const after = quietly(ended, unit, (s) => ({ ...s, rebriefed: true }));
   if (!plan) return after;

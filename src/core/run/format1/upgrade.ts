@@ -33,7 +33,7 @@ export function upgraded(before: Run): Run {
   if (!format1) return before;
   const spend = { ...rest.spend, granted: rest.spend.children };
   const started = { ...rest.started, config: withNewDefaults(rest.started.config) };
-  const run = noted({ ...rest, started, rule: ruleOf(started), spend, falters: new Map() });
+  const run = noted({ ...rest, started, rule: ruleOf(started), spend, retries: new Map() });
   if (isOver(run) || (run.merged > 0 && run.merged === run.units.length)) return run;
   const waiting = { phase: { kind: "waiting", missing: 0 }, pull: null, child: null } as const;
   const states = run.units.map((state) =>

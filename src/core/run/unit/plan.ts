@@ -29,7 +29,7 @@ export function planned(run: Run, plan: Plan, known: readonly UnitState[] = []):
 /** Starts every unit that needs nothing (more), once the line stands. */
 export function openUnits(run: Run): Run {
   if (run.phase.kind !== "units") return run;
-  const line = run.line.head;
+  const line = run.branch.head;
   if (line === null) return run;
   let after = run;
   run.units.forEach((state, i) => {
@@ -85,7 +85,7 @@ export function frameOf(run: Run, i: number): Frame {
       examples: requirementsOf(run, i).flatMap(({ example }) => example ?? []),
       originOf: (sample) => originOf(run.started, sample),
     },
-    line: run.line.head,
+    line: run.branch.head,
     ciMs: limits.ciMinutes * 60_000,
     rebriefs: vote.replan,
     single: run.single,

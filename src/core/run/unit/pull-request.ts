@@ -3,7 +3,7 @@ import { awaitsCi, readingOf } from "../../gate/confirm.ts";
 import { isChild } from "../../brief/plan.ts";
 import * as child from "../children/unit.ts";
 import type { EventOf } from "../event.ts";
-import { stuckPhase, type UnitState } from "../state.ts";
+import { blockedPhase, type UnitState } from "../state.ts";
 import type { Frame } from "./frame.ts";
 import { awaitingTakeover, hasManual } from "./takeover.ts";
 import { again } from "./transitions.ts";
@@ -31,7 +31,7 @@ export function displaced(state: UnitState, event: EventOf<"displaced">, frame: 
   const pull = gone || event.because === "pull closed" ? null : state.pull;
   const moved = event.because === "branch moved" || (!gone && branch !== state.branch);
   if (moved) return awaitingTakeover({ ...state, branch, pull }, cause);
-  return { ...state, branch, pull, phase: stuckPhase(cause) };
+  return { ...state, branch, pull, phase: blockedPhase(cause) };
 }
 
 /**
@@ -52,7 +52,7 @@ export function looked(state: UnitState, event: EventOf<"looked">, frame: Frame)
   const { at, head, because, changesRequestedBy, approvedBy } = event;
   if (awaitsCi(event) && at - phase.push.at > frame.ciMs) {
     const cause = `CI did not report on ${head.slice(0, 12)} in time: ${because}`;
-    return { ...state, phase: stuckPhase(cause) };
+    return { ...state, phase: blockedPhase(cause) };
   }
   return {
     ...state,

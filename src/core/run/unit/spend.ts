@@ -1,6 +1,6 @@
 // What one unit's samples take, and its turn to wait for a person when its budget is used up.
 import type { BudgetLimit, Sum } from "../budget/spend.ts";
-import { stuckPhase, type UnitState } from "../state.ts";
+import { blockedPhase, type UnitState } from "../state.ts";
 
 export const noSpend: Sum = { microUsd: 0, tokens: 0 };
 
@@ -21,5 +21,5 @@ export function charged(state: UnitState, { microUsd, tokens }: Sum): UnitState 
 export function halted(state: UnitState, cause: string, budget?: BudgetLimit): UnitState {
   if (state.phase.kind !== "voting" && state.phase.kind !== "briefing") return state;
   const kept = budget && { paused: { budget, phase: state.phase } };
-  return { ...state, phase: { ...stuckPhase(cause), ...kept } };
+  return { ...state, phase: { ...blockedPhase(cause), ...kept } };
 }

@@ -1,6 +1,6 @@
 // How a unit moves once people pushed to its branch: no election replaces what they changed.
 import type { ManualCommit, TakenOver } from "./manual.ts";
-import { electedPhase, stuckPhase, type UnitState } from "../state.ts";
+import { electedPhase, blockedPhase, type UnitState } from "../state.ts";
 
 /** Whether the unit's work, or that of its child run, includes changes by people. */
 export const hasManual = ({ manual, child }: UnitState): boolean =>
@@ -15,7 +15,7 @@ export function manualCommits({ manual, child }: UnitState): readonly ManualComm
 /** Blocks the unit; after a retry, its branch is read before anything else is done. */
 export function awaitingTakeover(state: UnitState, cause: string): UnitState {
   const won = state.phase.kind === "elected" ? state.phase.won : null;
-  return { ...state, takeover: { won }, phase: stuckPhase(cause) };
+  return { ...state, takeover: { won }, phase: blockedPhase(cause) };
 }
 
 /** A blocked unit's branch is not watched, so a retry reads it before any model is called. */

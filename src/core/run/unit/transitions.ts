@@ -8,7 +8,7 @@ import type { Instant, Sha } from "../../kernel.ts";
 import * as child from "../children/unit.ts";
 import type { EventOf } from "../event.ts";
 import type { Frame } from "./frame.ts";
-import { electedPhase, stuckPhase, type UnitState } from "../state.ts";
+import { electedPhase, blockedPhase, type UnitState } from "../state.ts";
 import { awaitingTakeover, hasManual, rereading } from "./takeover.ts";
 import { noSpend } from "./spend.ts";
 
@@ -136,7 +136,7 @@ function unclear(state: UnitState, at: Instant, because: string): UnitState {
   const times = (state.unclear?.times ?? 0) + 1;
   if (times < unclearMax) return { ...state, unclear: { times, at } };
   const cause = `verification stayed inconclusive after ${times} tries: ${because}`;
-  return { ...state, unclear: null, phase: stuckPhase(cause) };
+  return { ...state, unclear: null, phase: blockedPhase(cause) };
 }
 
 /** A person asked for another try: a blocked unit starts afresh, unless a budget blocked it. */

@@ -19,7 +19,7 @@ export function inputOf(run: Run, i: number): GateInput {
     pull: state?.pull ?? null,
     head: phase?.push?.head ?? null,
     builtOnto: phase?.push?.onto ?? null,
-    targetHead: run.line.head,
+    targetHead: run.branch.head,
     sandboxed: checksClasses(run),
     verifiedOnto: phase?.verifiedOnto ?? null,
     ciDemanded: demandsCi(run),

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { Config } from "../../../../src/core/config/config.ts";
 import { asks } from "../../../../src/core/report/headline.ts";
 import { finalPull } from "../../../../src/core/report/pull.ts";
-import { unfit } from "../../../../src/core/report/inapplicable.ts";
+import { whyInapplicable } from "../../../../src/core/report/inapplicable.ts";
 import type { Event, Started } from "../../../../src/core/run/event.ts";
 import { everything } from "../../../../src/core/run/next.ts";
 import type { Run } from "../../../../src/core/run/state.ts";
@@ -142,7 +142,7 @@ describe("a bar that the finished line misses", () => {
   });
 
   it("goes on when a person approves, and says who", () => {
-    expect(unfit(run, "approved")).toBeNull();
+    expect(whyInapplicable(run, "approved")).toBeNull();
     const passed = plus(run, approved);
     expect(due(passed)).toEqual(["openFinal/ready"]);
     expect(finalPull(passed).body).toContain("on the finished line, maintainer let it pass");
@@ -154,7 +154,7 @@ describe("a bar that the finished line misses", () => {
   it("is measured again on a retry, and a better number goes on", () => {
     const again = plus(run, retried);
     expect(due(again)).toEqual([`measureLine/${end}`]);
-    expect(unfit(again, "approved")).not.toBeNull();
+    expect(whyInapplicable(again, "approved")).not.toBeNull();
     expect(due(plus(again, onLine(20)))).toEqual(["openFinal/ready"]);
     expect(plus(again, onLine(312)).phase.kind).toBe("stuck");
   });

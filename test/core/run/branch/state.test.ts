@@ -56,7 +56,7 @@ describe("the line", () => {
   it("is the base branch when units merge straight into it; no final pull request then", () => {
     const config = { merge: { into: "base" } } as const;
     const run = plus(opened(one, { config }), ...readyUnit(0, a), merged(0, a, b));
-    expect(run.line.name).toBe("main");
+    expect(run.branch.name).toBe("main");
     expect(run.phase.kind).toBe("done");
     expect(keys(run)).toEqual(["publish"]);
   });

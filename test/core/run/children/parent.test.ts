@@ -105,7 +105,7 @@ describe("a child run", () => {
       run: childRunId(run, 1, 1),
       issue: text,
       by: maintainer,
-      base: { branch: run.line.name, head: b },
+      base: { branch: run.branch.name, head: b },
       mode: "plan",
       config: { merge: { into: "line" }, vote: run.started.config.vote },
       parent: { run: run.started.run, issue: 7, unit: "u2", taken: ["u3/s1.txt"] },

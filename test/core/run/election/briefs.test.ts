@@ -65,7 +65,7 @@ describe("the brief of a run", () => {
     expect(plus(run, briefed(two, { attempt: 2 }))).toMatchObject({
       single: false,
       plan: two,
-      line: { name: "quorum/7-aaaa" },
+      branch: { name: "quorum/7-aaaa" },
       requirements: [{ id: "R1" }],
     });
   });
@@ -82,7 +82,7 @@ describe("a run of one unit", () => {
   const posted = { kind: "gatePosted", at: 0, unit: 0, head: a, conclusion: "success" } as const;
 
   it("never merges into the base branch, and is done when its gate opens", () => {
-    expect(ready.line.name).toBe("main");
+    expect(ready.branch.name).toBe("main");
     expect(keys(ready)).toEqual([`postGate/0/${a}/success`]);
     for (const end of [posted, merged(0, a, b)]) {
       expect(plus(ready, end)).toMatchObject({ phase: { kind: "done" }, final: { pull: 100 } });
@@ -121,7 +121,7 @@ describe("a run of one unit", () => {
 
   it("gets a run branch before anything is pushed, where its new brief has several units", () => {
     const run = plus(opened(one, replan), failing(0), briefed(two, { unit: 0 }), elect(0, 2));
-    expect(run).toMatchObject({ single: false, line: { name: "quorum/7-aaaa" } });
+    expect(run).toMatchObject({ single: false, branch: { name: "quorum/7-aaaa" } });
     expect(keys(run)).toEqual(["openLine"]);
     expect(keys(plus(run, lineOpened))).toEqual([`push/0/2/${line}`]);
   });

@@ -12,7 +12,7 @@ import {
   firstState,
   fresh,
   id,
-  isStuck,
+  isBlocked,
   looks,
   nobody,
   reduces,
@@ -60,7 +60,7 @@ function outside(state: State): Move[] {
       list.push(...webhook({ ...used(state, "pushes"), branches }, `person pushes ${unit}`));
     }
   }
-  if (state.left.retries > 0 && isStuck(state.truth)) {
+  if (state.left.retries > 0 && isBlocked(state.truth)) {
     const to = delivered(used(state, "retries"), "command");
     list.push({ name: "person asks for a retry", to });
   }

@@ -34,7 +34,7 @@ const spelt = (run: Run): unknown => [
   numberOf(run.started),
   run.units,
   run.active,
-  run.line,
+  run.branch,
   run.phase,
   run.final,
   run.merged,

@@ -168,9 +168,9 @@ export function wrongWith(state: State, setting: Setting): string | null {
   return state.broken;
 }
 
-export const isStuck = (run: Run): boolean =>
+export const isBlocked = (run: Run): boolean =>
   run.phase.kind === "stuck" || run.units.some((u) => u.phase.kind === "stuck");
 
 /** True when the run has come to an end that a person or nobody has to deal with. */
 export const ended = (state: State): boolean =>
-  state.truth.phase.kind === "done" || isStuck(state.truth);
+  state.truth.phase.kind === "done" || isBlocked(state.truth);

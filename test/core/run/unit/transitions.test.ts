@@ -1,7 +1,7 @@
 // How one unit moves: elections, checks, attempts, and what somebody else did to its branch.
 import { describe, expect, it } from "vitest";
 import type { Event, EventOf } from "../../../../src/core/run/event.ts";
-import { everything, stuckUnits } from "../../../../src/core/run/next.ts";
+import { everything, blockedUnits } from "../../../../src/core/run/next.ts";
 import type { Run } from "../../../../src/core/run/state.ts";
 import {
   commit,
@@ -27,7 +27,7 @@ import {
 
 const one = planOf(unit("u1"));
 const keys = (run: Run): string[] => everything(run).map((d) => d.key);
-const cause = (run: Run): string => stuckUnits(run)[0]?.cause ?? "not stuck";
+const cause = (run: Run): string => blockedUnits(run)[0]?.cause ?? "not stuck";
 const retried: Event = { kind: "retried", at: 1, by: maintainer };
 
 function displaced(because: EventOf<"displaced">["because"], attempt = 1): Event {
@@ -213,7 +213,7 @@ describe("a unit that needs others", () => {
   const lines = ["2", "3", "4", "5"].map(commit);
   const done = (run: Run, i: number): Run => {
     const head = heads[i] ?? line;
-    const onto = run.line.head ?? line;
+    const onto = run.branch.head ?? line;
     return plus(run, ...readyUnit(i, head, onto), merged(i, head, lines[i] ?? line));
   };
 
