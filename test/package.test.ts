@@ -10,7 +10,9 @@ import { packageFile } from "../src/package.ts";
 import build from "../tsconfig.build.json" with { type: "json" };
 import { sources, top } from "./tidy/source.ts";
 
-const shipped = sources(...build.include.filter((folder) => existsSync(join(top, folder))));
+const shipped = sources(...build.include).filter(
+  ({ file }) => !build.exclude.some((folder) => file.startsWith(`${folder}/`)),
+);
 const node = (...args: string[]) => execFileSync(process.execPath, args, { encoding: "utf8" });
 
 function temporaryFolder(): string {
