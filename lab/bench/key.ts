@@ -5,7 +5,7 @@ import { performance } from "node:perf_hooks";
 import { parseArgs } from "node:util";
 import { canonicalOf, isBroken } from "../../src/core/patch/canonical.ts";
 import { rulesOf } from "../../src/core/patch/languages.ts";
-import type { Surroundings } from "../../src/core/patch/rules.ts";
+import type { Surroundings } from "../../src/core/language/rules.ts";
 import type { Language, Syntax } from "../../src/core/patch/syntax.ts";
 import { parsePath, type Tree } from "../../src/core/tree.ts";
 import { languages } from "../../src/syntax/languages.ts";

@@ -1,6 +1,6 @@
 // Programs that mean something else: one small change each, of the kinds that models make.
 import type { Language, ParsedText, SyntaxNode } from "../../src/core/patch/syntax.ts";
-import { childAt, isComment, partsOf, visit } from "../../src/core/patch/nodes.ts";
+import { childAt, isComment, partsOf, visit } from "../../src/core/language/nodes.ts";
 import { contraries, dropped, operators, statementLists, words } from "./mutant-tables.ts";
 
 export interface Mutant {

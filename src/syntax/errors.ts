@@ -1,6 +1,6 @@
 // Syntax errors: of the parser of record where there is one, else what the tree could not read.
 import type { Language, SyntaxNode } from "../core/patch/syntax.ts";
-import { indentationErrors } from "./indentation.ts";
+import { indentationErrors } from "../core/language/python/indentation.ts";
 import { oxcErrors } from "./oxc.ts";
 
 /**

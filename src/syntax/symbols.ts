@@ -1,14 +1,14 @@
 // The symbols of a file: what a brief can name and a signature belongs to.
 import { familyOf, type Family } from "../core/patch/families.ts";
 import type { Language, SymbolSpan, SyntaxNode } from "../core/patch/syntax.ts";
-import { c } from "./declare/c.ts";
-import type { Declared, Declaring } from "./declare/declared.ts";
-import { go } from "./declare/go.ts";
-import { java } from "./declare/java.ts";
-import { javascript } from "./declare/javascript.ts";
-import { python } from "./declare/python.ts";
-import { ruby } from "./declare/ruby.ts";
-import { rust } from "./declare/rust.ts";
+import { c } from "../core/language/c/declarations.ts";
+import type { Declared, Declaring } from "../core/language/declared.ts";
+import { go } from "../core/language/go/declarations.ts";
+import { java } from "../core/language/java/declarations.ts";
+import { javascript } from "../core/language/javascript/declarations.ts";
+import { python } from "../core/language/python/declarations.ts";
+import { ruby } from "../core/language/ruby/declarations.ts";
+import { rust } from "../core/language/rust/declarations.ts";
 import { spanWith } from "./surroundings.ts";
 
 const declaring: Readonly<Record<Family, Declaring>> = {

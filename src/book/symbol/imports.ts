@@ -2,7 +2,7 @@
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { canonicalOf } from "../../core/patch/canonical.ts";
 import { rulesOf } from "../../core/patch/languages.ts";
-import type { ImportPlace } from "../../core/patch/rules.ts";
+import type { ImportPlace } from "../../core/language/rules.ts";
 import type { Splice } from "./splice.ts";
 import type { ParsedText, Syntax, SyntaxNode } from "../../core/patch/syntax.ts";
 

@@ -1,6 +1,6 @@
 // The canonical form of syntax nodes: equal exactly when nothing but spelling differs.
 import { rulesOf } from "./languages.ts";
-import type { Binding, Rules, Surroundings, Writer } from "./rules.ts";
+import type { Binding, Rules, Surroundings, Writer } from "../language/rules.ts";
 import type { ParsedText, SyntaxNode } from "./syntax.ts";
 
 /**

@@ -1,13 +1,13 @@
 // The table of language rules: what a grammar means for keys, imports, indents and tests.
-import { c } from "./c/rules.ts";
+import { c } from "../language/c/rules.ts";
 import { familyOf, type Family } from "./families.ts";
-import { go } from "./go/rules.ts";
-import { java } from "./java/rules.ts";
-import { javascript } from "./javascript/rules.ts";
-import { python } from "./python/rules.ts";
-import { ruby } from "./ruby/rules.ts";
-import { rust } from "./rust/rules.ts";
-import type { Rules } from "./rules.ts";
+import { go } from "../language/go/rules.ts";
+import { java } from "../language/java/rules.ts";
+import { javascript } from "../language/javascript/rules.ts";
+import { python } from "../language/python/rules.ts";
+import { ruby } from "../language/ruby/rules.ts";
+import { rust } from "../language/rust/rules.ts";
+import type { Rules } from "../language/rules.ts";
 import type { Language } from "./syntax.ts";
 
 const table: Readonly<Record<Family, Rules>> = {

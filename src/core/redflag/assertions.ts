@@ -1,5 +1,5 @@
 // What tests demand: the names that assertion libraries use, and where they stand in a text.
-import { childAt, some, visit } from "../patch/nodes.ts";
+import { childAt, some, visit } from "../language/nodes.ts";
 import type { Span } from "../patch/place.ts";
 import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
 

@@ -1,5 +1,5 @@
 // Branches of a text, whatever the language: what each asks for and what it answers.
-import { childAt, partsOf } from "../patch/nodes.ts";
+import { childAt, partsOf } from "../language/nodes.ts";
 import type { Span } from "../patch/place.ts";
 import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
 

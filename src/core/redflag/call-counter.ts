@@ -1,6 +1,6 @@
 // Code that counts its own calls and answers by the count, as tests call it in a known order.
 import { familyOf, type Family } from "../patch/families.ts";
-import { childAt } from "../patch/nodes.ts";
+import { childAt } from "../language/nodes.ts";
 import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
 import { branchesIn } from "./branches.ts";
 import type { RedFlag } from "./flag.ts";

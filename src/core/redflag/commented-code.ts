@@ -1,5 +1,5 @@
 // Code that was left behind as a comment instead of being deleted.
-import { visit } from "../patch/nodes.ts";
+import { visit } from "../language/nodes.ts";
 import { familyOf, type Family } from "../patch/families.ts";
 import type { Language, Syntax } from "../patch/syntax.ts";
 import type { RedFlag } from "./flag.ts";

@@ -1,7 +1,7 @@
 // Tests that were there and demand another value now: a literal changed in its place.
 import { canonicalOf } from "../patch/canonical.ts";
 import { linesOf } from "../patch/lines.ts";
-import { isComment } from "../patch/nodes.ts";
+import { isComment } from "../language/nodes.ts";
 import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
 import type { Reading, RedFlag } from "./flag.ts";
 import { holds, isLiteral } from "./literals.ts";

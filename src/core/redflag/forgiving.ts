@@ -1,5 +1,5 @@
 // Tests that catch the failure of their own assertions, so that they always pass.
-import { childAt, partsOf, visit } from "../patch/nodes.ts";
+import { childAt, partsOf, visit } from "../language/nodes.ts";
 import type { Language, ParsedText, SyntaxNode } from "../patch/syntax.ts";
 import { asserts } from "./assertions.ts";
 import type { RedFlag } from "./flag.ts";

@@ -1,5 +1,5 @@
 // Functions of a text with what stands in their bodies, whatever the language.
-import { childAt, partsOf } from "../patch/nodes.ts";
+import { childAt, partsOf } from "../language/nodes.ts";
 import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
 
 const functions = new Set([

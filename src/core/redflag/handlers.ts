@@ -1,5 +1,5 @@
 // Handlers of errors, and whether they forget what they caught, whatever the language.
-import { childAt } from "../patch/nodes.ts";
+import { childAt } from "../language/nodes.ts";
 import type { SyntaxNode } from "../patch/syntax.ts";
 import { statementsOf } from "./functions.ts";
 

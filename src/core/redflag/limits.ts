@@ -1,5 +1,5 @@
 // How long a test waits, how far off a number may be, how often it is tried again.
-import { childAt, partsOf, visit } from "../patch/nodes.ts";
+import { childAt, partsOf, visit } from "../language/nodes.ts";
 import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
 import { quantityOf } from "./quantity.ts";
 

@@ -1,5 +1,5 @@
 // Where tests stand in a file, and which the brief lets test authors rewrite or remove.
-import { childAt, partsOf } from "../patch/nodes.ts";
+import { childAt, partsOf } from "../language/nodes.ts";
 import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
 import { testNamesIn } from "../patch/tests.ts";
 import { isFunction, nameOf } from "./functions.ts";

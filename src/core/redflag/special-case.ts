@@ -1,5 +1,5 @@
 // Code that answers the very inputs of the tests by the very outputs that they expect.
-import { visit } from "../patch/nodes.ts";
+import { visit } from "../language/nodes.ts";
 import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
 import { textAt } from "../tree.ts";
 import { branchesIn, literalOf } from "./branches.ts";

@@ -1,5 +1,5 @@
 // A body that does nothing, or only says that it is not written yet.
-import { childAt } from "../patch/nodes.ts";
+import { childAt } from "../language/nodes.ts";
 import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
 import type { RedFlag } from "./flag.ts";
 import { nodesOf, oneMore } from "./new-text.ts";

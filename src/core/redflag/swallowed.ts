@@ -1,5 +1,5 @@
 // Errors that are caught and forgotten, so that nobody learns of them.
-import { childAt, some, visit } from "../patch/nodes.ts";
+import { childAt, some, visit } from "../language/nodes.ts";
 import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
 import type { RedFlag } from "./flag.ts";
 import { oneMore } from "./new-text.ts";

@@ -1,6 +1,6 @@
 // A call of a function that is nowhere: not in the file, not in the repository, not built in.
 import { familyOf } from "../patch/families.ts";
-import { childAt, visit } from "../patch/nodes.ts";
+import { childAt, visit } from "../language/nodes.ts";
 import type { Language, ParsedText, Syntax, SyntaxNode } from "../patch/syntax.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
 import { builtIns } from "./built-ins.ts";

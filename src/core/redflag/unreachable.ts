@@ -1,6 +1,6 @@
 // Code that nothing reaches any more: a body left behind a return, a condition that never holds.
 import { familyOf, type Family } from "../patch/families.ts";
-import { childAt, onlyPart, partsOf, visit } from "../patch/nodes.ts";
+import { childAt, onlyPart, partsOf, visit } from "../language/nodes.ts";
 import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
 import type { Reading, RedFlag } from "./flag.ts";
 import { added } from "./new-text.ts";

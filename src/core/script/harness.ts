@@ -1,13 +1,13 @@
 // Chooses how scripts run, by the language of the source files that they are about.
 import { parsePath, type Tree } from "../tree.ts";
-import { goHarness } from "./go.ts";
-import { javascriptHarness } from "./javascript.ts";
-import type { Harness } from "./language.ts";
-import { pythonHarness } from "./python.ts";
-import { rubyHarness } from "./ruby.ts";
-import { rustHarness } from "./rust.ts";
+import { goHarness } from "../language/go/script.ts";
+import { javascriptHarness } from "../language/javascript/script.ts";
+import type { Harness } from "../language/harness.ts";
+import { pythonHarness } from "../language/python/script.ts";
+import { rubyHarness } from "../language/ruby/script.ts";
+import { rustHarness } from "../language/rust/script.ts";
 
-export type { Harness } from "./language.ts";
+export type { Harness } from "../language/harness.ts";
 
 const languages = [
   [/(?<!\.d)\.(?:[cm]?[jt]s|[jt]sx)$/u, javascriptHarness],
