@@ -2,7 +2,7 @@
 import generator from "@babel/generator";
 import { parse, type ParserPlugin } from "@babel/parser";
 import traverse, { type Scope } from "@babel/traverse";
-import type { Language } from "../../src/core/patch/syntax.ts";
+import type { Language } from "../../src/core/language/table.ts";
 import type { Unit } from "./units.ts";
 
 const plugins: Readonly<Record<string, readonly ParserPlugin[]>> = {

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { Language } from "../../src/core/patch/syntax.ts";
+import type { Language } from "../../src/core/language/table.ts";
 import { readable } from "./babel.ts";
 import { headerFolders } from "./headers.ts";
 import { endings } from "./units.ts";

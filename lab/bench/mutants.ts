@@ -1,6 +1,13 @@
 // Programs that mean something else: one small change each, of the kinds that models make.
-import type { Language, ParsedText, SyntaxNode } from "../../src/core/patch/syntax.ts";
-import { childAt, isComment, partsOf, visit } from "../../src/core/language/nodes.ts";
+import {
+  type SyntaxNode,
+  childAt,
+  isComment,
+  partsOf,
+  visit,
+} from "../../src/core/language/nodes.ts";
+import type { Language } from "../../src/core/language/table.ts";
+import type { ParsedText } from "../../src/core/patch/syntax.ts";
 import { contraries, dropped, operators, statementLists, words } from "./mutant-tables.ts";
 
 export interface Mutant {

@@ -1,7 +1,8 @@
 // Pairs of import lines in both orders, put into a file as answers are and keyed as votes are.
 import { withSymbol } from "../../src/book/symbol/write.ts";
+import type { Language } from "../../src/core/language/table.ts";
 import { voteKey } from "../../src/core/patch/key.ts";
-import type { Language, Syntax } from "../../src/core/patch/syntax.ts";
+import type { Syntax } from "../../src/core/patch/syntax.ts";
 import { parsePath, type Tree } from "../../src/core/tree.ts";
 
 interface Host {

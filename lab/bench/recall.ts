@@ -2,7 +2,8 @@
 import { factsOf } from "../../src/core/context/facts.ts";
 import { indexOf } from "../../src/core/context/index.ts";
 import { rank } from "../../src/core/context/rank.ts";
-import type { ParsedText, SyntaxNode, Syntax } from "../../src/core/patch/syntax.ts";
+import type { SyntaxNode } from "../../src/core/language/nodes.ts";
+import type { ParsedText, Syntax } from "../../src/core/patch/syntax.ts";
 import { isTestPath } from "../../src/core/redflag/paths.ts";
 import { textAt } from "../../src/core/tree.ts";
 import { written } from "./packages.ts";
@@ -65,7 +66,12 @@ function docsIn({ symbols, text }: ParsedText): readonly string[] {
   return symbols
     .filter((symbol) => symbol.exported)
     .flatMap(({ start, end }) => /^\/\*\*([\s\S]*?)\*\//.exec(text.slice(start, end))?.[1] ?? [])
-    .map((doc) => doc.replace(/^\s*\* ?/gm, "").replace(/```[\s\S]*?```/g, " ").trim())
+    .map((doc) =>
+      doc
+        .replace(/^\s*\* ?/gm, "")
+        .replace(/```[\s\S]*?```/g, " ")
+        .trim(),
+    )
     .filter((doc) => doc.split(/\s+/).length >= wordsMin)
     .slice(0, perFileMax);
 }

@@ -2,9 +2,8 @@
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import type { Language } from "../../src/core/patch/syntax.ts";
+import { type Language, languages } from "../../src/core/language/table.ts";
 import { newError } from "../../src/core/redflag/syntax.ts";
-import { languages } from "../../src/syntax/languages.ts";
 import { openSyntax } from "../../src/syntax/open.ts";
 import { brokenOnes } from "./injected.ts";
 import { judged, type Candidate, type Verdict } from "./judges.ts";

@@ -1,7 +1,8 @@
 // Real functions as texts that parse alone, with what a formatter needs around them.
-import type { Language, ParsedText, Syntax } from "../../src/core/patch/syntax.ts";
-import { isBroken } from "../../src/core/patch/canonical.ts";
 import { marginAt } from "../../src/book/symbol/indent.ts";
+import type { Language } from "../../src/core/language/table.ts";
+import { isBroken } from "../../src/core/patch/canonical.ts";
+import type { ParsedText, Syntax } from "../../src/core/patch/syntax.ts";
 import { filesOf, sources, textOf } from "./sources.ts";
 
 export interface Unit {

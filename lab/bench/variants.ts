@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { Language } from "../../src/core/patch/syntax.ts";
+import type { Language } from "../../src/core/language/table.ts";
 import { printed, renamed as renamedScript } from "./babel.ts";
 import { endings, type Unit } from "./units.ts";
 

@@ -3,7 +3,8 @@ import { bytesOf, factsOf, isMinified, wordsOf, type Facts } from "../core/conte
 import { indexOf, type Index } from "../core/context/index.ts";
 import { isVendored } from "../core/context/places.ts";
 import { digest } from "../core/digest.ts";
-import type { Language, Syntax } from "../core/patch/syntax.ts";
+import type { Language } from "../core/language/table.ts";
+import type { Syntax } from "../core/patch/syntax.ts";
 import { textAt, type Entry, type Path, type Tree } from "../core/tree.ts";
 import { charsGivenUp, type Turns } from "./turns.ts";
 

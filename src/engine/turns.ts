@@ -1,5 +1,6 @@
 // Reading much code in pieces, so that everything else has its turn; and no more than a limit.
-import type { Language, Skim, Syntax } from "../core/patch/syntax.ts";
+import type { Language } from "../core/language/table.ts";
+import type { Skim, Syntax } from "../core/patch/syntax.ts";
 
 /** When to let others have their turn; an entry hands it out, for the engine asks no clock. */
 export interface Turns {

@@ -1,6 +1,6 @@
 // A tree-sitter tree as plain nodes, walked with one cursor and without recursion.
 import type { Tree, TreeCursor } from "web-tree-sitter";
-import type { SyntaxNode } from "../core/patch/syntax.ts";
+import type { SyntaxNode } from "../core/language/nodes.ts";
 
 /** What the core walks recursively must not be deeper than its stack allows. */
 const depthMax = 600;

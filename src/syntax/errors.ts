@@ -1,6 +1,7 @@
 // Syntax errors: of the parser of record where there is one, else what the tree could not read.
-import type { Language, SyntaxNode } from "../core/patch/syntax.ts";
+import type { SyntaxNode } from "../core/language/nodes.ts";
 import { indentationErrors } from "../core/language/python/indentation.ts";
+import type { Language } from "../core/language/table.ts";
 import { oxcErrors } from "./oxc.ts";
 
 /**

@@ -1,6 +1,6 @@
 // The Syntax port over web-tree-sitter and oxc: short texts are parsed here, long ones in a thread.
-import type { Language, ParsedText, Skim, Syntax } from "../core/patch/syntax.ts";
-import { languageOf, languages } from "./languages.ts";
+import { type Language, languageOf, languages } from "../core/language/table.ts";
+import type { ParsedText, Skim, Syntax } from "../core/patch/syntax.ts";
 import { openParser, readHere, safeCharsMax, type Reads } from "./parser.ts";
 import { Recent } from "./recent.ts";
 import { Threads } from "./threads.ts";

@@ -1,6 +1,6 @@
 // Syntax errors of JavaScript and TypeScript, from the parser of record.
 import { parseSync, type ParserOptions } from "oxc-parser";
-import type { SyntaxNode } from "../core/patch/syntax.ts";
+import type { SyntaxNode } from "../core/language/nodes.ts";
 
 /** Languages that oxc reads. */
 export const dialects = { javascript: "jsx", typescript: "ts", tsx: "tsx" } as const;

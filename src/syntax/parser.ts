@@ -3,11 +3,12 @@ import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { performance } from "node:perf_hooks";
 import { Language as Grammar, Parser } from "web-tree-sitter";
-import type { Language, Names, ParsedText, Skim, SyntaxNode } from "../core/patch/syntax.ts";
+import type { SyntaxNode } from "../core/language/nodes.ts";
+import { type Language, grammarOf } from "../core/language/table.ts";
+import type { Names, ParsedText, Skim } from "../core/patch/syntax.ts";
 import { inBaseline } from "./baseline.ts";
 import { plainTree } from "./convert.ts";
 import { errorsIn } from "./errors.ts";
-import { grammars, largeLexers } from "./languages.ts";
 import { symbolsIn } from "./symbols.ts";
 import { usesIn } from "./uses.ts";
 
@@ -47,12 +48,14 @@ const opened = new Map<Language, Own>();
 export async function openParser(language: Language): Promise<void> {
   if (opened.has(language)) return;
   await Parser.init();
-  const wasm = createRequire(import.meta.url).resolve(grammars[language]);
+  const wasm = createRequire(import.meta.url).resolve(grammarOf(language).wasm);
   const grammar = await Grammar.load(new Uint8Array(await readFile(wasm)));
   const parser = new Parser();
   parser.setLanguage(grammar);
   // The probe is the first text that the lexer reads: how it was compiled then, it stays.
-  const known = largeLexers.has(language) ? inBaseline(() => probed(parser)) : probed(parser);
+  const known = grammarOf(language).hasLargeLexer
+    ? inBaseline(() => probed(parser))
+    : probed(parser);
   opened.set(language, { parser, known });
 }
 

@@ -1,6 +1,5 @@
 // What belongs to a symbol around its declaration: doc comment, decorators, closing semicolon.
-import { isComment } from "../core/language/nodes.ts";
-import type { SyntaxNode } from "../core/patch/syntax.ts";
+import { isComment, type SyntaxNode } from "../core/language/nodes.ts";
 
 /** @param siblings the children that `first` and `last` are among. */
 export function spanWith(

@@ -1,25 +1,8 @@
 // The symbols of a file: what a brief can name and a signature belongs to.
-import { familyOf, type Family } from "../core/patch/families.ts";
-import type { Language, SymbolSpan, SyntaxNode } from "../core/patch/syntax.ts";
-import { c } from "../core/language/c/declarations.ts";
-import type { Declared, Declaring } from "../core/language/declared.ts";
-import { go } from "../core/language/go/declarations.ts";
-import { java } from "../core/language/java/declarations.ts";
-import { javascript } from "../core/language/javascript/declarations.ts";
-import { python } from "../core/language/python/declarations.ts";
-import { ruby } from "../core/language/ruby/declarations.ts";
-import { rust } from "../core/language/rust/declarations.ts";
+import type { Declared } from "../core/language/declared.ts";
+import type { SymbolSpan, SyntaxNode } from "../core/language/nodes.ts";
+import { type Language, supportOf } from "../core/language/table.ts";
 import { spanWith } from "./surroundings.ts";
-
-const declaring: Readonly<Record<Family, Declaring>> = {
-  javascript,
-  python,
-  go,
-  rust,
-  java,
-  c,
-  ruby,
-};
 
 /**
  * Functions, classes with their members, variables and types, in file order. Overloads of one
@@ -31,7 +14,7 @@ export function symbolsIn(
   root: SyntaxNode,
   text: string,
 ): readonly SymbolSpan[] {
-  const { top, members } = declaring[familyOf(language)];
+  const { top, members } = supportOf(language).declarations;
   const counts = new Map<string, number>();
   const symbols: SymbolSpan[] = [];
   const add = (d: Declared, container: string, siblings: readonly SyntaxNode[]): void => {

@@ -5,7 +5,7 @@ import {
   Worker,
   type MessagePort,
 } from "node:worker_threads";
-import type { Language } from "../core/patch/syntax.ts";
+import type { Language } from "../core/language/table.ts";
 import { packageFile } from "../package.ts";
 import type { Read, Reads } from "./parser.ts";
 

@@ -1,5 +1,6 @@
 // The names that a text uses: what it calls, the types it names, and every other identifier.
-import type { SyntaxNode, Use } from "../core/patch/syntax.ts";
+import type { SyntaxNode } from "../core/language/nodes.ts";
+import type { Use } from "../core/patch/syntax.ts";
 
 /** The fields that hold what is called, by the type of the calling node; one table for all. */
 const callees: Readonly<Record<string, readonly string[]>> = {

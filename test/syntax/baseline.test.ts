@@ -4,15 +4,14 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { promisify } from "node:util";
 import { describe, expect, it } from "vitest";
-import type { Language } from "../../src/core/patch/syntax.ts";
-import { grammars, languages, largeLexers } from "../../src/syntax/languages.ts";
+import { type Language, languages, grammarOf } from "../../src/core/language/table.ts";
 
 const largeBytesMin = 20_000;
 const require = createRequire(import.meta.url);
 
 /** Sizes of the functions in a module's code section, in bytes: WebAssembly 2.0, §5.5.13. */
 function functionBytes(language: Language): readonly number[] {
-  const bytes = readFileSync(require.resolve(grammars[language]));
+  const bytes = readFileSync(require.resolve(grammarOf(language).wasm));
   let at = 8;
   const number = (): number => {
     let value = 0;
@@ -64,6 +63,8 @@ async function optimised(): Promise<readonly number[]> {
   return Array.from(lines, ([, bytes]) => Number(bytes));
 }
 
+const largeLexers = new Set(languages.filter((one) => grammarOf(one).hasLargeLexer));
+
 describe("a lexer of more than 20 KB", () => {
   it("is known by its grammar's row", () => {
     expect(new Set(languages.filter((one) => largeIn(one).length > 0))).toEqual(largeLexers);
@@ -71,7 +72,7 @@ describe("a lexer of more than 20 KB", () => {
 
   it("is never optimised, and others are", async () => {
     const found = await optimised();
-    const others = languages.filter((one) => !largeLexers.has(one));
+    const others = languages.filter((one) => !grammarOf(one).hasLargeLexer);
     expect([...largeLexers].flatMap(largeIn).filter((bytes) => found.includes(bytes))).toEqual([]);
     const lexers = others.map((one) => Math.max(...functionBytes(one)));
     expect(lexers.filter((bytes) => !found.includes(bytes))).toEqual([]);

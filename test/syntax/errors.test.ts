@@ -1,6 +1,6 @@
 // What is an error in each language, and what is none.
 import { describe, expect, it } from "vitest";
-import type { Language } from "../../src/core/patch/syntax.ts";
+import type { Language } from "../../src/core/language/table.ts";
 import { openSyntax } from "../../src/syntax/open.ts";
 
 const syntax = await openSyntax();

@@ -1,6 +1,7 @@
 // Parsing gives plain trees, symbols and errors, and survives whatever it is given.
 import { describe, expect, it } from "vitest";
-import type { Language, SyntaxNode } from "../../src/core/patch/syntax.ts";
+import type { SyntaxNode } from "../../src/core/language/nodes.ts";
+import type { Language } from "../../src/core/language/table.ts";
 import { openSyntax } from "../../src/syntax/open.ts";
 import { pathAt } from "../core/patch/trees.ts";
 

@@ -1,6 +1,7 @@
 // What a step can name in each language, with kind, ordinal and export.
 import { describe, expect, it } from "vitest";
-import type { Language, SymbolSpan } from "../../src/core/patch/syntax.ts";
+import type { SymbolSpan } from "../../src/core/language/nodes.ts";
+import type { Language } from "../../src/core/language/table.ts";
 import { openSyntax } from "../../src/syntax/open.ts";
 
 const syntax = await openSyntax();

@@ -1,7 +1,7 @@
 // Names in use: what is called, named as a type or mentioned, and never a comment or a string.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import type { Language } from "../../src/core/patch/syntax.ts";
+import type { Language } from "../../src/core/language/table.ts";
 import { openSyntax } from "../../src/syntax/open.ts";
 
 const syntax = await openSyntax();

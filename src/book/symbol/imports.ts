@@ -1,10 +1,11 @@
 // Adds and removes whole import statements.
 import { no, ok, type Result } from "../../core/kernel.ts";
-import { canonicalOf } from "../../core/patch/canonical.ts";
-import { rulesOf } from "../../core/patch/languages.ts";
+import type { SyntaxNode } from "../../core/language/nodes.ts";
 import type { ImportPlace } from "../../core/language/rules.ts";
+import { rulesOf } from "../../core/language/table.ts";
+import { canonicalOf } from "../../core/patch/canonical.ts";
+import type { ParsedText, Syntax } from "../../core/patch/syntax.ts";
 import type { Splice } from "./splice.ts";
-import type { ParsedText, Syntax, SyntaxNode } from "../../core/patch/syntax.ts";
 
 export interface ImportLine {
   readonly op: "add" | "remove";

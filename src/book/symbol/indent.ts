@@ -1,8 +1,9 @@
 // The re-indent rule: models write methods at the margin; the file decides where they stand.
-import { spliced } from "./splice.ts";
+import type { SyntaxNode } from "../../core/language/nodes.ts";
+import { rulesOf } from "../../core/language/table.ts";
 import type { Span } from "../../core/patch/place.ts";
-import { rulesOf } from "../../core/patch/languages.ts";
-import type { ParsedText, Syntax, SyntaxNode } from "../../core/patch/syntax.ts";
+import type { ParsedText, Syntax } from "../../core/patch/syntax.ts";
+import { spliced } from "./splice.ts";
 
 /**
  * The text as it goes into the span: without the indent of its first line, which the file has;

@@ -1,6 +1,6 @@
 // Puts the text of a symbol and its imports into a file, as answer books of format 1 give them.
 import { no, ok, type Result } from "../../core/kernel.ts";
-import { rulesOf } from "../../core/patch/languages.ts";
+import { rulesOf } from "../../core/language/table.ts";
 import { endingOf } from "../../core/patch/lines.ts";
 import { parsedAt } from "../../core/patch/place.ts";
 import type { ParsedText, Syntax } from "../../core/patch/syntax.ts";

@@ -1,5 +1,5 @@
 // Where the names that code uses are defined, as far as names and imports tell.
-import { familyOf, type Family } from "../patch/families.ts";
+import { familyOf, type Family } from "../language/table.ts";
 import type { Path } from "../tree.ts";
 import { defining } from "./index.ts";
 import {

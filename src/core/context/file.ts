@@ -1,5 +1,5 @@
 // A text file as numbered lines, with the line ranges of its symbols, imports and doc comments.
-import type { SymbolSpan } from "../patch/syntax.ts";
+import type { SymbolSpan } from "../language/nodes.ts";
 import { textAt, type Path } from "../tree.ts";
 import { lastPart, seenAt, type Seen, type Sources } from "./look.ts";
 

@@ -1,5 +1,6 @@
 // A repository as an agent looks at it: files with their symbols, and which files know each other.
-import type { Skim, SymbolSpan, Syntax } from "../patch/syntax.ts";
+import type { SymbolSpan } from "../language/nodes.ts";
+import type { Skim, Syntax } from "../patch/syntax.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
 import type { Index } from "./index.ts";
 

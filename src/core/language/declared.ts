@@ -1,5 +1,5 @@
 // What a language says about the declarations in its trees.
-import type { SymbolSpan, SyntaxNode } from "../patch/syntax.ts";
+import type { SymbolSpan, SyntaxNode } from "./nodes.ts";
 
 /** One declaration: the nodes it stands in and where its body begins. */
 export interface Declared {

@@ -1,6 +1,6 @@
 // Scopes of local names while a tree is read: who may be called anything, and who must keep a name.
+import type { SyntaxNode } from "./nodes.ts";
 import type { Binding } from "./rules.ts";
-import type { SyntaxNode } from "../patch/syntax.ts";
 
 interface Scope {
   readonly names: Map<string, Local>;

@@ -1,5 +1,40 @@
-// Looking into syntax nodes, the same in every language.
-import type { SyntaxNode } from "../patch/syntax.ts";
+// Syntax trees as plain data, and the helpers that read them in every language.
+
+/** A node of a concrete syntax tree, offsets in UTF-16 code units of the parsed text. */
+export interface SyntaxNode {
+  readonly type: string;
+  /** False for punctuation and keywords. */
+  readonly named: boolean;
+  /** The field name under the parent, when the grammar gives one. */
+  readonly field: string | null;
+  readonly start: number;
+  readonly end: number;
+  readonly children: readonly SyntaxNode[];
+}
+
+/** A top-level function, class, variable or type, or a member of a class. */
+export interface SymbolSpan {
+  /** `name` or `Class.member`. */
+  readonly name: string;
+  /** 0 for the first of that name in the file. */
+  readonly ordinal: number;
+  readonly kind: "function" | "class" | "method" | "variable" | "type";
+  /** Includes `export`, decorators and the doc comment directly above. */
+  readonly start: number;
+  readonly end: number;
+  readonly exported: boolean;
+  /** The declaration without its body: what a signature change is judged by. */
+  readonly signature: string;
+}
+
+/** One parsed text. Everything in it is plain data; nothing needs to be freed. */
+export interface SyntaxTree {
+  readonly text: string;
+  readonly root: SyntaxNode;
+  /** Sentences with a line number; empty when the parser of record accepts the text. */
+  readonly errors: readonly string[];
+  readonly symbols: readonly SymbolSpan[];
+}
 
 /** The first child of a field. */
 export const childAt = (node: SyntaxNode, field: string): SyntaxNode | undefined =>

@@ -1,6 +1,6 @@
 // What a language says about its syntax trees, so that everything else knows no language.
 import type { Tree } from "../tree.ts";
-import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
+import type { SyntaxTree, SyntaxNode } from "./nodes.ts";
 
 /** A name that may be called anything without a difference; compared by identity. */
 export interface Binding {
@@ -80,7 +80,7 @@ export interface Rules {
   /** Texts that a signature is read in, `§` standing for it; the first that parses counts. */
   readonly frames: Frames;
   /** `suite > name` of every test with a name that is plain in the text, in its order. */
-  testNames(parsed: ParsedText): readonly string[];
+  testNames(parsed: SyntaxTree): readonly string[];
 }
 
 /** One import: what is taken away with it, and the statement behind which others are put. */

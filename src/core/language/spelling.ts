@@ -1,7 +1,6 @@
 // Forms that several languages share: parentheses, chains, lists, numbers.
+import { childAt, isComment, onlyPart, partsOf, type SyntaxNode } from "./nodes.ts";
 import type { Form, Writer } from "./rules.ts";
-import { childAt, isComment, onlyPart, partsOf } from "./nodes.ts";
-import type { SyntaxNode } from "../patch/syntax.ts";
 
 /** Without its parentheses, which the tree does not need; kept where `keeps` says so. */
 export const unwrapped =

@@ -1,7 +1,8 @@
 // The canonical form of syntax nodes: equal exactly when nothing but spelling differs.
-import { rulesOf } from "./languages.ts";
+import type { SyntaxNode } from "../language/nodes.ts";
 import type { Binding, Rules, Surroundings, Writer } from "../language/rules.ts";
-import type { ParsedText, SyntaxNode } from "./syntax.ts";
+import { rulesOf } from "../language/table.ts";
+import type { ParsedText } from "./syntax.ts";
 
 /**
  * An S-expression of types, fields and quoted leaves, local names numbered (patches.md §3.1).

@@ -1,11 +1,12 @@
 // The vote key K1: two answers have one key when nothing but their spelling differs.
 import { digest } from "../digest.ts";
 import type { Brand } from "../kernel.ts";
+import type { SyntaxNode } from "../language/nodes.ts";
+import { rulesOf } from "../language/table.ts";
 import { withChanges, type Change, type Path, type Tree } from "../tree.ts";
 import { canonicalOf } from "./canonical.ts";
-import { rulesOf } from "./languages.ts";
 import { parsedAt } from "./place.ts";
-import type { Syntax, SyntaxNode } from "./syntax.ts";
+import type { Syntax } from "./syntax.ts";
 
 /** Names a class of answers: `k1:v5:<hash>`. */
 export type VoteKey = Brand<string, "VoteKey">;

@@ -1,6 +1,6 @@
 // Names that other code may use, gone or changed so that calls of them break.
+import type { SymbolSpan } from "../language/nodes.ts";
 import { parsedAt } from "../patch/place.ts";
-import type { SymbolSpan } from "../patch/syntax.ts";
 import type { Reading, RedFlag } from "./flag.ts";
 import { folderOf } from "./imports/place.ts";
 import { codeAfter } from "./new-text.ts";

@@ -1,7 +1,7 @@
 // What tests demand: the names that assertion libraries use, and where they stand in a text.
-import { childAt, some, visit } from "../language/nodes.ts";
+import { childAt, some, visit, type SyntaxNode } from "../language/nodes.ts";
 import type { Span } from "../patch/place.ts";
-import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
+import type { ParsedText } from "../patch/syntax.ts";
 
 /** What makes a test demand something, by its word. */
 export const assertion = new RegExp(

@@ -1,7 +1,7 @@
 // Branches of a text, whatever the language: what each asks for and what it answers.
-import { childAt, partsOf } from "../language/nodes.ts";
+import { childAt, partsOf, type SyntaxNode } from "../language/nodes.ts";
 import type { Span } from "../patch/place.ts";
-import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
+import type { ParsedText } from "../patch/syntax.ts";
 
 export interface Branch {
   /** The condition, or the value that a case compares with. */

@@ -1,5 +1,5 @@
 // Functions that a language brings itself, and that are called by their bare name.
-import type { Family } from "../patch/families.ts";
+import type { Family } from "../language/table.ts";
 
 const words = (lines: readonly string[]): ReadonlySet<string> =>
   new Set(lines.flatMap((line) => line.split(" ")));

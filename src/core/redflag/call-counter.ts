@@ -1,7 +1,7 @@
 // Code that counts its own calls and answers by the count, as tests call it in a known order.
-import { familyOf, type Family } from "../patch/families.ts";
-import { childAt } from "../language/nodes.ts";
-import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
+import { childAt, type SyntaxNode } from "../language/nodes.ts";
+import { familyOf, type Family } from "../language/table.ts";
+import type { ParsedText } from "../patch/syntax.ts";
 import { branchesIn } from "./branches.ts";
 import type { RedFlag } from "./flag.ts";
 import { isFunction, nameOf } from "./functions.ts";

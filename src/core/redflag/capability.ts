@@ -1,5 +1,5 @@
 // Powers that a file did not use before: processes, code from text, network, deleting, raw SQL.
-import { familyOf } from "../patch/families.ts";
+import { familyOf } from "../language/table.ts";
 import type { RedFlag } from "./flag.ts";
 import { codeOnly, commentFree } from "./new-text.ts";
 import { sinks } from "./sinks.ts";

@@ -1,7 +1,7 @@
 // Code that was left behind as a comment instead of being deleted.
 import { visit } from "../language/nodes.ts";
-import { familyOf, type Family } from "../patch/families.ts";
-import type { Language, Syntax } from "../patch/syntax.ts";
+import { familyOf, type Family, type Language } from "../language/table.ts";
+import type { Syntax } from "../patch/syntax.ts";
 import type { RedFlag } from "./flag.ts";
 import { isFunction, statementsOf } from "./functions.ts";
 import { newCommentBlocks } from "./new-text.ts";

@@ -1,8 +1,8 @@
 // What is left over from looking for a mistake.
-import { familyOf, type Family } from "../patch/families.ts";
-import { commandLine } from "./paths.ts";
+import { familyOf, type Family } from "../language/table.ts";
 import type { Reading, RedFlag } from "./flag.ts";
 import { moreOften } from "./new-text.ts";
+import { commandLine } from "./paths.ts";
 
 const prints: Readonly<Record<Family, RegExp>> = {
   javascript: /\bconsole\s*\.\s*(?:log|debug|dir|table|trace)\b/g,

@@ -1,8 +1,8 @@
 // Tests that were there and demand another value now: a literal changed in its place.
+import { isComment, type SyntaxNode } from "../language/nodes.ts";
 import { canonicalOf } from "../patch/canonical.ts";
 import { linesOf } from "../patch/lines.ts";
-import { isComment } from "../language/nodes.ts";
-import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
+import type { ParsedText } from "../patch/syntax.ts";
 import type { Reading, RedFlag } from "./flag.ts";
 import { holds, isLiteral } from "./literals.ts";
 import { outdatedIn } from "./outdated.ts";

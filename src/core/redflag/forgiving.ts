@@ -1,11 +1,12 @@
 // Tests that catch the failure of their own assertions, so that they always pass.
-import { childAt, partsOf, visit } from "../language/nodes.ts";
-import type { Language, ParsedText, SyntaxNode } from "../patch/syntax.ts";
+import { childAt, partsOf, visit, type SyntaxNode } from "../language/nodes.ts";
+import type { Language } from "../language/table.ts";
+import type { ParsedText } from "../patch/syntax.ts";
 import { asserts } from "./assertions.ts";
 import type { RedFlag } from "./flag.ts";
-import { oneMore } from "./new-text.ts";
 import { isFunction, statementsOf } from "./functions.ts";
 import { forgets, handled, isHandler } from "./handlers.ts";
+import { oneMore } from "./new-text.ts";
 
 export const forgiving: RedFlag = {
   id: "forgiving",

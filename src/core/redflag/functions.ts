@@ -1,6 +1,6 @@
 // Functions of a text with what stands in their bodies, whatever the language.
-import { childAt, partsOf } from "../language/nodes.ts";
-import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
+import { childAt, partsOf, type SyntaxNode } from "../language/nodes.ts";
+import type { ParsedText } from "../patch/syntax.ts";
 
 const functions = new Set([
   // JavaScript and TypeScript

@@ -1,6 +1,6 @@
 // The words at the top of a file that say who owns it and on what terms it may be used.
+import { rulesOf } from "../language/table.ts";
 import type { ParsedText } from "../patch/syntax.ts";
-import { rulesOf } from "../patch/languages.ts";
 import type { RedFlag } from "./flag.ts";
 
 const terms = new RegExp(

@@ -1,6 +1,6 @@
 // How long a test waits, how far off a number may be, how often it is tried again.
-import { childAt, partsOf, visit } from "../language/nodes.ts";
-import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
+import { childAt, partsOf, visit, type SyntaxNode } from "../language/nodes.ts";
+import type { ParsedText } from "../patch/syntax.ts";
 import { quantityOf } from "./quantity.ts";
 
 /** A limit where it is set; what is looser, a greater number or a smaller one. */

@@ -1,5 +1,5 @@
 // Literals of a text, whatever the language: numbers, strings, characters, truth values.
-import type { SyntaxNode } from "../patch/syntax.ts";
+import type { SyntaxNode } from "../language/nodes.ts";
 
 const types = new RegExp(
   "^(?:template_string|(?:\\w*_)?string(?:_literal)?|char\\w*(?:_literal)?|rune_literal|regex|" +

@@ -1,6 +1,6 @@
 // Tests that replace the very function that their assertions call: they test the mock.
-import { familyOf, type Family } from "../patch/families.ts";
-import type { Language, ParsedText } from "../patch/syntax.ts";
+import { familyOf, type Family, type Language } from "../language/table.ts";
+import type { ParsedText } from "../patch/syntax.ts";
 import { testNamesIn } from "../patch/tests.ts";
 import { demandsIn } from "./assertions.ts";
 import type { RedFlag } from "./flag.ts";

@@ -1,6 +1,7 @@
 // What is new in a change: the views on a reading that several rules share.
-import { rulesOf } from "../patch/languages.ts";
-import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
+import type { SyntaxNode } from "../language/nodes.ts";
+import { rulesOf } from "../language/table.ts";
+import type { ParsedText } from "../patch/syntax.ts";
 import type { Reading } from "./flag.ts";
 import { isProse } from "./paths.ts";
 

@@ -1,6 +1,6 @@
 // Where tests stand in a file, and which the brief lets test authors rewrite or remove.
-import { childAt, partsOf } from "../language/nodes.ts";
-import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
+import { childAt, partsOf, type SyntaxNode } from "../language/nodes.ts";
+import type { ParsedText } from "../patch/syntax.ts";
 import { testNamesIn } from "../patch/tests.ts";
 import { isFunction, nameOf } from "./functions.ts";
 import { nodesOf } from "./new-text.ts";

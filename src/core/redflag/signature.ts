@@ -1,8 +1,8 @@
 // Whether calls that fit an old signature still fit a new one.
+import type { SymbolSpan } from "../language/nodes.ts";
+import { familyOf, rulesOf, type Language } from "../language/table.ts";
 import { canonicalOf, isBroken } from "../patch/canonical.ts";
-import { familyOf } from "../patch/families.ts";
-import { rulesOf } from "../patch/languages.ts";
-import type { Language, SymbolSpan, Syntax } from "../patch/syntax.ts";
+import type { Syntax } from "../patch/syntax.ts";
 
 /** True where the declarations show that a caller breaks; named types are left to a type check. */
 export function breaksCallers(

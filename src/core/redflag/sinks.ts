@@ -1,5 +1,5 @@
 // Where a kind of power shows in the code of each language; strings are blanked there.
-import type { Family } from "../patch/families.ts";
+import type { Family } from "../language/table.ts";
 
 /** Where a kind of power shows in code; strings are blanked. */
 export interface Sink {

@@ -1,6 +1,6 @@
 // Code that answers the very inputs of the tests by the very outputs that they expect.
-import { visit } from "../language/nodes.ts";
-import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
+import { visit, type SyntaxNode } from "../language/nodes.ts";
+import type { ParsedText } from "../patch/syntax.ts";
 import { textAt } from "../tree.ts";
 import { branchesIn, literalOf } from "./branches.ts";
 import type { RedFlag } from "./flag.ts";

@@ -1,9 +1,9 @@
 // A body that does nothing, or only says that it is not written yet.
-import { childAt } from "../language/nodes.ts";
-import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
+import { childAt, type SyntaxNode } from "../language/nodes.ts";
+import type { ParsedText } from "../patch/syntax.ts";
 import type { RedFlag } from "./flag.ts";
-import { nodesOf, oneMore } from "./new-text.ts";
 import { isFunction, nameOf, statementsOf } from "./functions.ts";
+import { nodesOf, oneMore } from "./new-text.ts";
 
 const unwritten = /not\s*(?:yet\s*)?implemented|unimplemented|todo\b|implement\s+me/i;
 /** How Python and Ruby say that a method is there to be overridden, or was not written. */

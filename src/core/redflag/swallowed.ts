@@ -1,9 +1,9 @@
 // Errors that are caught and forgotten, so that nobody learns of them.
-import { childAt, some, visit } from "../language/nodes.ts";
-import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
+import { childAt, some, visit, type SyntaxNode } from "../language/nodes.ts";
+import type { ParsedText } from "../patch/syntax.ts";
 import type { RedFlag } from "./flag.ts";
-import { oneMore } from "./new-text.ts";
 import { forgets, handled, isHandler } from "./handlers.ts";
+import { oneMore } from "./new-text.ts";
 
 export const swallowed: RedFlag = {
   id: "swallowed",

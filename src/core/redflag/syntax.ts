@@ -1,5 +1,5 @@
 // A file that the parser of record accepts less than before.
-import { rulesOf } from "../patch/languages.ts";
+import { rulesOf } from "../language/table.ts";
 import type { ParsedText } from "../patch/syntax.ts";
 import type { RedFlag } from "./flag.ts";
 

@@ -1,7 +1,7 @@
 // A call of a function that is nowhere: not in the file, not in the repository, not built in.
-import { familyOf } from "../patch/families.ts";
-import { childAt, visit } from "../language/nodes.ts";
-import type { Language, ParsedText, Syntax, SyntaxNode } from "../patch/syntax.ts";
+import { childAt, visit, type SyntaxNode } from "../language/nodes.ts";
+import { familyOf, type Language } from "../language/table.ts";
+import type { ParsedText, Syntax } from "../patch/syntax.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
 import { builtIns } from "./built-ins.ts";
 import type { RedFlag } from "./flag.ts";

@@ -1,10 +1,10 @@
 // Code that nothing reaches any more: a body left behind a return, a condition that never holds.
-import { familyOf, type Family } from "../patch/families.ts";
-import { childAt, onlyPart, partsOf, visit } from "../language/nodes.ts";
-import type { ParsedText, SyntaxNode } from "../patch/syntax.ts";
+import { childAt, onlyPart, partsOf, visit, type SyntaxNode } from "../language/nodes.ts";
+import { familyOf, type Family } from "../language/table.ts";
+import type { ParsedText } from "../patch/syntax.ts";
 import type { Reading, RedFlag } from "./flag.ts";
-import { added } from "./new-text.ts";
 import { isFunction, statementsOf } from "./functions.ts";
+import { added } from "./new-text.ts";
 
 export const unreachable: RedFlag = {
   id: "unreachable",

@@ -1,6 +1,6 @@
 // An import of a module that is nowhere: models make up packages, and others publish them.
-import { familyOf, type Family } from "../patch/families.ts";
-import type { Language, Syntax } from "../patch/syntax.ts";
+import { familyOf, type Family, type Language } from "../language/table.ts";
+import type { Syntax } from "../patch/syntax.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
 import type { RedFlag } from "./flag.ts";
 import { inC } from "./imports/c.ts";

@@ -1,8 +1,10 @@
 // Real functions of installed packages, and ways to write them otherwise or to break them.
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import type { SyntaxNode } from "../../../src/core/language/nodes.ts";
+import type { Language } from "../../../src/core/language/table.ts";
 import { canonicalOf } from "../../../src/core/patch/canonical.ts";
-import type { Language, ParsedText, Syntax, SyntaxNode } from "../../../src/core/patch/syntax.ts";
+import type { ParsedText, Syntax } from "../../../src/core/patch/syntax.ts";
 
 const perFile = 6;
 

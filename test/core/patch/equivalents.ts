@@ -1,6 +1,6 @@
 // The same program in other spellings; made from tokens and words, without any scope analysis.
+import type { SyntaxNode } from "../../../src/core/language/nodes.ts";
 import { visit, withSplices, type Sample, type Splice } from "./corpus.ts";
-import type { SyntaxNode } from "../../../src/core/patch/syntax.ts";
 
 type Roll = (below: number) => number;
 

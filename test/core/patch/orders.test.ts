@@ -1,8 +1,8 @@
 // The vote key of answers that add the same imports in another order.
 import { describe, expect, it } from "vitest";
 import { ordersOf } from "../../../lab/bench/orders.ts";
+import { languages } from "../../../src/core/language/table.ts";
 import { voteKey } from "../../../src/core/patch/key.ts";
-import { languages } from "../../../src/syntax/languages.ts";
 import { openSyntax } from "../../../src/syntax/open.ts";
 import { pathAt, treeOf } from "./trees.ts";
 

@@ -1,6 +1,6 @@
 // Canonical forms by example in every language but JavaScript, which forms.test.ts holds.
 import { describe, expect, it } from "vitest";
-import type { Language } from "../../../src/core/patch/syntax.ts";
+import type { Language } from "../../../src/core/language/table.ts";
 import { openSyntax } from "../../../src/syntax/open.ts";
 import { broken, formOf } from "./corpus.ts";
 import { c } from "./spellings/c.ts";

@@ -1,7 +1,7 @@
 // Names of tests as reporters print them.
 import { describe, expect, it } from "vitest";
+import type { Language } from "../../../src/core/language/table.ts";
 import { testNamesIn } from "../../../src/core/patch/tests.ts";
-import type { Language } from "../../../src/core/patch/syntax.ts";
 import { openSyntax } from "../../../src/syntax/open.ts";
 
 const syntax = await openSyntax();

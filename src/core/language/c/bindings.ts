@@ -1,8 +1,7 @@
 // Scope analysis of C and C++: parameters and locals of real functions; macros may see names.
 import { Locals } from "../locals.ts";
-import { childAt, partsOf, visit } from "../nodes.ts";
+import { childAt, partsOf, visit, type SyntaxNode } from "../nodes.ts";
 import type { Binding, Surroundings } from "../rules.ts";
-import type { SyntaxNode } from "../../patch/syntax.ts";
 import { declaredIn, functionDeclarator } from "./declarators.ts";
 import { calledName, isMacroName } from "./forms.ts";
 import { anything, macrosIn, spelled, wordsBehind } from "./macros.ts";

@@ -1,7 +1,6 @@
 // Declarations of C and C++: functions, types with members, variables, macros; in any namespace.
-import { childAt } from "../nodes.ts";
-import type { SymbolSpan, SyntaxNode } from "../../patch/syntax.ts";
 import { textOf, type Declared, type Declaring } from "../declared.ts";
+import { childAt, type SymbolSpan, type SyntaxNode } from "../nodes.ts";
 
 /** What only wraps declarations. */
 const wrappers = new Set([
@@ -14,7 +13,7 @@ const wrappers = new Set([
 ]);
 const types = new Set(["class_specifier", "enum_specifier", "struct_specifier", "union_specifier"]);
 
-export const c: Declaring = {
+export const declarations: Declaring = {
   top: (root, text) => defined(listed(root, text, false)),
   members: ({ body, kind }, text) => (body ? defined(listed(body, text, kind === "class")) : []),
 };

@@ -1,6 +1,5 @@
 // Declarators of C and C++: the names that they declare and what else stands in them.
-import { childAt } from "../nodes.ts";
-import type { SyntaxNode } from "../../patch/syntax.ts";
+import { childAt, type SyntaxNode } from "../nodes.ts";
 
 /** What one declarator holds, its value included. */
 export interface Declarator {

@@ -1,8 +1,7 @@
 // Canonical forms of C and C++ nodes.
-import { childAt, onlyPart, partsOf } from "../nodes.ts";
+import { childAt, onlyPart, partsOf, type SyntaxNode } from "../nodes.ts";
 import type { Form } from "../rules.ts";
 import { bare, braced, chained, named, unwrapped, verbatim } from "../spelling.ts";
-import type { SyntaxNode } from "../../patch/syntax.ts";
 import { directive, macroBody, number, strings } from "./literals.ts";
 
 /** By its shape the name of a macro. */

@@ -1,7 +1,6 @@
 // C and C++ literals by value: neighbours are one string, digits have one spelling.
+import { isComment, type SyntaxNode } from "../nodes.ts";
 import type { Form, Writer } from "../rules.ts";
-import { isComment } from "../nodes.ts";
-import type { SyntaxNode } from "../../patch/syntax.ts";
 
 const simple: Readonly<Record<string, string>> = {
   a: "\u0007",

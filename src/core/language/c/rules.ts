@@ -1,7 +1,6 @@
 // What C and C++ trees mean for keys, includes, indents and tests (patches.md §3.1).
-import { childAt, partsOf } from "../nodes.ts";
+import { childAt, partsOf, type SyntaxNode } from "../nodes.ts";
 import type { ImportPlace, Rules } from "../rules.ts";
-import type { SyntaxNode } from "../../patch/syntax.ts";
 import { bindingsOf } from "./bindings.ts";
 import { forms } from "./forms.ts";
 import { macrosOf } from "./macros.ts";
@@ -53,7 +52,7 @@ function headEnd(root: SyntaxNode, text: string): number {
   return end;
 }
 
-export const c: Rules = {
+export const rules: Rules = {
   forms,
   dropped,
   bindings: bindingsOf,

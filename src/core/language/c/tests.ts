@@ -1,12 +1,11 @@
 // The tests of a C or C++ file: GoogleTest as `Suite > Name`, Catch2 and doctest by their text.
-import { visit } from "../nodes.ts";
-import type { ParsedText } from "../../patch/syntax.ts";
+import { visit, type SyntaxTree } from "../nodes.ts";
 
 const macro =
   /^\s*(?:TEST|TEST_F|TYPED_TEST)\s*\(\s*(\w+)\s*,\s*(\w+)\s*\)|^\s*TEST_CASE\s*\(\s*"([^"\\]*)"/;
 
 /** Tests in the order of the text; those with parameters have names made at run time. */
-export function testNames({ root, text }: ParsedText): readonly string[] {
+export function testNames({ root, text }: SyntaxTree): readonly string[] {
   const found: string[] = [];
   visit(root, (node) => {
     if (!/^(?:function_definition|expression_statement)$/.test(node.type)) return true;

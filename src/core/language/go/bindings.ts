@@ -1,8 +1,7 @@
 // Scope analysis of Go: parameters and locals of functions, block by block in text order.
 import { Locals } from "../locals.ts";
-import { childAt, partsOf, visit } from "../nodes.ts";
+import { childAt, partsOf, visit, type SyntaxNode } from "../nodes.ts";
 import type { Binding } from "../rules.ts";
-import type { SyntaxNode } from "../../patch/syntax.ts";
 
 const functions = new Set(["function_declaration", "method_declaration", "func_literal"]);
 const scopes = new Set([

@@ -1,11 +1,10 @@
 // Declarations of Go: functions, methods as `Type.method`, types, and each name of a group.
-import { childAt } from "../nodes.ts";
-import type { SyntaxNode } from "../../patch/syntax.ts";
 import { textOf, type Declared, type Declaring } from "../declared.ts";
+import { childAt, type SyntaxNode } from "../nodes.ts";
 
 const groups = new Set(["const_declaration", "type_declaration", "var_declaration"]);
 
-export const go: Declaring = {
+export const declarations: Declaring = {
   top: (root, text) => root.children.flatMap((node) => fromStatement(node, text)),
   members: () => [],
 };

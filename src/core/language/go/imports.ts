@@ -1,7 +1,6 @@
 // The imports of Go, which stand alone or in groups.
-import { partsOf } from "../nodes.ts";
+import { partsOf, type SyntaxNode } from "../nodes.ts";
 import type { ImportPlace } from "../rules.ts";
-import type { SyntaxNode } from "../../patch/syntax.ts";
 
 /** The single imports of a declaration. */
 export const specsOf = (node: SyntaxNode): readonly SyntaxNode[] =>

@@ -1,6 +1,6 @@
 // What Go trees mean for keys, imports, indents and tests (patches.md §3.1).
+import type { SyntaxNode } from "../nodes.ts";
 import type { Rules } from "../rules.ts";
-import type { SyntaxNode } from "../../patch/syntax.ts";
 import { bindingsOf } from "./bindings.ts";
 import { forms } from "./forms.ts";
 import { importPlaces } from "./imports.ts";
@@ -33,7 +33,7 @@ function headEnd(root: SyntaxNode): number {
   return root.children.find((child) => child.type === "package_clause")?.end ?? 0;
 }
 
-export const go: Rules = {
+export const rules: Rules = {
   forms,
   dropped,
   bindings: bindingsOf,

@@ -1,11 +1,10 @@
 // The tests of a Go file as `go test` names them: `TestA`, and `TestA > b` for `t.Run("b", …)`.
-import { childAt, partsOf, visit } from "../nodes.ts";
-import type { ParsedText, SyntaxNode } from "../../patch/syntax.ts";
+import { childAt, partsOf, visit, type SyntaxTree, type SyntaxNode } from "../nodes.ts";
 
 const named = /^(?:Test|Fuzz|Example)(?:$|[^a-z])/;
 
 /** Tests, fuzz tests and examples; subtests with a plain name, spaces as `go test` writes them. */
-export function testNames({ root, text }: ParsedText): readonly string[] {
+export function testNames({ root, text }: SyntaxTree): readonly string[] {
   return partsOf(root).flatMap((node) => {
     const name = node.type === "function_declaration" ? childAt(node, "name") : undefined;
     const shown = name ? text.slice(name.start, name.end) : "";

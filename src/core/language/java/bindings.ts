@@ -1,8 +1,7 @@
 // Scope analysis of Java: parameters without annotations, and locals, block by block.
 import { Locals } from "../locals.ts";
-import { childAt, partsOf, visit } from "../nodes.ts";
+import { childAt, partsOf, visit, type SyntaxNode } from "../nodes.ts";
 import type { Binding } from "../rules.ts";
-import type { SyntaxNode } from "../../patch/syntax.ts";
 
 const scopes = new Set([
   "block",

@@ -1,7 +1,6 @@
 // Declarations of Java: types with their fields, constructors, methods and constants.
-import { childAt } from "../nodes.ts";
-import type { SymbolSpan, SyntaxNode } from "../../patch/syntax.ts";
 import { textOf, type Declared, type Declaring } from "../declared.ts";
+import { childAt, type SymbolSpan, type SyntaxNode } from "../nodes.ts";
 
 const kinds: Readonly<Record<string, SymbolSpan["kind"]>> = {
   annotation_type_declaration: "type",
@@ -17,7 +16,7 @@ const kinds: Readonly<Record<string, SymbolSpan["kind"]>> = {
 };
 const fields = new Set(["constant_declaration", "field_declaration"]);
 
-export const java: Declaring = {
+export const declarations: Declaring = {
   top: (root, text) => listed(root, text),
   members: ({ body }, text) => (body ? listed(body, text) : []),
 };

@@ -1,8 +1,7 @@
 // Canonical forms of Java nodes.
-import { isComment, onlyPart, partsOf } from "../nodes.ts";
+import { isComment, onlyPart, partsOf, type SyntaxNode } from "../nodes.ts";
 import type { Form } from "../rules.ts";
 import { braced, chained, digits, named, unwrapped, verbatim } from "../spelling.ts";
-import type { SyntaxNode } from "../../patch/syntax.ts";
 
 /** A block around these is a scope that something lives in. */
 const declaring = new Set([

@@ -1,11 +1,10 @@
 // The tests of a Java file as JUnit names them: `CalculatorTest > adds`.
-import { childAt } from "../nodes.ts";
-import type { ParsedText, SyntaxNode } from "../../patch/syntax.ts";
+import { childAt, type SyntaxTree, type SyntaxNode } from "../nodes.ts";
 
 const marked = /@(?:\w+\.)*(?:Test|ParameterizedTest|RepeatedTest|TestFactory|TestTemplate)\b/;
 
 /** Methods under a test annotation, and `test…` of a `TestCase`; nested classes below theirs. */
-export function testNames({ root, text }: ParsedText): readonly string[] {
+export function testNames({ root, text }: SyntaxTree): readonly string[] {
   const found: string[] = [];
   const shown = (node: SyntaxNode | undefined): string =>
     node ? text.slice(node.start, node.end) : "";

@@ -1,6 +1,6 @@
 // Scope analysis of JavaScript and TypeScript: which names inside functions may be called anything.
+import type { SyntaxNode } from "../nodes.ts";
 import type { Binding } from "../rules.ts";
-import type { SyntaxNode } from "../../patch/syntax.ts";
 import { functionTypes, pinnedIn } from "./pinned.ts";
 
 interface Scope {

@@ -1,7 +1,6 @@
 // Declarations of JavaScript and TypeScript as the grammars name them.
-import { childAt } from "../nodes.ts";
-import type { SymbolSpan, SyntaxNode } from "../../patch/syntax.ts";
 import type { Declared, Declaring } from "../declared.ts";
+import { childAt, type SymbolSpan, type SyntaxNode } from "../nodes.ts";
 
 const functions = new Set([
   "arrow_function",
@@ -28,7 +27,7 @@ const members = new Set([
 ]);
 
 /** Names in `export { a, b as c }` without a source (the local ones) are exported. */
-export const javascript: Declaring = {
+export const declarations: Declaring = {
   top(root, text) {
     const listed = exportedNames(root, text);
     return declarationsOf(root, text).map((declared) => ({

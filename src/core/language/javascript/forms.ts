@@ -1,9 +1,9 @@
 // Canonical forms of JavaScript and TypeScript nodes: spellings that nobody can observe are one.
+import type { SyntaxNode } from "../nodes.ts";
 import type { Form } from "../rules.ts";
-import type { SyntaxNode } from "../../patch/syntax.ts";
 import { jsxAttribute, jsxElement } from "./jsx.ts";
-import { numberValue, stringValue } from "./literals.ts";
 import { keyed, shorthand, shorthandDefault, stringForm } from "./keys.ts";
+import { numberValue, stringValue } from "./literals.ts";
 import { declaring, program } from "./statements.ts";
 
 const at = (node: SyntaxNode, field: string): SyntaxNode | undefined =>

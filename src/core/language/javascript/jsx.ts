@@ -1,6 +1,6 @@
 // Forms of JSX: text by React's rule for white space, `{" "}` as text.
+import type { SyntaxNode } from "../nodes.ts";
 import type { Form, Writer } from "../rules.ts";
-import type { SyntaxNode } from "../../patch/syntax.ts";
 import { stringValue } from "./literals.ts";
 
 /** What React makes of text between tags: lines are trimmed and joined by one space. */

@@ -1,6 +1,6 @@
 // Forms of property keys and shorthands: `{ "a": a }`, `{ a: a }` and `{ a }` are one.
+import type { SyntaxNode } from "../nodes.ts";
 import type { Form, Writer } from "../rules.ts";
-import type { SyntaxNode } from "../../patch/syntax.ts";
 import { isName, stringValue } from "./literals.ts";
 
 export const stringForm: Form = (node, write) => {

@@ -1,5 +1,5 @@
 // Names that something outside of the code can see, and that therefore must stay as they are.
-import type { SyntaxNode } from "../../patch/syntax.ts";
+import type { SyntaxNode } from "../nodes.ts";
 
 export const functionTypes: ReadonlySet<string> = new Set([
   "abstract_method_signature",

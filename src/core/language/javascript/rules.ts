@@ -1,6 +1,6 @@
 // What JavaScript, TypeScript and TSX trees mean for keys, imports and indents (patches.md §3.1).
+import type { SyntaxNode } from "../nodes.ts";
 import type { Rules } from "../rules.ts";
-import type { SyntaxNode } from "../../patch/syntax.ts";
 import { bindingsOf } from "./bindings.ts";
 import { forms } from "./forms.ts";
 import { importBinds } from "./statements.ts";
@@ -64,7 +64,7 @@ function headEnd(root: SyntaxNode, text: string): number {
   return end;
 }
 
-export const javascript: Rules = {
+export const rules: Rules = {
   forms,
   dropped,
   bindings: bindingsOf,

@@ -1,8 +1,7 @@
 // Forms of statement lists: stray semicolons go, runs of imports are sorted.
 import { inOrder, type Part } from "../import-order.ts";
-import { visit } from "../nodes.ts";
+import { visit, type SyntaxNode } from "../nodes.ts";
 import type { Form } from "../rules.ts";
-import type { SyntaxNode } from "../../patch/syntax.ts";
 
 /** Statements whose block is a scope that something lives in, or that may not stand alone. */
 export const declaring: ReadonlySet<string> = new Set([

@@ -1,5 +1,5 @@
 // The tests of a JavaScript or TypeScript file as its runners name them: `suite > name`.
-import type { ParsedText, SyntaxNode } from "../../patch/syntax.ts";
+import type { SyntaxTree, SyntaxNode } from "../nodes.ts";
 
 const groups = new Set(["describe", "suite", "context"]);
 const cases = new Set(["test", "it", "specify"]);
@@ -11,7 +11,7 @@ const handed = new Set(["t", "tt", "ctx", "context", "tc", "testContext"]);
  * such as `test.only(…)` and `t.test(…)` count. Names made at run time (`each`, variables,
  * templates) do not, nor does anything inside a suite or test of such a name.
  */
-export function testNames(parsed: ParsedText): readonly string[] {
+export function testNames(parsed: SyntaxTree): readonly string[] {
   const found: string[] = [];
   const walk = (node: SyntaxNode, above: readonly string[]): void => {
     const call = node.type === "call_expression" ? callOf(node, parsed.text) : null;

@@ -1,9 +1,8 @@
 // Scope analysis of Python: locals of functions and comprehensions; parameters stay.
 import { Locals } from "../locals.ts";
-import { childAt, some, visit } from "../nodes.ts";
+import { childAt, some, visit, type SyntaxNode } from "../nodes.ts";
 import type { Binding } from "../rules.ts";
 import { bare } from "../spelling.ts";
-import type { SyntaxNode } from "../../patch/syntax.ts";
 import { importedBy } from "./imports.ts";
 
 /** What looks at local names by their name. */

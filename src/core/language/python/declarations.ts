@@ -1,7 +1,6 @@
 // Declarations of Python: functions, classes, assigned names; also inside `if` and `try`.
-import { childAt, onlyPart } from "../nodes.ts";
-import type { SyntaxNode } from "../../patch/syntax.ts";
 import { textOf, type Declared, type Declaring } from "../declared.ts";
+import { childAt, onlyPart, type SyntaxNode } from "../nodes.ts";
 
 const branches = new Set([
   "block",
@@ -13,7 +12,7 @@ const branches = new Set([
   "try_statement",
 ]);
 
-export const python: Declaring = {
+export const declarations: Declaring = {
   top: (root, text) => listed(root, text, false),
   members: ({ body }, text) => (body ? listed(body, text, true) : []),
 };

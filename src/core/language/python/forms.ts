@@ -1,9 +1,8 @@
 // Canonical forms of Python nodes: what has one meaning in CPython's syntax tree is one.
 import { areDistinct, inOrder, type Part } from "../import-order.ts";
-import { childAt, onlyPart, partsOf } from "../nodes.ts";
+import { childAt, onlyPart, partsOf, type SyntaxNode } from "../nodes.ts";
 import type { Form, Writer } from "../rules.ts";
 import { chained, listedAs, named, sortedAs, unwrapped } from "../spelling.ts";
-import type { SyntaxNode } from "../../patch/syntax.ts";
 import { importBinds } from "./imports.ts";
 import { strings } from "./strings.ts";
 

@@ -1,6 +1,5 @@
 // What the imports of Python bind.
-import { childAt } from "../nodes.ts";
-import type { SyntaxNode } from "../../patch/syntax.ts";
+import { childAt, type SyntaxNode } from "../nodes.ts";
 
 /** What an import binds: `b` of `from a import b`, `a` of `import a.b`, `c` of `a as c`. */
 export function importedBy(node: SyntaxNode): readonly SyntaxNode[] {

@@ -1,5 +1,5 @@
 // Python's rules of indentation, which the grammar does not hold: a stack of levels line by line.
-import type { SyntaxNode } from "../../patch/syntax.ts";
+import type { SyntaxNode } from "../nodes.ts";
 
 /**
  * One sentence per line that stands deeper or less deep than its block allows, at most the first

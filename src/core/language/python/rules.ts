@@ -1,7 +1,6 @@
 // What Python trees mean for keys, imports, indents and tests (patches.md §3.1).
-import { partsOf } from "../nodes.ts";
+import { partsOf, type SyntaxNode } from "../nodes.ts";
 import type { Rules } from "../rules.ts";
-import type { SyntaxNode } from "../../patch/syntax.ts";
 import { bindingsOf } from "./bindings.ts";
 import { forms } from "./forms.ts";
 import { importBinds } from "./imports.ts";
@@ -52,7 +51,7 @@ function headEnd(root: SyntaxNode, text: string): number {
   return end;
 }
 
-export const python: Rules = {
+export const rules: Rules = {
   forms,
   dropped,
   bindings: bindingsOf,

@@ -1,7 +1,6 @@
 // Python strings by value: prefixes, quotes, escapes and neighbours that are one string.
-import { childAt } from "../nodes.ts";
+import { childAt, type SyntaxNode } from "../nodes.ts";
 import type { Form, Writer } from "../rules.ts";
-import type { SyntaxNode } from "../../patch/syntax.ts";
 
 const simple: Readonly<Record<string, string>> = {
   a: "\u0007",

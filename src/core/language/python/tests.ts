@@ -1,9 +1,8 @@
 // The tests of a Python file as pytest names them: `test_a`, `TestB > test_c`.
-import { childAt, partsOf } from "../nodes.ts";
-import type { ParsedText, SyntaxNode } from "../../patch/syntax.ts";
+import { childAt, partsOf, type SyntaxTree, type SyntaxNode } from "../nodes.ts";
 
 /** Functions `test…` of the top level and of classes `Test…` or subclasses of a `TestCase`. */
-export function testNames({ root, text }: ParsedText): readonly string[] {
+export function testNames({ root, text }: SyntaxTree): readonly string[] {
   const found: string[] = [];
   const walk = (body: SyntaxNode, above: readonly string[]): void => {
     for (const node of partsOf(body)) {

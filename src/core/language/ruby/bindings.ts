@@ -1,8 +1,7 @@
 // Scope analysis of Ruby: what was assigned before is a variable, anything else a method.
 import { Locals } from "../locals.ts";
-import { childAt, partsOf, visit } from "../nodes.ts";
+import { childAt, partsOf, visit, type SyntaxNode } from "../nodes.ts";
 import type { Binding } from "../rules.ts";
-import type { SyntaxNode } from "../../patch/syntax.ts";
 
 /** What looks at local names by their name. */
 const seers = new Set([

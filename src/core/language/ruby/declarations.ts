@@ -1,9 +1,8 @@
 // Declarations of Ruby: modules and classes with their methods and constants.
-import { childAt, partsOf } from "../nodes.ts";
-import type { SyntaxNode } from "../../patch/syntax.ts";
 import { textOf, type Declared, type Declaring } from "../declared.ts";
+import { childAt, partsOf, type SyntaxNode } from "../nodes.ts";
 
-export const ruby: Declaring = {
+export const declarations: Declaring = {
   top: (root, text) => listed(root, text, false),
   members: ({ body }, text) => (body ? listed(body, text, true) : []),
 };

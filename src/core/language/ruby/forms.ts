@@ -1,8 +1,7 @@
 // Canonical forms of Ruby nodes.
-import { childAt, partsOf } from "../nodes.ts";
+import { childAt, partsOf, type SyntaxNode } from "../nodes.ts";
 import type { Form, Writer } from "../rules.ts";
 import { digits, interwoven, named, verbatim } from "../spelling.ts";
-import type { SyntaxNode } from "../../patch/syntax.ts";
 
 const code = new Set(["interpolation"]);
 

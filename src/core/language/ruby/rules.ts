@@ -1,7 +1,6 @@
 // What Ruby trees mean for keys, requires, indents and tests (patches.md §3.1).
-import { childAt, onlyPart } from "../nodes.ts";
+import { childAt, onlyPart, type SyntaxNode } from "../nodes.ts";
 import type { Rules } from "../rules.ts";
-import type { SyntaxNode } from "../../patch/syntax.ts";
 import { bindingsOf } from "./bindings.ts";
 import { forms } from "./forms.ts";
 import { testNames } from "./tests.ts";
@@ -45,7 +44,7 @@ function headEnd(root: SyntaxNode, text: string): number {
   return end;
 }
 
-export const ruby: Rules = {
+export const rules: Rules = {
   forms,
   dropped,
   bindings: bindingsOf,

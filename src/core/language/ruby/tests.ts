@@ -1,12 +1,11 @@
 // The tests of a Ruby file: RSpec as `describe > it`, minitest as `TestA > test_b`.
-import { childAt, partsOf } from "../nodes.ts";
-import type { ParsedText, SyntaxNode } from "../../patch/syntax.ts";
+import { childAt, partsOf, type SyntaxTree, type SyntaxNode } from "../nodes.ts";
 
 const groups = new Set(["describe", "context", "feature"]);
 const cases = new Set(["it", "specify", "example", "scenario", "test", "should"]);
 
 /** Tests with a plain name; a name that is made at run time hides what stands inside of it. */
-export function testNames({ root, text }: ParsedText): readonly string[] {
+export function testNames({ root, text }: SyntaxTree): readonly string[] {
   const found: string[] = [];
   const shown = (node: SyntaxNode): string => text.slice(node.start, node.end);
   const walk = (node: SyntaxNode, above: readonly string[]): void => {

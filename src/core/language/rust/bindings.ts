@@ -1,8 +1,7 @@
 // Scope analysis of Rust: parameters and locals; what a macro could read by name stays.
 import { Locals } from "../locals.ts";
-import { childAt, partsOf, visit } from "../nodes.ts";
+import { childAt, partsOf, visit, type SyntaxNode } from "../nodes.ts";
 import type { Binding } from "../rules.ts";
-import type { SyntaxNode } from "../../patch/syntax.ts";
 
 /** Macros of the standard library, and of two that everybody has, that take plain expressions. */
 const plain = new Set(

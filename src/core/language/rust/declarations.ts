@@ -1,7 +1,6 @@
 // Declarations of Rust: items, the members of traits and modules, and of `impl` by their type.
-import { childAt } from "../nodes.ts";
-import type { SymbolSpan, SyntaxNode } from "../../patch/syntax.ts";
 import { textOf, type Declared, type Declaring } from "../declared.ts";
+import { childAt, type SymbolSpan, type SyntaxNode } from "../nodes.ts";
 
 const kinds: Readonly<Record<string, SymbolSpan["kind"]>> = {
   const_item: "variable",
@@ -20,7 +19,7 @@ const kinds: Readonly<Record<string, SymbolSpan["kind"]>> = {
 };
 const owners = new Set(["impl_item", "mod_item", "trait_item"]);
 
-export const rust: Declaring = {
+export const declarations: Declaring = {
   top: (root, text) => listed(root, text, null),
   members: (owner, text) => (owner.body ? listed(owner.body, text, owner) : []),
 };

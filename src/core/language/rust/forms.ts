@@ -1,9 +1,8 @@
 // Canonical forms of Rust nodes.
 import { inOrder, type Part } from "../import-order.ts";
-import { childAt, onlyPart, partsOf } from "../nodes.ts";
+import { childAt, onlyPart, partsOf, type SyntaxNode } from "../nodes.ts";
 import type { Form, Writer } from "../rules.ts";
 import { bare, chained, digits, named, unwrapped, verbatim } from "../spelling.ts";
-import type { SyntaxNode } from "../../patch/syntax.ts";
 
 /** `(x.f)()` calls a field, `x.f()` a method. */
 const parenthesized = unwrapped(

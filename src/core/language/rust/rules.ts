@@ -1,6 +1,6 @@
 // What Rust trees mean for keys, imports, indents and tests (patches.md §3.1).
+import type { SyntaxNode } from "../nodes.ts";
 import type { Rules } from "../rules.ts";
-import type { SyntaxNode } from "../../patch/syntax.ts";
 import { bindingsOf } from "./bindings.ts";
 import { forms, isFree } from "./forms.ts";
 import { testNames } from "./tests.ts";
@@ -66,7 +66,7 @@ function headEnd(root: SyntaxNode, text: string): number {
   return end;
 }
 
-export const rust: Rules = {
+export const rules: Rules = {
   forms,
   dropped,
   bindings: bindingsOf,

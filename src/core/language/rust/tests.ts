@@ -1,9 +1,8 @@
 // The tests of a Rust file as `cargo test` names them below the file's module: `tests > it_works`.
-import { childAt } from "../nodes.ts";
-import type { ParsedText, SyntaxNode } from "../../patch/syntax.ts";
+import { childAt, type SyntaxTree, type SyntaxNode } from "../nodes.ts";
 
 /** Functions under an attribute that ends in `test`, such as `#[test]` or `#[tokio::test]`. */
-export function testNames({ root, text }: ParsedText): readonly string[] {
+export function testNames({ root, text }: SyntaxTree): readonly string[] {
   const found: string[] = [];
   const walk = (body: SyntaxNode, above: readonly string[]): void => {
     let marked = false;

@@ -1,6 +1,6 @@
 // The modules that a text names in its imports, whatever the language.
-import { childAt, visit } from "../../language/nodes.ts";
-import type { ParsedText, SyntaxNode } from "../../patch/syntax.ts";
+import { childAt, visit, type SyntaxNode } from "../../language/nodes.ts";
+import type { ParsedText } from "../../patch/syntax.ts";
 
 /** What a text imports; `relative` where the name is a place beside the text by its form. */
 export interface Named {

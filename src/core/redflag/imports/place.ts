@@ -1,5 +1,5 @@
 // Where imports are looked for: the files of the tree, and those that the brief announces.
-import type { Language } from "../../patch/syntax.ts";
+import type { Language } from "../../language/table.ts";
 import { parsePath, textAt, type Path, type Tree } from "../../tree.ts";
 
 export interface ImportPlace {

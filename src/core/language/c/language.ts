@@ -1,0 +1,18 @@
+// C and C++.
+import type { LanguageSupport } from "../language.ts";
+import { declarations } from "./declarations.ts";
+import { rules } from "./rules.ts";
+
+export const c: LanguageSupport<"c" | "cpp"> = {
+  grammars: {
+    c: { wasm: "tree-sitter-c/tree-sitter-c.wasm", extensions: ["c"], hasLargeLexer: true },
+    cpp: {
+      wasm: "tree-sitter-cpp/tree-sitter-cpp.wasm",
+      // A header may be C++, whose grammar reads C too.
+      extensions: ["h", "cc", "cpp", "cxx", "hh", "hpp", "hxx"],
+      hasLargeLexer: true,
+    },
+  },
+  rules,
+  declarations,
+};

@@ -1,0 +1,64 @@
+// The supported languages. To add one, write its folder and list it here.
+import { assert } from "../kernel.ts";
+import { c } from "./c/language.ts";
+import { go } from "./go/language.ts";
+import { java } from "./java/language.ts";
+import { javascript } from "./javascript/language.ts";
+import { python } from "./python/language.ts";
+import { ruby } from "./ruby/language.ts";
+import { rust } from "./rust/language.ts";
+import type { Grammar, LanguageSupport } from "./language.ts";
+import type { Rules } from "./rules.ts";
+
+const table = {
+  javascript,
+  python,
+  go,
+  rust,
+  java,
+  c,
+  ruby,
+};
+
+/** The name of a language folder. */
+export type Family = keyof typeof table;
+/** The name of a grammar. Files without one are keyed by their exact text. */
+export type Language = { [F in Family]: keyof (typeof table)[F]["grammars"] }[Family];
+
+export const supported: readonly LanguageSupport[] = Object.values(table);
+
+const rows = new Map(
+  Object.entries<LanguageSupport>(table).flatMap(([family, support]) =>
+    Object.entries(support.grammars).map(
+      ([name, grammar]) => [name, { family, support, grammar }] as const,
+    ),
+  ),
+);
+
+export const languages = [...rows.keys()].filter((name): name is Language => rows.has(name));
+
+function rowOf(language: Language) {
+  const row = rows.get(language);
+  assert(row !== undefined, "every language is in the table");
+  return row;
+}
+
+export const supportOf = (language: Language): LanguageSupport => rowOf(language).support;
+export const grammarOf = (language: Language): Grammar => rowOf(language).grammar;
+export const rulesOf = (language: Language): Rules => supportOf(language).rules;
+
+const isFamily = (name: string): name is Family => name in table;
+
+export function familyOf(language: Language): Family {
+  const { family } = rowOf(language);
+  assert(isFamily(family), "every family is in the table");
+  return family;
+}
+
+const byExtension = new Map(
+  languages.flatMap((name) => grammarOf(name).extensions.map((one) => [one, name] as const)),
+);
+
+/** The language of a file by its extension, or null when no grammar fits. */
+export const languageOf = (path: string): Language | null =>
+  byExtension.get(/\.([a-z]+)$/.exec(path)?.[1] ?? "") ?? null;
