@@ -88,7 +88,7 @@ function unitsIn(path: string, language: Language, syntax: Syntax): Unit[] {
 
 /**
  * C++ classes and structs behind an unknown macro, as far as the grammar then takes them for
- * functions: whoever renames the locals of those renames fields (patches.md §3.2).
+ * functions: whoever renames the locals of those renames fields.
  */
 export function trapped(units: readonly Unit[], syntax: Syntax): readonly Unit[] {
   return units.flatMap((unit) => {

@@ -1,10 +1,9 @@
-// Syntax errors of JavaScript and TypeScript, from the parser of record.
+// Syntax errors from oxc, for the grammars that ask for it.
 import { parseSync, type ParserOptions } from "oxc-parser";
 import type { SyntaxNode } from "../core/language/nodes.ts";
 
-/** Languages that oxc reads. */
-export const dialects = { javascript: "jsx", typescript: "ts", tsx: "tsx" } as const;
-export type Dialect = keyof typeof dialects;
+type Dialect = NonNullable<ParserOptions["lang"]>;
+
 const errorsMax = 20;
 /** oxc recurses natively and ends the process beyond about 2,000 levels; a level is a character. */
 const unreadCharsMax = 1000;
@@ -12,29 +11,28 @@ const unreadCharsMax = 1000;
 /**
  * Sentences with a line number, early errors (such as a name declared twice) included, at most 20.
  * The tree bounds what oxc is given: nested at most as deep as the tree, plus what is not in it.
- * A text without import and export may be a module or CommonJS: the kinder reading counts.
+ * A text without import and export may be a module or CommonJS: the one with fewer errors counts.
  */
-export function oxcErrors(language: Dialect, text: string, root: SyntaxNode): readonly string[] {
+export function oxcErrors(lang: Dialect, text: string, root: SyntaxNode): readonly string[] {
   const unread = unreadIn(root);
   if (unread.chars > unreadCharsMax) {
     const line = lineAt(text, unread.start);
     return [`line ${line}: ${unread.chars} characters cannot be read as code`];
   }
-  let best = errorsAs(language, text, "unambiguous");
+  let best = errorsAs(lang, text, "unambiguous");
   for (const sourceType of ["module", "commonjs"] as const) {
     if (best.length === 0) return best;
-    const errors = errorsAs(language, text, sourceType);
+    const errors = errorsAs(lang, text, sourceType);
     if (errors.length < best.length) best = errors;
   }
   return best;
 }
 
 function errorsAs(
-  language: Dialect,
+  lang: Dialect,
   text: string,
   sourceType: NonNullable<ParserOptions["sourceType"]>,
 ): readonly string[] {
-  const lang = dialects[language];
   const options: ParserOptions = { lang, sourceType, showSemanticErrors: true };
   const { errors } = parseSync(`text.${lang}`, text, options);
   return errors.slice(0, errorsMax).map((error) => {

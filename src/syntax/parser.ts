@@ -3,12 +3,13 @@ import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { performance } from "node:perf_hooks";
 import { Language as Grammar, Parser } from "web-tree-sitter";
+import { grammarErrors } from "../core/language/errors.ts";
 import type { SyntaxNode } from "../core/language/nodes.ts";
-import { type Language, grammarOf } from "../core/language/table.ts";
+import { type Language, grammarOf, supportOf } from "../core/language/table.ts";
 import type { Names, ParsedText, Skim } from "../core/patch/syntax.ts";
 import { inBaseline } from "./baseline.ts";
 import { plainTree } from "./convert.ts";
-import { errorsIn } from "./errors.ts";
+import { oxcErrors } from "./oxc.ts";
 import { symbolsIn } from "./symbols.ts";
 import { usesIn } from "./uses.ts";
 
@@ -68,17 +69,20 @@ function probed(parser: Parser): string {
 
 const reading: { readonly [How in keyof Reads]: Reading<Reads[How]> } = {
   parse: (language, text, root) => {
-    const errors = errorsIn(language, text, root);
+    const { oxc } = grammarOf(language);
+    const errors = oxc
+      ? oxcErrors(oxc, text, root)
+      : [...grammarErrors(root, text), ...(supportOf(language).errors?.(root, text) ?? [])];
     const symbols = symbolsIn(language, root, text);
     return { language, text, root, errors, symbols };
   },
   skim: (language, text, root) => ({
     symbols: symbolsIn(language, root, text),
-    uses: usesIn(root, text),
+    uses: usesIn(language, root, text),
   }),
   names: (language, text, root) => ({
     defined: distinct(symbolsIn(language, root, text).flatMap((s) => s.name.split("."))),
-    used: distinct(usesIn(root, text).map((use) => use.name)),
+    used: distinct(usesIn(language, root, text).map((use) => use.name)),
   }),
 };
 

@@ -1,33 +1,24 @@
 // The names that a text uses: what it calls, the types it names, and every other identifier.
+import type { Navigation } from "../core/language/language.ts";
 import type { SyntaxNode } from "../core/language/nodes.ts";
+import { supportOf, type Language } from "../core/language/table.ts";
 import type { Use } from "../core/patch/syntax.ts";
 
-/** The fields that hold what is called, by the type of the calling node; one table for all. */
-const callees: Readonly<Record<string, readonly string[]>> = {
-  call_expression: ["function"],
-  new_expression: ["constructor", "type"],
-  jsx_opening_element: ["name"],
-  jsx_self_closing_element: ["name"],
-  call: ["function", "method"],
-  method_invocation: ["name"],
-  object_creation_expression: ["type"],
-  macro_invocation: ["macro"],
-};
 /** Where the last name of `a.b`, `a::b` or `f<T>` stands. */
 const lastFields = ["property", "attribute", "field", "name", "function", "method"];
-const types = new Set(["type_identifier"]);
-const names = new Set(["identifier", "shorthand_property_identifier", "constant"]);
 /** A name in the field `name` is declared there, unless the parent only mentions it. */
 const mentions = /specifier|scoped|qualified|generic|template|argument|jsx|struct_expression/;
 
 /** In the order of the text; a name in a comment or string is none. */
-export function usesIn(root: SyntaxNode, text: string): readonly Use[] {
+export function usesIn(language: Language, root: SyntaxNode, text: string): readonly Use[] {
+  const { calls, identifiers = [] } = supportOf(language).navigation;
+  const names = new Set(["identifier", ...identifiers]);
   const uses: Use[] = [];
   const called = new Set<SyntaxNode>();
   const walk = (node: SyntaxNode, parent: SyntaxNode | null): void => {
-    const callee = calleeOf(node);
+    const callee = calleeOf(node, calls);
     if (callee) called.add(callee);
-    const kind = kindOf(node, parent, called);
+    const kind = called.has(node) ? "call" : kindOf(node, parent, names);
     if (kind) uses.push({ name: text.slice(node.start, node.end), kind, start: node.start });
     for (const child of node.children) walk(child, node);
   };
@@ -38,10 +29,9 @@ export function usesIn(root: SyntaxNode, text: string): readonly Use[] {
 function kindOf(
   node: SyntaxNode,
   parent: SyntaxNode | null,
-  called: ReadonlySet<SyntaxNode>,
+  names: ReadonlySet<string>,
 ): Use["kind"] | null {
-  if (called.has(node)) return "call";
-  const type = types.has(node.type);
+  const type = node.type === "type_identifier";
   if (!type && !names.has(node.type)) return null;
   if (node.field === "alias") return null;
   const named = node.field === "name" && parent !== null;
@@ -50,9 +40,9 @@ function kindOf(
 }
 
 /** The leaf that names what a node calls. */
-function calleeOf(node: SyntaxNode): SyntaxNode | null {
-  const fields = Object.hasOwn(callees, node.type) ? callees[node.type] : undefined;
-  let at = fields && childIn(node, fields);
+function calleeOf(node: SyntaxNode, calls: Navigation["calls"]): SyntaxNode | null {
+  const field = Object.hasOwn(calls, node.type) ? calls[node.type] : undefined;
+  let at = field === undefined ? undefined : childIn(node, [field]);
   while (at && at.children.length > 0) at = childIn(at, lastFields);
   return at ?? null;
 }

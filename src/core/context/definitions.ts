@@ -1,6 +1,5 @@
 // Where the names that code uses are defined, as far as names and imports tell.
-import { familyOf, type Family } from "../language/table.ts";
-import type { Path } from "../tree.ts";
+import { supportAt } from "../language/table.ts";
 import { defining } from "./index.ts";
 import {
   knowing,
@@ -27,9 +26,10 @@ export function definitionsOf(name: string, from: Seen, sources: Sources): reado
   const own = named(from, name);
   if (own.length > 0) return own.slice(0, perNameMax);
   const paths = defining(sources.index, name).filter(
-    (path) => path !== from.path && !sources.isTest(path) && sameFamily(path, from.path, sources),
+    (path) =>
+      path !== from.path && !sources.isTest(path) && supportAt(path) === supportAt(from.path),
   );
-  const known = knowing(from, sources);
+  const known = knowing(from);
   const rated = paths.map((path) => ({ path, much: known(path) }));
   const most = Math.max(0, ...rated.map(({ much }) => much));
   const likely = rated.filter(({ much }) => much === most).map(({ path }) => path);
@@ -38,7 +38,7 @@ export function definitionsOf(name: string, from: Seen, sources: Sources): reado
   const near = nearestFirst(likely, from.path).slice(0, lookedAtMax);
   const found = near.map((path) => {
     const seen = seenAt(path, sources);
-    return seen === null ? [] : named(seen, name).filter((one) => visible(from, one, sources));
+    return seen === null ? [] : named(seen, name).filter((one) => visible(from, one));
   });
   const first = found.find((places) => places.length > 0) ?? [];
   return (sure ? first : found.flat()).slice(0, perNameMax);
@@ -50,12 +50,4 @@ function named(seen: Seen, name: string): readonly Place[] {
   return found
     .sort((a, b) => a.name.length - b.name.length || a.start - b.start)
     .map((symbol) => ({ seen, symbol }));
-}
-
-function sameFamily(one: Path, two: Path, { syntax }: Sources): boolean {
-  const of = (path: Path): Family | null => {
-    const language = syntax.languageOf(path);
-    return language && familyOf(language);
-  };
-  return of(one) === of(two);
 }

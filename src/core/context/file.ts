@@ -1,5 +1,6 @@
 // A text file as numbered lines, with the line ranges of its symbols, imports and doc comments.
 import type { SymbolSpan } from "../language/nodes.ts";
+import { supportAt } from "../language/table.ts";
 import { textAt, type Path } from "../tree.ts";
 import { lastPart, seenAt, type Seen, type Sources } from "./look.ts";
 
@@ -104,19 +105,21 @@ export function blockAt({ lines }: File, from: number): Range {
   return { from, to };
 }
 
-const importing = /^\s*(?:(?:import|use|package|#include)\b|from \S+ import\b|require\w* ['"])/;
-
 /** The import statements above the first function or class. */
 export function importsOf(file: File): readonly Range[] {
+  const navigation = file.seen && supportAt(file.path)?.navigation;
+  if (!navigation) return [];
+  const { importLine, importCall } = navigation;
   const first = file.symbols.find(({ span }) => span.kind === "function" || span.kind === "class");
   const found: Range[] = [];
-  const last = file.seen ? Math.min(200, (first?.from ?? file.to + 1) - 1) : 0;
+  const last = Math.min(200, (first?.from ?? file.to + 1) - 1);
   for (let at = 1; at <= last; at += 1) {
     if (!/^[a-z#]/.test(file.lines[at - 1] ?? "")) continue;
     const block = blockAt(file, at);
     const lines = textIn(file, block).split("\n");
-    const requires = [lines[0], lines.at(-1)].some((line) => line?.includes("require("));
-    if (requires || lines.slice(0, 2).some((line) => importing.test(line))) found.push(block);
+    const calls = importCall && [lines[0], lines.at(-1)].some((line) => line?.includes(importCall));
+    const starts = lines.slice(0, 2).some((line) => importLine.test(line.trimStart()));
+    if (calls || starts) found.push(block);
   }
   return found;
 }

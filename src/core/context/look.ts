@@ -1,5 +1,6 @@
 // A repository as an agent looks at it: files with their symbols, and which files know each other.
 import type { SymbolSpan } from "../language/nodes.ts";
+import { supportAt, supported } from "../language/table.ts";
 import type { Skim, Syntax } from "../patch/syntax.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
 import type { Index } from "./index.ts";
@@ -44,38 +45,35 @@ export function headOf({ text, skim }: Seen): string {
   return text.slice(0, Math.min(first?.start ?? text.length, headCharsMax));
 }
 
-const everywhere = new Set(["index", "mod", "main", "lib", "__init__"]);
+const entryFiles = new Set(supported.flatMap(({ navigation }) => navigation.entryFiles ?? []));
 
 /** The word by which other files import a file; of `table/index.ts` it is `table`. */
 export function stemOf(path: string): string {
   const parts = path.split("/");
   const name = (parts.at(-1) ?? "").replace(/(?<=.)\..*$/, "");
-  return everywhere.has(name) ? (parts.at(-2) ?? name) : name;
+  return entryFiles.has(name) ? (parts.at(-2) ?? name) : name;
 }
 
-/** Languages whose unit of import is a folder, in which everything sees everything. */
-const folderWide: ReadonlySet<string | null> = new Set(["go", "java"]);
+const isInPackage = (path: Path): boolean => supportAt(path)?.navigation.folderIsPackage ?? false;
 
 /**
  * How likely code at `from` means a file: 2 = it imports it, 1 = they share a folder, or 0. The
  * start of `from` is read once, for however many files are asked about.
  */
-export function knowing(from: Seen, { syntax }: Sources): (path: Path) => 0 | 1 | 2 {
+export function knowing(from: Seen): (path: Path) => 0 | 1 | 2 {
   const mentioned = wordsAt(headOf(from));
   const own = folderOf(from.path);
   return (path) => {
     if (mentioned(stemOf(path))) return 2;
     const folder = folderOf(path);
     if (own === folder) return 1;
-    const wide = folderWide.has(syntax.languageOf(path));
-    return wide && mentioned(lastFolder(folder)) ? 2 : 0;
+    return isInPackage(path) && mentioned(lastFolder(folder)) ? 2 : 0;
   };
 }
 
 /** Whether code at `from` may name a symbol of another file. */
-export const visible = (from: Seen, { seen, symbol }: Place, { syntax }: Sources): boolean =>
-  symbol.exported ||
-  (folderWide.has(syntax.languageOf(seen.path)) && folderOf(from.path) === folderOf(seen.path));
+export const visible = (from: Seen, { seen, symbol }: Place): boolean =>
+  symbol.exported || (isInPackage(seen.path) && folderOf(from.path) === folderOf(seen.path));
 
 /** Whether a text holds a word that no letter, digit, `_`, `$` or `-` stands beside. */
 function wordsAt(text: string): (word: string) => boolean {

@@ -1,4 +1,5 @@
 // What the author of a brief sees first: a map, the code that an issue concerns, and its tests.
+import { supported } from "../language/table.ts";
 import type { Path } from "../tree.ts";
 import { addCalled, type Located } from "./excerpts.ts";
 import { fileAt, folded, leavesOf, textIn, type File } from "./file.ts";
@@ -188,14 +189,22 @@ function testNames(file: File, query: string, charsMax: number): string {
   return `Tests in ${file.path} (${file.to} lines)${kept && `: ${kept}`}`;
 }
 
+const notableFiles = [
+  "readme.",
+  "change",
+  "history",
+  ...supported.flatMap(({ navigation }) => navigation.projectFile ?? []),
+];
+const isNotable = (path: Path): boolean =>
+  path.includes("/") || notableFiles.some((start) => path.toLowerCase().startsWith(start));
+
 /** The root and the folders of the likeliest files, one line each. */
 function mapOf(sources: Sources, likely: readonly Path[], charsMax: number): string {
   const folders = new Set(["", ...likely.slice(0, 2).map((path) => path.replace(/\/?[^/]*$/, ""))]);
-  const notable = /^(?:readme\.|change|history|package\.json|pyproject|go\.mod|cargo\.toml)|\//i;
   const rows = [...folders].map((folder) => {
     const paths = pathsUnder(sources.tree, folder).filter((path) => {
       const tier = tierOf(path, sources);
-      return tier < 3 && !/(?:^|\/)(?:\.|bench)/i.test(path) && (tier === 0 || notable.test(path));
+      return tier < 3 && !/(?:^|\/)(?:\.|bench)/i.test(path) && (tier === 0 || isNotable(path));
     });
     const entries = entriesOf(paths, folder);
     const kept = fitting(entries, charsMax / folders.size - folder.length - 30);

@@ -1,25 +1,36 @@
 // The named parts of a file (symbols, tests, sections), and which of them a text is about.
+import { supportAt } from "../language/table.ts";
 import { wordsOf } from "./facts.ts";
-import { blockAt, contains, folded, leavesOf, textIn } from "./file.ts";
-import type { File, Part, Range } from "./file.ts";
+import {
+  blockAt,
+  contains,
+  folded,
+  leavesOf,
+  textIn,
+  type File,
+  type Part,
+  type Range,
+} from "./file.ts";
 import { lastPart } from "./look.ts";
 import { rank } from "./rank.ts";
 import { fitting, type View } from "./view.ts";
 
 const testCall =
   /^\s*(?:(?:\w{1,5}\.)?(?:test|describe)|it|suite|context)(?:\.\w+)*(?:[(`]| ["'A-Z])/;
-const testMark = /^\s*(?:@\w*Test\b|#\[(?:\w+::)?test)/;
 
 /** Tests and groups of tests in file order, decorators included. */
 export function testsIn(file: File): readonly Part[] {
+  const { testAnnotation, hasTestCalls } = supportAt(file.path)?.navigation ?? {};
   const declared = file.symbols.filter(
     (one) =>
       one.span.kind !== "variable" &&
       (/^[Tt]est|Test(?:s|Case)?$/.test(lastPart(one.name)) ||
-        file.lines.slice(one.from - 1, one.declared).some((line) => testMark.test(line))),
+        file.lines
+          .slice(one.from - 1, one.declared)
+          .some((line) => testAnnotation?.test(line.trimStart()))),
   );
   const called = file.lines.flatMap((line, i) => {
-    if (!file.seen || !testCall.test(line) || /\.(?:py|go|rs|java)$/.test(file.path)) return [];
+    if (!file.seen || !hasTestCalls || !testCall.test(line)) return [];
     const block = blockAt(file, i + 1);
     const title = /\(\s*(["'`])(.{1,200}?)\1/.exec(textIn(file, block))?.[2];
     return [{ ...block, name: (title ?? line.trim()).slice(0, 90) }];

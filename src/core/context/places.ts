@@ -1,24 +1,14 @@
 // Which files of a repository are its own work.
+import { supported } from "../language/table.ts";
 
-const made = new Set(["node_modules", "vendor", "third_party", "dist", "build", "out"]);
-const locks = new Set([
-  "package-lock.json",
-  "npm-shrinkwrap.json",
-  "yarn.lock",
-  "pnpm-lock.yaml",
-  "cargo.lock",
-  "composer.lock",
-  "gemfile.lock",
-  "poetry.lock",
-  "uv.lock",
-  "go.sum",
-]);
+const vendored = new Set(["node_modules", "vendor", "third_party", "dist", "build", "out"]);
+const locks = new Set(supported.flatMap(({ navigation }) => navigation.lockfiles ?? []));
 
 /** True for what was copied, generated or built: it is known by its path alone. */
 export function isVendored(path: string): boolean {
   const parts = path.toLowerCase().split("/");
   const name = parts.pop() ?? "";
-  if (parts.some((part) => made.has(part))) return true;
+  if (parts.some((part) => vendored.has(part))) return true;
   return locks.has(name) || /\.(?:min\.(?:js|css)|map|snap|svg)$/.test(name);
 }
 

@@ -1,13 +1,13 @@
-// Which files speak of what is asked: BM25 over their words plus half of BM25 over their paths.
+// Ranks files for a query: BM25 over their words plus half of BM25 over their paths.
 import { positionOf, wordsOf, type Facts } from "./facts.ts";
 import type { Index } from "./index.ts";
 
 /** Robertson and Zaragoza, "The Probabilistic Relevance Framework: BM25 and Beyond", 2009. */
 const [k1, b] = [1.2, 0.75] as const;
-/** Measured on 2,202 commits: research, patches.md §5.2. */
+/** Chosen by measuring recall on 2,202 commits. */
 const pathWeight = 0.5;
 const askedMax = 400;
-/** What texts weigh that define and use no names: prose speaks of everything. */
+/** The weight of files that define and use no names: prose mentions every topic. */
 const proseWeight = 0.5;
 
 export interface Ranked<P> {

@@ -25,5 +25,5 @@ export function docLine(seen: Seen, symbol: SymbolSpan): string {
   return oneLine(said ?? docstring.exec(body)?.[1] ?? "");
 }
 
-/** Python says it in the first line of the body. */
+/** A docstring is the first line of the body. */
 const docstring = /^\s*[rRuU]?(?:"""|'''|")\s*([^\n"]*)/;

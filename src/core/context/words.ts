@@ -58,7 +58,7 @@ function startsPart(before: number, kind: number, nextCode: number): boolean {
 
 /**
  * 32-bit FNV-1a of a word, ASCII letters taken as lower case. A plural is its singular: the last
- * `s` of four letters or more does not count, unless there are two (docs/context.md).
+ * `s` of four letters or more does not count, unless there are two.
  */
 export function wordHash(text: string, start = 0, end = text.length): number {
   let hash = 0x811c9dc5;

@@ -22,6 +22,10 @@ export interface Declaring {
   top(root: SyntaxNode, text: string): readonly Declared[];
   /** The members of a declaration that has a body. */
   members(owner: Declared, text: string): readonly Declared[];
+  /** The node type of a decorator that is a sibling of its declaration. */
+  readonly decorator?: string;
+  /** Where a declaration ends, if that can differ from the end of its last node. */
+  readonly endOf?: (last: SyntaxNode, text: string) => number;
 }
 
 /** The text of a node; "" for none. */

@@ -12,3 +12,9 @@ export interface Harness {
   /** A script that shows each expression, labelled with its text; a bad one fails only its row. */
   scriptOf(setup: string, calls: readonly string[]): string;
 }
+
+/** Starts each line of the protocol: `input "…"`, `result "…"` (JSON strings) and `end ""`. */
+export const mark = "@@quorum-row ";
+export const rowsMax = 60;
+export const timedOut = "did not end in time";
+export const crashed = "crashed the process";

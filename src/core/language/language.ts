@@ -1,5 +1,8 @@
 // Everything that Quorum knows about one language. Each language folder exports one such value.
+import type { Path, Tree } from "../tree.ts";
 import type { Declaring } from "./declared.ts";
+import type { Harness } from "./harness.ts";
+import type { SyntaxNode } from "./nodes.ts";
 import type { Rules } from "./rules.ts";
 
 /** @template Name the names of its grammars: dialects such as C and C++ share a folder. */
@@ -8,6 +11,12 @@ export interface LanguageSupport<Name extends string = string> {
   readonly grammars: Readonly<Record<Name, Grammar>>;
   /** Which differences between two texts do not count in a vote. */
   readonly rules: Rules;
+  /** Syntax errors that the grammar accepts, each as `line 3: …`. */
+  readonly errors?: (root: SyntaxNode, text: string) => readonly string[];
+  /** Runs comparison scripts about a file. Without it, answers are not compared by behavior. */
+  readonly harness?: (path: Path, tree: Tree) => Harness | null;
+  /** Finds the code that an agent is shown. */
+  readonly navigation: Navigation;
   /** Finds functions, classes and their members. */
   readonly declarations: Declaring;
 }
@@ -22,4 +31,29 @@ export interface Grammar {
    * for such a function without making it faster, so it is skipped.
    */
   readonly hasLargeLexer?: true;
+  /** Syntax errors come from oxc in this mode, because it is stricter than the grammar. */
+  readonly oxc?: "jsx" | "ts" | "tsx";
+}
+
+export interface Navigation {
+  /** By the node type of a call, the field that holds what is called. */
+  readonly calls: Readonly<Record<string, string>>;
+  /** Node types of names, besides `identifier` and `type_identifier`. */
+  readonly identifiers?: readonly string[];
+  /** Matches a line that starts an import, without its indentation. */
+  readonly importLine: RegExp;
+  /** The start of a call that imports, anywhere in a line. */
+  readonly importCall?: string;
+  /** Matches a line above a function that marks it as a test, without its indentation. */
+  readonly testAnnotation?: RegExp;
+  /** Tests can be calls such as `it("…")`. */
+  readonly hasTestCalls?: true;
+  /** Files of one folder see each other's names, and an import names a folder. */
+  readonly folderIsPackage?: true;
+  /** Files that are imported by the name of their folder, without the extension. */
+  readonly entryFiles?: readonly string[];
+  /** How the name of the project file starts, in lowercase. The repository map lists it. */
+  readonly projectFile?: string;
+  /** Lockfiles, in lowercase. They are indexed by path only. */
+  readonly lockfiles?: readonly string[];
 }

@@ -70,8 +70,11 @@ export interface Rules {
   readonly lineComment: "//" | "#";
   /** Empty lines between two symbols of a file. */
   readonly blankLines: 1 | 2;
-  /** True when an error elsewhere in a file says nothing about a symbol without one. */
-  readonly tolerant: boolean;
+  /**
+   * Node types whose children are keyed one by one in a file with syntax errors. Without it, such a
+   * file is keyed by its exact text.
+   */
+  readonly containers?: RegExp;
   /**
    * The first place that opens without an end or ends without a beginning; null where all is even.
    * For languages whose macros make trees unsure; absent where the tree says it all.

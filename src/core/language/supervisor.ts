@@ -3,11 +3,11 @@
 // effects.
 import { assert } from "../kernel.ts";
 import { type Change, parsePath, type Tree, withChanges } from "../tree.ts";
-import { crashed, mark, rowsMax, timedOut } from "./row.ts";
+import { crashed, mark, rowsMax, timedOut } from "./harness.ts";
 
 /**
  * A job that runs a language's runtime under the supervisor.
- * @param files the script and its runtime, by path. The runtime prints the marked lines of row.ts
+ * @param files the script and its runtime, by path. The runtime prints the marked lines
  * and leaves out the rows whose numbers, from 1, are in the variable QUORUM_SKIP (`,2,5,`).
  * @param program a constant: the shell words that start the runtime.
  */

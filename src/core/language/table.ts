@@ -62,3 +62,9 @@ const byExtension = new Map(
 /** The language of a file by its extension, or null when no grammar fits. */
 export const languageOf = (path: string): Language | null =>
   byExtension.get(/\.([a-z]+)$/.exec(path)?.[1] ?? "") ?? null;
+
+/** The support for a file by its extension, or null when no grammar fits. */
+export function supportAt(path: string): LanguageSupport | null {
+  const language = languageOf(path);
+  return language && supportOf(language);
+}

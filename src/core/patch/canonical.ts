@@ -5,7 +5,7 @@ import { rulesOf } from "../language/table.ts";
 import type { ParsedText } from "./syntax.ts";
 
 /**
- * An S-expression of types, fields and quoted leaves, local names numbered (patches.md §3.1).
+ * An S-expression of types, fields and quoted leaves, local names numbered.
  * Text that holds anything unreadable is not canonical: then it is quoted as it stands.
  */
 export function canonicalOf(

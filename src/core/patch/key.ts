@@ -1,4 +1,4 @@
-// The vote key K1: two answers have one key when nothing but their spelling differs.
+// The vote key: two answers have one key when nothing but their spelling differs.
 import { digest } from "../digest.ts";
 import type { Brand } from "../kernel.ts";
 import type { SyntaxNode } from "../language/nodes.ts";
@@ -6,7 +6,7 @@ import { rulesOf } from "../language/table.ts";
 import { withChanges, type Change, type Path, type Tree } from "../tree.ts";
 import { canonicalOf } from "./canonical.ts";
 import { parsedAt } from "./place.ts";
-import type { Syntax } from "./syntax.ts";
+import type { Syntax, ParsedText } from "./syntax.ts";
 
 /** Names a class of answers: `k1:v5:<hash>`. */
 export type VoteKey = Brand<string, "VoteKey">;
@@ -17,36 +17,33 @@ const version = "k1:v5";
 /**
  * The key of a change: path, mode and canonical form of every changed file, in any order. What has
  * no grammar, cannot be parsed or holds an error is keyed by its exact text. A file in which only
- * comments or spelling change counts as unchanged. Source: research on patches, §3.1.
+ * comments or spelling change counts as unchanged.
  */
 export function voteKey(before: Tree, changes: readonly Change[], syntax: Syntax): VoteKey {
   const after = withChanges(before, changes);
   const parts = [...new Set(changes.map(({ path }) => path))].sort().flatMap((path) => {
     const [old, now] = [before, after].map((tree) =>
-      JSON.stringify([path, tree.get(path)?.mode, formOf(tree, path, syntax)]),
+      JSON.stringify([
+        path,
+        tree.get(path)?.mode,
+        formOf(tree, path, parsedAt(tree, path, syntax)),
+      ]),
     );
     return old === now ? [] : [now];
   });
   return `${version}:${digest(parts.join("\n"))}` as VoteKey;
 }
 
-/** Nodes of C and C++ that hold declarations, each of which can be read by itself. */
-const containers = new RegExp(
-  "^(?:translation_unit|preproc_(?:if|el)\\w*|namespace_definition|linkage_specification|" +
-    "(?:class|struct)_specifier|(?:field_)?declaration_list)$",
-);
-
-function formOf(tree: Tree, path: Path, syntax: Syntax): unknown {
+function formOf(tree: Tree, path: Path, parsed: ParsedText | null): unknown {
   const content = tree.get(path)?.content ?? "";
-  const parsed = parsedAt(tree, path, syntax);
   if (parsed === null) return { exact: typeof content === "string" ? content : [...content] };
-  const { surroundings, tolerant } = rulesOf(parsed.language);
+  const { surroundings, containers } = rulesOf(parsed.language);
   const around = surroundings?.(tree) ?? null;
   if (parsed.errors.length === 0) return canonicalOf([parsed.root], parsed, around);
-  // Macros cause errors in valid files: there, only what is broken itself is taken literally.
+  if (!containers) return { exact: content };
   const form = (node: SyntaxNode): unknown =>
     containers.test(node.type)
       ? node.children.map(form).filter((part) => part !== "")
       : canonicalOf([node], parsed, around);
-  return tolerant ? form(parsed.root) : { exact: content };
+  return form(parsed.root);
 }

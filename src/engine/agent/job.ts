@@ -8,10 +8,10 @@ import { excerpts } from "../../core/context/excerpts.ts";
 import type { Sources } from "../../core/context/look.ts";
 import type { Answer } from "../../core/election/election.ts";
 import type { Task } from "../../core/election/task.ts";
+import type { Harness } from "../../core/language/harness.ts";
 import type { Syntax } from "../../core/patch/syntax.ts";
 import type { Run } from "../../core/run/state.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
-import type { Harness } from "../../core/script/harness.ts";
 import type { Tree } from "../../core/tree.ts";
 import type { Workplace } from "../agents.ts";
 

@@ -2,8 +2,9 @@
 import { pathsOf, type Unit } from "../../core/brief/plan.ts";
 import type { Requirement } from "../../core/brief/requirement.ts";
 import type { Cell } from "../../core/election/election.ts";
-import { harnessFor, type Harness } from "../../core/script/harness.ts";
-import { readRows, steadyPart } from "../../core/language/row.ts";
+import type { Harness } from "../../core/language/harness.ts";
+import { harnessFor } from "../../core/script/harness.ts";
+import { readRows, steadyPart } from "../../core/script/row.ts";
 import type { Tree } from "../../core/tree.ts";
 import { ran, type Bench } from "../bench.ts";
 

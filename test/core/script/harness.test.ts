@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { describe, expect, it, type TestContext } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
 import { harnessFor } from "../../../src/core/script/harness.ts";
-import { readRows } from "../../../src/core/language/row.ts";
+import { readRows } from "../../../src/core/script/row.ts";
 import { job, treeOf } from "../../sandbox/job.ts";
 import { finished, isolates, opened } from "../../sandbox/opened.ts";
 

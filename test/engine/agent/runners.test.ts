@@ -1,6 +1,6 @@
 // Tries against canned output: a run that ends early or fails as a whole spoils no right answer.
 import { describe, expect, it } from "vitest";
-import { mark } from "../../../src/core/language/row.ts";
+import { mark } from "../../../src/core/language/harness.ts";
 import { textAt } from "../../../src/core/tree.ts";
 import type { SandboxOutcome } from "../../../src/core/verify/sandboxing.ts";
 import type { Workplace } from "../../../src/engine/agents.ts";

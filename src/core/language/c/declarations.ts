@@ -14,6 +14,9 @@ const wrappers = new Set([
 const types = new Set(["class_specifier", "enum_specifier", "struct_specifier", "union_specifier"]);
 
 export const declarations: Declaring = {
+  // The node of a directive includes its line ending.
+  endOf: (last, text) =>
+    last.type.startsWith("preproc") ? last.start + textOf(last, text).trimEnd().length : last.end,
   top: (root, text) => defined(listed(root, text, false)),
   members: ({ body, kind }, text) => (body ? defined(listed(body, text, kind === "class")) : []),
 };

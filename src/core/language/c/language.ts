@@ -14,5 +14,10 @@ export const c: LanguageSupport<"c" | "cpp"> = {
     },
   },
   rules,
+  navigation: {
+    calls: { call_expression: "function", new_expression: "type" },
+    importLine: /^(?:#include|import)\b/,
+    hasTestCalls: true,
+  },
   declarations,
 };

@@ -1,4 +1,4 @@
-// What C and C++ trees mean for keys, includes, indents and tests (patches.md §3.1).
+// What C and C++ trees mean for keys, includes, indents and tests.
 import { childAt, partsOf, type SyntaxNode } from "../nodes.ts";
 import type { ImportPlace, Rules } from "../rules.ts";
 import { bindingsOf } from "./bindings.ts";
@@ -52,6 +52,12 @@ function headEnd(root: SyntaxNode, text: string): number {
   return end;
 }
 
+/** Macros cause syntax errors in valid files, so each declaration is keyed by itself. */
+const containers = new RegExp(
+  "^(?:translation_unit|preproc_(?:if|el)\\w*|namespace_definition|linkage_specification|" +
+    "(?:class|struct)_specifier|(?:field_)?declaration_list)$",
+);
+
 export const rules: Rules = {
   forms,
   dropped,
@@ -66,7 +72,7 @@ export const rules: Rules = {
   comments: new Set(["comment"]),
   lineComment: "//",
   blankLines: 1,
-  tolerant: true,
+  containers,
   unclosed,
   frames: {
     top: ["§ {}\n", "§;", "§ = 0;", "§"],

@@ -1,12 +1,23 @@
 // Go.
 import type { LanguageSupport } from "../language.ts";
 import { declarations } from "./declarations.ts";
+import { strayStatements } from "./errors.ts";
 import { rules } from "./rules.ts";
+import { goHarness } from "./script.ts";
 
 export const go: LanguageSupport<"go"> = {
   grammars: {
     go: { wasm: "tree-sitter-go/tree-sitter-go.wasm", extensions: ["go"] },
   },
   rules,
+  errors: strayStatements,
+  harness: goHarness,
+  navigation: {
+    calls: { call_expression: "function" },
+    importLine: /^(?:import|package)\b/,
+    folderIsPackage: true,
+    projectFile: "go.mod",
+    lockfiles: ["go.sum"],
+  },
   declarations,
 };

@@ -1,4 +1,4 @@
-// What Go trees mean for keys, imports, indents and tests (patches.md §3.1).
+// What Go trees mean for keys, imports, indents and tests.
 import type { SyntaxNode } from "../nodes.ts";
 import type { Rules } from "../rules.ts";
 import { bindingsOf } from "./bindings.ts";
@@ -53,7 +53,6 @@ export const rules: Rules = {
   comments: new Set(["comment"]),
   lineComment: "//",
   blankLines: 1,
-  tolerant: false,
   frames: { top: ["§ {}", "§", "§ = 0", "§ int"], member: ["§ {}", "type I interface { § }"] },
   testNames,
 };

@@ -1,9 +1,8 @@
 // Scripts in Go: a main package below the package under test, so that internal ones can be used.
 import { parsePath, type Path, textAt, type Tree } from "../../tree.ts";
-import { builder } from "./script-builder.ts";
-import type { Harness } from "../harness.ts";
-import { mark } from "../row.ts";
+import { type Harness, mark } from "../harness.ts";
 import { supervised } from "../supervisor.ts";
+import { builder } from "./script-builder.ts";
 
 const folderOf = (path: string): string => path.slice(0, path.lastIndexOf("/") + 1);
 const mainFunction = /^func main\(\)/mu;

@@ -8,5 +8,11 @@ export const java: LanguageSupport<"java"> = {
     java: { wasm: "tree-sitter-java/tree-sitter-java.wasm", extensions: ["java"] },
   },
   rules,
+  navigation: {
+    calls: { method_invocation: "name", object_creation_expression: "type" },
+    importLine: /^(?:import|package)\b/,
+    testAnnotation: /^@\w*Test\b/,
+    folderIsPackage: true,
+  },
   declarations,
 };

@@ -1,4 +1,4 @@
-// What Java trees mean for keys, imports, indents and tests (patches.md §3.1).
+// What Java trees mean for keys, imports, indents and tests.
 import type { SyntaxNode } from "../nodes.ts";
 import type { Rules } from "../rules.ts";
 import { bindingsOf } from "./bindings.ts";
@@ -48,7 +48,6 @@ export const rules: Rules = {
   comments,
   lineComment: "//",
   blankLines: 1,
-  tolerant: false,
   frames: {
     top: ["§ {}", "§;", "§"],
     member: ["class C { § {} }", "interface C { §; }", "class C { §; }", "enum C { § }"],

@@ -28,6 +28,7 @@ const members = new Set([
 
 /** Names in `export { a, b as c }` without a source (the local ones) are exported. */
 export const declarations: Declaring = {
+  decorator: "decorator",
   top(root, text) {
     const listed = exportedNames(root, text);
     return declarationsOf(root, text).map((declared) => ({

@@ -1,4 +1,4 @@
-// What JavaScript, TypeScript and TSX trees mean for keys, imports and indents (patches.md §3.1).
+// What JavaScript, TypeScript and TSX trees mean for keys, imports and indents.
 import type { SyntaxNode } from "../nodes.ts";
 import type { Rules } from "../rules.ts";
 import { bindingsOf } from "./bindings.ts";
@@ -75,7 +75,6 @@ export const rules: Rules = {
   comments,
   lineComment: "//",
   blankLines: 1,
-  tolerant: false,
   frames: {
     top: ["§ {}", "§", "§ = 0", "§ 0"],
     member: ["class C { § {} }", "class C { § }", "class C { § = 0 }"],

@@ -1,9 +1,8 @@
 // Scripts in JavaScript or TypeScript: the script is a function body whose imports bind late.
 import { type Path, textAt, type Tree } from "../../tree.ts";
-import { loader } from "./script-loader.ts";
-import type { Harness } from "../harness.ts";
-import { mark } from "../row.ts";
+import { type Harness, mark } from "../harness.ts";
 import { supervised } from "../supervisor.ts";
+import { loader } from "./script-loader.ts";
 
 const exported =
   /^(?:export (?:async )?(?:function|class) |(?:module\.)?exports\.)(?!default\b)([\w$]+)/mu;

@@ -13,6 +13,7 @@ const branches = new Set([
 ]);
 
 export const declarations: Declaring = {
+  decorator: "decorator",
   top: (root, text) => listed(root, text, false),
   members: ({ body }, text) => (body ? listed(body, text, true) : []),
 };

@@ -1,12 +1,23 @@
 // Python.
 import type { LanguageSupport } from "../language.ts";
 import { declarations } from "./declarations.ts";
+import { indentationErrors } from "./indentation.ts";
 import { rules } from "./rules.ts";
+import { pythonHarness } from "./script.ts";
 
 export const python: LanguageSupport<"python"> = {
   grammars: {
     python: { wasm: "tree-sitter-python/tree-sitter-python.wasm", extensions: ["py", "pyi"] },
   },
   rules,
+  errors: indentationErrors,
+  harness: (path, tree) => (path.endsWith(".py") ? pythonHarness(path, tree) : null),
+  navigation: {
+    calls: { call: "function" },
+    importLine: /^(?:from \S+ )?import\b/,
+    entryFiles: ["__init__"],
+    projectFile: "pyproject",
+    lockfiles: ["poetry.lock", "uv.lock"],
+  },
   declarations,
 };

@@ -1,4 +1,4 @@
-// What Python trees mean for keys, imports, indents and tests (patches.md §3.1).
+// What Python trees mean for keys, imports, indents and tests.
 import { partsOf, type SyntaxNode } from "../nodes.ts";
 import type { Rules } from "../rules.ts";
 import { bindingsOf } from "./bindings.ts";
@@ -70,7 +70,6 @@ export const rules: Rules = {
   comments: new Set(["comment"]),
   lineComment: "#",
   blankLines: 2,
-  tolerant: false,
   frames: {
     // A comment in front of the body ends where its line does.
     top: ["§\n pass", "§ = 0", "§"],

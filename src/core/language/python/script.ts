@@ -1,7 +1,6 @@
 // Scripts in Python: each top-level statement and each imported name may fail by itself.
 import type { Path, Tree } from "../../tree.ts";
-import type { Harness } from "../harness.ts";
-import { mark } from "../row.ts";
+import { type Harness, mark } from "../harness.ts";
 import { supervised } from "../supervisor.ts";
 
 /** The harness for scripts about a Python file. */

@@ -1,7 +1,9 @@
 // Ruby.
 import type { LanguageSupport } from "../language.ts";
 import { declarations } from "./declarations.ts";
+import { reservedNames } from "./errors.ts";
 import { rules } from "./rules.ts";
+import { rubyHarness } from "./script.ts";
 
 export const ruby: LanguageSupport<"ruby"> = {
   grammars: {
@@ -12,5 +14,15 @@ export const ruby: LanguageSupport<"ruby"> = {
     },
   },
   rules,
+  errors: reservedNames,
+  harness: (path, tree) => (path.endsWith(".rb") ? rubyHarness(path, tree) : null),
+  navigation: {
+    calls: { call: "method" },
+    identifiers: ["constant"],
+    importLine: /^require\w* ['"]/,
+    importCall: "require(",
+    hasTestCalls: true,
+    lockfiles: ["gemfile.lock"],
+  },
   declarations,
 };

@@ -1,4 +1,4 @@
-// What Ruby trees mean for keys, requires, indents and tests (patches.md §3.1).
+// What Ruby trees mean for keys, requires, indents and tests.
 import { childAt, onlyPart, type SyntaxNode } from "../nodes.ts";
 import type { Rules } from "../rules.ts";
 import { bindingsOf } from "./bindings.ts";
@@ -56,7 +56,6 @@ export const rules: Rules = {
   comments: new Set(["comment"]),
   lineComment: "#",
   blankLines: 1,
-  tolerant: false,
   frames: { top: ["§\nend", "§ 0", "§"], member: ["class C\n§\nend\nend", "class C\n§ 0\nend"] },
   testNames,
 };

@@ -1,7 +1,6 @@
 // Scripts in Ruby, with the repository's lib folder first on the load path.
 import type { Path, Tree } from "../../tree.ts";
-import type { Harness } from "../harness.ts";
-import { mark } from "../row.ts";
+import { type Harness, mark } from "../harness.ts";
 import { supervised } from "../supervisor.ts";
 
 /** The harness for scripts about a Ruby file. */

@@ -20,6 +20,7 @@ const kinds: Readonly<Record<string, SymbolSpan["kind"]>> = {
 const owners = new Set(["impl_item", "mod_item", "trait_item"]);
 
 export const declarations: Declaring = {
+  decorator: "attribute_item",
   top: (root, text) => listed(root, text, null),
   members: (owner, text) => (owner.body ? listed(owner.body, text, owner) : []),
 };

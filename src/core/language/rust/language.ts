@@ -2,11 +2,21 @@
 import type { LanguageSupport } from "../language.ts";
 import { declarations } from "./declarations.ts";
 import { rules } from "./rules.ts";
+import { rustHarness } from "./script.ts";
 
 export const rust: LanguageSupport<"rust"> = {
   grammars: {
     rust: { wasm: "tree-sitter-rust/tree-sitter-rust.wasm", extensions: ["rs"] },
   },
   rules,
+  harness: rustHarness,
+  navigation: {
+    calls: { call_expression: "function", macro_invocation: "macro" },
+    importLine: /^use\b/,
+    testAnnotation: /^#\[(?:\w+::)?test/,
+    entryFiles: ["mod", "main", "lib"],
+    projectFile: "cargo.toml",
+    lockfiles: ["cargo.lock"],
+  },
   declarations,
 };

@@ -1,4 +1,4 @@
-// What Rust trees mean for keys, imports, indents and tests (patches.md §3.1).
+// What Rust trees mean for keys, imports, indents and tests.
 import type { SyntaxNode } from "../nodes.ts";
 import type { Rules } from "../rules.ts";
 import { bindingsOf } from "./bindings.ts";
@@ -78,7 +78,6 @@ export const rules: Rules = {
   comments,
   lineComment: "//",
   blankLines: 1,
-  tolerant: false,
   frames: {
     top: ["§ {}", "§;", "§ = 0;", "§"],
     member: [

@@ -1,8 +1,7 @@
 // Scripts in Rust: one more binary of the library's crate. A row that does not compile is replaced
 // by its error.
 import { parsePath, type Path, textAt, type Tree } from "../../tree.ts";
-import type { Harness } from "../harness.ts";
-import { mark } from "../row.ts";
+import { type Harness, mark } from "../harness.ts";
 import { supervised } from "../supervisor.ts";
 
 const target = '\n[[bin]]\nname = "quorum_script"\npath = "quorum_script.rs"\nedition = "2021"\n';

@@ -1,6 +1,7 @@
 // Rows are read from marked lines only, and stay comparable when they are cut.
 import { expect, it } from "vitest";
-import { mark, readRows, steadyPart } from "../../../src/core/language/row.ts";
+import { mark } from "../../../src/core/language/harness.ts";
+import { readRows, steadyPart } from "../../../src/core/script/row.ts";
 
 const say = (kind: string, text: string) => `${mark}${kind} ${JSON.stringify(text)}\n`;
 const row = (input: string, result: string) => say("input", input) + say("result", result);

@@ -1,17 +1,12 @@
 // What a script showed, read from the marked lines of its output.
 import { z } from "zod";
 import { digest } from "../digest.ts";
+import { crashed, mark, rowsMax, timedOut } from "../language/harness.ts";
 
 export interface Row {
   readonly input: string;
   readonly result: string;
 }
-
-/** Starts each line of the protocol: `input "…"`, `result "…"` (JSON strings) and `end ""`. */
-export const mark = "@@quorum-row ";
-export const rowsMax = 60;
-export const timedOut = "did not end in time";
-export const crashed = "crashed the process";
 
 const inputLengthMax = 300;
 const resultLengthMax = 2000;
