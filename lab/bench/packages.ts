@@ -7,7 +7,7 @@ const top = join(import.meta.dirname, "../..");
 const modules = join(top, "node_modules");
 const debian = ["/usr/include", "/usr/lib", "/usr/share", "/usr/src"];
 
-export interface Picked {
+interface Picked {
   readonly files: number;
   /** Of one file; bundles are larger than what people write. */
   readonly bytesMax: number;
@@ -56,16 +56,6 @@ function filesIn(
   };
   walk(folder);
   return found.sort();
-}
-
-/** A folder as a repository of its own, tests included. */
-export function folderTree(folder: string, wanted: (path: Path) => boolean): Tree {
-  const tree = new Map<Path, Entry>();
-  for (const file of filesIn(folder, 512 * 1024, wanted)) {
-    const path = parsePath(named(file.slice(folder.length)));
-    if (path !== null) tree.set(path, { mode: "100644", content: readFileSync(file, "utf8") });
-  }
-  return tree;
 }
 
 /** TypeScript as people write it: packages that ship their `src`, tests and declarations aside. */

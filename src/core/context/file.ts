@@ -125,7 +125,7 @@ export function importsOf(file: File): readonly Range[] {
 }
 
 /** The comment above a declaration, or its docstring; empty where it has neither. */
-export function docOf(file: File, symbol: Definition): Range {
+function docOf(file: File, symbol: Definition): Range {
   const body = symbol.declared + symbol.span.signature.trimEnd().split("\n").length;
   const lines = file.lines.slice(body - 1, symbol.to);
   const quote = /^\s*[rRuU]?("""|''')/.exec(lines[0] ?? "")?.[1];

@@ -3,7 +3,7 @@ import { sanitize } from "../sanitize.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
 import { focused } from "./excerpt.ts";
 
-export interface Guide {
+interface Guide {
   readonly path: Path;
   readonly lines: readonly string[];
 }

@@ -3,7 +3,7 @@ import type { Path } from "../tree.ts";
 import { positionOf, wordsOf, type Facts } from "./facts.ts";
 import { nameHash } from "./words.ts";
 
-export interface Indexed<P extends string = Path> {
+interface Indexed<P extends string = Path> {
   readonly path: P;
   readonly facts: Facts;
   /** The words of the path. */

@@ -10,7 +10,7 @@ const askedMax = 400;
 /** The weight of files that define and use no names: prose mentions every topic. */
 const proseWeight = 0.5;
 
-export interface Ranked<P> {
+interface Ranked<P> {
   readonly path: P;
   /** Above 0. */
   readonly score: number;

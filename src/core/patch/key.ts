@@ -9,7 +9,7 @@ import { parsedAt } from "./place.ts";
 import type { Syntax, ParsedText } from "./syntax.ts";
 
 /** Names a class of answers: `k1:v5:<hash>`. */
-export type VoteKey = Brand<string, "VoteKey">;
+type VoteKey = Brand<string, "VoteKey">;
 
 /** Keys are comparable only within one version of rules and grammars. */
 const version = "k1:v5";

@@ -2,7 +2,7 @@
 import { childAt, type SyntaxNode } from "../nodes.ts";
 
 /** What one declarator holds, its value included. */
-export interface Declarator {
+interface Declarator {
   readonly names: readonly SyntaxNode[];
   /** Lists that are read as parameters around the names. */
   readonly functions: readonly SyntaxNode[];

@@ -35,7 +35,7 @@ const lambda: Form = (node, write) =>
 
 const sortable = (node: SyntaxNode): boolean => node.type === "import_declaration";
 
-/** A file, whose imports have no order. */
+/** A file, whose imports have no order (JLS 7.5). */
 const program: Form = (node, write) => {
   const imports = partsOf(node).filter(sortable);
   const rest = node.children.filter((c) => !sortable(c) && !isComment(c) && c.type !== ";");

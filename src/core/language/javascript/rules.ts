@@ -3,7 +3,6 @@ import type { SyntaxNode } from "../nodes.ts";
 import type { Rules } from "../rules.ts";
 import { bindingsOf } from "./bindings.ts";
 import { forms } from "./forms.ts";
-import { importBinds } from "./statements.ts";
 import { testNames } from "./tests.ts";
 
 /** Comments that a build reads; all others are dropped. */
@@ -70,7 +69,6 @@ export const rules: Rules = {
   bindings: bindingsOf,
   verbatim: new Set(["template_string", "string", "regex"]),
   importKind,
-  importBinds,
   headEnd,
   comments,
   lineComment: "//",

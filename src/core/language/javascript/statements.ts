@@ -26,7 +26,7 @@ export const declaring: ReadonlySet<string> = new Set([
  * The names that an `import … from` binds; null for a bare one, whose effects come in its turn, and
  * for whatever else.
  */
-export function importBinds(node: SyntaxNode, text: string): readonly string[] | null {
+function importBinds(node: SyntaxNode, text: string): readonly string[] | null {
   const clause = node.children.find((child) => child.type === "import_clause");
   if (node.type !== "import_statement" || !clause) return null;
   const names: string[] = [];

@@ -3,7 +3,6 @@ import { partsOf, type SyntaxNode } from "../nodes.ts";
 import type { Rules } from "../rules.ts";
 import { bindingsOf } from "./bindings.ts";
 import { forms } from "./forms.ts";
-import { importBinds } from "./imports.ts";
 import { testNames } from "./tests.ts";
 
 /** The encoding of the file; all other comments are dropped. */
@@ -65,7 +64,6 @@ export const rules: Rules = {
   ]),
   verbatim: new Set(["string"]),
   importKind,
-  importBinds,
   headEnd,
   comments: new Set(["comment"]),
   lineComment: "#",

@@ -131,7 +131,7 @@ function externalAs(node: SyntaxNode, write: Writer): string {
 }
 
 /** True for a `use` that names what it uses: it may stand anywhere among its like. */
-export const isFree = (node: SyntaxNode, before: SyntaxNode | undefined): boolean =>
+const isFree = (node: SyntaxNode, before: SyntaxNode | undefined): boolean =>
   node.type === "use_declaration" &&
   before?.type !== "attribute_item" &&
   node.children.every((child) => child.type !== "visibility_modifier") &&
