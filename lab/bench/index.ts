@@ -3,6 +3,7 @@ import { performance } from "node:perf_hooks";
 import { setImmediate as breathe } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { rank } from "../../src/core/context/rank.ts";
+import { languageOf } from "../../src/core/language/table.ts";
 import { openIndexes } from "../../src/engine/indexes.ts";
 import { openSyntax } from "../../src/syntax/open.ts";
 import { corpus } from "./packages.ts";
@@ -23,7 +24,7 @@ const question = "verify the signature of a webhook with a secret and refuse one
 
 const syntax = await openSyntax();
 const picked = { files: Number(options.files), bytesMax: Number(options.kilobytes) * 1024 };
-const tree = corpus(picked, (path) => only.has(syntax.languageOf(path) ?? ""));
+const tree = corpus(picked, (path) => only.has(languageOf(path) ?? ""));
 let characters = 0;
 for (const { content } of tree.values()) characters += content.length;
 const rssBefore = process.memoryUsage.rss();

@@ -3,6 +3,7 @@ import { factsOf } from "../../src/core/context/facts.ts";
 import { indexOf } from "../../src/core/context/index.ts";
 import { rank } from "../../src/core/context/rank.ts";
 import type { SyntaxNode } from "../../src/core/language/nodes.ts";
+import { languageOf } from "../../src/core/language/table.ts";
 import type { ParsedText, Syntax } from "../../src/core/patch/syntax.ts";
 import { isTestPath } from "../../src/core/redflag/paths.ts";
 import { textAt } from "../../src/core/tree.ts";
@@ -18,14 +19,14 @@ const wordsMin = 8;
 export async function recallOf(syntax: Syntax) {
   const files = [...written().values()].flatMap((tree) =>
     [...tree.keys()].flatMap((path) => {
-      const language = isTestPath(path) ? null : syntax.languageOf(path);
+      const language = isTestPath(path) ? null : languageOf(path);
       const parsed = language && syntax.parse(language, textAt(tree, path) ?? "");
       return parsed ? [{ path, bare: withoutComments(parsed), queries: docsIn(parsed) }] : [];
     }),
   );
   const index = indexOf(
     files.map(({ path, bare }) => {
-      const language = syntax.languageOf(path);
+      const language = languageOf(path);
       return [path, factsOf(bare, language && syntax.names(language, bare))] as const;
     }),
   );

@@ -3,7 +3,7 @@ import { bytesOf, factsOf, isMinified, wordsOf, type Facts } from "../core/conte
 import { indexOf, type Index } from "../core/context/index.ts";
 import { isVendored } from "../core/context/places.ts";
 import { digest } from "../core/digest.ts";
-import type { Language } from "../core/language/table.ts";
+import { type Language, languageOf } from "../core/language/table.ts";
 import type { Syntax } from "../core/patch/syntax.ts";
 import { textAt, type Entry, type Path, type Tree } from "../core/tree.ts";
 import { charsGivenUp, type Turns } from "./turns.ts";
@@ -36,7 +36,7 @@ export function openIndexes(
 
   /** By content and language: the same text is other facts under another ending. */
   function factsAt(path: Path, entry: Entry, text: string): { facts: Facts; givenUp: boolean } {
-    const language = syntax.languageOf(path);
+    const language = languageOf(path);
     const known = seen.get(entry);
     if (known?.language === language) return { facts: known.facts, givenUp: false };
     const key = `${language ?? ""} ${digest(text)}`;

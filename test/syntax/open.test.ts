@@ -1,7 +1,7 @@
 // Parsing gives plain trees, symbols and errors, and survives whatever it is given.
 import { describe, expect, it } from "vitest";
 import type { SyntaxNode } from "../../src/core/language/nodes.ts";
-import type { Language } from "../../src/core/language/table.ts";
+import { type Language, languageOf } from "../../src/core/language/table.ts";
 import { openSyntax } from "../../src/syntax/open.ts";
 import { pathAt } from "../core/patch/trees.ts";
 
@@ -36,7 +36,7 @@ describe("languages", () => {
     ["constructor", null],
     ["a.constructor", null],
   ])("%s is %s", (path, language) => {
-    expect(syntax.languageOf(pathAt(path))).toBe(language);
+    expect(languageOf(pathAt(path))).toBe(language);
   });
 });
 

@@ -47,9 +47,15 @@ export function importEdits(
   const removals: Splice[] = [];
   const gone = new Set<string>();
   const added = new Set<string>();
-  const leaving = removedKeys(parsed, lines, syntax);
-  for (const { op, statement } of lines) {
-    const read = readImport(parsed, statement, syntax);
+  const { prologue = "" } = rulesOf(parsed.language);
+  const wanted = lines.map((line) => ({
+    ...line,
+    read: onlyImport(syntax.parse(parsed.language, prologue + line.statement), prologue.length),
+  }));
+  const leaving = new Set(
+    wanted.flatMap(({ op, read }) => (op === "remove" && read ? read.key : [])),
+  );
+  for (const { op, statement, read } of wanted) {
     if (read === null) return no(`not one import statement: ${statement.slice(0, 80)}`);
     const same = present.filter((other) => other.key === read.key);
     if (op === "add") {
@@ -67,9 +73,10 @@ export function importEdits(
   return ok([...insertions, ...removals]);
 }
 
-function readImport(parsed: ParsedText, statement: string, syntax: Syntax): Import | null {
-  const read = syntax.parse(parsed.language, statement);
-  if (read === null || read.errors.length > 0 || read.root.children.length !== 1) return null;
+/** The import that is all of a text from `start` on; null if there is anything else. */
+function onlyImport(read: ParsedText | null, start: number): Import | null {
+  if (read === null || read.errors.length > 0) return null;
+  if (read.root.children.filter((node) => node.start >= start).length !== 1) return null;
   const [only, ...more] = importsIn(read);
   return only && more.length === 0 ? only : null;
 }
@@ -116,13 +123,3 @@ function removal(parsed: ParsedText, node: SyntaxNode): Splice {
     newline === "" ? 0 : (/(?<=^|\n)[ \t]*$/.exec(text.slice(0, node.start))?.[0] ?? "").length;
   return { start: node.start - margin, end: end + newline.length, text: "" };
 }
-
-/** The keys of the imports that lines take away. */
-const removedKeys = (
-  parsed: ParsedText,
-  lines: readonly ImportLine[],
-  syntax: Syntax,
-): ReadonlySet<string> => {
-  const removed = lines.filter((line) => line.op === "remove");
-  return new Set(removed.map((line) => readImport(parsed, line.statement, syntax)?.key ?? ""));
-};

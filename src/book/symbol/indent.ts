@@ -19,7 +19,8 @@ export function indented(parsed: ParsedText, span: Span, given: string, syntax: 
   if (own.length >= wanted.length || !wanted.startsWith(own)) return bare;
   const shift = wanted.slice(own.length);
   const whole = wholeWith(parsed, span, bare);
-  const fixed = linesInStrings(parsed, span, whole, bare.length, syntax);
+  const after = /[`"'\\]|<</.test(bare) ? syntax.parse(parsed.language, whole) : null;
+  const fixed = linesInStrings(after, span.start, bare.length);
   const lines = bare.split("\n");
   const moves = (line: string, n: number): boolean => n > 0 && line.trim() !== "" && !fixed.has(n);
   const shifted = lines.map((line, n) => (moves(line, n) ? shift + line : line)).join("\n");
@@ -42,18 +43,14 @@ const wholeWith = ({ text }: ParsedText, { start, end }: Span, own: string): str
 
 /** Lines of the new text, counted from 0, that begin inside text that must stay as it is. */
 function linesInStrings(
-  { language }: ParsedText,
-  { start }: Span,
-  whole: string,
+  after: ParsedText | null,
+  start: number,
   length: number,
-  syntax: Syntax,
 ): ReadonlySet<number> {
   const lines = new Set<number>();
-  const text = whole.slice(start, start + length);
-  const after = /[`"'\\]|<</.test(text) ? syntax.parse(language, whole) : null;
   if (after === null) return lines;
-  const { verbatim } = rulesOf(language);
-  const lineOf = (offset: number): number => whole.slice(start, offset).split("\n").length - 1;
+  const { verbatim } = rulesOf(after.language);
+  const lineOf = (offset: number): number => after.text.slice(start, offset).split("\n").length - 1;
   const walk = (node: SyntaxNode): void => {
     if (node.end <= start || node.start >= start + length) return;
     if (verbatim.has(node.type)) {

@@ -1,8 +1,18 @@
 // The code that a brief refers to, for those who write the change and its tests.
+import { languageOf } from "../language/table.ts";
 import type { Path } from "../tree.ts";
 import { definitionsOf } from "./definitions.ts";
-import { contains, fileAt, folded, importsOf, leavesOf, textIn } from "./file.ts";
-import type { Definition, File, Range } from "./file.ts";
+import {
+  contains,
+  fileAt,
+  folded,
+  importsOf,
+  leavesOf,
+  textIn,
+  type Definition,
+  type File,
+  type Range,
+} from "./file.ts";
 import { lastPart, nearestFirst, type Place, type Seen, type Sources } from "./look.ts";
 import { addRelevant, byRelevance, outlineOf, testsIn } from "./parts.ts";
 import { isAuxiliary } from "./places.ts";
@@ -210,7 +220,7 @@ export function testExcerpts(
 function neighbourOf(path: Path, sources: Sources): File | null {
   const tests = [...sources.tree.keys()].filter((one) => sources.isTest(one));
   const alike = tests.filter((one) => lastPart(one) === lastPart(path));
-  const code = alike.length > 0 ? alike : tests.filter((one) => sources.syntax.languageOf(one));
+  const code = alike.length > 0 ? alike : tests.filter((one) => languageOf(one));
   const folder = nearestFirst(code, path)[0]?.replace(/[^/]*$/, "") ?? "";
   const near = code.filter((one) => one.startsWith(folder));
   const files = similarPaths(path, near)

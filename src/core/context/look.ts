@@ -1,6 +1,6 @@
 // A repository as an agent looks at it: files with their symbols, and which files know each other.
 import type { SymbolSpan } from "../language/nodes.ts";
-import { supportAt, supported } from "../language/table.ts";
+import { supportAt, supported, languageOf } from "../language/table.ts";
 import type { Skim, Syntax } from "../patch/syntax.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
 import type { Index } from "./index.ts";
@@ -27,7 +27,7 @@ export interface Place {
 
 /** A file that a grammar reads; null for every other. */
 export function seenAt(path: Path, { tree, syntax }: Sources): Seen | null {
-  const language = syntax.languageOf(path);
+  const language = languageOf(path);
   const text = textAt(tree, path);
   const skim = language === null || text === null ? null : syntax.skim(language, text);
   return skim === null || text === null ? null : { path, text, skim };

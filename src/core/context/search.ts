@@ -1,4 +1,5 @@
 // Searches and listings of a tree: source first, then tests, then the rest.
+import { languageOf } from "../language/table.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
 import type { Sources } from "./look.ts";
 import { isAuxiliary, isVendored } from "./places.ts";
@@ -7,7 +8,7 @@ import { fitting, sharesOf } from "./view.ts";
 /** 0 for source, 1 for tests, 2 for the rest, 3 for what is vendored or built. */
 export function tierOf(path: Path, sources: Sources): number {
   if (isVendored(path)) return 3;
-  if (sources.syntax.languageOf(path) === null) return 2;
+  if (languageOf(path) === null) return 2;
   if (sources.isTest(path)) return 1;
   return isAuxiliary(path) ? 2 : 0;
 }

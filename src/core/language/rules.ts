@@ -54,6 +54,8 @@ export interface Rules {
   readonly imports?: (root: SyntaxNode, text: string) => readonly ImportPlace[];
   /** Where hashbang, directives and header comment end; 0 when there are none. */
   headEnd(root: SyntaxNode, text: string): number;
+  /** What must precede a statement for it to be parsed as code. */
+  readonly prologue?: string;
   /** Node types of comments. */
   readonly comments: ReadonlySet<string>;
   /** What a comment up to the end of its line begins with. */

@@ -1,4 +1,5 @@
 // The parsed text of a file, and stretches of it.
+import { languageOf } from "../language/table.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
 import type { ParsedText, Syntax } from "./syntax.ts";
 
@@ -10,7 +11,7 @@ export interface Span {
 
 /** The text at a path, parsed; null when no grammar fits, it is no text, or it cannot be parsed. */
 export function parsedAt(tree: Tree, path: Path, syntax: Syntax): ParsedText | null {
-  const language = syntax.languageOf(path);
+  const language = languageOf(path);
   const text = textAt(tree, path);
   return language === null || text === null ? null : syntax.parse(language, text);
 }

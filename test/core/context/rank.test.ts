@@ -5,6 +5,7 @@ import { factsOf, wordsOf } from "../../../src/core/context/facts.ts";
 import { defining, indexOf, using, type Index } from "../../../src/core/context/index.ts";
 import { isVendored } from "../../../src/core/context/places.ts";
 import { rank } from "../../../src/core/context/rank.ts";
+import { languageOf } from "../../../src/core/language/table.ts";
 import { parsePath } from "../../../src/core/tree.ts";
 import { openSyntax } from "../../../src/syntax/open.ts";
 
@@ -15,7 +16,7 @@ function indexed(files: Readonly<Record<string, string>>): Index {
     Object.entries(files).map(([name, text]) => {
       const path = parsePath(name);
       if (path === null) throw new Error(`not a path: ${name}`);
-      const language = syntax.languageOf(path);
+      const language = languageOf(path);
       return [path, factsOf(text, language && syntax.names(language, text))];
     }),
   );

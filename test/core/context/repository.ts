@@ -2,6 +2,7 @@
 import { factsOf } from "../../../src/core/context/facts.ts";
 import { indexOf } from "../../../src/core/context/index.ts";
 import { seenAt, type Place, type Seen, type Sources } from "../../../src/core/context/look.ts";
+import { languageOf } from "../../../src/core/language/table.ts";
 import { isTestPath } from "../../../src/core/redflag/paths.ts";
 import { parsePath, textAt, type Path, type Tree } from "../../../src/core/tree.ts";
 import { openSyntax } from "../../../src/syntax/open.ts";
@@ -25,7 +26,7 @@ export function repository(files: Readonly<Record<string, string>>): Sources {
   const index = indexOf(
     Array.from(tree.keys(), (path) => {
       const text = textAt(tree, path) ?? "";
-      const language = syntax.languageOf(path);
+      const language = languageOf(path);
       return [path, factsOf(text, language && syntax.names(language, text))];
     }),
   );
