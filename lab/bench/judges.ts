@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import type { Language } from "../../src/core/language/table.ts";
 import { readable } from "./babel.ts";
 import { headerFolders } from "./headers.ts";
-import { endings } from "./units.ts";
+import { extensionOf } from "./units.ts";
 import { buildGo, goTool } from "./variants.ts";
 
 const beside = (name: string): string => fileURLToPath(new URL(`tools/${name}`, import.meta.url));
@@ -45,7 +45,7 @@ export function judged(
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
   const files = all.map(({ text }, n) => {
-    const file = join(folder, `text${n}.${endings[language]}`);
+    const file = join(folder, `text${n}.${extensionOf(language)}`);
     writeFileSync(file, text);
     return file;
   });

@@ -11,7 +11,7 @@ import { parsePath, type Tree } from "../../src/core/tree.ts";
 import { openSyntax } from "../../src/syntax/open.ts";
 import { mutantsOf, type Mutant } from "./mutants.ts";
 import { ordersOf } from "./orders.ts";
-import { filesOf, prepare, textOf } from "./sources.ts";
+import { filesOf, prepare, textOf, sources } from "./sources.ts";
 import { trapped, unitsOf, type Unit } from "./units.ts";
 import { variantsOf, type Variant } from "./variants.ts";
 
@@ -19,7 +19,7 @@ const { values: options } = parseArgs({
   options: {
     units: { type: "string", default: "400" },
     mutants: { type: "string", default: "6000" },
-    only: { type: "string", default: languages.join(",") },
+    only: { type: "string", default: sources.map((one) => one.language).join(",") },
     work: { type: "string", default: join(tmpdir(), "quorum-bench") },
     show: { type: "string", default: "0" },
   },

@@ -13,7 +13,7 @@ const { values: options } = parseArgs({
   options: {
     files: { type: "string", default: "200" },
     broken: { type: "string", default: "100" },
-    only: { type: "string", default: languages.join(",") },
+    only: { type: "string", default: sources.map((one) => one.language).join(",") },
     show: { type: "string", default: "0" },
     work: { type: "string", default: join(tmpdir(), "quorum-bench") },
   },

@@ -1,6 +1,6 @@
 // Real functions as texts that parse alone, with what a formatter needs around them.
 import { marginAt } from "../../src/book/symbol/indent.ts";
-import type { Language } from "../../src/core/language/table.ts";
+import { type Language, grammarOf } from "../../src/core/language/table.ts";
 import { isBroken } from "../../src/core/patch/canonical.ts";
 import type { ParsedText, Syntax } from "../../src/core/patch/syntax.ts";
 import { filesOf, sources, textOf } from "./sources.ts";
@@ -18,34 +18,16 @@ const linesMin = 5;
 const linesMax = 60;
 
 /** What a function needs around it to be a file; `§` stands for it. */
-const around: Readonly<Record<Language, string>> = {
-  javascript: "§\n",
-  typescript: "§\n",
-  tsx: "§\n",
-  python: "§\n",
+const around: Readonly<Partial<Record<Language, string>>> = {
   go: "package p\n\n§\n",
-  rust: "§\n",
   java: "class Unit {\n§\n}\n",
-  c: "§\n",
-  cpp: "§\n",
-  ruby: "§\n",
 };
 
 /** In Rust a method needs an owner. */
 const owned = "impl Unit {\n§\n}\n";
 
-export const endings: Readonly<Record<Language, string>> = {
-  javascript: "js",
-  typescript: "ts",
-  tsx: "tsx",
-  python: "py",
-  go: "go",
-  rust: "rs",
-  java: "java",
-  c: "c",
-  cpp: "cc",
-  ruby: "rb",
-};
+export const extensionOf = (language: Language): string =>
+  language === "cpp" ? "cc" : (grammarOf(language).extensions[0] ?? "");
 
 /**
  * At most `max` functions and methods of 5 to 60 lines, spread evenly over the files of a language
@@ -77,7 +59,7 @@ function unitsIn(path: string, language: Language, syntax: Syntax): Unit[] {
     const method = symbol.kind === "method";
     if (method && /^(?:javascript|typescript|tsx|c)$/.test(language)) continue;
     const own = dedented(whole.text, symbol.start, symbol.end);
-    const frame = language === "rust" && method ? owned : around[language];
+    const frame = language === "rust" && method ? owned : (around[language] ?? "§\n");
     const text = frame.replace("§", () => own);
     const parsed = syntax.parse(language, text);
     const good = parsed && parsed.errors.length === 0 && !isBroken(parsed.root);

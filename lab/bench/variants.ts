@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Language } from "../../src/core/language/table.ts";
 import { printed, renamed as renamedScript } from "./babel.ts";
-import { endings, type Unit } from "./units.ts";
+import { extensionOf, type Unit } from "./units.ts";
 
 export interface Variant {
   readonly unit: Unit;
@@ -119,7 +119,7 @@ export async function variantsOf(
   for (const tool of tools[language] ?? []) {
     rmSync(folder, { recursive: true, force: true });
     mkdirSync(folder, { recursive: true });
-    const files = units.map((_, n) => join(folder, `unit${n}.${endings[language]}`));
+    const files = units.map((_, n) => join(folder, `unit${n}.${extensionOf(language)}`));
     for (const [n, unit] of units.entries()) writeFileSync(files[n] ?? "", unit.text);
     tool.run(folder, files);
     for (const [n, unit] of units.entries()) {
@@ -147,7 +147,7 @@ async function scriptVariants(units: readonly Unit[]): Promise<readonly Variant[
     };
     const parser = unit.language === "javascript" ? "babel" : "typescript";
     for (const [n, more] of options.entries()) {
-      const filepath = `unit.${endings[unit.language]}`;
+      const filepath = `unit.${extensionOf(unit.language)}`;
       const text = await format(unit.text, { parser, filepath, ...more }).catch(() => null);
       put(`prettier ${n + 1}`, "format", text);
     }
