@@ -1,4 +1,4 @@
-// A proxy for issues: words that a person wrote about code must lead to the file they stand in.
+// Measures recall: a doc comment used as a query must find the file that it came from.
 import { factsOf } from "../../src/core/context/facts.ts";
 import { indexOf } from "../../src/core/context/index.ts";
 import { rank } from "../../src/core/context/rank.ts";

@@ -1,4 +1,4 @@
-// `npm run bench:syntax`: what the syntax oracle sees and what it alarms for in vain, as JSON.
+// `npm run bench:syntax`: detected errors and false positives of the syntax check, as JSON.
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";

@@ -21,7 +21,7 @@ const isMark = (type: string): boolean => !/[\w;{(\n]/.test(type);
 /**
  * Tokens that the parser invented are named `MISSING`; what it could not read is `ERROR`.
  * @param late true when the time budget is used up.
- * @param sparse leaves out marks that no symbol is told by.
+ * @param sparse leaves out punctuation that is not needed to find symbols.
  * @returns null when the tree is nested deeper than 600 levels or the budget ran out.
  */
 export function plainTree(tree: Tree, late: () => boolean, sparse = false): SyntaxNode | null {

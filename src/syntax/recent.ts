@@ -1,4 +1,4 @@
-// The results used last: a small cache that forgets what was not asked for longest.
+// A small least-recently-used cache.
 
 export class Recent<V> {
   readonly #kept = new Map<string, { readonly value: V }>();

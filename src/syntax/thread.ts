@@ -1,9 +1,9 @@
-// The thread that parses long texts: one that breaks its parsers breaks nothing else.
+// The worker thread that parses long texts, so that a parser crash affects nothing else.
 import { workerData, type MessagePort } from "node:worker_threads";
 import { openParser, readHere, type Read, type Reads } from "./parser.ts";
-import type { Asked, Lines } from "./threads.ts";
+import type { Asked, WorkerData } from "./threads.ts";
 
-const { port, flag }: Lines & { readonly port: MessagePort } = workerData;
+const { port, flag }: WorkerData & { readonly port: MessagePort } = workerData;
 const signal = new Int32Array(flag);
 
 function answer(read: Read<keyof Reads>): void {

@@ -1,4 +1,4 @@
-// Asking a thread of its own to parse, and waiting for it; a thread that broke is replaced.
+// Parses synchronously in a worker thread, and replaces a worker that fails.
 import {
   MessageChannel,
   receiveMessageOnPort,
@@ -25,7 +25,7 @@ export interface Asked<How extends keyof Reads = keyof Reads> {
 }
 
 /** What the thread is given: where it raises a flag when an answer is there. */
-export interface Lines {
+export interface WorkerData {
   readonly flag: SharedArrayBuffer;
 }
 

@@ -1,4 +1,4 @@
-// An index of a repository at one commit: which files speak of something, define it or use it.
+// An index of a repository at one commit: which files mention, define or use a name.
 import type { Path } from "../tree.ts";
 import { positionOf, wordsOf, type Facts } from "./facts.ts";
 import { nameHash } from "./words.ts";

@@ -1,4 +1,4 @@
-// A repository as an agent looks at it: files with their symbols, and which files know each other.
+// Files with their symbols, and which files are likely to import each other.
 import type { SymbolSpan } from "../language/nodes.ts";
 import { supportAt, supported, languageOf } from "../language/table.ts";
 import type { Skim, Syntax } from "../patch/syntax.ts";

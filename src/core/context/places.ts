@@ -1,4 +1,4 @@
-// Which files of a repository are its own work.
+// Tells a repository's own source from vendored, generated and auxiliary files.
 import { supported } from "../language/table.ts";
 
 const vendored = new Set(["node_modules", "vendor", "third_party", "dist", "build", "out"]);

@@ -1,4 +1,4 @@
-// What a language says about the declarations in its trees.
+// The type of a language's declaration finder.
 import type { SymbolSpan, SyntaxNode } from "./nodes.ts";
 
 /** One declaration: the nodes it stands in and where its body begins. */

@@ -1,4 +1,4 @@
-// Which order of imports a key tells apart: all but that of neighbours that only bind other names.
+// Sorts adjacent imports whose order cannot affect the program.
 
 /** An import or whatever else stands in a file, in its canonical form. */
 export interface Part {

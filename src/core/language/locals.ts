@@ -1,4 +1,4 @@
-// Scopes of local names while a tree is read: who may be called anything, and who must keep a name.
+// Tracks scopes while a tree is read, to find the local names that can be renamed safely.
 import type { SyntaxNode } from "./nodes.ts";
 import type { Binding } from "./rules.ts";
 
@@ -25,7 +25,7 @@ export class Locals {
   readonly #kept: Set<string>;
   #scope: Scope | null = null;
 
-  /** @param kept names that keep themselves wherever they stand. */
+  /** @param kept names that are never renamed. */
   constructor(text: string, kept: Iterable<string> = []) {
     this.text = text;
     this.#kept = new Set(kept);

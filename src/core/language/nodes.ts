@@ -31,7 +31,7 @@ export interface SymbolSpan {
 export interface SyntaxTree {
   readonly text: string;
   readonly root: SyntaxNode;
-  /** Sentences with a line number; empty when the parser of record accepts the text. */
+  /** Sentences with a line number; empty when the parser accepts the text. */
   readonly errors: readonly string[];
   readonly symbols: readonly SymbolSpan[];
 }

@@ -1,8 +1,8 @@
-// What a language says about its syntax trees, so that everything else knows no language.
+// The rules by which a language's syntax trees become vote keys.
 import type { Tree } from "../tree.ts";
 import type { SyntaxTree, SyntaxNode } from "./nodes.ts";
 
-/** A name that may be called anything without a difference; compared by identity. */
+/** A name that can be renamed without effect; compared by identity. */
 export interface Binding {
   readonly name: string;
 }

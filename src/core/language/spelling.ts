@@ -39,7 +39,7 @@ export const chained =
 /** The name of a local variable by number. */
 export const named: Form = (node, write) => write.local(node);
 
-/** The text of the node to the letter, whatever is in it. */
+/** The text of the node verbatim, whatever is in it. */
 export const verbatim: Form = (node, write) =>
   write.leaf(node.type, write.text.slice(node.start, node.end));
 
@@ -63,7 +63,7 @@ export const sortedAs =
     return `(${[type, ...parts.filter((part) => part !== "").sort()].join(" ")})`;
   };
 
-/** Letters between nested code are kept to the letter, the code is written as code. */
+/** Letters between nested code are kept verbatim, the code is written as code. */
 export function interwoven(
   node: SyntaxNode,
   write: Writer,

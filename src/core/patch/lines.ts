@@ -1,4 +1,5 @@
-// The lines of a text, and which of them two texts share.
+// The lines of a text, and which of them two texts share. The `diff` package would replace only the
+// search below, and it breaks ties differently, which would change the diffs in prompts.
 
 /** A line that is kept, removed or added. */
 export interface Row {

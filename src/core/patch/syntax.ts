@@ -15,7 +15,7 @@ export interface Use {
   readonly start: number;
 }
 
-/** What a reader passing by needs of a text: no tree, no verdict on its errors. */
+/** The symbols and uses of a text, without its tree or errors. */
 export interface Skim {
   readonly symbols: readonly SymbolSpan[];
   readonly uses: readonly Use[];

@@ -1,4 +1,4 @@
-// Brackets, comments and conditions of C and C++ that stay open: what a tree full of macros hides.
+// Finds unclosed brackets, comments and conditionals, which macros can hide from the grammar.
 
 /** What is never closed reaches to the end, so that no place is looked at twice. */
 const literals = [

@@ -1,4 +1,4 @@
-// Scope analysis of JavaScript and TypeScript: which names inside functions may be called anything.
+// Scope analysis of JavaScript and TypeScript: which names inside functions can be renamed.
 import type { SyntaxNode } from "../nodes.ts";
 import type { Binding } from "../rules.ts";
 import { functionTypes, pinnedIn } from "./pinned.ts";

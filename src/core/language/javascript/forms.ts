@@ -140,7 +140,7 @@ const array: Form = (node, write) => {
   });
 };
 
-/** Everything between substitutions is kept to the letter; without any it is a string. */
+/** Everything between substitutions is kept verbatim; without any it is a string. */
 const template: Form = (node, write, parent) => {
   const value = node.type === "template_string" ? plainTemplate(node, write.text, parent) : null;
   if (value !== null) return write.leaf("string", value);

@@ -1,4 +1,4 @@
-// Python's rules of indentation, which the grammar does not hold: a stack of levels line by line.
+// Checks Python's indentation rules, which the grammar does not enforce.
 import type { SyntaxNode } from "../nodes.ts";
 
 /**
