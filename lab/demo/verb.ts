@@ -11,9 +11,10 @@ import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
 import { openPlain } from "../../src/sandbox/plain.ts";
 import { openSandbox } from "../../src/sandbox/sandbox.ts";
 import { packageFile } from "../../src/package.ts";
-import { readFolder } from "../../src/cli/folder.ts";
+import { readFolder } from "./folder.ts";
+import { workOnForge, type ForgeResult } from "./forge-host.ts";
 import { interruptible } from "../../src/cli/interrupt.ts";
-import { graceMs, within, workLocally, type LocalResult } from "../../src/cli/local.ts";
+import { graceMs, within } from "../../src/cli/local.ts";
 import { bundledBook, chooseModel, type ChosenModel } from "../../src/cli/model.ts";
 import { splitIssue } from "../../src/cli/issue.ts";
 import { needGit } from "../../src/cli/versions.ts";
@@ -75,12 +76,12 @@ interface Play {
   say(line: string): void;
 }
 
-function play({ folder, chosen, opened, seed, stop, say }: Play): Promise<LocalResult> {
+function play({ folder, chosen, opened, seed, stop, say }: Play): Promise<ForgeResult> {
   const library = join(folder, "library");
   // Format 1 cannot call a test outdated; its books were written before the sample had one.
   const filter = (path: string) => chosen.format !== 1 || !path.endsWith("spelling.test.js");
   cpSync(join(sample, "library"), library, { recursive: true, filter });
-  return workLocally({
+  return workOnForge({
     folder,
     name: "plaintable",
     fill: async (forge, repository) => {
@@ -92,10 +93,7 @@ function play({ folder, chosen, opened, seed, stop, say }: Play): Promise<LocalR
     sandbox: opened.sandbox,
     seed: `demo-${seed}`,
     test: null,
-    ci: true,
     spacingMs,
-    label: "quorum:auto",
-    goesOn: false,
     stop,
     say,
   });
@@ -126,7 +124,7 @@ async function openBest(
 }
 
 async function conclude(
-  result: LocalResult,
+  result: ForgeResult,
   opened: Opened,
   folder: string,
   seconds: () => number,

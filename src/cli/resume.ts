@@ -10,10 +10,10 @@ import type { RunId } from "../core/run/names.ts";
 import type { BudgetAmount } from "../core/run/budget/spend.ts";
 import { isOver, type Run } from "../core/run/state.ts";
 import { unanswered } from "./choose.ts";
-import type { openLocalHouse } from "./local-house.ts";
+import type { openLocalEngine } from "./local-engine.ts";
 import { Refusal } from "./verb.ts";
 
-type App = Awaited<ReturnType<typeof openLocalHouse>>;
+type App = Awaited<ReturnType<typeof openLocalEngine>>;
 
 export interface Person {
   /** Their answer to the question that a kept run has asked. */
@@ -80,7 +80,7 @@ export async function resume(
   folder: string,
   person: Person,
 ): Promise<Run | null> {
-  const { engine, house, edge } = app;
+  const { engine, house } = app;
   const run = engine.read(id);
   const unreadable = engine.unreadable(id);
   if (unreadable !== null) throw new Refusal(unreadable);
@@ -90,7 +90,6 @@ export async function resume(
   const { choice = null, budget = null } = person;
   const raises = budget !== null && budget.amount !== budgetOf(run)[budget.limit];
   if (raises) await raise(app, run, budget);
-  edge.start();
   engine.resume();
   if (choice !== null) await answer(app, run, choice);
   if (choice !== null || !isAtRest(run)) return null;

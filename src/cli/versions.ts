@@ -31,7 +31,7 @@ export const programs: readonly Program[] = [
     name: "git",
     command: "git",
     least: [2, 38],
-    because: "the local forge of demo and run merges with `git merge-tree --write-tree`",
+    because: "demo and run merge with `git merge-tree --write-tree`",
     remedy: "install git from your system's packages or backports",
   },
   {
@@ -61,7 +61,7 @@ export const versions = (): readonly Finding[] =>
   programs.map((program) => judged(program, versionOf(program.command)));
 
 /**
- * At the door of what runs the local forge: one sentence now in place of a merge that fails later.
+ * Refuses an old git at the start, instead of failing at the first merge.
  * Throws Refusal when git is missing or too old.
  */
 export function needGit(): void {

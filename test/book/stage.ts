@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { Book } from "../../src/book/book.ts";
 import { openBook } from "../../src/book/model.ts";
 import { parseBook } from "../../src/book/parse.ts";
-import { readFolder } from "../../src/cli/folder.ts";
+import { readFolder } from "../../lab/demo/folder.ts";
 import { splitIssue } from "../../src/cli/issue.ts";
 import type { Prompt } from "../../src/core/agent/prompt.ts";
 import { defaultConfig } from "../../src/core/config/config.ts";

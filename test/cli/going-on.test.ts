@@ -18,7 +18,7 @@ import type { Event } from "../../src/core/run/event.ts";
 import { openCheckout } from "../../src/cli/checkout/checkout.ts";
 import { splitIssue } from "../../src/cli/issue.ts";
 import { writeOrder } from "../../src/cli/kept.ts";
-import { readStore } from "../../lab/forge/keeping.ts";
+import { readRecords } from "../../src/git/records.ts";
 import { openJournal } from "../../src/sqlite/journal.ts";
 import { holdingServer } from "../openai/holding.ts";
 import { isolates, needsBubblewrap } from "../sandbox/opened.ts";
@@ -75,11 +75,10 @@ const samplesOf = (facts: readonly Event[]): readonly string[] =>
       : [],
   );
 
-/** Where the pull requests of a run's forge lead to, oldest first. */
-async function basesIn(keep: string): Promise<readonly string[]> {
-  const { repositories } = await readStore(join(path(keep), "forge"));
-  const issues = [...repositories.values()].flatMap((one) => [...one.issues.values()]);
-  return issues.flatMap(({ pull }) => (pull === null ? [] : [pull.baseRef]));
+/** The base branches of a run's pull requests. */
+function basesIn(keep: string): readonly string[] {
+  const owner = join(path(keep), "forge", "maintainer");
+  return readRecords(join(owner, ...readdirSync(owner))).pulls.map(({ base }) => base);
 }
 
 const sandboxed = describe.skipIf(!isolates);
@@ -119,7 +118,7 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
       for (const [event, count] of Object.entries(counts))
         expect(facts.filter(({ kind }) => kind === event)).toHaveLength(count);
       const units = Array(counts.merged).fill(expect.stringMatching(/^quorum\//));
-      expect(await basesIn(keep)).toEqual([...units, "main"]);
+      expect(basesIn(keep)).toEqual([...units, "main"]);
       const third = await quorum(args, env);
       expect(third).toMatchObject({ code: 0, err: "" });
       expect(factsIn(keep).facts).toHaveLength(facts.length);

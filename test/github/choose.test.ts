@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it, vi } from "vitest";
-import { workLocally } from "../../src/cli/local.ts";
+import { workOnForge } from "../../lab/demo/forge-host.ts";
 import type { Prompt } from "../../src/core/agent/prompt.ts";
 import { commentBody } from "./memory.ts";
 import { reactor } from "./reactor.ts";
@@ -36,8 +36,8 @@ function reply({ about: { task }, user }: Prompt): string {
 }
 
 const usage = { inputTokens: 1, outputTokens: 1, microUsd: 0 };
-const working = (name: string, more: Partial<Parameters<typeof workLocally>[0]>) =>
-  workLocally({
+const working = (name: string, more: Partial<Parameters<typeof workOnForge>[0]>) =>
+  workOnForge({
     folder: join(folder, name),
     name,
     fill: (forge, repository) =>
@@ -65,10 +65,7 @@ const working = (name: string, more: Partial<Parameters<typeof workLocally>[0]>)
     },
     seed: "seed",
     test: "node --test",
-    ci: false,
     spacingMs: 0,
-    label: "quorum:auto",
-    goesOn: false,
     stop: new AbortController().signal,
     say: () => undefined,
     ...more,

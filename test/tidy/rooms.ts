@@ -12,6 +12,7 @@ export const floors: readonly (readonly string[])[] = [
 
 /** Folders named after a product or a surface. Each may import the engine, core and itself. */
 export const edges = [
+  "git",
   "github",
   "openai",
   "sqlite",
@@ -41,16 +42,16 @@ export type Room =
   | { readonly kind: "package" }
   | { readonly kind: "edge"; readonly name: string }
   /** A file directly in src, or part of the command line. */
-  | { readonly kind: "entry" }
+  | { readonly kind: "entry"; readonly loadsLab: boolean }
   | { readonly kind: "lab" }
   | { readonly kind: "unknown"; readonly name: string };
 
 /** The room of a file below src. */
 export function roomOf(file: string): Room {
   if (file === "src/package.ts") return { kind: "package" };
-  if (/^(lab|src\/forge)\//.test(file)) return { kind: "lab" };
+  if (file.startsWith("lab/") || file === "src/forge/forge.ts") return { kind: "lab" };
   const [, first = "", second = "", ...rest] = file.split("/");
-  if (second === "" || first === "cli") return { kind: "entry" };
+  if (second === "" || first === "cli") return { kind: "entry", loadsLab: file === "src/cli.ts" };
   if (first === "engine") return { kind: "engine" };
   if (first === "core") {
     const floor = floors.findIndex((names) => names.includes(second));
@@ -66,6 +67,7 @@ export function objection(from: Room, to: Room): string | null {
   if (to.kind === "unknown") return "is a room that the table does not know";
   switch (from.kind) {
     case "entry":
+      return to.kind === "lab" && !from.loadsLab ? "is in lab, which only src/cli.ts loads" : null;
     case "lab":
       return null;
     case "package":

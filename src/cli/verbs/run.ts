@@ -12,13 +12,14 @@ import { visible } from "../../core/report/markdown.ts";
 import type { BudgetAmount } from "../../core/run/budget/spend.ts";
 import { openSandbox } from "../../sandbox/sandbox.ts";
 import { asInvoked } from "../invocation.ts";
-import { judgeOf, nameOf, openCheckout, type Checkout } from "../checkout/checkout.ts";
+import { judgeOf, openCheckout, type Checkout } from "../checkout/checkout.ts";
 import { askOnTerminal } from "../choose.ts";
 import { openCostHistory } from "../costs.ts";
+import { gitHost } from "../git-host.ts";
 import { interruptible } from "../interrupt.ts";
 import { decodeIssue, splitIssue } from "../issue.ts";
 import { readOrder, refuseOther, writeOrder, type Order as Begun } from "../kept.ts";
-import { graceMs, within, workLocally } from "../local.ts";
+import { graceMs, within, workLocally, type LocalWork } from "../local.ts";
 import { chooseModel, type ChosenModel } from "../model.ts";
 import { textOf } from "../numbers.ts";
 import { provisionsOf, type Provisions } from "../checkout/provisions.ts";
@@ -26,7 +27,6 @@ import { needGit } from "../versions.ts";
 import { Misuse, Refusal, type Values, type Verb } from "../verb.ts";
 
 const issueBytesMax = 64 * 1024;
-const spacingMs = 20;
 
 const say = (line: string): void => console.log(visible(line));
 
@@ -176,47 +176,37 @@ interface Work {
   readonly test: string | null;
   readonly folder: string;
   readonly order: Order;
-  readonly sandbox: Parameters<typeof workLocally>[0]["sandbox"];
+  readonly sandbox: LocalWork["sandbox"];
   readonly chosen: ChosenModel;
   readonly stop: AbortSignal;
 }
 
 async function work({ checkout, folder, order, chosen, ...rest }: Work): Promise<number> {
   const { seed } = order.begun;
-  const result = await workLocally({
+  const local: LocalWork = {
     ...rest,
     folder,
-    name: nameOf(checkout.path),
-    fill: (forge, repository) =>
-      forge.admin.pushFromGit(repository, checkout.path, checkout.head).then(() => undefined),
     model: chosen.model,
     models: chosen.models,
     seed: `run-${seed}`,
-    ci: false,
-    spacingMs,
-    label: "quorum:auto",
-    goesOn: true,
     choice: order.choice,
     budget: order.budget,
     ask: process.stdin.isTTY ? (question) => askOnTerminal(question, rest.stop) : null,
     say,
     ...(chosen.format === undefined ? { costs: openCostHistory(process.env, say) } : {}),
-  });
-  const { run, question } = result;
-  const git = result.forge.repositoryDir(result.repository);
+  };
+  const host = gitHost(folder, checkout);
+  const { run, question, close } = await workLocally(local, host);
+  await close();
   const journal = join(folder, "journal.db");
   const kept = order.keep !== null;
-  try {
-    for (const { id, diff } of draftsOf(run)) {
-      writeFileSync(draftFile(folder, id), diff.endsWith("\n") ? diff : `${diff}\n`);
-    }
-    const changes = allChangesText(run);
-    if (changes !== "") writeFileSync(changesFile(folder), changes);
-    const place = { repo: checkout.path, git, journal, seed, folder, kept, question };
-    console.log(`\n${asInvoked(ending(run, place))}`);
-  } finally {
-    await result.close();
+  for (const { id, diff } of draftsOf(run)) {
+    writeFileSync(draftFile(folder, id), diff.endsWith("\n") ? diff : `${diff}\n`);
   }
+  const changes = allChangesText(run);
+  if (changes !== "") writeFileSync(changesFile(folder), changes);
+  const place = { repo: checkout.path, git: host.dir, journal, seed, folder, kept, question };
+  console.log(`\n${asInvoked(ending(run, place))}`);
   return run.phase.kind === "done" ? 0 : 1;
 }
 

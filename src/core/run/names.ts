@@ -1,5 +1,5 @@
 // The names that a run is known by, inside and outside; every outside name is made from its key.
-import type { Brand, Sha } from "../kernel.ts";
+import { assert, type Brand, type Sha } from "../kernel.ts";
 
 /** `<repository id>/<issue>-<four characters of the trigger's digest>`. */
 export type RunId = Brand<string, "RunId">;
@@ -54,3 +54,10 @@ export const statusMarker = (id: RunId): string => `<!-- quorum:status ${id} -->
 /** The external id of the gate's check run on one head. */
 export const gateCheckId = (id: RunId, unit: string, head: Sha): string =>
   `${id}:${unit}:${head.slice(0, 12)}`;
+
+/** The chokepoint of S8: a ref that Quorum may write. Anything else is a bug. */
+export function ownBranch(branch: string): string {
+  const own = /^quorum\/\d{1,10}-[a-z0-9]{4,12}(\.[a-z0-9-]{1,120})?$/.test(branch);
+  assert(own, `a write to the branch ${branch.slice(0, 100)}, which is not Quorum's own`);
+  return branch;
+}

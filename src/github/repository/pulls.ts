@@ -11,7 +11,7 @@ import {
 } from "../../engine/ports.ts";
 import * as answers from "../api/responses.ts";
 import type { Api, Refusal } from "../api/request.ts";
-import { ownBranch } from "./refs.ts";
+import { ownBranch } from "../../core/run/names.ts";
 import type { Reviews } from "./reviews.ts";
 
 type Pull = z.output<typeof answers.pull>;

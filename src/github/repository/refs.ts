@@ -2,15 +2,9 @@
 import { assert, no, ok, sha, type Result, type Sha } from "../../core/kernel.ts";
 import type { Change, Entry } from "../../core/tree.ts";
 import { OutsideError, type CommitDraft, type Repository } from "../../engine/ports.ts";
+import { ownBranch } from "../../core/run/names.ts";
 import * as answers from "../api/responses.ts";
 import type { Api } from "../api/request.ts";
-
-/** The chokepoint of S8: a ref that Quorum may write. Anything else is a bug. */
-export function ownBranch(branch: string): string {
-  const own = /^quorum\/\d{1,10}-[a-z0-9]{4,12}(\.[a-z0-9-]{1,120})?$/.test(branch);
-  assert(own, `a write to the branch ${branch.slice(0, 100)}, which is not Quorum's own`);
-  return branch;
-}
 
 type Refs = Pick<Repository, "head" | "createBranch" | "commit">;
 

@@ -8,7 +8,8 @@ import { makeIssues } from "./issues.ts";
 import { makePulls } from "./pulls.ts";
 import { makeRefs } from "./refs.ts";
 import { makeReviews } from "./reviews.ts";
-import { makeTreeReader, treeLimits } from "./tree.ts";
+import { makeTreeReader } from "./tree.ts";
+import { treeLimits } from "../../engine/tree-limits.ts";
 import { readUpcoming } from "./upcoming.ts";
 
 export interface RepositoryParts {

@@ -5,22 +5,10 @@ import { z } from "zod";
 import { parsePath, type Entry, type Mode, type Path, type Tree } from "../../core/tree.ts";
 import type { Sha } from "../../core/kernel.ts";
 import { OutsideError } from "../../engine/ports.ts";
+import { decode, parseMode, tooLarge, type TreeLimits } from "../../engine/tree-limits.ts";
 import * as answers from "../api/responses.ts";
 import type { Api } from "../api/request.ts";
 import { BadArchive, unpack } from "./tarball.ts";
-
-export interface TreeLimits {
-  readonly entriesMax: number;
-  readonly bytesMax: number;
-  /** Larger text files are kept as bytes, so that no prompt carries them. */
-  readonly textBytesMax: number;
-}
-
-export const treeLimits: TreeLimits = {
-  entriesMax: 20_000,
-  bytesMax: 200 * 1024 * 1024,
-  textBytesMax: 512 * 1024,
-};
 
 type Content = string | Uint8Array;
 type Contents = Map<string, Content>;
@@ -151,29 +139,3 @@ function assemble(listed: readonly Listed[], contents: Contents): Tree {
 /** A git object id of a file. Source: Pro Git, "Git Objects". */
 export const blobSha = (bytes: Uint8Array): string =>
   createHash("sha1").update(`blob ${bytes.length}\0`).update(bytes).digest("hex");
-
-const utf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
-
-function decode(bytes: Uint8Array, limits: TreeLimits): Content {
-  if (bytes.length > limits.textBytesMax) return new Uint8Array(bytes);
-  try {
-    return utf8.decode(bytes);
-  } catch {
-    return new Uint8Array(bytes);
-  }
-}
-
-function parseMode(text: string): Mode | null {
-  return text === "100644" || text === "100755" || text === "120000" || text === "160000"
-    ? text
-    : null;
-}
-
-function tooLarge(what: string, limits: TreeLimits): OutsideError {
-  const megabytes = Math.round(limits.bytesMax / 1024 / 1024);
-  return new OutsideError(
-    `The repository is too large for Quorum: ${what}; the limits are ${limits.entriesMax} files ` +
-      `and ${megabytes} MB. Quorum did not read it; a smaller repository can be worked on.`,
-    { outcome: "none", lasting: true },
-  );
-}

@@ -151,7 +151,10 @@ interface Base {
 }
 
 /** `error` is what to tell the person. Throws OutsideError when it has to be tried again. */
-async function readBase(repository: Repository, branch: string): Promise<Result<Base, string>> {
+export async function readBase(
+  repository: Repository,
+  branch: string,
+): Promise<Result<Base, string>> {
   try {
     const head = await repository.head(branch);
     if (head === null) return no(refusals.noBranch(branch));

@@ -25,7 +25,7 @@ describe("a program's version", () => {
     ["node", "v20.99.0", "bad", /22\.20 or newer/],
     ["npm", "9.9.4", "bad", /10\.0 or newer/],
     ["git", "git version 2.39.5 (Apple Git-154)", "good", /./],
-    ["git", "git version 2.37.9", "bad", /2\.38 or newer is needed: the local forge/],
+    ["git", "git version 2.37.9", "bad", /2\.38 or newer is needed: demo and run/],
     ["git", "git version 3.0.0", "good", /./],
     ["bubblewrap", "bubblewrap 0.7.0", "bad", /0\.8 or newer/],
     ["bubblewrap", null, "bad", /^not installed; 0\.8 or newer/],

@@ -1,7 +1,7 @@
 // Reads a checkout into a tree.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { parsePath, type Entry, type Path, type Tree } from "../core/tree.ts";
+import { parsePath, type Entry, type Path, type Tree } from "../../src/core/tree.ts";
 
 const leftOut = new Set([".git", "node_modules"]);
 

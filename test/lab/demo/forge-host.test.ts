@@ -1,21 +1,21 @@
-// A run on this machine that the app refuses to start: told, not waited for.
+// Interrupting a run on the forge.
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { workLocally } from "../../src/cli/local.ts";
-import { breathe } from "../../src/clock.ts";
-import type { SandboxOutcome } from "../../src/core/verify/sandboxing.ts";
-import type { Forge } from "../../lab/forge/forge.ts";
+import { workOnForge } from "../../../lab/demo/forge-host.ts";
+import { breathe } from "../../../src/clock.ts";
+import type { SandboxOutcome } from "../../../src/core/verify/sandboxing.ts";
+import type { Forge } from "../../../lab/forge/forge.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorum-local-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-type Work = Parameters<typeof workLocally>[0];
+type Work = Parameters<typeof workOnForge>[0];
 
 /** A run on these files, whose model is not to be asked; `more` says what is otherwise. */
 function working(name: string, files: Readonly<Record<string, string>>, more: Partial<Work> = {}) {
-  return workLocally({
+  return workOnForge({
     folder: join(folder, name),
     name,
     fill: (forge, repository) =>
@@ -26,24 +26,12 @@ function working(name: string, files: Readonly<Record<string, string>>, more: Pa
     sandbox: null,
     seed: "seed",
     test: null,
-    ci: false,
     spacingMs: 0,
-    label: "quorum:auto",
-    goesOn: false,
     stop: new AbortController().signal,
     say: () => undefined,
     ...more,
   });
 }
-
-describe("a label that starts nothing", () => {
-  it("ends with the words that the issue got", async () => {
-    const files = { "README.md": "hi\n", ".github/quorum.yml": "tset: npm test\n" };
-    const work = working("refused", files);
-    await expect(work).rejects.toThrow(/^Quorum started no run\. `\.github\/quorum\.yml` .*has/);
-    await expect(work).rejects.toThrow(/unknown key "tset"; did you mean "test"\?/);
-  });
-});
 
 describe("a run that is broken off", () => {
   it("takes no webhook any more while what is under way ends", async () => {

@@ -1,0 +1,111 @@
+// Hosts a local run on the forge: Quorum is installed as an app and receives webhooks over HTTP.
+import { randomBytes } from "node:crypto";
+import { createServer } from "node:http";
+import { join } from "node:path";
+import { workLocally, type Host, type LocalWork } from "../../src/cli/local.ts";
+import { edgeLog, terminalLog } from "../../src/cli/terminal.ts";
+import { machineClock } from "../../src/clock.ts";
+import { assert } from "../../src/core/kernel.ts";
+import type { Tree } from "../../src/core/tree.ts";
+import { defaultPacing } from "../../src/github/api/rate-limit.ts";
+import { githubEdge, type GithubEdge } from "../../src/github/edge.ts";
+import { webhookPath } from "../../src/github/ingress.ts";
+import { events, permissions } from "../../src/github/manifest.ts";
+import { defaultLabels } from "../../src/github/webhook/outcome.ts";
+import { openInbox } from "../../src/sqlite/inbox.ts";
+import { startForge, type CiJob, type CiResult, type Forge } from "../forge/forge.ts";
+import { readFolder } from "./folder.ts";
+
+interface ForgeWork extends LocalWork {
+  readonly name: string;
+  /** Pushes the repository's content to `main`. Its settings must be valid. */
+  fill(forge: Forge, repository: string): Promise<void>;
+  /** The minimum time between two writes. */
+  readonly spacingMs: number;
+}
+
+export type ForgeResult = Awaited<ReturnType<typeof workOnForge>>;
+
+const owner = "maintainer";
+const pacing = { ...defaultPacing, writesPerMinuteMax: 3000, writesPerHourMax: 100_000 };
+
+/** Like workLocally. The forge keeps running until the result is closed. */
+export async function workOnForge(work: ForgeWork) {
+  const ci = { run: (job: CiJob) => runCi(job, work) };
+  const forge = await startForge({ dir: join(work.folder, "forge"), ci });
+  const repository = `${owner}/${work.name}`;
+  try {
+    await forge.admin.createUser(owner);
+    await forge.admin.createRepository({ owner, name: work.name, defaultBranch: "main" });
+    await work.fill(forge, repository);
+    const { host, edge } = forgeHost(work, forge, repository);
+    const result = await workLocally(work, host);
+    const close = () => result.close().finally(() => forge.close());
+    return { ...result, forge, repository, ...edge().figures(), close };
+  } catch (error) {
+    await forge.close();
+    throw error;
+  }
+}
+
+function forgeHost({ folder, spacingMs }: ForgeWork, { admin, url }: Forge, repository: string) {
+  let opened: GithubEdge | null = null;
+  const edge = (): GithubEdge => {
+    assert(opened !== null, "GitHub was called before the app was installed");
+    return opened;
+  };
+  const inbox = openInbox(join(folder, "inbox.db"));
+  const server = createServer((request, response) => void edge().handler(request, response));
+  const host: Host = {
+    repository: (ref) => edge().repository(ref),
+    async start(runs, issue) {
+      await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+      const address = server.address();
+      assert(address !== null && typeof address === "object", "a server without a port");
+      const webhookSecret = randomBytes(32).toString("hex");
+      const hook = { webhookUrl: `http://127.0.0.1:${address.port}${webhookPath}`, webhookSecret };
+      const app = await admin.createApp({ slug: "quorum", permissions, events, ...hook });
+      const settings = {
+        appId: app.appId,
+        privateKey: app.privateKeyPem,
+        secrets: [webhookSecret],
+        apiUrl: url,
+        labels: defaultLabels,
+        pacing: { ...pacing, spacingMs },
+        sweepMs: 5000,
+      };
+      opened = githubEdge(settings, runs, inbox, machineClock, edgeLog(terminalLog("error")));
+      await admin.install("quorum", [repository]);
+      opened.start();
+      const number = await admin.createIssue(repository, owner, issue);
+      await admin.labelIssue(repository, owner, number, "quorum:auto");
+    },
+    async close() {
+      server.close().closeAllConnections();
+      await opened?.drain();
+      inbox.close();
+    },
+  };
+  return { host, edge };
+}
+
+/** The forge's CI never executes anything by itself: its jobs go through the same sandbox. */
+async function runCi(job: CiJob, { sandbox, stop: signal }: LocalWork): Promise<CiResult> {
+  if (sandbox === null) {
+    return { conclusion: "cancelled", output: "No sandbox is available: nothing was executed." };
+  }
+  const tree: Tree = readFolder(job.dir);
+  const { commands, limitMs } = job;
+  const outcome = await sandbox.run({ tree, command: commands.join(" && "), limitMs, signal });
+  switch (outcome.kind) {
+    case "finished":
+      return { conclusion: outcome.code === 0 ? "success" : "failure", output: outcome.output };
+    case "limit":
+      return {
+        conclusion: outcome.which === "wall" ? "timed_out" : "failure",
+        output: outcome.output,
+      };
+    case "unavailable":
+      return { conclusion: "cancelled", output: outcome.because };
+  }
+}

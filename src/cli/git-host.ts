@@ -1,0 +1,50 @@
+// Hosts a local run on a bare copy of the user's repository.
+import { randomBytes } from "node:crypto";
+import { rmSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { machineClock } from "../clock.ts";
+import { runId } from "../core/run/names.ts";
+import { baseBranch, createCopy, reopenCopy } from "../git/copy.ts";
+import { firstIssue } from "../git/records.ts";
+import { gitRepository } from "../git/repository.ts";
+import { readBase } from "../github/trigger/start.ts";
+import { nameOf, type Checkout } from "./checkout/checkout.ts";
+import type { Host } from "./local.ts";
+import { Refusal } from "./verb.ts";
+
+const by = { id: 1, login: "maintainer" };
+
+/** `dir` is the copy. Existing `--keep` folders depend on its location. */
+export function gitHost(folder: string, checkout: Checkout): Host & { readonly dir: string } {
+  const ref = { installation: 0, id: 1, owner: by.login, name: nameOf(checkout.path) };
+  const root = resolve(folder, "forge");
+  const dir = join(root, ref.owner, `${ref.name}.git`);
+  const repository = gitRepository(dir);
+  return {
+    dir,
+    repository: () => repository,
+    reopen: () => reopenCopy(dir, join(root, "forge.state")),
+    async start(runs, issue) {
+      // A process that was killed before it recorded a run may have left a partial copy.
+      rmSync(root, { recursive: true, force: true });
+      await createCopy(dir, checkout.path, checkout.head);
+      const base = await readBase(repository, baseBranch);
+      if (!base.ok) throw new Refusal(`Quorum started no run. ${base.error}`);
+      const { head, config } = base.value;
+      await runs.start({
+        kind: "started",
+        format: 2,
+        at: machineClock.now(),
+        run: runId(ref, firstIssue, randomBytes(2).toString("hex")),
+        repository: ref,
+        issue: { number: firstIssue, ...issue },
+        by,
+        base: { branch: baseBranch, head },
+        config,
+        mode: "auto",
+        ciRoute: "none",
+        ...runs.terms(config),
+      });
+    },
+  };
+}

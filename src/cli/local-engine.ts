@@ -1,0 +1,124 @@
+// The engine of a local run, with the settings that the command line overrides.
+import { machineClock, machineTurns } from "../clock.ts";
+import type { Pace, Started } from "../core/run/event.ts";
+import type { BudgetAmount } from "../core/run/budget/spend.ts";
+import type { Sandbox } from "../core/verify/sandboxing.ts";
+import { openAgents } from "../engine/agent/microagents.ts";
+import type { Log, Watcher } from "../engine/log.ts";
+import type { Model, Ports } from "../engine/ports.ts";
+import { openRuns } from "../runs.ts";
+import type { SqliteJournal } from "../sqlite/journal.ts";
+import { openSyntax } from "../syntax/open.ts";
+import type { CostHistory } from "./costs.ts";
+import { terminalLog } from "./terminal.ts";
+
+export interface LocalSettings {
+  /** Where the journal is kept. */
+  readonly folder: string;
+  readonly model: Model;
+  readonly models: readonly string[];
+  readonly sandbox: Sandbox | null;
+  readonly seed: string;
+  /** Absent for the demo and for answer books, whose runs say nothing about real costs. */
+  readonly costs?: CostHistory;
+  /** The test command in place of the repository's own; null = as configured there. */
+  readonly test: string | null;
+  /** A limit in place of the repository's own. */
+  readonly budget?: BudgetAmount | null;
+}
+
+interface Listeners {
+  readonly watch: Watcher;
+  /** The journal cannot be written. */
+  readonly broken: (error: unknown) => void;
+}
+
+const localPace: Pace = { quietMs: 400, lookMs: 1500, publishMs: 600 };
+
+/** @param own the journal, which the caller opens and closes. */
+export async function openLocalEngine(
+  work: LocalSettings,
+  repository: Ports["repository"],
+  own: SqliteJournal,
+  listeners: Listeners,
+) {
+  const { watch } = listeners;
+  let failed = false;
+  const broken = (error: unknown): void => {
+    failed = true;
+    listeners.broken(error);
+  };
+  const journal = reportingFailures(own, broken);
+
+  const syntax = await openSyntax();
+  const ports = {
+    clock: machineClock,
+    journal,
+    model: work.model,
+    sandbox: work.sandbox,
+    repository,
+  };
+  const agents = openAgents(syntax, machineTurns(), work.models);
+  const { models, seed } = work;
+  const log = quietAfterFailure(terminalLog("error"), () => failed);
+  const frame = { ports, agents, log, pace: localPace, models, seed, watch };
+  const { engine, house } = openRuns({ ...frame, costs: work.costs?.read() ?? [] });
+  return { engine, house: withOverrides(house, work) };
+}
+
+/** A store that failed is told once, with what to do, at the end of the command. */
+function quietAfterFailure(log: Log, failed: () => boolean): Log {
+  return {
+    ...log,
+    error(fields, message) {
+      if (!failed()) log.error(fields, message);
+    },
+  };
+}
+
+type Facade = ReturnType<typeof openRuns>["house"];
+
+/**
+ * `--test` stands in for the repository's own test command; `approval: always` waits for nobody,
+ * as whoever started the run is at the terminal, where nothing of theirs is merged.
+ */
+function withOverrides(house: Facade, { test, budget }: LocalSettings): Facade {
+  const own = (config: Started["config"]): Started["config"] => ({
+    ...config,
+    approval: "label",
+    test: test ?? config.test,
+    budget: { ...config.budget, ...(budget && { [budget.limit]: budget.amount }) },
+  });
+  return {
+    ...house,
+    terms: (config) => house.terms(own(config)),
+    start(started) {
+      return house.start({ ...started, mode: "auto", config: own(started.config) });
+    },
+  };
+}
+
+/** At a terminal nobody waits for a store that fails: who works is told, and may end. */
+function reportingFailures(journal: SqliteJournal, broken: Listeners["broken"]): SqliteJournal {
+  const tell = <T>(job: () => T): T => {
+    try {
+      return job();
+    } catch (error) {
+      broken(error);
+      throw error;
+    }
+  };
+  return {
+    ...journal,
+    append: (...fact) => tell(() => journal.append(...fact)),
+    end: (run) => tell(() => journal.end(run)),
+    async flush() {
+      try {
+        await journal.flush();
+      } catch (error) {
+        broken(error);
+        throw error;
+      }
+    },
+  };
+}

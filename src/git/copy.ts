@@ -1,0 +1,71 @@
+// Creates and reopens the bare copy that a local run works on. The original is only read.
+import { globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { deserialize } from "node:v8";
+import { z } from "zod";
+import { git } from "./git.ts";
+import { hasRecords, writeRecords } from "./records.ts";
+
+export const baseBranch = "main";
+
+/** Copies the history of `head` to the base branch of a new repository. Paths are absolute. */
+export async function createCopy(dir: string, from: string, head: string): Promise<void> {
+  mkdirSync(dir, { recursive: true });
+  await git(dir, ["init", "--bare", "--template=", `--initial-branch=${baseBranch}`]);
+  // Only a configuration file lets git read another user's repository. Fetching runs no hooks.
+  const config = join(dir, "fetch.gitconfig");
+  writeFileSync(config, "[safe]\n\tdirectory = *\n");
+  const env = { GIT_CONFIG_GLOBAL: config, GIT_ALLOW_PROTOCOL: "file" };
+  const options = ["--quiet", "--no-tags", "--no-write-fetch-head", "--end-of-options"];
+  await git(dir, ["fetch", ...options, from, `${head}:refs/heads/${baseBranch}`], { env });
+  rmSync(config);
+  writeRecords(dir, { pulls: [], issues: [] });
+}
+
+/**
+ * Recovers a copy whose process may have been killed. The caller must be its only user.
+ * @param forgeState the file in which earlier versions stored pull requests.
+ */
+export async function reopenCopy(dir: string, forgeState: string): Promise<void> {
+  for (const lock of globSync(["*.lock", "refs/**/*.lock"], { cwd: dir })) {
+    rmSync(join(dir, lock), { force: true });
+  }
+  if (!hasRecords(dir)) await migrate(dir, forgeState);
+}
+
+const forgePull = z.object({
+  headRef: z.string(),
+  headSha: z.string(),
+  baseRef: z.string(),
+  mergeCommit: z.string().nullable(),
+});
+const forgeIssue = z.object({
+  number: z.number(),
+  body: z.string().nullable(),
+  state: z.string(),
+  pull: forgePull.nullable(),
+});
+const forgeRepository = z.object({ issues: z.map(z.number(), forgeIssue) });
+const forgeShape = z.object({
+  version: z.literal(1),
+  store: z.object({ repositories: z.map(z.number(), forgeRepository) }),
+  refs: z.map(z.number(), z.map(z.string(), z.string())),
+});
+
+/** Resets branches to the saved state, which undoes a merge that was never recorded. */
+async function migrate(dir: string, file: string): Promise<void> {
+  const { store, refs } = forgeShape.parse(deserialize(readFileSync(file)));
+  const saved = [...refs.values()].flatMap((one) => [...one]);
+  const input = saved.map(([name, id]) => `update ${name} ${id}\n`).join("");
+  await git(dir, ["update-ref", "--stdin"], { input });
+  const all = [...store.repositories.values()].flatMap(({ issues }) => [...issues.values()]);
+  const pulls = all.flatMap(({ number, state, pull }) => {
+    if (pull === null) return [];
+    const merge = pull.mergeCommit ? { head: pull.headSha, commit: pull.mergeCommit } : null;
+    return { number, head: pull.headRef, base: pull.baseRef, closed: state === "closed", merge };
+  });
+  const issues = all.flatMap(({ number, body, pull }) =>
+    pull ? [] : { number, body: body ?? "" },
+  );
+  writeRecords(dir, { pulls, issues });
+}

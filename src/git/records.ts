@@ -1,0 +1,46 @@
+// The pull requests and issues of a local run: one file in the repository, replaced atomically.
+import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { z } from "zod";
+
+const pull = z.object({
+  number: z.number(),
+  head: z.string(),
+  base: z.string(),
+  closed: z.boolean(),
+  /** Saved before the base branch moves; it counts only once that branch contains the commit. */
+  merge: z.object({ head: z.string(), commit: z.string() }).nullable(),
+});
+const shape = z.object({
+  pulls: z.array(pull),
+  issues: z.array(z.object({ number: z.number(), body: z.string() })),
+});
+
+export type Pull = z.output<typeof pull>;
+export type Records = z.output<typeof shape>;
+
+/** The number of the issue that a local run works on. */
+export const firstIssue = 1;
+
+const fileIn = (dir: string): string => join(dir, "quorum.json");
+
+export const hasRecords = (dir: string): boolean => existsSync(fileIn(dir));
+
+export const readRecords = (dir: string): Records =>
+  shape.parse(JSON.parse(readFileSync(fileIn(dir), "utf8")));
+
+export function writeRecords(dir: string, records: Records): void {
+  writeFileSync(`${fileIn(dir)}.new`, JSON.stringify(records), { flush: true });
+  renameSync(`${fileIn(dir)}.new`, fileIn(dir));
+}
+
+/** Issues and pull requests share one sequence, as on GitHub. */
+export const nextNumber = ({ pulls, issues }: Records): number =>
+  Math.max(firstIssue, ...[...pulls, ...issues].map(({ number }) => number)) + 1;
+
+/** Adds the pull request, or replaces the one with its number. */
+export function savePull(dir: string, saved: Pull): void {
+  const { pulls, issues } = readRecords(dir);
+  const others = pulls.filter(({ number }) => number !== saved.number);
+  writeRecords(dir, { pulls: [...others, saved], issues });
+}
