@@ -8,17 +8,54 @@ import { exitCode, openTerminal, type Terminal } from "./cli/terminal.ts";
 import { Misuse, Refusal, type Values, type Verb } from "./cli/verb.ts";
 
 const verbs = {
-  start: () => import("./cli/verbs/start.ts"),
-  demo: () => import("../lab/demo/verb.ts"),
-  run: () => import("./cli/verbs/run.ts"),
-  odds: () => import("../lab/odds/verb.ts"),
-  hanoi: () => import("../lab/hanoi/verb.ts"),
-  simulate: () => import("../lab/simulate/verb.ts"),
-  eval: () => import("../lab/eval/verb.ts"),
-  webhooks: () => import("../lab/webhooks/verb.ts"),
-  flags: () => import("../lab/flags/verb.ts"),
-  replay: () => import("./cli/verbs/replay.ts"),
-  doctor: () => import("./cli/verbs/doctor.ts"),
+  start: {
+    help: "The GitHub App: APP_ID, PRIVATE_KEY or PRIVATE_KEY_PATH, WEBHOOK_SECRET, model settings",
+    load: () => import("./cli/verbs/start.ts"),
+  },
+  demo: {
+    help: "The whole path on a bundled sample, from issue to merges; nothing to set up",
+    load: () => import("../lab/demo/verb.ts"),
+  },
+  run: {
+    help: "Work an issue on your own git repository, on a copy; your checkout is not changed",
+    load: () => import("./cli/verbs/run.ts"),
+  },
+  odds: {
+    help: "Margins, chance of success, votes and cost for a model and a number of steps",
+    load: () => import("../lab/odds/verb.ts"),
+  },
+  hanoi: {
+    help: "Benchmark: Towers of Hanoi, one election a move, with every vote in a durable journal",
+    load: () => import("../lab/hanoi/verb.ts"),
+  },
+  simulate: {
+    help:
+      "Whole runs with crashes, faults and lost webhooks; " +
+      "any violation is printed with its seed",
+    load: () => import("../lab/simulate/verb.ts"),
+  },
+  eval: {
+    help:
+      "Evaluation: wrong merges, questions and cost on simulated issues, " +
+      "beside three baselines",
+    load: () => import("../lab/eval/verb.ts"),
+  },
+  webhooks: {
+    help: "Benchmark: signed webhooks into the durable inbox while a run votes in the same process",
+    load: () => import("../lab/webhooks/verb.ts"),
+  },
+  flags: {
+    help: "Say how often each red flag spoiled or marked a sample",
+    load: () => import("../lab/flags/verb.ts"),
+  },
+  replay: {
+    help: "Tell a journal again, event by event, with what each election came to",
+    load: () => import("./cli/verbs/replay.ts"),
+  },
+  doctor: {
+    help: "Check versions, sandbox, model and settings; say what they are good for and what to do",
+    load: () => import("./cli/verbs/doctor.ts"),
+  },
 } as const;
 
 type Name = keyof typeof verbs;
@@ -58,15 +95,16 @@ async function dispatch(argv: readonly string[], terminal: Terminal): Promise<nu
   const [name = "help", ...rest] = argv;
   if (["help", "--help", "-h"].includes(name)) {
     const [about] = rest;
-    return about === undefined ? listVerbs() : describe(await verbNamed(about));
+    return about === undefined ? listVerbs() : await describe(parseName(about));
   }
-  const verb = await verbNamed(name);
+  const known = parseName(name);
+  const { verb } = await verbs[known].load();
   const values = valuesOf(verb, name, rest);
-  return values === null ? describe(verb) : await verb.run(values, terminal);
+  return values === null ? await describe(known) : await verb.run(values, terminal);
 }
 
-async function verbNamed(name: string): Promise<Verb> {
-  if (isName(name)) return (await verbs[name]()).verb;
+function parseName(name: string): Name {
+  if (isName(name)) return name;
   const near = nearest(name, Object.keys(verbs));
   const guess = near ? ` Did you mean \`${near}\`?` : "";
   throw new Misuse(
@@ -129,21 +167,21 @@ function reworded(said: string): string {
   return extra === undefined ? said : `it takes no '${extra}': every value goes with an option`;
 }
 
-function describe(verb: Verb): number {
+async function describe(command: Name): Promise<number> {
+  const { verb } = await verbs[command].load();
   const rows = Object.entries(verb.options).map(
     ([name, { value, help }]) => [`--${name}${value ? ` ${value}` : ""}`, help] as const,
   );
   const width = Math.max(...rows.map(([left]) => left.length));
   const table = rows.map(([left, help]) => `  ${left.padEnd(width)}  ${help}`);
-  console.log(`${verb.help}\n\n${helpAsInvoked(verb.usage)}`);
+  console.log(`${verbs[command].help}\n\n${helpAsInvoked(verb.usage)}`);
   if (table.length > 0) console.log(`\n${table.join("\n")}`);
   return 0;
 }
 
-async function listVerbs(): Promise<number> {
+function listVerbs(): number {
   console.log("Quorum: voted, verified, merged units from a labelled issue.\n");
-  for (const [name, load] of Object.entries(verbs)) {
-    const { verb } = await load();
+  for (const [name, verb] of Object.entries(verbs)) {
     console.log(`  ${name.padEnd(10)} ${verb.help}`);
   }
   console.log(asInvoked("\n`npm run quorum -- VERB --help` says how each is called."));

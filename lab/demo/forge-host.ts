@@ -55,7 +55,7 @@ function forgeHost({ folder, spacingMs }: ForgeWork, { admin, url }: Forge, repo
     return opened;
   };
   const inbox = openInbox(join(folder, "inbox.db"));
-  const server = createServer((request, response) => void edge().handler(request, response));
+  const server = createServer((request, response) => edge().handler(request, response));
   const host: Host = {
     repository: (ref) => edge().repository(ref),
     async start(runs, issue) {

@@ -24,7 +24,6 @@ const sample = packageFile("sample");
 const spacingMs = 20;
 
 export const verb: Verb = {
-  help: "The whole path on a bundled sample, from issue to merges; nothing to set up",
   usage:
     "npm run demo\n" +
     "npm run demo -- --model openai   (OPENAI_API_KEY, OPENAI_BASE_URL, QUORUM_MODEL)\n\n" +

@@ -18,7 +18,6 @@ const retired: Verb["options"] = {
 };
 
 export const verb: Verb = {
-  help: "Evaluation: wrong merges, questions and cost on simulated issues, beside three baselines",
   usage: "npm run eval [-- --seeds 12 --from 1 --p .6,.8 --json]",
   options: {
     seeds: { type: "string", value: "N", help: `seeds, of ${issuesPerSeed} issues each; 12` },

@@ -14,7 +14,6 @@ import { textOf } from "../../src/cli/numbers.ts";
 import { Misuse, Refusal, type Verb } from "../../src/cli/verb.ts";
 
 export const verb: Verb = {
-  help: "Say how often each red flag spoiled or marked a sample",
   usage:
     "npm run quorum -- flags --journal FILE [--json]\n\n" +
     "The file is only read, also beside an app that is running. A spoiled sample does not\n" +

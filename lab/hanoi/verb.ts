@@ -15,7 +15,6 @@ import { print } from "../print.ts";
 import type { Verb } from "../../src/cli/verb.ts";
 
 export const verb: Verb = {
-  help: "Benchmark: Towers of Hanoi, one election a move, with every vote in a durable journal",
   usage:
     "npm run quorum -- hanoi --disks 20 --p 0.9978 --k 3 [--journal FILE] [--json]\n" +
     "npm run quorum -- hanoi --disks 14 --seeds 20 [--json]",

@@ -8,7 +8,6 @@ import { numberOf, textOf } from "../../src/cli/numbers.ts";
 const hardP = 0.6;
 
 export const verb: Verb = {
-  help: "Margins, chance of success, votes and cost for a model and a number of steps",
   usage: "npm run quorum -- odds --p 0.9978 --steps 1048575 --target 0.95 [--price 0.0002]",
   options: {
     p: { type: "string", value: "P", help: "chance that one counted vote is right, above 0.5" },

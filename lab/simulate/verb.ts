@@ -9,7 +9,6 @@ import { terminalLog } from "../../src/cli/terminal.ts";
 import { Misuse, Refusal, type Values, type Verb } from "../../src/cli/verb.ts";
 
 export const verb: Verb = {
-  help: "Whole runs with crashes, faults and lost webhooks; any violation is printed with its seed",
   usage:
     "npm run quorum -- simulate --seeds 2000 [--json]\n" +
     "npm run quorum -- simulate --seed 17     replays one world, with what faltered\n" +

@@ -5,7 +5,6 @@ import { numberOf } from "../../src/cli/numbers.ts";
 import { print } from "../print.ts";
 
 export const verb: Verb = {
-  help: "Benchmark: signed webhooks into the durable inbox while a run votes in the same process",
   usage:
     "npm run quorum -- webhooks [--seconds 30] [--rate 200] [--votes 1000] [--json]\n\n" +
     "diskP50Ms and diskP99Ms are one synced write to the same disk at the same time.",

@@ -12,8 +12,6 @@ interface Option {
 }
 
 export interface Verb {
-  /** One line for the list of verbs. */
-  readonly help: string;
   readonly options: Readonly<Record<string, Option>>;
   /** How it is called, one or two examples. */
   readonly usage: string;

@@ -24,7 +24,6 @@ import { versions } from "../versions.ts";
 import { Misuse, type Values, type Verb } from "../verb.ts";
 
 export const verb: Verb = {
-  help: "Check versions, sandbox, model and settings; say what they are good for and what to do",
   usage: "npm run quorum -- doctor [--for demo|run|start] [--json]",
   options: {
     for: {

@@ -10,7 +10,6 @@ import { textOf } from "../numbers.ts";
 import { Misuse, Refusal, type Verb } from "../verb.ts";
 
 export const verb: Verb = {
-  help: "Tell a journal again, event by event, with what each election came to",
   usage:
     "npm run quorum -- replay --journal FILE [--run ID]\n\n" +
     "The file is only read, also beside an app that is running.",

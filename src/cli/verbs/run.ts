@@ -31,7 +31,6 @@ const issueBytesMax = 64 * 1024;
 const say = (line: string): void => console.log(visible(line));
 
 export const verb: Verb = {
-  help: "Work an issue on your own git repository, on a copy; your checkout is not changed",
   usage:
     "npm run quorum -- run --repo PATH --issue FILE.md [--test 'npm test'] [--model openai]\n" +
     "npm run quorum -- run --repo PATH --issue FILE.md --model book --answers FILE",

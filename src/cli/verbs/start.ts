@@ -5,7 +5,6 @@ import { Refusal, type Verb } from "../verb.ts";
 import { readProcess } from "../../settings.ts";
 
 export const verb: Verb = {
-  help: "The GitHub App: APP_ID, PRIVATE_KEY or PRIVATE_KEY_PATH, WEBHOOK_SECRET, model settings",
   usage:
     "npm start\n\ndocs/settings.md lists the settings; `npm run quorum -- doctor` checks them.",
   options: {},
