@@ -35,7 +35,13 @@ export function openCheckout(given: string): Checkout {
   refuseUncopied(folder);
   const top = git(folder, "rev-parse", "--show-toplevel");
   const path = top.ok ? top.value.trim() : folder;
-  const status = git(path, "status", "--porcelain");
+  const status = git(
+    path,
+    ...withoutFilters(path),
+    "status",
+    "--porcelain",
+    "--ignore-submodules=dirty",
+  );
   return {
     path,
     head: head.value.trim(),
@@ -45,6 +51,13 @@ export function openCheckout(given: string): Checkout {
       return text.ok ? text.value : null;
     },
   };
+}
+
+/** Options that disable the filters which `git status` would run on modified files. */
+function withoutFilters(folder: string): readonly string[] {
+  const found = git(folder, "config", "-z", "--name-only", "--get-regexp", "^filter\\.");
+  const keys = found.ok ? found.value.split("\0").filter(Boolean) : [];
+  return keys.map((key) => `--config-env=${key}=EMPTY`);
 }
 
 /** Paths of the files that git ignores, without those in folders that hold nothing else. */
@@ -93,12 +106,16 @@ function git(folder: string, ...args: readonly string[]): Said {
     Object.entries(process.env).filter(([name]) => !astray.includes(name)),
   );
   try {
-    const value = execFileSync("git", ["--no-optional-locks", "-C", folder, ...args], {
-      encoding: "utf8",
-      stdio: ["ignore", "pipe", "pipe"],
-      maxBuffer: bytesMax,
-      env,
-    });
+    const value = execFileSync(
+      "git",
+      ["--no-optional-locks", "-c", "core.fsmonitor=false", "-C", folder, ...args],
+      {
+        encoding: "utf8",
+        stdio: ["ignore", "pipe", "pipe"],
+        maxBuffer: bytesMax,
+        env: { ...env, EMPTY: "" },
+      },
+    );
     return { ok: true, value };
   } catch (error) {
     const spawned = error instanceof Error && Reflect.get(error, "code") === "ENOENT";

@@ -1,5 +1,5 @@
 // What is read of the user's checkout: its last commit, and which command judges a change.
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
@@ -37,6 +37,18 @@ describe("a checkout", () => {
     const bare = openCheckout(join(folder, "bare.git"));
     expect(bare).toMatchObject({ path: join(folder, "bare.git"), head: clean.head, dirty: false });
     expect(bare.read("src/a.js")).toBe("one\n");
+  });
+
+  it("is read without running its filters or its file system monitor", () => {
+    const [repo, mark] = [join(folder, "filtered"), join(folder, "ran")];
+    mkdirSync(repo);
+    repository(repo, { ".gitattributes": "* filter=mark\n", "a.js": "one\n" });
+    git(repo, "config", "filter.mark.required", "true");
+    for (const key of ["filter.mark.clean", "core.fsmonitor"])
+      git(repo, "config", key, `touch '${mark}'`);
+    writeFileSync(join(repo, "a.js"), "two\n");
+    expect(openCheckout(repo).dirty).toBe(true);
+    expect(existsSync(mark)).toBe(false);
   });
 
   it("without a commit, or that is none, is refused with git's own reason", () => {
