@@ -121,7 +121,7 @@ function valuesOf(verb: Verb, name: string, args: readonly string[]): Values | n
       tokens: true,
     });
     if (values.help) return null;
-    const wrong = misgiven(tokens);
+    const wrong = optionProblem(tokens);
     if (wrong !== null) throw new Misuse(`\`${name}\`: ${wrong}\n\n${helpAsInvoked(verb.usage)}`);
     return Object.fromEntries(
       Object.entries(values).map(([k, v]) => [k, typeof v === "boolean" ? v : String(v)]),
@@ -135,7 +135,7 @@ function valuesOf(verb: Verb, name: string, args: readonly string[]): Values | n
 }
 
 /** An option that is there twice, where only the last would count, or has a value of nothing. */
-function misgiven(tokens: readonly { kind: string; name?: string; value?: unknown }[]) {
+function optionProblem(tokens: readonly { kind: string; name?: string; value?: unknown }[]) {
   const given = new Set<string>();
   for (const { kind, name, value } of tokens) {
     if (kind !== "option" || name === undefined) continue;

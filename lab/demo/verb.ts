@@ -46,7 +46,7 @@ export const verb: Verb = {
         interrupt.signal.throwIfAborted();
         const folder = mkdtempSync(join(tmpdir(), "quorum-demo-"));
         terminal.keeps(folder);
-        interrupt.next("What it made is removed: a demo does not go on, it begins anew.");
+        interrupt.next("What it made is removed: a demo cannot be resumed.");
         say(`forge, journal and inbox are in ${folder}`);
         let opened: Opened | null = null;
         try {

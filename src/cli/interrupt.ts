@@ -36,13 +36,13 @@ export interface Interrupt {
  * From now on the first of these signals is told, and a later one ends the process at once.
  * @returns what ends that.
  */
-export function hearing(signals: readonly Signal[], told: (signal: Signal) => void): () => void {
+export function onSignals(signals: readonly Signal[], told: (signal: Signal) => void): () => void {
   let at: number | null = null;
   const hear = (signal: Signal): void => {
     const now = performance.now();
     if (at === null) {
       at = now;
-      console.error("Ending: what is under way is recorded first. Once more ends it at once.");
+      console.error("Ending: saving work in progress. Interrupt again to exit immediately.");
       told(signal);
     } else if (now - at > sameMs) process.exit(128 + constants.signals[signal]);
   };
@@ -56,7 +56,7 @@ export function hearing(signals: readonly Signal[], told: (signal: Signal) => vo
 export async function interruptible<T>(job: (interrupt: Interrupt) => Promise<T>): Promise<T> {
   const controller = new AbortController();
   let next = "Nothing was started.";
-  const deaf = hearing(["SIGINT", "SIGTERM", "SIGHUP"], (signal) =>
+  const stopListening = onSignals(["SIGINT", "SIGTERM", "SIGHUP"], (signal) =>
     controller.abort(new Interrupted(signal, next)),
   );
   const { signal } = controller;
@@ -68,6 +68,6 @@ export async function interruptible<T>(job: (interrupt: Interrupt) => Promise<T>
   try {
     return await Promise.race([job({ signal, next: (words) => void (next = words) }), overdue()]);
   } finally {
-    deaf();
+    stopListening();
   }
 }

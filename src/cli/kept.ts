@@ -1,4 +1,4 @@
-// What a run's folder says about itself, so that the same run goes on there and no other one.
+// What a run's folder says about itself, so that only the same run is resumed there.
 import { existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
@@ -19,7 +19,7 @@ const shape = z.object({
 });
 
 /** What a run was begun with; it stays so to its end. */
-export type Order = Readonly<Omit<z.output<typeof shape>, "version">>;
+export type Inputs = Readonly<Omit<z.output<typeof shape>, "version">>;
 
 const fileIn = (folder: string): string => join(folder, "run.json");
 
@@ -28,13 +28,13 @@ const fileIn = (folder: string): string => join(folder, "run.json");
  * @returns what the run in it was begun with; null when it is empty. Throws Refusal for one that
  * holds something else, and for a path that is no folder and cannot become one.
  */
-export function readOrder(folder: string): Order | null {
+export function readInputs(folder: string): Inputs | null {
   if (entriesOf(folder).length === 0) return null;
   try {
     return shape.parse(JSON.parse(readFileSync(fileIn(folder), "utf8")));
   } catch {
     throw new Refusal(
-      `--keep ${folder} is not empty and holds no run that could go on. Name a new folder; ` +
+      `--keep ${folder} is not empty and holds no run to resume. Name a new folder; ` +
         "nothing was started.",
     );
   }
@@ -54,23 +54,23 @@ function entriesOf(folder: string): readonly string[] {
 }
 
 /** Whole or not at all. */
-export function writeOrder(folder: string, order: Order): void {
+export function writeInputs(folder: string, inputs: Inputs): void {
   const file = fileIn(folder);
-  writeFileSync(`${file}.new`, JSON.stringify({ version: 1, ...order }), { flush: true });
+  writeFileSync(`${file}.new`, JSON.stringify({ version: 1, ...inputs }), { flush: true });
   renameSync(`${file}.new`, file);
 }
 
 /** Throws Refusal when the run that a folder holds was begun otherwise than it is called now. */
-export function refuseOther(folder: string, kept: Order, now: Partial<Order>): void {
+export function requireSameInputs(folder: string, kept: Inputs, now: Partial<Inputs>): void {
   const wrong = otherwise(kept, { ...kept, ...now });
   if (wrong === null) return;
   throw new Refusal(
-    `--keep ${folder} holds a run ${wrong} It goes on as it was begun, or not at all: call it ` +
-      "so, or name a new folder for another one. Nothing was started.",
+    `--keep ${folder} holds a run ${wrong} To resume it, use the original arguments; ` +
+      "for a different run, name a new folder. Nothing was started.",
   );
 }
 
-function otherwise(kept: Order, now: Order): string | null {
+function otherwise(kept: Inputs, now: Inputs): string | null {
   if (kept.repo !== now.repo) return `on ${kept.repo}, not on ${now.repo}.`;
   if (kept.title !== now.title || kept.body !== now.body)
     return `for another issue, or another text of it: “${kept.title}”.`;

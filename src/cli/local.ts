@@ -10,7 +10,7 @@ import { openJournal } from "../sqlite/journal.ts";
 import type { Ports } from "../engine/ports.ts";
 import type { Runs } from "../github/runs.ts";
 import { openLocalEngine, type LocalSettings } from "./local-engine.ts";
-import { awaitRest, isAtRest, openQuestion, resume, type Person } from "./resume.ts";
+import { awaitIdle, isIdle, openQuestion, resume, type Person } from "./resume.ts";
 import type { Question } from "../core/brief/brief.ts";
 
 export interface LocalWork extends LocalSettings, Person {
@@ -47,7 +47,7 @@ export async function workLocally(work: LocalWork, host: Host): Promise<LocalRes
   const journal = openJournal(join(folder, "journal.db"));
   // Later runs are children of the oldest.
   const known = journal.all().at(-1) ?? null;
-  const ended = awaitRest();
+  const ended = awaitIdle();
   const app = await openLocalEngine(work, (ref) => host.repository(ref), journal, {
     watch: watching(work, ended.rests),
     broken: ended.fail,
@@ -90,7 +90,7 @@ function watching(work: LocalWork, rests: (run: Run) => void) {
     }
     work.costs?.add(run);
     if (event.kind === "started") retiredNote(run).forEach((note) => work.say(`note: ${note}`));
-    if (event.kind !== "resumed" && isWhole && isAtRest(run)) rests(run);
+    if (event.kind !== "resumed" && isWhole && isIdle(run)) rests(run);
   };
 }
 

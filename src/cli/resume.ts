@@ -26,7 +26,7 @@ export interface Person {
 }
 
 /** Over, or nothing moves before a person acts; the last status comment is out. */
-export function isAtRest(run: Run): boolean {
+export function isIdle(run: Run): boolean {
   if (run.phase.kind === "failed") return true;
   const told = (run.published?.revision ?? 0) >= run.revision;
   return told && headline(run).state !== "working";
@@ -85,14 +85,14 @@ export async function resume(
   const unreadable = engine.unreadable(id);
   if (unreadable !== null) throw new Refusal(unreadable);
   if (run === null) throw new Error("A bug in Quorum: the journal lost the run that it named");
-  person.say(`goes on with the run in ${folder}: ${statusLine(run)}`);
+  person.say(`resuming the run in ${folder}: ${statusLine(run)}`);
   if (isOver(run)) return run;
   const { choice = null, budget = null } = person;
   const raises = budget !== null && budget.amount !== budgetOf(run)[budget.limit];
   if (raises) await raise(app, run, budget);
   engine.resume();
   if (choice !== null) await answer(app, run, choice);
-  if (choice !== null || !isAtRest(run)) return null;
+  if (choice !== null || !isIdle(run)) return null;
   // A retry on top would start the elections of other blocked units anew.
   if (raises && blockingBudget(run) === budget.limit) return null;
   const resting = raises ? null : run;
@@ -104,7 +104,7 @@ export async function resume(
 }
 
 /** The run's next rest, or the error that ends the wait for it. */
-export function awaitRest() {
+export function awaitIdle() {
   let next = Promise.withResolvers<Run>();
   const failed = Promise.withResolvers<never>();
   failed.promise.catch(() => undefined);

@@ -17,7 +17,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { Event } from "../../src/core/run/event.ts";
 import { openCheckout } from "../../src/cli/checkout/checkout.ts";
 import { splitIssue } from "../../src/cli/issue.ts";
-import { writeOrder } from "../../src/cli/kept.ts";
+import { writeInputs } from "../../src/cli/kept.ts";
 import { readRecords } from "../../src/git/records.ts";
 import { openJournal } from "../../src/sqlite/journal.ts";
 import { holdingServer } from "../openai/holding.ts";
@@ -98,7 +98,7 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
     ["push", /u1 pushed/, "good.json", { opened: 1, merged: 0, finalOpened: 0 }],
     ["merge", /u1 merged as/, "two.json", { opened: 2, merged: 2, finalOpened: 1 }],
   ])(
-    "by kill -9 after a %s goes on where it was, and buys no sample and opens nothing twice",
+    "by kill -9 after a %s resumes the run, and buys no sample and opens nothing twice",
     async (what, said, book, counts) => {
       const env = { TMPDIR: folder, QUORUM_SEED: "7" };
       const keep = `killed after a ${what}`;
@@ -108,7 +108,7 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
       const before = factsIn(keep).facts;
       const again = await quorum(args, env);
       expect(again).toMatchObject({ code: 0, err: "" });
-      expect(again.out).toMatch(/^goes on with the run in .+: working/m);
+      expect(again.out).toMatch(/^resuming the run in .+: working/m);
       const { runs, facts } = factsIn(keep);
       expect(runs).toBe(1);
       expect(facts.slice(0, before.length)).toEqual(before);
@@ -132,7 +132,7 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
     const { head } = openCheckout(repo);
     const [title = "", body = ""] = halves.issue.replace("# ", "").trim().split("\n\n");
     const order = { repo, head, title, body, judge: "npm test", models: ["book"], seed: "7" };
-    writeOrder(path(keep), order);
+    writeInputs(path(keep), order);
     const other = await quorum(line(keep, "other.md"));
     expect(other).toMatchObject({ code: 1, out: "" });
     expect(other.err).toMatch(/^--keep .+ holds a run for another issue.+“Round halves.+started\./);
@@ -164,7 +164,7 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
       const [, kept = ""] = /^the copy and the journal are kept in (.+)$/m.exec(out) ?? [];
       expect(err).toContain("Ending: what is under way is recorded first.");
       expect(err).toContain(
-        `Ended by SIGINT. The same command with --keep ${kept} goes on where it was.`,
+        `Ended by SIGINT. The same command with --keep ${kept} resumes the run.`,
       );
       expect(readdirSync(temporary)).toEqual([kept.slice(temporary.length + 1)]);
       const again = await quorum([...args, "--keep", kept], { TMPDIR: temporary });
@@ -205,7 +205,7 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
       const { path: at, head } = openCheckout(repo);
       const order = { repo: at, head, ...splitIssue(halves.issue), judge: "npm test", seed: "7" };
       mkdirSync(path(signal), { recursive: true });
-      writeOrder(path(signal), { ...order, models: ["small"] });
+      writeInputs(path(signal), { ...order, models: ["small"] });
       await interrupt(2);
       await interrupt(3);
       const kinds = factsIn(signal).facts.map(({ kind }) => kind);
@@ -228,7 +228,7 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
       const done = await execute("bwrap", [...cage, "--", "sh", "-c", script], { env });
       const full = readFileSync(path("full"), "utf8");
       expect(full).toMatch(/^The disk is full \(.+\)\.\nWhat was recorded until then is kept in /m);
-      expect(full).toMatch(/\nThe same command goes on where it was.+\nended with 1\n$/);
+      expect(full).toMatch(/\nThe same command resumes the run.+\nended with 1\n$/);
       expect(full).not.toMatch(/^error:/m);
       expect(done.stdout).toMatch(/^Quorum: done /m);
     },
@@ -238,7 +238,7 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
 
 describe("a demo that ended before its time", () => {
   it(
-    "by SIGTERM leaves nothing behind, and says that it begins anew",
+    "by SIGTERM leaves nothing behind, and says that it cannot be resumed",
     async () => {
       const temporary = path("demo");
       mkdirSync(temporary);

@@ -17,7 +17,7 @@ export interface Checkout {
 
 const bytesMax = 64 * 1024 * 1024;
 /** What a surrounding git command, such as a hook, would have us look at. */
-const astray = ["GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE", "GIT_OBJECT_DIRECTORY"];
+const gitLocationVariables = ["GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE", "GIT_OBJECT_DIRECTORY"];
 
 /**
  * Throws Refusal when there is no git repository with a commit, and where its history cannot be
@@ -32,7 +32,7 @@ export function openCheckout(given: string): Checkout {
         "Run `git init` and commit first. Nothing was started.",
     );
   }
-  refuseUncopied(folder);
+  requireCopyable(folder);
   const top = git(folder, "rev-parse", "--show-toplevel");
   const path = top.ok ? top.value.trim() : folder;
   const status = git(
@@ -70,7 +70,7 @@ export function ignoredFiles({ path }: Checkout): readonly string[] {
 }
 
 /** The copy is a whole history with SHA-1 names, as on GitHub. */
-function refuseUncopied(folder: string): void {
+function requireCopyable(folder: string): void {
   const shallow = git(folder, "rev-parse", "--is-shallow-repository");
   if (shallow.ok && shallow.value.trim() === "true") {
     throw new Refusal(
@@ -103,7 +103,7 @@ type Said =
 /** Without optional locks, or `git status` would write the index anew. */
 function git(folder: string, ...args: readonly string[]): Said {
   const env = Object.fromEntries(
-    Object.entries(process.env).filter(([name]) => !astray.includes(name)),
+    Object.entries(process.env).filter(([name]) => !gitLocationVariables.includes(name)),
   );
   try {
     const value = execFileSync(
@@ -135,7 +135,7 @@ const manifestShape = z.looseObject({ scripts: z.looseObject({ test: z.string() 
  * @returns the command, and whether it stands in for what the repository itself says. Throws
  * Refusal when there is none, or when the settings cannot be read: then no run would start.
  */
-export function judgeOf(
+export function testCommandOf(
   checkout: Checkout,
   given: string | null,
 ): { readonly command: string; readonly instead: boolean } {

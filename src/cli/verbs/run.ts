@@ -12,13 +12,13 @@ import { visible } from "../../core/report/markdown.ts";
 import type { BudgetAmount } from "../../core/run/budget/spend.ts";
 import { openSandbox } from "../../sandbox/sandbox.ts";
 import { asInvoked } from "../invocation.ts";
-import { judgeOf, openCheckout, type Checkout } from "../checkout/checkout.ts";
+import { testCommandOf, openCheckout, type Checkout } from "../checkout/checkout.ts";
 import { askOnTerminal } from "../choose.ts";
 import { openCostHistory } from "../costs.ts";
 import { gitHost } from "../git-host.ts";
 import { interruptible } from "../interrupt.ts";
 import { decodeIssue, splitIssue } from "../issue.ts";
-import { readOrder, refuseOther, writeOrder, type Order as Begun } from "../kept.ts";
+import { readInputs, requireSameInputs, writeInputs, type Inputs } from "../kept.ts";
 import { graceMs, within, workLocally, type LocalWork } from "../local.ts";
 import { chooseModel, type ChosenModel } from "../model.ts";
 import { textOf } from "../numbers.ts";
@@ -56,7 +56,7 @@ export const verb: Verb = {
       type: "string",
       value: "FOLDER",
       help:
-        "folder for the copy and the journal, new or with a run that is to go on; " +
+        "folder for the copy and the journal, new or with a run to resume; " +
         "else a temporary one",
     },
     budget: {
@@ -75,7 +75,7 @@ export const verb: Verb = {
       needGit();
       const checkout = openCheckout(repoOf(values));
       const issue = issueOf(values);
-      const judge = judgeOf(checkout, textOf(values, "test"));
+      const judge = testCommandOf(checkout, textOf(values, "test"));
       const provisions = provisionsOf(checkout);
       const order = orderOf(values, { checkout, issue, judge: judge.command });
       const opened = await openSandbox(provisions.options);
@@ -94,7 +94,7 @@ export const verb: Verb = {
           interrupt.signal.throwIfAborted();
           begin(checkout, judge.command, provisions, chosen);
           const folder = settle(order, chosen.models);
-          const next = nextWords(folder, order.keep !== null);
+          const next = resumeHint(folder, order.keep !== null);
           terminal.keeps(folder, next);
           interrupt.next(next);
           console.log(`the copy and the journal are kept in ${folder}`);
@@ -113,8 +113,8 @@ interface Order {
   /** What `--keep` names. */
   readonly keep: string | null;
   /** As the folder says where it holds a run, and as the new one is to be otherwise. */
-  readonly begun: Omit<Begun, "models">;
-  readonly held: Begun | null;
+  readonly begun: Omit<Inputs, "models">;
+  readonly held: Inputs | null;
   /** What `--choose` says. */
   readonly choice: string | null;
   readonly budget: BudgetAmount | null;
@@ -131,7 +131,7 @@ function orderOf(
 ): Order {
   const given = textOf(values, "keep");
   const keep = given === null ? null : resolve(given);
-  const held = keep === null ? null : readOrder(keep);
+  const held = keep === null ? null : readInputs(keep);
   const choice = textOf(values, "choose");
   if (choice !== null && held === null) {
     throw new Misuse("--choose answers the question of a kept run. Give its folder with --keep.");
@@ -140,7 +140,7 @@ function orderOf(
   const seed = wanted || held?.seed || randomBytes(8).toString("hex");
   const { path: repo, head } = now.checkout;
   const begun = { repo, head, ...now.issue, judge: now.judge, seed };
-  if (keep !== null && held !== null) refuseOther(keep, held, begun);
+  if (keep !== null && held !== null) requireSameInputs(keep, held, begun);
   return { keep, begun, held, choice, budget: amountOf(values) };
 }
 
@@ -155,19 +155,19 @@ function amountOf(values: Values): BudgetAmount | null {
 /** The run's folder, with what it is begun with. Throws Refusal when other models began it. */
 function settle({ keep, begun, held }: Order, models: readonly string[]): string {
   if (keep !== null && held !== null) {
-    refuseOther(keep, held, { models: [...models] });
+    requireSameInputs(keep, held, { models: [...models] });
     return keep;
   }
   const folder = keep ?? mkdtempSync(join(tmpdir(), "quorum-run-"));
-  writeOrder(folder, { ...begun, models: [...models] });
+  writeInputs(folder, { ...begun, models: [...models] });
   return folder;
 }
 
-/** How an unfinished run goes on. */
-const nextWords = (folder: string, kept: boolean): string =>
+/** How to resume an unfinished run. */
+const resumeHint = (folder: string, kept: boolean): string =>
   kept
-    ? `The same command goes on where it was, in ${folder}.`
-    : `The same command with --keep ${folder} goes on where it was.`;
+    ? `The same command resumes the run, in ${folder}.`
+    : `The same command with --keep ${folder} resumes the run.`;
 
 interface Work {
   readonly checkout: Checkout;

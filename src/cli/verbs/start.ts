@@ -1,6 +1,6 @@
 // `start`: the GitHub App; SIGTERM and SIGINT drain it.
 import { openApp } from "../../app.ts";
-import { deadline, hearing } from "../interrupt.ts";
+import { deadline, onSignals } from "../interrupt.ts";
 import { Refusal, type Verb } from "../verb.ts";
 import { readProcess } from "../../settings.ts";
 
@@ -13,7 +13,7 @@ export const verb: Verb = {
     if (own.ok) terminal.keeps(own.value.data);
     const told = Promise.withResolvers<void>();
     // Before the sandbox is tried, which takes seconds: a signal in between is not lost.
-    const deaf = hearing(["SIGTERM", "SIGINT"], () => told.resolve());
+    const stopListening = onSignals(["SIGTERM", "SIGINT"], () => told.resolve());
     try {
       const app = await openApp(process.env);
       if (!app.ok) {
@@ -27,7 +27,7 @@ export const verb: Verb = {
       setTimeout(() => process.exit(0), 100).unref();
       return 0;
     } finally {
-      deaf();
+      stopListening();
     }
   },
 };

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import {
-  judgeOf,
+  testCommandOf,
   nameOf,
   openCheckout,
   type Checkout,
@@ -125,7 +125,7 @@ describe("what judges a change", () => {
       true,
     ],
   ])("is %s", (_what, files, given, command, instead) => {
-    expect(judgeOf(holding(files), given)).toEqual({ command, instead });
+    expect(testCommandOf(holding(files), given)).toEqual({ command, instead });
   });
 
   it.each<[string, Record<string, string>]>([
@@ -135,12 +135,14 @@ describe("what judges a change", () => {
     ["no scripts", { "package.json": "{}" }],
     ["broken JSON", { "package.json": "{" }],
   ])("is asked for where there is %s", (_what, files) => {
-    expect(() => judgeOf(holding(files), null)).toThrow(/^How is a change judged\?.+started\.$/);
+    expect(() => testCommandOf(holding(files), null)).toThrow(
+      /^How is a change judged\?.+started\.$/,
+    );
   });
 
   it("is not asked for before settings that cannot be read are mended", () => {
     const files = { ".github/quorum.yml": "tset: npm test\nvote: { lead: 0 }" };
-    expect(() => judgeOf(holding(files), "npm test")).toThrow(
+    expect(() => testCommandOf(holding(files), "npm test")).toThrow(
       /^The committed .+ cannot be used:\n- unknown key "tset".*"test"\?\n- .*lead.*\nCorrect/,
     );
   });

@@ -99,7 +99,7 @@ describe.skipIf(!isolates)(`a run on somebody's own repository${needsBubblewrap}
     async (name) => {
       const again = await quorum(line(`${name}.json`, name), { TMPDIR: folder });
       expect(again).toMatchObject({ code: 1, err: "" });
-      expect(again.out).toMatch(/^goes on with the run in .+: needs a person/m);
+      expect(again.out).toMatch(/^resuming the run in .+: needs a person/m);
       const journal = openJournal(join(path(name), "journal.db"));
       const runs = journal.all();
       const kinds = runs.flatMap((id) => [...journal.read(id)].flat().map((fact) => fact.kind));
@@ -114,7 +114,7 @@ describe.skipIf(!isolates)(`a run on somebody's own repository${needsBubblewrap}
     [
       "a folder that holds something else",
       line("good.json", "my halves"),
-      /^--keep .+ is not empty and holds no run that could go on\. Name a new/,
+      /^--keep .+ is not empty and holds no run to resume\. Name a new/,
     ],
     ["a file as folder", line("good.json", "issue.md"), /^--keep .+ cannot be used \(ENOTDIR: /],
     [
