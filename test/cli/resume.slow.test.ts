@@ -126,7 +126,7 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
     busyMs,
   );
 
-  it("goes on for the same issue and repository, with the same seed, and no other", async () => {
+  it("resumes for the same issue and repository, with the same seed, and no other", async () => {
     const keep = "begun";
     mkdirSync(path(keep));
     const { head } = openCheckout(repo);
@@ -149,7 +149,7 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
   });
 
   it.concurrent(
-    "by Ctrl-C says where it is kept and how it goes on, and leaves no staged file behind",
+    "by Ctrl-C says where it is kept and how it resumes, and leaves no staged file behind",
     async () => {
       const temporary = path("tmp");
       mkdirSync(temporary);
@@ -162,7 +162,7 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
       );
       expect(code).toBe(130);
       const [, kept = ""] = /^the copy and the journal are kept in (.+)$/m.exec(out) ?? [];
-      expect(err).toContain("Ending: what is under way is recorded first.");
+      expect(err).toContain("Ending: saving work in progress.");
       expect(err).toContain(
         `Ended by SIGINT. The same command with --keep ${kept} resumes the run.`,
       );
@@ -214,7 +214,7 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
   );
 
   it.concurrent(
-    "by a full disk says so and ends; with room the same command goes on",
+    "by a full disk says so and ends; with room the same command resumes",
     async () => {
       const disk = path("disk");
       mkdirSync(disk);
@@ -246,7 +246,7 @@ describe("a demo that ended before its time", () => {
       const { code, out, err } = await ended(["demo"], env, /s brief/, "SIGTERM");
       expect(code).toBe(143);
       expect(out).toContain(`forge, journal and inbox are in ${temporary}/quorum-demo-`);
-      expect(err).toContain("Ended by SIGTERM. What it made is removed: a demo does not go on");
+      expect(err).toContain("Ended by SIGTERM. What it made is removed: a demo cannot be resumed");
       expect(readdirSync(temporary)).toEqual([]);
     },
     busyMs,
