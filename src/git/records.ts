@@ -2,6 +2,7 @@
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
+import { OutsideError } from "../engine/ports.ts";
 
 const pull = z.object({
   number: z.number(),
@@ -30,8 +31,13 @@ export const readRecords = (dir: string): Records =>
   shape.parse(JSON.parse(readFileSync(fileIn(dir), "utf8")));
 
 export function writeRecords(dir: string, records: Records): void {
-  writeFileSync(`${fileIn(dir)}.new`, JSON.stringify(records), { flush: true });
-  renameSync(`${fileIn(dir)}.new`, fileIn(dir));
+  try {
+    writeFileSync(`${fileIn(dir)}.new`, JSON.stringify(records), { flush: true });
+    renameSync(`${fileIn(dir)}.new`, fileIn(dir));
+  } catch (cause) {
+    const message = `${fileIn(dir)} cannot be written (${String(cause)}).`;
+    throw new OutsideError(message, { outcome: "none", lasting: true, cause });
+  }
 }
 
 /** Issues and pull requests share one sequence, as on GitHub. */

@@ -221,7 +221,7 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
       const node = [process.execPath, join(top, "bin/quorum.js"), ...line("disk/run")];
       const command = node.map((word) => `'${word}'`).join(" ");
       const script =
-        `head -c 1500000 /dev/zero > '${disk}/filler'; ${command} > '${folder}/full' 2>&1; ` +
+        `head -c 1750000 /dev/zero > '${disk}/filler'; ${command} > '${folder}/full' 2>&1; ` +
         `echo "ended with $?" >> '${folder}/full'; rm '${disk}/filler'; ${command} 2>&1`;
       const cage = ["--dev-bind", "/", "/", "--size", "2000000", "--tmpfs", disk];
       const env = { ...process.env, TMPDIR: folder, QUORUM_SEED: "7" };
