@@ -1,0 +1,23 @@
+// Code outside a language's folder reaches the language only through the table.
+import { expect, it } from "vitest";
+import { languages } from "../../src/core/language/table.ts";
+import { nodes, sources } from "./source.ts";
+
+const folder = /^src\/core\/language\/(?:\w+\/|table\.ts)/;
+/** Red flags, test runners and toolchains have tables of their own. */
+const exempt = /^src\/(?:core\/(?:redflag|verify)|cli\/checkout|sandbox)\//;
+
+it("only language folders and their table name a language", () => {
+  const names = new Set<unknown>(languages);
+  const others = sources("src").filter(({ file }) => !folder.test(file) && !exempt.test(file));
+  const wrong = others.flatMap(({ file, imports, program }) => {
+    const imported = imports.filter((one) => /^src\/core\/language\/\w+\//.test(one.file ?? ""));
+    const literals = [...nodes(program)].filter(({ type }) => type === "Literal");
+    // "tsx" is also a mode of oxc.
+    const named = literals
+      .map((node) => node["value"])
+      .filter((value) => names.has(value) && !(value === "tsx" && file.endsWith("/language.ts")));
+    return [...imported.map(({ from }) => from), ...named].map((one) => `${file}: ${String(one)}`);
+  });
+  expect(wrong, "add a member to LanguageSupport instead").toEqual([]);
+});
