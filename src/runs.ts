@@ -10,11 +10,11 @@ import { whyInapplicable, choiceProblem } from "./core/report/inapplicable.ts";
 import { isOrder } from "./core/run/control.ts";
 import { explain } from "./core/report/why.ts";
 import { status } from "./core/report/status.ts";
-import type { Agents } from "./engine/agents.ts";
+import type { Agents } from "./engine/agent/agents.ts";
 import { openEngine, type Engine } from "./engine/engine.ts";
-import { openHistory } from "./engine/history.ts";
+import { openHistory } from "./engine/journal/history.ts";
 import type { Log, Watcher } from "./engine/log.ts";
-import { strataOf } from "./engine/draws.ts";
+import { strataOf } from "./engine/agent/draws.ts";
 import type { Ports } from "./engine/ports.ts";
 import type { Runs, RunSeen, Where } from "./github/runs.ts";
 

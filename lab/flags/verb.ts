@@ -8,7 +8,7 @@ import {
 } from "../../src/core/run/history/flagging.ts";
 import { flagRows, flagTable } from "../../src/core/report/flags.ts";
 import { many } from "../../src/core/report/numbers.ts";
-import { fold, type Visitor } from "../../src/engine/fold.ts";
+import { fold, type Visitor } from "../../src/engine/journal/fold.ts";
 import { openReader } from "../../src/sqlite/reader.ts";
 import { textOf } from "../../src/cli/numbers.ts";
 import { Misuse, Refusal, type Verb } from "../../src/cli/verb.ts";

@@ -9,7 +9,7 @@ import type { Edit } from "../../src/core/patch/edit.ts";
 import { keyOf, type ActionOf } from "../../src/core/run/action.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { parsePath } from "../../src/core/tree.ts";
-import type { Agents, Call, Workplace } from "../../src/engine/agents.ts";
+import type { Agents, Call, Workplace } from "../../src/engine/agent/agents.ts";
 import { isRight, markOn, observation } from "./behaviour.ts";
 import { approvalOf, briefFor, newBriefFor } from "./briefs.ts";
 import type { Problem, Trouble } from "./plans.ts";

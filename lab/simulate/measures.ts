@@ -5,7 +5,7 @@ import { awaitsPass } from "../../src/core/run/branch/measures.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Tree } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
-import { treeDigest } from "../../src/engine/trees.ts";
+import { treeDigest } from "../../src/engine/tree/trees.ts";
 import { numbered } from "./briefs.ts";
 import type { Hub } from "./hub.ts";
 import type { Random } from "./random.ts";

@@ -11,7 +11,7 @@ import {
   type PullDraft,
   type Repository,
 } from "../../src/engine/ports.ts";
-import { changesBetween } from "../../src/engine/trees.ts";
+import { changesBetween } from "../../src/engine/tree/trees.ts";
 import { ancestry, standsAt, type Hub, type Pull } from "./hub.ts";
 import type { Random } from "./random.ts";
 

@@ -6,7 +6,7 @@ import { runId } from "../../src/core/run/names.ts";
 import { openEngine, type Engine } from "../../src/engine/engine.ts";
 import type { Log } from "../../src/engine/log.ts";
 import type { Ports } from "../../src/engine/ports.ts";
-import { treeDigest } from "../../src/engine/trees.ts";
+import { treeDigest } from "../../src/engine/tree/trees.ts";
 import { simulatedAgents } from "./agents.ts";
 import { simulatedModel, simulatedSandbox, usualOdds } from "./craft.ts";
 import { hub } from "./hub.ts";

@@ -5,18 +5,18 @@ import { evolve } from "../core/run/evolve.ts";
 import { everything } from "../core/run/next.ts";
 import type { RunId } from "../core/run/names.ts";
 import { isOver, type Run } from "../core/run/state.ts";
-import { abort, Aborted, abortIfStopped, awaitsStop, isAbortable } from "./abort.ts";
-import type { Agents } from "./agents.ts";
+import { abort, Aborted, abortIfStopped, awaitsStop, isAbortable } from "./loop/abort.ts";
+import type { Agents } from "./agent/agents.ts";
 import { memoryDays } from "./day-store.ts";
-import { openDoing } from "./doing.ts";
-import { failure } from "./failure.ts";
-import { fold } from "./fold.ts";
+import { openDoing } from "./actions/perform.ts";
+import { failure } from "./loop/failure.ts";
+import { fold } from "./journal/fold.ts";
 import type { Log, Watcher } from "./log.ts";
-import { dueNow, mark, own, type Owned } from "./owned.ts";
+import { dueNow, mark, own, type Owned } from "./loop/loaded-run.ts";
 import type { Ports } from "./ports.ts";
-import { steady } from "./monotonic-clock.ts";
-import { notRecorded, openStore } from "./store.ts";
-import { openUnderWay } from "./shutdown.ts";
+import { steady } from "./loop/monotonic-clock.ts";
+import { notRecorded, openStore } from "./journal/recovery.ts";
+import { openUnderWay } from "./loop/shutdown.ts";
 
 export interface Engine {
   /** Begins a run, durably; `exists` when the journal knows it already. */

@@ -1,7 +1,7 @@
 // Tokens and money of one call: what it can cost at most, and what it did cost.
 import { z } from "zod";
 import type { Prompt, Usage } from "../core/agent/prompt.ts";
-import { inputTokensMax, messagesOf } from "../engine/tokens.ts";
+import { inputTokensMax, messagesOf } from "../engine/budget/tokens.ts";
 import type { ModelSetting } from "./settings.ts";
 import type { ThinkingLog } from "./thinking.ts";
 

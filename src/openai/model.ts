@@ -2,9 +2,9 @@
 import OpenAI from "openai";
 import type { Draw, Prompt, Sample } from "../core/agent/prompt.ts";
 import { assert } from "../core/kernel.ts";
-import { Headroom, plus } from "../engine/headroom.ts";
+import { Headroom, plus } from "../engine/budget/headroom.ts";
 import type { Clock, Model } from "../engine/ports.ts";
-import { sumOf } from "../engine/tokens.ts";
+import { sumOf } from "../engine/budget/tokens.ts";
 import { readCompletion } from "./answer.ts";
 import { recordUsage, tokensGuess, usageGuess, usageMax } from "./cost.ts";
 import { failureIn, failureOf, faltered } from "./failure.ts";

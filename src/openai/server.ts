@@ -3,7 +3,7 @@ import type OpenAI from "openai";
 import type { Draw, Prompt, Sample } from "../core/agent/prompt.ts";
 import type { Instant } from "../core/kernel.ts";
 import type { Clock } from "../engine/ports.ts";
-import { messagesOf, sumOf } from "../engine/tokens.ts";
+import { messagesOf, sumOf } from "../engine/budget/tokens.ts";
 import { usageMax } from "./cost.ts";
 import { faltered, type Failure, type Retry, type Field } from "./failure.ts";
 import { Lane } from "./lane.ts";

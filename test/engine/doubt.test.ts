@@ -1,7 +1,7 @@
 // What a verification finds against a unit's own new tests: other results each time, or alone red.
 import { describe, expect, it } from "vitest";
 import type { SandboxOutcome } from "../../src/core/verify/sandboxing.ts";
-import { judge, type Candidate } from "../../src/engine/judge.ts";
+import { judge, type Candidate } from "../../src/engine/verification/judge.ts";
 import { pathAt, treeOf } from "../core/patch/trees.ts";
 
 type Results = Readonly<Record<string, boolean>>;

@@ -1,6 +1,6 @@
 // A play whose one requirement sets a bar for a number, and a sandbox that prints one.
 import type { Requirement } from "../../src/core/brief/requirement.ts";
-import type { Agents } from "../../src/engine/agents.ts";
+import type { Agents } from "../../src/engine/agent/agents.ts";
 import type { SandboxJob } from "../../src/core/verify/sandboxing.ts";
 import type { Tree } from "../../src/core/tree.ts";
 import { unit } from "../../lab/simulate/plans.ts";

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { Sample } from "../../src/core/agent/prompt.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { drawFor, strataOf } from "../../src/engine/draws.ts";
+import { drawFor, strataOf } from "../../src/engine/agent/draws.ts";
 import { fold, startedWith } from "../core/run/facts.ts";
 import { payingForCode } from "./paying.ts";
 import { stage, type Stage } from "./stage.ts";

@@ -1,7 +1,7 @@
 // A plan with a part that a child run works, beside a unit that is merged meanwhile.
 import type { Plan, Unit } from "../../src/core/brief/plan.ts";
 import type { Parent } from "../../src/core/run/children/event.ts";
-import type { Agents } from "../../src/engine/agents.ts";
+import type { Agents } from "../../src/engine/agent/agents.ts";
 import type { Repository } from "../../src/engine/ports.ts";
 import { simulatedAgents } from "../../lab/simulate/agents.ts";
 import { asPart, unit } from "../../lab/simulate/plans.ts";

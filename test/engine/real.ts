@@ -4,7 +4,7 @@ import type { Task } from "../../src/core/election/task.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Tree } from "../../src/core/tree.ts";
 import { openAgents } from "../../src/engine/agent/microagents.ts";
-import { alone } from "../../src/engine/turns.ts";
+import { alone } from "../../src/engine/tree/turns.ts";
 import { syntax } from "../core/context/repository.ts";
 
 export const realAgents = openAgents(syntax, alone, ["model"]);

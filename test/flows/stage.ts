@@ -10,7 +10,7 @@ import type { Plan } from "../../src/core/brief/plan.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
-import type { Agents } from "../../src/engine/agents.ts";
+import type { Agents } from "../../src/engine/agent/agents.ts";
 import type { Engine } from "../../src/engine/engine.ts";
 import type { Clock, Model } from "../../src/engine/ports.ts";
 import {

@@ -5,7 +5,7 @@ import { promisify } from "node:util";
 import { afterAll, afterEach, expect, it } from "vitest";
 import { runBranch } from "../../src/core/run/names.ts";
 import { openAgents } from "../../src/engine/agent/microagents.ts";
-import { alone } from "../../src/engine/turns.ts";
+import { alone } from "../../src/engine/tree/turns.ts";
 import type { Model } from "../../src/engine/ports.ts";
 import { openSyntax } from "../../src/syntax/open.ts";
 import { name, stage, tearDown, type Stage } from "../flows/stage.ts";

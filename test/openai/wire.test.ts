@@ -5,7 +5,7 @@ import { afterEach, describe, expect, it } from "vitest";
 import type { DayStore } from "../../src/engine/day-store.ts";
 import { OutsideError } from "../../src/engine/ports.ts";
 import { memoryDays } from "../../src/engine/day-store.ts";
-import { tokensMax } from "../../src/engine/tokens.ts";
+import { tokensMax } from "../../src/engine/budget/tokens.ts";
 import { openDayAccount } from "../../src/openai/account.ts";
 import { DayLedger } from "../../src/openai/ledger.ts";
 import { openModel } from "../../src/openai/model.ts";

@@ -4,7 +4,7 @@ import { parseRunId, type RunId } from "../../core/run/names.ts";
 import { storedLine } from "../../core/report/terminal/replay.ts";
 import { statusLine } from "../../core/report/headline.ts";
 import { capital } from "../../core/report/numbers.ts";
-import { fold } from "../../engine/fold.ts";
+import { fold } from "../../engine/journal/fold.ts";
 import { openReader, type JournalReader } from "../../sqlite/reader.ts";
 import { textOf } from "../numbers.ts";
 import { Misuse, Refusal, type Verb } from "../verb.ts";

@@ -8,7 +8,7 @@ import type { TaskOf } from "../../core/election/task.ts";
 import { assert } from "../../core/kernel.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
-import type { Workplace } from "../agents.ts";
+import type { Workplace } from "./agents.ts";
 import {
   codeOf,
   malformed,

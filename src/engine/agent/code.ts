@@ -10,7 +10,7 @@ import type { Tree } from "../../core/tree.ts";
 import { isOutdated } from "../../core/verify/cases.ts";
 import { newTypeErrors, typeCommand } from "../../core/verify/types.ts";
 import { listed } from "../../core/verify/verdict.ts";
-import { ran, type Bench } from "../bench.ts";
+import { ran, type Bench } from "../verification/sandbox.ts";
 import { codeOf, evidenceSection, isLarge, share, unitSections, wordsOf } from "./job.ts";
 import type { Checked, Job, UnitContext } from "./job.ts";
 import { failed, patching } from "./patching.ts";

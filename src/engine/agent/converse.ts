@@ -5,7 +5,7 @@ import { readReply, spoiled, type Reply } from "../../core/agent/reply.ts";
 import { clipped } from "../../core/clip.ts";
 import { lookUp } from "../../core/context/requests.ts";
 import type { Answer } from "../../core/election/election.ts";
-import type { Call } from "../agents.ts";
+import type { Call } from "./agents.ts";
 import { malformed, type Checked, type Context, type Job } from "./job.ts";
 import { runScript } from "./scripts.ts";
 

@@ -6,7 +6,7 @@ import { clipped } from "../../core/clip.ts";
 import type { Tree } from "../../core/tree.ts";
 import { isOutdated } from "../../core/verify/cases.ts";
 import { listed } from "../../core/verify/verdict.ts";
-import type { Workplace } from "../agents.ts";
+import type { Workplace } from "./agents.ts";
 import { examplesScript, harnessOf, isSlip, runScript } from "./scripts.ts";
 import { reportOf } from "./suites.ts";
 

@@ -13,7 +13,7 @@ import type { Syntax } from "../../core/patch/syntax.ts";
 import type { Run } from "../../core/run/state.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
 import type { Tree } from "../../core/tree.ts";
-import type { Workplace } from "../agents.ts";
+import type { Workplace } from "./agents.ts";
 
 export interface Context extends Workplace {
   /** The unit's index in the plan; null for the run's brief. */

@@ -5,7 +5,7 @@ import type { Syntax } from "../../core/patch/syntax.ts";
 import { flagChange } from "../../core/redflag/judge.ts";
 import { isTestPath } from "../../core/redflag/paths.ts";
 import { withChanges } from "../../core/tree.ts";
-import type { Agents } from "../agents.ts";
+import type { Agents } from "./agents.ts";
 import { issueOf } from "./job.ts";
 
 /** Unlike an agent, a person may change both tests and code. A flag may be raised for each. */

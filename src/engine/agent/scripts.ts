@@ -6,7 +6,7 @@ import type { Harness } from "../../core/language/harness.ts";
 import { harnessFor } from "../../core/script/harness.ts";
 import { readRows, steadyPart } from "../../core/script/row.ts";
 import type { Tree } from "../../core/tree.ts";
-import { ran, type Bench } from "../bench.ts";
+import { ran, type Bench } from "../verification/sandbox.ts";
 
 /** The harness for the code that a unit changes; null where that is no code that can be called. */
 export const harnessOf = (tree: Tree, unit: Unit): Harness | null =>

@@ -9,8 +9,8 @@ import { baselineOf, steadyBaseline } from "../../core/verify/baseline.ts";
 import { casesOf, errorsOf, retiredIn, tailOf, type Cases } from "../../core/verify/cases.ts";
 import { narrowing } from "../../core/verify/narrow.ts";
 import { readReport } from "../../core/verify/report.ts";
-import type { Workplace } from "../agents.ts";
-import { ran, type Bench } from "../bench.ts";
+import type { Workplace } from "./agents.ts";
+import { ran, type Bench } from "../verification/sandbox.ts";
 
 /** The tree after edits that were applied to it before. */
 export function edited(tree: Tree, edits: readonly Edit[]): Tree {

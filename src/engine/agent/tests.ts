@@ -7,7 +7,7 @@ import type { Patch } from "../../core/election/election.ts";
 import type { TaskOf } from "../../core/election/task.ts";
 import { isTestPath } from "../../core/redflag/paths.ts";
 import { listed } from "../../core/verify/verdict.ts";
-import type { Bench } from "../bench.ts";
+import type { Bench } from "../verification/sandbox.ts";
 import { evidenceSection, isLarge, share, unitSections, wordsOf } from "./job.ts";
 import type { Checked, Job, UnitContext } from "./job.ts";
 import { failed, patching } from "./patching.ts";

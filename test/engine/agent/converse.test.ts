@@ -1,7 +1,7 @@
 // An agent's conversation where nothing is run: look-ups, replies out of form, and its limits.
 import { describe, expect, it } from "vitest";
 import { editForm } from "../../../src/core/patch/format.ts";
-import { tooLong } from "../../../src/engine/agents.ts";
+import { tooLong } from "../../../src/engine/agent/agents.ts";
 import { OutsideError } from "../../../src/engine/ports.ts";
 import { answered, patch, plus, tests } from "../../core/run/facts.ts";
 import {

@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import { mark } from "../../../src/core/language/harness.ts";
 import { textAt } from "../../../src/core/tree.ts";
 import type { SandboxOutcome } from "../../../src/core/verify/sandboxing.ts";
-import type { Workplace } from "../../../src/engine/agents.ts";
-import type { Bench } from "../../../src/engine/bench.ts";
+import type { Workplace } from "../../../src/engine/agent/agents.ts";
+import type { Bench } from "../../../src/engine/verification/sandbox.ts";
 import { pathAt } from "../../core/patch/trees.ts";
 import { tests } from "../../core/run/facts.ts";
 import {

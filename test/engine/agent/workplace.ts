@@ -8,9 +8,9 @@ import type { Assignment, Observing } from "../../../src/core/election/task.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { readEdits } from "../../../src/core/patch/format.ts";
 import { openAgents } from "../../../src/engine/agent/microagents.ts";
-import type { Workplace } from "../../../src/engine/agents.ts";
-import { openBenches } from "../../../src/engine/bench.ts";
-import { alone } from "../../../src/engine/turns.ts";
+import type { Workplace } from "../../../src/engine/agent/agents.ts";
+import { openBenches } from "../../../src/engine/verification/sandbox.ts";
+import { alone } from "../../../src/engine/tree/turns.ts";
 import { openSyntax } from "../../../src/syntax/open.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import {

@@ -5,7 +5,7 @@ import type { Requirement } from "../../brief/requirement.ts";
 import { servingOf } from "../../brief/serving.ts";
 import { assert, type Sha } from "../../kernel.ts";
 import type { Started } from "../event.ts";
-import type { Frame } from "./frame.ts";
+import type { Frame } from "./context.ts";
 import { originOf } from "../election/origin.ts";
 import type { Run, UnitState } from "../state.ts";
 import * as unit from "./transitions.ts";

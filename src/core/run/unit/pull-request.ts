@@ -4,7 +4,7 @@ import { isChild } from "../../brief/plan.ts";
 import * as child from "../children/unit.ts";
 import type { EventOf } from "../event.ts";
 import { blockedPhase, type UnitState } from "../state.ts";
-import type { Frame } from "./frame.ts";
+import type { Frame } from "./context.ts";
 import { awaitingTakeover, hasManual } from "./takeover.ts";
 import { again } from "./transitions.ts";
 

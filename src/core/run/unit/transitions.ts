@@ -7,7 +7,7 @@ import type { Won } from "../../election/won.ts";
 import type { Instant, Sha } from "../../kernel.ts";
 import * as child from "../children/unit.ts";
 import type { EventOf } from "../event.ts";
-import type { Frame } from "./frame.ts";
+import type { Frame } from "./context.ts";
 import { electedPhase, blockedPhase, type UnitState } from "../state.ts";
 import { awaitingTakeover, hasManual, rereading } from "./takeover.ts";
 import { noSpend } from "./spend.ts";

@@ -1,0 +1,87 @@
+// Ends what a run of format 1 left open, so that a new brief can take over. Every part of it can be
+// repeated after a crash.
+import { childView } from "../../core/report/child-view.ts";
+import { branchOf, childRunId } from "../../core/run/children/parent.ts";
+import type { Event } from "../../core/run/event.ts";
+import { runBranch } from "../../core/run/names.ts";
+import type { Run } from "../../core/run/state.ts";
+import type { Runs } from "./children.ts";
+import { adopted } from "./pull-request.ts";
+import type { Ports, PullState, Repository } from "../ports.ts";
+
+const marker = "<!-- quorum:upgraded -->";
+const reason =
+  "Quorum was updated while this change was in progress, and the new version cannot finish it. " +
+  "Merged units stay. The remaining work gets a new brief and new pull requests.";
+
+interface World {
+  readonly github: Repository;
+  readonly runs: Runs;
+  readonly now: () => number;
+}
+
+/**
+ * Closes the pull requests of unmerged units and ends their child runs. One that turns out merged
+ * is recorded first, and the action is due again. Throws OutsideError when GitHub fails.
+ */
+export async function upgrade(run: Run, ports: Ports, runs: Runs): Promise<readonly Event[]> {
+  const now = (): number => ports.clock.now();
+  const { repository } = run.started;
+  if (repository === null) return [{ kind: "upgraded", at: now() }];
+  await ports.journal.flush();
+  const github = ports.repository(repository);
+  const seen: Event[] = [];
+  for (const unit of run.active) {
+    const pull = await endUnit(run, unit, { github, runs, now });
+    const child = childOf(run, unit, runs);
+    const attempt = run.units[unit]?.attempt ?? 1;
+    // The last view of a child run holds what it spent.
+    const last: Event[] = child
+      ? [{ kind: "childSeen", at: now(), unit, attempt, view: childView(child) }]
+      : [];
+    if (pull?.state === "merged")
+      return [...last, ...(await adopted(run, unit, pull, github, now))];
+    seen.push(...last);
+  }
+  return [...seen, { kind: "upgraded", at: now() }];
+}
+
+function childOf(run: Run, unit: number, runs: Runs): Run | null {
+  const state = run.units[unit];
+  return state?.child ? runs.read(childRunId(run, unit, state.attempt)) : null;
+}
+
+/** @returns the unit's pull request as it is afterwards; null where it has none. */
+async function endUnit(run: Run, unit: number, world: World): Promise<PullState | null> {
+  const { github, runs, now } = world;
+  const state = run.units[unit];
+  if (!state) return null;
+  for (const { pull } of state.dropped) await close(pull, github);
+  const child = childOf(run, unit, runs);
+  let pull = state.pull ?? child?.final?.pull ?? null;
+  const pushed = state.phase.kind === "elected" && state.phase.push !== null;
+  if (pull === null && (pushed || child?.phase.kind === "closing")) {
+    // It may be open without its event. Proposing finds it, or opens the one that was due.
+    const head = child ? runBranch(child.started.run) : branchOf(run, unit);
+    const draft = { head, base: run.branch.name, title: head, body: reason, draft: false };
+    const found = await github.propose(draft);
+    pull = found.ok ? found.value : null;
+    // Recorded before it is closed, so that it is not proposed again after a crash.
+    if (pull !== null) await runs.tell(run.started.run, { kind: "opened", at: now(), unit, pull });
+  }
+  const after = pull === null ? null : await close(pull, github);
+  if (child) {
+    for (const inner of child.active) await endUnit(child, inner, world);
+    const because = `Quorum was updated; the run of #${run.started.issue.number} plans this again`;
+    await runs.tell(child.started.run, { kind: "failed", at: now(), because });
+  }
+  return after;
+}
+
+async function close(pull: number, github: Repository): Promise<PullState> {
+  const before = await github.pull(pull);
+  if (before.state !== "open") return before;
+  await github.comment(pull, marker, `${marker}\n${reason}`);
+  await github.close(pull);
+  return github.pull(pull);
+}

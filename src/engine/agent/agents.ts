@@ -1,0 +1,34 @@
+// What the engine asks of agents: samples and observations. A simulation puts its own in place.
+import type { Prompt } from "../../core/agent/prompt.ts";
+import type { Answered } from "../../core/agent/reply.ts";
+import type { Answer, Observation } from "../../core/election/election.ts";
+import type { Flagged } from "../../core/redflag/flag.ts";
+import type { ActionOf } from "../../core/run/action.ts";
+import type { Run } from "../../core/run/state.ts";
+import type { Change, Tree } from "../../core/tree.ts";
+import type { Bench } from "../verification/sandbox.ts";
+
+export interface Workplace {
+  readonly run: Run;
+  /** The tree that the action is about. */
+  readonly tree: Tree;
+  /** Null where nothing may be run. */
+  readonly bench: Bench | null;
+}
+
+/**
+ * One paid model call. Throws OutsideError, with the cause `tooLong` where the prompt did not fit.
+ */
+export type Call = (prompt: Prompt) => Promise<Answered>;
+
+export const tooLong = "the prompt exceeds the model's context";
+
+export interface Agents {
+  /** Names of the configured models, at least one, in the order of their indices. */
+  readonly models: readonly string[];
+  /** Whatever a model says becomes an answer, if a spoiled one. Lets errors of `call` through. */
+  sample(action: ActionOf<"sample">, place: Workplace, call: Call): Promise<Answer>;
+  observe(action: ActionOf<"observe">, place: Workplace): Promise<Observation>;
+  /** The red flags on changes that people made to a unit's tree. */
+  flag(unit: number, changes: readonly Change[], on: Omit<Workplace, "bench">): readonly Flagged[];
+}

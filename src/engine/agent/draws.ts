@@ -1,0 +1,71 @@
+// How each sample is drawn: model, prompt variant, temperature and seed, by its number.
+import { nonceOf } from "../../core/agent/nonce.ts";
+import type { Draw } from "../../core/agent/prompt.ts";
+import { variants } from "../../core/agent/question.ts";
+import { keyOf, type ActionOf } from "../../core/run/action.ts";
+import { modelOf, modelsOf, roundOf, variantOf } from "../../core/run/election/origin.ts";
+import type { Run } from "../../core/run/state.ts";
+import { OutsideError } from "../ports.ts";
+
+/** Strata that samples take turns in: models × prompt variants, at most 31. */
+export const strataOf = (models: number): number => Math.min(31, models * variants);
+
+/**
+ * A ladder that each model climbs in its own samples, so that they do not copy each other (mdap.md
+ * §6.2). Each round through the strata begins one rung higher: no model and no prompt variant is
+ * tied to a temperature.
+ */
+const temperatures = [0.2, 0.4, 0.6, 0.8] as const;
+
+/** Retries of a model at one sample after which the next model is asked for it. */
+const patience = 2;
+
+export interface Drawn {
+  readonly how: Draw;
+  /** Index, among the run's models, of the one that is asked. */
+  readonly model: number;
+}
+
+/**
+ * The number's own model, or the next one after it that works: when this sample faltered twice,
+ * when a person has to act before the model can be used, or when it is not configured any more.
+ * @param names the configured models. Throws OutsideError, lasting, when none of the run's is among
+ * them.
+ */
+export function drawFor(run: Run, action: ActionOf<"sample">, names: readonly string[]): Drawn {
+  const { started } = run;
+  const { n } = action.task;
+  const key = keyOf(action);
+  const model = standIn(run, key, modelOf(started, n), names);
+  const rung = (variantOf(started, n) + roundOf(started, n)) % temperatures.length;
+  const how = {
+    model: names.indexOf(started.models[model]?.name ?? ""),
+    variant: variantOf(started, n) % variants,
+    temperature: temperatures[rung] ?? 0.2,
+    seed: seedOf(`${started.seed}/${key}`),
+  };
+  return { how, model };
+}
+
+function standIn(run: Run, key: string, own: number, names: readonly string[]): number {
+  const terms = run.started;
+  const count = modelsOf(terms);
+  const configured = (i: number): boolean => names.includes(terms.models[i]?.name ?? "");
+  const falters = run.retries.get(key)?.model ?? 0;
+  const first = own + Math.floor(falters / patience);
+  const order = Array.from({ length: count }, (_, j) => (first + j) % count).filter(configured);
+  const chosen = order.find((i) => !run.down.includes(i)) ?? order[0];
+  if (chosen !== undefined) return chosen;
+  const list = terms.models.map((m) => m.name).join(", ");
+  const because =
+    `none of the run's models (${list}) is configured any more; name one of them in ` +
+    "QUORUM_MODEL, or start a new run";
+  throw new OutsideError(because, { outcome: "none", lasting: true });
+}
+
+/** A whole number from 0, below 2^31 − 1, as model servers take, that only the key decides. */
+function seedOf(key: string): number {
+  let seed = 0;
+  for (const char of nonceOf("draw", key)) seed = (seed * 36 + parseInt(char, 36)) % 0x7fffffff;
+  return seed;
+}

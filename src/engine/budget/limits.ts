@@ -1,0 +1,185 @@
+// The budgets of a run, its units and its repository: held against what is spent and promised.
+import { budgetOf } from "../../core/run/budget/limits.ts";
+import type { BudgetLimit, Sum } from "../../core/run/budget/spend.ts";
+import type { Run } from "../../core/run/state.ts";
+import { dayOf, untilTomorrowMs, type DayStore } from "../day-store.ts";
+import { plus } from "./headroom.ts";
+import type { Owned } from "../loop/loaded-run.ts";
+import { OutsideError, type Ports } from "../ports.ts";
+
+interface Account {
+  readonly limit: number | null;
+  readonly spent: number;
+  /** This call's share included. */
+  readonly promised: number;
+  readonly call: number;
+  readonly unit: number | null;
+  /** `the run's budget of $5.00`, and what was spent of it. */
+  readonly words: (limit: number, spent: number) => readonly [name: string, spent: string];
+  readonly key: BudgetLimit;
+}
+
+/**
+ * Throws OutsideError when a call whose cost is promised already could exceed the tokens of its
+ * run,
+ * or money or tokens of its unit: to be tried again while calls in flight may come out cheaper
+ * than promised, lasting when none is. A unit's budget concerns that unit alone.
+ */
+export function hold(owned: Owned, unit: number | null, call: Sum): void {
+  const { run } = owned;
+  const budget = budgetOf(run);
+  const tokens = (whose: string) => (limit: number, spent: number) =>
+    [`${whose} budget of ${limit} tokens`, `${spent} taken`] as const;
+  within({
+    limit: budget.runTokens,
+    spent: run.spend.tokens + run.spend.granted.tokens,
+    promised: owned.promised.tokens,
+    call: call.tokens,
+    unit: null,
+    words: tokens("the run's"),
+    key: "runTokens",
+  });
+  const state = unit === null ? undefined : run.units[unit];
+  if (unit === null || !state) return;
+  const promised = owned.promisedOf.get(unit) ?? call;
+  within({
+    limit: budget.unitUsd === null ? null : budget.unitUsd * 1e6,
+    spent: state.spend.microUsd,
+    promised: promised.microUsd,
+    call: call.microUsd,
+    unit,
+    words: (limit, spent) => [`the unit's budget of $${usd(limit)}`, `$${usd(spent)} spent`],
+    key: "unitUsd",
+  });
+  within({
+    limit: budget.unitTokens,
+    spent: state.spend.tokens,
+    promised: promised.tokens,
+    call: call.tokens,
+    unit,
+    words: tokens("the unit's"),
+    key: "unitTokens",
+  });
+}
+
+/** Whether every budget has room for a call that may take `need`, beside the run's other calls. */
+export function hasRoom(owned: Owned, unit: number | null, need: Sum, ports: Ports): boolean {
+  const { run, headroom } = owned;
+  const { spend, started } = run;
+  const budget = budgetOf(run);
+  const free = (dollars: number | null, tokens: number | null, used: Sum): Sum => ({
+    microUsd: (dollars ?? Infinity) * 1e6 - used.microUsd,
+    tokens: (tokens ?? Infinity) - used.tokens,
+  });
+  const spent = { microUsd: spend.spent, tokens: spend.tokens };
+  const ofRun = plus(plus(spent, spend.granted), owned.promised);
+  if (!headroom.allows(need, free(budget.runUsd, budget.runTokens, ofRun))) return false;
+  const state = unit === null ? undefined : run.units[unit];
+  if (unit !== null && state) {
+    const ofUnit = plus(state.spend, owned.promisedOf.get(unit) ?? { microUsd: 0, tokens: 0 });
+    if (!headroom.allows(need, free(budget.unitUsd, budget.unitTokens, ofUnit), unit)) return false;
+  }
+  const { repositoryDayUsd: dollars, repositoryDayTokens: tokens } = budget;
+  const { days, clock } = ports;
+  const { repository } = started;
+  if (!days || repository === null || (dollars ?? tokens) === null) return true;
+  const today = (key: keyof Sum): number => days.read(accountOf(repository.id, key, clock.now()));
+  const ofDay = { microUsd: today("microUsd"), tokens: today("tokens") };
+  return headroom.allows(need, free(dollars, tokens, ofDay));
+}
+
+function within({ limit, spent, promised, call, unit, words, key }: Account): void {
+  if (limit === null || spent + promised <= limit) return;
+  const [name, sum] = words(limit, spent);
+  throw short(promised - call >= 1, name, sum, key, unit);
+}
+
+/** Calls in flight may come out cheaper than promised: only without any is the budget used up. */
+export function short(
+  inFlight: boolean,
+  name: string,
+  spent: string,
+  budget: BudgetLimit,
+  unit: number | null = null,
+): OutsideError {
+  const because = inFlight
+    ? `${name} is promised to calls in flight`
+    : `${name} is used up (${spent})`;
+  return new OutsideError(because, { outcome: "none", lasting: !inFlight, unit, budget });
+}
+
+/** An account that cannot be written keeps all that was set aside: it errs to the safe side. */
+function settled(days: DayStore, day: string, sum: number): void {
+  try {
+    if (sum !== 0) days.add(day, sum);
+  } catch (error) {
+    if (!(error instanceof OutsideError)) throw error;
+  }
+}
+
+/** Dollars with two digits. @param microUsd millionths of a dollar. */
+export const usd = (microUsd: number): string => (microUsd / 1e6).toFixed(2);
+
+/**
+ * Sets a call's most aside on the repository's accounts of today, durably. Throws OutsideError: to
+ * be
+ * tried again soon while calls of this run are in flight, else tomorrow.
+ * @returns what settles it with what the call did take.
+ */
+export function reserveDay(owned: Owned, most: Sum, ports: Ports): (taken: Sum) => void {
+  const { run, promised } = owned;
+  const { repositoryDayUsd, repositoryDayTokens } = run.started.config.budget;
+  const money = setAside(run, ports, {
+    unit: "microUsd",
+    most: Math.ceil(most.microUsd),
+    others: promised.microUsd - most.microUsd,
+    limit: repositoryDayUsd === null ? null : repositoryDayUsd * 1e6,
+    words: (sum) => `$${usd(sum)}`,
+    key: "repositoryDayUsd",
+  });
+  try {
+    const tokens = setAside(run, ports, {
+      unit: "tokens",
+      most: most.tokens,
+      others: promised.tokens - most.tokens,
+      limit: repositoryDayTokens,
+      words: (sum) => `${sum} tokens`,
+      key: "repositoryDayTokens",
+    });
+    return (taken) => {
+      money(taken.microUsd);
+      tokens(taken.tokens);
+    };
+  } catch (error) {
+    money(0);
+    throw error;
+  }
+}
+
+interface Daily {
+  readonly unit: keyof Sum;
+  readonly most: number;
+  /** What is promised to other calls of the run. */
+  readonly others: number;
+  readonly limit: number | null;
+  readonly words: (sum: number) => string;
+  readonly key: string;
+}
+
+const accountOf = (repository: number, unit: keyof Sum, now: number): string =>
+  `${dayOf(now)} repository ${repository}${unit === "tokens" ? " tokens" : ""}`;
+
+function setAside(run: Run, { days, clock }: Ports, daily: Daily): (taken: number) => void {
+  const { unit, most, others, limit, words, key } = daily;
+  const { repository } = run.started;
+  if (limit === null || repository === null || !days || most === 0) return () => {};
+  const today = accountOf(repository.id, unit, clock.now());
+  if (days.reserve(today, most, limit)) return (taken) => settled(days, today, taken - most);
+  const name = `today's budget of this repository, ${words(limit)},`;
+  if (others >= 1)
+    throw new OutsideError(`${name} is promised to calls in flight`, { outcome: "none" });
+  const because =
+    `${name} is used up (${words(days.read(today))} spent or promised to other runs); it is free ` +
+    `again at 00:00 UTC, or raise budget.${key} in .github/quorum.yml and start a new run`;
+  throw new OutsideError(because, { outcome: "none", retryAfterMs: untilTomorrowMs(clock.now()) });
+}

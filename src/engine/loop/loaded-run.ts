@@ -1,0 +1,121 @@
+// One run in the hands of this process: its fold, what is in flight, and what is still to be
+// looked at.
+import type { Instant } from "../../core/kernel.ts";
+import type { Answered } from "../../core/agent/reply.ts";
+import { isLook, laneOf, type Due } from "../../core/run/action.ts";
+import type { Event } from "../../core/run/event.ts";
+import { dueIn, type Place } from "../../core/run/next.ts";
+import type { Sum } from "../../core/run/budget/spend.ts";
+import type { Run } from "../../core/run/state.ts";
+import { Headroom, plus } from "../budget/headroom.ts";
+import type { Version } from "../ports.ts";
+
+export interface Owned {
+  run: Run;
+  version: Version;
+  /** Lanes of the actions under way. */
+  readonly inFlight: Set<string>;
+  /** Aborts the model calls and sandbox jobs of the actions under way. */
+  work: AbortController;
+  /** Samples in flight; bounded by the run's limit. */
+  sampling: number;
+  /** Replies of unfinished samples: by the key of the action, then by the digest of the prompt. */
+  readonly replies: Map<string, Map<string, Answered>>;
+  /** What samples may take that are in flight or not yet folded. */
+  promised: Sum;
+  /** The same for each unit that has samples under way. */
+  readonly promisedOf: Map<number, Sum>;
+  readonly headroom: Headroom;
+  /** Resolves once everything that was set aside is durable; null while nobody has seen to it. */
+  covered: Promise<void> | null;
+  /** Facts that were noted in this turn and are not yet appended. */
+  noted: Event[];
+  draining: boolean;
+  /** Places whose actions must be asked for again. */
+  readonly dirty: Set<Place>;
+  allDirty: boolean;
+  /** Looks were asked for from outside: those that are due later are due now. */
+  woken: boolean;
+  /** Looks that were asked for while the same look was under way: once more, right after it. */
+  readonly lookAgain: Set<string>;
+  /** A sample had to wait for a free slot. */
+  starved: boolean;
+  cancelTimer: () => void;
+  timerAt: number;
+}
+
+export function own(run: Run, version: Version): Owned {
+  return {
+    run,
+    version,
+    inFlight: new Set(),
+    work: new AbortController(),
+    sampling: 0,
+    replies: new Map(),
+    promised: { microUsd: 0, tokens: 0 },
+    promisedOf: new Map(),
+    headroom: new Headroom(),
+    covered: null,
+    noted: [],
+    draining: false,
+    dirty: new Set(),
+    allDirty: true,
+    woken: false,
+    lookAgain: new Set(),
+    starved: false,
+    cancelTimer: () => {},
+    timerAt: Infinity,
+  };
+}
+
+/** Adds to what samples may take, of the run and of the unit that they are for. */
+export function promise(owned: Owned, unit: number | null, more: Sum): void {
+  owned.promised = plus(owned.promised, more);
+  if (unit === null) return;
+  const sum = plus(owned.promisedOf.get(unit) ?? { microUsd: 0, tokens: 0 }, more);
+  if (sum.microUsd === 0 && sum.tokens === 0) owned.promisedOf.delete(unit);
+  else owned.promisedOf.set(unit, sum);
+}
+
+/**
+ * Actions whose time has come, and when to ask again. What is in flight is left out; a look that
+ * was asked for is due at once, or once more when it lands.
+ */
+export function dueNow(owned: Owned, now: Instant) {
+  const { run, woken } = owned;
+  const places: Iterable<Place> = owned.allDirty ? ["run" as const, ...run.active] : owned.dirty;
+  const ready: Due[] = [];
+  let soonest = Infinity;
+  for (const place of places) {
+    for (const one of dueIn(run, place)) {
+      const { action, key, due } = one;
+      if (owned.inFlight.has(laneOf(action, key))) {
+        if (woken && isLook(action)) owned.lookAgain.add(key);
+        continue;
+      }
+      const asked = (woken && isLook(action)) || owned.lookAgain.has(key);
+      // Held until somebody calls: only a call or a retry can help.
+      const called = due === Infinity && woken;
+      const at = (asked && !run.retries.has(key)) || called ? now : due;
+      if (at <= now) ready.push(one);
+      else soonest = Math.min(soonest, at);
+    }
+  }
+  owned.woken = false;
+  owned.allDirty = false;
+  owned.dirty.clear();
+  return { ready, soonest };
+}
+
+/**
+ * Notes what an event that was folded changes: the places to look at (a vote without news only its
+ * own unit's), and money that is spent now and no longer promised.
+ */
+export function mark(owned: Owned, event: Event, before: Run): void {
+  if (event.kind === "called") {
+    const tokens = event.inputTokens + event.outputTokens;
+    promise(owned, event.unit, { microUsd: -event.microUsd, tokens: -tokens });
+  } else if (event.kind === "answered" && owned.run.revision === before.revision) {
+    owned.dirty.add(event.unit ?? "run");
+  } else if (event.kind !== "tested") owned.allDirty = true;
+}

@@ -1,0 +1,41 @@
+// The actions under way, and how long a process that ends waits for them.
+import type { Action } from "../../core/run/action.ts";
+import type { RunId } from "../../core/run/names.ts";
+import type { Log } from "../log.ts";
+import type { Clock } from "../ports.ts";
+
+/** For GitHub to confirm a write. One that it does not is looked for later, as after a crash. */
+const waitMs = 5000;
+
+export interface UnderWay {
+  begin(action: Action, run: RunId, key: string): void;
+  end(action: Action): void;
+  /** Resolves with true when nothing is under way; after 5 s with false, and logs what is left. */
+  settled(): Promise<boolean>;
+}
+
+export function openUnderWay(clock: Clock, log: Log): UnderWay {
+  const all = new Map<Action, { readonly run: RunId; readonly key: string }>();
+  let idle: (() => void) | null = null;
+
+  return {
+    begin: (action, run, key) => void all.set(action, { run, key }),
+    end(action) {
+      all.delete(action);
+      if (all.size === 0) idle?.();
+    },
+    async settled() {
+      if (all.size === 0) return true;
+      const done = Promise.withResolvers<void>();
+      idle = done.resolve;
+      const cancel = clock.at(clock.now() + waitMs, done.resolve);
+      await done.promise;
+      cancel();
+      const message = "not done in time and given up: the next start takes it up again";
+      for (const [run, left] of Map.groupBy(all.values(), (one) => one.run)) {
+        log.warn({ run, keys: left.map(({ key }) => key), waitedMs: waitMs }, message);
+      }
+      return all.size === 0;
+    },
+  };
+}

@@ -1,0 +1,128 @@
+// Trees that the engine works on: read once per commit, patched by elected texts, kept while hot.
+import { sha256 } from "@noble/hashes/sha2.js";
+import { bytesToHex } from "@noble/hashes/utils.js";
+import { no, ok, type Result, type Sha } from "../../core/kernel.ts";
+import { withChanges, type Change, type Entry, type Tree } from "../../core/tree.ts";
+import type { Won } from "../../core/election/won.ts";
+import { branchOf } from "../../core/run/children/parent.ts";
+import type { Manual } from "../../core/run/unit/manual.ts";
+import type { Run } from "../../core/run/state.ts";
+import { applyEdits } from "../../core/patch/apply.ts";
+import { carried } from "./rebase.ts";
+import type { Ports } from "../ports.ts";
+
+const treesMax = 6;
+
+type Built = Result<{ readonly tree: Tree; readonly changes: readonly Change[] }, string>;
+
+export interface Trees {
+  /** The whole tree at a commit of the run's repository. */
+  at(run: Run, commit: Sha): Promise<Tree>;
+  /** The tree at a commit after a unit's edits, with the changes; an error when they do not fit. */
+  built(run: Run, unit: number, onto: Sha): Promise<Built>;
+  /** The same without manual changes: a winner's edits, or with null the child run's work. */
+  elected(run: Run, unit: number, won: Won | null, base: Tree): Promise<Built>;
+}
+
+/** Keeps the last few trees; concurrent readers of one commit share one request. */
+export function openTrees(ports: Ports): Trees {
+  const kept = new Map<string, Promise<Tree>>();
+
+  const trees: Trees = {
+    at(run, commit) {
+      const { repository } = run.started;
+      if (repository === null) return Promise.resolve(new Map());
+      const key = `${repository.id}@${commit}`;
+      const known = kept.get(key);
+      if (known) {
+        kept.delete(key);
+        kept.set(key, known);
+        return known;
+      }
+      const tree = ports.repository(repository).tree(commit);
+      kept.set(key, tree);
+      tree.catch(() => kept.delete(key));
+      for (const oldest of kept.keys()) {
+        if (kept.size <= treesMax) break;
+        kept.delete(oldest);
+      }
+      return tree;
+    },
+    async built(run, unit, onto) {
+      const base = await trees.at(run, onto);
+      const state = run.units[unit];
+      const won = state?.phase.kind === "elected" ? state.phase.won : null;
+      const elected = (tree: Tree) => trees.elected(run, unit, won, tree);
+      if (!state?.manual) return elected(base);
+      const tree = await withManual(state.manual, onto, (one) => trees.at(run, one), elected);
+      if (!tree.ok)
+        return no(`${tree.error}; merge ${run.branch.name} into ${branchOf(run, unit)}`);
+      return ok({ tree: tree.value, changes: changesBetween(base, tree.value) });
+    },
+    async elected(run, unit, won, base) {
+      const changes = won
+        ? applyEdits(base, [...won.code, ...won.tests])
+        : await madeByChild(run, unit, base);
+      if (!changes.ok) return changes;
+      return ok({ tree: withChanges(base, changes.value), changes: changes.value });
+    },
+  };
+
+  async function madeByChild(run: Run, unit: number, onto: Tree) {
+    const child = run.units[unit]?.child;
+    const head = child?.view?.head ?? null;
+    if (!child?.base || head === null) return no("its child run made nothing");
+    const [before, made] = [await trees.at(run, child.base), await trees.at(run, head)];
+    return carried(before, made, onto, same);
+  }
+
+  return trees;
+}
+
+/** The tree of a branch that people changed, merged with `onto`; an error on a conflict. */
+async function withManual(
+  manual: Manual,
+  onto: Sha,
+  read: (commit: Sha) => Promise<Tree>,
+  elected: (base: Tree) => Promise<Built>,
+): Promise<Result<Tree, string>> {
+  const made = await read(manual.head);
+  if (onto === manual.base) return ok(made);
+  if (manual.unreadable !== null) return no(`Quorum cannot read ${manual.unreadable}`);
+  const [base, target] = [await read(manual.base), await read(onto)];
+  const [before, after] = [await elected(base), await elected(target)];
+  // Elected edits still apply to a file that changed elsewhere, so only manual changes conflict.
+  const [from, to] = before.ok && after.ok ? [before.value.tree, after.value.tree] : [base, target];
+  const changes = carried(from, made, to, same);
+  return changes.ok ? ok(withChanges(to, changes.value)) : changes;
+}
+
+const same = (a: Entry, b: Entry): boolean =>
+  (a.mode === b.mode && a.content === b.content) || digestOf(a) === digestOf(b);
+
+/** The changes that turn one tree into the other. */
+export function changesBetween(before: Tree, after: Tree): readonly Change[] {
+  return [...new Set([...before.keys(), ...after.keys()])].flatMap((path) => {
+    const [old, entry = null] = [before.get(path), after.get(path)];
+    return old && entry && same(old, entry) ? [] : [{ path, entry }];
+  });
+}
+
+/** Digests of files, kept while a tree holds them: a patched tree shares most with its base. */
+const digests = new WeakMap<Entry, string>();
+
+/** A digest of a tree: equal digests mean the same files, modes and bytes. */
+export function treeDigest(tree: Tree): string {
+  const lines = [...tree].map(([path, entry]) => `${path}\0${digestOf(entry)}\0`);
+  return bytesToHex(sha256(new TextEncoder().encode(lines.sort().join(""))));
+}
+
+function digestOf(entry: Entry): string {
+  const known = digests.get(entry);
+  if (known !== undefined) return known;
+  const { mode, content } = entry;
+  const bytes = typeof content === "string" ? new TextEncoder().encode(content) : content;
+  const digest = `${mode} ${bytesToHex(sha256(bytes))}`;
+  digests.set(entry, digest);
+  return digest;
+}

@@ -1,0 +1,195 @@
+// One verification from trees to a verdict: base and candidate run, compared by names, and doubted.
+import { baselineOf, steadyBaseline, type Baseline } from "../../core/verify/baseline.ts";
+import { controlTree, seesFailure, type Ran } from "../../core/verify/control.ts";
+import { casesOf, retiredIn, tailOf } from "../../core/verify/cases.ts";
+import { protect } from "../../core/verify/protect.ts";
+import { readReport } from "../../core/verify/report.ts";
+import type { SandboxOutcome } from "../../core/verify/sandboxing.ts";
+import { endWords, unnamed } from "../../core/verify/unnamed.ts";
+import { listed, verdict, type Verdict } from "../../core/verify/verdict.ts";
+import type { EventOf } from "../../core/run/event.ts";
+import type { Path, Tree } from "../../core/tree.ts";
+
+export interface Candidate {
+  readonly base: Tree;
+  /** The base with the texts that are judged. */
+  readonly tree: Tree;
+  /** Paths that the unit's test author wrote, and names of new tests that must run. */
+  readonly elected: { readonly paths: readonly Path[]; readonly names: readonly string[] };
+  /** Existing tests that the brief lets the elected ones replace. */
+  readonly outdated: readonly string[];
+  /** How often its own tests must pass before they are trusted; at least 1. */
+  readonly runs: number;
+}
+
+/** Runs the test command on a tree, for the first time (1) or again. */
+export type Tests = (tree: Tree, time: number) => Promise<SandboxOutcome>;
+
+export type Said = Pick<EventOf<"verified">, "verdict" | "because" | "tests">;
+
+export interface Judged extends Said {
+  /** With `passed`: its own new tests, and in how many runs each of them passed. */
+  readonly own?: NonNullable<EventOf<"verified">["own"]>;
+  readonly red?: readonly string[];
+}
+
+export const said = (verdict: Said["verdict"], because: string, tests: number): Said => ({
+  verdict,
+  because: because.slice(0, 2000),
+  tests,
+});
+
+/**
+ * Judges a candidate by the named tests of its base and by its own elected ones; all that judges it
+ * is taken from the base. The base is run a second time only where the first comparison does not
+ * pass: tests that differ then decide nothing, and to drop them cannot undo a pass. A pass is
+ * doubted twice: with failing tests added, the same command must not say the same again; and the
+ * elected tests must come to the same in every further run of the same tree.
+ */
+export async function judge(candidate: Candidate, tests: Tests): Promise<Judged> {
+  const { base } = candidate;
+  const { tree, restored } = protect(base, candidate.tree, candidate.elected.paths);
+  const before = await attempt(tests, base, 1);
+  if (before.kind !== "ran") return said("inconclusive", `on the base, ${before.because}`, 0);
+  const after = await attempt(tests, tree, 1);
+  if (after.kind === "limit") return said("failed", after.because, 0);
+  if (after.kind === "unavailable") return said("inconclusive", after.because, 0);
+  let baseline = baselineOf(before.ran);
+  let result = compared(candidate, baseline, after);
+  if (result.kind !== "passed" && baseline.complete) {
+    const again = await attempt(tests, base, 2);
+    if (again.kind !== "ran") return said("inconclusive", `on the base, ${again.because}`, 0);
+    baseline = steadyBaseline(before.ran, again.ran);
+    result = compared(candidate, baseline, after);
+  }
+  if (restored.length > 0) return touched(restored, result, after);
+  if (result.kind !== "passed") return refused(result, baseline, after);
+  const { fresh } = casesOf(baseline, after.ran);
+  for (let time = 2; fresh.length > 0 && time <= candidate.runs; time += 1) {
+    const next = await attempt(tests, tree, time);
+    if (next.kind !== "ran") return said("inconclusive", `in run ${time}, ${next.because}`, 0);
+    const differing = fresh.filter((name) => next.ran.tests.get(name) !== "passed");
+    if (differing.length === 0) continue;
+    const because = `runs of the same tree differ in its own tests: ${listed(differing)}`;
+    return said("failed", because, after.ran.tests.size);
+  }
+  const all = await doubted(base, tree, { before, after, baseline }, tests);
+  if (all.verdict !== "passed") return all;
+  const red = [...after.ran.tests.keys()].filter((name) =>
+    [baseline, after.ran].every((report) => report.tests.get(name) === "failed"),
+  );
+  return {
+    ...all,
+    ...(fresh.length > 0 && { own: { names: bounded(fresh), runs: candidate.runs } }),
+    ...(red.length > 0 && { red: bounded(red) }),
+  };
+}
+
+const namesMax = 60;
+const bounded = (names: readonly string[]): readonly string[] =>
+  names.slice(0, namesMax).map((name) => name.slice(0, 200));
+
+function compared({ elected, outdated }: Candidate, base: Baseline, { ran }: Attempt): Verdict {
+  const retired = elected.paths.length === 0 ? [] : retiredIn(base, ran, outdated);
+  return verdict(base, ran, elected.names, retired);
+}
+
+export type Rehearsed =
+  | { readonly kind: "named"; readonly tests: number }
+  /** The tests cannot judge anything; says why and what to set. */
+  | { readonly kind: "mute"; readonly because: string }
+  | { readonly kind: "unavailable"; readonly because: string };
+
+/** Whether the base's own tests can judge a change at all. */
+export async function rehearse(base: Tree, tests: Tests): Promise<Rehearsed> {
+  let because = "";
+  for (const time of [1, 2] as const) {
+    const one = await attempt(tests, base, time);
+    if (one.kind === "unavailable" && one.lasting) {
+      const because = `the sandbox cannot take this repository in: ${one.because}`;
+      return { kind: "mute", because };
+    }
+    if (one.kind === "unavailable") return { kind: "unavailable", because: one.because };
+    if (one.kind === "limit") return { kind: "mute", because: `on the base, ${one.because}` };
+    const mute = unnamed(one.ran);
+    if (mute === null) return { kind: "named", tests: one.ran.tests.size };
+    because = `${mute}${endWords(one.ran.code, one.output)}`;
+  }
+  return { kind: "mute", because };
+}
+
+interface Attempt {
+  readonly kind: "ran";
+  readonly ran: Ran;
+  readonly output: string;
+}
+
+type Attempted =
+  | Attempt
+  | { readonly kind: "limit"; readonly because: string }
+  | Extract<SandboxOutcome, { readonly kind: "unavailable" }>;
+
+async function attempt(tests: Tests, tree: Tree, time: number): Promise<Attempted> {
+  const outcome = await tests(tree, time);
+  switch (outcome.kind) {
+    case "unavailable":
+      return outcome;
+    case "limit":
+      return { kind: "limit", because: stopped(outcome.which) };
+    case "finished": {
+      const ran = { ...readReport(outcome.output), code: outcome.code };
+      return { kind: "ran", ran, output: outcome.output };
+    }
+  }
+}
+
+const stopped = (which: "wall" | "output" | "memory"): string =>
+  which === "wall"
+    ? "the tests took longer than limits.testSeconds in .github/quorum.yml allows"
+    : `the tests were stopped at the sandbox's ${which} limit`;
+
+const flakyWords = ({ flaky }: Baseline): string =>
+  flaky.length === 0
+    ? ""
+    : `; not counted, because two runs of the base differ in them: ${listed(flaky)}`;
+
+type Refusal = Exclude<Verdict, { readonly kind: "passed" }>;
+
+function refused(result: Refusal, base: Baseline, { ran, output }: Attempt): Said {
+  const because = result.because + flakyWords(base);
+  return result.kind === "failed"
+    ? said("failed", `${because}\n${tailOf(output, 1200)}`, ran.tests.size)
+    : said("inconclusive", because, ran.tests.size);
+}
+
+/** What is judged must be what is pushed: a change of protected files never passes. */
+function touched(restored: readonly Path[], result: Verdict, { ran }: Attempt): Said {
+  const so = result.kind === "passed" ? "it passed" : result.because;
+  const because = `the change writes protected files (${listed(restored)}); without that, ${so}`;
+  return said("failed", because, ran.tests.size);
+}
+
+interface Runs {
+  readonly before: Attempt;
+  readonly after: Attempt;
+  readonly baseline: Baseline;
+}
+
+/** The control: a report that stays the same whatever the tests are does not come from them. */
+async function doubted(base: Tree, tree: Tree, runs: Runs, tests: Tests): Promise<Said> {
+  const { before, after, baseline } = runs;
+  const size = after.ran.tests.size;
+  const passed = said("passed", `${size} named tests${flakyWords(baseline)}`, size);
+  const control = controlTree(tree);
+  if (control === null) return passed;
+  const own = await attempt(tests, control, 1);
+  if (own.kind === "unavailable") return said("inconclusive", own.because, 0);
+  if (own.kind === "limit" || seesFailure(after.ran, own.ran)) return passed;
+  // The test command may not run the files that were added to: then the base shows the same.
+  const baseControl = controlTree(base);
+  const other = baseControl === null ? null : await attempt(tests, baseControl, 1);
+  if (other?.kind === "unavailable") return said("inconclusive", other.because, 0);
+  if (other?.kind === "ran" && !seesFailure(before.ran, other.ran)) return passed;
+  const because = "its report is the same when failing tests are added: it does not come from them";
+  return said("failed", because, size);
+}
