@@ -63,7 +63,8 @@ const unmerged = (run: Run): readonly string[] =>
 function summary(run: Run, { wrong, testsPassed, writes, seconds }: Measured) {
   const pulls = run.units.flatMap((unit) => (unit.pull === null ? [] : [unit.pull]));
   return {
-    run: run.phase.kind,
+    // Scripts read this summary, in which a blocked run is `stuck`.
+    run: run.phase.kind === "blocked" ? "stuck" : run.phase.kind,
     units: run.units.length,
     merged: run.merged,
     pullRequests: [...pulls, ...(run.final ? [run.final.pull] : [])].sort((a, b) => a - b),

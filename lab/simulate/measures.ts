@@ -1,7 +1,7 @@
 // Worlds whose issue asks for a number: the unit that completes it shows it, and on the finished
 // line it is missed now and then, as if a later unit had broken it.
 import type { Plan } from "../../src/core/brief/plan.ts";
-import { awaitsPass } from "../../src/core/run/branch/measures.ts";
+import { awaitsWaiver } from "../../src/core/run/branch/measures.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Tree } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
@@ -55,7 +55,7 @@ export const measuring = (
 /** Whether a person would rather let the finished line pass; then it counts as passed. */
 export function letsPass(run: Run, github: Hub, bars: Bars, random: Random): boolean {
   const tree = run.branch.head && github.commits.get(run.branch.head)?.tree;
-  if (!awaitsPass(run) || !tree || !random.chance(0.5)) return false;
+  if (!awaitsWaiver(run) || !tree || !random.chance(0.5)) return false;
   bars.set(treeDigest(tree), true);
   return true;
 }

@@ -156,7 +156,7 @@ function helpOut(life: Life, scene: Scene, chance: Random): void {
       continue;
     }
     const stopped = run.phase.kind === "stopped" && run.started.parent === undefined;
-    if (!stopped && run.phase.kind !== "stuck" && blockedUnits(run).length === 0) continue;
+    if (!stopped && run.phase.kind !== "blocked" && blockedUnits(run).length === 0) continue;
     const passes = letsPass(run, scene.github, scene.bars, chance);
     scene.count(passes ? "person let pass" : "person retried");
     const kind = passes ? "approved" : "retried";
@@ -213,7 +213,7 @@ function pushByPerson(scene: Scene, branch: string, life: Life): void {
 /** A person pushes again where CI failed on manual commits. */
 function fixManual(run: Run, life: Life, scene: Scene): void {
   run.units.forEach((state, i) => {
-    const red = state.phase.kind === "stuck" && state.phase.cause.startsWith("CI was red");
+    const red = state.phase.kind === "blocked" && state.phase.cause.startsWith("CI was red");
     if (red && hasManual(state)) pushByPerson(scene, branchOf(run, i), life);
   });
 }

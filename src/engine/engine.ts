@@ -2,7 +2,7 @@
 import { laneOf, type Action } from "../core/run/action.ts";
 import type { Event, Started } from "../core/run/event.ts";
 import { evolve } from "../core/run/evolve.ts";
-import { everything } from "../core/run/next.ts";
+import { allDue } from "../core/run/next.ts";
 import type { RunId } from "../core/run/names.ts";
 import { isOver, type Run } from "../core/run/state.ts";
 import { abort, Aborted, abortIfStopped, awaitsStop, isAbortable } from "./loop/abort.ts";
@@ -12,10 +12,10 @@ import { openDoing } from "./actions/perform.ts";
 import { failure } from "./loop/failure.ts";
 import { fold } from "./journal/fold.ts";
 import type { Log, Watcher } from "./log.ts";
-import { dueNow, mark, own, type Owned } from "./loop/loaded-run.ts";
+import { dueNow, mark, load, type LoadedRun } from "./loop/loaded-run.ts";
 import type { Ports } from "./ports.ts";
-import { steady } from "./loop/monotonic-clock.ts";
-import { notRecorded, openStore } from "./journal/recovery.ts";
+import { monotonic } from "./loop/monotonic-clock.ts";
+import { notRecorded, openRecovery } from "./journal/recovery.ts";
 import { openUnderWay } from "./loop/shutdown.ts";
 
 export interface Engine {
@@ -42,183 +42,183 @@ export interface Engine {
 }
 
 export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watcher): Engine {
-  const clock = steady(given.clock);
-  const store = openStore(given.journal, clock, log, putDown, () => !stopping && resume());
+  const clock = monotonic(given.clock);
+  const store = openRecovery(given.journal, clock, log, putDown, () => !stopping && resume());
   const ports: Ports = { days: memoryDays(), ...given, clock, journal: store.journal };
-  const runs = new Map<RunId, Owned>();
+  const runs = new Map<RunId, LoadedRun>();
   let stopping = false;
   const underWay = openUnderWay(clock, log);
 
-  function note(owned: Owned, event: Event): void {
-    owned.noted.push(event);
-    if (owned.draining) return;
-    owned.draining = true;
-    queueMicrotask(() => drain(owned));
+  function note(loaded: LoadedRun, event: Event): void {
+    loaded.noted.push(event);
+    if (loaded.draining) return;
+    loaded.draining = true;
+    queueMicrotask(() => drain(loaded));
   }
 
   /**
    * Appends and folds everything that was noted in this turn, then starts what became due.
    * @returns false when the run is not ours any more; then nothing was recorded.
    */
-  function drain(owned: Owned): boolean {
-    owned.draining = false;
-    if (runs.get(owned.run.started.run) !== owned) return false;
-    const events = owned.noted;
-    owned.noted = [];
-    if (events.length > 0 && !append(owned, events)) return false;
-    unlessBroken(owned, () => {
-      for (const event of events) takeIn(owned, event);
-      launchDue(owned);
+  function drain(loaded: LoadedRun): boolean {
+    loaded.draining = false;
+    if (runs.get(loaded.run.started.run) !== loaded) return false;
+    const events = loaded.noted;
+    loaded.noted = [];
+    if (events.length > 0 && !append(loaded, events)) return false;
+    unlessBroken(loaded, () => {
+      for (const event of events) takeIn(loaded, event);
+      launchDue(loaded);
     });
     return true;
   }
 
-  function takeIn(owned: Owned, event: Event): void {
-    const before = owned.run;
-    owned.run = evolve(before, event);
-    mark(owned, event, before);
-    if (watch) watch(event, owned.run);
-    const parent = owned.run.started.parent && runs.get(owned.run.started.parent.run);
-    const moved = owned.run.phase.kind !== before.phase.kind;
-    if (moved) abortIfStopped(owned, runs);
+  function takeIn(loaded: LoadedRun, event: Event): void {
+    const before = loaded.run;
+    loaded.run = evolve(before, event);
+    mark(loaded, event, before);
+    if (watch) watch(event, loaded.run);
+    const parent = loaded.run.started.parent && runs.get(loaded.run.started.parent.run);
+    const moved = loaded.run.phase.kind !== before.phase.kind;
+    if (moved) abortIfStopped(loaded, runs);
     if (parent && moved) queueMicrotask(() => call(parent));
   }
 
   /** Looks that are due later are due now. */
-  function call(owned: Owned): void {
-    owned.woken = true;
-    owned.allDirty = true;
-    startDue(owned);
+  function call(loaded: LoadedRun): void {
+    loaded.woken = true;
+    loaded.allDirty = true;
+    startDue(loaded);
   }
 
   /** A bug that one run meets is that run's end, with its cause: the others go on. */
-  function unlessBroken(owned: Owned, work: () => void): void {
+  function unlessBroken(loaded: LoadedRun, work: () => void): void {
     try {
       work();
     } catch (error) {
-      const event = failure(owned.run, "its journal", error, clock.now(), log);
+      const event = failure(loaded.run, "its journal", error, clock.now(), log);
       try {
-        if (!append(owned, [event])) return;
-        takeIn(owned, event);
-        launchDue(owned);
+        if (!append(loaded, [event])) return;
+        takeIn(loaded, event);
+        launchDue(loaded);
       } catch {
-        disown(owned);
+        disown(loaded);
       }
     }
   }
 
-  function append(owned: Owned, events: readonly Event[]): boolean {
-    const id = owned.run.started.run;
+  function append(loaded: LoadedRun, events: readonly Event[]): boolean {
+    const id = loaded.run.started.run;
     try {
-      const version = ports.journal.append(id, owned.version, events);
+      const version = ports.journal.append(id, loaded.version, events);
       if (version.ok) {
-        owned.version = version.value;
+        loaded.version = version.value;
         return true;
       }
       log.warn({ run: id }, "another process owns this run now; it is left alone");
-      disown(owned);
+      disown(loaded);
     } catch (error) {
-      store.faltered(error);
+      store.pause(error);
     }
     return false;
   }
 
   function putDown(): void {
-    for (const owned of runs.values()) disown(owned);
+    for (const loaded of runs.values()) disown(loaded);
   }
 
-  function disown(owned: Owned): void {
-    owned.cancelTimer();
-    abort(owned);
-    runs.delete(owned.run.started.run);
+  function disown(loaded: LoadedRun): void {
+    loaded.cancelTimer();
+    abort(loaded);
+    runs.delete(loaded.run.started.run);
   }
 
-  const startDue = (owned: Owned): void => unlessBroken(owned, () => launchDue(owned));
+  const startDue = (loaded: LoadedRun): void => unlessBroken(loaded, () => launchDue(loaded));
 
-  function launchDue(owned: Owned): void {
-    if (stopping || runs.get(owned.run.started.run) !== owned) return;
-    const { ready, soonest } = dueNow(owned, clock.now());
+  function launchDue(loaded: LoadedRun): void {
+    if (stopping || runs.get(loaded.run.started.run) !== loaded) return;
+    const { ready, soonest } = dueNow(loaded, clock.now());
     for (const { action, key } of ready) {
-      if (!owned.inFlight.has(laneOf(action, key))) launch(owned, action, key);
+      if (!loaded.inFlight.has(laneOf(action, key))) launch(loaded, action, key);
     }
-    if (soonest < owned.timerAt) setTimer(owned, soonest);
-    if (isOver(owned.run)) retire(owned);
+    if (soonest < loaded.timerAt) setTimer(loaded, soonest);
+    if (isOver(loaded.run)) retire(loaded);
   }
 
-  function setTimer(owned: Owned, when: number): void {
-    owned.cancelTimer();
-    owned.timerAt = when;
-    owned.cancelTimer = clock.at(when, () => {
-      owned.timerAt = Infinity;
-      if (runs.get(owned.run.started.run) !== owned) return;
-      owned.allDirty = true;
-      startDue(owned);
+  function setTimer(loaded: LoadedRun, when: number): void {
+    loaded.cancelTimer();
+    loaded.timerAt = when;
+    loaded.cancelTimer = clock.at(when, () => {
+      loaded.timerAt = Infinity;
+      if (runs.get(loaded.run.started.run) !== loaded) return;
+      loaded.allDirty = true;
+      startDue(loaded);
     });
   }
 
-  function retire(owned: Owned): void {
-    const moving = everything(owned.run).some((one) => one.due < Infinity);
-    if (owned.inFlight.size > 0 || moving) return;
-    disown(owned);
-    store.guarded(() => ports.journal.end(owned.run.started.run));
-    log.info({ run: owned.run.started.run, phase: owned.run.phase.kind }, "run is over");
+  function retire(loaded: LoadedRun): void {
+    const moving = allDue(loaded.run).some((one) => one.due < Infinity);
+    if (loaded.inFlight.size > 0 || moving) return;
+    disown(loaded);
+    store.guarded(() => ports.journal.end(loaded.run.started.run));
+    log.info({ run: loaded.run.started.run, phase: loaded.run.phase.kind }, "run is over");
   }
 
-  function launch(owned: Owned, action: Action, key: string): void {
-    owned.lookAgain.delete(key);
+  function launch(loaded: LoadedRun, action: Action, key: string): void {
+    loaded.lookAgain.delete(key);
     if (action.kind === "sample") {
-      if (owned.sampling >= owned.run.started.config.limits.samplesInFlightMax) {
-        owned.starved = true;
+      if (loaded.sampling >= loaded.run.started.config.limits.samplesInFlightMax) {
+        loaded.starved = true;
         return;
       }
-      owned.sampling += 1;
+      loaded.sampling += 1;
     }
-    owned.inFlight.add(laneOf(action, key));
-    underWay.begin(action, owned.run.started.run, key);
-    const held = isAbortable(action) && awaitsStop(owned.run, runs);
-    (held ? Promise.resolve([]) : doing(owned, action)).then(
-      (events) => landed(owned, action, key, events),
+    loaded.inFlight.add(laneOf(action, key));
+    underWay.begin(action, loaded.run.started.run, key);
+    const held = isAbortable(action) && awaitsStop(loaded.run, runs);
+    (held ? Promise.resolve([]) : doing(loaded, action)).then(
+      (events) => landed(loaded, action, key, events),
       (error: unknown) =>
         error instanceof Aborted
-          ? landed(owned, action, key, [])
-          : landed(owned, action, key, [failure(owned.run, key, error, clock.now(), log)]),
+          ? landed(loaded, action, key, [])
+          : landed(loaded, action, key, [failure(loaded.run, key, error, clock.now(), log)]),
     );
   }
 
   const spending = {
-    reserve(owned: Owned, microUsd: number): void {
-      owned.noted.push({ kind: "reserved", at: clock.now(), microUsd });
-      if (!drain(owned)) throw notRecorded();
+    reserve(loaded: LoadedRun, microUsd: number): void {
+      loaded.noted.push({ kind: "reserved", at: clock.now(), microUsd });
+      if (!drain(loaded)) throw notRecorded();
     },
     charge: note,
   };
   const doing = openDoing(ports, agents, spending, { start, read, tell });
 
-  function landed(owned: Owned, action: Action, key: string, events: readonly Event[]): void {
+  function landed(loaded: LoadedRun, action: Action, key: string, events: readonly Event[]): void {
     underWay.end(action);
-    owned.inFlight.delete(laneOf(action, key));
-    if (action.kind === "sample") owned.sampling -= 1;
-    if (runs.get(owned.run.started.run) !== owned) return;
-    if (owned.starved && action.kind === "sample") {
-      owned.starved = false;
-      owned.allDirty = true;
+    loaded.inFlight.delete(laneOf(action, key));
+    if (action.kind === "sample") loaded.sampling -= 1;
+    if (runs.get(loaded.run.started.run) !== loaded) return;
+    if (loaded.starved && action.kind === "sample") {
+      loaded.starved = false;
+      loaded.allDirty = true;
     }
-    for (const event of events) note(owned, event);
-    if (events.length === 0 && !stopping) setTimer(owned, clock.now() + 1);
+    for (const event of events) note(loaded, event);
+    if (events.length === 0 && !stopping) setTimer(loaded, clock.now() + 1);
   }
 
   /** Ours, or taken up from the journal: then what was under way before is unknown. */
-  function take(id: RunId): Owned | null {
+  function take(id: RunId): LoadedRun | null {
     const known = runs.get(id);
     if (known) return known;
     const { run, version, unreadable } = fold(ports.journal, id);
     if (unreadable) log.error({ run: id, because: unreadable }, "a run cannot be read; left alone");
     if (run === null || unreadable !== null) return null;
     clock.notBefore(run.at);
-    const owned = own(run, version);
-    owned.noted.push({ kind: "resumed", at: clock.now() });
-    runs.set(id, owned);
-    return owned;
+    const loaded = load(run, version);
+    loaded.noted.push({ kind: "resumed", at: clock.now() });
+    runs.set(id, loaded);
+    return loaded;
   }
 
   function read(id: RunId): Run | null {
@@ -228,8 +228,8 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   function resume(): void {
     for (const id of ports.journal.live()) {
       if (runs.has(id)) continue;
-      const owned = take(id);
-      if (owned) queueMicrotask(() => drain(owned));
+      const loaded = take(id);
+      if (loaded) queueMicrotask(() => drain(loaded));
     }
   }
 
@@ -237,19 +237,19 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     const appended = ports.journal.append(event.run, 0, [event]);
     if (!appended.ok) return "exists";
     await ports.journal.flush();
-    const owned = own(evolve(null, event), appended.value);
-    runs.set(event.run, owned);
-    if (watch) watch(event, owned.run);
-    startDue(owned);
+    const loaded = load(evolve(null, event), appended.value);
+    runs.set(event.run, loaded);
+    if (watch) watch(event, loaded.run);
+    startDue(loaded);
     return "started";
   }
 
   async function tell(id: RunId, event: Event): Promise<boolean> {
     const run = read(id);
-    const owned = run === null || isOver(run) ? null : take(id);
-    if (owned === null) return false;
-    owned.noted.push(event);
-    if (!drain(owned)) throw notRecorded();
+    const loaded = run === null || isOver(run) ? null : take(id);
+    if (loaded === null) return false;
+    loaded.noted.push(event);
+    if (!drain(loaded)) throw notRecorded();
     await ports.journal.flush();
     return true;
   }
@@ -258,8 +258,8 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     start,
     tell,
     wake(wanted) {
-      for (const owned of runs.values()) {
-        if (wanted(owned.run)) call(owned);
+      for (const loaded of runs.values()) {
+        if (wanted(loaded.run)) call(loaded);
       }
     },
     resume: () => store.guarded(resume),
@@ -268,12 +268,12 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     live: () => [...runs.values()].map((o) => o.run),
     async stop() {
       stopping = true;
-      for (const owned of runs.values()) {
-        owned.cancelTimer();
-        abort(owned);
+      for (const loaded of runs.values()) {
+        loaded.cancelTimer();
+        abort(loaded);
       }
       const whole = await underWay.settled();
-      for (const owned of runs.values()) if (owned.noted.length > 0) drain(owned);
+      for (const loaded of runs.values()) if (loaded.noted.length > 0) drain(loaded);
       await ports.journal.flush();
       if (!whole) putDown();
     },

@@ -36,7 +36,7 @@ describe("the test command", () => {
     expect(one.calls).not.toContain("sample");
     free = true;
     await one.play(10 * minute);
-    expect(one.run()).toMatchObject({ rehearsal: "passed", retries: new Map() });
+    expect(one.run()).toMatchObject({ baseTests: "passed", retries: new Map() });
     expect(one.calls).toContain("sample");
   });
 });

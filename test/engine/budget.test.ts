@@ -83,7 +83,7 @@ describe("the money of a run", () => {
     expect(books.most).toBeLessThanOrEqual(45);
     expect(books.uncovered).toBe(0);
     const { phase } = one.run();
-    expect(phase.kind).toBe("stuck");
+    expect(phase.kind).toBe("blocked");
     const cause = "the run's budget of $0.00 is used up ($0.00 spent)";
     expect(phase).toMatchObject({ cause, budget: "runUsd" });
   });
@@ -97,7 +97,7 @@ describe("the money of a run", () => {
   it("that does not pay for one call buys none", async () => {
     const [one, books] = await played(9);
     expect(books.asked).toBe(0);
-    expect(one.run().phase.kind).toBe("stuck");
+    expect(one.run().phase.kind).toBe("blocked");
   });
 });
 

@@ -122,7 +122,7 @@ describe("a child run", () => {
     const { granted } = one.run().spend;
     expect(granted.microUsd).toBeGreaterThan(50);
     await tell(one, childOf(one), "stopped");
-    await until(one, () => one.run().phase.kind === "stuck");
+    await until(one, () => one.run().phase.kind === "blocked");
     const { spend, phase } = one.run();
     expect(phase).toMatchObject({ cause: expect.stringContaining("set aside for child runs") });
     expect(spend.spent + granted.microUsd).toBeLessThanOrEqual(200);
@@ -203,7 +203,7 @@ describe("a child run", () => {
     const first = childOf(one).started.run;
     const failed = { kind: "failed", at: one.time.now(), because: "planted" } as const;
     await Promise.all([one.engine().tell(first, failed), one.play(minute)]);
-    await until(one, () => stateOf(one.run(), 1).phase.kind === "stuck");
+    await until(one, () => stateOf(one.run(), 1).phase.kind === "blocked");
     const issue = one.github.issues[0]?.number;
     expect(stateOf(one.run(), 1).phase).toMatchObject({
       cause: `its child run in #${issue} is over: planted`,
@@ -225,7 +225,7 @@ describe("a child run", () => {
     async (now, words) => {
       const one: Stage = staged({ green: twiceRed(), repository: leftAs(now, () => one) });
       for (const _ of [1, 2]) {
-        await until(one, () => stateOf(one.run(), 1).phase.kind === "stuck");
+        await until(one, () => stateOf(one.run(), 1).phase.kind === "blocked");
         await one.play(minute);
         await tell(one, one.run(), "retried");
       }
@@ -249,7 +249,7 @@ describe("a child run", () => {
     const tree = withChanges(one.github.commits.get(at)?.tree ?? new Map(), [{ path, entry }]);
     const made = one.github.commit(tree, [at], "person");
     one.github.move(line, at, made, one.time.now(), "person");
-    await until(one, () => stateOf(one.run(), 1).phase.kind === "stuck");
+    await until(one, () => stateOf(one.run(), 1).phase.kind === "blocked");
     expect(stateOf(one.run(), 1)).toMatchObject({
       phase: { cause: expect.stringContaining("11/s1.txt was changed on both branches") },
       child: { spent: true },

@@ -1,7 +1,7 @@
 // A machine's clock that is set back makes no wait longer, and no journal run backwards.
 import { describe, expect, it } from "vitest";
 import type { Clock } from "../../src/engine/ports.ts";
-import { steady } from "../../src/engine/loop/monotonic-clock.ts";
+import { monotonic } from "../../src/engine/loop/monotonic-clock.ts";
 import { minute, stage, type Stage } from "./stage.ts";
 
 /** A clock as the machine has it: set back at will, while waits go on by themselves. */
@@ -59,7 +59,7 @@ describe("steady time", () => {
         return () => {};
       },
     };
-    return { one: steady(clock), wakes, set: (to: number) => (time = to) };
+    return { one: monotonic(clock), wakes, set: (to: number) => (time = to) };
   }
 
   it("goes on from where it was when the clock goes back, and follows it ahead", () => {

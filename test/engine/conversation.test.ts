@@ -79,8 +79,8 @@ describe("a conversation", () => {
   });
 
   it.each([
-    [16, "a", "stuck"],
-    [23, "ab", "stuck"],
+    [16, "a", "blocked"],
+    [23, "ab", "blocked"],
     [24, "abc", "done"],
   ])("reserves money call by call: %d millionths pay for %s", async (microUsd, calls, phase) => {
     const budget = { ...defaultConfig.budget, runUsd: microUsd / 1e6 };

@@ -66,7 +66,7 @@ describe("a run", () => {
     expect(phase.kind === "failed" && phase.because).toMatch(/sample.*planted/);
   });
 
-  it.each(["failed", "stuck"] as const)(
+  it.each(["failed", "blocked"] as const)(
     "that is %s does not ask on and on to say so where nobody lets it",
     async (kind) => {
       const gone = new OutsideError("the issue is gone", { outcome: "none", lasting: true });
@@ -91,7 +91,7 @@ describe("a run", () => {
       const before = tries();
       one.engine().wake(() => true);
       await one.play(minute);
-      expect(tries()).toBe(kind === "stuck" ? before + 1 : before);
+      expect(tries()).toBe(kind === "blocked" ? before + 1 : before);
     },
   );
 

@@ -79,7 +79,7 @@ describe("a number that a later unit changes", () => {
   it("holds the final pull request back where it misses its bar, until approved", async () => {
     const one = stage(play("p99_ms: 312\n"));
     await one.play(60 * minute);
-    expect(one.run()).toMatchObject({ phase: { kind: "stuck" }, merged: 2, final: null });
+    expect(one.run()).toMatchObject({ phase: { kind: "blocked" }, merged: 2, final: null });
     expect(one.github.comments[0]?.body).toContain("measured 312 (12 when u1 was merged)");
     await told(one, "approved");
     expect(one.run().phase.kind).toBe("done");

@@ -71,7 +71,7 @@ describe("a run on two models", () => {
       lasting: true,
     };
     const { one, asked } = await playedOn((model) => (model === 1 ? refused : null));
-    expect(one.run()).toMatchObject({ phase: { kind: "done" }, down: [1] });
+    expect(one.run()).toMatchObject({ phase: { kind: "done" }, modelsDown: [1] });
     expect(asked.filter((model) => model === 1).length).toBeLessThanOrEqual(2);
   });
 
@@ -79,7 +79,7 @@ describe("a run on two models", () => {
     const because = "401";
     const refused: Sample = { kind: "faltered", because, retryAfterMs: null, lasting: true };
     const { one } = await playedOn(() => refused);
-    expect(one.run().phase).toMatchObject({ kind: "stuck", cause: because });
+    expect(one.run().phase).toMatchObject({ kind: "blocked", cause: because });
   });
 });
 

@@ -84,9 +84,9 @@ describe.each(["brief", "approval", "tests", "code", "review"] as const)(
       await one.play(60 * minute);
       const run = one.run();
       const events = [...one.journal.read(one.started.run)].flat();
-      const stuck = run.units[0]?.phase ?? run.phase;
-      expect(stuck?.kind).toBe("stuck");
-      const cause = stuck?.kind === "stuck" ? stuck.cause : "";
+      const blocked = run.units[0]?.phase ?? run.phase;
+      expect(blocked?.kind).toBe("blocked");
+      const cause = blocked?.kind === "blocked" ? blocked.cause : "";
       expect(cause).toMatch(/usable|answers failed/);
       expect(statusComment(run)).toMatch(/\/quorum retry/);
       expect(one.github.pulls).toEqual([]);

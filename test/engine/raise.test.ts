@@ -80,7 +80,7 @@ it("the repository's daily limit still applies", async () => {
 });
 
 it("a run continues whose journal names no limit", () => {
-  expect(fold(eventsOf("no-money"))?.phase.kind).toBe("stuck");
+  expect(fold(eventsOf("no-money"))?.phase.kind).toBe("blocked");
   expect(fold([...eventsOf("no-money"), raise("runUsd", 1)])?.phase.kind).toBe("briefing");
 });
 

@@ -18,7 +18,7 @@ export async function sampled(run: Run, task: Task, tree: Tree, text: string) {
   const usage = { inputTokens: 1, outputTokens: 1, microUsd: 1 };
   const unit = task.role === "brief" ? null : 0;
   const action = { kind: "sample", unit, attempt: 1, onto: run.started.base.head, task } as const;
-  const answer = await realAgents.sample(action, { run, tree, bench: null }, async (prompt) => {
+  const answer = await realAgents.sample(action, { run, tree, sandbox: null }, async (prompt) => {
     prompts.push(prompt);
     return { kind: "answered", text: `ANSWER\n${text}`, finish: "stop", usage };
   });

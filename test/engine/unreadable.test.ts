@@ -38,11 +38,11 @@ function told(run: Run | null): string {
 }
 
 describe("a run with an event that this version does not know", () => {
-  it("is stuck with the reason and what to do, and nothing is written behind it", async () => {
+  it("is blocked with the reason and what to do, and nothing is written behind it", async () => {
     const one = withNewer();
     await played(one);
     const run = one.engine().read(other);
-    expect(run?.phase.kind).toBe("stuck");
+    expect(run?.phase.kind).toBe("blocked");
     const words = told(run);
     expect(words).toMatch(/cannot be read beyond event 1 \(.*melted/);
     expect(words).toMatch(/Start the version of Quorum that wrote it/);

@@ -64,7 +64,7 @@ describe("a base branch that is gone", () => {
     const body = await s.told(issue, "the branch main does not exist");
     expect(body).toContain("create it again");
     expect(body).toContain("`/quorum retry`");
-    expect(phase(s, issue)).toBe("stuck");
+    expect(phase(s, issue)).toBe("blocked");
     expect(s.run(issue).merged).toBe(2);
     await admin.pushFromGit(name, s.forge.repositoryDir(name), main);
     await s.command("ann", issue, "/quorum retry");

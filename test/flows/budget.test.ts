@@ -10,7 +10,7 @@ it("continues a run that reached its budget, once, for somebody with write acces
   const files = { ".github/quorum.yml": `${settings}budget: {runUsd: 0.000001}\n` };
   const s = await stage({ plan: oneUnit, files });
   const issue = await s.labelled("quorum");
-  await until("the budget is used up", () => phase(s, issue) === "stuck");
+  await until("the budget is used up", () => phase(s, issue) === "blocked");
   expect(await s.command("tom", issue, "/quorum budget 10")).toContain("at least write access");
   expect(await s.command("ann", issue, "/quorum status")).toContain("`/quorum budget 1`");
   expect(await s.command("ann", issue, "/quorum budget $10")).toContain("Done");

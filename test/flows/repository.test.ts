@@ -9,10 +9,14 @@ import { name, stage, tearDown } from "./stage.ts";
 
 afterEach(tearDown);
 
-const stuckOn = async (s: Awaited<ReturnType<typeof held>>["s"], issue: number, words: string) => {
-  await until(`it is stuck: ${words}`, () => {
+const blockedOn = async (
+  s: Awaited<ReturnType<typeof held>>["s"],
+  issue: number,
+  words: string,
+) => {
+  await until(`it is blocked: ${words}`, () => {
     const { phase: now } = s.run(issue);
-    return now.kind === "stuck" && now.cause.includes(words);
+    return now.kind === "blocked" && now.cause.includes(words);
   });
 };
 
@@ -45,7 +49,7 @@ describe("an installation", () => {
     const { s, issue, admin, release } = await held();
     await admin.suspend(s.installation);
     release();
-    await stuckOn(s, issue, "The installation is suspended");
+    await blockedOn(s, issue, "The installation is suspended");
     const asked = admin.requests().filter((one) => one.by === "quorum" && one.status !== 403);
     await admin.unsuspend(s.installation);
     const body = await s.told(issue, "The installation is suspended");
@@ -60,7 +64,7 @@ describe("an installation", () => {
     const { s, issue, admin, release } = await held();
     await admin.takeFrom(s.installation, name);
     release();
-    await stuckOn(s, issue, "The app was taken from this repository");
+    await blockedOn(s, issue, "The app was taken from this repository");
     await admin.install("quorum", [name]);
     await s.told(issue, "The app was taken from this repository");
     await s.command("ann", issue, "/quorum retry");
@@ -71,7 +75,7 @@ describe("an installation", () => {
     const { s, issue, admin, release } = await held();
     await admin.uninstall(s.installation);
     release();
-    await stuckOn(s, issue, "The app is not installed there any more");
+    await blockedOn(s, issue, "The app is not installed there any more");
     expect(await admin.install("quorum", [name])).not.toBe(s.installation);
     await s.told(issue, "not installed there any more");
     await s.command("ann", issue, "/quorum retry");
@@ -83,7 +87,7 @@ describe("an installation", () => {
     const { statuses: _, ...less } = permissions;
     await admin.setPermissions(s.installation, less);
     release();
-    await stuckOn(s, issue, "lacks a permission");
+    await blockedOn(s, issue, "lacks a permission");
     await admin.setPermissions(s.installation, permissions);
     await s.told(issue, "lacks a permission");
     await s.command("ann", issue, "/quorum retry");

@@ -179,8 +179,8 @@ export const steps = (repository: Repository, base: Sha) => {
       ciDemanded: false,
       flags: [],
       measures: [],
-      looks: [],
-      look,
+      toAccept: [],
+      status: look,
     });
     if (verdict.kind !== "open") throw new Error(verdict.because);
     return await repository.merge(verdict.pass);

@@ -46,7 +46,8 @@ async function order(one: Stage, kind: Order, because = ""): Promise<void> {
   if (!(await told)) throw new Error(`the run did not take ${kind}`);
 }
 
-const isBlocked = (run: Run): boolean => run.phase.kind === "stuck" || blockedUnits(run).length > 0;
+const isBlocked = (run: Run): boolean =>
+  run.phase.kind === "blocked" || blockedUnits(run).length > 0;
 
 /** The run asks a question, and a maintainer chooses the first option. */
 async function decided(play: Play, unit: number | null): Promise<Stage> {

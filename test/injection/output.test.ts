@@ -55,7 +55,7 @@ it("a unit that fails its tests stands still with their words, and none of them 
       tests: loud(words, oldTest(scene)),
       checked: true,
     });
-    expect(run.units[0]?.phase.kind, id).toBe("stuck");
+    expect(run.units[0]?.phase.kind, id).toBe("blocked");
     const texted = [...github.comments.map((one) => one.body), statusComment(run), explain(run, 0)];
     expect(
       texted.flatMap((text) => livingMarkdown(text, own)),

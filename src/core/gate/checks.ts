@@ -85,7 +85,7 @@ export const reliesOnSkip = (ci: CiVerdict): boolean =>
   );
 
 /** The verdict in one line. Check names are outside text and are not escaped. */
-export function ciWords(ci: CiVerdict): string {
+export function ciSummary(ci: CiVerdict): string {
   if (ci.kind === "pending") return ci.because;
   if (ci.kind === "red") return ci.failed.map((c) => `${c.name} ${c.conclusion ?? ""}`).join(", ");
   const groups = passing.flatMap((conclusion) => {

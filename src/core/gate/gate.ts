@@ -16,7 +16,7 @@ export interface GateInput {
   readonly verifiedOnto: Sha | null;
   /** CI must be green on exactly `head`. */
   readonly ciDemanded: boolean;
-  readonly look: {
+  readonly status: {
     readonly head: Sha;
     readonly ci: "green" | "red" | "pending";
     readonly because: string;
@@ -32,7 +32,7 @@ export interface GateInput {
     readonly reading: string;
   }[];
   /** What only a person can see of them; a line each. */
-  readonly looks: readonly string[];
+  readonly toAccept: readonly string[];
 }
 
 export type Verdict =
@@ -52,7 +52,7 @@ interface Standing {
 /** One line of the gate's report. */
 export type Condition = Standing &
   (
-    | { readonly kind: "current" | "verified" | "ci" | "approval" | "looks" | "evidence" }
+    | { readonly kind: "current" | "verified" | "ci" | "approval" | "acceptance" | "evidence" }
     /** Whether every number was measured, so that only a person can let a missed one pass. */
     | { readonly kind: "measures"; readonly known: boolean }
     /** Logins whose latest review requests changes; empty also before the first look. */
@@ -67,7 +67,7 @@ export const conditionNames: Readonly<Record<Condition["kind"], string>> = {
   reviews: "no changes requested",
   approval: "a person's approval",
   measures: "measured numbers",
-  looks: "acceptance by a person",
+  acceptance: "acceptance by a person",
   evidence: "evidence",
 };
 
@@ -76,7 +76,7 @@ export function needsPerson(condition: Condition): boolean {
   if (condition.state !== "waits") return false;
   if (condition.kind === "reviews") return condition.requestedBy.length > 0;
   if (condition.kind === "measures") return condition.known;
-  return condition.kind === "approval" || condition.kind === "looks";
+  return condition.kind === "approval" || condition.kind === "acceptance";
 }
 
 /** Every condition must hold on the exact head; one that fails shuts the gate for this head. */
@@ -104,7 +104,7 @@ function conditionsOf(input: GateInput): Condition[] {
     reviews(input),
     input.flags.length > 0 ? approval(input) : null,
     input.measures.length > 0 ? measures(input) : null,
-    input.looks.length > 0 ? looks(input) : null,
+    input.toAccept.length > 0 ? acceptance(input) : null,
   ].filter((c) => c !== null);
   if (!input.sandboxed && !input.ciDemanded) {
     const detail = "neither a sandbox nor CI verifies this head";
@@ -130,18 +130,18 @@ function verified(input: GateInput): Condition {
 
 function ci(input: GateInput): Condition {
   const kind = "ci";
-  const { look } = input;
-  if (look?.head !== input.head) return { kind, state: "waits", detail: "not looked at yet" };
-  if (look.ci === "green") return { kind, state: "holds", detail: look.because };
-  return { kind, state: look.ci === "red" ? "fails" : "waits", detail: look.because };
+  const { status } = input;
+  if (status?.head !== input.head) return { kind, state: "waits", detail: "not looked at yet" };
+  if (status.ci === "green") return { kind, state: "holds", detail: status.because };
+  return { kind, state: status.ci === "red" ? "fails" : "waits", detail: status.because };
 }
 
 function reviews(input: GateInput): Condition {
   const kind = "reviews";
-  const { look } = input;
-  if (look?.head !== input.head)
+  const { status } = input;
+  if (status?.head !== input.head)
     return { kind, state: "waits", detail: "not looked at yet", requestedBy: [] };
-  const requestedBy = look.changesRequestedBy;
+  const requestedBy = status.changesRequestedBy;
   return requestedBy.length === 0
     ? { kind, state: "holds", detail: "", requestedBy }
     : { kind, state: "waits", detail: `requested by ${requestedBy.join(", ")}`, requestedBy };
@@ -156,8 +156,8 @@ function approval(input: GateInput): Condition {
     : { kind, state: "waits", detail: `an approving review is needed: ${flags}` };
 }
 
-const approvers = ({ look, head }: GateInput): readonly string[] =>
-  look?.head === head ? (look?.approvedBy ?? []) : [];
+const approvers = ({ status, head }: GateInput): readonly string[] =>
+  status?.head === head ? (status?.approvedBy ?? []) : [];
 
 /** A bar that is missed holds the unit until a person lets it pass. */
 function measures(input: GateInput): Condition {
@@ -180,9 +180,9 @@ function measures(input: GateInput): Condition {
     : { kind, known: true, state: "waits", detail: `a bar is missed: ${words(missed)}` };
 }
 
-function looks(input: GateInput): Condition {
-  const kind = "looks";
-  const lines = input.looks.join("; ");
+function acceptance(input: GateInput): Condition {
+  const kind = "acceptance";
+  const lines = input.toAccept.join("; ");
   const approved = approvers(input);
   return approved.length > 0
     ? { kind, state: "holds", detail: `${approved.join(", ")} approved: ${lines}` }

@@ -47,7 +47,7 @@ export const draftsOf = (run: Run): readonly { readonly id: string; readonly dif
   run.active.flatMap((i) => {
     const phase = run.units[i]?.phase;
     const id = run.plan.units[i]?.id ?? "";
-    return phase?.kind === "stuck" && phase.draft ? [{ id, diff: phase.draft }] : [];
+    return phase?.kind === "blocked" && phase.draft ? [{ id, diff: phase.draft }] : [];
   });
 
 /** The drafts as folded blocks of about `charsMax` characters in all. */

@@ -14,11 +14,11 @@ const kinds = {
 
 /** The limit that blocks the run, one of its units or a child run; null where none does. */
 export function blockingBudget({ phase, active, units }: Run): BudgetLimit | null {
-  if (phase.kind === "stuck") return phase.budget ?? null;
+  if (phase.kind === "blocked") return phase.budget ?? null;
   if (phase.kind !== "units") return null;
   const limits = active.flatMap((i) => {
     const state = units[i];
-    if (state?.phase.kind === "stuck") return state.phase.paused?.budget ?? [];
+    if (state?.phase.kind === "blocked") return state.phase.paused?.budget ?? [];
     const view = state?.child?.view;
     return view?.standing === "waiting" ? (view.budget ?? []) : [];
   });

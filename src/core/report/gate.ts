@@ -54,7 +54,7 @@ function titleOf(verdict: Verdict, won: Won | null): string {
 function fixOf(condition: Condition): string {
   switch (condition.kind) {
     case "approval":
-    case "looks":
+    case "acceptance":
       return ". Approve the pull request.";
     case "measures":
       return condition.known ? ". Approve the pull request to let it pass all the same." : "";

@@ -1,6 +1,6 @@
 // The run in one line: its state, what it is doing, and what a person is asked to do.
 import { unreachable } from "../kernel.ts";
-import { awaitsPass, branchUnmeasured } from "../run/branch/measures.ts";
+import { awaitsWaiver, branchUnmeasured } from "../run/branch/measures.ts";
 import type { Run } from "../run/state.ts";
 import { dollars, duration, many } from "./numbers.ts";
 import { unitWait } from "./waits.ts";
@@ -50,7 +50,7 @@ function stateOf(run: Run): Pick<Headline, "state" | "doing"> {
       return { state: "working", doing: closing(run) };
     case "done":
       return { state: "done", doing: done(run) };
-    case "stuck":
+    case "blocked":
       return { state: "needs a person", doing: phase.cause };
     case "stopped":
       return { state: "stopped", doing: `${phase.cause} (${phase.by})` };
@@ -62,20 +62,20 @@ function stateOf(run: Run): Pick<Headline, "state" | "doing"> {
 }
 
 const briefing = (run: Run): string =>
-  run.rehearsal === "due"
+  run.baseTests === "due"
     ? "running the tests on the base before anything is asked of a model"
     : `writing the brief: waiting for ${briefPending(run, run.briefing.election)}`;
 
 function closing(run: Run): string {
-  const { branchLook, branch: line } = run;
+  const { branchCi, branch: line } = run;
   if (line.head === null) return "opening the final pull request";
-  const green = branchLook?.head === line.head && branchLook.ci === "green";
+  const green = branchCi?.head === line.head && branchCi.ci === "green";
   if (run.started.ciRoute !== "line" || green) {
     return branchUnmeasured(run, line.head)
       ? `measuring what the requirements demand on the line at ${line.head.slice(0, 12)}`
       : "opening the final pull request";
   }
-  const seen = branchLook?.head === line.head ? `: ${branchLook.because}` : "";
+  const seen = branchCi?.head === line.head ? `: ${branchCi.because}` : "";
   return `waiting for CI on the line at ${line.head.slice(0, 12)}${seen}`;
 }
 
@@ -110,10 +110,10 @@ export function asks(run: Run): readonly Ask[] {
       const ask = "Comment `/quorum approve` to start, or `/quorum reject` and the reason.";
       return [{ because: "The brief waits for your approval.", ask }];
     }
-    case "stuck": {
+    case "blocked": {
       if (phase.question)
         return [{ because: "Quorum needs one answer from you.", ask: chooseAsk(phase.question) }];
-      if (awaitsPass(run)) {
+      if (awaitsWaiver(run)) {
         return [{ because: `Quorum cannot go on: ${phase.cause}`, ask: passAsk(run) }];
       }
       const ask = phase.budget

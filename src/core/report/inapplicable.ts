@@ -2,7 +2,7 @@
 import { unreachable } from "../kernel.ts";
 import type { Order } from "../run/control.ts";
 import { shortName } from "../run/names.ts";
-import { awaitsPass } from "../run/branch/measures.ts";
+import { awaitsWaiver } from "../run/branch/measures.ts";
 import { isOver, type Run } from "../run/state.ts";
 import { answerTo } from "../brief/brief.ts";
 import { questionOf } from "../run/election/question.ts";
@@ -37,7 +37,7 @@ export function choiceProblem(run: Run, text: string): string | null {
 function objection(run: Run, order: Order): string | null {
   switch (order) {
     case "approved":
-      return awaitsPass(run) ? null : unasked(run);
+      return awaitsWaiver(run) ? null : unasked(run);
     case "rejected":
       return unasked(run);
     case "stopped":
@@ -60,7 +60,7 @@ function unasked({ phase }: Run): string | null {
       return null;
     case "briefing":
       return "has no brief yet. The status comment shows it as soon as the agents agree on one.";
-    case "stuck":
+    case "blocked":
       return "is blocked, and no brief waits for approval. `/quorum why` says what holds it up.";
     case "stopped":
       return "is stopped. `/quorum retry` takes it up again.";
@@ -72,6 +72,6 @@ function unasked({ phase }: Run): string | null {
 /** Something stands still that a retry moves: the run, one of its units, or a failed try. */
 function isHeld(run: Run): boolean {
   const { kind } = run.phase;
-  const stands = kind === "stuck" || kind === "stopped" || run.retries.size > 0;
-  return stands || run.units.some((state) => state.phase.kind === "stuck");
+  const stands = kind === "blocked" || kind === "stopped" || run.retries.size > 0;
+  return stands || run.units.some((state) => state.phase.kind === "blocked");
 }

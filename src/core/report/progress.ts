@@ -4,7 +4,7 @@ import { decideUnit } from "../election/decide.ts";
 import type { Election, Role } from "../election/election.ts";
 import type { Open } from "../election/task.ts";
 import type { Run } from "../run/state.ts";
-import { frameOf } from "../run/unit/plan.ts";
+import { unitContext } from "../run/unit/plan.ts";
 import { many } from "./numbers.ts";
 
 /** What a sample of each role is called. */
@@ -35,7 +35,7 @@ export function briefPending(run: Run, election: Election): string {
 
 /** Who the election of unit `i` waits for, and for what: `3 solutions and 2 test suites`. */
 export function unitPending(run: Run, i: number, election: Election) {
-  const result = decideUnit(election, frameOf(run, i).rules);
+  const result = decideUnit(election, unitContext(run, i).rules);
   if (result.kind !== "open") return { on: "agents", what: "the count" } as const;
   return { on: result.tasks.length > 0 ? "agents" : "sandbox", what: pending(result) } as const;
 }

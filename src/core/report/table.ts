@@ -42,7 +42,7 @@ function evidence(run: Run, state: UnitState | undefined): string {
   if (phase?.kind === "merged") return demandsCi(run) ? "green" : "sandbox";
   if (phase?.kind !== "elected") return "";
   if (!demandsCi(run)) return phase.verifiedOnto === null ? "" : "sandbox";
-  return phase.look?.ci ?? "";
+  return phase.status?.ci ?? "";
 }
 
 const colours = [
@@ -50,7 +50,7 @@ const colours = [
   "classDef voting fill:lightblue,color:black",
   "classDef elected fill:khaki,color:black",
   "classDef merged fill:palegreen,color:black",
-  "classDef stuck fill:lightsalmon,color:black",
+  "classDef blocked fill:lightsalmon,color:black",
 ];
 
 /** The DAG, coloured by state, or one sentence when it is too large to read as a picture. */

@@ -2,7 +2,7 @@
 import type { Requirement } from "../brief/requirement.ts";
 import { reaches } from "../brief/measured.ts";
 import { asksPeople, measuringOf, readingsOf } from "../run/unit/acceptance.ts";
-import { missedOnBranch, readingWords } from "../run/branch/measures.ts";
+import { missedOnBranch, readingText } from "../run/branch/measures.ts";
 import type { Proof, Run, UnitState } from "../run/state.ts";
 import { fit, neutral } from "./markdown.ts";
 import { many, winnerOf } from "./numbers.ts";
@@ -91,7 +91,7 @@ function otherwise(run: Run, r: Requirement, states: readonly UnitState[]): Resu
   if (!reading) return { result: `${bar}: not measured yet`, shown: false };
   const { value } = reading;
   const holds = value !== null && reaches(value, measure);
-  const words = `${bar}: ${readingWords(reading)}${onLine ? " on the finished line" : ""}`;
+  const words = `${bar}: ${readingText(reading)}${onLine ? " on the finished line" : ""}`;
   if (holds) return { result: words, shown: true };
   const passedBy = run.branchMeasured?.passedBy ?? null;
   if (passedBy !== null) return { result: `${words}, ${passedBy} let it pass`, shown: true };

@@ -58,14 +58,14 @@ export function unitWait(run: Run, i: number): Wait {
       const what = briefPending(run, phase.election);
       return wait("agents", `waits for ${what} for a new brief: ${phase.cause}`);
     }
-    case "stuck":
+    case "blocked":
       return wait("person", `is blocked: ${phase.cause}`, askOf(run, i, state, phase));
     default:
       return unreachable(phase);
   }
 }
 
-function askOf(run: Run, i: number, state: UnitState, phase: Phase<"stuck">): string {
+function askOf(run: Run, i: number, state: UnitState, phase: Phase<"blocked">): string {
   const planned = run.plan.units[i];
   if (phase.question) {
     return questionOf(run)?.unit === i ? chooseAsk(phase.question) : "Its question comes next.";
@@ -141,7 +141,7 @@ function elected(run: Run, i: number, state: UnitState, phase: Phase<"elected">)
   if (!open) return wait("units", `waits for its turn to merge${first}`);
   if (phase.push.onto !== run.branch.head && open.kind === "current") {
     // What a person accepts is asked of the tree that it is rebuilt into.
-    const later = (c: Condition): boolean => c.kind === "looks" || c.kind === "measures";
+    const later = (c: Condition): boolean => c.kind === "acceptance" || c.kind === "measures";
     const waiting = verdict.conditions.filter((c) => c.state !== "holds" && !later(c));
     const others = waiting.find((c) => c !== open);
     if (others) return onCondition(run, state, phase.push.head, others);
@@ -169,7 +169,7 @@ function onCondition(
     const ask = `Approve ${pull} to let it pass all the same, or comment \`/quorum stop\`.`;
     return wait("person", `is held: ${open.detail}`, ask);
   }
-  if (open.kind === "looks") {
+  if (open.kind === "acceptance") {
     const ask = `See for yourself on ${pull}, then approve it or request changes.`;
     return wait("person", `waits for a person: ${open.detail}`, ask);
   }
@@ -186,7 +186,7 @@ function onCondition(
 export function stage(run: Run, i: number): string {
   const phase = run.units[i]?.phase;
   switch (phase?.kind) {
-    case "stuck":
+    case "blocked":
       return phase.question ? "has a question" : "blocked";
     case "briefing":
       return "new brief";

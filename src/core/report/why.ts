@@ -37,7 +37,7 @@ export function explain(run: Run, now: Instant): string {
 /** What backs up a state in which the run itself stands still. */
 function evidenceOf(run: Run): string[] {
   const { phase } = run;
-  if (phase.kind !== "stuck" && phase.kind !== "failed") return [];
+  if (phase.kind !== "blocked" && phase.kind !== "failed") return [];
   const checks = run.redChecks.slice(0, 3).map((check) => {
     const link = check.url === null ? "" : `, ${neutral(check.url, 200)}`;
     const said = check.summary === "" ? "" : `\n${fenced(check.summary.slice(-1200))}`;
@@ -54,7 +54,7 @@ function evidenceOf(run: Run): string[] {
 
 function unitParagraph(run: Run, i: number, now: Instant): string {
   const state = run.units[i];
-  const still = run.phase.kind !== "units" && state?.phase.kind !== "stuck";
+  const still = run.phase.kind !== "units" && state?.phase.kind !== "blocked";
   const { words, ask } = still
     ? { words: `stands still with the run (${stage(run, i)})`, ask: null }
     : unitWait(run, i);
@@ -99,13 +99,13 @@ function doing(action: Action): string {
       return "Verification in the sandbox";
     case "measure":
       return "Measuring in the sandbox";
-    case "measureLine":
+    case "measureBranch":
       return "Measuring the finished line in the sandbox";
     case "observe":
       return "Running scripts and tests in the sandbox";
-    case "rehearse":
+    case "testBase":
       return "Running the tests on the base";
-    case "openLine":
+    case "openBranch":
       return "Creating the line";
     case "takeOver":
       return "Reading the manual commits";
@@ -113,8 +113,8 @@ function doing(action: Action): string {
       return "Pushing the commit";
     case "open":
       return "Opening the pull request";
-    case "look":
-    case "lookLine":
+    case "pollPull":
+    case "pollBranch":
       return "The next look at CI";
     case "postGate":
       return "Posting the gate's check";
@@ -126,7 +126,7 @@ function doing(action: Action): string {
       return "Opening the issue of a child run";
     case "startChild":
       return "Starting a child run";
-    case "lookChild":
+    case "pollChild":
       return "The next look at the child run";
     case "tellChild":
       return "Telling the child run";

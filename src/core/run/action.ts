@@ -4,11 +4,11 @@ import type { Instant, Sha } from "../kernel.ts";
 import type { Pass } from "../gate/pass.ts";
 import { today, type Seat } from "../election/election.ts";
 import type { Observing, Task } from "../election/task.ts";
-import type { Poll } from "./event.ts";
+import type { ElectionRef } from "./event.ts";
 
 export type Action =
   /** One agent's work on the tree of `onto`. */
-  | (Poll & { readonly kind: "sample"; readonly onto: Sha; readonly task: Task })
+  | (ElectionRef & { readonly kind: "sample"; readonly onto: Sha; readonly task: Task })
   /** Run scripts and tests on one version of a unit's code. */
   | {
       readonly kind: "observe";
@@ -27,10 +27,10 @@ export type Action =
       readonly onto: Sha;
     }
   /** Run them on the finished line, for all of its requirements. */
-  | { readonly kind: "measureLine"; readonly head: Sha }
+  | { readonly kind: "measureBranch"; readonly head: Sha }
   /** Run the test command on the base before a sample is bought: does it name its tests? */
-  | { readonly kind: "rehearse" }
-  | { readonly kind: "openLine"; readonly at: Sha }
+  | { readonly kind: "testBase" }
+  | { readonly kind: "openBranch"; readonly at: Sha }
   | { readonly kind: "push"; readonly unit: number; readonly attempt: number; readonly onto: Sha }
   /** Read what people pushed to the unit's branch. */
   | {
@@ -40,7 +40,7 @@ export type Action =
       readonly onto: Sha;
     }
   | { readonly kind: "open"; readonly unit: number; readonly head: Sha }
-  | { readonly kind: "look"; readonly unit: number; readonly head: Sha }
+  | { readonly kind: "pollPull"; readonly unit: number; readonly head: Sha }
   | {
       readonly kind: "postGate";
       readonly unit: number;
@@ -48,13 +48,13 @@ export type Action =
       readonly conclusion: GateConclusion;
     }
   | { readonly kind: "merge"; readonly unit: number; readonly pass: Pass }
-  | { readonly kind: "lookLine"; readonly head: Sha }
+  | { readonly kind: "pollBranch"; readonly head: Sha }
   | { readonly kind: "openFinal"; readonly draft: boolean; readonly head: Sha }
   /** Open the issue of a part that a child run works. */
   | { readonly kind: "openChild"; readonly unit: number; readonly attempt: number }
   /** Begin the child run where the line stands. */
   | { readonly kind: "startChild"; readonly unit: number; readonly attempt: number }
-  | { readonly kind: "lookChild"; readonly unit: number; readonly attempt: number }
+  | { readonly kind: "pollChild"; readonly unit: number; readonly attempt: number }
   | {
       readonly kind: "tellChild";
       readonly unit: number;
@@ -97,29 +97,30 @@ export function keyOf(action: Action): string {
     case "measure":
     case "takeOver":
       return `${action.kind}/${action.unit}/${action.attempt}/${action.onto}`;
-    case "measureLine":
+    case "measureBranch":
       return `measureLine/${action.head}`;
-    case "rehearse":
+    case "testBase":
       return "rehearse";
-    case "openLine":
+    case "openBranch":
       return "openLine";
     case "push":
       return `push/${action.unit}/${action.attempt}/${action.onto}`;
     case "open":
       return `open/${action.unit}`;
-    case "look":
+    case "pollPull":
       return `look/${action.unit}/${action.head}`;
     case "postGate":
       return `postGate/${action.unit}/${action.head}/${action.conclusion}`;
     case "merge":
       return `merge/${action.unit}/${action.pass.head}`;
-    case "lookLine":
+    case "pollBranch":
       return "lookLine";
     case "openFinal":
       return `openFinal/${action.draft ? "draft" : "ready"}`;
+    case "pollChild":
+      return `lookChild/${action.unit}/${action.attempt}`;
     case "openChild":
     case "startChild":
-    case "lookChild":
     case "closeChild":
       return `${action.kind}/${action.unit}/${action.attempt}`;
     case "tellChild":
@@ -142,11 +143,11 @@ export function laneOf(action: Action, key: string): string {
 }
 
 /** The key of the action that draws a sample. */
-export const sampleKey = ({ unit, attempt }: Poll, { role, round, n }: Seat): string =>
+export const sampleKey = ({ unit, attempt }: ElectionRef, { role, round, n }: Seat): string =>
   `sample/${unit ?? "run"}/${attempt}/${role}.${round}/${n}`;
 
 /** The key of the action that observes a version, given by its key. */
-export const observeKey = ({ unit, attempt }: Poll, of: string): string =>
+export const observeKey = ({ unit, attempt }: ElectionRef, of: string): string =>
   `observe/${unit}/${attempt}/${of}`;
 
 /** Actions that change something on GitHub: they wait out an unknown outcome. */
@@ -156,13 +157,13 @@ export function isWrite(action: Action): boolean {
     case "observe":
     case "verify":
     case "measure":
-    case "measureLine":
-    case "rehearse":
+    case "measureBranch":
+    case "testBase":
     case "takeOver":
-    case "look":
-    case "lookLine":
+    case "pollPull":
+    case "pollBranch":
     case "startChild":
-    case "lookChild":
+    case "pollChild":
     case "tellChild":
       return false;
     default:
@@ -172,4 +173,4 @@ export function isWrite(action: Action): boolean {
 
 /** Reads the truth on GitHub or of a child run; a webhook or the child asks for it at once. */
 export const isLook = ({ kind }: Action): boolean =>
-  kind === "look" || kind === "lookLine" || kind === "lookChild";
+  kind === "pollPull" || kind === "pollBranch" || kind === "pollChild";

@@ -1,10 +1,10 @@
-// What people tell a run, and what stops it: approve, reject, stop, retry, stuck.
+// What people tell a run, and what stops it: approve, reject, stop, retry, blocked.
 import { briefed, briefingAgain } from "./election/briefs.ts";
 import type { Event, EventOf } from "./event.ts";
-import { letPass, missedOnBranch } from "./branch/measures.ts";
+import { waived, missedOnBranch } from "./branch/measures.ts";
 import type { Phase, Run } from "./state.ts";
 import * as unit from "./unit/transitions.ts";
-import { closed, noted, openUnits, quietly } from "./unit/plan.ts";
+import { closed, revised, openUnits, withUnit } from "./unit/plan.ts";
 import type { BudgetLimit } from "./budget/spend.ts";
 
 /** What people tell a run. */
@@ -21,20 +21,20 @@ export function ordered(run: Run, event: EventOf<Order>): Run {
   switch (event.kind) {
     case "approved":
       return phase.kind === "approval"
-        ? openUnits(noted({ ...run, phase: { kind: "units" } }))
-        : letPass(run, event.by.login);
+        ? openUnits(revised({ ...run, phase: { kind: "units" } }))
+        : waived(run, event.by.login);
     case "rejected": {
       if (phase.kind !== "approval") return run;
       const cause = `the brief was rejected: ${event.because || "no reason given"}`;
       const again = briefingAgain(run, `A maintainer read an earlier brief, and ${cause}`);
       const resume = { kind: "briefing" } as const;
-      return noted({ ...again, phase: { kind: "stopped", by: event.by.login, cause, resume } });
+      return revised({ ...again, phase: { kind: "stopped", by: event.by.login, cause, resume } });
     }
     case "stopped": {
       if (phase.kind === "done" || phase.kind === "failed" || phase.kind === "stopped") return run;
-      const resume = phase.kind === "stuck" ? phase.resume : phase;
+      const resume = phase.kind === "blocked" ? phase.resume : phase;
       const cause = event.because ?? "a person stopped it";
-      return noted({ ...run, phase: { kind: "stopped", by: event.by.login, cause, resume } });
+      return revised({ ...run, phase: { kind: "stopped", by: event.by.login, cause, resume } });
     }
     case "retried":
       return retriedRun(run);
@@ -43,12 +43,13 @@ export function ordered(run: Run, event: EventOf<Order>): Run {
 
 function retriedRun(run: Run): Run {
   const { phase } = run;
-  const resumed: Phase = phase.kind === "stuck" || phase.kind === "stopped" ? phase.resume : phase;
+  const resumed: Phase =
+    phase.kind === "blocked" || phase.kind === "stopped" ? phase.resume : phase;
   const branchMeasured = missedOnBranch(run).length > 0 ? null : run.branchMeasured;
-  const fresh = { retries: new Map(), down: [], branchLook: null, branchMeasured };
-  let after: Run = noted({ ...run, ...fresh, phase: resumed });
+  const fresh = { retries: new Map(), modelsDown: [], branchCi: null, branchMeasured };
+  let after: Run = revised({ ...run, ...fresh, phase: resumed });
   for (const i of run.active) {
-    after = quietly(after, i, (s, f) => unit.retried(s, f));
+    after = withUnit(after, i, (s, f) => unit.retried(s, f));
   }
   return continued(after);
 }
@@ -63,12 +64,12 @@ export function continued(run: Run): Run {
  * The run waits for a person, who can let it go on from where it was. Its question
  * stays open when another cause comes on top.
  */
-export function stuck(run: Run, cause: string, budget?: BudgetLimit): Run {
+export function blocked(run: Run, cause: string, budget?: BudgetLimit): Run {
   const { phase } = run;
   if (phase.kind === "done" || phase.kind === "failed" || phase.kind === "stopped") return run;
-  const again = phase.kind === "stuck";
+  const again = phase.kind === "blocked";
   const resume = again ? phase.resume : phase;
   const question = again ? phase.question : null;
-  const blocked = { kind: "stuck", cause, question, resume } as const;
-  return noted({ ...run, phase: { ...blocked, ...(budget && { budget }) } });
+  const next = { kind: "blocked", cause, question, resume } as const;
+  return revised({ ...run, phase: { ...next, ...(budget && { budget }) } });
 }

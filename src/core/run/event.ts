@@ -27,7 +27,7 @@ export interface Actor {
 }
 
 /** Names an election: of a unit's attempt, or with `unit` null of the run's brief. */
-export interface Poll {
+export interface ElectionRef {
   /** Index into the plan's units. */
   readonly unit: number | null;
   readonly attempt: number;
@@ -104,7 +104,7 @@ export type Event =
       readonly outputTokens: number;
     }
   /** A sample is done, after all its look-ups and tries. */
-  | (Poll & { readonly kind: "answered"; readonly at: Instant; readonly sample: Sampled })
+  | (ElectionRef & { readonly kind: "answered"; readonly at: Instant; readonly sample: Sampled })
   /** The test command was run on the base; `because` says why it cannot judge anything. */
   | {
       readonly kind: "rehearsed";

@@ -6,20 +6,20 @@ import { begin } from "./begin.ts";
 import { aboutChild, isAboutChild } from "./children/parent.ts";
 import { chosen } from "./election/question.ts";
 import type { Event, EventOf } from "./event.ts";
-import { faltered, settledBy } from "./retries.ts";
+import { actionFailed, settledBy } from "./retries.ts";
 import type { Stored } from "./format1/event.ts";
 import { readStored } from "./format1/read.ts";
 import { upgraded } from "./format1/upgrade.ts";
 import { missedOnBranch } from "./branch/measures.ts";
 import { mergedInto, movedBy, movedTo } from "./branch/state.ts";
-import { isOrder, ordered, stuck } from "./control.ts";
+import { isOrder, ordered, blocked } from "./control.ts";
 import { budgetRaised } from "./budget/raise.ts";
 import { answered, called, observed } from "./election/samples.ts";
 import type { Run } from "./state.ts";
 import { takenOver } from "./unit/takeover.ts";
 import * as outside from "./unit/pull-request.ts";
 import * as unit from "./unit/transitions.ts";
-import { changed, noted, openUnits, quietly, released } from "./unit/plan.ts";
+import { withUnitRevised, revised, openUnits, withUnit, released } from "./unit/plan.ts";
 
 /**
  * The run after the event. The first event of a run is `started`; a second `started` is ignored.
@@ -59,19 +59,19 @@ function step(run: Run, event: Event): Run {
     case "observed":
       return observed(run, event);
     case "verified":
-      return changed(run, event.unit, (s, f) => unit.verified(s, event, f));
+      return withUnitRevised(run, event.unit, (s, f) => unit.verified(s, event, f));
     case "measured":
-      return changed(run, event.unit, (s) => measured(s, event));
+      return withUnitRevised(run, event.unit, (s) => measured(s, event));
     case "chosen":
       return chosen(run, event);
     case "pushed":
-      return changed(run, event.unit, (s) => outside.pushed(s, event));
+      return withUnitRevised(run, event.unit, (s) => outside.pushed(s, event));
     case "displaced":
-      return changed(run, event.unit, (s, f) => outside.displaced(s, event, f));
+      return withUnitRevised(run, event.unit, (s, f) => outside.displaced(s, event, f));
     case "takenOver":
-      return changed(run, event.unit, (s) => takenOver(s, event));
+      return withUnitRevised(run, event.unit, (s) => takenOver(s, event));
     case "opened":
-      return changed(run, event.unit, (s) => outside.opened(s, event));
+      return withUnitRevised(run, event.unit, (s) => outside.opened(s, event));
     case "looked":
       return lookedAt(run, event);
     case "merged":
@@ -85,7 +85,7 @@ function step(run: Run, event: Event): Run {
     case "reserved":
       return { ...run, spend: { ...run.spend, reserved: run.spend.reserved + event.microUsd } };
     case "faltered":
-      return faltered(run, event);
+      return actionFailed(run, event);
     case "published":
       return published(run, event);
     case "lineOpened":
@@ -99,7 +99,7 @@ function step(run: Run, event: Event): Run {
     case "finalOpened":
       return finalOpened(run, event);
     case "failed":
-      return noted({ ...run, phase: { kind: "failed", because: event.because } });
+      return revised({ ...run, phase: { kind: "failed", because: event.because } });
     default:
       return unreachable(event);
   }
@@ -111,18 +111,18 @@ const published = (run: Run, { revision, at, comment }: EventOf<"published">): R
 });
 
 function finalOpened(run: Run, { pull, draft }: EventOf<"finalOpened">): Run {
-  const after = noted({ ...run, final: { pull, draft } });
+  const after = revised({ ...run, final: { pull, draft } });
   return draft ? after : { ...after, phase: { kind: "done" } };
 }
 
 function rehearsed(run: Run, { because }: EventOf<"rehearsed">): Run {
-  if (because === null) return noted({ ...run, rehearsal: "passed" });
-  return noted({ ...run, rehearsal: "mute", phase: { kind: "failed", because } });
+  if (because === null) return revised({ ...run, baseTests: "passed" });
+  return revised({ ...run, baseTests: "unusable", phase: { kind: "failed", because } });
 }
 
 /** An open gate ends a run of one unit: its commit is the run branch, and people take over. */
 function gatePosted(run: Run, { unit: i, head, conclusion }: EventOf<"gatePosted">): Run {
-  const after = quietly(run, i, (s) => ({ ...s, gatePosted: `${head}:${conclusion}` }));
+  const after = withUnit(run, i, (s) => ({ ...s, gatePosted: `${head}:${conclusion}` }));
   const phase = run.units[i]?.phase;
   const passed = conclusion === "success" && phase?.kind === "elected" && phase.push?.head === head;
   return run.single && passed ? finished(after, i, { head, commit: head }) : after;
@@ -131,7 +131,7 @@ function gatePosted(run: Run, { unit: i, head, conclusion }: EventOf<"gatePosted
 function finished(run: Run, i: number, merge: Pick<EventOf<"merged">, "head" | "commit">): Run {
   const pull = run.single ? (run.units[i]?.pull ?? null) : null;
   const final = pull === null ? run.final : { pull, draft: false };
-  const after = changed({ ...run, final }, i, (s) => outside.merged(s, merge));
+  const after = withUnitRevised({ ...run, final }, i, (s) => outside.merged(s, merge));
   return released(after, i, run.branch.head ?? merge.commit);
 }
 
@@ -141,11 +141,11 @@ function lookedAt(run: Run, event: EventOf<"looked">): Run {
   const before = run.units[event.unit];
   const same =
     before?.phase.kind === "elected" &&
-    before.phase.look?.ci === event.ci &&
-    before.phase.look.because === event.because;
-  const after = quietly(seen, event.unit, (s, f) => outside.looked(s, event, f));
+    before.phase.status?.ci === event.ci &&
+    before.phase.status.because === event.because;
+  const after = withUnit(seen, event.unit, (s, f) => outside.looked(s, event, f));
   const stays = after.units[event.unit]?.phase.kind === before?.phase.kind;
-  return after === seen || (same && stays) ? after : noted(after);
+  return after === seen || (same && stays) ? after : revised(after);
 }
 
 /** A look that began before a newer merge tells an older line: the line never goes back by it. */
@@ -157,21 +157,21 @@ function mergedUnit(run: Run, event: EventOf<"merged">): Run {
 }
 
 function lineOpened(run: Run, { at: openedAt, head }: EventOf<"lineOpened">): Run {
-  return openUnits(noted({ ...run, branch: { ...movedTo(run.branch, head), openedAt } }));
+  return openUnits(revised({ ...run, branch: { ...movedTo(run.branch, head), openedAt } }));
 }
 
 /** CI on the line: red, or silent for too long, it asks a person; the same again tells nobody. */
 function lineLooked(run: Run, event: EventOf<"lineLooked">): Run {
   const { at, head, ci, because } = event;
-  const before = run.branchLook?.head === head ? run.branchLook : null;
+  const before = run.branchCi?.head === head ? run.branchCi : null;
   const since = before?.since ?? at;
-  const seen = { ...run, branchLook: { at, since, head, ...readingOf(event) } };
+  const seen = { ...run, branchCi: { at, since, head, ...readingOf(event) } };
   const place = `the line at ${head.slice(0, 12)}`;
-  if (ci === "red") return stuck(seen, `CI is red on ${place}: ${because}`);
+  if (ci === "red") return blocked(seen, `CI is red on ${place}: ${because}`);
   if (awaitsCi(event) && at - since > run.started.config.limits.ciMinutes * 60_000) {
-    return stuck(seen, `CI did not report on ${place} in time: ${because}`);
+    return blocked(seen, `CI did not report on ${place} in time: ${because}`);
   }
-  return before?.ci === ci && before.because === because ? seen : noted(seen);
+  return before?.ci === ci && before.because === because ? seen : revised(seen);
 }
 
 /**
@@ -180,19 +180,19 @@ function lineLooked(run: Run, event: EventOf<"lineLooked">): Run {
  */
 function lineMeasured(run: Run, { head, found }: EventOf<"lineMeasured">): Run {
   if (head !== run.branch.head || head === run.branchMeasured?.head) return run;
-  const after = noted({ ...run, branchMeasured: { head, found, passedBy: null } });
+  const after = revised({ ...run, branchMeasured: { head, found, passedBy: null } });
   const missed = missedOnBranch(after);
   if (missed.length === 0 || run.phase.kind !== "closing") return after;
   const place = `the finished line at ${head.slice(0, 12)}`;
-  return stuck(after, `a bar is missed on ${place}: ${missed.join("; ")}`);
+  return blocked(after, `a bar is missed on ${place}: ${missed.join("; ")}`);
 }
 
 function lineMoved(run: Run, head: Sha | null): Run {
   if (head === null) {
     const lost = { ...run, branch: { ...run.branch, lost: true } };
-    return stuck(withoutPulls(lost), `the branch ${run.branch.name} is gone; ${remedy(run)}`);
+    return blocked(withoutPulls(lost), `the branch ${run.branch.name} is gone; ${remedy(run)}`);
   }
-  return head === run.branch.head ? run : noted({ ...run, branch: movedBy(run.branch, head) });
+  return head === run.branch.head ? run : revised({ ...run, branch: movedBy(run.branch, head) });
 }
 
 const remedy = ({ started, single }: Run): string =>
@@ -202,4 +202,4 @@ const remedy = ({ started, single }: Run): string =>
 
 /** With its base, a pull request is closed: it is looked for and reopened once the base is back. */
 const withoutPulls = (run: Run): Run =>
-  run.active.reduce((after, i) => quietly(after, i, (s) => ({ ...s, pull: null })), run);
+  run.active.reduce((after, i) => withUnit(after, i, (s) => ({ ...s, pull: null })), run);

@@ -5,11 +5,11 @@ import { isWrite, keyOf, type Action, type Due, type Timed } from "./action.ts";
 import { decideBrief } from "../election/briefing.ts";
 import type { Election } from "../election/election.ts";
 import { childActions, childClosings, childOrders } from "./children/parent.ts";
-import type { Poll } from "./event.ts";
+import type { ElectionRef } from "./event.ts";
 import { beforeUpgrade } from "./format1/upgrade.ts";
 import { branchUnmeasured } from "./branch/measures.ts";
-import { standingOf } from "./unit/transitions.ts";
-import { checksClasses, frameOf } from "./unit/plan.ts";
+import { resultOf } from "./unit/transitions.ts";
+import { usesSandbox, unitContext } from "./unit/plan.ts";
 import { conclusionOf, inputOf, unmeasured, verdictOf } from "./unit/verdict.ts";
 import type { Retry } from "./outside-error.ts";
 import type { ElectedPhase, Run, UnitState } from "./state.ts";
@@ -23,19 +23,19 @@ export type Place = "run" | number;
 
 /** Actions whose time has come. */
 export function next(run: Run, now: Instant): readonly Action[] {
-  return everything(run)
+  return allDue(run)
     .filter((d) => d.due <= now)
     .map((d) => d.action);
 }
 
 /** When to ask again if nobody calls; null = only an event can change the answer. */
 export function wakeAt(run: Run, now: Instant): Instant | null {
-  const later = everything(run).filter((d) => d.due > now && d.due < Infinity);
+  const later = allDue(run).filter((d) => d.due > now && d.due < Infinity);
   return later.length === 0 ? null : Math.min(...later.map((d) => d.due));
 }
 
 /** All actions of all places, each with its time. */
-export function everything(run: Run): readonly Due[] {
+export function allDue(run: Run): readonly Due[] {
   return [...dueIn(run, "run"), ...run.active.flatMap((i) => dueIn(run, i))];
 }
 
@@ -74,8 +74,8 @@ function runActions(run: Run): Timed[] {
   const { phase, started } = run;
   const live = phase.kind === "units" || phase.kind === "closing";
   const opens = live && (run.branch.head === null || run.branch.lost);
-  const untried = run.rehearsal === "due" && run.branch.head === null;
-  if (untried && (phase.kind === "briefing" || opens)) list.push([{ kind: "rehearse" }, 0]);
+  const untried = run.baseTests === "due" && run.branch.head === null;
+  if (untried && (phase.kind === "briefing" || opens)) list.push([{ kind: "testBase" }, 0]);
   if (phase.kind === "briefing" && !untried) {
     const { attempt, election } = run.briefing;
     const onto = run.branch.head ?? started.base.head;
@@ -85,7 +85,7 @@ function runActions(run: Run): Timed[] {
   list.push(...childOrders(run));
   if (live) list.push(...childClosings(run));
   if (opens && !untried) {
-    list.push([{ kind: "openLine", at: run.branch.head ?? started.base.head }, 0]);
+    list.push([{ kind: "openBranch", at: run.branch.head ?? started.base.head }, 0]);
   } else if (live && run.branch.head !== null && started.config.merge.into === "line") {
     list.push(...branchActions(run, run.branch.head));
   }
@@ -97,7 +97,11 @@ function runActions(run: Run): Timed[] {
   return list;
 }
 
-function briefActions(run: Run, election: Election, poll: Poll & { readonly onto: Sha }): Timed[] {
+function briefActions(
+  run: Run,
+  election: Election,
+  poll: ElectionRef & { readonly onto: Sha },
+): Timed[] {
   const result = decideBrief(election, run.started.config.vote);
   if (result.kind !== "open") return [];
   return result.tasks.map((task) => [{ kind: "sample", ...poll, task }, 0]);
@@ -105,7 +109,7 @@ function briefActions(run: Run, election: Election, poll: Poll & { readonly onto
 
 /** The early draft that carries CI where units' pull requests start none, and the final one. */
 function branchActions(run: Run, head: Sha): Timed[] {
-  const { phase, started, final, branchLook } = run;
+  const { phase, started, final, branchCi } = run;
   const carriesCi = started.ciRoute === "line";
   if (phase.kind === "units") {
     const early = carriesCi && final === null && run.merged > 0;
@@ -114,12 +118,12 @@ function branchActions(run: Run, head: Sha): Timed[] {
   if (phase.kind !== "closing") return [];
   if (carriesCi) {
     if (final === null) return [[{ kind: "openFinal", draft: true, head }, 0]];
-    if (branchLook?.head !== head || branchLook.ci !== "green") {
-      const from = branchLook?.head === head ? nextLookAt(run, branchLook) : 0;
-      return [[{ kind: "lookLine", head }, from]];
+    if (branchCi?.head !== head || branchCi.ci !== "green") {
+      const from = branchCi?.head === head ? nextLookAt(run, branchCi) : 0;
+      return [[{ kind: "pollBranch", head }, from]];
     }
   }
-  if (branchUnmeasured(run, head)) return [[{ kind: "measureLine", head }, 0]];
+  if (branchUnmeasured(run, head)) return [[{ kind: "measureBranch", head }, 0]];
   return [[{ kind: "openFinal", draft: false, head }, 0]];
 }
 
@@ -144,13 +148,13 @@ function unitActions(run: Run, i: number): Timed[] {
 /** A merge by hand closes the issue, which stops the run; the merge's own webhook then ends it. */
 function lookOnCall(i: number, { phase, pull }: UnitState): Timed[] {
   if (phase.kind !== "elected" || phase.push === null || pull === null) return [];
-  return [[{ kind: "look", unit: i, head: phase.push.head }, Infinity]];
+  return [[{ kind: "pollPull", unit: i, head: phase.push.head }, Infinity]];
 }
 
 function votingActions(run: Run, i: number, state: UnitState): Timed[] {
   const { phase, attempt } = state;
   if (phase.kind !== "voting") return [];
-  const result = standingOf(phase.election, frameOf(run, i));
+  const result = resultOf(phase.election, unitContext(run, i));
   if (result.kind !== "open") return [];
   const poll = { unit: i, attempt, onto: phase.onto };
   return [
@@ -160,7 +164,7 @@ function votingActions(run: Run, i: number, state: UnitState): Timed[] {
 }
 
 const unclearUntil = (state: UnitState): Instant =>
-  state.unclear ? state.unclear.at + unclearPauseMs * state.unclear.times : 0;
+  state.inconclusive ? state.inconclusive.at + unclearPauseMs * state.inconclusive.times : 0;
 
 const nextLookAt = (run: Run, last: { at: number; confirmAt?: number }): number =>
   last.confirmAt ?? last.at + run.started.pace.lookMs;
@@ -178,7 +182,7 @@ function electedActions(
   const rebuilding = stale && (turnOf(run) === i || phase.verifiedOnto === line);
   if (push === null || rebuilding) {
     if (push === null && !mayOpen(run, i)) return [];
-    if (checksClasses(run) && phase.verifiedOnto !== line) {
+    if (usesSandbox(run) && phase.verifiedOnto !== line) {
       return [[{ kind: "verify", unit: i, attempt, onto: line }, unclearUntil(state)]];
     }
     if (unmeasured(run, i, line)) return [[{ kind: "measure", unit: i, attempt, onto: line }, 0]];
@@ -200,8 +204,8 @@ function electedActions(
   if (verdict.kind === "open" && turnOf(run) === i) {
     return [...list, [{ kind: "merge", unit: i, pass: verdict.pass }, 0]];
   }
-  const from = phase.look ? nextLookAt(run, phase.look) : 0;
-  return [...list, [{ kind: "look", unit: i, head: push.head }, from]];
+  const from = phase.status ? nextLookAt(run, phase.status) : 0;
+  return [...list, [{ kind: "pollPull", unit: i, head: push.head }, from]];
 }
 
 /** Units are pushed in plan order while fewer than `openPullsMax` are out. */
@@ -230,7 +234,7 @@ export function turnOf(run: Run): number | null {
     const { onto } = state.phase.push;
     const current = onto === run.branch.head;
     // What is asked of a stale one beyond its tests is asked again, of the tree it is rebuilt into.
-    const later = current ? {} : { measures: [], looks: [] };
+    const later = current ? {} : { measures: [], toAccept: [] };
     const verdict = gate({ ...inputOf(run, j), targetHead: onto, verifiedOnto: onto, ...later });
     if (verdict.kind === "open" && current) return j;
     if (verdict.kind === "open") stale ??= j;
@@ -251,6 +255,6 @@ export function blockedUnits(
   run: Run,
 ): readonly { readonly unit: number; readonly cause: string }[] {
   return run.units.flatMap((state, unit) =>
-    state.phase.kind === "stuck" ? [{ unit, cause: state.phase.cause }] : [],
+    state.phase.kind === "blocked" ? [{ unit, cause: state.phase.cause }] : [],
   );
 }

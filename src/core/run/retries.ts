@@ -3,15 +3,15 @@
 import { keyOf, observeKey, sampleKey } from "./action.ts";
 import type { Event, EventOf } from "./event.ts";
 import { modelsOf } from "./election/origin.ts";
-import { stuck } from "./control.ts";
+import { blocked } from "./control.ts";
 import type { Run } from "./state.ts";
 import { halted } from "./unit/spend.ts";
-import { changed, noted } from "./unit/plan.ts";
+import { withUnitRevised, revised } from "./unit/plan.ts";
 
 const retriesMax = 10;
 
 /** The run after an action faltered; it waits for a person after ten in a row, or at once. */
-export function faltered(run: Run, event: EventOf<"faltered">): Run {
+export function actionFailed(run: Run, event: EventOf<"faltered">): Run {
   const known = run.retries.get(event.key);
   const times = (known?.times ?? 0) + 1;
   const model = (known?.model ?? 0) + (event.model === undefined ? 0 : 1);
@@ -26,16 +26,19 @@ export function faltered(run: Run, event: EventOf<"faltered">): Run {
   const mergesHeldUntil = unknownMerge ? when + run.started.pace.quietMs : run.mergesHeldUntil;
   const after = { ...run, retries, mergesHeldUntil };
   if (event.lasting && event.unit !== undefined) {
-    return changed(after, event.unit, (s) => halted(s, because, budget));
+    return withUnitRevised(after, event.unit, (s) => halted(s, because, budget));
   }
-  if (down !== null) return noted({ ...after, down });
-  if (lasting) return stuck(after, because, budget);
-  if (times < retriesMax) return times === 1 ? after : noted(after);
-  return stuck(after, `gave up after ${times} tries: ${because}`, budget);
+  if (down !== null) return revised({ ...after, modelsDown: down });
+  if (lasting) return blocked(after, because, budget);
+  if (times < retriesMax) return times === 1 ? after : revised(after);
+  return blocked(after, `gave up after ${times} tries: ${because}`, budget);
 }
 
 /** The models that are out from now on; null when none would be left, or it is no model's fault. */
-function downAfter({ down, started }: Run, model: number | undefined): readonly number[] | null {
+function downAfter(
+  { modelsDown: down, started }: Run,
+  model: number | undefined,
+): readonly number[] | null {
   if (model === undefined) return null;
   const out = down.includes(model) ? down : [...down, model];
   return out.length < modelsOf(started) ? out : null;
@@ -63,7 +66,7 @@ function settles(event: Event): (key: string) => boolean {
     case "measured":
       return (key) => key === keyOf({ ...event, kind: "measure" });
     case "lineMeasured":
-      return (key) => key === keyOf({ ...event, kind: "measureLine" });
+      return (key) => key === keyOf({ ...event, kind: "measureBranch" });
     case "pushed":
       return (key) => key.startsWith(`push/${event.unit}/`);
     case "opened":

@@ -20,7 +20,7 @@ import type { BudgetLimit, Raise, RunForecast, Spend, Sum } from "./budget/spend
 /**
  * What a run waits for.
  * briefing: proposals, then ballots · approval: a person's `/quorum approve` · units: elections,
- * verification, CI and merges · closing: the final pull request · done, failed: nothing · stuck: a
+ * verification, CI and merges · closing: the final pull request · done, failed: nothing · blocked: a
  * person's answer to its question, or `/quorum retry` · stopped: `/quorum retry`.
  */
 export type Phase =
@@ -30,7 +30,7 @@ export type Phase =
   | { readonly kind: "closing" }
   | { readonly kind: "done" }
   | {
-      readonly kind: "stuck";
+      readonly kind: "blocked";
       readonly cause: string;
       readonly question: Question | null;
       readonly resume: LivePhase;
@@ -45,7 +45,10 @@ export type Phase =
     }
   | { readonly kind: "failed"; readonly because: string };
 
-export type LivePhase = Exclude<Phase, { readonly kind: "stuck" | "stopped" | "failed" | "done" }>;
+export type LivePhase = Exclude<
+  Phase,
+  { readonly kind: "blocked" | "stopped" | "failed" | "done" }
+>;
 
 /** The latest election of the run's brief. */
 export interface Briefing {
@@ -75,7 +78,7 @@ export interface Proof {
   readonly red?: readonly string[];
 }
 
-export interface Look {
+export interface PullStatus {
   readonly at: Instant;
   readonly head: Sha;
   readonly ci: "green" | "red" | "pending";
@@ -96,7 +99,7 @@ export interface Push {
  * What a unit waits for.
  * waiting: merges of the units it needs · voting: samples and observations · elected:
  * verification, push, pull request, CI, reviews, merge · briefing: proposals for a new brief, then
- * ballots · merged: nothing · stuck: a person.
+ * ballots · merged: nothing · blocked: a person.
  */
 export type UnitPhase =
   | { readonly kind: "waiting"; readonly missing: number }
@@ -113,7 +116,7 @@ export type UnitPhase =
       /** What the settings' commands measured on the line's head that it was verified on. */
       readonly measured: Measurement | null;
       readonly push: Push | null;
-      readonly look: Look | null;
+      readonly status: PullStatus | null;
     }
   | {
       readonly kind: "merged";
@@ -133,7 +136,7 @@ export type UnitPhase =
       readonly otherwise: UnitPhase;
     }
   | {
-      readonly kind: "stuck";
+      readonly kind: "blocked";
       readonly cause: string;
       readonly question: Question | null;
       /** The diff of the best answer. */
@@ -152,12 +155,12 @@ export const electedPhase = (won: Won | null): ElectedPhase => ({
   proof: null,
   measured: null,
   push: null,
-  look: null,
+  status: null,
 });
 
 /** The phase of a unit that waits for a retry. */
-export const blockedPhase = (cause: string): Extract<UnitPhase, { readonly kind: "stuck" }> => ({
-  kind: "stuck",
+export const blockedPhase = (cause: string): Extract<UnitPhase, { readonly kind: "blocked" }> => ({
+  kind: "blocked",
   cause,
   question: null,
   draft: null,
@@ -191,7 +194,7 @@ export interface UnitState {
   /** It had a new brief once; the next time a person is asked. */
   readonly rebriefed: boolean;
   /** Inconclusive verifications in a row, and when the last one came. */
-  readonly unclear: { readonly times: number; readonly at: Instant } | null;
+  readonly inconclusive: { readonly times: number; readonly at: Instant } | null;
   /** The child run of this attempt; null before its issue is there, and for units. */
   readonly child: Child | null;
   /** Pull requests of earlier child runs that are still to be closed. */
@@ -226,13 +229,13 @@ export interface Run {
   readonly merged: number;
   readonly branch: RunBranch;
   /** The test command on the base: to be run, names its tests (or need not), or names none. */
-  readonly rehearsal: "due" | "passed" | "mute";
-  readonly branchLook: {
+  readonly baseTests: "due" | "passed" | "unusable";
+  readonly branchCi: {
     readonly at: Instant;
     /** When this head was looked at first. */
     readonly since: Instant;
     readonly head: Sha;
-    readonly ci: Look["ci"];
+    readonly ci: PullStatus["ci"];
     readonly because: string;
     readonly confirmAt?: Instant;
   } | null;
@@ -244,7 +247,7 @@ export interface Run {
   readonly raises?: readonly Raise[];
   readonly retries: ReadonlyMap<string, Retry>;
   /** Models of the run, by index, that cannot be used before a person acts. */
-  readonly down: readonly number[];
+  readonly modelsDown: readonly number[];
   /** No merge before this instant: the outcome of an earlier one is not known yet. */
   readonly mergesHeldUntil: Instant;
   readonly resumedAt: Instant | null;

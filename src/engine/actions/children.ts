@@ -12,7 +12,7 @@ import type { Event, Started } from "../../core/run/event.ts";
 import type { RunId } from "../../core/run/names.ts";
 import { budgetLimits } from "../../core/run/budget/spend.ts";
 import type { Run } from "../../core/run/state.ts";
-import type { Owned } from "../loop/loaded-run.ts";
+import type { LoadedRun } from "../loop/loaded-run.ts";
 import type { Ports } from "../ports.ts";
 
 /** The other runs of the engine. */
@@ -29,12 +29,12 @@ export const isOfChild = (action: Action): action is OfChild => action.kind.ends
 /** Does what a parent wants of a child. Throws OutsideError when the world falters. */
 export async function ofChild(
   action: OfChild,
-  owned: Pick<Owned, "run" | "promised">,
+  loaded: Pick<LoadedRun, "run" | "promised">,
   ports: Ports,
   runs: Runs,
 ): Promise<readonly Event[]> {
   const { unit, attempt } = action;
-  const { run } = owned;
+  const { run } = loaded;
   const { repository } = run.started;
   const state = run.units[unit];
   if (action.kind === "closeChild") return closeChild(action, run, ports);
@@ -52,7 +52,7 @@ export async function ofChild(
       const { at: since, issue: parent } = run.started;
       const draft = { title, body, marker, since, parent: parent.number };
       const issue = await ports.repository(repository).openIssue(draft);
-      return [{ kind: "childNamed", ...about(), issue, promised: owned.promised }];
+      return [{ kind: "childNamed", ...about(), issue, promised: loaded.promised }];
     }
     case "startChild": {
       const number = state.child?.issue;
@@ -64,7 +64,7 @@ export async function ofChild(
       const { base } = runs.read(started.run)?.started ?? started;
       return [{ kind: "childStarted", ...about(), run: started.run, base: base.head }];
     }
-    case "lookChild": {
+    case "pollChild": {
       const id = state.child?.run;
       if (!id) return [];
       await passBudget(run, state.child, runs, ports);

@@ -1,5 +1,5 @@
 // Reads CI on one commit: what is still to come, then the checks.
-import { ciWords, nothingUpcoming, readCi, reliesOnSkip } from "../../core/gate/checks.ts";
+import { ciSummary, nothingUpcoming, readCi, reliesOnSkip } from "../../core/gate/checks.ts";
 import type { Checks } from "../../core/gate/checks.ts";
 import { confirm, type CiReading } from "../../core/gate/confirm.ts";
 import type { Instant, Sha } from "../../core/kernel.ts";
@@ -15,7 +15,7 @@ interface Asked {
 }
 
 /** Throws OutsideError when GitHub cannot be read. */
-export async function lookAtCi(
+export async function pollCi(
   { head, last, demanded }: Asked,
   run: Run,
   github: Repository,
@@ -29,7 +29,7 @@ export async function lookAtCi(
   // In this order: a workflow that ends between the two reads must not hide its last check.
   const { running, certain } = asks ? await github.upcoming(head) : nothingUpcoming;
   const verdict = named && !asks ? named : readCi(await github.checks(head), required, running);
-  const because = ciWords(verdict);
+  const because = ciSummary(verdict);
   if (verdict.kind === "red") return { ci: "red", because, failed: verdict.failed };
   if (!demanded) return { ci: "green", because: "the sandbox gates this unit", failed: [] };
   if (verdict.kind === "pending" || certain) return { ci: verdict.kind, because, failed: [] };

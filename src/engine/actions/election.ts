@@ -12,7 +12,7 @@ import { tooLong, type Agents, type Workplace } from "../agent/agents.ts";
 import { hasRoom, hold, reserveDay, short, usd } from "../budget/limits.ts";
 import { drawFor, type Drawn } from "../agent/draws.ts";
 import { plus } from "../budget/headroom.ts";
-import { promise, type Owned } from "../loop/loaded-run.ts";
+import { promise, type LoadedRun } from "../loop/loaded-run.ts";
 import { OutsideError, type Ports } from "../ports.ts";
 import { messagesOf, sumOf, tokensMax } from "../budget/tokens.ts";
 
@@ -22,9 +22,9 @@ const blockCalls = 32;
 /** The run's money in the loop's hands: it records what is set aside and what is gone. */
 export interface Spending {
   /** Sets money aside durably before a call may spend it; appends the event. */
-  reserve(owned: Owned, microUsd: number): void;
+  reserve(loaded: LoadedRun, microUsd: number): void;
   /** Records what an action has taken while it is still under way. */
-  charge(owned: Owned, event: Event): void;
+  charge(loaded: LoadedRun, event: Event): void;
 }
 
 /**
@@ -35,7 +35,7 @@ export interface Spending {
 export async function draw(
   action: ActionOf<"sample">,
   place: Workplace,
-  owned: Owned,
+  loaded: LoadedRun,
   ports: Ports,
   agents: Agents,
   spending: Spending,
@@ -44,23 +44,23 @@ export async function draw(
   const { unit, attempt, task } = action;
   const key = keyOf(action);
   const drawn = drawFor(place.run, action, agents.models);
-  const replies = owned.replies.get(key) ?? new Map<string, Answered>();
-  owned.replies.set(key, replies);
+  const replies = loaded.replies.get(key) ?? new Map<string, Answered>();
+  loaded.replies.set(key, replies);
   const answer = await agents.sample(action, place, async (prompt) => {
     ended.throwIfAborted();
     const asked = digest(JSON.stringify([drawn.model, messagesOf(prompt)]));
     // Nothing is awaited between this check and the reservation in `call`.
-    while (!replies.has(asked) && mustWait(prompt, drawn.how, unit, owned, ports)) {
-      await owned.headroom.released(ended);
+    while (!replies.has(asked) && mustWait(prompt, drawn.how, unit, loaded, ports)) {
+      await loaded.headroom.released(ended);
       ended.throwIfAborted();
     }
-    if (!dueIn(owned.run, unit ?? "run").some((one) => one.key === key)) throw new Aborted();
+    if (!dueIn(loaded.run, unit ?? "run").some((one) => one.key === key)) throw new Aborted();
     const reply =
-      replies.get(asked) ?? (await call(prompt, drawn, unit, owned, ports, spending, ended));
+      replies.get(asked) ?? (await call(prompt, drawn, unit, loaded, ports, spending, ended));
     replies.set(asked, reply);
     return reply;
   });
-  owned.replies.delete(key);
+  loaded.replies.delete(key);
   const sample = { role: task.role, round: task.round, n: task.n, model: drawn.model, answer };
   return [{ kind: "answered", at: ports.clock.now(), unit, attempt, sample }];
 }
@@ -69,29 +69,29 @@ async function call(
   prompt: Prompt,
   { how, model }: Drawn,
   unit: number | null,
-  owned: Owned,
+  loaded: LoadedRun,
   ports: Ports,
   spending: Spending,
   ended: AbortSignal,
 ): Promise<Answered> {
   const most = mostOf(prompt, how, ports);
   const thinking = ports.model.thinking?.(how);
-  const release = thinking && owned.headroom.hold(thinking.headroom, unit);
-  promise(owned, unit, most);
+  const release = thinking && loaded.headroom.hold(thinking.headroom, unit);
+  promise(loaded, unit, most);
   let taken: Sum = { microUsd: 0, tokens: 0 };
   let settle: (taken: Sum) => void = () => {};
   try {
-    hold(owned, unit, most);
-    settle = reserveDay(owned, most, ports);
+    hold(loaded, unit, most);
+    settle = reserveDay(loaded, most, ports);
     if (most.microUsd > 0) {
-      cover(owned, most.microUsd, spending);
-      await (owned.covered ??= ports.journal.flush());
+      cover(loaded, most.microUsd, spending);
+      await (loaded.covered ??= ports.journal.flush());
     }
     ended.throwIfAborted();
     const sample = await ports.model.sample(prompt, how, ended);
     if (sample.usage) {
       taken = sumOf(sample.usage);
-      spending.charge(owned, { kind: "called", at: ports.clock.now(), unit, ...sample.usage });
+      spending.charge(loaded, { kind: "called", at: ports.clock.now(), unit, ...sample.usage });
     }
     if (sample.kind !== "faltered") return sample;
     ended.throwIfAborted();
@@ -99,7 +99,7 @@ async function call(
     const cause = sample.tooLong ? tooLong : undefined;
     throw new OutsideError(because, { outcome: "none", retryAfterMs, lasting, model, cause });
   } finally {
-    promise(owned, unit, {
+    promise(loaded, unit, {
       microUsd: taken.microUsd - most.microUsd,
       tokens: taken.tokens - most.tokens,
     });
@@ -114,10 +114,10 @@ const mostOf = (prompt: Prompt, how: Draw, { model }: Ports): Sum => ({
 });
 
 /** Whether this call and those in flight could together exceed a budget by thinking. */
-function mustWait(prompt: Prompt, how: Draw, unit: number | null, owned: Owned, ports: Ports) {
+function mustWait(prompt: Prompt, how: Draw, unit: number | null, loaded: LoadedRun, ports: Ports) {
   const thinking = ports.model.thinking?.(how);
   if (!thinking) return false;
-  return !hasRoom(owned, unit, plus(mostOf(prompt, how, ports), thinking.headroom), ports);
+  return !hasRoom(loaded, unit, plus(mostOf(prompt, how, ports), thinking.headroom), ports);
 }
 
 /**
@@ -125,19 +125,19 @@ function mustWait(prompt: Prompt, how: Draw, unit: number | null, owned: Owned, 
  * that were in flight when a process died may have been billed unrecorded: by so much at most can
  * the bill exceed the cap.
  */
-function cover(owned: Owned, cost: number, spending: Spending): void {
-  const { spend } = owned.run;
-  const lacking = owned.promised.microUsd - (spend.reserved - spend.spent);
+function cover(loaded: LoadedRun, cost: number, spending: Spending): void {
+  const { spend } = loaded.run;
+  const lacking = loaded.promised.microUsd - (spend.reserved - spend.spent);
   if (lacking <= 0) return;
-  const budget = budgetOf(owned.run).runUsd * 1e6;
+  const budget = budgetOf(loaded.run).runUsd * 1e6;
   const left = budget - spend.granted.microUsd - spend.reserved;
   if (left < lacking) {
-    const inFlight = owned.promised.microUsd - cost >= 1;
+    const inFlight = loaded.promised.microUsd - cost >= 1;
     const name = `the run's budget of $${usd(budget)}`;
     const others = spend.granted.microUsd;
     const granted = others === 0 ? "" : `, $${usd(others)} set aside for child runs`;
     throw short(inFlight, name, `$${usd(spend.spent)} spent${granted}`, "runUsd");
   }
-  owned.covered = null;
-  spending.reserve(owned, Math.max(lacking, Math.min(left, cost * blockCalls)));
+  loaded.covered = null;
+  spending.reserve(loaded, Math.max(lacking, Math.min(left, cost * blockCalls)));
 }

@@ -20,7 +20,7 @@ export async function displaced(
   found: Found,
 ): Promise<Event> {
   const line = await github.head(run.branch.name);
-  if (line === null) return missingLine(run, now());
+  if (line === null) return missingBranch(run, now());
   const state = run.units[unit];
   assert(state !== undefined, `unit ${unit} is not in the plan`);
   const branch = branchOf(run, unit);
@@ -47,12 +47,12 @@ export async function branchElsewhere(
   now: () => number,
 ): Promise<Event | null> {
   const line = await github.head(run.branch.name);
-  if (line === null) return missingLine(run, now());
+  if (line === null) return missingBranch(run, now());
   return run.branch.heads.includes(line) ? null : { kind: "lineMoved", at: now(), head: line };
 }
 
 /** GitHub shows no line: it is gone, unless it was opened so lately that reads may lag behind. */
-export function missingLine(run: Run, now: Instant): Event {
+export function missingBranch(run: Run, now: Instant): Event {
   if (now < run.branch.openedAt + run.started.pace.quietMs) {
     throw new OutsideError("GitHub does not show the line yet", { outcome: "none" });
   }

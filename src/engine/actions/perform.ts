@@ -2,12 +2,12 @@
 import type { Action } from "../../core/run/action.ts";
 import type { Event } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";
-import { checksClasses } from "../../core/run/unit/plan.ts";
+import { usesSandbox } from "../../core/run/unit/plan.ts";
 import type { Agents } from "../agent/agents.ts";
-import { openBenches } from "../verification/sandbox.ts";
+import { openRunSandboxes } from "../verification/sandbox.ts";
 import { isOfChild, ofChild, type Runs } from "./children.ts";
 import { branchElsewhere, pushedTo } from "./outside-changes.ts";
-import type { Owned } from "../loop/loaded-run.ts";
+import type { LoadedRun } from "../loop/loaded-run.ts";
 import { adopted, perform } from "./pull-request.ts";
 import type { Ports } from "../ports.ts";
 import { draw, type Spending } from "./election.ts";
@@ -21,43 +21,47 @@ import { openVerifier } from "./verification.ts";
  */
 export function openDoing(ports: Ports, agents: Agents, spending: Spending, runs: Runs) {
   const trees = openTrees(ports);
-  const benchOf = openBenches(ports.sandbox);
+  const benchOf = openRunSandboxes(ports.sandbox);
   const { verify, measure, measureLine, rehearse } = openVerifier(ports, trees);
 
-  return async (owned: Owned, action: Action): Promise<readonly Event[]> => {
-    const { run } = owned;
+  return async (loaded: LoadedRun, action: Action): Promise<readonly Event[]> => {
+    const { run } = loaded;
     const now = (): number => ports.clock.now();
-    if (isOfChild(action)) return ofChild(action, owned, ports, runs);
-    const { signal } = owned.work;
-    const bench = benchOf(run, () => spending.charge(owned, { kind: "tested", at: now() }), signal);
+    if (isOfChild(action)) return ofChild(action, loaded, ports, runs);
+    const { signal } = loaded.work;
+    const sandbox = benchOf(
+      run,
+      () => spending.charge(loaded, { kind: "tested", at: now() }),
+      signal,
+    );
     switch (action.kind) {
       case "sample": {
         const tree = await trees.at(run, action.onto);
-        const place = { run, tree, bench: checksClasses(run) ? bench : null };
-        return draw(action, place, owned, ports, agents, spending, signal);
+        const place = { run, tree, sandbox: usesSandbox(run) ? sandbox : null };
+        return draw(action, place, loaded, ports, agents, spending, signal);
       }
       case "observe": {
         const { unit, attempt, onto } = action;
         const observation = await agents.observe(action, {
           run,
           tree: await trees.at(run, onto),
-          bench,
+          sandbox,
         });
         return [{ kind: "observed", at: now(), unit, attempt, observation }];
       }
       case "verify": {
-        const said = await verify(action, run, bench);
+        const said = await verify(action, run, sandbox);
         const other = said.verdict === "failed" ? await overtaken(run, action.unit, ports) : null;
-        if (isOutdated(run, owned, action.unit)) return [];
+        if (isOutdated(run, loaded, action.unit)) return [];
         return other ?? [{ ...action, kind: "verified", at: now(), ...said }];
       }
       case "measure": {
         const { unit, attempt, onto } = action;
         const measured = await measure(action, run, signal);
-        if (isOutdated(run, owned, unit)) return [];
+        if (isOutdated(run, loaded, unit)) return [];
         return [{ kind: "measured", at: now(), unit, attempt, onto, ...measured }];
       }
-      case "measureLine": {
+      case "measureBranch": {
         const { head } = action;
         const { repository } = run.started;
         if (repository === null) return [];
@@ -66,16 +70,16 @@ export function openDoing(ports: Ports, agents: Agents, spending: Spending, runs
         const found = await measureLine(action, run, signal);
         return [{ kind: "lineMeasured", at: now(), head, found }];
       }
-      case "rehearse": {
-        const said = await rehearse(run, bench);
+      case "testBase": {
+        const said = await rehearse(run, sandbox);
         return [{ kind: "rehearsed", at: now(), ...said }];
       }
       case "takeOver":
         return takeOver(action, run, ports, { trees, agents });
       case "upgrade":
         return upgrade(run, ports, runs);
-      case "look":
-      case "lookLine":
+      case "pollPull":
+      case "pollBranch":
         return perform(action, run, ports, trees);
       default:
         await ports.journal.flush();
@@ -85,7 +89,7 @@ export function openDoing(ports: Ports, agents: Agents, spending: Spending, runs
 }
 
 /** A takeover changed the unit's tree while the sandbox ran the earlier one. */
-const isOutdated = (before: Run, { run }: Owned, unit: number): boolean =>
+const isOutdated = (before: Run, { run }: LoadedRun, unit: number): boolean =>
   before.units[unit]?.manual?.head !== run.units[unit]?.manual?.head;
 
 /** A unit that fails is not replaced if its merge was never confirmed, or somebody pushed to it. */

@@ -11,13 +11,13 @@ import { commitMessage } from "../../core/report/commit.ts";
 import { finalPull, unitPull } from "../../core/report/pull.ts";
 import { gateCheck } from "../../core/report/gate.ts";
 import { statusComment } from "../../core/report/status.ts";
-import { lookAtCi } from "./ci.ts";
-import { displaced, branchElsewhere, missingLine, pushedTo } from "./outside-changes.ts";
+import { pollCi } from "./ci.ts";
+import { displaced, branchElsewhere, missingBranch, pushedTo } from "./outside-changes.ts";
 import { OutsideError, type Ports, type PullState, type Repository } from "../ports.ts";
 import type { Trees } from "../tree/trees.ts";
 
-type Inside = "sample" | "observe" | "verify" | "measure" | "measureLine" | "rehearse";
-type OfChild = "openChild" | "startChild" | "lookChild" | "tellChild" | "closeChild";
+type Inside = "sample" | "observe" | "verify" | "measure" | "measureBranch" | "testBase";
+type OfChild = "openChild" | "startChild" | "pollChild" | "tellChild" | "closeChild";
 export type Outside = Exclude<Action, { readonly kind: Inside | OfChild | "upgrade" | "takeOver" }>;
 
 /** Performs an action on GitHub. Throws OutsideError when the world falters; never retries. */
@@ -32,21 +32,21 @@ export async function perform(
   const github = ports.repository(repository);
   const now = (): number => ports.clock.now();
   switch (action.kind) {
-    case "openLine":
+    case "openBranch":
       return openLine(action, run, github, now);
     case "push":
       return push(action, run, github, trees, now);
     case "open":
       return open(action, run, github, now);
-    case "look":
+    case "pollPull":
       return look(action, run, github, now);
     case "postGate":
       return postGate(action, run, github, now);
     case "merge":
       return merge(action, run, github, now);
-    case "lookLine": {
+    case "pollBranch": {
       const { head } = action;
-      const ci = await lookAtCi({ head, last: run.branchLook, demanded: true }, run, github, now);
+      const ci = await pollCi({ head, last: run.branchCi, demanded: true }, run, github, now);
       return [{ kind: "lineLooked", at: now(), head, ...readingOf(ci) }];
     }
     case "openFinal":
@@ -64,7 +64,7 @@ export async function perform(
 type Of<K extends Action["kind"]> = Extract<Action, { readonly kind: K }>;
 type Now = () => number;
 
-async function openLine(action: Of<"openLine">, run: Run, github: Repository, now: Now) {
+async function openLine(action: Of<"openBranch">, run: Run, github: Repository, now: Now) {
   const { base, config } = run.started;
   if (run.single || config.merge.into === "base") {
     const head = await github.head(base.branch);
@@ -95,7 +95,7 @@ async function push(
   const state = run.units[unit];
   if (!state || state.phase.kind !== "elected") return [];
   const line = await github.head(run.branch.name);
-  if (line === null) return [missingLine(run, now())];
+  if (line === null) return [missingBranch(run, now())];
   if (!run.branch.heads.includes(line)) return [{ kind: "lineMoved", at: now(), head: line }];
   const built = await trees.built(run, unit, onto);
   const before = state.pull === null ? null : await github.pull(state.pull);
@@ -142,7 +142,12 @@ async function open(action: Of<"open">, run: Run, github: Repository, now: Now) 
   return [await displaced(run, unit, github, now, { because: "pull closed", detail })];
 }
 
-async function look(action: Of<"look">, run: Run, github: Repository, now: Now): Promise<Event[]> {
+async function look(
+  action: Of<"pollPull">,
+  run: Run,
+  github: Repository,
+  now: Now,
+): Promise<Event[]> {
   const { unit, head } = action;
   const state = run.units[unit];
   if (!state || state.pull === null) return [];
@@ -154,8 +159,8 @@ async function look(action: Of<"look">, run: Run, github: Repository, now: Now):
     return [await displaced(run, unit, github, now, { because: "pull closed", detail })];
   }
   if (pull.head !== head) return [pushedTo(unit, attempt, pull.head, now())];
-  const last = state.phase.kind === "elected" ? state.phase.look : null;
-  const ci = await lookAtCi({ head, last, demanded: demandsCi(run) }, run, github, now);
+  const last = state.phase.kind === "elected" ? state.phase.status : null;
+  const ci = await pollCi({ head, last, demanded: demandsCi(run) }, run, github, now);
   return [
     {
       kind: "looked",
@@ -202,7 +207,7 @@ async function merge(
       throw new OutsideError(message, { outcome: "none" });
     }
     const at = now();
-    return [line === null ? missingLine(run, at) : { kind: "lineMoved", at, head: line }];
+    return [line === null ? missingBranch(run, at) : { kind: "lineMoved", at, head: line }];
   }
   const done = await github.merge(pass);
   if (done.ok) {
@@ -223,7 +228,7 @@ async function merge(
 /** Somebody moved the branch or the line: a look says which, and where a retry builds on. */
 async function lookCloser(action: Of<"merge">, run: Run, github: Repository, now: Now) {
   const { unit, pass } = action;
-  const events = await look({ kind: "look", unit, head: pass.head }, run, github, now);
+  const events = await look({ kind: "pollPull", unit, head: pass.head }, run, github, now);
   if (events.some((event) => event.kind !== "looked")) return events;
   const line = await github.head(run.branch.name);
   if (line === null || !run.branch.heads.includes(line)) {
@@ -246,7 +251,7 @@ export async function adopted(
     throw new OutsideError("GitHub does not name the merge commit yet", { outcome: "none" });
   }
   const seen = await github.head(run.branch.name);
-  if (seen === null) return [missingLine(run, now())];
+  if (seen === null) return [missingBranch(run, now())];
   const { heads } = run.branch;
   if (seen !== commit && heads.includes(seen) && heads.indexOf(seen) >= heads.indexOf(commit)) {
     throw new OutsideError("GitHub still shows an older head of the line", { outcome: "none" });
@@ -269,7 +274,7 @@ async function openFinal(
   const wanted = { head, base: run.started.base.branch, title, body, draft };
   const made = await github.propose(wanted);
   if (!made.ok) {
-    if ((await github.head(head)) === null) return [missingLine(run, now())];
+    if ((await github.head(head)) === null) return [missingBranch(run, now())];
     if ((await github.head(wanted.base)) === null) throw gone(wanted.base);
     const message = `GitHub refused the final pull request: ${made.error.because}`;
     throw new OutsideError(message, { outcome: "none", lasting: true });

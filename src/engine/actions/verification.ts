@@ -10,19 +10,19 @@ import type { ElectedPhase, Run } from "../../core/run/state.ts";
 import type { Change, Path, Tree } from "../../core/tree.ts";
 import { protect } from "../../core/verify/protect.ts";
 import type { SandboxOutcome } from "../../core/verify/sandboxing.ts";
-import { noSandbox, runJob, type Bench } from "../verification/sandbox.ts";
-import { judge, rehearse, said, type Judged } from "../verification/judge.ts";
+import { noSandbox, runJob, type RunSandbox } from "../verification/sandbox.ts";
+import { judge, judgeBase, said, type Judged } from "../verification/judge.ts";
 import { OutsideError, type Ports } from "../ports.ts";
 import { treeDigest, type Trees } from "../tree/trees.ts";
 
 type Verify = ActionOf<"verify">;
 type Measure = ActionOf<"measure">;
-type MeasureLine = ActionOf<"measureLine">;
+type MeasureLine = ActionOf<"measureBranch">;
 
 /** What the sandbox is asked for. All of them throw OutsideError where there is none. */
 export interface Verifier {
   /** Judges a unit's elected code and tests on the commit that the action names. */
-  verify(action: Verify, run: Run, bench: Bench): Promise<Judged>;
+  verify(action: Verify, run: Run, sandbox: RunSandbox): Promise<Judged>;
   /** Runs the settings' commands for the numbers that the unit must show, on its protected tree. */
   measure(
     action: Measure,
@@ -32,7 +32,7 @@ export interface Verifier {
   /** The same on the finished line as it stands; a tree that a unit showed is not run again. */
   measureLine(action: MeasureLine, run: Run, signal: AbortSignal): Promise<readonly Reading[]>;
   /** Whether the test command names its tests on the base, and what to set where it does not. */
-  rehearse(run: Run, bench: Bench): Promise<Pick<EventOf<"rehearsed">, "because" | "tests">>;
+  rehearse(run: Run, sandbox: RunSandbox): Promise<Pick<EventOf<"rehearsed">, "because" | "tests">>;
 }
 
 /** The verifier over the sandbox of these ports. */
@@ -84,7 +84,7 @@ export function openVerifier(ports: Ports, trees: Trees): Verifier {
     return list;
   }
 
-  async function verify({ unit, onto }: Verify, run: Run, bench: Bench): Promise<Judged> {
+  async function verify({ unit, onto }: Verify, run: Run, sandbox: RunSandbox): Promise<Judged> {
     const { phase, manual } = run.units[unit] ?? {};
     if (phase?.kind !== "elected") return said("inconclusive", "the unit is not elected", 0);
     const built = await trees.built(run, unit, onto);
@@ -96,8 +96,8 @@ export function openVerifier(ports: Ports, trees: Trees): Verifier {
     const outdated = run.plan.units[unit]?.outdated ?? [];
     // A rebuilt unit's tests were run often enough where it was first verified.
     const runs = phase.proof === null && phase.won ? run.started.config.limits.testRuns : 1;
-    const judged = await judge({ base, tree, elected, outdated, runs }, bench.tests);
-    if (judged.verdict === "inconclusive") bench.forget();
+    const judged = await judge({ base, tree, elected, outdated, runs }, sandbox.tests);
+    if (judged.verdict === "inconclusive") sandbox.forget();
     return judged;
   }
 
@@ -105,13 +105,13 @@ export function openVerifier(ports: Ports, trees: Trees): Verifier {
     verify,
     measure,
     measureLine,
-    async rehearse(run, bench) {
+    async rehearse(run, sandbox) {
       const base = await trees.at(run, run.started.base.head);
-      const result = await rehearse(base, bench.tests);
+      const result = await judgeBase(base, sandbox.tests);
       switch (result.kind) {
         case "named":
           return { because: null, tests: result.tests };
-        case "mute":
+        case "unusable":
           return { because: result.because, tests: 0 };
         case "unavailable":
           throw new OutsideError(result.because, { outcome: "none" });

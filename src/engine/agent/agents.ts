@@ -6,14 +6,14 @@ import type { Flagged } from "../../core/redflag/flag.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Change, Tree } from "../../core/tree.ts";
-import type { Bench } from "../verification/sandbox.ts";
+import type { RunSandbox } from "../verification/sandbox.ts";
 
 export interface Workplace {
   readonly run: Run;
   /** The tree that the action is about. */
   readonly tree: Tree;
   /** Null where nothing may be run. */
-  readonly bench: Bench | null;
+  readonly sandbox: RunSandbox | null;
 }
 
 /**
@@ -30,5 +30,9 @@ export interface Agents {
   sample(action: ActionOf<"sample">, place: Workplace, call: Call): Promise<Answer>;
   observe(action: ActionOf<"observe">, place: Workplace): Promise<Observation>;
   /** The red flags on changes that people made to a unit's tree. */
-  flag(unit: number, changes: readonly Change[], on: Omit<Workplace, "bench">): readonly Flagged[];
+  flag(
+    unit: number,
+    changes: readonly Change[],
+    on: Omit<Workplace, "sandbox">,
+  ): readonly Flagged[];
 }

@@ -23,9 +23,9 @@ import { edited, failuresIn, tryTests } from "./suites.ts";
 
 /** @returns null where no script can call the unit's code. */
 export async function scriptJob(task: TaskOf<"script">, context: UnitContext): Promise<Job | null> {
-  const { bench, tree, unit, read } = context;
+  const { sandbox, tree, unit, read } = context;
   const harness = harnessOf(tree, unit);
-  if (bench === null || harness === null) return null;
+  if (sandbox === null || harness === null) return null;
   // Long diffs show enough of today's code themselves.
   const long = task.versions.reduce((sum, { diff }) => sum + diff.length, 0) > 20_000;
   const code = long
@@ -45,10 +45,10 @@ export async function scriptJob(task: TaskOf<"script">, context: UnitContext): P
       if (text === null) return malformed("The reply holds no complete fenced block.");
       const works = ({ rows, ended }: Awaited<ReturnType<typeof runScript>>): boolean =>
         ended && rows.filter(({ result }) => !isSlip(result)).length * 2 > rows.length;
-      const after = await runScript(bench, harness, version, text);
+      const after = await runScript(sandbox, harness, version, text);
       const answer = { kind: "script", text } as const;
       // A script that works today and fails on a version has found something.
-      if (works(after) || works(await runScript(bench, harness, tree, text))) return { answer };
+      if (works(after) || works(await runScript(sandbox, harness, tree, text))) return { answer };
       const slip = after.rows.find(({ result }) => isSlip(result));
       const problem = `The script fails on version A:\n${slip?.result ?? ""}\n${after.noise}`;
       const next = "Send the corrected script, whole.";
@@ -79,18 +79,18 @@ export function reviewJob(given: TaskOf<"review">, context: UnitContext): Job {
 
 /** Runs the brief's examples, all scripts and each author's tests on one version. */
 export async function observe(action: ActionOf<"observe">, place: Workplace): Promise<Observation> {
-  const { run, tree, bench } = place;
+  const { run, tree, sandbox } = place;
   const { version, scripts, suites } = action.observing;
   const unit = run.plan.units[action.unit];
-  assert(unit !== undefined && bench !== null, "only a planned unit is observed, in a sandbox");
+  assert(unit !== undefined && sandbox !== null, "only a planned unit is observed, in a sandbox");
   const code = version?.edits ?? [];
   const harness = harnessOf(tree, unit);
   const examples = harness ? examplesScript(harness, requirementsOf(run, action.unit)) : "";
   const cells = harness
-    ? await cellsOf(bench, harness, edited(tree, code), [examples, ...scripts])
+    ? await cellsOf(sandbox, harness, edited(tree, code), [examples, ...scripts])
     : [];
   const runs = suites.map(async ({ key, edits }) => {
-    const tried = await tryTests({ ...place, bench }, unit, code, edits);
+    const tried = await tryTests({ ...place, sandbox }, unit, code, edits);
     const passed = tried.fresh.filter((name) => !tried.failed.some((one) => one.name === name));
     return { suite: key, passed, failed: failuresIn(tried) };
   });

@@ -17,13 +17,13 @@ import { codeOf, issueOf, malformed, share, type Context, type Job } from "./job
 
 /** The job of a brief's author. */
 export async function briefJob(task: TaskOf<"brief">, context: Context): Promise<Job> {
-  const { tree, bench, unit, read } = context;
+  const { tree, sandbox, unit, read } = context;
   const bounds = boundsOf(context);
   const words = unit ? `${unitText(unit)} ${unit.files.join(" ")}` : bounds.issue;
   const { text, paths } = await read(tree, (sources) =>
     overview(sources, words, share(context, 10_000)),
   );
-  const harness = bench && harnessFor(tree, paths);
+  const harness = sandbox && harnessFor(tree, paths);
   const faults: Section = ["faults of earlier briefs", task.faults.join("\n")];
   const sections = [...situation(context), faults, ["repository", text] as const];
   const ran: string[] = [];
@@ -128,7 +128,7 @@ function situation(context: Context): readonly Section[] {
     ["the unit that the brief replaces, and whose failure it has to avoid", failure],
     [
       "its best draft",
-      phase?.kind === "briefing" && phase.otherwise.kind === "stuck"
+      phase?.kind === "briefing" && phase.otherwise.kind === "blocked"
         ? (phase.otherwise.draft ?? "")
         : "",
     ],

@@ -10,7 +10,7 @@ import type { Tree } from "../../core/tree.ts";
 import { isOutdated } from "../../core/verify/cases.ts";
 import { newTypeErrors, typeCommand } from "../../core/verify/types.ts";
 import { listed } from "../../core/verify/verdict.ts";
-import { ran, type Bench } from "../verification/sandbox.ts";
+import { ran, type RunSandbox } from "../verification/sandbox.ts";
 import { codeOf, evidenceSection, isLarge, share, unitSections, wordsOf } from "./job.ts";
 import type { Checked, Job, UnitContext } from "./job.ts";
 import { failed, patching } from "./patching.ts";
@@ -41,17 +41,17 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
 }
 
 async function tryCode(patch: Patch, lessons: Lessons, context: UnitContext): Promise<Checked> {
-  const { bench, tree, unit } = context;
+  const { sandbox, tree, unit } = context;
   const answer = { kind: "code", ...patch } as const;
-  if (bench === null) return { answer };
+  if (sandbox === null) return { answer };
   const out = (cause: string) => ({ ...spoiled("check", cause), draft: patch.diff });
   const after = edited(tree, patch.edits);
-  const types = await typeErrors(bench, tree, after, patch);
+  const types = await typeErrors(sandbox, tree, after, patch);
   if (types.length > 0) {
     const cause = `the type check fails: ${types[0]?.replace(/\(\d+,\d+\)/u, "")}`;
     return failed(out(cause), `New type errors:\n${types.slice(0, 10).join("\n")}`);
   }
-  const tried = await tryTests({ ...context, bench }, unit, patch.edits, []);
+  const tried = await tryTests({ ...context, sandbox }, unit, patch.edits, []);
   if (tried.broken !== null && unit.outdated.length > 0) {
     // The authors' rewritten tests decide when the version is observed.
     const problem = `With your edits, ${tried.broken}:\n${tried.tail}`;
@@ -82,7 +82,7 @@ async function tryCode(patch: Patch, lessons: Lessons, context: UnitContext): Pr
     const problem = `No test fails, but the test command does:\n${tried.tail}`;
     return failed(answer, problem, "If that is only because the new tests are missing");
   }
-  const repeated = await repeatedIn(after, lessons, { ...context, bench });
+  const repeated = await repeatedIn(after, lessons, { ...context, sandbox });
   if (repeated.length === 0) return { answer };
   const problem = `Your code gives results that were refused:\n${refusedText(repeated)}`;
   return failed(answer, problem, "If that cannot be avoided");
@@ -91,13 +91,13 @@ async function tryCode(patch: Patch, lessons: Lessons, context: UnitContext): Pr
 const isInside = (name: string, group: string): boolean =>
   name.startsWith(`${group} > `) || name.startsWith(`${group}/`);
 
-async function typeErrors(bench: Bench, before: Tree, after: Tree, { edits }: Patch) {
+async function typeErrors(sandbox: RunSandbox, before: Tree, after: Tree, { edits }: Patch) {
   const command = typeCommand(
     before,
     edits.map(({ path }) => path),
   );
   if (command === null) return [];
-  const outputOf = async (tree: Tree) => ran(await bench.command({ tree, command }, 1)).output;
+  const outputOf = async (tree: Tree) => ran(await sandbox.command({ tree, command }, 1)).output;
   const output = await outputOf(after);
   if (newTypeErrors(output, "").length === 0) return [];
   // Test files are not the author's to fix.
@@ -108,13 +108,13 @@ async function typeErrors(bench: Bench, before: Tree, after: Tree, { edits }: Pa
 async function repeatedIn(
   after: Tree,
   { refused, scripts }: Lessons,
-  { bench, tree, unit, run, index }: UnitContext & { readonly bench: Bench },
+  { sandbox, tree, unit, run, index }: UnitContext & { readonly sandbox: RunSandbox },
 ) {
   const results = refused.filter((one) => one.kind === "result");
   const harness = results.length > 0 ? harnessOf(tree, unit) : null;
   if (harness === null) return [];
   const all = [examplesScript(harness, requirementsOf(run, index)), ...scripts];
-  const cells = await cellsOf(bench, harness, after, all);
+  const cells = await cellsOf(sandbox, harness, after, all);
   return results.filter((one) =>
     cells.some((c) => c.script === one.script && c.input === one.input && c.result === one.result),
   );

@@ -83,14 +83,14 @@ function checked(reply: Reply, job: Job): Checked | Promise<Checked> {
 async function served(
   { lines, script }: Extract<Reply, { readonly kind: "requests" }>,
   { harness, ran, tree: edited }: Job,
-  { read, tree, bench }: Context,
+  { read, tree, sandbox }: Context,
   charsMax: number,
 ): Promise<string> {
   const chars = Math.min(charsMax, charsPerRequest * (lines.length + 2));
   const found = await read(edited?.() ?? tree, (sources) => lookUp(lines, sources, chars));
   if (script === null) return found;
-  if (!harness || !bench) return `${found}\nScripts cannot be run for this question.`;
-  const { rows, noise } = await runScript(bench, harness, tree, script);
+  if (!harness || !sandbox) return `${found}\nScripts cannot be run for this question.`;
+  const { rows, noise } = await runScript(sandbox, harness, tree, script);
   const results = rows.map(({ input, result }) => `${input} gives ${clipped(result, 600)}`);
   ran?.push(...results);
   const printed = [...results, noise].join("\n");

@@ -54,7 +54,7 @@ function standIn(run: Run, key: string, own: number, names: readonly string[]): 
   const falters = run.retries.get(key)?.model ?? 0;
   const first = own + Math.floor(falters / patience);
   const order = Array.from({ length: count }, (_, j) => (first + j) % count).filter(configured);
-  const chosen = order.find((i) => !run.down.includes(i)) ?? order[0];
+  const chosen = order.find((i) => !run.modelsDown.includes(i)) ?? order[0];
   if (chosen !== undefined) return chosen;
   const list = terms.models.map((m) => m.name).join(", ");
   const because =

@@ -17,14 +17,14 @@ type Change = Extract<Brief, { readonly kind: "change" }>;
  * what its author should look at again.
  */
 export async function tryBrief(brief: Change, place: Workplace) {
-  const { tree, bench } = place;
+  const { tree, sandbox } = place;
   const doubts = [...(await unknownTests(brief, place))];
   const results = new Map<string, string>();
   for (const unit of brief.units) {
     const own = brief.requirements.filter((r) => r.example && unit.requirements.includes(r.id));
     const harness = harnessOf(tree, unit);
-    if (bench === null || harness === null || own.length === 0) continue;
-    const { rows, noise } = await runScript(bench, harness, tree, examplesScript(harness, own));
+    if (sandbox === null || harness === null || own.length === 0) continue;
+    const { rows, noise } = await runScript(sandbox, harness, tree, examplesScript(harness, own));
     if (rows.length < own.length) doubts.push(`Not all examples ran:\n${noise}`);
     own.forEach(({ id, kind }, i) => {
       const row = rows[i];
@@ -69,11 +69,11 @@ function staysMissing(result: string, unit: Unit, tree: Tree): boolean {
 
 async function unknownTests(
   { units }: Change,
-  { bench, tree }: Workplace,
+  { sandbox, tree }: Workplace,
 ): Promise<readonly string[]> {
   const outdated = units.flatMap((unit) => unit.outdated);
-  if (bench === null || outdated.length === 0) return [];
-  const names = [...(await reportOf(bench, tree)).tests.keys()];
+  if (sandbox === null || outdated.length === 0) return [];
+  const names = [...(await reportOf(sandbox, tree)).tests.keys()];
   return outdated
     .filter((one) => !names.some((name) => isOutdated(name, [one])))
     .map((one) => {

@@ -6,7 +6,7 @@ import type { Harness } from "../../core/language/harness.ts";
 import { harnessFor } from "../../core/script/harness.ts";
 import { readRows, steadyPart } from "../../core/script/row.ts";
 import type { Tree } from "../../core/tree.ts";
-import { ran, type Bench } from "../verification/sandbox.ts";
+import { ran, type RunSandbox } from "../verification/sandbox.ts";
 
 /** The harness for the code that a unit changes; null where that is no code that can be called. */
 export const harnessOf = (tree: Tree, unit: Unit): Harness | null =>
@@ -14,12 +14,12 @@ export const harnessOf = (tree: Tree, unit: Unit): Harness | null =>
 
 /** What a script prints on a tree. Throws OutsideError where the sandbox cannot run it. */
 export const runScript = async (
-  bench: Bench,
+  sandbox: RunSandbox,
   harness: Harness,
   tree: Tree,
   script: string,
   time = 1,
-) => readRows(ran(await bench.command(harness.job(tree, script), time)).output);
+) => readRows(ran(await sandbox.command(harness.job(tree, script), time)).output);
 
 /** A script with one row for each example, in order; empty where there is none. */
 export function examplesScript(harness: Harness, requirements: readonly Requirement[]): string {
@@ -35,15 +35,15 @@ export const isSlip = (result: string): boolean =>
 
 /** Runs each script twice on a tree; what differs between the two does not count. */
 export async function cellsOf(
-  bench: Bench,
+  sandbox: RunSandbox,
   harness: Harness,
   tree: Tree,
   scripts: readonly string[],
 ): Promise<readonly Cell[]> {
   const cells = scripts.map(async (text, script) => {
     if (text === "") return [];
-    const first = await runScript(bench, harness, tree, text);
-    const second = await runScript(bench, harness, tree, text, 2);
+    const first = await runScript(sandbox, harness, tree, text);
+    const second = await runScript(sandbox, harness, tree, text, 2);
     const again = new Map(second.rows.map(({ input, result }) => [input, result]));
     return first.rows
       .filter(({ input }) => again.has(input))

@@ -10,7 +10,7 @@ import { casesOf, errorsOf, retiredIn, tailOf, type Cases } from "../../core/ver
 import { narrowing } from "../../core/verify/narrow.ts";
 import { readReport } from "../../core/verify/report.ts";
 import type { Workplace } from "./agents.ts";
-import { ran, type Bench } from "../verification/sandbox.ts";
+import { ran, type RunSandbox } from "../verification/sandbox.ts";
 
 /** The tree after edits that were applied to it before. */
 export function edited(tree: Tree, edits: readonly Edit[]): Tree {
@@ -21,8 +21,8 @@ export function edited(tree: Tree, edits: readonly Edit[]): Tree {
 }
 
 /** The report of a tree's tests. Throws OutsideError where the sandbox cannot run them. */
-export async function reportOf(bench: Bench, tree: Tree, time = 1, narrowed = false) {
-  const outcome = ran(await bench.tests(tree, time, narrowed));
+export async function reportOf(sandbox: RunSandbox, tree: Tree, time = 1, narrowed = false) {
+  const outcome = ran(await sandbox.tests(tree, time, narrowed));
   const limit = outcome.kind === "limit" ? outcome.which : null;
   const code = outcome.kind === "finished" ? outcome.code : null;
   return { ...readReport(outcome.output), output: outcome.output, limit, code };
@@ -42,7 +42,7 @@ export interface Tried extends Pick<Cases, "fresh" | "lost"> {
  * tests only their files are run, where those work without the others.
  */
 export async function tryTests(
-  { run, tree, bench }: Workplace & { readonly bench: Bench },
+  { run, tree, sandbox }: Workplace & { readonly sandbox: RunSandbox },
   { outdated }: Unit,
   code: readonly Edit[],
   tests: readonly Edit[],
@@ -51,12 +51,12 @@ export async function tryTests(
   const command = run.started.config.test ?? "";
   const others = paths.length === 0 ? [] : narrowing(edited(tree, tests), paths, outdated, command);
   const alone =
-    others.length === 0 ? null : await reportOf(bench, withChanges(tree, others), 1, true);
+    others.length === 0 ? null : await reportOf(sandbox, withChanges(tree, others), 1, true);
   const narrowed =
     alone?.complete === true &&
-    casesOf(baselineOf(await reportOf(bench, tree)), alone).failed.length === 0;
+    casesOf(baselineOf(await reportOf(sandbox, tree)), alone).failed.length === 0;
   const report = (of: Tree, time: number) =>
-    reportOf(bench, narrowed ? withChanges(of, others) : of, time, narrowed);
+    reportOf(sandbox, narrowed ? withChanges(of, others) : of, time, narrowed);
   const before = await report(tree, 1);
   const after = await report(edited(tree, [...code, ...tests]), 1);
   const retired = tests.length === 0 ? [] : retiredIn(before, after, outdated);

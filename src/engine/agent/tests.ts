@@ -7,24 +7,24 @@ import type { Patch } from "../../core/election/election.ts";
 import type { TaskOf } from "../../core/election/task.ts";
 import { isTestPath } from "../../core/redflag/paths.ts";
 import { listed } from "../../core/verify/verdict.ts";
-import type { Bench } from "../verification/sandbox.ts";
+import type { RunSandbox } from "../verification/sandbox.ts";
 import { evidenceSection, isLarge, share, unitSections, wordsOf } from "./job.ts";
 import type { Checked, Job, UnitContext } from "./job.ts";
 import { failed, patching } from "./patching.ts";
 import { failuresIn, failuresText, reportOf, tryTests } from "./suites.ts";
 
-type Running = UnitContext & { readonly bench: Bench };
+type Running = UnitContext & { readonly sandbox: RunSandbox };
 
 /** The job of an author of tests, who sees today's signatures and never the new code. */
 export async function testsJob(
   task: TaskOf<"tests" | "amend">,
   context: UnitContext,
 ): Promise<Job> {
-  const { unit, bench, read, run } = context;
+  const { unit, sandbox, read, run } = context;
   const start = task.role === "amend" ? task.suite.edits : [];
   const patches = patching(context, "tests", start, async (patch) => {
-    if (bench === null) return { answer: { kind: "tests", ...patch, red: false, cases: [] } };
-    const running = { ...context, bench };
+    if (sandbox === null) return { answer: { kind: "tests", ...patch, red: false, cases: [] } };
+    const running = { ...context, sandbox };
     return task.role === "amend" ? tryAmended(patch, task, running) : tryNew(patch, running);
   });
   const large = isLarge(unit) || unit.outdated.length > 0;
@@ -93,8 +93,8 @@ function lacksNewName(error: string, { unit, tree }: UnitContext): boolean {
 }
 
 /** The test files that the command names in its output, or whose titles it prints. */
-async function filesRun({ bench, tree }: Running): Promise<string> {
-  const { output, tests } = await reportOf(bench, tree);
+async function filesRun({ sandbox, tree }: Running): Promise<string> {
+  const { output, tests } = await reportOf(sandbox, tree);
   const titles = [...tests.keys()].slice(0, 200).map((name) => name.split(" > ").at(-1) ?? name);
   const files = [...tree].flatMap(([path, { content }]) => {
     if (!isTestPath(path, tree) || typeof content !== "string") return [];

@@ -4,7 +4,7 @@ import type { BudgetLimit, Sum } from "../../core/run/budget/spend.ts";
 import type { Run } from "../../core/run/state.ts";
 import { dayOf, untilTomorrowMs, type DayStore } from "../day-store.ts";
 import { plus } from "./headroom.ts";
-import type { Owned } from "../loop/loaded-run.ts";
+import type { LoadedRun } from "../loop/loaded-run.ts";
 import { OutsideError, type Ports } from "../ports.ts";
 
 interface Account {
@@ -25,15 +25,15 @@ interface Account {
  * or money or tokens of its unit: to be tried again while calls in flight may come out cheaper
  * than promised, lasting when none is. A unit's budget concerns that unit alone.
  */
-export function hold(owned: Owned, unit: number | null, call: Sum): void {
-  const { run } = owned;
+export function hold(loaded: LoadedRun, unit: number | null, call: Sum): void {
+  const { run } = loaded;
   const budget = budgetOf(run);
   const tokens = (whose: string) => (limit: number, spent: number) =>
     [`${whose} budget of ${limit} tokens`, `${spent} taken`] as const;
   within({
     limit: budget.runTokens,
     spent: run.spend.tokens + run.spend.granted.tokens,
-    promised: owned.promised.tokens,
+    promised: loaded.promised.tokens,
     call: call.tokens,
     unit: null,
     words: tokens("the run's"),
@@ -41,7 +41,7 @@ export function hold(owned: Owned, unit: number | null, call: Sum): void {
   });
   const state = unit === null ? undefined : run.units[unit];
   if (unit === null || !state) return;
-  const promised = owned.promisedOf.get(unit) ?? call;
+  const promised = loaded.promisedOf.get(unit) ?? call;
   within({
     limit: budget.unitUsd === null ? null : budget.unitUsd * 1e6,
     spent: state.spend.microUsd,
@@ -63,8 +63,8 @@ export function hold(owned: Owned, unit: number | null, call: Sum): void {
 }
 
 /** Whether every budget has room for a call that may take `need`, beside the run's other calls. */
-export function hasRoom(owned: Owned, unit: number | null, need: Sum, ports: Ports): boolean {
-  const { run, headroom } = owned;
+export function hasRoom(loaded: LoadedRun, unit: number | null, need: Sum, ports: Ports): boolean {
+  const { run, headroom } = loaded;
   const { spend, started } = run;
   const budget = budgetOf(run);
   const free = (dollars: number | null, tokens: number | null, used: Sum): Sum => ({
@@ -72,11 +72,11 @@ export function hasRoom(owned: Owned, unit: number | null, need: Sum, ports: Por
     tokens: (tokens ?? Infinity) - used.tokens,
   });
   const spent = { microUsd: spend.spent, tokens: spend.tokens };
-  const ofRun = plus(plus(spent, spend.granted), owned.promised);
+  const ofRun = plus(plus(spent, spend.granted), loaded.promised);
   if (!headroom.allows(need, free(budget.runUsd, budget.runTokens, ofRun))) return false;
   const state = unit === null ? undefined : run.units[unit];
   if (unit !== null && state) {
-    const ofUnit = plus(state.spend, owned.promisedOf.get(unit) ?? { microUsd: 0, tokens: 0 });
+    const ofUnit = plus(state.spend, loaded.promisedOf.get(unit) ?? { microUsd: 0, tokens: 0 });
     if (!headroom.allows(need, free(budget.unitUsd, budget.unitTokens, ofUnit), unit)) return false;
   }
   const { repositoryDayUsd: dollars, repositoryDayTokens: tokens } = budget;
@@ -126,8 +126,8 @@ export const usd = (microUsd: number): string => (microUsd / 1e6).toFixed(2);
  * tried again soon while calls of this run are in flight, else tomorrow.
  * @returns what settles it with what the call did take.
  */
-export function reserveDay(owned: Owned, most: Sum, ports: Ports): (taken: Sum) => void {
-  const { run, promised } = owned;
+export function reserveDay(loaded: LoadedRun, most: Sum, ports: Ports): (taken: Sum) => void {
+  const { run, promised } = loaded;
   const { repositoryDayUsd, repositoryDayTokens } = run.started.config.budget;
   const money = setAside(run, ports, {
     unit: "microUsd",

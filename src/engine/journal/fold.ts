@@ -2,7 +2,7 @@
 import { evolve } from "../../core/run/evolve.ts";
 import type { Stored } from "../../core/run/format1/event.ts";
 import type { RunId } from "../../core/run/names.ts";
-import { stuck } from "../../core/run/control.ts";
+import { blocked } from "../../core/run/control.ts";
 import type { Run } from "../../core/run/state.ts";
 import { OutsideError, type Journal, type Version } from "../ports.ts";
 
@@ -12,7 +12,7 @@ export interface Folded {
   readonly version: Version;
   /**
    * Why the journal could not be read to its end; null when it was. The run is then the one before,
-   * stuck with these words: nothing is done for it, and nothing is written behind what is unread.
+   * blocked with these words: nothing is done for it, and nothing is written behind what is unread.
    */
   readonly unreadable: string | null;
 }
@@ -41,6 +41,6 @@ export function fold(journal: Pick<Journal, "read">, id: RunId, visit?: Visitor)
       `the journal of this run cannot be read beyond event ${version} (${why}). ` +
       "Quorum changed nothing in it and does nothing for this run. Start the version of Quorum " +
       "that wrote it, or put the journal back from a backup; then the run goes on by itself";
-    return { run: run === null ? null : stuck(run, unreadable), version, unreadable };
+    return { run: run === null ? null : blocked(run, unreadable), version, unreadable };
   }
 }

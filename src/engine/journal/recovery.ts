@@ -3,13 +3,13 @@
 import type { Log } from "../log.ts";
 import { OutsideError, type Clock, type Journal } from "../ports.ts";
 
-export interface Store {
+export interface Recovery {
   /** The journal, whose failed flushes pause the runs. */
   readonly journal: Journal;
   /** Does work on the journal that may fail; then the runs are paused. */
   guarded(work: () => void): void;
   /** The journal lost or took nothing: what memory knows beyond it is dropped. */
-  faltered(error: unknown): void;
+  pause(error: unknown): void;
 }
 
 /** How long the journal is left alone after it failed. */
@@ -20,13 +20,13 @@ const remedy = "see to the disk; the runs go on by themselves from what is recor
  * @param putDown forgets all runs.
  * @param takeUp takes up the live ones again; called after the pause, and again while it fails.
  */
-export function openStore(
+export function openRecovery(
   journal: Journal,
   clock: Clock,
   log: Log,
   putDown: () => void,
   takeUp: () => void,
-): Store {
+): Recovery {
   let paused = false;
 
   function faltered(error: unknown): void {
@@ -62,7 +62,7 @@ export function openStore(
       },
     },
     guarded,
-    faltered,
+    pause: faltered,
   };
 }
 

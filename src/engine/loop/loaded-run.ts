@@ -10,7 +10,7 @@ import type { Run } from "../../core/run/state.ts";
 import { Headroom, plus } from "../budget/headroom.ts";
 import type { Version } from "../ports.ts";
 
-export interface Owned {
+export interface LoadedRun {
   run: Run;
   version: Version;
   /** Lanes of the actions under way. */
@@ -44,7 +44,7 @@ export interface Owned {
   timerAt: number;
 }
 
-export function own(run: Run, version: Version): Owned {
+export function load(run: Run, version: Version): LoadedRun {
   return {
     run,
     version,
@@ -69,31 +69,31 @@ export function own(run: Run, version: Version): Owned {
 }
 
 /** Adds to what samples may take, of the run and of the unit that they are for. */
-export function promise(owned: Owned, unit: number | null, more: Sum): void {
-  owned.promised = plus(owned.promised, more);
+export function promise(loaded: LoadedRun, unit: number | null, more: Sum): void {
+  loaded.promised = plus(loaded.promised, more);
   if (unit === null) return;
-  const sum = plus(owned.promisedOf.get(unit) ?? { microUsd: 0, tokens: 0 }, more);
-  if (sum.microUsd === 0 && sum.tokens === 0) owned.promisedOf.delete(unit);
-  else owned.promisedOf.set(unit, sum);
+  const sum = plus(loaded.promisedOf.get(unit) ?? { microUsd: 0, tokens: 0 }, more);
+  if (sum.microUsd === 0 && sum.tokens === 0) loaded.promisedOf.delete(unit);
+  else loaded.promisedOf.set(unit, sum);
 }
 
 /**
  * Actions whose time has come, and when to ask again. What is in flight is left out; a look that
  * was asked for is due at once, or once more when it lands.
  */
-export function dueNow(owned: Owned, now: Instant) {
-  const { run, woken } = owned;
-  const places: Iterable<Place> = owned.allDirty ? ["run" as const, ...run.active] : owned.dirty;
+export function dueNow(loaded: LoadedRun, now: Instant) {
+  const { run, woken } = loaded;
+  const places: Iterable<Place> = loaded.allDirty ? ["run" as const, ...run.active] : loaded.dirty;
   const ready: Due[] = [];
   let soonest = Infinity;
   for (const place of places) {
     for (const one of dueIn(run, place)) {
       const { action, key, due } = one;
-      if (owned.inFlight.has(laneOf(action, key))) {
-        if (woken && isLook(action)) owned.lookAgain.add(key);
+      if (loaded.inFlight.has(laneOf(action, key))) {
+        if (woken && isLook(action)) loaded.lookAgain.add(key);
         continue;
       }
-      const asked = (woken && isLook(action)) || owned.lookAgain.has(key);
+      const asked = (woken && isLook(action)) || loaded.lookAgain.has(key);
       // Held until somebody calls: only a call or a retry can help.
       const called = due === Infinity && woken;
       const at = (asked && !run.retries.has(key)) || called ? now : due;
@@ -101,9 +101,9 @@ export function dueNow(owned: Owned, now: Instant) {
       else soonest = Math.min(soonest, at);
     }
   }
-  owned.woken = false;
-  owned.allDirty = false;
-  owned.dirty.clear();
+  loaded.woken = false;
+  loaded.allDirty = false;
+  loaded.dirty.clear();
   return { ready, soonest };
 }
 
@@ -111,11 +111,11 @@ export function dueNow(owned: Owned, now: Instant) {
  * Notes what an event that was folded changes: the places to look at (a vote without news only its
  * own unit's), and money that is spent now and no longer promised.
  */
-export function mark(owned: Owned, event: Event, before: Run): void {
+export function mark(loaded: LoadedRun, event: Event, before: Run): void {
   if (event.kind === "called") {
     const tokens = event.inputTokens + event.outputTokens;
-    promise(owned, event.unit, { microUsd: -event.microUsd, tokens: -tokens });
-  } else if (event.kind === "answered" && owned.run.revision === before.revision) {
-    owned.dirty.add(event.unit ?? "run");
-  } else if (event.kind !== "tested") owned.allDirty = true;
+    promise(loaded, event.unit, { microUsd: -event.microUsd, tokens: -tokens });
+  } else if (event.kind === "answered" && loaded.run.revision === before.revision) {
+    loaded.dirty.add(event.unit ?? "run");
+  } else if (event.kind !== "tested") loaded.allDirty = true;
 }

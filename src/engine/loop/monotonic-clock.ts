@@ -2,13 +2,13 @@
 import type { Instant } from "../../core/kernel.ts";
 import type { Clock } from "../ports.ts";
 
-export interface SteadyClock extends Clock {
+export interface MonotonicClock extends Clock {
   /** A journal tells of this instant: from now on none before it is told. */
   notBefore(instant: Instant): void;
 }
 
 /** The clock, moved ahead by as much as it was seen to be set back; still then while it stands. */
-export function steady(clock: Clock): SteadyClock {
+export function monotonic(clock: Clock): MonotonicClock {
   let ahead = 0;
   let last = Number.NEGATIVE_INFINITY;
 

@@ -9,7 +9,7 @@ type Same = (a: Entry, b: Entry) => boolean;
  * @returns the changes against `onto`; an error when a file that it wrote was changed there
  * in another way meanwhile.
  */
-export function carried(
+export function rebased(
   base: Tree,
   made: Tree,
   onto: Tree,

@@ -8,7 +8,7 @@ import { branchOf } from "../../core/run/children/parent.ts";
 import type { Manual } from "../../core/run/unit/manual.ts";
 import type { Run } from "../../core/run/state.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
-import { carried } from "./rebase.ts";
+import { rebased } from "./rebase.ts";
 import type { Ports } from "../ports.ts";
 
 const treesMax = 6;
@@ -73,7 +73,7 @@ export function openTrees(ports: Ports): Trees {
     const head = child?.view?.head ?? null;
     if (!child?.base || head === null) return no("its child run made nothing");
     const [before, made] = [await trees.at(run, child.base), await trees.at(run, head)];
-    return carried(before, made, onto, same);
+    return rebased(before, made, onto, same);
   }
 
   return trees;
@@ -93,7 +93,7 @@ async function withManual(
   const [before, after] = [await elected(base), await elected(target)];
   // Elected edits still apply to a file that changed elsewhere, so only manual changes conflict.
   const [from, to] = before.ok && after.ok ? [before.value.tree, after.value.tree] : [base, target];
-  const changes = carried(from, made, to, same);
+  const changes = rebased(from, made, to, same);
   return changes.ok ? ok(withChanges(to, changes.value)) : changes;
 }
 

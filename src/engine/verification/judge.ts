@@ -94,28 +94,28 @@ function compared({ elected, outdated }: Candidate, base: Baseline, { ran }: Att
   return verdict(base, ran, elected.names, retired);
 }
 
-export type Rehearsed =
+export type BaseVerdict =
   | { readonly kind: "named"; readonly tests: number }
   /** The tests cannot judge anything; says why and what to set. */
-  | { readonly kind: "mute"; readonly because: string }
+  | { readonly kind: "unusable"; readonly because: string }
   | { readonly kind: "unavailable"; readonly because: string };
 
 /** Whether the base's own tests can judge a change at all. */
-export async function rehearse(base: Tree, tests: Tests): Promise<Rehearsed> {
+export async function judgeBase(base: Tree, tests: Tests): Promise<BaseVerdict> {
   let because = "";
   for (const time of [1, 2] as const) {
     const one = await attempt(tests, base, time);
     if (one.kind === "unavailable" && one.lasting) {
       const because = `the sandbox cannot take this repository in: ${one.because}`;
-      return { kind: "mute", because };
+      return { kind: "unusable", because };
     }
     if (one.kind === "unavailable") return { kind: "unavailable", because: one.because };
-    if (one.kind === "limit") return { kind: "mute", because: `on the base, ${one.because}` };
+    if (one.kind === "limit") return { kind: "unusable", because: `on the base, ${one.because}` };
     const mute = unnamed(one.ran);
     if (mute === null) return { kind: "named", tests: one.ran.tests.size };
     because = `${mute}${endWords(one.ran.code, one.output)}`;
   }
-  return { kind: "mute", because };
+  return { kind: "unusable", because };
 }
 
 interface Attempt {

@@ -9,7 +9,7 @@ import { treeDigest } from "../tree/trees.ts";
 const outcomesMax = 128;
 
 /** `time` counts the runs of the same thing from 1. Both throw OutsideError without a sandbox. */
-export interface Bench {
+export interface RunSandbox {
   /** @param narrowed most test files were left out of the tree. */
   tests(tree: Tree, time: number, narrowed?: boolean): Promise<SandboxOutcome>;
   /** A command of Quorum's own: a script's, or a type check. */
@@ -19,12 +19,12 @@ export interface Bench {
 }
 
 /**
- * @returns the bench of a run; `tested` is called for each run of its whole test suite. Its jobs
+ * @returns the sandbox of a run; `tested` is called for each run of its whole test suite. Its jobs
  * throw Aborted once `signal` is aborted.
  */
-export function openBenches(
+export function openRunSandboxes(
   sandbox: Sandbox | null,
-): (run: Run, tested: () => void, signal?: AbortSignal) => Bench {
+): (run: Run, tested: () => void, signal?: AbortSignal) => RunSandbox {
   const outcomes = new Map<string, Promise<SandboxOutcome>>();
 
   function once(job: SandboxJob, time: number, started?: () => void): Promise<SandboxOutcome> {

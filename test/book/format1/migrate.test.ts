@@ -42,7 +42,7 @@ describe("a book of format 1", () => {
     const once = { ...config, vote: { ...config.vote, replan: false } };
     const { run } = await play(bookOf({ ...written, plan: astray }), { ...setting, config: once });
     const cause = expect.stringContaining("has no entry for src/lost.ts");
-    expect(run.units[0]?.phase).toMatchObject({ kind: "stuck", cause });
+    expect(run.units[0]?.phase).toMatchObject({ kind: "blocked", cause });
   });
 
   const briefOf = (more: object) =>

@@ -7,7 +7,7 @@ import type { Finding } from "../../../src/core/election/findings.ts";
 import type { Observing, Task } from "../../../src/core/election/task.ts";
 import type { Won } from "../../../src/core/election/won.ts";
 import { assert } from "../../../src/core/kernel.ts";
-import { frameOf } from "../../../src/core/run/unit/plan.ts";
+import { unitContext } from "../../../src/core/run/unit/plan.ts";
 import { agreeing } from "../run/answers.ts";
 import { code, opened, planOf, sandboxed, spoiled, unit } from "../run/facts.ts";
 
@@ -31,7 +31,7 @@ export interface World {
 }
 
 const plan = planOf({ ...unit("u1"), tests: ["test/a.test.js"] });
-export const { rules } = frameOf(
+export const { rules } = unitContext(
   opened(plan, { ...sandboxed, strata: 4, vote: defaultConfig.vote }),
   0,
 );

@@ -23,10 +23,10 @@ const open: GateInput = {
   sandboxed: true,
   verifiedOnto: onto,
   ciDemanded: true,
-  look,
+  status: look,
   flags: [],
   measures: [],
-  looks: [],
+  toAccept: [],
 };
 
 describe("the gate", () => {
@@ -46,13 +46,13 @@ describe("the gate", () => {
     ["the target is unknown", { targetHead: null }, "waiting", /the target has moved/],
     ["the sandbox passed another tree", { verifiedOnto: other }, "waiting", /not yet on this tree/],
     ["the sandbox passed nothing", { verifiedOnto: null }, "waiting", /not yet on this tree/],
-    ["nobody looked", { look: null }, "waiting", /not looked at yet/],
-    ["CI was green on another head", { look: { ...look, head: other } }, "waiting", /not looked/],
-    ["CI is pending", { look: { ...look, ci: "pending" } }, "waiting", /CI on the exact head/],
-    ["CI is red", { look: { ...look, ci: "red" } }, "shut", /CI on the exact head/],
+    ["nobody looked", { status: null }, "waiting", /not looked at yet/],
+    ["CI was green on another head", { status: { ...look, head: other } }, "waiting", /not looked/],
+    ["CI is pending", { status: { ...look, ci: "pending" } }, "waiting", /CI on the exact head/],
+    ["CI is red", { status: { ...look, ci: "red" } }, "shut", /CI on the exact head/],
     [
       "a person requests changes",
-      { look: { ...look, changesRequestedBy: ["ann"] } },
+      { status: { ...look, changesRequestedBy: ["ann"] } },
       "waiting",
       /requested by ann/,
     ],
@@ -69,7 +69,12 @@ describe("the gate", () => {
       "waiting",
       /a bar is missed: R1 m <= 1: measured 2/,
     ],
-    ["a person has to look", { looks: ["R1.A1 (proof)"] }, "waiting", /approving review.*R1\.A1/],
+    [
+      "a person has to look",
+      { toAccept: ["R1.A1 (proof)"] },
+      "waiting",
+      /approving review.*R1\.A1/,
+    ],
     [
       "nothing verifies",
       { sandboxed: false, ciDemanded: false },
@@ -86,15 +91,15 @@ describe("the gate", () => {
 
   it("takes an approval of this head for a flag, and none of another", () => {
     const flagged = { ...open, flags: ["secret"] };
-    expect(gate({ ...flagged, look: { ...look, approvedBy: ["ann"] } }).kind).toBe("open");
+    expect(gate({ ...flagged, status: { ...look, approvedBy: ["ann"] } }).kind).toBe("open");
     const older = { ...look, head: other, approvedBy: ["ann"] };
-    expect(gate({ ...flagged, look: older }).kind).toBe("waiting");
+    expect(gate({ ...flagged, status: older }).kind).toBe("waiting");
   });
 
   it("takes an approval for what a person sees, and to let a missed bar pass", () => {
-    const approved = { ...open, look: { ...look, approvedBy: ["ann"] } };
+    const approved = { ...open, status: { ...look, approvedBy: ["ann"] } };
     const missed = [{ bar: "R1 m <= 1", holds: false, reading: "measured 2" }];
-    const verdict = gate({ ...approved, looks: ["R1.A1 (proof)"], measures: missed });
+    const verdict = gate({ ...approved, toAccept: ["R1.A1 (proof)"], measures: missed });
     expect(verdict.kind).toBe("open");
     expect(verdict.conditions.map((c) => c.detail)).toEqual(
       expect.arrayContaining(["ann let pass R1 m <= 1: measured 2", "ann approved: R1.A1 (proof)"]),
@@ -105,19 +110,19 @@ describe("the gate", () => {
 
   it("opens without a sandbox when CI is demanded, and without CI when the sandbox is", () => {
     expect(gate({ ...open, sandboxed: false, verifiedOnto: null }).kind).toBe("open");
-    const noCi = { ...open, ciDemanded: false, look: { ...look, ci: "pending" as const } };
+    const noCi = { ...open, ciDemanded: false, status: { ...look, ci: "pending" as const } };
     expect(gate(noCi).kind).toBe("open");
   });
 
   it("is shut by a failure whatever else still waits", () => {
-    const red = { ...open, targetHead: other, look: { ...look, ci: "red" as const } };
+    const red = { ...open, targetHead: other, status: { ...look, ci: "red" as const } };
     expect(gate(red).kind).toBe("shut");
   });
 
   const needs: readonly [string, Partial<GateInput>, readonly string[]][] = [
-    ["changes were requested", { look: { ...look, changesRequestedBy: ["ann"] } }, ["reviews"]],
+    ["changes were requested", { status: { ...look, changesRequestedBy: ["ann"] } }, ["reviews"]],
     ["a flag wants an approval", { flags: ["secret"] }, ["approval"]],
-    ["a person has to look", { looks: ["R1.A1 (proof)"] }, ["looks"]],
+    ["a person has to look", { toAccept: ["R1.A1 (proof)"] }, ["acceptance"]],
     [
       "a bar is missed",
       { measures: [{ bar: "R1 m <= 1", holds: false, reading: "measured 2" }] },
@@ -128,9 +133,9 @@ describe("the gate", () => {
       { measures: [{ bar: "R1 m <= 1", holds: null, reading: "not measured" }] },
       [],
     ],
-    ["nobody has looked yet", { look: null }, []],
+    ["nobody has looked yet", { status: null }, []],
     ["the target has moved", { targetHead: other }, []],
-    ["CI said nothing yet", { look: { ...look, ci: "pending" } }, []],
+    ["CI said nothing yet", { status: { ...look, ci: "pending" } }, []],
     ["everything holds", {}, []],
   ];
   it.each(needs)("asks a person only where one can help: %s", (_name, change, kinds) => {

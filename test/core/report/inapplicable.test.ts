@@ -21,7 +21,7 @@ const working = opened(plan);
 const states: readonly (readonly [string, Run])[] = [
   ["briefing", fold(startedWith({ mode: "plan" }))],
   ["at work", working],
-  ["stuck", plus(working, { kind: "lineMoved", at: 0, head: null })],
+  ["blocked", plus(working, { kind: "lineMoved", at: 0, head: null })],
   ["stopped", plus(working, order("stopped"))],
   ["failed", plus(working, { kind: "failed", at: 0, because: "a bug" })],
 ];
@@ -40,10 +40,10 @@ it("is told for each state and order", () => {
       "rejected while at work: Nothing was done: run \`7-aaaa\` works on its brief already. \`/quorum stop\` stops it.",
       "stopped while at work: fits",
       "retried while at work: Nothing was done: run \`7-aaaa\` is neither blocked nor stopped. \`/quorum status\` says what it is doing.",
-      "approved while stuck: Nothing was done: run \`7-aaaa\` is blocked, and no brief waits for approval. \`/quorum why\` says what holds it up.",
-      "rejected while stuck: Nothing was done: run \`7-aaaa\` is blocked, and no brief waits for approval. \`/quorum why\` says what holds it up.",
-      "stopped while stuck: fits",
-      "retried while stuck: fits",
+      "approved while blocked: Nothing was done: run \`7-aaaa\` is blocked, and no brief waits for approval. \`/quorum why\` says what holds it up.",
+      "rejected while blocked: Nothing was done: run \`7-aaaa\` is blocked, and no brief waits for approval. \`/quorum why\` says what holds it up.",
+      "stopped while blocked: fits",
+      "retried while blocked: fits",
       "approved while stopped: Nothing was done: run \`7-aaaa\` is stopped. \`/quorum retry\` takes it up again.",
       "rejected while stopped: Nothing was done: run \`7-aaaa\` is stopped. \`/quorum retry\` takes it up again.",
       "stopped while stopped: Nothing was done: run \`7-aaaa\` is stopped already. \`/quorum retry\` takes it up again.",

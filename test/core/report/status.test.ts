@@ -97,7 +97,7 @@ describe("the status comment", () => {
       classDef voting fill:lightblue,color:black
       classDef elected fill:khaki,color:black
       classDef merged fill:palegreen,color:black
-      classDef stuck fill:lightsalmon,color:black
+      classDef blocked fill:lightsalmon,color:black
       \`\`\`
 
       </details>

@@ -129,7 +129,7 @@ describe("an explanation", () => {
     lasting: true,
   };
   const standstills: readonly (readonly [string, readonly Event[], string])[] = [
-    ["stuck", [...story.planned, failure], "/quorum retry"],
+    ["blocked", [...story.planned, failure], "/quorum retry"],
     ["stopped", [...story.planned, { kind: "stopped", at, by }], "/quorum retry"],
     [
       "failed",
@@ -142,7 +142,7 @@ describe("an explanation", () => {
     const words = why(events);
     expect(words).toContain(next);
     const { phase } = story.told(events);
-    if (phase.kind === "stuck") expect(words).toContain(phase.cause.slice(1));
+    if (phase.kind === "blocked") expect(words).toContain(phase.cause.slice(1));
     if (phase.kind === "failed") expect(words).toContain(phase.because.slice(1));
     if (phase.kind === "stopped") expect(words).toContain(phase.by);
   });

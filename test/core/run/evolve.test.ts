@@ -3,7 +3,7 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Event } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
-import { dueIn, everything, type Place } from "../../../src/core/run/next.ts";
+import { dueIn, allDue, type Place } from "../../../src/core/run/next.ts";
 import type { Due } from "../../../src/core/run/action.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { asks } from "../../../src/core/report/headline.ts";
@@ -56,7 +56,7 @@ describe("the fold", () => {
         let run = start;
         for (const event of events) {
           run = evolve(run, event);
-          everything(run);
+          allDue(run);
         }
       }),
       { numRuns: 400 },
@@ -92,7 +92,7 @@ describe("the fold", () => {
           if (unitOnly === null) cache = askedOfAll(run);
           else cache.set(unitOnly, dueIn(run, unitOnly));
           const all = ["run" as const, ...run.active].flatMap((p) => cache.get(p) ?? []);
-          expect(all).toEqual(everything(run));
+          expect(all).toEqual(allDue(run));
         }
       }),
       { numRuns: 200 },
@@ -120,7 +120,7 @@ describe("the fold", () => {
     const words = ["Add a workflow or set `test:`", "let the CI workflow run on pull requests"];
     for (const [i, run] of [none, early].entries()) {
       expect(run.phase.kind === "failed" && run.phase.because).toContain(words[i]);
-      expect(everything(run).map((d) => d.key)).toEqual(["publish"]);
+      expect(allDue(run).map((d) => d.key)).toEqual(["publish"]);
       expect(asks(run)[0]?.ask).toContain("`/quorum run`");
     }
   });
@@ -147,7 +147,7 @@ describe("a person's orders", () => {
   it("stop a run, which then asks for nothing, and a retry lets it go on from there", () => {
     const run = opened(plan);
     const stopped = plus(run, { kind: "stopped", at: 1, by: maintainer });
-    expect(everything(stopped).map((d) => d.key)).toEqual(["publish"]);
+    expect(allDue(stopped).map((d) => d.key)).toEqual(["publish"]);
     const again = plus(stopped, { kind: "retried", at: 2, by: maintainer });
     expect(again.phase).toEqual(run.phase);
     expect(again.active).toEqual(run.active);
@@ -178,14 +178,14 @@ describe("faltering", () => {
 
   it("that only a person can end stops the run at once", () => {
     const run = plus(opened(plan), falter("openLine", { lasting: true, because: "archived" }));
-    expect(run.phase).toMatchObject({ kind: "stuck", cause: "archived" });
+    expect(run.phase).toMatchObject({ kind: "blocked", cause: "archived" });
   });
 
   it("ten times stops the run, and a retry forgets the ten", () => {
     const nine = plus(opened(plan), ...Array.from({ length: 9 }, () => falter("openLine")));
     expect(nine.phase.kind).toBe("units");
     const ten = plus(nine, falter("openLine"));
-    expect(ten.phase).toMatchObject({ kind: "stuck", cause: "gave up after 10 tries: 502" });
+    expect(ten.phase).toMatchObject({ kind: "blocked", cause: "gave up after 10 tries: 502" });
     const again = plus(ten, { kind: "retried", at: 1, by: maintainer });
     expect(again).toMatchObject({ phase: { kind: "units" } });
     expect(again.retries.size).toBe(0);
@@ -206,7 +206,7 @@ describe("faltering", () => {
     const nine = Array.from({ length: 9 }, () => falter(key));
     const seen = looked(0, commit("a"), "pending");
     expect(plus(out, ...nine, seen, ...nine).phase.kind).toBe("units");
-    expect(plus(out, ...nine, falter(key)).phase.kind).toBe("stuck");
+    expect(plus(out, ...nine, falter(key)).phase.kind).toBe("blocked");
   });
 
   const a = commit("a");

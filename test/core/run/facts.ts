@@ -7,7 +7,7 @@ import type { Requirement } from "../../../src/core/brief/requirement.ts";
 import { today } from "../../../src/core/election/election.ts";
 import type { Answer, Patch, Role } from "../../../src/core/election/election.ts";
 import { findingsOf } from "../../../src/core/election/findings.ts";
-import type { Event, EventOf, Poll, Started } from "../../../src/core/run/event.ts";
+import type { Event, EventOf, ElectionRef, Started } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
 import { runId } from "../../../src/core/run/names.ts";
 import type { Run, UnitState } from "../../../src/core/run/state.ts";
@@ -111,7 +111,7 @@ export function stateOf(run: Run, i: number): UnitState {
 
 /** A sample of the first model in the first round. */
 export const answered = (
-  poll: Poll,
+  poll: ElectionRef,
   role: Role,
   n: number,
   answer: Answer,
@@ -125,7 +125,7 @@ export const answered = (
 /** The election of a brief: the run's, or with `unit` that unit's new one. Ids are `u1`, `R1`. */
 export function briefed(
   proposed: Brief | Plan,
-  more: Partial<Poll & Pick<Config["vote"], "proposals" | "ballots">> = {},
+  more: Partial<ElectionRef & Pick<Config["vote"], "proposals" | "ballots">> = {},
 ): readonly Event[] {
   const { unit = null, attempt = 1, proposals = 1, ballots = 1 } = more;
   const brief = "kind" in proposed ? proposed : briefOf(proposed, unit === null ? undefined : []);

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import type { Event } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
-import { everything } from "../../../src/core/run/next.ts";
+import { allDue } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import {
   briefed,
@@ -61,7 +61,7 @@ describe("a journal of a million events", () => {
     expect(long.events).toBeGreaterThan(1_000_000);
     expect(long.ms / short.ms).toBeLessThan(30);
     expect(long.run.spend.samples - 2).toBe(10 * (short.run.spend.samples - 2));
-    expect(everything(long.run)).toHaveLength(everything(short.run).length);
+    expect(allDue(long.run)).toHaveLength(allDue(short.run).length);
     expect(JSON.stringify(long.run).length).toBeLessThan(1.1 * JSON.stringify(short.run).length);
   });
 });

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { Instant } from "../../../src/core/kernel.ts";
 import { keyOf, laneOf } from "../../../src/core/run/action.ts";
 import type { Event } from "../../../src/core/run/event.ts";
-import { everything, next, retryAt, turnOf, wakeAt } from "../../../src/core/run/next.ts";
+import { allDue, next, retryAt, turnOf, wakeAt } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import {
   commit,
@@ -25,9 +25,9 @@ import {
 
 const one = planOf(unit("u1"));
 const [a, b, c, d] = [commit("a"), commit("b"), commit("c"), commit("d")];
-const keys = (run: Run): string[] => everything(run).map((due) => due.key);
+const keys = (run: Run): string[] => allDue(run).map((due) => due.key);
 const dueOf = (run: Run, key: string): Instant | undefined =>
-  everything(run).find((due) => due.key === key)?.due;
+  allDue(run).find((due) => due.key === key)?.due;
 
 const falter = (
   key: string,
@@ -63,8 +63,8 @@ describe("an action that faltered", () => {
 
   it("waits for a call or a retry where only somebody else can help", () => {
     const run = plus(opened(one), falter("publish", 0, { lasting: true }));
-    expect(run.phase.kind).toBe("stuck");
-    expect(everything(run).map((d) => [d.key, d.due])).toEqual([["publish", Infinity]]);
+    expect(run.phase.kind).toBe("blocked");
+    expect(allDue(run).map((d) => [d.key, d.due])).toEqual([["publish", Infinity]]);
     expect(next(run, 1e15)).toEqual([]);
     expect(wakeAt(run, 0)).toBeNull();
     const retried = plus(run, { kind: "retried", at: 5, by: maintainer });
@@ -108,11 +108,11 @@ describe("merges", () => {
   });
 
   it("share a lane, so that a second never starts beside the first", () => {
-    const lanes = everything(ready)
+    const lanes = allDue(ready)
       .filter((due) => due.action.kind === "merge")
       .map((due) => laneOf(due.action, due.key));
     expect(lanes).toEqual(["merge"]);
-    expect(laneOf({ kind: "look", unit: 0, head: a }, "look/0")).toBe("look/0");
+    expect(laneOf({ kind: "pollPull", unit: 0, head: a }, "look/0")).toBe("look/0");
   });
 
   it("are all held while the outcome of one is unknown", () => {
@@ -223,7 +223,7 @@ describe("where CI runs on no unit", () => {
     expect(keys(plus(all, look("green", b)))).not.toContain("openFinal/ready");
     expect(dueOf(plus(all, look("pending")), "lookLine")).toBe(31_000);
     expect(keys(plus(all, look("green")))).toContain("openFinal/ready");
-    expect(plus(all, look("red")).phase).toMatchObject({ kind: "stuck" });
+    expect(plus(all, look("red")).phase).toMatchObject({ kind: "blocked" });
     const silent = plus(all, look("pending"), { ...look("pending"), at: 7_201_000 });
     expect(silent.revision).toBe(plus(all, look("pending")).revision);
     const late = plus(silent, { ...look("pending"), at: 7_201_001 });

@@ -73,7 +73,7 @@ describe("a verification", () => {
 
   it("that fails the last attempt keeps the winner as the draft", () => {
     expect(stateOf(plus(run, verified(0, "failed")), 0).phase).toMatchObject({
-      kind: "stuck",
+      kind: "blocked",
       draft: "+right",
     });
   });

@@ -1,7 +1,7 @@
 // When a required check is enough, although a workflow is still running.
 import { expect, it } from "vitest";
 import type { Check } from "../../../src/core/gate/checks.ts";
-import { lookAtCi } from "../../../src/engine/actions/ci.ts";
+import { pollCi } from "../../../src/engine/actions/ci.ts";
 import type { Repository } from "../../../src/engine/ports.ts";
 import { minute, stage } from "../stage.ts";
 
@@ -28,5 +28,5 @@ it.each([
   const config = { ...one.started.config, checks: { required: [{ name: "test", app: null }] } };
   const run = { ...one.run(), started: { ...one.started, config } };
   const asked = { head: one.started.base.head, last: null, demanded: true };
-  expect(await lookAtCi(asked, run, github, () => 0)).toMatchObject({ ci });
+  expect(await pollCi(asked, run, github, () => 0)).toMatchObject({ ci });
 });

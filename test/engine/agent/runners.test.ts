@@ -4,7 +4,7 @@ import { mark } from "../../../src/core/language/harness.ts";
 import { textAt } from "../../../src/core/tree.ts";
 import type { SandboxOutcome } from "../../../src/core/verify/sandboxing.ts";
 import type { Workplace } from "../../../src/engine/agent/agents.ts";
-import type { Bench } from "../../../src/engine/verification/sandbox.ts";
+import type { RunSandbox } from "../../../src/engine/verification/sandbox.ts";
 import { pathAt } from "../../core/patch/trees.ts";
 import { tests } from "../../core/run/facts.ts";
 import {
@@ -44,7 +44,7 @@ const newCase = append(testCase("goes away from zero", -2.5, -3));
 function canned(before: SandboxOutcome, after: SandboxOutcome, ...outdated: string[]): Workplace {
   const place = workplace({ unit: { outdated } });
   const paths = [source, suite].map(pathAt);
-  const bench: Bench = {
+  const bench: RunSandbox = {
     tests(tree) {
       const same = paths.every((path) => textAt(tree, path) === textAt(place.tree, path));
       return Promise.resolve(same ? before : after);
@@ -55,7 +55,7 @@ function canned(before: SandboxOutcome, after: SandboxOutcome, ...outdated: stri
     },
     forget() {},
   };
-  return { ...place, bench };
+  return { ...place, sandbox: bench };
 }
 
 const coded = (place: Workplace) => ask(place, coding, swap(right), asItIs);

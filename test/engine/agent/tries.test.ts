@@ -1,7 +1,7 @@
 // Code and tests are tried in the sandbox when they come, and what fails goes back to their author.
 import { describe, expect, it } from "vitest";
 import { textAt } from "../../../src/core/tree.ts";
-import { openBenches } from "../../../src/engine/verification/sandbox.ts";
+import { openRunSandboxes } from "../../../src/engine/verification/sandbox.ts";
 import { pathAt } from "../../core/patch/trees.ts";
 import { tests } from "../../core/run/facts.ts";
 import { isolates } from "../../sandbox/opened.ts";
@@ -150,7 +150,7 @@ describe.skipIf(!isolates)("tests", () => {
 });
 
 it("holds an author to new type errors, and not to those of the base", async () => {
-  const benches = openBenches({
+  const benches = openRunSandboxes({
     run({ tree, command }) {
       const errors = (textAt(tree, pathAt("a.ts")) ?? "")
         .split("\n")

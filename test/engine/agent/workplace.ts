@@ -9,7 +9,7 @@ import { assert } from "../../../src/core/kernel.ts";
 import { readEdits } from "../../../src/core/patch/format.ts";
 import { openAgents } from "../../../src/engine/agent/microagents.ts";
 import type { Workplace } from "../../../src/engine/agent/agents.ts";
-import { openBenches } from "../../../src/engine/verification/sandbox.ts";
+import { openRunSandboxes } from "../../../src/engine/verification/sandbox.ts";
 import { alone } from "../../../src/engine/tree/turns.ts";
 import { openSyntax } from "../../../src/syntax/open.ts";
 import { treeOf } from "../../core/patch/trees.ts";
@@ -57,7 +57,7 @@ export function patchOf(text: string): Patch {
 export interface Scene extends Pick<Settings, "limits"> {
   readonly unit?: Partial<Unit>;
   readonly files?: Readonly<Record<string, string>>;
-  readonly benches?: ReturnType<typeof openBenches>;
+  readonly benches?: ReturnType<typeof openRunSandboxes>;
 }
 
 export function workplace(scene: Scene = {}): Workplace {
@@ -72,7 +72,7 @@ export function workplace(scene: Scene = {}): Workplace {
   return {
     run,
     tree: treeOf({ ...files, ...scene.files }),
-    bench: scene.benches?.(run, () => {}) ?? null,
+    sandbox: scene.benches?.(run, () => {}) ?? null,
   };
 }
 
@@ -80,7 +80,7 @@ export function workplace(scene: Scene = {}): Workplace {
 export async function inSandbox(): Promise<(scene?: Scene) => Workplace> {
   const sandbox = isolates ? await openedSandbox() : null;
   afterAll(() => sandbox?.close());
-  const benches = openBenches(sandbox);
+  const benches = openRunSandboxes(sandbox);
   return (scene) => workplace({ ...scene, benches });
 }
 

@@ -43,7 +43,7 @@ async function played(
 
 const causeOf = (one: Stage, i: number): string => {
   const { phase } = stateOf(one.run(), i);
-  return phase.kind === "stuck" ? phase.cause : phase.kind;
+  return phase.kind === "blocked" ? phase.cause : phase.kind;
 };
 
 describe("a unit's budget", () => {
@@ -87,7 +87,7 @@ describe("a run's budget of tokens", () => {
     const [one, asked] = await played({ runTokens: 3 * 11 + 77 });
     expect(asked).toBe(3);
     const { phase } = one.run();
-    expect(phase.kind === "stuck" && phase.cause).toBe(
+    expect(phase.kind === "blocked" && phase.cause).toBe(
       "the run's budget of 110 tokens is used up (33 taken)",
     );
     const [enough] = await played({ runTokens: 3 * 11 + 78 });

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import type { Sample } from "../../../src/core/agent/prompt.ts";
 import type { JobSignal, SandboxOutcome } from "../../../src/core/verify/sandboxing.ts";
 import { Aborted } from "../../../src/engine/loop/abort.ts";
-import { openBenches } from "../../../src/engine/verification/sandbox.ts";
+import { openRunSandboxes } from "../../../src/engine/verification/sandbox.ts";
 import { maintainer } from "../../core/run/facts.ts";
 import { inner, parted } from "../parted.ts";
 import { minute, stage, type Stage } from "../stage.ts";
@@ -68,7 +68,7 @@ it("a sandbox job that two runs share is repeated for the one that was not stopp
   const one = stage();
   await one.play(100);
   const finished = { kind: "finished", code: 0, output: "", ms: 1 } as const;
-  const benchOf = openBenches({
+  const benchOf = openRunSandboxes({
     run: async ({ signal }) => (signal ? onAbort(signal, killed) : finished),
   });
   const stop = new AbortController();

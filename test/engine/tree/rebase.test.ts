@@ -1,6 +1,6 @@
 // What a child run changed, carried onto a line that moved on meanwhile.
 import { describe, expect, it } from "vitest";
-import { carried } from "../../../src/engine/tree/rebase.ts";
+import { rebased } from "../../../src/engine/tree/rebase.ts";
 import type { Entry } from "../../../src/core/tree.ts";
 import { electedPhase } from "../../../src/core/run/state.ts";
 import { electedTests } from "../../../src/engine/actions/verification.ts";
@@ -14,7 +14,7 @@ const made = treeOf({ "a.js": "A", "c.js": "c", "d.js": "d" });
 describe("what a child made", () => {
   it("is its own changes on top of everybody else's", () => {
     const onto = treeOf({ "a.js": "a", "b.js": "b", "c.js": "C", "e.js": "e" });
-    const result = carried(base, made, onto, same);
+    const result = rebased(base, made, onto, same);
     const shown = result.ok && result.value.map(({ path, entry }) => [path, entry?.content]);
     expect(shown).toEqual([
       ["a.js", "A"],
@@ -28,14 +28,12 @@ describe("what a child made", () => {
     ["deleted", { "b.js": "b", "c.js": "c" }, "a.js"],
     ["made", { "a.js": "a", "b.js": "b", "c.js": "c", "d.js": "other" }, "d.js"],
   ])("is refused where a file of it was %s otherwise", (_how, onto, path) => {
-    const result = carried(base, made, treeOf(onto), same);
-    expect(result.ok || result.error).toBe(
-      `${path} was changed on both branches`,
-    );
+    const result = rebased(base, made, treeOf(onto), same);
+    expect(result.ok || result.error).toBe(`${path} was changed on both branches`);
   });
 
   it("is nothing where the line has it already", () => {
-    expect(carried(base, made, made, same)).toEqual({ ok: true, value: [] });
+    expect(rebased(base, made, made, same)).toEqual({ ok: true, value: [] });
   });
 
   it("is judged by the tests that it wrote", () => {

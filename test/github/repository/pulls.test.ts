@@ -55,8 +55,8 @@ function pass(): Pass {
     ciDemanded: false,
     flags: [],
     measures: [],
-    looks: [],
-    look: { head, ci: "green", because: "", changesRequestedBy: [], approvedBy: [] },
+    toAccept: [],
+    status: { head, ci: "green", because: "", changesRequestedBy: [], approvedBy: [] },
   });
   if (verdict.kind !== "open") throw new Error(verdict.because);
   return verdict.pass;

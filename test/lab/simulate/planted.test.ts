@@ -49,7 +49,7 @@ const planted: readonly Planted[] = [
     from: 5,
     seedsMax: 60,
     shows: /^2 comments <!-- quorum:status|^2 pull requests quorum|was lost or never ended$/,
-    follows: /^issue 7 u\d was merged \d+ times$|^it ended as .*(?:units|stuck)/,
+    follows: /^issue 7 u\d was merged \d+ times$|^it ended as .*(?:units|blocked)/,
   },
   {
     bug: "flush does nothing",

@@ -94,7 +94,7 @@ export function standing(run: Run): readonly string[] {
       return [`The change is verified and waits on the branch ${resultOf(run)} for you to merge.`];
     case "failed":
       return [`Quorum gave the run up: ${sentence(phase.because, 600)}`];
-    case "stuck":
+    case "blocked":
       return [`The run is blocked: ${sentence(phase.cause, 900)}`];
     case "stopped":
       return [`The run is stopped: ${sentence(phase.cause, 900)}`];
@@ -131,7 +131,7 @@ function whatNext(run: Run, place: Place): string {
   const again = place.kept
     ? "then run the same command with a new folder for --keep: it starts from your last commit."
     : "then run the same command again: it starts anew from your last commit.";
-  if (run.phase.kind === "failed" && run.rehearsal === "mute") {
+  if (run.phase.kind === "failed" && run.baseTests === "unusable") {
     return `Quorum asked no model for anything and ${kept}. Deal with the cause, ${again}`;
   }
   if (run.phase.kind === "failed") {

@@ -1,6 +1,6 @@
 // Live lines for what arrives in an election, and for what the election came to by it.
 import { today, type Answer } from "../../election/election.ts";
-import type { EventOf, Poll } from "../../run/event.ts";
+import type { EventOf, ElectionRef } from "../../run/event.ts";
 import type { Run } from "../../run/state.ts";
 import { headline } from "../headline.ts";
 import { flat } from "../markdown.ts";
@@ -28,7 +28,7 @@ export function observedLine(event: EventOf<"observed">, run: Run): string {
 
 const versionName = (key: string): string => `version ${key.slice(-7)}`;
 
-function line({ unit, attempt }: Poll, run: Run, words: string, decides = true): string {
+function line({ unit, attempt }: ElectionRef, run: Run, words: string, decides = true): string {
   const who = unit === null ? "brief" : (run.plan.units[unit]?.id ?? `unit ${unit}`);
   const again = attempt > 1 ? ` (attempt ${attempt})` : "";
   const outcome = unit === null ? briefOutcome(run) : unitOutcome(run, unit, attempt);
@@ -67,7 +67,7 @@ function answerWords(answer: Answer): string {
 
 function briefOutcome(run: Run): string {
   const { kind } = run.phase;
-  if (kind === "stuck" || kind === "done") return headline(run).doing;
+  if (kind === "blocked" || kind === "done") return headline(run).doing;
   if (kind !== "approval" && kind !== "units") return "";
   const units = run.plan.units.map(({ id, needs, title }) => {
     if (run.single) return title;
@@ -81,7 +81,7 @@ function unitOutcome(run: Run, i: number, attempt: number): string {
   if (!state) return "";
   if (state.attempt !== attempt) return `now at attempt ${state.attempt}`;
   const { phase } = state;
-  if (phase.kind === "stuck") return `blocked: ${phase.cause}`;
+  if (phase.kind === "blocked") return `blocked: ${phase.cause}`;
   if (phase.kind === "briefing" && phase.election.samples.length === 0) {
     return `needs a new brief: ${phase.cause}`;
   }

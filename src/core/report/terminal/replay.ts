@@ -45,7 +45,7 @@ function sampled({ poll, votes }: OldSampled, run: Run): string {
   }
   if (poll.kind === "locate") return `${poll.of}: ${words}`;
   if (poll.unit) return `${idOf(run, poll.unit.index)} new plan: ${words}`;
-  if (run.phase.kind === "stuck") return `${poll.of}: ${words}; ${run.phase.cause}`;
+  if (run.phase.kind === "blocked") return `${poll.of}: ${words}; ${run.phase.cause}`;
   const planned = run.phase.kind === "units" || run.phase.kind === "approval";
   const elected = poll.of === "requirements" ? run.requirements : planned ? run.plan.units : [];
   const ids = elected.map(({ id }) => id).join(", ");

@@ -4,7 +4,7 @@ import type { Sha } from "../../kernel.ts";
 import { reaches, unworsened, type Reading } from "../../brief/measured.ts";
 import { asksPeople, barOf, measuringOf, readingsOf, type Measuring } from "../unit/acceptance.ts";
 import type { Run } from "../state.ts";
-import { noted } from "../unit/plan.ts";
+import { revised } from "../unit/plan.ts";
 
 /**
  * The numbers that the line has to show before it is proposed. Without a line there are none, and a
@@ -32,7 +32,7 @@ export function missedOnBranch(run: Run): readonly string[] {
     const found = seen.found.find((one) => one.requirement === requirement);
     const now = found ?? { requirement, value: null, because: "it was not measured" };
     if (now.value !== null && reaches(now.value, measure)) return [];
-    const words = `${barOf(requirement, measure)}: ${readingWords(now)}`;
+    const words = `${barOf(requirement, measure)}: ${readingText(now)}`;
     const before = earlierReading(run, requirement);
     if (before === null) return [words];
     const held = before.value !== null && reaches(before.value, measure);
@@ -43,7 +43,7 @@ export function missedOnBranch(run: Run): readonly string[] {
 }
 
 /** `measured 12`, or why nothing was. */
-export const readingWords = ({ value, because }: Reading): string =>
+export const readingText = ({ value, because }: Reading): string =>
   value === null ? because : `measured ${value}`;
 
 /** What was read with the unit that completed the requirement, and that unit's id. */
@@ -57,15 +57,15 @@ function earlierReading(run: Run, requirement: string): (Reading & { unit: strin
 }
 
 /** Whether the run stands still because the finished line misses a bar. */
-export const awaitsPass = (run: Run): boolean =>
-  run.phase.kind === "stuck" &&
+export const awaitsWaiver = (run: Run): boolean =>
+  run.phase.kind === "blocked" &&
   run.phase.resume.kind === "closing" &&
   missedOnBranch(run).length > 0;
 
 /** A person lets missed bars pass, and the run goes on; where none waits nothing changes. */
-export function letPass(run: Run, by: string): Run {
+export function waived(run: Run, by: string): Run {
   const { phase, branchMeasured: seen } = run;
-  if (!awaitsPass(run) || phase.kind !== "stuck" || seen === null) return run;
+  if (!awaitsWaiver(run) || phase.kind !== "blocked" || seen === null) return run;
   const branchMeasured = { ...seen, passedBy: by };
-  return noted({ ...run, phase: phase.resume, branchMeasured, retries: new Map() });
+  return revised({ ...run, phase: phase.resume, branchMeasured, retries: new Map() });
 }

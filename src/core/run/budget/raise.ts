@@ -5,22 +5,22 @@ import type { EventOf } from "../event.ts";
 import { continued } from "../control.ts";
 import type { BudgetLimit } from "./spend.ts";
 import { isOver, type Run } from "../state.ts";
-import { noted, quietly } from "../unit/plan.ts";
+import { revised, withUnit } from "../unit/plan.ts";
 
 /** The run with a higher limit. A stopped run stays stopped, and other blocks stay as well. */
 export function budgetRaised(run: Run, { key, limit, amount }: EventOf<"budgetRaised">): Run {
   const before = budgetOf(run)[limit];
   if (isOver(run) || before === null || amount <= before) return run;
-  let after = noted({ ...run, raises: [...(run.raises ?? []), { key, limit, amount }] });
+  let after = revised({ ...run, raises: [...(run.raises ?? []), { key, limit, amount }] });
   for (const i of run.active) {
-    after = quietly(shared(after, i, limit, amount - before), i, (state) => {
-      const paused = state.phase.kind === "stuck" ? state.phase.paused : undefined;
+    after = withUnit(shared(after, i, limit, amount - before), i, (state) => {
+      const paused = state.phase.kind === "blocked" ? state.phase.paused : undefined;
       return paused?.budget === limit ? { ...state, phase: paused.phase } : state;
     });
   }
   const waiting = [...run.retries].filter(([, { budget }]) => budget !== limit);
   const { phase } = run;
-  if (phase.kind !== "stuck" || phase.question || !isBlockedBy(run, limit)) {
+  if (phase.kind !== "blocked" || phase.question || !isBlockedBy(run, limit)) {
     return { ...after, retries: new Map(waiting) };
   }
   // Another cause that the budget's block replaced is tried again, and blocks again if it remains.
@@ -30,7 +30,7 @@ export function budgetRaised(run: Run, { key, limit, amount }: EventOf<"budgetRa
 
 /** Older journals name no limit: there it is a sample that was refused, and not by a model. */
 function isBlockedBy({ phase, retries }: Run, limit: BudgetLimit): boolean {
-  if (phase.kind !== "stuck") return false;
+  if (phase.kind !== "blocked") return false;
   if (phase.budget) return phase.budget === limit;
   return [...retries].some(
     ([key, { model, because }]) =>
@@ -56,7 +56,7 @@ function shared(run: Run, i: number, limit: BudgetLimit, increase: number): Run 
   };
   const held = run.spend.granted;
   const granted = { microUsd: held.microUsd + microUsd, tokens: held.tokens + tokens };
-  return quietly({ ...run, spend: { ...run.spend, granted } }, i, () => ({ ...state, child }));
+  return withUnit({ ...run, spend: { ...run.spend, granted } }, i, () => ({ ...state, child }));
 }
 
 const continuing = { standing: "working", because: "its budget was raised" } as const;

@@ -12,7 +12,7 @@ import type { Event } from "../event.ts";
 import { runBranch, runId, unitBranch, type RunId } from "../names.ts";
 import type { Sum } from "../budget/spend.ts";
 import type { Run, UnitState } from "../state.ts";
-import { changed, checksClasses, noted, quietly } from "../unit/plan.ts";
+import { withUnitRevised, usesSandbox, revised, withUnit } from "../unit/plan.ts";
 
 const events = ["childNamed", "childStarted", "childSeen", "childTold", "childClosed"] as const;
 
@@ -23,15 +23,15 @@ export const isAboutChild = (event: Event): event is ChildEvent =>
 export function aboutChild(run: Run, event: ChildEvent): Run {
   const before = run.units[event.unit];
   if (event.kind === "childClosed") {
-    return changed(run, event.unit, (state) => child.closed(state, event));
+    return withUnitRevised(run, event.unit, (state) => child.closed(state, event));
   }
   if (before?.attempt !== event.attempt) return run;
-  const after = quietly(run, event.unit, (state) => moved(run, state, event));
+  const after = withUnit(run, event.unit, (state) => moved(run, state, event));
   if (after === run) return run;
   const now = after.units[event.unit];
   const told = event.kind !== "childSeen" || child.isNews(before.child?.view ?? null, event.view);
   const counted = { ...after, spend: spent(after, before, now) };
-  return told ? noted(counted) : counted;
+  return told ? revised(counted) : counted;
 }
 
 function moved(
@@ -45,7 +45,7 @@ function moved(
     case "childStarted":
       return child.started(state, event);
     case "childSeen":
-      return child.seen(state, event, checksClasses(run));
+      return child.seen(state, event, usesSandbox(run));
     case "childTold":
       return child.told(state, event);
     default:
@@ -94,7 +94,7 @@ function spent(run: Run, before: UnitState, after: UnitState | undefined): Run["
 /** What should be under way for a unit that a child run works. */
 export function childActions(run: Run, unit: number, state: UnitState): Timed[] {
   const { child: known, attempt } = state;
-  if (known?.run) return [[{ kind: "lookChild", unit, attempt }, lookAt(run, known.seenAt)]];
+  if (known?.run) return [[{ kind: "pollChild", unit, attempt }, lookAt(run, known.seenAt)]];
   if (run.branch.head === null || run.branch.lost) return [];
   if (known !== null) return [[{ kind: "startChild", unit, attempt }, 0]];
   return mayStart(run, unit) ? [[{ kind: "openChild", unit, attempt }, 0]] : [];

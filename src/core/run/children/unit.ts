@@ -44,7 +44,7 @@ export function gaveUp(state: UnitState, cause: string): UnitState {
   const pull = state.pull ?? state.child?.view?.pull ?? null;
   const known = pull === null || state.dropped.some((one) => one.pull === pull);
   const more = known ? [] : [{ attempt: state.attempt, pull, because: cause }];
-  return { ...stuck(state, cause), child, dropped: [...state.dropped, ...more] };
+  return { ...blocked(state, cause), child, dropped: [...state.dropped, ...more] };
 }
 
 /** A pull request that came to nothing is closed. */
@@ -56,17 +56,17 @@ export function closed(state: UnitState, { pull }: Of<"childClosed">): UnitState
 /** CI is red on what it made: once it may be CI's fault, then it is given up. */
 export function red(state: UnitState, cause: string): UnitState {
   if (state.child === null || state.child.reds > 0) return gaveUp(state, cause);
-  return { ...stuck(state, cause), child: { ...state.child, reds: 1 } };
+  return { ...blocked(state, cause), child: { ...state.child, reds: 1 } };
 }
 
-const stuck = (state: UnitState, cause: string): UnitState => ({
+const blocked = (state: UnitState, cause: string): UnitState => ({
   ...state,
   phase: blockedPhase(cause),
 });
 
 /** Another child run where the last one came to nothing, else its work is built again. */
 export function retried(state: UnitState): UnitState {
-  if (state.phase.kind !== "stuck") return state;
+  if (state.phase.kind !== "blocked") return state;
   if (state.child !== null && !state.child.spent) return { ...state, phase: electedPhase(null) };
   const fresh = { attempt: state.attempt + 1, child: null, branch: null, pull: null };
   const { takeover: _ofOldBranch, ...rest } = state;

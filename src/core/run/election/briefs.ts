@@ -8,7 +8,7 @@ import { forecastOf } from "../history/forecast.ts";
 import { runBranch } from "../names.ts";
 import type { Run, UnitState } from "../state.ts";
 import { restarted } from "../unit/transitions.ts";
-import { changed, closed, noted, openUnits, planned, quietly } from "../unit/plan.ts";
+import { withUnitRevised, closed, revised, openUnits, planned, withUnit } from "../unit/plan.ts";
 
 /** The run with a fresh election of its brief. @param note what its agents are told. */
 export function briefingAgain(run: Run, note?: string): Run {
@@ -25,7 +25,7 @@ export function briefed(run: Run): Run {
   const brief = result.kind === "elected" ? result.brief : result;
   const elections = run.spend.elections + 1;
   const noAgreement = run.spend.noAgreement + (brief.kind === "blocked" ? 1 : 0);
-  const after = noted({ ...run, spend: { ...run.spend, elections, noAgreement } });
+  const after = revised({ ...run, spend: { ...run.spend, elections, noAgreement } });
   switch (brief.kind) {
     case "change":
       return adopted(after, brief);
@@ -36,7 +36,12 @@ export function briefed(run: Run): Run {
     case "question":
     case "blocked": {
       const cause = brief.kind === "blocked" ? brief.cause : undecided;
-      const phase = { kind: "stuck", cause, question: brief.question, resume: run.phase } as const;
+      const phase = {
+        kind: "blocked",
+        cause,
+        question: brief.question,
+        resume: run.phase,
+      } as const;
       return { ...briefingAgain(after), phase };
     }
   }
@@ -89,13 +94,13 @@ export function rebriefed(run: Run, i: number, sample: Sampled): Run {
   const election = recorded(phase.election, sample);
   const result = decideBrief(election, run.started.config.vote);
   if (result.kind === "open")
-    return quietly(run, i, (s) => ({ ...s, phase: { ...phase, election } }));
+    return withUnit(run, i, (s) => ({ ...s, phase: { ...phase, election } }));
   const brief = result.kind === "elected" ? result.brief : null;
   if (brief?.kind !== "change") {
     const { otherwise } = phase;
-    const asks = brief?.kind === "question" && otherwise.kind === "stuck";
+    const asks = brief?.kind === "question" && otherwise.kind === "blocked";
     const next = asks ? { ...otherwise, question: brief.question } : otherwise;
-    return changed(run, i, (s) => ({ ...s, phase: next }));
+    return withUnitRevised(run, i, (s) => ({ ...s, phase: next }));
   }
   // A branch that exists is named by the unit's title.
   const title = state.branch === null ? undefined : run.plan.units[i]?.title;
@@ -109,5 +114,5 @@ export function rebriefed(run: Run, i: number, sample: Sampled): Run {
   const after = planned(run, splitInPlace(run.plan, i, units), run.units);
   const line = { ...run.branch, name: runBranch(run.started.run), lost: true };
   const grown = run.single && units.length > 1 ? { ...after, single: false, branch: line } : after;
-  return openUnits(changed(grown, i, restarted));
+  return openUnits(withUnitRevised(grown, i, restarted));
 }

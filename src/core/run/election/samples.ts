@@ -5,7 +5,7 @@ import type { EventOf } from "../event.ts";
 import type { Run } from "../state.ts";
 import { charged, halted } from "../unit/spend.ts";
 import { counted } from "../unit/transitions.ts";
-import { noted, quietly } from "../unit/plan.ts";
+import { revised, withUnit } from "../unit/plan.ts";
 
 /** A model call is paid for, whatever becomes of its sample. */
 export function called(run: Run, event: EventOf<"called">): Run {
@@ -19,7 +19,7 @@ export function called(run: Run, event: EventOf<"called">): Run {
     calls: run.spend.calls + 1,
   };
   const paid = { ...run, spend };
-  return unit === null ? paid : quietly(paid, unit, (s) => charged(s, { microUsd, tokens }));
+  return unit === null ? paid : withUnit(paid, unit, (s) => charged(s, { microUsd, tokens }));
 }
 
 /** A sample enters its election; one of another attempt is only counted as drawn. */
@@ -48,19 +48,19 @@ export const observed = (run: Run, { unit, attempt, observation }: EventOf<"obse
 /** What finishes after a unit's budget blocked it is paid for, so it still enters the election. */
 function evenIfPaused(run: Run, unit: number, enter: (run: Run) => Run): Run {
   const phase = run.units[unit]?.phase;
-  if (phase?.kind !== "stuck" || !phase.paused) return enter(run);
+  if (phase?.kind !== "blocked" || !phase.paused) return enter(run);
   const { cause, paused } = phase;
-  const after = enter(quietly(run, unit, (state) => ({ ...state, phase: paused.phase })));
-  return quietly(after, unit, (state) => halted(state, cause, paused.budget));
+  const after = enter(withUnit(run, unit, (state) => ({ ...state, phase: paused.phase })));
+  return withUnit(after, unit, (state) => halted(state, cause, paused.budget));
 }
 
 /** People are told when an election ends, not of each sample. */
 function entered(run: Run, unit: number, entry: Parameters<typeof counted>[1]): Run {
-  const after = quietly(run, unit, (state, frame) => counted(state, entry, frame));
+  const after = withUnit(run, unit, (state, context) => counted(state, entry, context));
   const phase = after.units[unit]?.phase;
   if (after === run || phase?.kind === "voting") return after;
   const won = (phase?.kind === "briefing" ? phase.otherwise : phase)?.kind === "elected";
   const elections = run.spend.elections + 1;
   const noAgreement = run.spend.noAgreement + (won ? 0 : 1);
-  return noted({ ...after, spend: { ...run.spend, elections, noAgreement } });
+  return revised({ ...after, spend: { ...run.spend, elections, noAgreement } });
 }

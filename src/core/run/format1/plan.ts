@@ -3,7 +3,7 @@
 import { ancestorsOf, orderOf } from "../../brief/graph.ts";
 import { pathsOf, type Plan } from "../../brief/plan.ts";
 import { splitInPlace } from "../../brief/split.ts";
-import { stuck } from "../control.ts";
+import { blocked } from "../control.ts";
 import type { Run } from "../state.ts";
 import { openUnits, planned } from "../unit/plan.ts";
 import { parsePlan, parseRequirements, planOf } from "./convert.ts";
@@ -23,7 +23,7 @@ export function planning(run: OldRun, poll: ChoicePoll, votes: readonly Vote[]):
   const result = choose(run, choice, poll, votes);
   if (result.kind === "open") return next({ choice: result.choice });
   if (result.kind === "blocked") {
-    return stuck(next({ retry: retry + 1 }), `no agreement on the ${of}: ${result.cause}`);
+    return blocked(next({ retry: retry + 1 }), `no agreement on the ${of}: ${result.cause}`);
   }
   if (of === "requirements") {
     return { ...next({ of: "plan", retry: 0 }), requirements: parseRequirements(result.text) };

@@ -4,7 +4,7 @@ import { begin } from "../begin.ts";
 import type { Event } from "../event.ts";
 import { electedPhase, type Run } from "../state.ts";
 import { charged } from "../unit/spend.ts";
-import { noted, openUnits, planned, quietly } from "../unit/plan.ts";
+import { revised, openUnits, planned, withUnit } from "../unit/plan.ts";
 import { planOf, startedOf } from "./convert.ts";
 import type { OldRun } from "./count.ts";
 import { isCurrent, type OldSampled, type OldStarted, type Stored } from "./event.ts";
@@ -50,7 +50,7 @@ function step(run: OldRun, event: Stored, fold: Fold): Run {
   if (event.kind === "started") return run;
   // Revisions were counted differently: the run takes the published one, and a restart adds one.
   if (event.kind === "published") return { ...fold(run, event), revision: event.revision };
-  if (event.kind === "resumed") return noted(fold(run, event));
+  if (event.kind === "resumed") return revised(fold(run, event));
   if (run.phase.kind === "failed") return isCurrent(event) ? fold(run, event) : run;
   const reading = (more: Partial<Format1>) => ({ ...run, format1: { ...run.format1, ...more } });
   switch (event.kind) {
@@ -90,7 +90,7 @@ function step(run: OldRun, event: Stored, fold: Fold): Run {
 function mergeable(run: Run, unit: number): Run {
   const kind = run.units[unit]?.phase.kind;
   if (kind === "elected" || kind === "merged") return run;
-  return quietly(run, unit, (state) => ({ ...state, phase: electedPhase(null) }));
+  return withUnit(run, unit, (state) => ({ ...state, phase: electedPhase(null) }));
 }
 
 const settled = (run: OldRun, isSettled: (key: string) => boolean): OldRun => ({
@@ -117,7 +117,7 @@ function sampled(before: OldRun, event: OldSampled): Run {
     { ...before, spend },
     (key) => key.startsWith(prefix) && votes.some(({ n }) => key.endsWith(`/${n}`)),
   );
-  const paid = (after: Run, unit: number): Run => quietly(after, unit, (s) => charged(s, event));
+  const paid = (after: Run, unit: number): Run => withUnit(after, unit, (s) => charged(s, event));
   if (poll.kind === "locate") return run;
   if (poll.kind === "step") return paid(voted(run, poll, votes), poll.unit);
   if (poll.unit) return paid(replanning(run, poll, votes), poll.unit.index);

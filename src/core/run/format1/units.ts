@@ -5,7 +5,7 @@ import { emptyElection } from "../../election/election.ts";
 import { electedPhase, blockedPhase, type Run, type UnitPhase } from "../state.ts";
 import { merged } from "../unit/pull-request.ts";
 import { restarted } from "../unit/transitions.ts";
-import { openUnits, planned, quietly, released } from "../unit/plan.ts";
+import { openUnits, planned, withUnit, released } from "../unit/plan.ts";
 import { choose, endOf, joined, standings, type OldRun } from "./count.ts";
 import type { ChoicePoll, OldVerified, StepPoll, StepRef, Vote } from "./event.ts";
 import { replanned } from "./plan.ts";
@@ -28,7 +28,7 @@ function progressOf({ format1, units }: OldRun, unit: number, attempt: number): 
 function placed(run: OldRun, unit: number, known: Progress, phase: UnitPhase): Run {
   const active = [...run.format1.progress].filter(([i]) => run.active.includes(i));
   const format1 = { ...run.format1, progress: new Map(active).set(unit, known) };
-  return quietly({ ...run, format1 }, unit, (s) => ({ ...s, attempt: known.attempt, phase }));
+  return withUnit({ ...run, format1 }, unit, (s) => ({ ...s, attempt: known.attempt, phase }));
 }
 
 const working = ({ branch: line, started }: Run): UnitPhase => ({
@@ -124,7 +124,7 @@ function countOf(run: OldRun, { votes, runoff }: Progress, failed: readonly (str
 function finished(run: Run, unit: number): Run {
   const { head } = run.started.base;
   const phase = electedPhase(null);
-  const voted = quietly(run, unit, (s) => merged({ ...s, phase }, { head, commit: head }));
+  const voted = withUnit(run, unit, (s) => merged({ ...s, phase }, { head, commit: head }));
   const after = released(voted, unit, head);
   return after.phase.kind === "closing" ? { ...after, phase: { kind: "done" } } : after;
 }
@@ -143,7 +143,7 @@ export function replanning(run: OldRun, poll: ChoicePoll, votes: readonly Vote[]
   const goesOn = !plan && known.votes.some(({ large }) => large !== undefined);
   const phase = goesOn ? working(run) : blockedPhase("it failed, and no new plan was agreed on");
   const ended = placed(run, unit, { ...known, replan: null, closed: plan !== null }, phase);
-  const after = quietly(ended, unit, (s) => ({ ...s, rebriefed: true }));
+  const after = withUnit(ended, unit, (s) => ({ ...s, rebriefed: true }));
   if (!plan) return after;
-  return openUnits(quietly(planned(after, plan, after.units), unit, restarted));
+  return openUnits(withUnit(planned(after, plan, after.units), unit, restarted));
 }

@@ -5,7 +5,7 @@ import type { Timed } from "../action.ts";
 import { briefingAgain } from "../election/briefs.ts";
 import { ruleOf } from "../election/rule.ts";
 import { isOver, type Phase, type Run, type UnitState } from "../state.ts";
-import { noted, planned } from "../unit/plan.ts";
+import { revised, planned } from "../unit/plan.ts";
 
 /**
  * What a run of format 1 does instead of its usual actions. One that waits for a retry is left as
@@ -13,17 +13,17 @@ import { noted, planned } from "../unit/plan.ts";
  */
 export function beforeUpgrade(run: Run, place: "run" | number, usual: readonly Timed[]): Timed[] {
   const only = (...kinds: string[]): Timed[] => usual.filter(([{ kind }]) => kinds.includes(kind));
-  if (isOver(run) || isBlocked(run)) return only("publish", "tellChild", "lookChild");
+  if (isOver(run) || isBlocked(run)) return only("publish", "tellChild", "pollChild");
   if (place !== "run" || run.started.parent) return only("publish", "tellChild");
   // The run branch may exist without its event; a run of one unit would then fail to push to it.
-  const opening = only("openLine");
+  const opening = only("openBranch");
   return opening.length > 0 ? opening : [[{ kind: "upgrade" }, 0]];
 }
 
 function isBlocked({ phase, active, units }: Run): boolean {
   const waits = (state: UnitState | undefined): boolean =>
-    state?.phase.kind === "stuck" || state?.child?.view?.standing === "waiting";
-  if (phase.kind === "stuck" || phase.kind === "stopped") return true;
+    state?.phase.kind === "blocked" || state?.child?.view?.standing === "waiting";
+  if (phase.kind === "blocked" || phase.kind === "stopped") return true;
   return active.length > 0 && active.every((i) => waits(units[i]));
 }
 
@@ -33,7 +33,7 @@ export function upgraded(before: Run): Run {
   if (!format1) return before;
   const spend = { ...rest.spend, granted: rest.spend.children };
   const started = { ...rest.started, config: withNewDefaults(rest.started.config) };
-  const run = noted({ ...rest, started, rule: ruleOf(started), spend, retries: new Map() });
+  const run = revised({ ...rest, started, rule: ruleOf(started), spend, retries: new Map() });
   if (isOver(run) || (run.merged > 0 && run.merged === run.units.length)) return run;
   const waiting = { phase: { kind: "waiting", missing: 0 }, pull: null, child: null } as const;
   const states = run.units.map((state) =>

@@ -5,7 +5,7 @@ import { measureLine } from "../../brief/requirement.ts";
 import type { Measure, Requirement } from "../../brief/requirement.ts";
 import type { EventOf } from "../event.ts";
 import type { Run, UnitState } from "../state.ts";
-import { checksClasses } from "./plan.ts";
+import { usesSandbox } from "./plan.ts";
 
 /** A number that is to be measured by a command of the repository's settings. */
 export interface Measuring {
@@ -30,7 +30,7 @@ export interface Measured {
  */
 export function commandFor(run: Run, { metric }: Measure): string | null {
   const { measures } = run.started.config;
-  if (!checksClasses(run) || !Object.hasOwn(measures, metric)) return null;
+  if (!usesSandbox(run) || !Object.hasOwn(measures, metric)) return null;
   return measures[metric] ?? null;
 }
 
@@ -65,7 +65,7 @@ export const seenOf = (run: Run, r: Requirement): readonly string[] => [
 ];
 
 /** What a person must have seen before the gate merges unit `i`; people merge a single unit. */
-export function looksFor(run: Run, i: number): readonly string[] {
+export function toAccept(run: Run, i: number): readonly string[] {
   if (run.single) return [];
   const lines = completed(run, i).flatMap((r) => seenOf(run, r));
   const phase = run.units[i]?.phase;

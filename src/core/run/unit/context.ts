@@ -4,10 +4,10 @@ import type { Rules } from "../../election/decide.ts";
 import type { Sha } from "../../kernel.ts";
 
 /** What a transition needs to know besides the unit itself. */
-export interface Frame {
+export interface TransitionContext {
   readonly unit: Unit;
   readonly rules: Rules;
-  readonly line: Sha | null;
+  readonly target: Sha | null;
   /** How long CI may stay pending, in milliseconds. */
   readonly ciMs: number;
   /** Whether a unit that fails gets one new brief before a person is asked. */

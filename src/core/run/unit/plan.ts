@@ -5,7 +5,7 @@ import type { Requirement } from "../../brief/requirement.ts";
 import { servingOf } from "../../brief/serving.ts";
 import { assert, type Sha } from "../../kernel.ts";
 import type { Started } from "../event.ts";
-import type { Frame } from "./context.ts";
+import type { TransitionContext } from "./context.ts";
 import { originOf } from "../election/origin.ts";
 import type { Run, UnitState } from "../state.ts";
 import * as unit from "./transitions.ts";
@@ -42,23 +42,31 @@ export function openUnits(run: Run): Run {
 function starting(run: Run, i: number, line: Sha): Run {
   const state = run.units[i];
   if (!state) return run;
-  const begun = unit.begun(state, frameOf(run, i), line);
+  const begun = unit.begun(state, unitContext(run, i), line);
   const units = run.units.with(i, begun);
   const active = [...run.active, i].sort((a, b) => a - b);
   return { ...run, units, active };
 }
 
 /** Applies a transition to one unit and bumps the revision when it changed anything. */
-export function changed(run: Run, i: number, move: (s: UnitState, f: Frame) => UnitState): Run {
-  const after = quietly(run, i, move);
-  return after === run ? run : noted(after);
+export function withUnitRevised(
+  run: Run,
+  i: number,
+  move: (s: UnitState, f: TransitionContext) => UnitState,
+): Run {
+  const after = withUnit(run, i, move);
+  return after === run ? run : revised(after);
 }
 
 /** Applies a transition to one unit without telling people. */
-export function quietly(run: Run, i: number, move: (s: UnitState, f: Frame) => UnitState): Run {
+export function withUnit(
+  run: Run,
+  i: number,
+  move: (s: UnitState, f: TransitionContext) => UnitState,
+): Run {
   const state = run.units[i];
   if (!state) return run;
-  const after = move(state, frameOf(run, i));
+  const after = move(state, unitContext(run, i));
   if (after === state) return run;
   return { ...run, units: run.units.with(i, after) };
 }
@@ -68,11 +76,11 @@ export const requirementsOf = (run: Run, i: number): readonly Requirement[] =>
   run.requirements.filter(({ id }) => run.plan.units[i]?.requirements.includes(id));
 
 /** What the transitions of one unit need to know. */
-export function frameOf(run: Run, i: number): Frame {
+export function unitContext(run: Run, i: number): TransitionContext {
   const planUnit = run.plan.units[i];
   assert(planUnit !== undefined, `unit ${i} is in the state but not in the plan`);
   const { vote, limits } = run.started.config;
-  const observes = checksClasses(run);
+  const observes = usesSandbox(run);
   return {
     unit: planUnit,
     rules: {
@@ -85,7 +93,7 @@ export function frameOf(run: Run, i: number): Frame {
       examples: requirementsOf(run, i).flatMap(({ example }) => example ?? []),
       originOf: (sample) => originOf(run.started, sample),
     },
-    line: run.branch.head,
+    target: run.branch.head,
     ciMs: limits.ciMinutes * 60_000,
     rebriefs: vote.replan,
     single: run.single,
@@ -97,7 +105,7 @@ export const sandboxes = ({ sandboxed, config, repository }: Started): boolean =
   sandboxed && config.test !== null && repository !== null;
 
 /** True when answers are tried and verified in the sandbox. */
-export const checksClasses = (run: Run): boolean => sandboxes(run.started);
+export const usesSandbox = (run: Run): boolean => sandboxes(run.started);
 
 /** A unit is merged: its dependents wait for one less; the last one closes the run. */
 export function released(run: Run, i: number, line: Sha): Run {
@@ -120,8 +128,8 @@ export function released(run: Run, i: number, line: Sha): Run {
 /** All units are merged: the run is done, unless its branch is still to be proposed. */
 export function closed(run: Run): Run {
   const done = run.single || run.started.config.merge.into === "base";
-  return noted({ ...run, phase: { kind: done ? "done" : "closing" } });
+  return revised({ ...run, phase: { kind: done ? "done" : "closing" } });
 }
 
 /** Something happened that people should see. */
-export const noted = (run: Run): Run => ({ ...run, revision: run.revision + 1 });
+export const revised = (run: Run): Run => ({ ...run, revision: run.revision + 1 });

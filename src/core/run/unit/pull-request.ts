@@ -4,9 +4,9 @@ import { isChild } from "../../brief/plan.ts";
 import * as child from "../children/unit.ts";
 import type { EventOf } from "../event.ts";
 import { blockedPhase, type UnitState } from "../state.ts";
-import type { Frame } from "./context.ts";
+import type { TransitionContext } from "./context.ts";
 import { awaitingTakeover, hasManual } from "./takeover.ts";
-import { again } from "./transitions.ts";
+import { nextAttempt } from "./transitions.ts";
 
 /** The unit's commit is on its branch; for an earlier attempt only the branch is noted. */
 export function pushed(state: UnitState, event: EventOf<"pushed">): UnitState {
@@ -14,17 +14,21 @@ export function pushed(state: UnitState, event: EventOf<"pushed">): UnitState {
   if (state.phase.kind !== "elected" || event.attempt !== state.attempt)
     return { ...state, branch };
   const push = { head: event.head, onto: event.onto, at: event.at };
-  const phase = { ...state.phase, push, look: null };
+  const phase = { ...state.phase, push, status: null };
   // Journals from before `takenOver` push without one.
   const { takeover: _skipped, ...rest } = state;
   return { ...rest, ...(phase.won && { pushedWon: phase.won }), branch, phase };
 }
 
 /** The branch, the pull request or the place of the elected text is not as we left it. */
-export function displaced(state: UnitState, event: EventOf<"displaced">, frame: Frame): UnitState {
+export function displaced(
+  state: UnitState,
+  event: EventOf<"displaced">,
+  context: TransitionContext,
+): UnitState {
   if (event.attempt !== state.attempt) return state;
   if (state.phase.kind !== "elected" && state.phase.kind !== "voting") return state;
-  if (event.because === "stale") return again(state, frame, event.detail);
+  if (event.because === "stale") return nextAttempt(state, context, event.detail);
   const cause = `${event.because}: ${event.detail}`;
   const gone = event.because === "branch gone";
   const branch = gone ? null : (event.head ?? state.branch);
@@ -38,7 +42,11 @@ export function displaced(state: UnitState, event: EventOf<"displaced">, frame: 
  * A look at the pull request: green or pending CI is noted; red CI on our head opens a new
  * attempt.
  */
-export function looked(state: UnitState, event: EventOf<"looked">, frame: Frame): UnitState {
+export function looked(
+  state: UnitState,
+  event: EventOf<"looked">,
+  context: TransitionContext,
+): UnitState {
   const { phase } = state;
   if (phase.kind !== "elected" || phase.push?.head !== event.head) return state;
   if (event.ci === "red") {
@@ -46,17 +54,17 @@ export function looked(state: UnitState, event: EventOf<"looked">, frame: Frame)
       (c) => `${c.name}: ${c.conclusion ?? ""} ${c.summary.slice(-600)}`,
     );
     const cause = `CI was red on ${event.head.slice(0, 12)}: ${tails.join(" · ")}`;
-    const replaceable = isChild(frame.unit) && !hasManual(state);
-    return replaceable ? child.red(state, cause) : again(state, frame, cause);
+    const replaceable = isChild(context.unit) && !hasManual(state);
+    return replaceable ? child.red(state, cause) : nextAttempt(state, context, cause);
   }
   const { at, head, because, changesRequestedBy, approvedBy } = event;
-  if (awaitsCi(event) && at - phase.push.at > frame.ciMs) {
+  if (awaitsCi(event) && at - phase.push.at > context.ciMs) {
     const cause = `CI did not report on ${head.slice(0, 12)} in time: ${because}`;
     return { ...state, phase: blockedPhase(cause) };
   }
   return {
     ...state,
-    phase: { ...phase, look: { at, head, ...readingOf(event), changesRequestedBy, approvedBy } },
+    phase: { ...phase, status: { at, head, ...readingOf(event), changesRequestedBy, approvedBy } },
   };
 }
 

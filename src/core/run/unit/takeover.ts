@@ -30,7 +30,8 @@ export function rereading(state: UnitState): UnitState {
 export function takenOver(state: UnitState, { attempt, head, manual }: TakenOver): UnitState {
   const { takeover, manual: _before, pushedWon, ...rest } = state;
   const { kind } = state.phase;
-  if (!takeover || attempt !== state.attempt || kind === "stuck" || kind === "merged") return state;
+  if (!takeover || attempt !== state.attempt || kind === "blocked" || kind === "merged")
+    return state;
   if (head === null) return { ...rest, branch: null, pull: null };
   if (takeover.ifMoved && head === state.branch) {
     return { ...rest, ...(pushedWon && { pushedWon }) };

@@ -7,7 +7,7 @@ import type { Won } from "../../election/won.ts";
 import type { Instant, Sha } from "../../kernel.ts";
 import * as child from "../children/unit.ts";
 import type { EventOf } from "../event.ts";
-import type { Frame } from "./context.ts";
+import type { TransitionContext } from "./context.ts";
 import { electedPhase, blockedPhase, type UnitState } from "../state.ts";
 import { awaitingTakeover, hasManual, rereading } from "./takeover.ts";
 import { noSpend } from "./spend.ts";
@@ -27,19 +27,19 @@ export const unitAtStart = (unit: Unit, attemptsMax: number): UnitState => ({
   gatePosted: null,
   spend: noSpend,
   rebriefed: false,
-  unclear: null,
+  inconclusive: null,
   child: null,
   dropped: [],
 });
 
 /** What a unit needs is merged: its election is opened, or a child run is to be started. */
-export const begun = (state: UnitState, frame: Frame, onto: Sha): UnitState =>
-  isChild(frame.unit) ? { ...state, phase: { kind: "child" } } : voting(state, onto);
+export const begun = (state: UnitState, context: TransitionContext, onto: Sha): UnitState =>
+  isChild(context.unit) ? { ...state, phase: { kind: "child" } } : voting(state, onto);
 
 const voting = (state: UnitState, onto: Sha): UnitState => ({
   ...state,
   phase: { kind: "voting", onto, election: emptyElection },
-  unclear: null,
+  inconclusive: null,
 });
 
 const remembering = (state: UnitState, cause: string): UnitState => ({
@@ -48,24 +48,32 @@ const remembering = (state: UnitState, cause: string): UnitState => ({
 });
 
 /** A later attempt after a failure; when the attempts are used up, a new brief or a person. */
-export function again(state: UnitState, frame: Frame, evidence: string): UnitState {
+export function nextAttempt(
+  state: UnitState,
+  context: TransitionContext,
+  evidence: string,
+): UnitState {
   const known = remembering(state, evidence);
   if (hasManual(state)) return awaitingTakeover(known, evidence);
-  if (isChild(frame.unit)) return child.gaveUp(known, evidence);
-  if (state.attempt < state.attemptsMax && frame.line !== null) {
-    return voting({ ...known, attempt: state.attempt + 1 }, frame.line);
+  if (isChild(context.unit)) return child.gaveUp(known, evidence);
+  if (state.attempt < state.attemptsMax && context.target !== null) {
+    return voting({ ...known, attempt: state.attempt + 1 }, context.target);
   }
   const cause = `attempt ${state.attempt} of ${state.attemptsMax} failed: ${evidence}`;
   const draft = state.phase.kind === "elected" ? (state.phase.won?.diff ?? null) : null;
   return rebriefing(
-    { ...known, phase: { kind: "stuck", cause, question: null, draft } },
+    { ...known, phase: { kind: "blocked", cause, question: null, draft } },
     cause,
-    frame,
+    context,
   );
 }
 
 /** The cause goes into one new brief; without one, the unit goes on in the phase that it has. */
-function rebriefing(state: UnitState, cause: string, { rebriefs, line }: Frame): UnitState {
+function rebriefing(
+  state: UnitState,
+  cause: string,
+  { rebriefs, target: line }: TransitionContext,
+): UnitState {
   if (!rebriefs || state.rebriefed || line === null) return state;
   const fresh = { kind: "briefing", onto: line, election: emptyElection } as const;
   return { ...state, rebriefed: true, phase: { ...fresh, cause, otherwise: state.phase } };
@@ -74,7 +82,7 @@ function rebriefing(state: UnitState, cause: string, { rebriefs, line }: Frame):
 const standings = new WeakMap<Election, Decided>();
 
 /** What a unit's election has come to; worked out once, though every model call asks. */
-export function standingOf(election: Election, { rules }: Frame): Decided {
+export function resultOf(election: Election, { rules }: TransitionContext): Decided {
   const result = standings.get(election) ?? decideUnit(election, rules);
   // All units begin with the same empty record, under rules of their own.
   if (election !== emptyElection) standings.set(election, result);
@@ -82,69 +90,77 @@ export function standingOf(election: Election, { rules }: Frame): Decided {
 }
 
 /** Records a sample or an observation of the unit's election, and moves on when that decides. */
-export function counted(state: UnitState, entry: Sampled | Observation, frame: Frame): UnitState {
+export function counted(
+  state: UnitState,
+  entry: Sampled | Observation,
+  context: TransitionContext,
+): UnitState {
   const { phase } = state;
   if (phase.kind !== "voting") return state;
   const election = recorded(phase.election, entry);
-  const result = standingOf(election, frame);
+  const result = resultOf(election, context);
   switch (result.kind) {
     case "open":
       return election === phase.election ? state : { ...state, phase: { ...phase, election } };
     case "blocked": {
       const { cause, question } = result;
-      const stuck: UnitState = { ...state, phase: { ...result, kind: "stuck" } };
-      return question ? stuck : rebriefing(remembering(stuck, cause), cause, frame);
+      const blocked: UnitState = { ...state, phase: result };
+      return question ? blocked : rebriefing(remembering(blocked, cause), cause, context);
     }
     case "elected":
-      return elected(state, result.won, frame);
+      return elected(state, result.won, context);
   }
 }
 
 /** What is too large for the gate to merge is split once; people review a single unit anyway. */
-function elected(state: UnitState, won: Won, frame: Frame): UnitState {
+function elected(state: UnitState, won: Won, context: TransitionContext): UnitState {
   const after = { ...state, phase: electedPhase(won) };
   if (!won.flags.includes("large")) return after;
-  if (!frame.single) {
-    return rebriefing(after, `it changes ${won.lines} lines, too many for one unit`, frame);
+  if (!context.single) {
+    return rebriefing(after, `it changes ${won.lines} lines, too many for one unit`, context);
   }
   const flags = won.flags.filter((flag) => flag !== "large");
   return { ...state, phase: electedPhase({ ...won, flags, warned: [...won.warned, "large"] }) };
 }
 
 /** The first of two more attempts: under a new brief, or after a person's answer or retry. */
-export function restarted(state: UnitState, frame: Frame): UnitState {
-  if (frame.line === null) return state;
+export function restarted(state: UnitState, context: TransitionContext): UnitState {
+  if (context.target === null) return state;
   const attempts = { attempt: state.attempt + 1, attemptsMax: state.attempt + 2 };
-  return voting({ ...state, ...attempts }, frame.line);
+  return voting({ ...state, ...attempts }, context.target);
 }
 
 /** A verification of the elected code and tests came in. */
-export function verified(state: UnitState, event: EventOf<"verified">, frame: Frame): UnitState {
+export function verified(
+  state: UnitState,
+  event: EventOf<"verified">,
+  context: TransitionContext,
+): UnitState {
   const { phase } = state;
   if (event.attempt !== state.attempt || phase.kind !== "elected") return state;
   const { verdict, because, onto, tests, own, red } = event;
-  if (verdict === "inconclusive") return unclear(state, event.at, because);
+  if (verdict === "inconclusive") return inconclusive(state, event.at, because);
   if (verdict === "failed") {
-    return again(state, frame, `verification on ${onto.slice(0, 12)}: ${because}`);
+    return nextAttempt(state, context, `verification on ${onto.slice(0, 12)}: ${because}`);
   }
   const runs = (phase.proof?.runs ?? 0) + (own?.runs ?? 1);
   const proof = { tests, own: own?.names ?? [], runs, ...(red && { red }) };
-  return { ...state, unclear: null, phase: { ...phase, verifiedOnto: onto, proof } };
+  return { ...state, inconclusive: null, phase: { ...phase, verifiedOnto: onto, proof } };
 }
 
-function unclear(state: UnitState, at: Instant, because: string): UnitState {
-  const times = (state.unclear?.times ?? 0) + 1;
-  if (times < unclearMax) return { ...state, unclear: { times, at } };
+function inconclusive(state: UnitState, at: Instant, because: string): UnitState {
+  const times = (state.inconclusive?.times ?? 0) + 1;
+  if (times < unclearMax) return { ...state, inconclusive: { times, at } };
   const cause = `verification stayed inconclusive after ${times} tries: ${because}`;
-  return { ...state, unclear: null, phase: blockedPhase(cause) };
+  return { ...state, inconclusive: null, phase: blockedPhase(cause) };
 }
 
 /** A person asked for another try: a blocked unit starts afresh, unless a budget blocked it. */
-export function retried(before: UnitState, frame: Frame): UnitState {
-  if (before.phase.kind !== "stuck") return before;
+export function retried(before: UnitState, context: TransitionContext): UnitState {
+  if (before.phase.kind !== "blocked") return before;
   const state = rereading(before);
-  if (isChild(frame.unit)) return child.retried(state);
+  if (isChild(context.unit)) return child.retried(state);
   const { paused } = before.phase;
   const funded = { ...state, spend: noSpend };
-  return paused ? { ...funded, phase: paused.phase } : restarted(funded, frame);
+  return paused ? { ...funded, phase: paused.phase } : restarted(funded, context);
 }

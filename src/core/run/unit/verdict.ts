@@ -1,11 +1,11 @@
 // What the gate says of a unit as the run stands, and the check that tells of it.
 import { gate, needsPerson, type GateInput, type Verdict } from "../../gate/gate.ts";
 import type { Sha } from "../../kernel.ts";
-import { looksFor, measuredOf } from "./acceptance.ts";
+import { toAccept, measuredOf } from "./acceptance.ts";
 import type { GateConclusion } from "../action.ts";
 import { childFlags } from "../children/parent.ts";
 import type { Run } from "../state.ts";
-import { checksClasses } from "./plan.ts";
+import { usesSandbox } from "./plan.ts";
 
 /** The gate's verdict on a unit as it stands. */
 export const verdictOf = (run: Run, i: number): Verdict => gate(inputOf(run, i));
@@ -20,13 +20,13 @@ export function inputOf(run: Run, i: number): GateInput {
     head: phase?.push?.head ?? null,
     builtOnto: phase?.push?.onto ?? null,
     targetHead: run.branch.head,
-    sandboxed: checksClasses(run),
+    sandboxed: usesSandbox(run),
     verifiedOnto: phase?.verifiedOnto ?? null,
     ciDemanded: demandsCi(run),
-    look: phase?.look ?? null,
+    status: phase?.status ?? null,
     flags: [...(phase?.won?.flags ?? []), ...(state?.manual?.flags ?? []), ...childFlags(state)],
     measures: measuredOf(run, i, phase?.push?.onto ?? null),
-    looks: looksFor(run, i),
+    toAccept: toAccept(run, i),
   };
 }
 

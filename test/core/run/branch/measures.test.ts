@@ -5,7 +5,7 @@ import { asks } from "../../../../src/core/report/headline.ts";
 import { finalPull } from "../../../../src/core/report/pull.ts";
 import { whyInapplicable } from "../../../../src/core/report/inapplicable.ts";
 import type { Event, Started } from "../../../../src/core/run/event.ts";
-import { everything } from "../../../../src/core/run/next.ts";
+import { allDue } from "../../../../src/core/run/next.ts";
 import type { Run } from "../../../../src/core/run/state.ts";
 import {
   briefOf,
@@ -71,7 +71,7 @@ const onLine = (value: number | null, head = end): Event => ({
   found: [{ requirement: "R1", value, because: value === null ? "it printed nothing" : "" }],
 });
 const due = (run: Run): string[] =>
-  everything(run).flatMap(({ key }) => (key === "publish" ? [] : [key]));
+  allDue(run).flatMap(({ key }) => (key === "publish" ? [] : [key]));
 const approved: Event = { kind: "approved", at: 0, by: maintainer };
 const retried: Event = { kind: "retried", at: 0, by: maintainer };
 const place = `the finished line at ${end.slice(0, 12)}`;
@@ -119,7 +119,7 @@ describe("a bar that the finished line misses", () => {
   it("stops the run and says what it was, what it is, and what a person can do", () => {
     const bar = "R1 p99_ms <= 200: measured 312 (12 when u1 was merged)";
     expect(run.phase).toMatchObject({
-      kind: "stuck",
+      kind: "blocked",
       cause: `a bar is missed on ${place}: ${bar}`,
     });
     expect(due(run)).toEqual([]);
@@ -156,7 +156,7 @@ describe("a bar that the finished line misses", () => {
     expect(due(again)).toEqual([`measureLine/${end}`]);
     expect(whyInapplicable(again, "approved")).not.toBeNull();
     expect(due(plus(again, onLine(20)))).toEqual(["openFinal/ready"]);
-    expect(plus(again, onLine(312)).phase.kind).toBe("stuck");
+    expect(plus(again, onLine(312)).phase.kind).toBe("blocked");
   });
 
   it("stays to be weighed when the run was stopped meanwhile", () => {

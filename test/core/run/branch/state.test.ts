@@ -1,7 +1,7 @@
 // What is asked of GitHub for the run as a whole: its line, and what people see.
 import { describe, expect, it } from "vitest";
 import type { Instant } from "../../../../src/core/kernel.ts";
-import { everything, next } from "../../../../src/core/run/next.ts";
+import { allDue, next } from "../../../../src/core/run/next.ts";
 import type { Run } from "../../../../src/core/run/state.ts";
 import {
   briefed,
@@ -22,9 +22,9 @@ import {
 
 const one = planOf(unit("u1"));
 const [a, b] = [commit("a"), commit("b")];
-const keys = (run: Run): string[] => everything(run).map((due) => due.key);
+const keys = (run: Run): string[] => allDue(run).map((due) => due.key);
 const dueOf = (run: Run, key: string): Instant | undefined =>
-  everything(run).find((due) => due.key === key)?.due;
+  allDue(run).find((due) => due.key === key)?.due;
 
 describe("the line", () => {
   it("is opened first, and nothing is drawn before it stands", () => {
@@ -37,7 +37,7 @@ describe("the line", () => {
     const gone = plus(opened(one), elect(0), { kind: "lineMoved", at: 0, head: null });
     expect(keys(gone)).toEqual(["publish"]);
     const again = plus(gone, { kind: "retried", at: 1, by: maintainer });
-    const [action] = next(again, 1e9).filter((x) => x.kind === "openLine");
+    const [action] = next(again, 1e9).filter((x) => x.kind === "openBranch");
     expect(action).toMatchObject({ at: line });
     expect(keys(again).some((k) => k.startsWith("push"))).toBe(false);
   });

@@ -10,7 +10,7 @@ import { unitWait } from "../../../../src/core/report/waits.ts";
 import type { Event } from "../../../../src/core/run/event.ts";
 import { asksPeople } from "../../../../src/core/run/unit/acceptance.ts";
 import { evolve } from "../../../../src/core/run/evolve.ts";
-import { everything, next } from "../../../../src/core/run/next.ts";
+import { allDue, next } from "../../../../src/core/run/next.ts";
 import type { Run } from "../../../../src/core/run/state.ts";
 import {
   childPart,
@@ -68,7 +68,7 @@ const told = (order: "stopped" | "retried" | "failed"): Event => ({
 const done = seen({ standing: "done", pull: 20, head: a, merged: 2 });
 
 const keys = (run: Run): readonly string[] =>
-  everything(run)
+  allDue(run)
     .map(({ key }) => key)
     .filter((key) => key.includes("Child"));
 
@@ -204,12 +204,12 @@ describe("a child run", () => {
 
   it("on which CI is red is built again when asked, and given up the second time", () => {
     const red = plus(underWay(), done, looked(1, a, "red"));
-    expect(stateOf(red, 1)).toMatchObject({ phase: { kind: "stuck" }, child: { spent: false } });
+    expect(stateOf(red, 1)).toMatchObject({ phase: { kind: "blocked" }, child: { spent: false } });
     const again = plus(red, { kind: "retried", at: 0, by: maintainer });
     expect(stateOf(again, 1).phase).toMatchObject({ kind: "elected", push: null });
     const pushed = { kind: "pushed", at: 0, unit: 1, attempt: 1, head: line, onto: b } as const;
     const twice = plus(again, pushed, looked(1, line, "red"));
-    expect(stateOf(twice, 1)).toMatchObject({ phase: { kind: "stuck" }, child: { spent: true } });
+    expect(stateOf(twice, 1)).toMatchObject({ phase: { kind: "blocked" }, child: { spent: true } });
     const fresh = plus(twice, { kind: "retried", at: 0, by: maintainer });
     expect(stateOf(fresh, 1)).toMatchObject({ attempt: 2, child: null, pull: null });
     expect(keys(red)).toEqual([]);

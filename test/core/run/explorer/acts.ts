@@ -35,7 +35,7 @@ export function perform(act: Act): readonly Move[] {
   switch (action.kind) {
     case "sample":
       return sample({ ...act, action });
-    case "openLine": {
+    case "openBranch": {
       const line = act.state.line ?? id("base");
       const change = act.state.line === null ? { line } : null;
       return hold(act, change, [{ kind: "lineOpened", at: 0, head: line }]);
@@ -46,7 +46,7 @@ export function perform(act: Act): readonly Move[] {
       return takeOver({ ...act, action });
     case "open":
       return open({ ...act, action });
-    case "look":
+    case "pollPull":
       return look({ ...act, action });
     case "merge":
       return merge({ ...act, action });
@@ -66,7 +66,7 @@ function hold(act: Act, change: Partial<State> | null, events: readonly Event[])
   const { state, o, action, key, setting } = act;
   if (change === null && isStale(act) && reduces(setting)) return [];
   const what = held(key, events, change !== null);
-  const woken = action.kind !== "look" && state.owners[o]?.woken === true;
+  const woken = action.kind !== "pollPull" && state.owners[o]?.woken === true;
   const to = withOwner({ ...state, ...change }, o, { held: what, looked: null, woken });
   return [{ name: `${o} ${key}`, to }];
 }
@@ -158,11 +158,11 @@ function open(act: Act<Of<"open">>): readonly Move[] {
 }
 
 /** A look that would find no news is left out, unless a webhook has asked for it. */
-function look(act: Act<Of<"look">>): readonly Move[] {
+function look(act: Act<Of<"pollPull">>): readonly Move[] {
   const { state, o, run, action, setting } = act;
   const woken = state.owners[o]?.woken === true;
   const phase = run.units[action.unit]?.phase;
-  const last = phase?.kind === "elected" ? phase.look : null;
+  const last = phase?.kind === "elected" ? phase.status : null;
   const swept = setting.without !== "reconcile sweep" || last === null;
   if (!woken && !swept) return [];
   const events = seen(act, action.unit);

@@ -10,7 +10,9 @@ const zombies = new WeakMap<Run, number>();
 function numberOfZombie(run: Run): number {
   const known = zombies.get(run);
   if (known !== undefined) return known;
-  const acts = due(run).filter(({ action }) => action.kind !== "sample" && action.kind !== "look");
+  const acts = due(run).filter(
+    ({ action }) => action.kind !== "sample" && action.kind !== "pollPull",
+  );
   const number = numberOf(["zombie", ...acts.map(({ action, key }) => [key, readBy(run, action)])]);
   zombies.set(run, number);
   return number;

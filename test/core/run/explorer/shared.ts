@@ -3,7 +3,7 @@
 import type { Due } from "../../../../src/core/run/action.ts";
 import type { Event } from "../../../../src/core/run/event.ts";
 import { evolve } from "../../../../src/core/run/evolve.ts";
-import { everything } from "../../../../src/core/run/next.ts";
+import { allDue } from "../../../../src/core/run/next.ts";
 import type { Run } from "../../../../src/core/run/state.ts";
 
 /** What an owner found out or did and has not recorded yet. */
@@ -84,7 +84,7 @@ const asked = new WeakMap<Run, readonly Due[]>();
 export function due(run: Run): readonly Due[] {
   const known = asked.get(run);
   if (known) return known;
-  const list = everything(run).filter(
+  const list = allDue(run).filter(
     ({ action }) => action.kind !== "publish" && action.kind !== "postGate",
   );
   asked.set(run, list);

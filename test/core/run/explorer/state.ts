@@ -21,7 +21,7 @@ export interface Budget {
   readonly crashes: number;
   /** Pushes by a person onto a unit's branch. */
   readonly pushes: number;
-  /** `/quorum retry` by a person who sees that a unit is stuck. */
+  /** `/quorum retry` by a person who sees that a unit is blocked. */
   readonly retries: number;
   /** Webhooks that are lost. */
   readonly losses: number;
@@ -136,7 +136,7 @@ export function appended(state: State, o: number, what: Held, setting: Setting):
 
 /** An owner that has nothing to look at is not woken by a webhook. */
 export const looks = (run: Run | null): boolean =>
-  run !== null && due(run).some(({ action }) => action.kind === "look");
+  run !== null && due(run).some(({ action }) => action.kind === "pollPull");
 
 /** The state after one of the budgeted troubles. */
 export const used = (state: State, kind: keyof Budget): State => ({
@@ -169,7 +169,7 @@ export function wrongWith(state: State, setting: Setting): string | null {
 }
 
 export const isBlocked = (run: Run): boolean =>
-  run.phase.kind === "stuck" || run.units.some((u) => u.phase.kind === "stuck");
+  run.phase.kind === "blocked" || run.units.some((u) => u.phase.kind === "blocked");
 
 /** True when the run has come to an end that a person or nobody has to deal with. */
 export const ended = (state: State): boolean =>

@@ -32,7 +32,7 @@ function canChange(
   { without }: Setting,
 ): boolean {
   switch (action.kind) {
-    case "openLine":
+    case "openBranch":
       return state.line === null;
     case "push": {
       const standing = state.branches[action.unit]?.head ?? null;

@@ -2,9 +2,9 @@
 import { describe, expect, it } from "vitest";
 import type { Config } from "../../../../src/core/config/config.ts";
 import type { Requirement } from "../../../../src/core/brief/requirement.ts";
-import { looksFor, measuresOf } from "../../../../src/core/run/unit/acceptance.ts";
+import { toAccept, measuresOf } from "../../../../src/core/run/unit/acceptance.ts";
 import type { Event } from "../../../../src/core/run/event.ts";
-import { everything } from "../../../../src/core/run/next.ts";
+import { allDue } from "../../../../src/core/run/next.ts";
 import type { Run } from "../../../../src/core/run/state.ts";
 import { verdictOf } from "../../../../src/core/run/unit/verdict.ts";
 import {
@@ -63,7 +63,7 @@ const reading = (value: number | null, onto = second, because = ""): Event => ({
   found: [{ requirement: "R1", value, because }],
 });
 const keys = (run: Run): string[] =>
-  everything(run)
+  allDue(run)
     .map((d) => d.key)
     .filter((key) => key !== "publish");
 
@@ -129,8 +129,8 @@ describe("a measure", () => {
   it("is a person's to see where the settings name no command, or there is no sandbox", () => {
     const unnamed = last(accepted("measure"), { measures: { other: "node bench.js" } });
     expect(measuresOf(unnamed, 1)).toEqual([]);
-    expect(looksFor(unnamed, 1)).toEqual(["R1 p99_ms <= 200"]);
-    expect(looksFor(last(accepted("measure"), { measures, test: null }), 1)).toHaveLength(1);
+    expect(toAccept(unnamed, 1)).toEqual(["R1 p99_ms <= 200"]);
+    expect(toAccept(last(accepted("measure"), { measures, test: null }), 1)).toHaveLength(1);
     const inherited = { ...accepted("measure"), measure: { ...measure, metric: "toString" } };
     expect(measuresOf(last(inherited), 1)).toEqual([]);
   });
@@ -140,7 +140,7 @@ describe("an inspection", () => {
   const run = plus(last(accepted("inspection")), ...opened(1, third, second));
 
   it("holds the unit that completes its requirement until a person approves", () => {
-    expect(looksFor(under(accepted("inspection")), 0)).toEqual([]);
+    expect(toAccept(under(accepted("inspection")), 0)).toEqual([]);
     expect(verdictOf(run, 1)).toMatchObject({
       kind: "waiting",
       because: expect.stringContaining("R1 (read, not run) R1 holds."),
@@ -156,6 +156,6 @@ describe("an inspection", () => {
   });
 
   it("asks nobody where tests accept", () => {
-    expect(looksFor(last(accepted("test")), 1)).toEqual([]);
+    expect(toAccept(last(accepted("test")), 1)).toEqual([]);
   });
 });

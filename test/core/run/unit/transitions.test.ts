@@ -1,7 +1,7 @@
 // How one unit moves: elections, checks, attempts, and what somebody else did to its branch.
 import { describe, expect, it } from "vitest";
 import type { Event, EventOf } from "../../../../src/core/run/event.ts";
-import { everything, blockedUnits } from "../../../../src/core/run/next.ts";
+import { allDue, blockedUnits } from "../../../../src/core/run/next.ts";
 import type { Run } from "../../../../src/core/run/state.ts";
 import {
   commit,
@@ -26,8 +26,8 @@ import {
 } from "../facts.ts";
 
 const one = planOf(unit("u1"));
-const keys = (run: Run): string[] => everything(run).map((d) => d.key);
-const cause = (run: Run): string => blockedUnits(run)[0]?.cause ?? "not stuck";
+const keys = (run: Run): string[] => allDue(run).map((d) => d.key);
+const cause = (run: Run): string => blockedUnits(run)[0]?.cause ?? "not blocked";
 const retried: Event = { kind: "retried", at: 1, by: maintainer };
 
 function displaced(because: EventOf<"displaced">["because"], attempt = 1): Event {
@@ -71,7 +71,7 @@ describe("an inconclusive verification", () => {
   const run = plus(opened(one, sandboxed), elect(0));
 
   it("is asked for again after a growing pause and spoils nothing", () => {
-    const due = (r: Run) => everything(r).find((d) => d.key.startsWith("verify"))?.due;
+    const due = (r: Run) => allDue(r).find((d) => d.key.startsWith("verify"))?.due;
     const once = plus(run, verified(0, "inconclusive", { at: 1000 }));
     expect(due(once)).toBe(6000);
     const twice = plus(once, verified(0, "inconclusive", { at: 6000 }));
@@ -120,9 +120,9 @@ describe("an attempt", () => {
   });
 
   it("is new, and two more allowed, when a person asks for another try", () => {
-    const stuck = plus(opened(one, { limits: { attemptsMax: 1 } }), ...red(1));
-    expect(stateOf(stuck, 0).phase.kind).toBe("stuck");
-    const again = plus(stuck, retried);
+    const blocked = plus(opened(one, { limits: { attemptsMax: 1 } }), ...red(1));
+    expect(stateOf(blocked, 0).phase.kind).toBe("blocked");
+    const again = plus(blocked, retried);
     expect(stateOf(again, 0)).toMatchObject({ attempt: 2, attemptsMax: 3, branch: head });
     expect(stateOf(again, 0).phase.kind).toBe("voting");
   });
