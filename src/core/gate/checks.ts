@@ -18,7 +18,7 @@ export type Checks = readonly Check[];
 
 /** Whether a commit will get more checks: a job behind `needs:` has none until it starts. */
 export interface Upcoming {
-  /** Unfinished workflow runs and check suites, in words. */
+  /** Describes unfinished workflow runs and check suites, and workflows that failed to start. */
   readonly running: readonly string[];
   /** False without a workflow run of the pull request: an empty `running` proves little. */
   readonly certain: boolean;
@@ -41,8 +41,11 @@ export type CiVerdict =
 /** The conclusions with which GitHub lets a pull request merge. */
 const passing = ["success", "skipped", "neutral"];
 
-const hasFailed = (check: Check): boolean =>
-  check.status === "completed" && !passing.includes(check.conclusion ?? "");
+/** Whether a check or a workflow run has ended with a conclusion that does not pass. */
+export const hasFailed = (check: {
+  readonly status: string | null;
+  readonly conclusion: string | null;
+}): boolean => check.status === "completed" && !passing.includes(check.conclusion ?? "");
 
 /**
  * Green when there is a check, all have passed and nothing is `running` (see Upcoming).

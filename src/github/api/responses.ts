@@ -112,12 +112,15 @@ export const checkSuites = z
   .transform((answer) => answer.check_suites);
 
 const workflowRun = z.object({
+  id: z.number(),
   name: z.string().nullish(),
   path: z.string(),
   event: z.string(),
   status: z.string().nullable(),
+  conclusion: z.string().nullable(),
   check_suite_id: z.number().optional(),
 });
+export type WorkflowRun = z.output<typeof workflowRun>;
 
 export const workflowRuns = z
   .object({ workflow_runs: z.array(workflowRun) })

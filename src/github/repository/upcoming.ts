@@ -1,5 +1,5 @@
 // Whether a commit will get more checks, according to its workflow runs and check suites.
-import type { Upcoming } from "../../core/gate/checks.ts";
+import { hasFailed, type Upcoming } from "../../core/gate/checks.ts";
 import type { Sha } from "../../core/kernel.ts";
 import * as answers from "../api/responses.ts";
 import type { Api } from "../api/request.ts";
@@ -26,7 +26,14 @@ export async function readUpcoming(api: Api, appId: number, head: Sha): Promise<
     }),
   ]);
   const ofWorkflows = new Set(workflows.map((run) => run.check_suite_id));
+  const hasChecks = (run: answers.WorkflowRun): boolean =>
+    suites.some((suite) => suite.id === run.check_suite_id && suite.latest_check_runs_count > 0);
   const running = [
+    // Pending, not failed: no job ran, so a new election could not fix it.
+    ...workflows
+      .filter((run) => hasFailed(run) && !hasChecks(run))
+      .filter((run) => !workflows.some((other) => replaces(other, run)))
+      .map((run) => `workflow ${run.name || run.path}, which ran no job (${run.conclusion})`),
     ...workflows
       .filter((run) => run.status !== "completed")
       .map((run) => `workflow ${run.name || run.path}`),
@@ -43,3 +50,10 @@ export async function readUpcoming(api: Api, appId: number, head: Sha): Promise<
 }
 
 const idle = "queued";
+
+/** A concurrency group can also cancel a run in favour of one for another event. */
+function replaces(other: answers.WorkflowRun, run: answers.WorkflowRun): boolean {
+  if (other.path !== run.path) return false;
+  if (run.conclusion === "cancelled" && !hasFailed(other)) return true;
+  return other.event === run.event && other.id > run.id;
+}

@@ -17,6 +17,16 @@ const suite = (status: string, runs: number, id = 9000) => ({
   app: { id, slug: "ci" },
 });
 
+const passed = {
+  id: 1,
+  name: "CI",
+  path: "ci.yml",
+  event: "pull_request",
+  status: "completed",
+  conclusion: "success",
+  check_suite_id: 1,
+};
+
 function read(suites: object[], workflows: object[], status = 200) {
   const github = nock(host);
   github.get(`${R}/commits/${head}/check-suites`).query(true).reply(200, { check_suites: suites });
@@ -38,12 +48,12 @@ it.each([
   ["waiting", "completed", ["workflow CI"]],
   ["completed", "in_progress", []],
 ])("believes a %s workflow run over its %s suite", async (status, ofSuite, running) => {
-  const run = { name: "CI", path: "ci.yml", event: "pull_request", status, check_suite_id: 1 };
+  const run = { ...passed, status };
   expect(await read([suite(ofSuite, 1)], [run])).toEqual({ running, certain: true });
 });
 
 it("is not certain while only the push has a workflow run", async () => {
-  const run = { path: "ci.yml", event: "push", status: "completed" };
+  const run = { ...passed, event: "push" };
   expect(await read([], [run])).toEqual({ running: [], certain: false });
 });
 
@@ -53,4 +63,30 @@ it.each([200, 403, 404])("is not certain without workflow runs (%i)", async (sta
 
 it("does not take an outage for a missing permission", async () => {
   await expect(read([], [], 502)).rejects.toMatchObject({ lasting: false });
+});
+
+it.each([
+  ["startup_failure", { path: "lint.yml" }, true],
+  ["action_required", { path: "lint.yml" }, true],
+  ["cancelled", { path: "lint.yml" }, true],
+  ["skipped", { path: "lint.yml" }, false],
+  ["startup_failure", { event: "push" }, true],
+  ["cancelled", { event: "push" }, false],
+  ["startup_failure", { id: 0 }, true],
+  ["startup_failure", { id: 2 }, false],
+])("%s without a job, while %j passes: waits is %s", async (conclusion, other, waits) => {
+  const runs = [
+    { ...passed, conclusion },
+    { ...passed, id: 2, check_suite_id: 2, ...other },
+  ];
+  const { running } = await read(
+    [suite("completed", 0), { ...suite("completed", 1), id: 2 }],
+    runs,
+  );
+  expect(running).toEqual(waits ? [`workflow CI, which ran no job (${conclusion})`] : []);
+});
+
+it("leaves a failed workflow run that has check runs to those", async () => {
+  const run = { ...passed, conclusion: "failure" };
+  expect((await read([suite("completed", 1)], [run])).running).toEqual([]);
 });
