@@ -61,7 +61,7 @@ export function githubEdge(
     door,
     log,
     own: () => ({ appId: settings.appId, login: outside.login() }),
-    hear: places.hear,
+    learn: places.learn,
     replying: (delivery): void => dispatcher.release(delivery),
     installation(id, gone) {
       outside.tokens.drop(id);

@@ -5,7 +5,7 @@ import { z } from "zod";
 import type { Clock } from "../engine/ports.ts";
 import type { Inbox } from "../engine/inbox.ts";
 import { causeOf, type Log } from "./log.ts";
-import { eventOf, semanticKey } from "./webhook/semantic.ts";
+import { identify, parsePayload } from "./webhook/payload.ts";
 import { isSigned } from "./webhook/signature.ts";
 
 export interface IngressParts {
@@ -94,10 +94,10 @@ async function receive(
   const body = parseObject(payload);
   if (!headers.success || body === null) return 400;
   const delivery = headers.data["x-github-delivery"];
-  const event = eventOf(body) ?? headers.data["x-github-event"];
-  const key = semanticKey(body, createHash("sha256").update(raw).digest("hex"));
+  const signed = identify(parsePayload(body), createHash("sha256").update(raw).digest("hex"));
+  const event = signed.event ?? headers.data["x-github-event"];
   const at = parts.clock.now();
-  const kept = await parts.inbox.put({ delivery, event, semanticKey: key, payload, at });
+  const kept = await parts.inbox.put({ delivery, event, semanticKey: signed.key, payload, at });
   parts.log.info("webhook", { delivery, event, kept, ms: parts.clock.now() - at });
   if (kept === "new") parts.arrived();
   return 202;

@@ -8,6 +8,7 @@ import { webhookPath } from "../../src/github/ingress.ts";
 import { events, permissions } from "../../src/github/manifest.ts";
 import { defaultLabels } from "../../src/github/webhook/outcome.ts";
 import { readWebhook } from "../../src/github/webhook/parse.ts";
+import { parsePayload } from "../../src/github/webhook/payload.ts";
 
 const manifest = z
   .strictObject({
@@ -37,7 +38,7 @@ it("subscribes to the events that something is done about, and to no other", () 
   const used = examples.filter(({ name, examples: payloads }) =>
     payloads.some((payload) => {
       const body = { ...payload, installation: { id: 5 } };
-      const outcome = readWebhook(name, body, own, defaultLabels);
+      const outcome = readWebhook(name, parsePayload(body), own, defaultLabels);
       return outcome.kind !== "ignored" || !/does not use/.test(outcome.why);
     }),
   );

@@ -37,7 +37,7 @@ export function reactor({ level = "write", repository: more = {}, issue = null }
     },
     log: { ...silence, info: (_message, fields) => void results.push(fields?.["result"]) },
     own: () => ({ appId: 77, login: "quorum[bot]" }),
-    hear: () => undefined,
+    learn: () => undefined,
     installation: () => undefined,
   });
   const hear = (name: string, payload: object) => react({ delivery: "d", name, payload });

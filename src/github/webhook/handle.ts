@@ -1,5 +1,6 @@
 // What is done about a webhook once it was read: the one handler of every delivery.
 import { unreachable } from "../../core/kernel.ts";
+import type { RepositoryRef } from "../../core/run/names.ts";
 import { answer } from "../trigger/command.ts";
 import { halt } from "../trigger/stop.ts";
 import type { Log } from "../log.ts";
@@ -7,13 +8,14 @@ import type { Outcome, Own } from "./outcome.ts";
 import type { Event } from "./probot.ts";
 import { trigger, type TriggerContext } from "../trigger/start.ts";
 import { readWebhook } from "./parse.ts";
+import { parsePayload, repositoryOf } from "./payload.ts";
 
 export interface ReactParts {
   readonly door: TriggerContext;
   readonly log: Log;
   own(): Own;
-  /** Learns where repositories are from every body. */
-  hear(payload: unknown): void;
+  /** Records a repository's current name and installation. */
+  learn(ref: RepositoryRef): void;
   /** A delivery has taken effect; only its reply is left. */
   replying?(delivery: string): void;
   /** The app was installed, removed, suspended or taken up again somewhere. */
@@ -24,8 +26,10 @@ export interface ReactParts {
 export function makeReact(parts: ReactParts): (event: Event) => Promise<void> {
   const unsent = new Map<number, string>();
   return async (event) => {
-    parts.hear(event.payload);
-    const outcome = readWebhook(event.name, event.payload, parts.own(), parts.door.labels);
+    const payload = parsePayload(event.payload);
+    const repository = repositoryOf(payload);
+    if (repository) parts.learn(repository);
+    const outcome = readWebhook(event.name, payload, parts.own(), parts.door.labels);
     const door = { ...parts.door, replying: () => parts.replying?.(event.delivery) };
     const result = await act({ ...parts, door }, outcome, unsent);
     const fields = { delivery: event.delivery, event: event.name, outcome: outcome.kind, result };

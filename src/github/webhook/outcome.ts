@@ -71,5 +71,3 @@ export type Outcome =
     }
   | { readonly kind: "wake"; readonly where: Where }
   | { readonly kind: "installation"; readonly installation: number; readonly gone: boolean };
-
-export const ignored = (why: string): Outcome => ({ kind: "ignored", why });

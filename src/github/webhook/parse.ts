@@ -1,152 +1,128 @@
-// What a webhook means to Quorum: a pure reading of its body; the unknown is ignored, with a why.
-import { z } from "zod";
-import { ignored } from "./outcome.ts";
-import type { IssueSeen, Labels, Outcome, Own, Place } from "./outcome.ts";
-import { readWake } from "./wake.ts";
+// Decides what a webhook means to Quorum. Anything unknown is ignored, with a reason for the log.
+import type { Where } from "../runs.ts";
+import type { Labels, Outcome, Own } from "./outcome.ts";
+import { repositoryOf, type Payload } from "./payload.ts";
 
-const actor = z.object({ id: z.number(), login: z.string(), type: z.string().optional() });
-
-const issueShape = z.object({
-  user: z.object({ id: z.number(), login: z.string() }).nullish(),
-  id: z.number(),
-  number: z.number().int().positive(),
-  title: z.string(),
-  body: z.string().nullish(),
-  state: z.string().optional(),
-  pull_request: z.unknown().optional(),
-  updated_at: z.string(),
-});
-
-const base = z.object({
-  repository: z.object({
-    id: z.number(),
-    name: z.string(),
-    owner: z.object({ login: z.string() }),
-    default_branch: z.string(),
-  }),
-  installation: z.object({ id: z.number() }),
-  sender: actor,
-  issue: issueShape,
-});
-
-const labelled = base.extend({ label: z.object({ name: z.string() }) });
-
-const halted = base.extend({ label: z.object({ name: z.string() }).optional() });
-
-const commented = base.extend({
-  comment: z.object({
-    id: z.number(),
-    body: z.string(),
-    user: actor.nullable(),
-    created_at: z.string(),
-    performed_via_github_app: z.unknown().optional(),
-  }),
-});
-
-const installed = z.object({ action: z.string(), installation: z.object({ id: z.number() }) });
-
-const action = z.object({ action: z.string().optional() });
-
-/** @param event the event's name as GitHub sent it. Never throws, whatever the payload is. */
-export function readWebhook(event: string, payload: unknown, own: Own, labels: Labels): Outcome {
-  const read = action.safeParse(payload);
-  const act = read.success ? (read.data.action ?? "") : "";
-  if (event === "issues" && act === "labeled") return readLabel(payload, labels);
-  if (event === "issues" && Object.hasOwn(halts, act)) return readHalt(payload, act, own, labels);
-  if (event === "issue_comment") {
-    return act === "created" ? readComment(payload) : ignored(`a comment was ${act}`);
+/** @param event the event's name as GitHub sent it. Never throws. */
+export function readWebhook(event: string, payload: Payload, own: Own, labels: Labels): Outcome {
+  const action = payload.action ?? "";
+  switch (event) {
+    case "issues":
+      return readIssueEvent(payload, own, labels);
+    case "issue_comment":
+      return action === "created" ? readComment(payload) : ignored(`a comment was ${action}`);
+    case "installation":
+    case "installation_repositories": {
+      if (!payload.installation || !action) return ignored("not an installation");
+      const gone = action === "deleted" || action === "suspend";
+      return { kind: "installation", installation: payload.installation.id, gone };
+    }
+    default:
+      return readWake(event, payload, own);
   }
-  if (event === "installation" || event === "installation_repositories") {
-    return readInstallation(payload);
-  }
-  return readWake(event, act, payload, own);
 }
 
-function readLabel(payload: unknown, labels: Labels): Outcome {
-  const read = labelled.safeParse(payload);
-  if (!read.success) return ignored("not about an installed repository's issue and label");
-  const { label, issue, sender } = read.data;
-  const mode = label.name === labels.plan ? "plan" : label.name === labels.auto ? "auto" : null;
-  if (mode === null) return ignored("another label");
-  if (isBot(sender)) return ignored("labelled by a bot");
+const halts = new Map<string, "closed" | "left" | "unlabelled">([
+  ["closed", "closed"],
+  ["deleted", "left"],
+  ["transferred", "left"],
+  ["unlabeled", "unlabelled"],
+]);
+
+/** After these, a request that GitHub refused before may succeed. */
+const wakingActions = ["reopened", "locked", "unlocked"];
+
+function readIssueEvent(payload: Payload, own: Own, labels: Labels): Outcome {
+  const action = payload.action ?? "";
+  if (wakingActions.includes(action)) return readWake("issues", payload, own);
+  const about = issueContext(payload);
+  const label = payload.label?.name;
+  const isOurs = label === labels.plan || label === labels.auto;
+  if (action === "labeled") {
+    if (!about) return ignored("not about an installed repository's issue and label");
+    if (!isOurs) return ignored("another label");
+    if (isFromBot(payload)) return ignored("labelled by a bot");
+    return { kind: "trigger", ...about, label, mode: label === labels.plan ? "plan" : "auto" };
+  }
+  const why = halts.get(action);
+  if (!why) return ignored(`an issue was ${action}`);
+  if (!about) return ignored("not about an installed repository");
+  const { place, issue, sender } = about;
+  if (sender.login === own.login) return ignored("Quorum did it itself");
+  if (why === "unlabelled" && !isOurs) return ignored("another label");
+  if (why === "unlabelled" && isFromBot(payload)) return ignored("unlabelled by a bot");
+  return { kind: "halt", place, issue, sender, why };
+}
+
+function readComment(payload: Payload): Outcome {
+  const about = issueContext(payload);
+  const { comment } = payload;
+  if (!about || typeof comment?.body !== "string" || !comment.created_at) {
+    return ignored("not a comment in an installed repository");
+  }
+  if (isFromBot(payload)) return ignored("written by a bot");
+  if ((comment.performed_via_github_app ?? null) !== null) return ignored("written through an app");
+  if (comment.user?.id !== about.sender.id) return ignored("not sent by its author");
+  const { id: commentId, body, created_at: at } = comment;
+  return { kind: "comment", ...about, commentId, body, at };
+}
+
+/** What all events on an issue have in common; null when any of it is missing. */
+function issueContext(payload: Payload) {
+  const { issue, sender } = payload;
+  const repository = repositoryOf(payload);
+  const defaultBranch = payload.repository?.default_branch;
+  if (!repository || !defaultBranch || !issue || sender?.id === undefined) return null;
+  const { id, number, title, updated_at: at } = issue;
+  if (id === undefined || !number || title === undefined || at === undefined) return null;
+  const open = issue.state !== "closed";
+  const isPull = (issue.pull_request ?? null) !== null;
   return {
-    kind: "trigger",
-    place: placeOf(read.data),
-    issue: issueOf(issue),
+    place: { repository, defaultBranch },
+    issue: { id, number, title, body: issue.body ?? "", author: issue.user ?? null, open, isPull },
     sender: { id: sender.id, login: sender.login },
-    label: label.name,
-    mode,
-    at: issue.updated_at,
+    at,
   };
 }
 
-const halts: Readonly<Record<string, "closed" | "left" | "unlabelled">> = {
-  closed: "closed",
-  deleted: "left",
-  transferred: "left",
-  unlabeled: "unlabelled",
+type Locate = (payload: Payload) => Omit<Where, "repositoryId"> | null | undefined;
+
+const commit = (head: string, branch?: string | null) => (branch ? { head, branch } : { head });
+
+const locatePull: Locate = ({ pull_request: pull }) =>
+  pull && { pull: pull.number, branch: pull.head.ref, head: pull.head.sha };
+
+const heads = "refs/heads/";
+
+/** The events that wake runs, and where each happened. */
+const wakingEvents: Readonly<Record<string, Locate>> = {
+  check_run: ({ check_run: run }) => run && commit(run.head_sha, run.check_suite?.head_branch),
+  check_suite: ({ check_suite: suite }) => suite && commit(suite.head_sha, suite.head_branch),
+  workflow_run: ({ workflow_run: run }) => run && commit(run.head_sha, run.head_branch),
+  status: ({ sha }) => (sha ? commit(sha) : null),
+  pull_request: locatePull,
+  pull_request_review: locatePull,
+  push: ({ ref, after }) =>
+    after && ref?.startsWith(heads) ? commit(after, ref.slice(heads.length)) : null,
+  issues: ({ issue }) => (issue?.number ? { issue: issue.number } : null),
+  repository: () => ({}),
 };
 
-function readHalt(payload: unknown, act: string, own: Own, labels: Labels): Outcome {
-  const read = halted.safeParse(payload);
-  const why = halts[act];
-  if (!read.success || why === undefined) return ignored("not about an installed repository");
-  const { issue, sender, label } = read.data;
-  if (sender.login === own.login) return ignored("Quorum did it itself");
-  if (why === "unlabelled") {
-    const ours = label?.name === labels.plan || label?.name === labels.auto;
-    if (!ours) return ignored("another label");
-    if (isBot(sender)) return ignored("unlabelled by a bot");
-  }
-  const { id, login } = sender;
-  const place = placeOf(read.data);
-  return { kind: "halt", place, issue: issueOf(issue), sender: { id, login }, why };
+/** Ignores Quorum's own writes, which the run already knows about, but not the CI they start. */
+function readWake(event: string, payload: Payload, own: Own): Outcome {
+  if (!Object.hasOwn(wakingEvents, event)) return ignored("an event that Quorum does not use");
+  if (!payload.repository) return ignored("not about a repository");
+  if (payload.sender === null) return ignored("a malformed sender");
+  const where = wakingEvents[event]?.(payload);
+  if (!where) return ignored(`not what ${event} looks like`);
+  const check = payload.check_run ?? payload.check_suite;
+  if (check?.app?.id === own.appId) return ignored("Quorum's own check");
+  const isCi = ["check_run", "check_suite", "workflow_run", "status"].includes(event);
+  if (!isCi && payload.sender?.login === own.login) return ignored("Quorum did it itself");
+  return { kind: "wake", where: { repositoryId: payload.repository.id, ...where } };
 }
 
-function readComment(payload: unknown): Outcome {
-  const read = commented.safeParse(payload);
-  if (!read.success) return ignored("not a comment in an installed repository");
-  const { comment, issue, sender } = read.data;
-  if (isBot(sender)) return ignored("written by a bot");
-  if ((comment.performed_via_github_app ?? null) !== null) return ignored("written through an app");
-  if (comment.user?.id !== sender.id) return ignored("sent by somebody else than its author");
-  return {
-    kind: "comment",
-    place: placeOf(read.data),
-    issue: issueOf(issue),
-    sender: { id: sender.id, login: sender.login },
-    commentId: comment.id,
-    body: comment.body,
-    at: comment.created_at,
-  };
-}
+const isFromBot = ({ sender }: Payload): boolean =>
+  !!sender && (sender.type === "Bot" || sender.login.endsWith("[bot]"));
 
-function readInstallation(payload: unknown): Outcome {
-  const read = installed.safeParse(payload);
-  if (!read.success) return ignored("not an installation");
-  const gone = read.data.action === "deleted" || read.data.action === "suspend";
-  return { kind: "installation", installation: read.data.installation.id, gone };
-}
-
-const isBot = (one: z.output<typeof actor>): boolean =>
-  one.type === "Bot" || one.login.endsWith("[bot]");
-
-const placeOf = ({ repository, installation }: z.output<typeof base>): Place => ({
-  repository: {
-    installation: installation.id,
-    id: repository.id,
-    owner: repository.owner.login,
-    name: repository.name,
-  },
-  defaultBranch: repository.default_branch,
-});
-
-const issueOf = (issue: z.output<typeof issueShape>): IssueSeen => ({
-  id: issue.id,
-  number: issue.number,
-  title: issue.title,
-  body: issue.body ?? "",
-  author: issue.user ?? null,
-  open: issue.state !== "closed",
-  isPull: issue.pull_request !== undefined && issue.pull_request !== null,
-});
+const ignored = (why: string): Outcome => ({ kind: "ignored", why });

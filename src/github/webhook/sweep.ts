@@ -9,7 +9,7 @@ import { causeOf, type Log } from "../log.ts";
 import type { Labels } from "./outcome.ts";
 import { makeRedeliver, reachMs } from "./redeliver.ts";
 import { missedLabel } from "../trigger/refusals.ts";
-import { labelKey, semanticKey } from "./semantic.ts";
+import { identify, labelKey, parsePayload } from "./payload.ts";
 import type { Repository } from "../../engine/ports.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
 
@@ -126,7 +126,7 @@ async function rebuild(parts: SweepParts, repo: Repo, issue: Issue, label: strin
   };
   const delivery = `sweep-${repo.id}-${issue.number}-${at}`;
   const payload = JSON.stringify(body);
-  const key = semanticKey(body, delivery);
+  const { key } = identify(parsePayload(body), delivery);
   await parts.inbox.put({ delivery, event: "issues", semanticKey: key, payload, at: now });
   parts.log.info("lost label found", { repository: repo.id, issue: issue.number });
   parts.arrived();

@@ -1,7 +1,8 @@
 // Where repositories are now: learnt from webhooks, never believed of an unreadable one.
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { makePlaces } from "../../../src/github/api/locations.ts";
+import { makePlaces, type Places } from "../../../src/github/api/locations.ts";
+import { parsePayload, repositoryOf } from "../../../src/github/webhook/payload.ts";
 import { repo } from "../world.ts";
 
 const body = (name: string, installation = repo.installation) => ({
@@ -15,9 +16,9 @@ it("leaves a repository that it never heard of where it was", () => {
 
 it("knows the newest name and installation of a repository by its id", () => {
   const places = makePlaces();
-  places.hear(body("renamed"));
+  learnFrom(places, body("renamed"));
   expect(places.current(repo)).toEqual({ ...repo, name: "renamed" });
-  places.hear(body("renamed", 99));
+  learnFrom(places, body("renamed", 99));
   expect(places.current(repo)).toEqual({ ...repo, name: "renamed", installation: 99 });
   expect(places.current({ ...repo, id: 43 })).toEqual({ ...repo, id: 43 });
   expect(places.under(99)).toEqual([repo.id]);
@@ -28,8 +29,13 @@ it("hears anything without a word", () => {
   const places = makePlaces();
   fc.assert(
     fc.property(fc.anything(), (payload) => {
-      places.hear(payload);
+      learnFrom(places, payload);
     }),
   );
   expect(places.current(repo)).toEqual(repo);
 });
+
+function learnFrom(places: Places, payload: unknown): void {
+  const found = repositoryOf(parsePayload(payload));
+  if (found) places.learn(found);
+}

@@ -1,13 +1,15 @@
 // What webhooks mean, with all of GitHub's own examples.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { eventOf, semanticKey } from "../../../src/github/webhook/semantic.ts";
+import { identify, parsePayload } from "../../../src/github/webhook/payload.ts";
 import { defaultLabels, type Own } from "../../../src/github/webhook/outcome.ts";
 import { readWebhook } from "../../../src/github/webhook/parse.ts";
 import { examples, titleOf } from "../examples.ts";
 
 const own: Own = { appId: 77, login: "quorum[bot]" };
-const read = (event: string, payload: unknown) => readWebhook(event, payload, own, defaultLabels);
+const read = (event: string, payload: unknown) =>
+  readWebhook(event, parsePayload(payload), own, defaultLabels);
+const semanticKey = (body: unknown, digest: string) => identify(parsePayload(body), digest).key;
 
 const installation = { id: 5 };
 const repository = { id: 42, name: "hello", owner: { login: "octo" }, default_branch: "main" };
@@ -85,7 +87,6 @@ describe("GitHub's own examples", () => {
         }
         expect(typeof read(name, broken).kind).toBe("string");
         expect(semanticKey(broken, "digest")).toBeTypeOf("string");
-        eventOf(broken);
       }),
       { numRuns: 500, seed: 7 },
     );
@@ -195,7 +196,12 @@ describe("a wake", () => {
   });
 });
 
-describe("the semantic key", () => {
+describe("the deduplication key", () => {
+  it("has the format that existing inboxes store", () => {
+    expect(semanticKey(label("quorum"), "x")).toBe('labeled:42:1001:"quorum":2026-11-24T12:00:00Z');
+    expect(semanticKey(comment(), "x")).toBe("comment:42:55");
+  });
+
   it("is the same for one label event however its body is spelt", () => {
     const [a, b] = [label("quorum"), { ...label("quorum"), extra: 1 }];
     expect(semanticKey(a, "x")).toBe(semanticKey(b, "y"));
