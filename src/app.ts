@@ -5,11 +5,12 @@ import { machineClock, machineTurns } from "./clock.ts";
 import { no, ok, type Result } from "./core/kernel.ts";
 import { openServer } from "./server.ts";
 import { openAgents } from "./engine/agent/microagents.ts";
+import type { Log } from "./engine/log.ts";
 import { githubEdge, type GithubEdge } from "./github/edge.ts";
 import type { Runs } from "./github/runs.ts";
 import { readSettings, type GithubSettings } from "./github/settings.ts";
 import { githubPace, openRuns } from "./runs.ts";
-import { openLog, type ProcessLog } from "./log.ts";
+import { openLog } from "./log.ts";
 import { makeFolder } from "./make-folder.ts";
 import { openDayAccount } from "./openai/account.ts";
 import { openModel } from "./openai/model.ts";
@@ -49,8 +50,7 @@ export async function openApp(env: Environment): Promise<Result<App, readonly st
   } catch (error) {
     return no([cannotKeep(error, own.value)]);
   }
-  const logs = openLog(own.value.level, null);
-  const log = logs.engine;
+  const log = openLog(own.value.level, null);
   const files = openFiles(own.value.data);
   const sandbox = await openSandbox({});
   if (!sandbox.ok) {
@@ -59,7 +59,7 @@ export async function openApp(env: Environment): Promise<Result<App, readonly st
   }
   for (const note of models.value.notes) log.warn({}, note);
   const settings = { github: github.value, models: models.value, own: own.value };
-  const { engine, edge, account } = await build(settings, files, sandbox, logs);
+  const { engine, edge, account } = await build(settings, files, sandbox, log);
   const stopWork = async (): Promise<void> => {
     await engine.stop();
     if (sandbox.ok) await sandbox.value.end();
@@ -107,7 +107,7 @@ async function build(
   { github, models, own }: AppSettings,
   { journal, inbox, days }: ReturnType<typeof openFiles>,
   sandbox: Awaited<ReturnType<typeof openSandbox>>,
-  log: ProcessLog,
+  log: Log,
 ) {
   const account = openDayAccount(days, models, machineClock.now);
   const edges: { github: GithubEdge | null } = { github: null };
@@ -125,14 +125,14 @@ async function build(
   const names = models.models.map((m) => m.name);
   const syntax = await openSyntax();
   const agents = openAgents(syntax, machineTurns(), names);
-  const frame = { ports, agents, log: log.engine, pace: githubPace, models: names, seed: null };
+  const frame = { ports, agents, log, pace: githubPace, models: names, seed: null };
   const { engine, house } = openRuns(frame);
   const { pushUnverified } = own;
   const bound: Runs = {
     ...house,
     start: (started) => house.start({ ...started, pushUnverified }),
   };
-  const edge = githubEdge(github, bound, inbox, machineClock, log.edge);
+  const edge = githubEdge(github, bound, inbox, machineClock, log);
   edges.github = edge;
   return { engine, edge, account };
 }

@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import { createServer } from "node:http";
 import { join } from "node:path";
 import { workLocally, type Host, type LocalWork } from "../../src/cli/local.ts";
-import { edgeLog, terminalLog } from "../../src/cli/terminal.ts";
+import { terminalLog } from "../../src/cli/terminal.ts";
 import { machineClock } from "../../src/clock.ts";
 import { assert } from "../../src/core/kernel.ts";
 import type { Tree } from "../../src/core/tree.ts";
@@ -74,7 +74,7 @@ function forgeHost({ folder, spacingMs }: ForgeWork, { admin, url }: Forge, repo
         pacing: { ...pacing, spacingMs },
         sweepMs: 5000,
       };
-      opened = githubEdge(settings, runs, inbox, machineClock, edgeLog(terminalLog("error")));
+      opened = githubEdge(settings, runs, inbox, machineClock, terminalLog("error"));
       await admin.install("quorum", [repository]);
       opened.start();
       const number = await admin.createIssue(repository, owner, issue);

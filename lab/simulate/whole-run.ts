@@ -46,7 +46,7 @@ export interface Ended {
 const startMs = 1_700_000_000_000;
 const dayMs = 24 * 60 * 60_000;
 const ref = { installation: 1, id: 1, owner: "o", name: "n" };
-const silent: Log = { info: () => {}, warn: () => {}, error: () => {} };
+const silent: Log = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} };
 
 /** Resolves when the run is over or nothing moves for a day. Deterministic in its setting. */
 export async function wholeRun(setting: Setting): Promise<Ended> {

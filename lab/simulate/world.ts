@@ -37,7 +37,7 @@ export interface WorldResult extends Outcome {
 
 /** Runs take about half an hour; one that is retried in vain for longer only costs time. */
 const limitMs = 4 * 60 * minute;
-const silent: Log = { info: () => {}, warn: () => {}, error: () => {} };
+const silent: Log = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} };
 
 /** Runs one issue through a faulty world. Deterministic in (seed, bug). */
 export async function simulateWorld(

@@ -99,7 +99,7 @@ async function loaded(o: AckOptions, folder: string) {
   const { engine, house } = openRuns({
     ports,
     agents: votingAgents,
-    log: log.engine,
+    log,
     pace: githubPace,
     models: ["simulated"],
     seed: null,
@@ -114,7 +114,7 @@ async function loaded(o: AckOptions, folder: string) {
   const api = await openServer((_, response) => void response.writeHead(404).end(), "127.0.0.1", 0);
   const settings = settingsWith(randomBytes(16).toString("hex"), api.url);
   const woken = { ...house, wake: () => engine.wake(() => true) };
-  const edge = githubEdge(settings, woken, inbox, machineClock, log.edge);
+  const edge = githubEdge(settings, woken, inbox, machineClock, log);
   const door = await openServer(edge.handler, "127.0.0.1", 0);
   const starting = Array.from({ length: runsAtOnce }, () => engine.start(next()));
   await warm.promise;

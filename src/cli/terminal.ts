@@ -2,7 +2,6 @@
 import { visible } from "../core/report/markdown.ts";
 import { troubleWords } from "../core/report/terminal/unexpected-error.ts";
 import type { Log } from "../engine/log.ts";
-import type { Log as EdgeLog } from "../github/log.ts";
 import { asInvoked } from "./invocation.ts";
 import { troubleOf } from "./trouble.ts";
 
@@ -52,15 +51,5 @@ export function terminalLog(from: keyof typeof weights): Log {
       if (weights[weight] < weights[from]) return;
       console.error(visible(`${weight}: ${message} ${JSON.stringify(fields)}`));
     };
-  return { info: say("info"), warn: say("warn"), error: say("error") };
-}
-
-/** The same for the edges, which put the message first. */
-export function edgeLog(log: Log): EdgeLog {
-  return {
-    debug: () => {},
-    info: (message, fields) => log.info({ ...fields }, message),
-    warn: (message, fields) => log.warn({ ...fields }, message),
-    error: (message, fields) => log.error({ ...fields }, message),
-  };
+  return { debug: () => {}, info: say("info"), warn: say("warn"), error: say("error") };
 }

@@ -2,7 +2,9 @@
 import type { Event } from "../core/run/event.ts";
 import type { Run } from "../core/run/state.ts";
 
+/** A fixed message with its data in fields; never prompts, patches or secrets. */
 export interface Log {
+  debug(fields: Record<string, unknown>, message: string): void;
   info(fields: Record<string, unknown>, message: string): void;
   warn(fields: Record<string, unknown>, message: string): void;
   error(fields: Record<string, unknown>, message: string): void;
@@ -10,4 +12,10 @@ export interface Log {
 
 export interface Watcher {
   (event: Event, run: Run): void;
+}
+
+/** What an error says, in one line of at most 500 characters. */
+export function causeOf(error: unknown): string {
+  const text = error instanceof Error ? error.message : String(error);
+  return (text.split("\n")[0] ?? "").slice(0, 500);
 }

@@ -10,7 +10,7 @@ import { discussionOf } from "./trigger/discussion.ts";
 import { makeDispatcher } from "./webhook/dispatch.ts";
 import type { Runs } from "./runs.ts";
 import { makeIngress, type Handler } from "./ingress.ts";
-import { causeOf, type Log } from "./log.ts";
+import { causeOf, type Log } from "../engine/log.ts";
 import { issueNow } from "./api/issue.ts";
 import { permissionOf } from "./api/permission.ts";
 import { makePlaces } from "./api/locations.ts";
@@ -92,7 +92,7 @@ export function githubEdge(
     start() {
       state = "started";
       outside.identity().catch((error: unknown) => {
-        log.warn("GitHub does not know the app yet", { because: causeOf(error) });
+        log.warn({ because: causeOf(error) }, "GitHub does not know the app yet");
       });
       dispatcher.wake();
       stopSweeping = repeat(clock, settings.sweepMs, sweep);

@@ -4,7 +4,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { z } from "zod";
 import type { Clock } from "../engine/ports.ts";
 import type { Inbox } from "../engine/inbox.ts";
-import { causeOf, type Log } from "./log.ts";
+import { causeOf, type Log } from "../engine/log.ts";
 import { identify, parsePayload } from "./webhook/payload.ts";
 import { isSigned } from "./webhook/signature.ts";
 
@@ -69,7 +69,7 @@ export function makeIngress(parts: IngressParts): Handler {
       },
       (error: unknown) => {
         unkeptAt = parts.clock.now();
-        parts.log.error("webhook not kept", { because: causeOf(error), remedy });
+        parts.log.error({ because: causeOf(error), remedy }, "webhook not kept");
         close(response, 503);
       },
     );
@@ -98,7 +98,7 @@ async function receive(
   const event = signed.event ?? headers.data["x-github-event"];
   const at = parts.clock.now();
   const kept = await parts.inbox.put({ delivery, event, semanticKey: signed.key, payload, at });
-  parts.log.info("webhook", { delivery, event, kept, ms: parts.clock.now() - at });
+  parts.log.info({ delivery, event, kept, ms: parts.clock.now() - at }, "webhook");
   if (kept === "new") parts.arrived();
   return 202;
 }

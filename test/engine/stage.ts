@@ -284,5 +284,5 @@ function startedFor(play: Play, base: Started["base"]["head"], at: number): Star
 
 function logInto(lines: string[]): Log {
   const say = (_fields: unknown, message: string): void => void lines.push(message);
-  return { info: say, warn: say, error: say };
+  return { debug: () => {}, info: say, warn: say, error: say };
 }

@@ -72,7 +72,7 @@ describe("a run with an event that this version does not know", () => {
         },
       },
       agents: { models: ["m"], sample: notAsked, observe: notAsked, flag: () => [] },
-      log: { info: () => {}, warn: () => {}, error: () => {} },
+      log: { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} },
       pace: one.started.pace,
       models: ["m"],
       seed: null,

@@ -173,6 +173,7 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
   const say = (fields: unknown, message: string): void => {
     logged.push(`${message} ${JSON.stringify(fields)}`);
   };
+  const log = { debug: () => {}, info: () => {}, warn: say, error: say };
   const ports = {
     clock,
     journal,
@@ -184,7 +185,7 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
   const { engine, house } = openRuns({
     ports,
     agents,
-    log: { info: () => undefined, warn: say, error: say },
+    log,
     pace: { quietMs: 2000, lookMs: 60_000, publishMs: 1000 },
     models: agents.models,
     seed: "seed",
@@ -207,12 +208,7 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
     house,
     inbox,
     clock,
-    {
-      debug: () => undefined,
-      info: () => undefined,
-      warn: (message, fields) => say(fields, message),
-      error: (message, fields) => say(fields, message),
-    },
+    log,
   );
   door.made.edge = edge;
   edge.start();

@@ -16,7 +16,7 @@ const { house } = openRuns({
     repository: notAsked,
   },
   agents: { models: ["m"], sample: notAsked, observe: notAsked, flag: () => [] },
-  log: { info: () => {}, warn: () => {}, error: () => {} },
+  log: { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} },
   pace: { quietMs: 1, lookMs: 1, publishMs: 1 },
   models: ["m"],
   seed: null,

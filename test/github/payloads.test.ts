@@ -1,7 +1,7 @@
 // GitHub's own example payloads over HTTP: signature, inbox, dispatcher, Probot, handler.
 import { afterEach, expect, it } from "vitest";
 import { z } from "zod";
-import type { Log } from "../../src/github/log.ts";
+import type { Log } from "../../src/engine/log.ts";
 import { until } from "../until.ts";
 import { examples, titleOf } from "./examples.ts";
 import { stage, tearDown } from "./stage.ts";
@@ -20,13 +20,13 @@ function diary() {
   const kept = new Map<string, string>();
   const ends = new Map<string, string>();
   const problems: string[] = [];
-  const note = (message: string, fields: object = {}): void => {
+  const note = (fields: object, message: string): void => {
     const { delivery = "", kept: as, outcome, result = "" } = entry.parse(fields);
     if (message === "webhook" && as !== undefined) kept.set(delivery, as);
     if (message !== "webhook handled" || outcome === undefined) return;
     ends.set(delivery, outcome === "ignored" ? `ignored: ${result}` : `${outcome}: ${result}`);
   };
-  const trouble = (message: string, fields: object = {}): void => {
+  const trouble = (fields: object, message: string): void => {
     problems.push(`${message} ${JSON.stringify(fields)}`);
   };
   const log: Log = { debug: note, info: note, warn: trouble, error: trouble };

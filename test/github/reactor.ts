@@ -35,7 +35,7 @@ export function reactor({ level = "write", repository: more = {}, issue = null }
       discussion: () => Promise.resolve([]),
       issue: () => Promise.resolve(issue),
     },
-    log: { ...silence, info: (_message, fields) => void results.push(fields?.["result"]) },
+    log: { ...silence, info: (fields) => void results.push(fields["result"]) },
     own: () => ({ appId: 77, login: "quorum[bot]" }),
     learn: () => undefined,
     installation: () => undefined,

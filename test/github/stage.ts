@@ -19,7 +19,7 @@ import { events, permissions } from "../../src/github/manifest.ts";
 import { defaultLabels } from "../../src/github/webhook/outcome.ts";
 import { openInbox } from "../../src/sqlite/inbox.ts";
 import { makeContract } from "../contract/openapi/watched.ts";
-import type { Log } from "../../src/github/log.ts";
+import type { Log } from "../../src/engine/log.ts";
 import { sign } from "../../src/github/webhook/signature.ts";
 import { fakeRuns, silence, type FakeRuns } from "./world.ts";
 

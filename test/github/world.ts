@@ -8,7 +8,7 @@ import type { Clock } from "../../src/engine/ports.ts";
 import { makeApi, makeOctokit, type Api } from "../../src/github/api/request.ts";
 import { defaultPacing, makeBudget, type Budget } from "../../src/github/api/rate-limit.ts";
 import type { Runs, RunSeen, Where } from "../../src/github/runs.ts";
-import type { Log } from "../../src/github/log.ts";
+import type { Log } from "../../src/engine/log.ts";
 import { makeTokens } from "../../src/github/api/tokens.ts";
 import { object } from "../contract/objections.ts";
 import { validatingRequests } from "../contract/openapi/validate.ts";

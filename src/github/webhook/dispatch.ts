@@ -2,7 +2,7 @@
 import { OutsideError, type Clock } from "../../engine/ports.ts";
 import type { Delivery, Inbox } from "../../engine/inbox.ts";
 import type { Instant } from "../../core/kernel.ts";
-import { causeOf, type Log } from "../log.ts";
+import { causeOf, type Log } from "../../engine/log.ts";
 
 export interface Dispatcher {
   /** Something new may be in the inbox. */
@@ -42,8 +42,8 @@ export function makeDispatcher({ inbox, clock, log, handle }: Parts): Dispatcher
       const again = againAt(delivery.tries, cause, clock.now());
       inbox.failed(delivery.delivery, causeOf(cause), again);
       const fields = { delivery: delivery.delivery, event: delivery.event, tries: delivery.tries };
-      if (again === null) log.error("delivery given up", { ...fields, because: causeOf(cause) });
-      else log.warn("delivery put back", { ...fields, because: causeOf(cause) });
+      if (again === null) log.error({ ...fields, because: causeOf(cause) }, "delivery given up");
+      else log.warn({ ...fields, because: causeOf(cause) }, "delivery put back");
     } finally {
       slots.delete(delivery.delivery);
     }

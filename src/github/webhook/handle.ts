@@ -3,7 +3,7 @@ import { unreachable } from "../../core/kernel.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
 import { answer } from "../trigger/command.ts";
 import { halt } from "../trigger/stop.ts";
-import type { Log } from "../log.ts";
+import type { Log } from "../../engine/log.ts";
 import type { Outcome, Own } from "./outcome.ts";
 import type { Event } from "./probot.ts";
 import { trigger, type TriggerContext } from "../trigger/start.ts";
@@ -33,8 +33,8 @@ export function makeReact(parts: ReactParts): (event: Event) => Promise<void> {
     const door = { ...parts.door, replying: () => parts.replying?.(event.delivery) };
     const result = await act({ ...parts, door }, outcome, unsent);
     const fields = { delivery: event.delivery, event: event.name, outcome: outcome.kind, result };
-    if (outcome.kind === "ignored") parts.log.debug("webhook handled", fields);
-    else parts.log.info("webhook handled", fields);
+    if (outcome.kind === "ignored") parts.log.debug(fields, "webhook handled");
+    else parts.log.info(fields, "webhook handled");
   };
 }
 

@@ -2,7 +2,7 @@
 import type { Inbox } from "../../engine/inbox.ts";
 import { OutsideError, type Clock } from "../../engine/ports.ts";
 import type { AsApp, Attempt } from "../api/app.ts";
-import type { Log } from "../log.ts";
+import type { Log } from "../../engine/log.ts";
 
 interface Parts {
   readonly asApp: Pick<AsApp, "attempts" | "redeliver">;
@@ -40,13 +40,13 @@ export function makeRedeliver(parts: Parts): () => Promise<void> {
     for (const { id, guid } of failedAmong([...known.values()]).slice(0, redeliveriesMax)) {
       try {
         await parts.asApp.redeliver(id);
-        parts.log.info("delivery asked for again", { delivery: guid });
+        parts.log.info({ delivery: guid }, "delivery asked for again");
       } catch (error) {
         if (!(error instanceof OutsideError)) throw error;
         failing = { id, rounds: failing.id === id ? failing.rounds + 1 : 1 };
         if (!error.lasting && failing.rounds < attemptsMax) throw error;
         known.delete(id);
-        parts.log.warn("redelivery refused", { delivery: guid, because: error.message });
+        parts.log.warn({ delivery: guid, because: error.message }, "redelivery refused");
       }
     }
   };

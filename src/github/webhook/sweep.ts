@@ -5,7 +5,7 @@ import type { Inbox } from "../../engine/inbox.ts";
 import type { Api } from "../api/request.ts";
 import type { AsApp } from "../api/app.ts";
 import type { Runs } from "../runs.ts";
-import { causeOf, type Log } from "../log.ts";
+import { causeOf, type Log } from "../../engine/log.ts";
 import type { Labels } from "./outcome.ts";
 import { makeRedeliver, reachMs } from "./redeliver.ts";
 import { missedLabel } from "../trigger/refusals.ts";
@@ -45,7 +45,7 @@ export function makeSweep(parts: SweepParts): () => Promise<void> {
     try {
       await job();
     } catch (error) {
-      parts.log.warn("sweep interrupted", { what, because: causeOf(error) });
+      parts.log.warn({ what, because: causeOf(error) }, "sweep interrupted");
     }
   };
   return async () => {
@@ -128,7 +128,7 @@ async function rebuild(parts: SweepParts, repo: Repo, issue: Issue, label: strin
   const payload = JSON.stringify(body);
   const { key } = identify(parsePayload(body), delivery);
   await parts.inbox.put({ delivery, event: "issues", semanticKey: key, payload, at: now });
-  parts.log.info("lost label found", { repository: repo.id, issue: issue.number });
+  parts.log.info({ repository: repo.id, issue: issue.number }, "lost label found");
   parts.arrived();
 }
 
