@@ -12,9 +12,9 @@ import { readSettings, type GithubSettings } from "./github/settings.ts";
 import { githubPace, openRuns } from "./runs.ts";
 import { openLog } from "./log.ts";
 import { makeFolder } from "./make-folder.ts";
-import { openDayAccount } from "./openai/account.ts";
+import { DayLedger } from "./engine/budget/ledger.ts";
 import { openModel } from "./openai/model.ts";
-import { parseSettings, type OpenaiSettings } from "./openai/settings.ts";
+import { dayLimits, parseSettings, type OpenaiSettings } from "./openai/settings.ts";
 import { openSandbox } from "./sandbox/sandbox.ts";
 import {
   cannotKeep,
@@ -63,7 +63,7 @@ export async function openApp(env: Environment): Promise<Result<App, readonly st
   const stopWork = async (): Promise<void> => {
     await engine.stop();
     if (sandbox.ok) await sandbox.value.end();
-    account.giveBack();
+    account.release();
   };
   const door = await listen(edge, own.value);
   if (!door.ok) {
@@ -109,7 +109,7 @@ async function build(
   sandbox: Awaited<ReturnType<typeof openSandbox>>,
   log: Log,
 ) {
-  const account = openDayAccount(days, models, machineClock.now);
+  const account = new DayLedger(days, dayLimits(models), machineClock.now);
   const edges: { github: GithubEdge | null } = { github: null };
   const ports = {
     clock: machineClock,

@@ -15,7 +15,7 @@ import type { GithubSettings } from "../../src/github/settings.ts";
 import type { Model } from "../../src/engine/ports.ts";
 import { githubPace, openRuns } from "../../src/runs.ts";
 import { openLog } from "../../src/log.ts";
-import { DayLedger } from "../../src/openai/ledger.ts";
+import { DayLedger } from "../../src/engine/budget/ledger.ts";
 import { runsAtOnce, votingAgents, votingModel, votingRuns } from "./voting.ts";
 import { openDays } from "../../src/sqlite/days.ts";
 import { openInbox } from "../../src/sqlite/inbox.ts";
@@ -91,7 +91,7 @@ async function loaded(o: AckOptions, folder: string) {
   const { next, repository } = votingRuns(machineClock);
   const paced = votingModel(o.votes, machineClock);
   const days = openDays(join(folder, "days.db"));
-  const ledger = new DayLedger(days, 1e12, machineClock.now);
+  const ledger = new DayLedger(days, { microUsd: 1e12, tokens: null }, machineClock.now);
   const model = charged(paced, ledger);
   const ports = { clock: machineClock, journal, model, sandbox: null, repository };
   let votes = 0;
@@ -144,10 +144,10 @@ function charged(model: Model, ledger: DayLedger): Model {
   return {
     ...model,
     async sample(prompt, draw) {
-      const reservation = ledger.reserveDay(model.costMax(prompt, draw));
+      const reservation = ledger.reserve({ microUsd: model.costMax(prompt, draw), tokens: 0 });
       const sample = await model.sample(prompt, draw);
-      if (reservation && sample.kind !== "faltered") {
-        ledger.settle(reservation, sample.usage.microUsd);
+      if (reservation.kind === "reserved" && sample.kind !== "faltered") {
+        reservation.settle({ microUsd: sample.usage.microUsd, tokens: 0 });
       }
       return sample;
     },

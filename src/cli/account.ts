@@ -4,14 +4,14 @@ import { join } from "node:path";
 import { machineClock } from "../clock.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import { makeFolder } from "../make-folder.ts";
-import { counts, openDayAccount, type DayAccount } from "../openai/account.ts";
-import type { OpenaiSettings } from "../openai/settings.ts";
+import { DayLedger } from "../engine/budget/ledger.ts";
+import { dayLimits, type OpenaiSettings } from "../openai/settings.ts";
 import { stateFolder, type Environment } from "../settings.ts";
 import { openDays } from "../sqlite/days.ts";
 
 interface Account {
   /** Null where no model has a price and no tokens are limited: there is nothing to count. */
-  readonly account: DayAccount | null;
+  readonly account: DayLedger | null;
   /** Where it is kept; null as above. */
   readonly file: string | null;
   close(): void;
@@ -22,16 +22,18 @@ interface Account {
  * @returns it, or a sentence that says why nothing may be bought.
  */
 export function openAccount(settings: OpenaiSettings, env: Environment): Result<Account, string> {
-  if (!counts(settings)) return ok({ account: null, file: null, close: () => undefined });
+  const limits = dayLimits(settings);
+  if ((limits.microUsd ?? limits.tokens) === null)
+    return ok({ account: null, file: null, close: () => undefined });
   let folder = "the state folder";
   try {
     folder = stateFolder(env, homedir());
     makeFolder(folder, 0o700);
     const file = join(folder, "days.db");
     const days = openDays(file);
-    const account = openDayAccount(days, settings, machineClock.now);
+    const account = new DayLedger(days, limits, machineClock.now);
     const close = (): void => {
-      account.giveBack();
+      account.release();
       days.close();
     };
     return ok({ account, file, close });

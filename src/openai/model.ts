@@ -2,14 +2,15 @@
 import OpenAI from "openai";
 import type { Draw, Prompt, Sample } from "../core/agent/prompt.ts";
 import { assert } from "../core/kernel.ts";
+import type { Sum } from "../core/run/budget/spend.ts";
 import { Headroom, plus } from "../engine/budget/headroom.ts";
-import type { Clock, Model } from "../engine/ports.ts";
+import type { DayLedger, Reservation } from "../engine/budget/ledger.ts";
+import { OutsideError, type Clock, type Model } from "../engine/ports.ts";
 import { sumOf } from "../engine/budget/tokens.ts";
 import { readCompletion } from "./answer.ts";
 import { recordUsage, tokensGuess, usageGuess, usageMax } from "./cost.ts";
-import { failureIn, failureOf, faltered } from "./failure.ts";
+import { failureIn, failureOf, faltered, type Retry } from "./failure.ts";
 import { cappedFetch } from "./fetch.ts";
-import { leftOn, reserveOn, type DayAccount } from "./account.ts";
 import { blockOf, failed, requestOf, sampleOf, serverOf } from "./server.ts";
 import type { Outcome, Server } from "./server.ts";
 import type { OpenaiSettings } from "./settings.ts";
@@ -29,17 +30,13 @@ type Call = (asked: Asked) => Promise<Outcome>;
 /**
  * Every outcome is a Sample: timeouts, resets, limits, refusals, cut, empty, huge and unreadable
  * answers. A request field that a server refuses is left out from the next call on.
- * @param account holds the day's money and tokens; null where only the run's own caps count.
+ * @param ledger holds the day's money and tokens; null where only the run's own caps count.
  */
-export function openModel(
-  settings: OpenaiSettings,
-  clock: Clock,
-  account: DayAccount | null,
-): Model {
+export function openModel(settings: OpenaiSettings, clock: Clock, ledger: DayLedger | null): Model {
   const { apiKey, baseUrl, deadlineMs } = settings;
   const client = clientOf(settings);
   const servers = settings.models.map((setting) => serverOf(setting, apiKey, clock));
-  const day = { account, headroom: new Headroom() };
+  const day = { ledger, headroom: new Headroom() };
   const serverFor = (draw: Draw): Server => {
     const server = servers[draw.model % servers.length];
     assert(server !== undefined, `no model ${draw.model}`);
@@ -103,23 +100,23 @@ const noCompletion = faltered(
   { billed: "unknown" },
 );
 
-/** The day's account first, then a place in the queue, then the call; settled whatever happens. */
+/** The day's ledger first, then a place in the queue, then the call; settled whatever happens. */
 async function drawOne(
   asked: Asked,
   clock: Clock,
-  { account, headroom }: { readonly account: DayAccount | null; readonly headroom: Headroom },
+  { ledger, headroom }: { readonly ledger: DayLedger | null; readonly headroom: Headroom },
   call: Call,
 ): Promise<Sample> {
   const { server, prompt, ended } = asked;
   const need = () => plus(sumOf(usageMax(prompt, server)), server.thinking.estimate().headroom);
-  while (!headroom.allows(need(), leftOn(account))) {
+  while (!headroom.allows(need(), leftOn(ledger))) {
     if (ended?.aborted) return sampleOf(faltered(stopped));
     await headroom.released(ended);
   }
   const thinking = server.thinking.estimate();
   const most = sumOf(usageMax(prompt, server));
-  const reserved = reserveOn(account, most);
-  if (reserved.kind === "faltered") return sampleOf(reserved);
+  const reserved = ledger && reserveOn(ledger, most);
+  if (reserved?.kind === "faltered") return sampleOf(reserved);
   const release = headroom.hold(thinking.headroom);
   const leave = await server.lane.enter(tokensGuess(prompt) + thinking.reservedTokens, ended);
   let taken = most;
@@ -133,6 +130,29 @@ async function drawOne(
   } finally {
     leave(taken.tokens);
     release();
-    reserved.settle(taken);
+    reserved?.settle(taken);
+  }
+}
+
+/** Nothing is left while the ledger cannot be read. */
+function leftOn(ledger: DayLedger | null): Sum {
+  try {
+    return ledger?.left() ?? { microUsd: Infinity, tokens: Infinity };
+  } catch (error) {
+    if (error instanceof OutsideError) return { microUsd: 0, tokens: 0 };
+    throw error;
+  }
+}
+
+function reserveOn(ledger: DayLedger, most: Sum): Reservation | Retry {
+  try {
+    const result = ledger.reserve(most);
+    if (result.kind === "reserved") return result;
+    const limit = result.measure === "tokens" ? "QUORUM_DAY_TOKENS" : "QUORUM_DAY_USD";
+    const because = `today's budget for models is used up (${limit}); it is free again at 00:00 UTC`;
+    return faltered(because, { retryAfterMs: result.retryAfterMs });
+  } catch (error) {
+    if (error instanceof OutsideError) return faltered(error.message);
+    throw error;
   }
 }

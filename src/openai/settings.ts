@@ -2,6 +2,7 @@
 import { z } from "zod";
 import { complaintsOn, type Complain } from "../core/config/variables.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
+import type { DayLimits } from "../engine/budget/ledger.ts";
 
 export interface ModelSetting {
   readonly name: string;
@@ -166,4 +167,10 @@ function numbers(
   return parts.length === 1 && only !== undefined
     ? Array.from({ length: count }, () => only)
     : values;
+}
+
+/** The operator's daily limits. Money is counted only when a model has a price. */
+export function dayLimits({ models, dayMicroUsdMax, dayTokensMax }: OpenaiSettings): DayLimits {
+  const isPriced = models.some((model) => model.priceIn + model.priceOut > 0);
+  return { microUsd: isPriced ? dayMicroUsdMax : null, tokens: dayTokensMax };
 }

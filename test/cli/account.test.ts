@@ -23,16 +23,18 @@ function opened(XDG_STATE_HOME: string, of = priced) {
   return account.value;
 }
 
+const money = (microUsd: number) => ({ microUsd, tokens: 0 });
+
 describe("the day's account", () => {
   it("counts what an earlier process spent", () => {
     const first = opened(home);
-    expect(first.account?.money?.reserveDay(700_000)).not.toBeNull();
+    expect(first.account?.reserve(money(700_000)).kind).toBe("reserved");
     first.close();
     const second = opened(home);
     expect(second.file).toBe(join(home, "quorum/days.db"));
-    expect(second.account?.money?.today()).toBe(700_000);
-    expect(second.account?.money?.reserveDay(300_001)).toBeNull();
-    expect(second.account?.money?.reserveDay(300_000)).not.toBeNull();
+    expect(second.account?.today("microUsd")).toBe(700_000);
+    expect(second.account?.reserve(money(300_001)).kind).toBe("overLimit");
+    expect(second.account?.reserve(money(300_000)).kind).toBe("reserved");
     second.close();
   });
 

@@ -1,7 +1,8 @@
 // Thinking tokens in usage counts, reservations and the day's account.
 import { describe, expect, it } from "vitest";
 import { memoryDays } from "../../src/engine/day-store.ts";
-import { openDayAccount } from "../../src/openai/account.ts";
+import { DayLedger } from "../../src/engine/budget/ledger.ts";
+import { dayLimits } from "../../src/openai/settings.ts";
 import { openModel } from "../../src/openai/model.ts";
 import { manualClock } from "./manual-clock.ts";
 import { draw, prompt, saying, settings } from "./questions.ts";
@@ -11,7 +12,7 @@ async function stage(thinks: (nth: number) => number, more: object = {}, dayUsd 
   const { bill, env } = await thinkingServer(thinks, more);
   const clock = manualClock();
   const chosen = settings({ ...env, QUORUM_DAY_USD: dayUsd });
-  const account = openDayAccount(memoryDays(), chosen, () => clock.now());
+  const account = new DayLedger(memoryDays(), dayLimits(chosen), () => clock.now());
   return { bill, clock, account, model: openModel(chosen, clock, account) };
 }
 
@@ -35,7 +36,7 @@ describe("output tokens", () => {
     const { model, account } = await stage(() => 900, more);
     const { usage } = await model.sample(prompt, draw);
     expect(usage?.outputTokens).toBe(905);
-    expect(account.money?.today()).toBe(usage?.microUsd);
+    expect(account.today("microUsd")).toBe(usage?.microUsd);
   });
 });
 
@@ -44,7 +45,7 @@ describe("the day's budget", () => {
     const { model, account, bill } = await stage(() => 20_000);
     await Promise.all(Array.from({ length: 100 }, () => model.sample(prompt, draw)));
     expect(bill.microUsd).toBe(4 * 200_090);
-    expect(account.money?.today()).toBe(bill.microUsd);
+    expect(account.today("microUsd")).toBe(bill.microUsd);
   });
 
   it("refuses no call for thinking that was only assumed", async () => {

@@ -6,8 +6,8 @@ import type { DayStore } from "../../src/engine/day-store.ts";
 import { OutsideError } from "../../src/engine/ports.ts";
 import { memoryDays } from "../../src/engine/day-store.ts";
 import { tokensMax } from "../../src/engine/budget/tokens.ts";
-import { openDayAccount } from "../../src/openai/account.ts";
-import { DayLedger } from "../../src/openai/ledger.ts";
+import { DayLedger } from "../../src/engine/budget/ledger.ts";
+import { dayLimits } from "../../src/openai/settings.ts";
 import { openModel } from "../../src/openai/model.ts";
 import { manualClock } from "./manual-clock.ts";
 import { completion, draw, prompt, saying, settings } from "./questions.ts";
@@ -151,7 +151,7 @@ describe("a model server", () => {
 });
 
 const accountOf = (days: DayStore, url: string, env: Record<string, string>) =>
-  openDayAccount(days, at(url, env), () => Date.parse("2026-11-24T12:00:00Z"));
+  new DayLedger(days, dayLimits(at(url, env)), () => Date.parse("2026-11-24T12:00:00Z"));
 
 describe("the day's tokens", () => {
   const good: Handle = (_, response) =>
@@ -165,17 +165,17 @@ describe("the day's tokens", () => {
     const account = accountOf(days, url, env);
     const model = openModel(at(url, env), manualClock(), account);
     expect(await model.sample(prompt, draw)).toMatchObject({ kind: "answered" });
-    const taken = account.tokens?.today();
+    const taken = account.today("tokens");
     expect(taken).toBe(20 + 5);
     expect(days.read("2026-11-24 tokens")).toBeGreaterThanOrEqual(20 + 5);
-    const spent = account.money?.today();
+    const spent = account.today("microUsd");
     expect(spent).toBeGreaterThan(0);
     expect(await model.sample(prompt, draw)).toMatchObject({
       kind: "faltered",
       because: expect.stringContaining("(QUORUM_DAY_TOKENS)"),
       retryAfterMs: 12 * 3_600_000,
     });
-    expect([account.money?.today(), account.tokens?.today()]).toEqual([spent, taken]);
+    expect([account.today("microUsd"), account.today("tokens")]).toEqual([spent, taken]);
   });
 });
 
@@ -188,11 +188,11 @@ describe("the day's money", () => {
       calls += 1;
       reply(request, response);
     });
-    const ledger = new DayLedger(days, limit, () => clock.now());
-    const model = openModel(at(url), clock, { money: ledger, tokens: null, giveBack: () => {} });
+    const ledger = new DayLedger(days, { microUsd: limit, tokens: null }, () => clock.now());
+    const model = openModel(at(url), clock, ledger);
     const sample = await model.sample(prompt, draw);
     const most = model.costMax(prompt, draw);
-    ledger.giveBack();
+    ledger.release();
     return { sample, most, calls, spent: days.read("2026-11-24") };
   };
   const good: Handle = (_, response) =>

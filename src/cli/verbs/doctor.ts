@@ -91,8 +91,9 @@ async function model(env: Environment): Promise<readonly Finding[]> {
   const checked = await selfCheck(asked, settings.value.models.length);
   const limit = dollars(settings.value.dayMicroUsdMax);
   const { dayTokensMax } = settings.value;
-  const tokens = day?.tokens ? `, ${day.tokens.today()} of ${dayTokensMax} tokens taken` : "";
-  const money = `${dollars(day?.money?.today() ?? 0)} of ${limit} spent`;
+  const tokens =
+    day && dayTokensMax !== null ? `, ${day.today("tokens")} of ${dayTokensMax} tokens taken` : "";
+  const money = `${dollars(day?.today("microUsd") ?? 0)} of ${limit} spent`;
   const spent = `${money}${tokens} today by demo and run`;
   close();
   return [

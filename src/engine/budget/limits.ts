@@ -2,8 +2,8 @@
 import { budgetOf } from "../../core/run/budget/limits.ts";
 import type { BudgetLimit, Sum } from "../../core/run/budget/spend.ts";
 import type { Run } from "../../core/run/state.ts";
-import { dayOf, untilTomorrowMs, type DayStore } from "../day-store.ts";
 import { plus } from "./headroom.ts";
+import { DayLedger } from "./ledger.ts";
 import type { LoadedRun } from "../loop/loaded-run.ts";
 import { OutsideError, type Ports } from "../ports.ts";
 
@@ -65,7 +65,7 @@ export function hold(loaded: LoadedRun, unit: number | null, call: Sum): void {
 /** Whether every budget has room for a call that may take `need`, beside the run's other calls. */
 export function hasRoom(loaded: LoadedRun, unit: number | null, need: Sum, ports: Ports): boolean {
   const { run, headroom } = loaded;
-  const { spend, started } = run;
+  const { spend } = run;
   const budget = budgetOf(run);
   const free = (dollars: number | null, tokens: number | null, used: Sum): Sum => ({
     microUsd: (dollars ?? Infinity) * 1e6 - used.microUsd,
@@ -79,13 +79,8 @@ export function hasRoom(loaded: LoadedRun, unit: number | null, need: Sum, ports
     const ofUnit = plus(state.spend, loaded.promisedOf.get(unit) ?? { microUsd: 0, tokens: 0 });
     if (!headroom.allows(need, free(budget.unitUsd, budget.unitTokens, ofUnit), unit)) return false;
   }
-  const { repositoryDayUsd: dollars, repositoryDayTokens: tokens } = budget;
-  const { days, clock } = ports;
-  const { repository } = started;
-  if (!days || repository === null || (dollars ?? tokens) === null) return true;
-  const today = (key: keyof Sum): number => days.read(accountOf(repository.id, key, clock.now()));
-  const ofDay = { microUsd: today("microUsd"), tokens: today("tokens") };
-  return headroom.allows(need, free(dollars, tokens, ofDay));
+  const ledger = ledgerOf(run, ports);
+  return ledger === null || headroom.allows(need, ledger.left());
 }
 
 function within({ limit, spent, promised, call, unit, words, key }: Account): void {
@@ -108,78 +103,40 @@ export function short(
   return new OutsideError(because, { outcome: "none", lasting: !inFlight, unit, budget });
 }
 
-/** An account that cannot be written keeps all that was set aside: it errs to the safe side. */
-function settled(days: DayStore, day: string, sum: number): void {
-  try {
-    if (sum !== 0) days.add(day, sum);
-  } catch (error) {
-    if (!(error instanceof OutsideError)) throw error;
-  }
-}
-
 /** Dollars with two digits. @param microUsd millionths of a dollar. */
 export const usd = (microUsd: number): string => (microUsd / 1e6).toFixed(2);
 
 /**
- * Sets a call's most aside on the repository's accounts of today, durably. Throws OutsideError: to
- * be
- * tried again soon while calls of this run are in flight, else tomorrow.
- * @returns what settles it with what the call did take.
+ * Reserves a call's maximum cost in the repository's daily ledger. Throws OutsideError, which is
+ * retried soon while other calls of this run are in flight, and otherwise tomorrow.
+ * @returns a function that settles the reservation with the actual cost.
  */
-export function reserveDay(loaded: LoadedRun, most: Sum, ports: Ports): (taken: Sum) => void {
-  const { run, promised } = loaded;
-  const { repositoryDayUsd, repositoryDayTokens } = run.started.config.budget;
-  const money = setAside(run, ports, {
-    unit: "microUsd",
-    most: Math.ceil(most.microUsd),
-    others: promised.microUsd - most.microUsd,
-    limit: repositoryDayUsd === null ? null : repositoryDayUsd * 1e6,
-    words: (sum) => `$${usd(sum)}`,
-    key: "repositoryDayUsd",
-  });
-  try {
-    const tokens = setAside(run, ports, {
-      unit: "tokens",
-      most: most.tokens,
-      others: promised.tokens - most.tokens,
-      limit: repositoryDayTokens,
-      words: (sum) => `${sum} tokens`,
-      key: "repositoryDayTokens",
-    });
-    return (taken) => {
-      money(taken.microUsd);
-      tokens(taken.tokens);
-    };
-  } catch (error) {
-    money(0);
-    throw error;
-  }
-}
-
-interface Daily {
-  readonly unit: keyof Sum;
-  readonly most: number;
-  /** What is promised to other calls of the run. */
-  readonly others: number;
-  readonly limit: number | null;
-  readonly words: (sum: number) => string;
-  readonly key: string;
-}
-
-const accountOf = (repository: number, unit: keyof Sum, now: number): string =>
-  `${dayOf(now)} repository ${repository}${unit === "tokens" ? " tokens" : ""}`;
-
-function setAside(run: Run, { days, clock }: Ports, daily: Daily): (taken: number) => void {
-  const { unit, most, others, limit, words, key } = daily;
-  const { repository } = run.started;
-  if (limit === null || repository === null || !days || most === 0) return () => {};
-  const today = accountOf(repository.id, unit, clock.now());
-  if (days.reserve(today, most, limit)) return (taken) => settled(days, today, taken - most);
-  const name = `today's budget of this repository, ${words(limit)},`;
-  if (others >= 1)
+export function reserveDay(
+  { run, promised }: LoadedRun,
+  most: Sum,
+  ports: Ports,
+): (taken: Sum) => void {
+  const ledger = ledgerOf(run, ports);
+  if (ledger === null) return () => {};
+  const result = ledger.reserve(most);
+  if (result.kind === "reserved") return result.settle;
+  const { measure, limit, retryAfterMs } = result;
+  const format = (sum: number) => (measure === "tokens" ? `${sum} tokens` : `$${usd(sum)}`);
+  const name = `today's budget of this repository, ${format(limit)},`;
+  if (promised[measure] - most[measure] >= 1) {
     throw new OutsideError(`${name} is promised to calls in flight`, { outcome: "none" });
+  }
+  const key = measure === "tokens" ? "repositoryDayTokens" : "repositoryDayUsd";
   const because =
-    `${name} is used up (${words(days.read(today))} spent or promised to other runs); it is free ` +
-    `again at 00:00 UTC, or raise budget.${key} in .github/quorum.yml and start a new run`;
-  throw new OutsideError(because, { outcome: "none", retryAfterMs: untilTomorrowMs(clock.now()) });
+    `${name} is used up (${format(ledger.today(measure))} spent or promised to other runs); it ` +
+    `is free again at 00:00 UTC, or raise budget.${key} in .github/quorum.yml and start a new run`;
+  throw new OutsideError(because, { outcome: "none", retryAfterMs });
+}
+
+/** Null when the run's repository has no daily limit. */
+function ledgerOf({ started }: Run, { days, clock }: Ports): DayLedger | null {
+  const { repositoryDayUsd: dollars, repositoryDayTokens: tokens } = started.config.budget;
+  if (!days || started.repository === null || (dollars ?? tokens) === null) return null;
+  const limits = { microUsd: dollars === null ? null : dollars * 1e6, tokens };
+  return new DayLedger(days, limits, () => clock.now(), started.repository.id);
 }
