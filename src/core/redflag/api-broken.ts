@@ -2,7 +2,7 @@
 import type { SymbolSpan } from "../language/nodes.ts";
 import { parsedAt } from "../patch/place.ts";
 import type { Reading, RedFlag } from "./flag.ts";
-import { folderOf } from "./imports/place.ts";
+import { folderOf } from "../language/modules.ts";
 import { codeAfter } from "./new-text.ts";
 import { breaksCallers } from "./signature.ts";
 

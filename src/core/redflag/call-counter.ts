@@ -4,7 +4,7 @@ import { familyOf, type Family } from "../language/table.ts";
 import type { ParsedText } from "../patch/syntax.ts";
 import { branchesIn } from "./branches.ts";
 import type { RedFlag } from "./flag.ts";
-import { isFunction, nameOf } from "./functions.ts";
+import { isFunction, nameOf } from "../language/functions.ts";
 import { added, codeOnly } from "./new-text.ts";
 
 /** How a task says that it is meant: "after three failures", "every second call". */

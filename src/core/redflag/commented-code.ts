@@ -3,7 +3,7 @@ import { visit } from "../language/nodes.ts";
 import { familyOf, type Family, type Language } from "../language/table.ts";
 import type { Syntax } from "../patch/syntax.ts";
 import type { RedFlag } from "./flag.ts";
-import { isFunction, statementsOf } from "./functions.ts";
+import { isFunction, statementsOf } from "../language/functions.ts";
 import { newCommentBlocks } from "./new-text.ts";
 
 const charsMax = 4000;

@@ -4,8 +4,8 @@ import type { Language } from "../language/table.ts";
 import type { ParsedText } from "../patch/syntax.ts";
 import { asserts } from "./assertions.ts";
 import type { RedFlag } from "./flag.ts";
-import { isFunction, statementsOf } from "./functions.ts";
-import { forgets, handled, isHandler } from "./handlers.ts";
+import { isFunction, statementsOf } from "../language/functions.ts";
+import { forgets, handled, isHandler } from "../language/handlers.ts";
 import { oneMore } from "./new-text.ts";
 
 export const forgiving: RedFlag = {

@@ -2,7 +2,7 @@
 import { childAt, partsOf, type SyntaxNode } from "../language/nodes.ts";
 import type { ParsedText } from "../patch/syntax.ts";
 import { testNamesIn } from "../patch/tests.ts";
-import { isFunction, nameOf } from "./functions.ts";
+import { isFunction, nameOf } from "../language/functions.ts";
 import { nodesOf } from "./new-text.ts";
 
 /** Runners join the parts of a name in different ways. */

@@ -2,7 +2,7 @@
 import { childAt, type SyntaxNode } from "../language/nodes.ts";
 import type { ParsedText } from "../patch/syntax.ts";
 import type { RedFlag } from "./flag.ts";
-import { isFunction, nameOf, statementsOf } from "./functions.ts";
+import { isFunction, nameOf, statementsOf } from "../language/functions.ts";
 import { nodesOf, oneMore } from "./new-text.ts";
 
 const unwritten = /not\s*(?:yet\s*)?implemented|unimplemented|todo\b|implement\s+me/i;

@@ -2,7 +2,7 @@
 import { childAt, some, visit, type SyntaxNode } from "../language/nodes.ts";
 import type { ParsedText } from "../patch/syntax.ts";
 import type { RedFlag } from "./flag.ts";
-import { forgets, handled, isHandler } from "./handlers.ts";
+import { forgets, handled, isHandler } from "../language/handlers.ts";
 import { oneMore } from "./new-text.ts";
 
 export const swallowed: RedFlag = {

@@ -3,7 +3,7 @@ import { childAt, onlyPart, partsOf, visit, type SyntaxNode } from "../language/
 import { familyOf, type Family } from "../language/table.ts";
 import type { ParsedText } from "../patch/syntax.ts";
 import type { Reading, RedFlag } from "./flag.ts";
-import { isFunction, statementsOf } from "./functions.ts";
+import { isFunction, statementsOf } from "../language/functions.ts";
 import { added } from "./new-text.ts";
 
 export const unreachable: RedFlag = {

@@ -3,12 +3,12 @@ import { familyOf, type Family, type Language } from "../language/table.ts";
 import type { Syntax } from "../patch/syntax.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
 import type { RedFlag } from "./flag.ts";
-import { inC } from "./imports/c.ts";
-import { inJava, ownClass } from "./imports/java.ts";
-import { inJavaScript, packageOf } from "./imports/javascript.ts";
+import { inC } from "../language/c/modules.ts";
+import { inJava, ownClass } from "../language/java/modules.ts";
+import { inJavaScript, packageOf } from "../language/javascript/modules.ts";
 import { namedIn, type Named } from "./imports/named.ts";
 import { inGo, inPython, inRuby, inRust } from "./imports/others.ts";
-import type { Found, ImportPlace } from "./imports/place.ts";
+import type { Found, ImportPlace } from "../language/modules.ts";
 
 type Resolve = (named: Named, place: ImportPlace) => Found;
 

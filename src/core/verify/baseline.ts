@@ -1,5 +1,5 @@
 // What the base's own tests say before a change: their statuses, and which of them say nothing.
-import type { Report } from "./reader.ts";
+import type { Report } from "../runner/reader.ts";
 
 export interface Baseline extends Report {
   /** Names whose status differed between two runs of the base; they are not in `tests`. */

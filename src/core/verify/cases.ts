@@ -1,10 +1,10 @@
 // What a run of the tests shows beside the baseline: new cases, and what fails that did not before.
 import { clipped } from "../clip.ts";
 import type { Baseline } from "./baseline.ts";
-import { once } from "./names.ts";
-import type { Report } from "./reader.ts";
+import { once } from "../runner/names.ts";
+import type { Report } from "../runner/reader.ts";
 import { readFailures } from "./report.ts";
-import { failuresOf } from "./why/failure.ts";
+import { failuresOf } from "../runner/failure.ts";
 
 const file = /^\S+\.(?:py|rb|[cm]?[jt]sx?)(?: > |::|#)/u;
 const words = (name: string): string =>

@@ -1,7 +1,7 @@
 // The control of a verification: the same tree with failing tests, which a true report must show.
 import { isTestPath } from "../redflag/paths.ts";
 import type { Tree } from "../tree.ts";
-import type { Report } from "./reader.ts";
+import type { Report } from "../runner/reader.ts";
 
 /** What a run of the test command came to. */
 export interface Ran extends Report {

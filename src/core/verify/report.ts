@@ -1,9 +1,9 @@
 // Test-runner output as named tests.
-import { plainLines, shortLines, type Report } from "./reader.ts";
+import { plainLines, shortLines, type Report } from "../runner/reader.ts";
 import { runners } from "./runners.ts";
-import { failuresMax, type Failure } from "./why/failure.ts";
+import { failuresMax, type Failure } from "../runner/failure.ts";
 
-export type { Report, Runner, Status } from "./reader.ts";
+export type { Report, Runner, Status } from "../runner/reader.ts";
 
 const nothing: Report = { runner: "unknown", tests: new Map(), complete: false };
 

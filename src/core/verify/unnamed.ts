@@ -1,5 +1,5 @@
 // What to say where a test command's output does not name its tests, and what to set instead.
-import { plainLines, type Report } from "./reader.ts";
+import { plainLines, type Report } from "../runner/reader.ts";
 import { runners } from "./runners.ts";
 
 const examples = ["node-spec", "vitest", "pytest", "go", "cargo"];

@@ -1,7 +1,7 @@
 // The verdict on a change, which only named tests can give.
 import type { Baseline } from "./baseline.ts";
-import { endsIn, once, statusesOf } from "./names.ts";
-import type { Report } from "./reader.ts";
+import { endsIn, once, statusesOf } from "../runner/names.ts";
+import type { Report } from "../runner/reader.ts";
 import { unnamed } from "./unnamed.ts";
 
 export type Verdict =

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { array, assert, constantFrom, oneof, property, string } from "fast-check";
 import { describe, expect, it } from "vitest";
-import { plainLines } from "../../../src/core/verify/reader.ts";
+import { plainLines } from "../../../src/core/runner/reader.ts";
 import { readReport } from "../../../src/core/verify/report.ts";
 import { processorMs } from "../../processor.ts";
 

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { readFailures, readReport } from "../../../src/core/verify/report.ts";
-import { failuresOf } from "../../../src/core/verify/why/failure.ts";
+import { failuresOf } from "../../../src/core/runner/failure.ts";
 import { processorMs } from "../../processor.ts";
 
 const output = (name: string): string =>

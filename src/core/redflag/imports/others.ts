@@ -1,7 +1,15 @@
 // Whether a module that Python, Go, Rust or Ruby imports is there.
 import { textAt } from "../../tree.ts";
 import type { Named } from "./named.ts";
-import { anyPath, folderOf, has, joined, textsOf, type Found, type ImportPlace } from "./place.ts";
+import {
+  anyPath,
+  folderOf,
+  has,
+  joined,
+  textsOf,
+  type Found,
+  type ImportPlace,
+} from "../../language/modules.ts";
 import { ofGo, ofPython, ofRuby, ofRust } from "./standard.ts";
 
 /** A name as manifests spell it in one way or another. */

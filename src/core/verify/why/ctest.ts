@@ -1,5 +1,5 @@
 // Why tests of ctest failed: it tells a time limit and a crash from a failure, and says no more.
-import { failure, type FailureReader } from "./failure.ts";
+import { failure, type FailureReader } from "../../runner/failure.ts";
 
 const line = /^ *\d+\/\d+ Test +#\d+: (.+?) \.{3,}(.*?)\*\*\*(Timeout|Exception)/u;
 

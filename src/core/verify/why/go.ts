@@ -1,7 +1,7 @@
 // Why tests of `go test` failed.
-import { printed } from "../go.ts";
-import { asserted, failure, type Failure, type FailureReader } from "./failure.ts";
-import { nested } from "../reader.ts";
+import { printed } from "../../language/go/go-test.ts";
+import { asserted, failure, type Failure, type FailureReader } from "../../runner/failure.ts";
+import { nested } from "../../runner/reader.ts";
 
 const runs = /^=== (?:RUN|CONT|NAME) +(\S+)$/u;
 const ended = /^ *--- (PASS|FAIL|SKIP): (\S+) \(\d+\.\d+s\)$/u;

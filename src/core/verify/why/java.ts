@@ -1,7 +1,7 @@
 // Why tests of Maven failed, and of those whose runners write JUnit's XML.
-import { nested } from "../reader.ts";
-import { asserted, failure, failuresMax, parts } from "./failure.ts";
-import type { Failure, FailureReader } from "./failure.ts";
+import { nested } from "../../runner/reader.ts";
+import { asserted, failure, failuresMax, parts } from "../../runner/failure.ts";
+import type { Failure, FailureReader } from "../../runner/failure.ts";
 
 const title = /^\[\w+\] (\S.*?) +-- Time elapsed: [\d.]+ s <<< (FAILURE|ERROR)!/u;
 

@@ -1,6 +1,6 @@
 // Why tests of vitest, jest and mocha failed.
-import { nested } from "../reader.ts";
-import { asserted, failure, parts, type FailureReader } from "./failure.ts";
+import { nested } from "../../runner/reader.ts";
+import { asserted, failure, parts, type FailureReader } from "../../runner/failure.ts";
 
 /** Each failure opens with ` FAIL  file > suite > name`; several tests may share one error. */
 export const whyVitest: FailureReader = (lines) => {

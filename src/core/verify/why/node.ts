@@ -1,6 +1,6 @@
 // Why tests of `node --test` and of other writers of TAP failed.
-import { titled } from "../tap.ts";
-import { failure, parts, type FailureReader } from "./failure.ts";
+import { titled } from "../../runner/tap.ts";
+import { failure, parts, type FailureReader } from "../../runner/failure.ts";
 
 /** Below `failing tests:` each failure opens with its place and its mark. */
 export const whyNodeSpec: FailureReader = (lines) => {

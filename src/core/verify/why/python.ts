@@ -1,7 +1,7 @@
 // Why tests of pytest and of unittest failed.
-import { nested } from "../reader.ts";
-import { listing, unittestPath } from "../unittest.ts";
-import { failure, parts, type FailureReader } from "./failure.ts";
+import { nested } from "../../runner/reader.ts";
+import { listing, unittestPath } from "../../language/python/unittest.ts";
+import { failure, parts, type FailureReader } from "../../runner/failure.ts";
 
 const section = /^=+ (?:FAILURES|ERRORS) =+$/u;
 /** A long title has one stroke on each side; a row of single strokes parts two frames. */

@@ -1,6 +1,6 @@
 // Why tests of rspec and minitest failed.
-import { nested } from "../reader.ts";
-import { asserted, failure, parts, type FailureReader } from "./failure.ts";
+import { nested } from "../../runner/reader.ts";
+import { asserted, failure, parts, type FailureReader } from "../../runner/failure.ts";
 
 const numbered = /^ +\d+\) (\S.*)$/u;
 

@@ -1,7 +1,7 @@
 // Why tests of `cargo test` failed.
-import { nested } from "../reader.ts";
-import { asserted, failure, linesMax, parts } from "./failure.ts";
-import type { Failure, FailureReader } from "./failure.ts";
+import { nested } from "../../runner/reader.ts";
+import { asserted, failure, linesMax, parts } from "../../runner/failure.ts";
+import type { Failure, FailureReader } from "../../runner/failure.ts";
 
 const title = /^---- (\S.*?) stdout ----$/u;
 const panic = /^thread '(.+?)'(?: \(\d+\))? panicked at (\S+:\d+:\d+):$/u;

@@ -1,5 +1,5 @@
 // Reads Maven's surefire with -Dsurefire.reportFormat=plain: a line for each test, sums by module.
-import { collect, numberIn, type Reader } from "./reader.ts";
+import { collect, numberIn, type Reader } from "../../runner/reader.ts";
 
 const line = /^\[\w+\] (\S+)\.(\S.*?) +(?:-- )?Time elapsed: [\d.,]+ s(?: <<< (FAILURE|ERROR)!)?$/u;
 const sums = /^\[\w+\] Tests run: (\d+), Failures: (\d+), Errors: (\d+), Skipped: (\d+)$/u;

@@ -1,5 +1,5 @@
 // Handlers of errors, and whether they forget what they caught, whatever the language.
-import { childAt, type SyntaxNode } from "../language/nodes.ts";
+import { childAt, type SyntaxNode } from "./nodes.ts";
 import { statementsOf } from "./functions.ts";
 
 const handlers = new Set(["catch_clause", "except_clause", "rescue"]);

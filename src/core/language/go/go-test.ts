@@ -1,5 +1,5 @@
 // Reads `go test -v`, as text or as -json prints it: runs and results of tests, package by package.
-import { collect, shortLines, type Reader, type Status } from "./reader.ts";
+import { collect, shortLines, type Reader, type Status } from "../../runner/reader.ts";
 
 const ran = /^=== RUN {3}(\S+)$/u;
 const result = /^ *--- (PASS|FAIL|SKIP): (\S+) \(\d+\.\d+s\)$/u;

@@ -7,7 +7,7 @@ import {
   onlyMatch,
   type Reader,
   type Status,
-} from "./reader.ts";
+} from "../../runner/reader.ts";
 
 const words = "PASSED|FAILED|ERROR|SKIPPED|XFAIL|XPASS|RERUN";
 const verbose = new RegExp(`^(\\S.*?::.+?) (${words})(?: \\(.*\\))?(?: +\\[.*\\])?$`, "u");

@@ -1,5 +1,5 @@
 // Reads `node --test` with its spec reporter, whose raw test output could imitate its own lines.
-import { collect, type Reader, type Status } from "./reader.ts";
+import { collect, type Reader, type Status } from "../../runner/reader.ts";
 
 const line =
   /^( *)([✔✖﹣⚠▶]) (.*?)(?: \(\d+(?:\.\d+)?ms\))?(?: # (SKIP|TODO|EXPECTED FAILURE).*)?$/u;

@@ -1,6 +1,6 @@
 // What a runner says about a test that failed: the words of its report, bounded.
-import { nested } from "../reader.ts";
-import { endsIn } from "../names.ts";
+import { nested } from "./reader.ts";
+import { endsIn } from "./names.ts";
 
 export interface Failure {
   /** The test as this part of the report names it: often without its file or its suites. */

@@ -1,5 +1,5 @@
 // Reads minitest's verbose output: a name, what the test prints, its result; then a sum.
-import { collect, numberIn, onlyMatch, type Reader, type Status } from "./reader.ts";
+import { collect, numberIn, onlyMatch, type Reader, type Status } from "../../runner/reader.ts";
 
 const begun = /^(\S.*?)#(\S.*?) = (.*)$/u;
 const ended = /\d\.\d\d s = ([.FES])$/u;

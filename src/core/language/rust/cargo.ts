@@ -1,5 +1,5 @@
 // Reads `cargo test`: libtest's blocks, one for each crate, integration test and set of doc tests.
-import { collect, numberIn, type Reader, type Status } from "./reader.ts";
+import { collect, numberIn, type Reader, type Status } from "../../runner/reader.ts";
 
 const opening = /^running (\d+) tests?$/u;
 const test = /^test (.+) \.\.\. (ok|FAILED|ignored)(?:, .*)?$/u;

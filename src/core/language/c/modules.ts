@@ -1,8 +1,8 @@
 // Whether a header that C or C++ includes is there.
-import type { Named } from "./named.ts";
-import { plain } from "./others.ts";
-import { anyPath, textsOf, type Found, type ImportPlace } from "./place.ts";
-import { ofC } from "./standard.ts";
+import type { Named } from "../../redflag/imports/named.ts";
+import { plain } from "../../redflag/imports/others.ts";
+import { anyPath, textsOf, type Found, type ImportPlace } from "../modules.ts";
+import { ofC } from "../../redflag/imports/standard.ts";
 
 /** Headers that a build makes. */
 const madeHeader = /config|version|^(?:moc|ui|qrc)_|\.pb\.h|generated|\.tab\.h|\.inc$/i;

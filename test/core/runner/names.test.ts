@@ -1,6 +1,6 @@
 // Tests named in a text are found among full names, and no others with them.
 import { describe, expect, it } from "vitest";
-import { endsIn, once, statusesOf } from "../../../src/core/verify/names.ts";
+import { endsIn, once, statusesOf } from "../../../src/core/runner/names.ts";
 import type { Status } from "../../../src/core/verify/report.ts";
 
 describe("a full name", () => {

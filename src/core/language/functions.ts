@@ -1,5 +1,5 @@
 // Functions of a text with what stands in their bodies, whatever the language.
-import { childAt, partsOf, type SyntaxNode } from "../language/nodes.ts";
+import { childAt, partsOf, type SyntaxNode } from "./nodes.ts";
 import type { ParsedText } from "../patch/syntax.ts";
 
 const functions = new Set([

@@ -1,6 +1,13 @@
 // Reads `python3 -m unittest -v`: a name, what the test prints, its result; then failures and sums.
-import { once } from "./names.ts";
-import { collect, nested, numberIn, onlyMatch, type Reader, type Status } from "./reader.ts";
+import { once } from "../../runner/names.ts";
+import {
+  collect,
+  nested,
+  numberIn,
+  onlyMatch,
+  type Reader,
+  type Status,
+} from "../../runner/reader.ts";
 
 const summary = /^Ran (\d+) tests? in [\d.]+s$/u;
 const verdict = /^(?:OK|FAILED|NO TESTS RAN)(?: \((.*)\))?$/u;

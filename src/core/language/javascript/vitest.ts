@@ -7,7 +7,7 @@ import {
   onlyMatch,
   type Reader,
   type Status,
-} from "./reader.ts";
+} from "../../runner/reader.ts";
 
 const test = /^ ([✓✔×↓□]) (.+?)(?: \((?:retry|repeat) x\d+\))?(?: \d+ ?ms)?$/su;
 const summary = /^ +Tests {2}(.+) \((\d+)\)$/u;

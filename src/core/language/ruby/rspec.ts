@@ -1,5 +1,5 @@
 // Reads rspec's documentation format: groups by indentation, and a sum at the end.
-import { collect, numberIn, onlyMatch, type Reader, type Status } from "./reader.ts";
+import { collect, numberIn, onlyMatch, type Reader, type Status } from "../../runner/reader.ts";
 
 const summary = /^(\d+) examples?, (\d+) failures?(?:, (\d+) pending)?(?:, \d+ errors? .*)?$/u;
 const line = /^((?: {2})*)(\S.*?)(?: \((FAILED - \d+|PENDING: .*)\))?$/u;

@@ -1,8 +1,8 @@
 // Whether a class that Java imports is there.
 import { parsePath, textAt } from "../../tree.ts";
-import type { Named } from "./named.ts";
-import { anyPath, textsOf, type Found, type ImportPlace } from "./place.ts";
-import { ofJava } from "./standard.ts";
+import type { Named } from "../../redflag/imports/named.ts";
+import { anyPath, textsOf, type Found, type ImportPlace } from "../modules.ts";
+import { ofJava } from "../../redflag/imports/standard.ts";
 
 export function inJava(named: Named, place: ImportPlace): Found {
   const { name } = named;

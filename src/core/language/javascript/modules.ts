@@ -1,7 +1,15 @@
 // Whether a module that JavaScript or TypeScript imports is there.
-import type { Named } from "./named.ts";
-import { anyPath, folderOf, has, joined, textsOf, type Found, type ImportPlace } from "./place.ts";
-import { ofNode } from "./standard.ts";
+import type { Named } from "../../redflag/imports/named.ts";
+import {
+  anyPath,
+  folderOf,
+  has,
+  joined,
+  textsOf,
+  type Found,
+  type ImportPlace,
+} from "../modules.ts";
+import { ofNode } from "../../redflag/imports/standard.ts";
 
 const endings = "js mjs cjs ts mts cts tsx jsx d.ts json vue svelte node".split(" ");
 /** What a compiler writes beside what it reads. */

@@ -1,5 +1,5 @@
 // Reads mocha's spec reporter: suites by indentation, failures numbered, counts at the end.
-import { collect, numberIn, onlyMatch, type Reader, type Status } from "./reader.ts";
+import { collect, numberIn, onlyMatch, type Reader, type Status } from "../../runner/reader.ts";
 
 const test = /^((?: {2})+)(?:([✓✔√])|(-)|(\d+)\)) (.+?)(?: \(\d+ms\))?$/u;
 const suite = /^((?: {2})+)(\S.*)$/u;

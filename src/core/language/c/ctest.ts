@@ -1,5 +1,5 @@
 // Reads ctest: one numbered line for each test, then a sum.
-import { collect, numberIn, onlyMatch, type Reader, type Status } from "./reader.ts";
+import { collect, numberIn, onlyMatch, type Reader, type Status } from "../../runner/reader.ts";
 
 const line = /^ *(\d+)\/(\d+) Test +#\d+: (.+?) \.{3,}(.*?) +\d+\.\d+ sec\b/u;
 const summary = /^\d+% tests passed, (\d+) tests? failed out of (\d+)$/u;

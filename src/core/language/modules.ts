@@ -1,6 +1,6 @@
 // Where imports are looked for: the files of the tree, and those that the brief announces.
-import type { Language } from "../../language/table.ts";
-import { parsePath, textAt, type Path, type Tree } from "../../tree.ts";
+import type { Language } from "./table.ts";
+import { parsePath, textAt, type Path, type Tree } from "../tree.ts";
 
 export interface ImportPlace {
   readonly language: Language;
