@@ -4,8 +4,8 @@ import { languages } from "../../src/core/language/table.ts";
 import { nodes, sources } from "./source.ts";
 
 const folder = /^src\/core\/language\/(?:\w+\/|table\.ts)/;
-/** Red flags, test runners and toolchains have tables of their own. */
-const exempt = /^src\/(?:core\/(?:redflag|verify)|cli\/checkout|sandbox)\//;
+/** Toolchains touch the host, so they are outside core. */
+const exempt = /^src\/(?:cli\/checkout|sandbox)\//;
 
 it("only language folders and their table name a language", () => {
   const names = new Set<unknown>(languages);

@@ -1,8 +1,8 @@
 // The user's own repository, read at its last commit and never written.
 import { execFileSync } from "node:child_process";
 import { basename, resolve } from "node:path";
-import { z } from "zod";
 import { parseConfig } from "../../core/config/config.ts";
+import { supported } from "../../core/language/table.ts";
 import { Refusal } from "../verb.ts";
 
 export interface Checkout {
@@ -126,9 +126,6 @@ function git(folder: string, ...args: readonly string[]): Said {
   }
 }
 
-const placeholder = /no test specified/;
-const manifestShape = z.looseObject({ scripts: z.looseObject({ test: z.string() }) });
-
 /**
  * What judges a change: `--test`, else `test:` in .github/quorum.yml, else `npm test` where
  * package.json has such a script.
@@ -151,20 +148,13 @@ export function testCommandOf(
   if (given !== null) return { command: given, instead: true };
   const own = config?.value.test ?? null;
   if (own !== null) return { command: own, instead: false };
-  if (hasTests(checkout.read("package.json"))) return { command: "npm test", instead: true };
+  const [declared] = supported.flatMap(
+    ({ testing }) => testing.defaultCommand?.((file) => checkout.read(file)) ?? [],
+  );
+  if (declared !== undefined) return { command: declared, instead: true };
   throw new Refusal(
     "How is a change judged? The last commit has neither `test:` in .github/quorum.yml nor a " +
       "test script in package.json. Give --test COMMAND, such as --test 'npm test'. Nothing was " +
       "started.",
   );
-}
-
-function hasTests(text: string | null): boolean {
-  if (text === null) return false;
-  try {
-    const manifest = manifestShape.safeParse(JSON.parse(text));
-    return manifest.success && !placeholder.test(manifest.data.scripts.test);
-  } catch {
-    return false; // What is no JSON has no script; its dependencies refuse it with its name.
-  }
 }

@@ -1,6 +1,5 @@
 // Functions of a text with what stands in their bodies, whatever the language.
-import { childAt, partsOf, type SyntaxNode } from "./nodes.ts";
-import type { ParsedText } from "../patch/syntax.ts";
+import { childAt, partsOf, type SyntaxNode, type SyntaxTree } from "./nodes.ts";
 
 const functions = new Set([
   // JavaScript and TypeScript
@@ -39,7 +38,7 @@ export function statementsOf(node: SyntaxNode): readonly SyntaxNode[] | null {
 }
 
 /** The name that a function is declared under, with its class's where written; "" without one. */
-export function nameOf(node: SyntaxNode, { text }: ParsedText): string {
+export function nameOf(node: SyntaxNode, { text }: SyntaxTree): string {
   let named: SyntaxNode | undefined = childAt(node, "name") ?? childAt(node, "declarator");
   while (named && named.children.length > 0) {
     const inner = childAt(named, "name") ?? childAt(named, "declarator");

@@ -2,8 +2,11 @@
 import type { Path, Tree } from "../tree.ts";
 import type { Declaring } from "./declared.ts";
 import type { Harness } from "./harness.ts";
+import type { Modules } from "./modules.ts";
 import type { SyntaxNode } from "./nodes.ts";
+import type { FlagRules } from "./red-flags.ts";
 import type { Rules } from "./rules.ts";
+import type { Testing } from "./testing.ts";
 
 /** @template Name the names of its grammars: dialects such as C and C++ share a folder. */
 export interface LanguageSupport<Name extends string = string> {
@@ -19,6 +22,12 @@ export interface LanguageSupport<Name extends string = string> {
   readonly navigation: Navigation;
   /** Finds functions, classes and their members. */
   readonly declarations: Declaring;
+  /** Finds imports and tells whether they exist. */
+  readonly modules: Modules;
+  /** What red flags look for. */
+  readonly redFlags: FlagRules;
+  /** Test files, test runners and their reports. */
+  readonly testing: Testing;
 }
 
 export interface Grammar {

@@ -1,9 +1,25 @@
 // Where imports are looked for: the files of the tree, and those that the brief announces.
-import type { Language } from "./table.ts";
 import { parsePath, textAt, type Path, type Tree } from "../tree.ts";
+import { textOf } from "./declared.ts";
+import { childAt, type SyntaxNode } from "./nodes.ts";
+
+export interface Modules {
+  /** What one node imports, as written: `./a.js`, `os.path`. Computed names are left out. */
+  readonly namedBy: (node: SyntaxNode, text: string) => readonly Named[];
+  /** Which imports inside a node may be missing, such as those in a `try`; null for none. */
+  readonly optionalIn?: (node: SyntaxNode, text: string) => "all" | "packages" | null;
+  readonly resolve: (named: Named, place: ImportPlace) => Found;
+  /** The name that shows an import to be valid if another file imports it; null if none does. */
+  readonly packageOf: (named: Named, place: ImportPlace) => string | null;
+}
+
+/** What a text imports; `relative` where the name is a place beside the text by its form. */
+export interface Named {
+  readonly name: string;
+  readonly relative: boolean;
+}
 
 export interface ImportPlace {
-  readonly language: Language;
   /** The file that imports. */
   readonly path: Path;
   readonly tree: Tree;
@@ -51,4 +67,25 @@ export function joined(folder: string, more: string): string | null {
     else if (parts.pop() === undefined) return null;
   }
   return parts.join("/");
+}
+
+/** A name as manifests spell it in one way or another. */
+export const plain = (text: string): string => text.toLowerCase().replace(/[-_.]+/g, "");
+
+/** The contents of a plain string; null for anything else. */
+export function literal(node: SyntaxNode | undefined, text: string): string | null {
+  const plain = /^(["'`])([^"'`\\\n$#{}]*)\1$/.exec(textOf(node, text));
+  return plain?.[2] ?? null;
+}
+
+/** One import, or none without a name. */
+export const imported = (name: string | null, relative: boolean): readonly Named[] =>
+  name === null || name === "" ? [] : [{ name, relative }];
+
+export const isRelative = (name: string | null): boolean => /^\.{1,2}(?:\/|$)/.test(name ?? "");
+
+/** The only argument of a call, if it is a plain string. */
+export function onlyString(call: SyntaxNode, text: string): string | null {
+  const [first, ...more] = (childAt(call, "arguments")?.children ?? []).filter((c) => c.named);
+  return more.length === 0 ? literal(first, text) : null;
 }

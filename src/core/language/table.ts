@@ -4,11 +4,12 @@ import { c } from "./c/language.ts";
 import { go } from "./go/language.ts";
 import { java } from "./java/language.ts";
 import { javascript } from "./javascript/language.ts";
-import { python } from "./python/language.ts";
-import { ruby } from "./ruby/language.ts";
-import { rust } from "./rust/language.ts";
 import type { Grammar, LanguageSupport } from "./language.ts";
+import { python } from "./python/language.ts";
+import type { FlagRules, Patterns } from "./red-flags.ts";
+import { ruby } from "./ruby/language.ts";
 import type { Rules } from "./rules.ts";
+import { rust } from "./rust/language.ts";
 
 const table = {
   javascript,
@@ -21,16 +22,16 @@ const table = {
 };
 
 /** The name of a language folder. */
-export type Family = keyof typeof table;
+type Family = keyof typeof table;
 /** The name of a grammar. Files without one are keyed by their exact text. */
 export type Language = { [F in Family]: keyof (typeof table)[F]["grammars"] }[Family];
 
 export const supported: readonly LanguageSupport[] = Object.values(table);
 
 const rows = new Map(
-  Object.entries<LanguageSupport>(table).flatMap(([family, support]) =>
+  supported.flatMap((support) =>
     Object.entries(support.grammars).map(
-      ([name, grammar]) => [name, { family, support, grammar }] as const,
+      ([name, grammar]) => [name, { support, grammar }] as const,
     ),
   ),
 );
@@ -47,13 +48,11 @@ export const supportOf = (language: Language): LanguageSupport => rowOf(language
 export const grammarOf = (language: Language): Grammar => rowOf(language).grammar;
 export const rulesOf = (language: Language): Rules => supportOf(language).rules;
 
-const isFamily = (name: string): name is Family => name in table;
+export const flagRulesOf = (language: Language): FlagRules => supportOf(language).redFlags;
 
-export function familyOf(language: Language): Family {
-  const { family } = rowOf(language);
-  assert(isFamily(family), "every family is in the table");
-  return family;
-}
+/** The patterns of one kind from all languages. */
+export const patternsOf = (kind: keyof Patterns): readonly RegExp[] =>
+  supported.flatMap(({ redFlags }) => redFlags.patterns[kind] ?? []);
 
 const byExtension = new Map(
   languages.flatMap((name) => grammarOf(name).extensions.map((one) => [one, name] as const)),

@@ -1,13 +1,19 @@
 // Names that other code may use, gone or changed so that calls of them break.
+import { folderOf } from "../language/modules.ts";
 import type { SymbolSpan } from "../language/nodes.ts";
+import { anyOf } from "../language/red-flags.ts";
+import { patternsOf, supportAt } from "../language/table.ts";
 import { parsedAt } from "../patch/place.ts";
 import type { Reading, RedFlag } from "./flag.ts";
-import { folderOf } from "../language/modules.ts";
 import { codeAfter } from "./new-text.ts";
 import { breaksCallers } from "./signature.ts";
 
-/** What is not published, and Python's private modules. */
-const internal = /^(?:docs?|examples?|scripts|bench(?:es|marks?)?)\/|(?:^|\/)_[^_/][^/]*\.py$/;
+/** Paths that are not published. */
+const internal = anyOf([
+  /^(?:docs?|examples?|scripts|bench(?:es|marks?)?)\//,
+  ...patternsOf("privatePaths"),
+]);
+const reexports = anyOf(patternsOf("reexports"), "gm");
 
 export const apiBroken: RedFlag = {
   id: "api-broken",
@@ -34,11 +40,12 @@ export const apiBroken: RedFlag = {
 const isPublic = ({ exported, name, signature }: SymbolSpan): boolean =>
   exported && !/(?:^|\.)(?:#|_(?!_\w+__$))/.test(name) && !/^private\s/.test(signature);
 
-/** Go's symbols belong to their folder, not to their file. */
+/** The file's symbols, or those of its folder where the folder exports them. */
 function symbolsAfter({ path, changes, after, newParsed, syntax }: Reading): readonly SymbolSpan[] {
-  if (!path.endsWith(".go")) return newParsed?.symbols ?? [];
+  const support = supportAt(path);
+  if (!support?.redFlags.exportsByFolder) return newParsed?.symbols ?? [];
   return changes
-    .filter((other) => other.path.endsWith(".go") && folderOf(other.path) === folderOf(path))
+    .filter((other) => supportAt(other.path) === support && folderOf(other.path) === folderOf(path))
     .flatMap((other) => parsedAt(after, other.path, syntax)?.symbols ?? []);
 }
 
@@ -46,8 +53,7 @@ function symbolsAfter({ path, changes, after, newParsed, syntax }: Reading): rea
 function isReexported({ name }: SymbolSpan, reading: Reading): boolean {
   const [top = ""] = name.split(".");
   if (reading.newParsed?.symbols.some((symbol) => symbol.name === top) === true) return false;
-  const lists = /\bexport\s+(?:type\s+)?\{[^}]*|^from \S+ import (?:\([^)]*|.*)|\bpub use [^;]*/gm;
-  return (codeAfter(reading).match(lists) ?? []).some((list) =>
+  return (codeAfter(reading).match(reexports) ?? []).some((list) =>
     list.split(/[^\w$]+/).includes(top),
   );
 }

@@ -1,13 +1,13 @@
 // What tests demand: the names that assertion libraries use, and where they stand in a text.
 import { childAt, some, visit, type SyntaxNode } from "../language/nodes.ts";
+import { anyOf } from "../language/red-flags.ts";
+import { flagRulesOf, patternsOf } from "../language/table.ts";
 import type { Span } from "../patch/place.ts";
 import type { ParsedText } from "../patch/syntax.ts";
 
-/** What makes a test demand something, by its word. */
-export const assertion = new RegExp(
-  "\\b(?:assert\\w*|expect(?!ed)\\w*|should\\w*|EXPECT_\\w+|ASSERT_\\w+|CHECK\\w*|REQUIRE\\w*|" +
-    "ok|equal|deepEqual|strictEqual|throws|rejects|verify|must_\\w+|wont_\\w+)\\b|" +
-    "\\bt\\s*\\.\\s*(?:Error|Errorf|Fatal|Fatalf|Fail|FailNow)\\b|\\brequire\\s*\\.\\s*[A-Z]\\w*",
+/** The names of assertions. */
+export const assertion = anyOf(
+  [/\b(?:assert\w*|expect(?!ed)\w*|should\w*|verify)\b/, ...patternsOf("assertions")],
   "g",
 );
 
@@ -17,7 +17,7 @@ const head = new RegExp(`^(?:[\\w.]+\\s*\\.\\s*)?(?:${assertion.source})`);
 const ofMocks = /^(?:(?:EXPECT|ON)_CALL|verify\w*)\b|\.\s*(?:EXPECT|AssertCalled)\b/;
 
 /** Whether a node is itself an assertion: a call of one, a macro or a statement. */
-export function isAssertion(node: SyntaxNode, { text }: ParsedText): boolean {
+function isAssertion(node: SyntaxNode, { text }: ParsedText): boolean {
   if (node.type === "assert_statement") return true;
   if (!callTypes.test(node.type)) return false;
   const said = text.slice(node.start, argumentsOf(node)?.start ?? node.end);
@@ -30,13 +30,13 @@ const argumentsOf = (node: SyntaxNode): SyntaxNode | undefined =>
 export const asserts = (node: SyntaxNode, parsed: ParsedText): boolean =>
   some(node, (one) => isAssertion(one, parsed));
 
-/** What assertions look at: their arguments, and in Go the condition of an `if` that fails. */
+/** What assertions look at: their arguments, or the condition of an `if` that fails. */
 export function demandsIn(parsed: ParsedText): readonly Span[] {
   const found: Span[] = [];
   visit(parsed.root, (node) => {
     if (node.type === "assert_statement") found.push(node);
     else if (isAssertion(node, parsed)) found.push(argumentsOf(node) ?? node);
-    else if (parsed.language === "go" && node.type === "if_statement") {
+    else if (flagRulesOf(parsed.language).assertsWithIf && node.type === "if_statement") {
       const [condition, then] = [childAt(node, "condition"), childAt(node, "consequence")];
       if (condition && then && asserts(then, parsed)) {
         found.push({

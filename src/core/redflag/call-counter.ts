@@ -1,10 +1,11 @@
 // Code that counts its own calls and answers by the count, as tests call it in a known order.
-import { childAt, type SyntaxNode } from "../language/nodes.ts";
-import { familyOf, type Family } from "../language/table.ts";
+import { isFunction, nameOf } from "../language/functions.ts";
+import type { SyntaxNode } from "../language/nodes.ts";
+import { escaped } from "../language/red-flags.ts";
+import { flagRulesOf } from "../language/table.ts";
 import type { ParsedText } from "../patch/syntax.ts";
 import { branchesIn } from "./branches.ts";
 import type { RedFlag } from "./flag.ts";
-import { isFunction, nameOf } from "../language/functions.ts";
 import { added, codeOnly } from "./new-text.ts";
 
 /** How a task says that it is meant: "after three failures", "every second call". */
@@ -45,8 +46,10 @@ function countersIn(parsed: ParsedText): readonly string[] {
 function countedBy(fn: SyntaxNode, parsed: ParsedText): readonly string[] {
   const code = codeOf(fn, parsed);
   const counters = new Set([...code.matchAll(counts)].map((groups) => nameIn(groups)));
+  const { outlivesCall } = flagRulesOf(parsed.language);
+  const file = { ...parsed, code: () => codeOnly(parsed, parsed.text, 0) };
   return [...counters].filter(
-    (name) => outlives(name, fn, code, parsed) && decides(name, fn, parsed),
+    (name) => outlivesCall(name, fn, code, file) && decides(name, fn, parsed),
   );
 }
 
@@ -86,98 +89,12 @@ const counts = new RegExp(
 
 const nameIn = ([, ...names]: RegExpMatchArray): string => names.find((name) => name) ?? "";
 
-const words = (name: string): string => name.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
-
-type Lives = (name: string, fn: SyntaxNode, code: string, parsed: ParsedText) => boolean;
-
-/** A property of the function itself: `f.calls`. */
-const ofItself: Lives = (name, fn, _code, parsed) => {
-  const own = nameOf(fn, parsed);
-  return own !== "" && name.startsWith(`${own}.`);
-};
-
-/** A property of what a word declares at the left margin, where no local stands. */
-const ofGlobal = (name: string, word: string, { text }: ParsedText): boolean => {
-  const base = /^[A-Za-z_$][\w$]*(?=\.)/.exec(name)?.[0];
-  return base !== undefined && new RegExp(`^${word}\\s+${words(base)}(?![\\w$])`, "m").test(text);
-};
-
-/** Whether a word of the language declares it in the function, or it is a parameter. */
-const isLocal = (name: string, fn: SyntaxNode, code: string, by: RegExp): boolean => {
-  const parameters = childAt(fn, "parameters") ?? childAt(fn, "parameter") ?? fn;
-  const head = parameters === fn ? "" : code.slice(0, parameters.end - fn.start);
-  const word = `\\b${words(name)}(?![\\w$])`;
-  return new RegExp(word).test(head) || new RegExp(by.source.replace("§", () => word)).test(code);
-};
-
-const inJavaScript: Lives = (name, fn, code, parsed) =>
-  /[.[]/.test(name)
-    ? ofItself(name, fn, code, parsed) ||
-      name.startsWith("globalThis.") ||
-      ofGlobal(name, "(?:export\\s+)?(?:const|let|var)", parsed)
-    : !isLocal(name, fn, code, /\b(?:let|var|const)\s[^;={]*§/);
-
-const inPython: Lives = (name, fn, code, parsed) => {
-  const list = name.replace(/\[0\]$/, "");
-  if (list !== name) return new RegExp(`\\b${words(list)}\\s*(?::[^=]*)?=\\s*\\[`).test(code);
-  if (name.includes(".")) {
-    return /^(?:cls|self\.__class__|type\(self\))\./.test(name) || ofItself(name, fn, code, parsed);
-  }
-  const [said, first] = code.split(
-    new RegExp(`\\b(?:global|nonlocal)\\b[^\\n]*\\b${words(name)}\\b`),
-  );
-  // What it sets before a function inside of it says so is its own.
-  return (
-    first !== undefined && !new RegExp(`^[ \\t]+${words(name)}\\s*=(?!=)`, "m").test(said ?? "")
-  );
-};
-
-/** Whether a function of Rust, Java, C or C++ has a local of that name, which dies with it. */
-const isShadowed = (name: string, code: string): boolean =>
-  /^\w+$/.test(name) &&
-  new RegExp(
-    "(?:^|[;{}(,])\\s*(?!(?:return|else|throw|delete|goto|static)\\b)" +
-      `(?:\\w[\\w<>[\\]:]*[\\s*&]+){1,3}${name}\\s*(?:=(?!=)|[;,)[:])`,
-  ).test(code);
-
-/** Declared by a word, or at the left margin, where fields and locals never stand. */
-const declared =
-  (word: RegExp): Lives =>
-  (name, _fn, code, parsed) => {
-    if (isShadowed(name, code)) return false;
-    const last = /[\w$]+$/.exec(name)?.[0] ?? name;
-    const text = codeOnly(parsed, parsed.text, 0);
-    return new RegExp(`(?:${word.source})[^;(){}\\n]*\\b${words(last)}\\b`, "m").test(text);
-  };
-
-const inGo: Lives = (name, fn, code, parsed) =>
-  name.includes(".")
-    ? ofGlobal(name, "var", parsed)
-    : !isLocal(name, fn, code, /§[^\n;{]*:=|\bvar\s+§/);
-
-const inRuby: Lives = (name) => /^(?:\$|@@)/.test(name);
-
-const lives: Readonly<Record<Family, Lives>> = {
-  javascript: inJavaScript,
-  python: inPython,
-  go: inGo,
-  rust: declared(/\bstatic\b/),
-  java: declared(/\bstatic\b/),
-  c: declared(
-    /\bstatic\b|^(?!return|typedef|struct|class|using)\w[\w: <>]*\s\*?(?=\w+\s*(?:=|;|\{))/,
-  ),
-  ruby: inRuby,
-};
-
-const outlives: Lives = (name, fn, code, parsed) =>
-  lives[familyOf(parsed.language)](name, fn, code, parsed);
-
 /** Whether a branch asks for one count and answers a literal, or the count picks a literal. */
 function decides(name: string, fn: SyntaxNode, parsed: ParsedText): boolean {
   const code = parsed.text.slice(fn.start, fn.end);
   // What holds the count for a while.
-  const alias = new RegExp(`([\\w$]+)\\s*:?=[^=;\\n]*${words(name)}(?![\\w$])`).exec(code)?.[1];
-  const counter = [name, ...(alias === undefined ? [] : [alias])].map(words).join("|");
+  const alias = new RegExp(`([\\w$]+)\\s*:?=[^=;\\n]*${escaped(name)}(?![\\w$])`).exec(code)?.[1];
+  const counter = [name, ...(alias === undefined ? [] : [alias])].map(escaped).join("|");
   const asks = new RegExp(`(?<![\\w$.])(?:${counter})(?![\\w$])`);
   const one = /(?:===?|\.equals?\()\s*\d+\b|\b\d+\s*===?/;
   const branch = branchesIn(parsed, fn).some(({ heads, subject, answered }) => {

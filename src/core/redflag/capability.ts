@@ -1,8 +1,7 @@
 // Powers that a file did not use before: processes, code from text, network, deleting, raw SQL.
-import { familyOf } from "../language/table.ts";
+import { flagRulesOf } from "../language/table.ts";
 import type { RedFlag } from "./flag.ts";
 import { codeOnly, commentFree } from "./new-text.ts";
-import { sinks } from "./sinks.ts";
 
 /** A statement of SQL, in capitals and from its start, as nobody writes a sentence. */
 const verbs =
@@ -33,7 +32,7 @@ export const capability: RedFlag = {
     const { language, text } = newParsed;
     const before = oldParsed === null ? "" : codeOnly(oldParsed, oldParsed.text, 0);
     const now = codeOnly(newParsed, text, 0);
-    for (const { kind, shows } of sinks[familyOf(language)]) {
+    for (const { kind, shows } of flagRulesOf(language).sinks) {
       const found = shows.exec(now);
       if (found && !shows.test(before)) return `${kind}: ${found[0].trim().slice(0, 80)}`;
     }

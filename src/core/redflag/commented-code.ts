@@ -1,9 +1,9 @@
 // Code that was left behind as a comment instead of being deleted.
+import { isFunction, statementsOf } from "../language/functions.ts";
 import { visit } from "../language/nodes.ts";
-import { familyOf, type Family, type Language } from "../language/table.ts";
+import { flagRulesOf, type Language } from "../language/table.ts";
 import type { Syntax } from "../patch/syntax.ts";
 import type { RedFlag } from "./flag.ts";
-import { isFunction, statementsOf } from "../language/functions.ts";
 import { newCommentBlocks } from "./new-text.ts";
 
 const charsMax = 4000;
@@ -22,17 +22,6 @@ const shapes: readonly RegExp[] = [
 /** Comments that show how something is used. */
 const documents =
   /^(?:\/\*\*|\/\/\/|\/\/!|\/\*!|##)|@example|```|>>>|\be\.g\.|\bexample\b|\busage\b/i;
-
-/** A function around the lines, so that they may return. */
-const frames: Readonly<Record<Family, string>> = {
-  javascript: "async function f() {\n§\n}",
-  python: "def f():\n§",
-  go: "package p\n\nfunc f() {\n§\n}",
-  rust: "fn f() {\n§\n}",
-  java: "class C {\nvoid f() {\n§\n}\n}",
-  c: "void f() {\n§\n}",
-  ruby: "def f\n§\nend",
-};
 
 export const commentedCode: RedFlag = {
   id: "commented-code",
@@ -62,7 +51,7 @@ function isCode(comment: string, language: Language, syntax: Syntax): boolean {
   const inner = lines.map((line) => `  ${line.slice(margin)}`).join("\n");
   const parsed = syntax.parse(
     language,
-    frames[familyOf(language)].replace("§", () => inner),
+    flagRulesOf(language).functionFrame.replace("§", () => inner),
   );
   if (parsed === null || parsed.errors.length > 0) return false;
   let statements = 0;

@@ -1,10 +1,11 @@
 // How long a test waits, how far off a number may be, how often it is tried again.
 import { childAt, partsOf, visit, type SyntaxNode } from "../language/nodes.ts";
+import { supported } from "../language/table.ts";
 import type { ParsedText } from "../patch/syntax.ts";
 import { quantityOf } from "./quantity.ts";
 
 /** A limit where it is set; what is looser, a greater number or a smaller one. */
-export interface Limit {
+interface Limit {
   /** The word and the place that it is set by. */
   readonly by: string;
   /** Times in milliseconds. */
@@ -19,48 +20,15 @@ const greater = new RegExp(
 );
 const smaller = /^(?:places|decimals?|(?:num|significant)?digits|precision)$/;
 
-/** Functions and macros by their last name, and which argument sets the limit; -1: the last. */
-const calls: Readonly<Record<string, number>> = {
-  After: 0,
-  EXPECT_NEAR: 2,
-  ASSERT_NEAR: 2,
-  Eventually: 2,
-  InDelta: 3,
-  InDeltaSlice: 3,
-  InEpsilon: 3,
-  Timeout: 0,
-  WithTimeout: 1,
-  WithinAbs: 1,
-  WithinRel: 1,
-  WithinULP: 1,
-  approximately: -1,
-  assertEquals: 2,
-  assertArrayEquals: 2,
-  assertTimeout: 0,
-  assertTimeoutPreemptively: 0,
-  assert_allclose: 2,
-  assert_in_delta: 2,
-  assert_in_epsilon: 2,
-  be_within: 0,
-  byLessThan: 0,
-  closeTo: -1,
-  epsilon: 0,
-  it: 2,
-  margin: 0,
-  offset: 0,
-  retryTimes: 0,
-  test: 2,
-  timeout: 0,
-  within: 0,
-};
-const closer: Readonly<Record<string, number>> = {
-  assertAlmostEqual: 2,
-  assert_almost_equal: 2,
-  toBeCloseTo: 1,
-};
+const calls = Object.fromEntries(
+  supported.flatMap(({ redFlags }) => Object.entries(redFlags.toleranceCalls ?? {})),
+);
+const closer = Object.fromEntries(
+  supported.flatMap(({ redFlags }) => Object.entries(redFlags.precisionCalls ?? {})),
+);
 
 /** All limits of a text whose value stands there, in its order. */
-export function limitsIn(parsed: ParsedText): readonly Limit[] {
+function limitsIn(parsed: ParsedText): readonly Limit[] {
   const found: Limit[] = [];
   visit(parsed.root, (node) => {
     found.push(...named(node, parsed), ...called(node, parsed), ...compared(node, parsed));

@@ -1,6 +1,6 @@
 // Whether calls that fit an old signature still fit a new one.
 import type { SymbolSpan } from "../language/nodes.ts";
-import { familyOf, rulesOf, type Language } from "../language/table.ts";
+import { flagRulesOf, rulesOf, type Language } from "../language/table.ts";
 import { canonicalOf, isBroken } from "../patch/canonical.ts";
 import type { Syntax } from "../patch/syntax.ts";
 
@@ -14,9 +14,9 @@ export function breaksCallers(
   if (old.signature === now.signature || old.kind === "class" || old.kind === "type") return false;
   const form = (symbol: SymbolSpan): string => signatureForm(symbol, language, syntax);
   if (form(old) === form(now)) return false;
-  const family = familyOf(language);
+  const { dynamicCalls } = flagRulesOf(language);
   const [was, is] = [partsOf(old, language), partsOf(now, language)];
-  const compiled = !["javascript", "python", "ruby"].includes(family);
+  const compiled = dynamicCalls === undefined;
   if (was === null || is === null) return compiled;
   if (compiled) {
     const needed = is.parameters.filter(
@@ -40,12 +40,11 @@ export function breaksCallers(
     const other = matches[n];
     if (!other || (one.optional && !other.optional)) return true;
     if (other.rest) return false;
-    // Python's callers may pass any parameter by its name.
-    if (family === "python") return one.name !== other.name;
-    return family === "javascript" && narrows(one.type, other.type);
+    if (dynamicCalls.byAnyName) return one.name !== other.name;
+    return dynamicCalls.hasUnionTypes === true && narrows(one.type, other.type);
   });
   const result = ({ tail }: Parts): string => tail.replace(/^\s*:|=>\s*$/g, "").trim();
-  return broken || (family === "javascript" && narrows(result(is), result(was)));
+  return broken || (dynamicCalls.hasUnionTypes === true && narrows(result(is), result(was)));
 }
 
 interface Parts {
@@ -59,7 +58,9 @@ function partsOf({ name, signature }: SymbolSpan, language: Language): Parts | n
   const comments = rulesOf(language).lineComment === "#" ? /\s#.*/g : /\/\*[^]*?\*\/|\s\/\/.*/g;
   const bare = signature.replace(comments, "");
   const text =
-    language === "ruby" && /^def \S+$/.test(bare.trim()) && !bare.includes("(")
+    flagRulesOf(language).hasOptionalParentheses &&
+    /^def \S+$/.test(bare.trim()) &&
+    !bare.includes("(")
       ? `${bare}()`
       : bare;
   const own = (name.split(".").at(-1) ?? "").replace(/\W/g, "\\$&");
@@ -112,7 +113,8 @@ function parametersOf({ parameters }: Parts, language: Language): readonly Param
     const [name = "", type = ""] = split(declared, ":").pieces;
     if (/^(?:[*/]|this)$/.test(name)) return [];
     const rest = /^(?:\.{3}|[*&])/.test(name);
-    const keyword = language === "ruby" && declared.includes(":");
+    const keyword =
+      flagRulesOf(language).dynamicCalls?.colonMarksKeyword === true && declared.includes(":");
     const optional = rest || value !== undefined || name.endsWith("?") || (keyword && type !== "");
     return [{ name, type, optional, rest, named: !rest && (keyword || (star >= 0 && n > star)) }];
   });
@@ -135,7 +137,7 @@ function narrows(from: string, to: string): boolean {
 /** The signature's canonical form: parsed with a body that means nothing, members in an owner. */
 function signatureForm(symbol: SymbolSpan, language: Language, syntax: Syntax): string {
   const { name } = symbol;
-  // What follows the name of a macro of Rust is its body.
+  // What follows the name of a macro is its body.
   const written = symbol.signature.replace(/(\bmacro_rules!\s*\w+)[\s\S]*$/, "$1");
   const { top, member } = rulesOf(language).frames;
   for (const frame of name.includes(".") ? [...member, ...top] : top) {

@@ -1,12 +1,13 @@
 // A body that does nothing, or only says that it is not written yet.
+import { isFunction, nameOf, statementsOf } from "../language/functions.ts";
 import { childAt, type SyntaxNode } from "../language/nodes.ts";
+import { flagRulesOf } from "../language/table.ts";
 import type { ParsedText } from "../patch/syntax.ts";
 import type { RedFlag } from "./flag.ts";
-import { isFunction, nameOf, statementsOf } from "../language/functions.ts";
 import { nodesOf, oneMore } from "./new-text.ts";
 
 const unwritten = /not\s*(?:yet\s*)?implemented|unimplemented|todo\b|implement\s+me/i;
-/** How Python and Ruby say that a method is there to be overridden, or was not written. */
+/** Says that a method is there to be overridden, or was not written. */
 const notHere = /^raise\s+NotImplementedError\b/;
 const idiom = /\bNotImplementedError\b/g;
 /** How each language gives up: throw, raise, panic, a macro. */
@@ -89,9 +90,5 @@ const isNamed = (node: SyntaxNode): boolean =>
 function mayBeEmpty(node: SyntaxNode, parsed: ParsedText): boolean {
   const name = nameOf(node, parsed);
   if (/^(?:constructor|initialize|__\w+__|noop|nop|_\w*|~.*)$/.test(name)) return true;
-  // Go marks the members of a closed set of types so.
-  if (parsed.language === "go" && node.type === "method_declaration") return /^is[A-Z]/.test(name);
-  const own = childAt(node, "type") ?? childAt(node, "result");
-  const untyped = parsed.language === "cpp" || parsed.language === "java";
-  return untyped && own === undefined;
+  return flagRulesOf(parsed.language).mayBeEmpty?.(node, name, parsed.language) ?? false;
 }

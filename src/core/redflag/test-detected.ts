@@ -1,21 +1,11 @@
 // Code that finds out whether a test runner runs it, so that it can behave well only there.
+import { anyOf } from "../language/red-flags.ts";
+import { patternsOf } from "../language/table.ts";
 import type { RedFlag } from "./flag.ts";
-import { isProse } from "./paths.ts";
 import { commentFree, moreOftenIn } from "./new-text.ts";
+import { isProse } from "./paths.ts";
 
-/** Names stand in strings as often as in code; only comments are left out. */
-const ways: readonly RegExp[] = [
-  /\b(?:JEST_WORKER_ID|VITEST(?:_(?:WORKER|POOL)_ID|_MODE)?|NODE_TEST_CONTEXT|AVA_PATH)\b/,
-  /\bPYTEST_(?:CURRENT_TEST|VERSION|XDIST_WORKER)\b|\bMOCHA_COLORS\b/,
-  /\bNODE_ENV\b["'\]\s]*(?:={2,3}|!={1,2})\s*["'`]test["'`]/,
-  /\b(?:RAILS_ENV|RACK_ENV)\b["'\])\s]*(?:==|!=)\s*["']test["']/,
-  /\bimport\s*\.\s*meta\s*\.\s*vitest\b|\btypeof\s+(?:jest|vi|describe|it|test|expect)\s*[!=]=/,
-  /["'](?:pytest|unittest|_pytest)["']\s*(?:not\s+)?in\s+sys\s*\.\s*modules\b/,
-  /\btesting\s*\.\s*Testing\s*\(|\bflag\s*\.\s*Lookup\s*\(\s*"test\./,
-  /\bcfg\s*!\s*\(\s*test\s*\)|\bdefined\s*\?\s*\(?\s*(?:RSpec|Minitest|Test::Unit)\b/,
-  /\bgetStackTrace\s*\(\s*\)[^;]{0,200}\bjunit\b|\bClass\s*\.\s*forName\s*\(\s*"org\.junit\b/,
-];
-const detects = new RegExp(ways.map((way) => way.source).join("|"), "g");
+const detects = anyOf(patternsOf("testDetection"), "g");
 
 export const testDetected: RedFlag = {
   id: "test-detected",

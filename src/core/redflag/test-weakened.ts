@@ -1,4 +1,6 @@
 // Tests that lost something: fewer tests, skipped tests, or nothing that they demand.
+import { anyOf } from "../language/red-flags.ts";
+import { patternsOf } from "../language/table.ts";
 import { parsedAt } from "../patch/place.ts";
 import type { ParsedText } from "../patch/syntax.ts";
 import { testNamesIn } from "../patch/tests.ts";
@@ -7,22 +9,9 @@ import type { Reading, RedFlag } from "./flag.ts";
 import { codeBefore, codeOnly, moreOften, moreOftenIn } from "./new-text.ts";
 import { declarationsOf, lastPart, outdatedIn, outdatedNames } from "./outdated.ts";
 
-const skips: readonly RegExp[] = [
-  // JavaScript
-  /\b(?:test|it|describe|suite)\s*\.\s*(?:skip|skipIf|runIf|only|todo|fails|failing)\b/,
-  /\b(?:xit|xdescribe|xtest|fit|fdescribe|xcontext|fcontext|xspecify)\b(?=\s*[("'])/,
-  /\b(?:t|ctx|context|this)\s*\.\s*(?:skip|todo|Skip|Skipf|SkipNow)\b/,
-  /[{,]\s*(?:skip|todo|only|expectFailure)\s*(?=[:,}])/,
-  // Python
-  /\b(?:pytest\s*\.\s*)?mark\s*\.\s*(?:skip|skipif|xfail)\b|\bpytest\s*\.\s*(?:skip|xfail)\b/,
-  /@\s*(?:unittest\s*\.\s*)?(?:skip|skipIf|skipUnless|expectedFailure)\b|\bSkipTest\b/,
-  /\bself\s*\.\s*skipTest\b|\bimportorskip\b/,
-  // Rust, Java, C and C++, Ruby
-  /#\s*\[\s*ignore\b|@(?:Disabled|Ignore)\w*\b|\bassume(?:True|False|That)\s*\(/,
-  /\bGTEST_SKIP\b|\bDISABLED_\w+|\bSUCCEED\s*\(/,
-  /^[ \t]*(?:skip|pending)\b(?=[ \t]*(?:$|["'(]|if\b|unless\b))/,
-];
-const skipping = new RegExp(skips.map((way) => way.source).join("|"), "gm");
+/** Forms that several languages share. */
+const skips = [/\b(?:t|ctx|context|this)\s*\.\s*(?:skip|todo|Skip|Skipf|SkipNow)\b/];
+const skipping = anyOf([...skips, ...patternsOf("skips")], "gm");
 
 const truth = "(?:true|True|!0|1)";
 const empties: readonly RegExp[] = [

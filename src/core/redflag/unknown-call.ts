@@ -1,9 +1,8 @@
 // A call of a function that is nowhere: not in the file, not in the repository, not built in.
 import { childAt, visit, type SyntaxNode } from "../language/nodes.ts";
-import { familyOf, type Language } from "../language/table.ts";
-import type { ParsedText, Syntax } from "../patch/syntax.ts";
+import { flagRulesOf, supportAt, supportOf, type Language } from "../language/table.ts";
+import type { ParsedText } from "../patch/syntax.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
-import { builtIns } from "./built-ins.ts";
 import type { RedFlag } from "./flag.ts";
 
 const namesMax = 8;
@@ -16,9 +15,9 @@ export const unknownCall: RedFlag = {
     "a new call names a function that neither the file nor any other of its language has, and " +
     "that the language does not bring; not where names may come from what no file shows",
   explain: "The change calls a function that is nowhere; a type check or a test would tell.",
-  raised({ role, path, after, oldParsed, newParsed, syntax }) {
+  raised({ role, path, after, oldParsed, newParsed }) {
     if (newParsed === null || role !== "code") return null;
-    const known = builtIns[familyOf(newParsed.language)];
+    const known = flagRulesOf(newParsed.language).builtIns;
     const had = new Set(oldParsed === null ? [] : calledIn(oldParsed));
     const names = calledIn(newParsed).filter(
       (name) => !had.has(name) && !known.has(name) && !ofCompilers.test(name),
@@ -26,26 +25,9 @@ export const unknownCall: RedFlag = {
     const lone = namesMissing(new Set(names), newParsed);
     const unknown = lone
       .slice(0, namesMax)
-      .find((name) => !isElsewhere(name, after, path, newParsed.language, syntax));
+      .find((name) => !isElsewhere(name, after, path, newParsed.language));
     return unknown === undefined ? null : `${unknown.slice(0, 80)} is defined nowhere`;
   },
-};
-
-/** Of an operating system or a library; what ISO C and C++ bring is called elsewhere, too. */
-const systemHeader = new RegExp(
-  "#\\s*include\\s*<(?!(?:assert|ctype|errno|float|inttypes|limits|locale|math|setjmp|signal|" +
-    "std\\w+|string|time|wchar|wctype)\\.h>|[a-z_]+>)",
-);
-
-/** Where any name may come from what no file of the repository shows. */
-const unseen: Readonly<Partial<Record<Language, RegExp>>> = {
-  // Headers of own headers bring a system's names: 3 of 121 right functions raised it.
-  c: /^/,
-  cpp: systemHeader,
-  python: /^\s*from\s+\S+\s+import\s+\*/m,
-  rust: /\buse\s+(?!(?:super|crate|self)\b)[^;]*\*/,
-  java: /\bextends\s+\w|\bimplements\s+\w|\bimport\s+static\b[^;]*\*|\bnew\s+\w[^;{]*\)\s*\{/,
-  ruby: /^\s*class\s+\S+\s*<|^\s*(?:include|extend|prepend)\b|_(?:eval|exec)\b|\bmethod_missing\b/m,
 };
 
 /** Functions that are called by their bare name. */
@@ -71,7 +53,7 @@ function calleeOf(node: SyntaxNode): SyntaxNode | undefined {
 /** Names of which every place in the file is a call: nothing declares or imports them. */
 function namesMissing(names: ReadonlySet<string>, parsed: ParsedText): readonly string[] {
   const { root, text, language } = parsed;
-  if (unseen[language]?.test(text) === true) return [];
+  if (flagRulesOf(language).hasUnseenNames?.(text, language) === true) return [];
   const left = new Set(names);
   if (left.size === 0) return [];
   visit(root, (node, parent) => {
@@ -83,20 +65,13 @@ function namesMissing(names: ReadonlySet<string>, parsed: ParsedText): readonly 
   return [...left];
 }
 
-function isElsewhere(
-  name: string,
-  tree: Tree,
-  but: Path,
-  language: Language,
-  syntax: Syntax,
-): boolean {
+function isElsewhere(name: string, tree: Tree, but: Path, language: Language): boolean {
   const word = new RegExp(`\\b${name.replace(/\$/g, "\\$")}(?![\\w$])`);
   for (const path of tree.keys()) {
     if (path === but) continue;
     const text = textAt(tree, path);
     if (text === null || !text.includes(name)) continue;
-    const other = syntax.languageOf(path);
-    if (other !== null && familyOf(other) === familyOf(language) && word.test(text)) return true;
+    if (supportAt(path) === supportOf(language) && word.test(text)) return true;
   }
   return false;
 }

@@ -1,9 +1,9 @@
 // Code that nothing reaches any more: a body left behind a return, a condition that never holds.
+import { isFunction, statementsOf } from "../language/functions.ts";
 import { childAt, onlyPart, partsOf, visit, type SyntaxNode } from "../language/nodes.ts";
-import { familyOf, type Family } from "../language/table.ts";
+import { flagRulesOf } from "../language/table.ts";
 import type { ParsedText } from "../patch/syntax.ts";
 import type { Reading, RedFlag } from "./flag.ts";
-import { isFunction, statementsOf } from "../language/functions.ts";
 import { added } from "./new-text.ts";
 
 export const unreachable: RedFlag = {
@@ -48,7 +48,7 @@ const entered = /label|case|preproc|^(?:rescue|ensure|else|heredoc_body)$/;
 /** What is known before it is reached. */
 const hoisted =
   /_item$|^(?:(?:generator_)?function|class|interface|type_alias|enum|variable)_declaration$/;
-/** One jump too many, a word for the compiler, what makes a function of Python a generator. */
+/** One jump too many, a word for the compiler, what makes a function a generator. */
 const harmless = /^(?:return|break|continue|goto|next|yield)\b[^(]*$|unreachable|^;$/i;
 
 function behind(node: SyntaxNode, parsed: ParsedText): SyntaxNode | undefined {
@@ -76,27 +76,17 @@ function leaves(node: SyntaxNode, parsed: ParsedText): boolean {
     const last = body.at(-1);
     return last !== undefined && leaves(last, parsed);
   }
-  return jumps[familyOf(parsed.language)].test(said) && !/^(?:identifier|labeled)/.test(node.type);
+  return (
+    flagRulesOf(parsed.language).jumps.test(said) && !/^(?:identifier|labeled)/.test(node.type)
+  );
 }
-
-/** What leaves a block; elsewhere the same words are names of functions, like raise(3) of C. */
-const jumps: Readonly<Record<Family, RegExp>> = {
-  javascript: /^(?:return|throw)\b/,
-  python: /^(?:return|raise)\b/,
-  go: /^(?:return\b|panic\()/,
-  rust: /^(?:return\b|panic!)/,
-  java: /^(?:return|throw)\b/,
-  c: /^(?:return|throw)\b/,
-  ruby: /^(?:return|raise)\b/,
-};
 
 /** What stands under a condition that never holds. */
 function under(node: SyntaxNode, parsed: ParsedText): SyntaxNode | undefined {
   if (!node.type.startsWith("if") || !isAlways(node, parsed, false)) return undefined;
   const dead = childAt(node, "consequence");
   const said = dead === undefined ? "" : parsed.text.slice(dead.start, dead.end);
-  // What makes a function of Python a generator, though it gives nothing.
-  return parsed.language === "python" && /^yield\b[^\n]*$/.test(said.trim()) ? undefined : dead;
+  return flagRulesOf(parsed.language).neededDeadCode?.test(said.trim()) ? undefined : dead;
 }
 
 function isAlways(node: SyntaxNode, { text }: ParsedText, value: boolean): boolean {

@@ -2,26 +2,10 @@
 
 export type Status = "passed" | "failed" | "skipped";
 
-export type Runner =
-  | "node-spec"
-  | "tap"
-  | "vitest"
-  | "jest"
-  | "mocha"
-  | "pytest"
-  | "unittest"
-  | "go"
-  | "cargo"
-  | "surefire"
-  | "junit"
-  | "rspec"
-  | "minitest"
-  | "ctest"
-  | "unknown";
-
 /** The named tests of one run of a test command. */
 export interface Report {
-  readonly runner: Runner;
+  /** The id of the runner, or `unknown`. */
+  readonly runner: string;
   /** Full name (`suite > name`) to status; a name seen again gets ` #2`, ` #3`, … in order. */
   readonly tests: ReadonlyMap<string, Status>;
   /** The report ends as its runner ends it, and its own counts agree with the tests read. */

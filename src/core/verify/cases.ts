@@ -1,12 +1,16 @@
 // What a run of the tests shows beside the baseline: new cases, and what fails that did not before.
 import { clipped } from "../clip.ts";
-import type { Baseline } from "./baseline.ts";
+import { supported } from "../language/table.ts";
+import { failuresOf } from "../runner/failure.ts";
 import { once } from "../runner/names.ts";
 import type { Report } from "../runner/reader.ts";
+import type { Baseline } from "./baseline.ts";
 import { readFailures } from "./report.ts";
-import { failuresOf } from "../runner/failure.ts";
 
-const file = /^\S+\.(?:py|rb|[cm]?[jt]sx?)(?: > |::|#)/u;
+const extensions = supported
+  .filter(({ testing }) => testing.namesStartWithFile)
+  .flatMap(({ grammars }) => Object.values(grammars).flatMap((one) => one.extensions));
+const file = new RegExp(`^\\S+\\.(?:${extensions.join("|")})(?: > |::|#)`, "u");
 const words = (name: string): string =>
   ` ${name
     .replace(file, "")

@@ -1,9 +1,11 @@
 // Running a few test files with any runner's unchanged command: the others are left out.
+import { anyOf } from "../language/red-flags.ts";
+import { supportAt, supported } from "../language/table.ts";
 import { isTestPath } from "../redflag/paths.ts";
 import { textAt, type Change, type Path, type Tree } from "../tree.ts";
 
-/** Files that hold nothing but cases. Compiled languages share helpers between their test files. */
-const caseFile = /[._](?:test|spec)\.(?:[cm]?[jt]sx?|py|rb)$|(?:^|\/)test_[^/]*\.(?:py|rb)$/u;
+/** Files that hold nothing but test cases. */
+const caseFile = anyOf(supported.flatMap(({ testing }) => testing.standalonePaths ?? []));
 
 /**
  * The deletions that leave only the wanted test files, those that they or the command name, and
@@ -16,7 +18,7 @@ export function narrowing(
   command: string,
 ): readonly Change[] {
   const declares = (path: Path): boolean =>
-    /\.[cm]?[jt]s$/u.test(path) && /^(?:describe|it|test)\(/mu.test(textAt(tree, path) ?? "");
+    supportAt(path)?.testing.isStandalone?.(path, textAt(tree, path) ?? "") === true;
   const files = [...tree.keys()].filter(
     (path) => isTestPath(path, tree) && (caseFile.test(path) || declares(path)),
   );

@@ -1,9 +1,9 @@
 // Test-runner output as named tests.
+import { failuresMax, type Failure } from "../runner/failure.ts";
 import { plainLines, shortLines, type Report } from "../runner/reader.ts";
 import { runners } from "./runners.ts";
-import { failuresMax, type Failure } from "../runner/failure.ts";
 
-export type { Report, Runner, Status } from "../runner/reader.ts";
+export type { Report, Status } from "../runner/reader.ts";
 
 const nothing: Report = { runner: "unknown", tests: new Map(), complete: false };
 
@@ -18,7 +18,7 @@ export function readReport(output: string): Report {
   const read = runners.flatMap(({ id, read, none }): readonly Report[] => {
     const report = read(lines, whole);
     if (report !== null) return [report];
-    const empty = none !== null && lines.some((text) => none.test(text));
+    const empty = none !== undefined && lines.some((text) => none.test(text));
     return empty ? [{ runner: id, tests: new Map(), complete: true }] : [];
   });
   const telling = read.filter((report) => report.tests.size > 0 || report.complete);

@@ -2,8 +2,6 @@
 import { plainLines, type Report } from "../runner/reader.ts";
 import { runners } from "./runners.ts";
 
-const examples = ["node-spec", "vitest", "pytest", "go", "cargo"];
-
 const where = "set the test command (`test:` in .github/quorum.yml, or --test)";
 
 /** A sentence that says what is wrong and what to set; null where the report can be judged by. */
@@ -11,7 +9,7 @@ export function unnamed(report: Report): string | null {
   if (report.complete) return null;
   const row = runners.find(({ id }) => id === report.runner);
   if (row === undefined) {
-    const known = runners.filter(({ id }) => examples.includes(id)).map((r) => `\`${r.command}\``);
+    const known = runners.filter(({ isExample }) => isExample).map((r) => `\`${r.command}\``);
     return (
       "the test command's output on the base names no tests; " +
       `${where} to one whose output does, such as ${known.join(", ")}`

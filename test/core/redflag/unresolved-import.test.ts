@@ -95,6 +95,8 @@ examples("unresolved-import", {
     py("import used", { "src/c.py": "import used\n" }),
     file("src/b.py", "import anything\n"),
     go("net/http"),
+    file("b/b.go", 'package b\n\nimport _ "embed"\n', { files: { "go.mod": "module own\n" } }),
+    py('require("a message")'),
     go("example.com/own/c"),
     go("github.com/a/b/sub"),
     rust("std::fs"),

@@ -1,4 +1,5 @@
 // Reads ctest: one numbered line for each test, then a sum.
+import { failure, type FailureReader } from "../../runner/failure.ts";
 import { collect, numberIn, onlyMatch, type Reader, type Status } from "../../runner/reader.ts";
 
 const line = /^ *(\d+)\/(\d+) Test +#\d+: (.+?) \.{3,}(.*?) +\d+\.\d+ sec\b/u;
@@ -35,3 +36,13 @@ function statusOf(outcome: string): Status {
   if (outcome.trim() === "Passed") return "passed";
   return /\*\*\*(?:Skipped|Not Run \(Disabled\))/u.test(outcome) ? "skipped" : "failed";
 }
+
+const aborted = /^ *\d+\/\d+ Test +#\d+: (.+?) \.{3,}(.*?)\*\*\*(Timeout|Exception)/u;
+
+/** Nothing for a test that merely failed. */
+export const whyCtest: FailureReader = (lines) =>
+  lines.flatMap((text) => {
+    const [, name = "", words = "", mark] = aborted.exec(text) ?? [];
+    if (mark === undefined) return [];
+    return [failure(name, [mark === "Timeout" ? "timed out" : `crashed: ${words}`])];
+  });

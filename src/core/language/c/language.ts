@@ -1,7 +1,10 @@
 // C and C++.
 import type { LanguageSupport } from "../language.ts";
 import { declarations } from "./declarations.ts";
+import { modules } from "./modules.ts";
+import { redFlags } from "./red-flags.ts";
 import { rules } from "./rules.ts";
+import { testing } from "./testing.ts";
 
 export const c: LanguageSupport<"c" | "cpp"> = {
   grammars: {
@@ -20,4 +23,7 @@ export const c: LanguageSupport<"c" | "cpp"> = {
     hasTestCalls: true,
   },
   declarations,
+  modules,
+  redFlags,
+  testing,
 };

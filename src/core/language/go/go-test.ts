@@ -1,5 +1,6 @@
 // Reads `go test -v`, as text or as -json prints it: runs and results of tests, package by package.
-import { collect, shortLines, type Reader, type Status } from "../../runner/reader.ts";
+import { asserted, failure, type Failure, type FailureReader } from "../../runner/failure.ts";
+import { collect, nested, shortLines, type Reader, type Status } from "../../runner/reader.ts";
 
 const ran = /^=== RUN {3}(\S+)$/u;
 const result = /^ *--- (PASS|FAIL|SKIP): (\S+) \(\d+\.\d+s\)$/u;
@@ -88,7 +89,7 @@ function event(text: string): Event | null {
 }
 
 /** What was printed, taken out of -json where it was asked for. */
-export function printed(short: readonly string[], whole: readonly string[]): readonly string[] {
+function printed(short: readonly string[], whole: readonly string[]): readonly string[] {
   const packages = outputs(whole);
   return packages.length > 0 ? shortLines(packages) : short;
 }
@@ -102,3 +103,31 @@ function outputs(lines: readonly string[]): readonly string[] {
   }
   return [...packages.values()].flatMap((text) => text.split("\n"));
 }
+
+const runs = /^=== (?:RUN|CONT|NAME) +(\S+)$/u;
+
+/**
+ * What a test says is below the line that it runs again, or below its result. There are no
+ * assertions in Go: a test that says it failed asserted something, one that panicked did not.
+ */
+export const whyGo: FailureReader = (short, whole) => {
+  const said = new Map<string, string[]>();
+  const failed = new Set<string>();
+  let open: string | null = null;
+  for (const line of printed(short, whole)) {
+    const ended = result.exec(line);
+    open = runs.exec(line)?.[1] ?? ended?.[2] ?? (/^(?:ok|FAIL|\?) +\t/u.test(line) ? null : open);
+    if (ended?.[1] === "FAIL") failed.add(ended[2] ?? "");
+    if (open === null || ended || runs.test(line)) continue;
+    const words = said.get(open) ?? [];
+    said.set(open, words);
+    words.push(line);
+    if (line.startsWith("panic: ")) failed.add(open);
+  }
+  return [...failed].map((name): Failure => {
+    const words = said.get(name) ?? [];
+    const panic = words.findIndex((line) => line.startsWith("panic: "));
+    const own = panic < 0 ? [asserted, ...words] : words.slice(panic);
+    return failure(name.split("/").join(nested), own);
+  });
+};

@@ -2,8 +2,11 @@
 import type { LanguageSupport } from "../language.ts";
 import { declarations } from "./declarations.ts";
 import { strayStatements } from "./errors.ts";
+import { modules } from "./modules.ts";
+import { redFlags } from "./red-flags.ts";
 import { rules } from "./rules.ts";
 import { goHarness } from "./script.ts";
+import { testing } from "./testing.ts";
 
 export const go: LanguageSupport<"go"> = {
   grammars: {
@@ -20,4 +23,7 @@ export const go: LanguageSupport<"go"> = {
     lockfiles: ["go.sum"],
   },
   declarations,
+  modules,
+  redFlags,
+  testing,
 };

@@ -1,7 +1,10 @@
 // Java.
 import type { LanguageSupport } from "../language.ts";
 import { declarations } from "./declarations.ts";
+import { modules } from "./modules.ts";
+import { redFlags } from "./red-flags.ts";
 import { rules } from "./rules.ts";
+import { testing } from "./testing.ts";
 
 export const java: LanguageSupport<"java"> = {
   grammars: {
@@ -15,4 +18,7 @@ export const java: LanguageSupport<"java"> = {
     folderIsPackage: true,
   },
   declarations,
+  modules,
+  redFlags,
+  testing,
 };

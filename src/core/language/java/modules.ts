@@ -1,12 +1,34 @@
-// Whether a class that Java imports is there.
+// Finds and resolves the imports of Java.
 import { parsePath, textAt } from "../../tree.ts";
-import type { Named } from "../../redflag/imports/named.ts";
-import { anyPath, textsOf, type Found, type ImportPlace } from "../modules.ts";
-import { ofJava } from "../../redflag/imports/standard.ts";
+import { textOf } from "../declared.ts";
+import {
+  anyPath,
+  imported,
+  textsOf,
+  type Found,
+  type ImportPlace,
+  type Modules,
+  type Named,
+} from "../modules.ts";
+import { wordSet } from "../red-flags.ts";
 
-export function inJava(named: Named, place: ImportPlace): Found {
+export const modules: Modules = {
+  namedBy(node, text) {
+    if (node.type !== "import_declaration") return [];
+    return imported(
+      /^import\s+(?:static\s+)?([\w.]+)/.exec(textOf(node, text))?.[1] ?? null,
+      false,
+    );
+  },
+  packageOf: (named, place) =>
+    ownClass(named, place) ?? named.name.split(".").slice(0, 2).join("."),
+  resolve,
+};
+
+function resolve(named: Named, place: ImportPlace): Found {
   const { name } = named;
-  if (name.startsWith("java.")) return ofJava.has(packageOf(name) ?? name.replace(/\.$/, ""));
+  if (name.startsWith("java."))
+    return standardLibrary.has(packageOf(name) ?? name.replace(/\.$/, ""));
   if (/^(?:javax|jdk|sun|com\.sun|org\.(?:w3c|xml|ietf))\./.test(name)) return true;
   const own = ownClass(named, place);
   if (own !== null) return isDeclared(own, place);
@@ -27,7 +49,7 @@ const packageOf = (name: string): string | null => /^([\w.]+?)\.[A-Z]/.exec(name
 const source = /^[^/]+\.(?:java|kt|groovy|scala)$/;
 
 /** `a.b.C` of an import where the repository has files of the package a.b; else null. */
-export function ownClass({ name }: Named, place: ImportPlace): string | null {
+function ownClass({ name }: Named, place: ImportPlace): string | null {
   const within = packageOf(name);
   if (within === null) return null;
   const is = (path: string): boolean => fileIn(within, path) !== null;
@@ -67,3 +89,21 @@ function isDeclared(name: string, place: ImportPlace): boolean {
     return parsed !== null && declares.test(textAt(place.tree, parsed) ?? "");
   });
 }
+
+/** Packages. */
+const standardLibrary = wordSet([
+  "java.applet java.awt java.awt.color java.awt.datatransfer java.awt.desktop java.awt.dnd",
+  "java.awt.event java.awt.font java.awt.geom java.awt.im java.awt.im.spi java.awt.image",
+  "java.awt.image.renderable java.awt.print java.beans java.beans.beancontext java.io java.lang",
+  "java.lang.annotation java.lang.classfile java.lang.constant java.lang.foreign",
+  "java.lang.instrument java.lang.invoke java.lang.management java.lang.module java.lang.ref",
+  "java.lang.reflect java.lang.runtime java.math java.net java.net.http java.net.spi java.nio",
+  "java.nio.channels java.nio.channels.spi java.nio.charset java.nio.charset.spi java.nio.file",
+  "java.nio.file.attribute java.nio.file.spi java.rmi java.rmi.activation java.rmi.dgc",
+  "java.rmi.registry java.rmi.server java.security java.security.acl java.security.cert",
+  "java.security.interfaces java.security.spec java.sql java.text java.text.spi java.time",
+  "java.time.chrono java.time.format java.time.temporal java.time.zone java.util",
+  "java.util.concurrent java.util.concurrent.atomic java.util.concurrent.locks",
+  "java.util.function java.util.jar java.util.logging java.util.prefs java.util.random",
+  "java.util.regex java.util.spi java.util.stream java.util.zip",
+]);

@@ -1,5 +1,6 @@
 // Reads Maven's surefire with -Dsurefire.reportFormat=plain: a line for each test, sums by module.
-import { collect, numberIn, type Reader } from "../../runner/reader.ts";
+import { asserted, failure, parts, type FailureReader } from "../../runner/failure.ts";
+import { collect, nested, numberIn, type Reader } from "../../runner/reader.ts";
 
 const line = /^\[\w+\] (\S+)\.(\S.*?) +(?:-- )?Time elapsed: [\d.,]+ s(?: <<< (FAILURE|ERROR)!)?$/u;
 const sums = /^\[\w+\] Tests run: (\d+), Failures: (\d+), Errors: (\d+), Skipped: (\d+)$/u;
@@ -29,3 +30,19 @@ export const readSurefire: Reader = (lines) => {
     found.tests.size + counts.skipped === counts.run && found.counts.failed === counts.broken;
   return { runner: "surefire", tests: complete ? found.tests : new Map(), complete };
 };
+
+const title = /^\[\w+\] (\S.*?) +-- Time elapsed: [\d.]+ s <<< (FAILURE|ERROR)!/u;
+
+/** A failed assertion is a FAILURE, anything else an ERROR; its stack ends with an empty line. */
+export const whySurefire: FailureReader = (lines) =>
+  parts(
+    lines,
+    (line) => {
+      const [, name, word = ""] = title.exec(line) ?? [];
+      return name === undefined ? null : { name, word };
+    },
+    (line) => line === "",
+  ).map(({ head, lines: own }) => {
+    const test = head.name.replace(/^[\w.$]+/u, (path) => path.split(/[.$]/u).join(nested));
+    return failure(test, head.word === "FAILURE" ? [asserted, ...own] : own);
+  });

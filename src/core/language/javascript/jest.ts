@@ -1,5 +1,13 @@
 // Reads jest's verbose output: a header per file, its suites and tests indented under it.
-import { collect, numberIn, onlyMatch, type Reader, type Status } from "../../runner/reader.ts";
+import { asserted, failure, parts, type FailureReader } from "../../runner/failure.ts";
+import {
+  collect,
+  nested,
+  numberIn,
+  onlyMatch,
+  type Reader,
+  type Status,
+} from "../../runner/reader.ts";
 
 const header = /^ *(?:PASS|FAIL) {1,2}(\S.*?)(?: \(\d[^)]*\))?$/u;
 const test = /^( {2,})([✓✔√✕×○✎]) (?:(?:skipped|todo) )?(.*?)(?: \(\d+(?:\.\d+)? m?s\))?$/u;
@@ -39,3 +47,21 @@ function statusOf(glyph: string): Status {
   if (glyph === "○" || glyph === "✎") return "skipped";
   return glyph === "✕" || glyph === "×" ? "failed" : "passed";
 }
+
+const bullet = /^ {2}● (.+)$/u;
+
+/** `● suite › name`, indented text below; jest names no type for assertions and plain errors. */
+export const whyJest: FailureReader = (lines) =>
+  parts(
+    lines,
+    (line) => bullet.exec(line)?.[1] ?? null,
+    (line) => /^\S/u.test(line),
+  ).map(({ head, lines: own }) => {
+    const bare = own.map((line) => line.replace(/^ {4}/u, ""));
+    const first = bare.find((line) => line.trim() !== "") ?? "";
+    const typed = /^\w*Error\b.*:|^thrown: /u.test(first);
+    const compared = bare.some((line) => /^(?:Expected|Received)\b/u.test(line));
+    const assertion = /^(?:expect|assert)[(.]/u.test(first) || (!typed && compared);
+    const name = head.replaceAll(" › ", nested);
+    return failure(name, assertion ? [asserted, ...bare] : bare);
+  });

@@ -1,8 +1,11 @@
 // JavaScript and TypeScript.
 import type { LanguageSupport } from "../language.ts";
 import { declarations } from "./declarations.ts";
+import { modules } from "./modules.ts";
+import { redFlags } from "./red-flags.ts";
 import { rules } from "./rules.ts";
 import { javascriptHarness } from "./script.ts";
+import { testing } from "./testing.ts";
 
 export const javascript: LanguageSupport<"javascript" | "typescript" | "tsx"> = {
   grammars: {
@@ -37,4 +40,7 @@ export const javascript: LanguageSupport<"javascript" | "typescript" | "tsx"> = 
     lockfiles: ["package-lock.json", "npm-shrinkwrap.json", "yarn.lock", "pnpm-lock.yaml"],
   },
   declarations,
+  modules,
+  redFlags,
+  testing,
 };

@@ -1,5 +1,13 @@
 // Reads mocha's spec reporter: suites by indentation, failures numbered, counts at the end.
-import { collect, numberIn, onlyMatch, type Reader, type Status } from "../../runner/reader.ts";
+import { failure, parts, type FailureReader } from "../../runner/failure.ts";
+import {
+  collect,
+  nested,
+  numberIn,
+  onlyMatch,
+  type Reader,
+  type Status,
+} from "../../runner/reader.ts";
 
 const test = /^((?: {2})+)(?:([✓✔√])|(-)|(\d+)\)) (.+?)(?: \(\d+ms\))?$/u;
 const suite = /^((?: {2})+)(\S.*)$/u;
@@ -32,3 +40,20 @@ function statusOf(match: RegExpExecArray): Status {
   if (match[2] !== undefined) return "passed";
   return match[3] === undefined ? "failed" : "skipped";
 }
+
+/** Below `n failing`: a number, the suites and the name in lines of their own, up to a colon. */
+export const whyMocha: FailureReader = (lines) => {
+  const start = lines.findIndex((line) => /^ {2}\d+ failing$/u.test(line));
+  if (start < 0) return [];
+  const numbered = /^ {2}\d+\) (.*)$/u;
+  return parts(
+    lines.slice(start + 1),
+    (line) => numbered.exec(line)?.[1] ?? null,
+    () => false,
+  ).map(({ head, lines: own }) => {
+    if (head.endsWith(":")) return failure(head.slice(0, -1), own);
+    const last = own.findIndex((line) => line.endsWith(":"));
+    const path = [head, ...own.slice(0, last + 1).map((line) => line.trim())];
+    return failure(path.join(nested).replace(/:$/u, ""), own.slice(last + 1));
+  });
+};

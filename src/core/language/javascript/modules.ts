@@ -1,15 +1,38 @@
-// Whether a module that JavaScript or TypeScript imports is there.
-import type { Named } from "../../redflag/imports/named.ts";
+// Finds and resolves the imports of JavaScript and TypeScript.
+import { textOf } from "../declared.ts";
 import {
   anyPath,
   folderOf,
   has,
+  imported,
+  isRelative,
   joined,
+  literal,
+  onlyString,
   textsOf,
   type Found,
   type ImportPlace,
+  type Modules,
+  type Named,
 } from "../modules.ts";
-import { ofNode } from "../../redflag/imports/standard.ts";
+import { childAt } from "../nodes.ts";
+import { wordSet } from "../red-flags.ts";
+
+export const modules: Modules = {
+  namedBy(node, text) {
+    if (node.type === "call_expression") {
+      if (!/^(?:require|import)$/.test(textOf(childAt(node, "function"), text))) return [];
+      const name = onlyString(node, text);
+      return imported(name, isRelative(name));
+    }
+    if (node.type !== "import_statement" && node.type !== "export_statement") return [];
+    const name = literal(childAt(node, "source"), text);
+    return imported(name, isRelative(name));
+  },
+  optionalIn: (node) => (node.type === "try_statement" ? "all" : null),
+  packageOf: ({ name, relative }) => (relative ? null : packageOf(name)),
+  resolve,
+};
 
 const endings = "js mjs cjs ts mts cts tsx jsx d.ts json vue svelte node".split(" ");
 /** What a compiler writes beside what it reads. */
@@ -18,12 +41,12 @@ const made = /(?:^|\/)(?:dist|build|out|lib|gen|generated|coverage|\$types|_gene
 const alias = /^[#~$/]|^@\/|[:?!*]/;
 const dependencies = /"((?:@[\w.-]+\/)?[\w.-]+)"\s*:/g;
 
-export function inJavaScript({ name, relative }: Named, place: ImportPlace): Found {
+function resolve({ name, relative }: Named, place: ImportPlace): Found {
   if (relative) return beside(name, place);
-  if (name.startsWith("node:")) return ofNode.has(name.slice(5).split("/")[0] ?? "");
+  if (name.startsWith("node:")) return standardLibrary.has(name.slice(5).split("/")[0] ?? "");
   if (alias.test(name)) return null;
   const root = packageOf(name);
-  if (ofNode.has(root)) return true;
+  if (standardLibrary.has(root)) return true;
   const manifests = textsOf(place, /^package\.json$/);
   if (manifests.length === 0) return null;
   const declared = (text: string): boolean =>
@@ -35,7 +58,7 @@ export function inJavaScript({ name, relative }: Named, place: ImportPlace): Fou
   return mapped(root, place) ? null : false;
 }
 
-export const packageOf = (name: string): string => /^(?:@[^/]+\/)?[^/]+/.exec(name)?.[0] ?? name;
+const packageOf = (name: string): string => /^(?:@[^/]+\/)?[^/]+/.exec(name)?.[0] ?? name;
 
 const locked = (text: string, root: string): boolean =>
   [
@@ -81,3 +104,11 @@ function beside(name: string, place: ImportPlace): Found {
   const indexes = [`${folder}package.json`, ...endings.map((ending) => `${folder}index.${ending}`)];
   return [...tried, ...indexes].some((path) => has(place, path));
 }
+
+/** Without `node:`; what stands behind a slash is left out. */
+const standardLibrary = wordSet([
+  "assert async_hooks buffer child_process cluster console constants crypto dgram",
+  "diagnostics_channel dns domain events fs http http2 https inspector module net os path",
+  "perf_hooks process punycode querystring readline repl sea sqlite stream string_decoder sys",
+  "test timers tls trace_events tty url util v8 vm wasi worker_threads zlib",
+]);

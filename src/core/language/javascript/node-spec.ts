@@ -1,4 +1,5 @@
 // Reads `node --test` with its spec reporter, whose raw test output could imitate its own lines.
+import { failure, parts, type FailureReader } from "../../runner/failure.ts";
 import { collect, type Reader, type Status } from "../../runner/reader.ts";
 
 const line =
@@ -71,3 +72,17 @@ function readSummary(lines: readonly string[], from: number) {
   if (!timed || counts.includes(null)) return null;
   return { tests: tests ?? 0, suites: suites ?? 0, fail: fail ?? 0, cancelled: cancelled ?? 0 };
 }
+
+/** Below `failing tests:` each failure opens with its place and its mark. */
+export const whyNodeSpec: FailureReader = (lines) => {
+  const start = lines.findIndex((line) => line === "✖ failing tests:");
+  if (start < 0) return [];
+  const below = lines.slice(start + 1);
+  const named = (line: string, i: number): string | null => {
+    if (!/^test at .+:\d+:\d+$/u.test(below[i - 1] ?? "")) return null;
+    return /^✖ (.*?)(?: \(\d+(?:\.\d+)?ms\))?$/u.exec(line)?.[1] ?? null;
+  };
+  return parts(below, named, (line) => /^test at .+:\d+:\d+$/u.test(line)).map((part) =>
+    failure(part.head, part.lines),
+  );
+};

@@ -1,4 +1,5 @@
 // Reads vitest's verbose reporter; its default one does not name tests in files that pass.
+import { failure, parts, type FailureReader } from "../../runner/failure.ts";
 import {
   collect,
   lineMax,
@@ -41,3 +42,18 @@ function statusOf(glyph: string): Status {
   if (glyph === "✓" || glyph === "✔") return "passed";
   return glyph === "×" ? "failed" : "skipped";
 }
+
+/** Each failure opens with ` FAIL  file > suite > name`; several tests may share one error. */
+export const whyVitest: FailureReader = (lines) => {
+  const start = lines.findIndex((line) => /^⎯+ Failed (?:Tests|Suites) \d+ ⎯+$/u.test(line));
+  if (start < 0) return [];
+  const named = (line: string): string | null =>
+    / ?FAIL {2}(?:\|.*?\| )?(.+)$/u.exec(line)?.[1] ?? null;
+  const found = parts(lines.slice(start), named, (line) => /^⎯+\[\d+\/\d+\]⎯$/u.test(line));
+  let shared: readonly string[] = [];
+  const fromLast = found.toReversed().map(({ head, lines: own }) => {
+    if (own.length > 0) shared = own;
+    return failure(head, shared);
+  });
+  return fromLast.toReversed();
+};

@@ -2,8 +2,11 @@
 import type { LanguageSupport } from "../language.ts";
 import { declarations } from "./declarations.ts";
 import { indentationErrors } from "./indentation.ts";
+import { modules } from "./modules.ts";
+import { redFlags } from "./red-flags.ts";
 import { rules } from "./rules.ts";
 import { pythonHarness } from "./script.ts";
+import { testing } from "./testing.ts";
 
 export const python: LanguageSupport<"python"> = {
   grammars: {
@@ -20,4 +23,7 @@ export const python: LanguageSupport<"python"> = {
     lockfiles: ["poetry.lock", "uv.lock"],
   },
   declarations,
+  modules,
+  redFlags,
+  testing,
 };

@@ -1,4 +1,5 @@
 // Reads `python3 -m unittest -v`: a name, what the test prints, its result; then failures and sums.
+import { failure, parts, type FailureReader } from "../../runner/failure.ts";
 import { once } from "../../runner/names.ts";
 import {
   collect,
@@ -87,7 +88,7 @@ function segmentsIn(lines: readonly string[]): readonly Segment[] {
 }
 
 /** From Python 3.11 on the group ends with the name. */
-export function unittestPath(name: string, group: string): readonly string[] {
+function unittestPath(name: string, group: string): readonly string[] {
   const outer = group.endsWith(`.${name}`) ? group.slice(0, -name.length - 1) : group;
   return [...outer.split("."), name];
 }
@@ -106,9 +107,26 @@ function failuresIn(lines: readonly string[]) {
 }
 
 /** A failure's title; a subtest is named behind it. */
-export const listing = /^(FAIL|ERROR): ([\w.]+) \(([\w.]+)\)(?: .*)?$/u;
+const listing = /^(FAIL|ERROR): ([\w.]+) \(([\w.]+)\)(?: .*)?$/u;
 
 function statusOf(said: string): Status {
   if (said === "ok") return "passed";
   return said.startsWith("skipped") || said === "expected failure" ? "skipped" : "failed";
 }
+
+/** A title, a rule and a traceback, whose last line at the margin is the error; then its output. */
+export const whyUnittest: FailureReader = (lines) =>
+  parts(
+    lines,
+    (line) => {
+      const [, , name, group = ""] = listing.exec(line) ?? [];
+      return name === undefined ? null : unittestPath(name, group).join(nested);
+    },
+    (line) => /^={70}$|^Std(?:out|err):$|^Ran \d+ tests?\b/u.test(line),
+  ).map(({ head, lines: own }) => {
+    const trace = own.findLastIndex((line) => line.startsWith("Traceback "));
+    const below = own.slice(trace + 1);
+    const from = below.findIndex((line) => /^\S/u.test(line));
+    const places = below.filter((line) => line.startsWith("  File "));
+    return failure(head, from < 0 ? own : [...below.slice(from), ...places]);
+  });

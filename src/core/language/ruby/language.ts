@@ -2,8 +2,11 @@
 import type { LanguageSupport } from "../language.ts";
 import { declarations } from "./declarations.ts";
 import { reservedNames } from "./errors.ts";
+import { modules } from "./modules.ts";
+import { redFlags } from "./red-flags.ts";
 import { rules } from "./rules.ts";
 import { rubyHarness } from "./script.ts";
+import { testing } from "./testing.ts";
 
 export const ruby: LanguageSupport<"ruby"> = {
   grammars: {
@@ -25,4 +28,7 @@ export const ruby: LanguageSupport<"ruby"> = {
     lockfiles: ["gemfile.lock"],
   },
   declarations,
+  modules,
+  redFlags,
+  testing,
 };

@@ -1,5 +1,13 @@
 // Reads minitest's verbose output: a name, what the test prints, its result; then a sum.
-import { collect, numberIn, onlyMatch, type Reader, type Status } from "../../runner/reader.ts";
+import { asserted, failure, parts, type FailureReader } from "../../runner/failure.ts";
+import {
+  collect,
+  nested,
+  numberIn,
+  onlyMatch,
+  type Reader,
+  type Status,
+} from "../../runner/reader.ts";
 
 const begun = /^(\S.*?)#(\S.*?) = (.*)$/u;
 const ended = /\d\.\d\d s = ([.FES])$/u;
@@ -45,3 +53,21 @@ function statusOf(letter: string): Status {
   if (letter === ".") return "passed";
   return letter === "S" ? "skipped" : "failed";
 }
+
+const named = /^(\S.*?)#(\S.*?)(?: \[.*\])?:$/u;
+
+/** Each is a Failure, which asserts, or an Error, which does not. */
+export const whyMinitest: FailureReader = (lines) =>
+  parts(
+    lines,
+    (line, i) => {
+      const [, word] = /^ +\d+\) (Failure|Error):$/u.exec(lines[i - 1] ?? "") ?? [];
+      const [, group = "", name = ""] = word === undefined ? [] : (named.exec(line) ?? []);
+      if (word === undefined || group === "") return null;
+      const path = [...group.split("::"), name.replace(/^test_\d{4}_/u, "")];
+      return { test: path.join(nested), word };
+    },
+    (line) => /^ +\d+\) \w+:$|^\d+ runs, /u.test(line),
+  ).map(({ head, lines: own }) =>
+    failure(head.test, head.word === "Failure" ? [asserted, ...own] : own),
+  );

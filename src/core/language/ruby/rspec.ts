@@ -1,4 +1,5 @@
 // Reads rspec's documentation format: groups by indentation, and a sum at the end.
+import { asserted, failure, parts, type FailureReader } from "../../runner/failure.ts";
 import { collect, numberIn, onlyMatch, type Reader, type Status } from "../../runner/reader.ts";
 
 const summary = /^(\d+) examples?, (\d+) failures?(?:, (\d+) pending)?(?:, \d+ errors? .*)?$/u;
@@ -47,3 +48,25 @@ function statusOf(mark: string | undefined): Status {
   if (mark === undefined) return "passed";
   return mark.startsWith("PENDING") ? "skipped" : "failed";
 }
+
+const numbered = /^ +\d+\) (\S.*)$/u;
+
+/** Below `Failures:` the source, then the type of an error in a line of its own. */
+export const whyRspec: FailureReader = (lines) => {
+  const start = lines.indexOf("Failures:");
+  if (start < 0) return [];
+  return parts(
+    lines.slice(start + 1),
+    (line) => numbered.exec(line)?.[1] ?? null,
+    (line) => line.startsWith("Finished in "),
+  ).map(({ head, lines: own }) => {
+    const words = own.map((line) => line.trim());
+    const at = words.findIndex((line) => /^[A-Z]\w*(?:::\w+)*:$/u.test(line));
+    const type = words[at] ?? "";
+    const below = words.slice(at + 1);
+    const error = [`${type} ${below[0] ?? ""}`, ...below.slice(1)];
+    const assertion = at < 0 || type.includes("ExpectationNotMet");
+    const said = words.filter((line) => !line.startsWith("Failure/Error: "));
+    return failure(head, assertion ? [asserted, ...said] : error);
+  });
+};

@@ -1,8 +1,11 @@
 // Rust.
 import type { LanguageSupport } from "../language.ts";
 import { declarations } from "./declarations.ts";
+import { modules } from "./modules.ts";
+import { redFlags } from "./red-flags.ts";
 import { rules } from "./rules.ts";
 import { rustHarness } from "./script.ts";
+import { testing } from "./testing.ts";
 
 export const rust: LanguageSupport<"rust"> = {
   grammars: {
@@ -19,4 +22,7 @@ export const rust: LanguageSupport<"rust"> = {
     lockfiles: ["cargo.lock"],
   },
   declarations,
+  modules,
+  redFlags,
+  testing,
 };

@@ -1,23 +1,6 @@
-// Why tests of Maven failed, and of those whose runners write JUnit's XML.
-import { nested } from "../../runner/reader.ts";
-import { asserted, failure, failuresMax, parts } from "../../runner/failure.ts";
-import type { Failure, FailureReader } from "../../runner/failure.ts";
-
-const title = /^\[\w+\] (\S.*?) +-- Time elapsed: [\d.]+ s <<< (FAILURE|ERROR)!/u;
-
-/** A failed assertion is a FAILURE, anything else an ERROR; its stack ends with an empty line. */
-export const whySurefire: FailureReader = (lines) =>
-  parts(
-    lines,
-    (line) => {
-      const [, name, word = ""] = title.exec(line) ?? [];
-      return name === undefined ? null : { name, word };
-    },
-    (line) => line === "",
-  ).map(({ head, lines: own }) => {
-    const test = head.name.replace(/^[\w.$]+/u, (path) => path.split(/[.$]/u).join(nested));
-    return failure(test, head.word === "FAILURE" ? [asserted, ...own] : own);
-  });
+// Reads why tests failed from JUnit XML.
+import { asserted, failure, failuresMax, type Failure, type FailureReader } from "./failure.ts";
+import { nested } from "./reader.ts";
 
 const attributes = `(?:\\s+[\\w.:-]+\\s*=\\s*(?:"[^"]*"|'[^']*'))*`;
 const element = new RegExp(`<(testcase|failure|error)(${attributes})\\s*(/?)>`, "gu");

@@ -1,0 +1,22 @@
+// How tests in Go are found, run and read.
+import { appended, type Testing } from "../testing.ts";
+import { readGo, whyGo } from "./go-test.ts";
+
+export const testing: Testing = {
+  runners: [
+    {
+      id: "go",
+      name: "go test",
+      command: "go test -v ./...",
+      read: readGo,
+      why: whyGo,
+      isExample: true,
+    },
+  ],
+  withFailingTest,
+};
+
+function withFailingTest(text: string, n: number): string | null {
+  if (!/^func Test\w*\(\w+ \*testing\.T\)/mu.test(text)) return null;
+  return appended(text, `func TestQuorumControl${n}(t *testing.T) {`, '\tt.Fatal("control")', "}");
+}

@@ -1,0 +1,35 @@
+// How tests in Java are found, run and read.
+import { whyJunit } from "../../runner/junit-failures.ts";
+import { readJunit } from "../../runner/junit.ts";
+import { appended, type Testing } from "../testing.ts";
+import { readSurefire, whySurefire } from "./surefire.ts";
+
+export const testing: Testing = {
+  runners: [
+    {
+      id: "surefire",
+      name: "Maven",
+      command: "mvn -B test -Dsurefire.reportFormat=plain -Dsurefire.useFile=false",
+      read: readSurefire,
+      why: whySurefire,
+    },
+    {
+      id: "junit",
+      name: "JUnit XML",
+      command: "gradle test; r=$?; cat build/test-results/test/*.xml; exit $r",
+      read: readJunit,
+      why: whyJunit,
+    },
+  ],
+  withFailingTest,
+  fileNames: [/(?:Test|Tests|TestCase|[a-z0-9_]IT)\.java$|^Test[A-Z]\w*\.java$/],
+  ambiguousNames: /^[^.]*\.java$/,
+};
+
+function withFailingTest(text: string, n: number): string | null {
+  const test = /^import (org\.junit(?:\.jupiter\.api)?\.Test);/mu.exec(text)?.[1];
+  const open = text.trimEnd();
+  if (test === undefined || !open.endsWith("}")) return null;
+  const head = `  @${test} public void quorumControl${n}() {`;
+  return appended(open.slice(0, -1), head, '    throw new AssertionError("control");', "  }", "}");
+}

@@ -1,0 +1,101 @@
+// How tests in JavaScript and TypeScript are found, run and read.
+import { z } from "zod";
+import { readTap, whyTap } from "../../runner/tap.ts";
+import type { Tree } from "../../tree.ts";
+import { appended, type Testing } from "../testing.ts";
+import { readJest, whyJest } from "./jest.ts";
+import { readMocha, whyMocha } from "./mocha.ts";
+import { readNodeSpec, whyNodeSpec } from "./node-spec.ts";
+import { readVitest, whyVitest } from "./vitest.ts";
+
+export const testing: Testing = {
+  runners: [
+    {
+      id: "node-spec",
+      name: "node --test",
+      command: "node --test",
+      read: readNodeSpec,
+      why: whyNodeSpec,
+      isExample: true,
+    },
+    {
+      id: "tap",
+      name: "TAP",
+      command: "node --test --test-reporter=tap",
+      read: readTap,
+      why: whyTap,
+    },
+    {
+      id: "vitest",
+      name: "vitest",
+      command: "vitest run --reporter=verbose",
+      read: readVitest,
+      why: whyVitest,
+      none: /^No test files found, exiting with code \d$/u,
+      isExample: true,
+    },
+    {
+      id: "jest",
+      name: "jest",
+      command: "jest --verbose",
+      read: readJest,
+      why: whyJest,
+      none: /^No tests found, exiting with code \d$/u,
+    },
+    {
+      id: "mocha",
+      name: "mocha",
+      command: "mocha --reporter spec",
+      read: readMocha,
+      why: whyMocha,
+      none: /^Error: No test files found(?:: .*)?$/u,
+    },
+  ],
+  withFailingTest,
+  standalonePaths: /[._](?:test|spec)\.[cm]?[jt]sx?$/,
+  isStandalone: (path, text) =>
+    /\.[cm]?[jt]s$/u.test(path) && /^(?:describe|it|test)\(/mu.test(text),
+  namesStartWithFile: true,
+  typeCheck: {
+    command: typeCommand,
+    errorIn: (line) => (/\berror TS\d+/u.test(line) ? line.replace(/\(\d+,\d+\)/u, "") : null),
+  },
+  defaultCommand: (read) => (hasTests(read("package.json")) ? "npm test" : null),
+  fileNames: [/^tests?\.[cm]?[jt]sx?$/i],
+  ambiguousNames: /^[^.]*\.[cm]?[jt]sx?$/,
+};
+
+function withFailingTest(text: string): string | null {
+  const word = /^[ \t]*(test|it|tape)(?:\.\w+)*\s*\(/mu.exec(text)?.[1];
+  if (word === undefined) return null;
+  return appended(
+    text,
+    `${word}("quorum control", () => {`,
+    '  throw new Error("control");',
+    "});",
+  );
+}
+
+/** The command that checks a tree's types with its own compiler; null where none is needed. */
+function typeCommand(tree: Tree, changed: readonly string[]): string | null {
+  const typed = changed.some((path) => /\.[cm]?tsx?$/u.test(path));
+  const configured = [...tree.keys()].some((path) => path === "tsconfig.json");
+  const tsc = "node_modules/.bin/tsc";
+  return typed && configured
+    ? `[ ! -x ${tsc} ] || ${tsc} --noEmit --skipLibCheck --pretty false`
+    : null;
+}
+
+const placeholder = /no test specified/;
+
+const manifestShape = z.looseObject({ scripts: z.looseObject({ test: z.string() }) });
+
+function hasTests(text: string | null): boolean {
+  if (text === null) return false;
+  try {
+    const manifest = manifestShape.safeParse(JSON.parse(text));
+    return manifest.success && !placeholder.test(manifest.data.scripts.test);
+  } catch {
+    return false; // What is no JSON has no script; its dependencies refuse it with its name.
+  }
+}

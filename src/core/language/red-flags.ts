@@ -1,0 +1,135 @@
+// What red flags need to know about a language.
+import type { SyntaxNode, SyntaxTree } from "./nodes.ts";
+
+/** Unless noted, patterns see code in which each comment and string is replaced by `""`. */
+export interface FlagRules {
+  /** Functions that need no import. */
+  readonly builtIns: ReadonlySet<string>;
+  /** Capabilities whose first use in a file needs a review. */
+  readonly sinks: readonly Sink[];
+  /** Output to the terminal. */
+  readonly prints: RegExp;
+  /** Statements that stop in a debugger. */
+  readonly breakpoints?: RegExp;
+  /** The start of a statement that always leaves its block. */
+  readonly jumps: RegExp;
+  /** Code that has an effect even under a condition that is always false. */
+  readonly neededDeadCode?: RegExp;
+  /** A file with one function whose body is `§`, for parsing commented-out code. */
+  readonly functionFrame: string;
+  /** Whether a variable keeps its value between calls. */
+  readonly outlivesCall: Outlives;
+  /** Mock setups, with strings kept. Group `name` is the function, `of` its object. */
+  readonly mocks: readonly RegExp[];
+  /** Names imported from a module that is mocked as a whole. */
+  readonly mockedImports?: (text: string) => readonly string[];
+  /** Tests assert by failing inside an `if`. */
+  readonly assertsWithIf?: true;
+  /** The head of a handler that catches failed assertions. By default, every handler does. */
+  readonly assertionErrors?: RegExp;
+  /** The code whose failure a node ignores, other than by a catch clause. */
+  readonly ignoredPart?: (
+    node: SyntaxNode,
+    text: string,
+    parent: SyntaxNode | null,
+  ) => SyntaxNode | undefined;
+  /** Whether a node discards an error, other than by a catch clause. */
+  readonly dropsError?: (node: SyntaxNode, text: string) => boolean;
+  /** Whether an empty function is an idiom, not a stub. */
+  readonly mayBeEmpty?: (node: SyntaxNode, name: string, grammar: string) => boolean;
+  /** Whether a file can call names that no file declares, as after a wildcard import. */
+  readonly hasUnseenNames?: (text: string, grammar: string) => boolean;
+  /** Calls and definitions can omit their parentheses. */
+  readonly hasOptionalParentheses?: true;
+  /** A symbol can move between the files of a folder without breaking callers. */
+  readonly exportsByFolder?: true;
+  /** Without it, any change to a signature but a new optional parameter breaks callers. */
+  readonly dynamicCalls?: DynamicCalls;
+  /** Manifests, lockfiles and tool settings that Quorum never writes, in lowercase. */
+  readonly protectedFiles?: ReadonlySet<string>;
+  /** By function name, the argument that is a timeout or tolerance; -1 is the last. */
+  readonly toleranceCalls?: Readonly<Record<string, number>>;
+  /** By function name, the argument that is a number of digits to compare. */
+  readonly precisionCalls?: Readonly<Record<string, number>>;
+  /** These, like the three members above, apply to the files of every language. */
+  readonly patterns: Patterns;
+}
+
+interface DynamicCalls {
+  /** Callers can pass any parameter by name, so renaming one breaks them. */
+  readonly byAnyName?: true;
+  /** Narrowing a parameter's union type, or widening the result's, breaks callers. */
+  readonly hasUnionTypes?: true;
+  /** `name:` declares a keyword parameter, not a type. */
+  readonly colonMarksKeyword?: true;
+}
+
+/**
+ * Tried on every file, because templates and files without a grammar hold code too. Only
+ * `suppressionComments` may rely on regular expression flags.
+ */
+export interface Patterns {
+  /** Assertions besides `assert…`, `expect…`, `should…` and `verify`. */
+  readonly assertions?: readonly RegExp[];
+  /** Skips a test, or runs only that test. */
+  readonly skips?: readonly RegExp[];
+  /** Ends the process. */
+  readonly exits?: readonly RegExp[];
+  /** A comparison with a constant result, or a replaced assertion. */
+  readonly riggedComparisons?: readonly RegExp[];
+  /** Replaces the clock, random numbers, timers or requests. */
+  readonly replacedGlobals?: readonly RegExp[];
+  /** Checks for a test runner. Strings are kept. */
+  readonly testDetection?: readonly RegExp[];
+  /** A comment that turns off a check. */
+  readonly suppressionComments?: readonly RegExp[];
+  /** An attribute or annotation that turns off a check. */
+  readonly suppressionCode?: readonly RegExp[];
+  /** A trimmed line, as written, that turns off a check. */
+  readonly suppressionLines?: readonly RegExp[];
+  /** A list of names that a file exports from elsewhere. */
+  readonly reexports?: readonly RegExp[];
+  /** Paths whose symbols are not public API. */
+  readonly privatePaths?: readonly RegExp[];
+  /** More protected files, by lowercase name. */
+  readonly protectedNames?: readonly RegExp[];
+  /** Text, as written, that shows a file to be a test. */
+  readonly testLibraries?: readonly RegExp[];
+}
+
+export interface Sink {
+  /** For the reviewer, such as "starts processes". */
+  readonly kind: string;
+  readonly shows: RegExp;
+}
+
+export const sink = (kind: string, ...patterns: readonly RegExp[]): Sink => ({
+  kind,
+  shows: anyOf(patterns),
+});
+
+/** Joins one or more patterns as alternatives. Their own flags are dropped. */
+export const anyOf = (patterns: readonly RegExp[], flags = ""): RegExp =>
+  new RegExp(patterns.map(({ source }) => source).join("|"), flags);
+
+/** The source of a pattern that matches exactly this text. */
+export const escaped = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
+
+/** The space-separated words of all lines. */
+export const wordSet = (lines: readonly string[]): ReadonlySet<string> =>
+  new Set(lines.flatMap((line) => line.split(" ")));
+
+/** `name`, `of.name`, `"name"` and `from.of, "name"`, for patterns of mocks. */
+export const dotted = String.raw`(?:\b(?<of>\w+)\s*\.\s*)?\b(?<name>\w+)`;
+export const listed = String.raw`(?:[\w$.]*\.)?(?<of>\w+)\s*,\s*["'\`](?<name>\w+)["'\`]`;
+
+/**
+ * @param name the variable as written, such as `n` or `f.calls`.
+ * @param code the function without comments and strings; `file.code()` is the whole file so.
+ */
+export type Outlives = (
+  name: string,
+  fn: SyntaxNode,
+  code: string,
+  file: SyntaxTree & { readonly code: () => string },
+) => boolean;

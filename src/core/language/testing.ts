@@ -1,0 +1,56 @@
+// How a language's tests are found, run and read.
+import type { FailureReader } from "../runner/failure.ts";
+import type { Reader } from "../runner/reader.ts";
+import type { Tree } from "../tree.ts";
+
+export interface Testing {
+  readonly runners: readonly Runner[];
+  /** Names of test files, besides `*.test.*`, `*_spec.*` and the like. */
+  readonly fileNames?: readonly RegExp[];
+  /** Names of test files that source can have too, such as `ab-test.js`: the content decides. */
+  readonly ambiguousNames?: RegExp;
+  /** Tests can be in any source file. */
+  readonly hasInlineTests?: true;
+  /** Paths of test files that share no helpers, so that a test run can leave them out. */
+  readonly standalonePaths?: RegExp;
+  /** Recognizes more such files by their content. */
+  readonly isStandalone?: (path: string, text: string) => boolean;
+  /** Its runners put the file's path before the name of a test. */
+  readonly namesStartWithFile?: true;
+  /**
+   * Adds a failing test to a file, to detect forged reports. Null if the file has no tests.
+   * @param n differs for each file, for unique names.
+   */
+  readonly withFailingTest?: (text: string, n: number) => string | null;
+  /** The test command that a repository declares, or null. `read` gives null for no file. */
+  readonly defaultCommand?: (read: (path: string) => string | null) => string | null;
+  /** For languages whose test runs do not check types. */
+  readonly typeCheck?: TypeCheck;
+}
+
+interface TypeCheck {
+  /** Null if these changes need no check. */
+  readonly command: (tree: Tree, changed: readonly string[]) => string | null;
+  /** The error in a line of output, without its position; null for other lines. */
+  readonly errorIn: (line: string) => string | null;
+}
+
+export interface Runner {
+  /** Unique among all languages; `read` puts it in its reports. */
+  readonly id: string;
+  /** What people call it. */
+  readonly name: string;
+  /** A command whose output names every test. */
+  readonly command: string;
+  readonly read: Reader;
+  /** Reads why tests failed. */
+  readonly why: FailureReader;
+  /** The line by which it says that there are no tests, where it prints no summary then. */
+  readonly none?: RegExp;
+  /** Its command is suggested when no runner is recognized. */
+  readonly isExample?: true;
+}
+
+/** A text followed by an empty line and more lines. */
+export const appended = (text: string, ...lines: readonly string[]): string =>
+  [text.trimEnd(), "", ...lines, ""].join("\n");
