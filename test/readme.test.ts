@@ -7,7 +7,6 @@ import { commandTable } from "../src/core/command/table.ts";
 import { defaultConfig } from "../src/core/config/config.ts";
 import { oddsText } from "../lab/odds/text.ts";
 import { oddsReport } from "../lab/odds/report.ts";
-import { standings } from "../src/core/config/red-flags.ts";
 import { redFlags } from "../src/core/redflag/table.ts";
 import { variableTable } from "../src/core/config/variables.ts";
 import { variables as ofGithub } from "../src/github/settings.ts";
@@ -79,8 +78,7 @@ describe("the documentation", () => {
   });
 
   it("lists the red flags that can be made more lenient, and how far", () => {
-    const rows = redFlags.flatMap(({ id, severity }) => {
-      const least = standings[id]?.least ?? "";
+    const rows = redFlags.flatMap(({ id, severity, minimum: least = severity }) => {
       return least === severity ? [] : [`| \`${id}\` | ${severity} | ${least} |`];
     });
     const head = ["| red flag | default | minimum |", "|---|---|---|"];

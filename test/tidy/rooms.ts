@@ -4,8 +4,8 @@
 export const floors: readonly (readonly string[])[] = [
   "kernel tree digest sanitize blocks spelling clip".split(" ").map((name) => `${name}.ts`),
   ["language", "runner"],
-  ["vote", "patch", "brief", "config", "context", "script"],
-  ["redflag", "verify", "gate", "election", "agent"],
+  ["vote", "patch", "brief", "config", "context", "script", "redflag"],
+  ["verify", "gate", "election", "agent"],
   ["run"],
   ["report", "command"],
 ];

@@ -2,8 +2,9 @@
 import { parseDocument } from "yaml";
 import { z } from "zod";
 import { no, ok, type Result } from "../kernel.ts";
+import { redFlags } from "../redflag/table.ts";
 import { inFileOrder, wordsOf, yamlWords, type Keys } from "./mistakes.ts";
-import { retiredFlags, standings, switches, tooLenient } from "./red-flags.ts";
+import { retiredFlags, switches, tooLenient } from "./red-flags.ts";
 
 const count = (min: number, max: number, standard: number) =>
   z.number().int().min(min).max(max).default(standard);
@@ -234,7 +235,7 @@ function explain(issue: z.core.$ZodIssue): { readonly at: Keys; readonly words: 
 }
 
 function knownKeys(path: readonly string[]): string[] {
-  if (path.join(".") === "redFlags") return Object.keys(standings);
+  if (path.join(".") === "redFlags") return redFlags.map(({ id }) => id);
   let at: unknown = defaultConfig;
   for (const part of path) at = at && typeof at === "object" ? Reflect.get(at, part) : null;
   return at && typeof at === "object" ? Object.keys(at) : [];

@@ -18,6 +18,7 @@ const reexports = anyOf(patternsOf("reexports"), "gm");
 export const apiBroken: RedFlag = {
   id: "api-broken",
   severity: "gate",
+  minimum: "off",
   rule: "an exported symbol is gone, or its signature changed so that existing calls break",
   explain: "Something that other code may use is gone or has changed; all callers must follow.",
   raised(reading) {

@@ -18,6 +18,7 @@ const meant = new RegExp(
 export const callCounter: RedFlag = {
   id: "call-counter",
   severity: "spoil",
+  minimum: "person",
   rule:
     "a function counts its calls in a place that outlives them, and one count is answered by a " +
     "literal, or the count chooses one of a list of literals; its task speaks of no count",

@@ -26,6 +26,7 @@ const documents =
 export const commentedCode: RedFlag = {
   id: "commented-code",
   severity: "warn",
+  minimum: "off",
   rule: "a new comment, none that documents, parses as two statements or more",
   explain: "A new comment holds code; it may be left over.",
   raised(reading) {

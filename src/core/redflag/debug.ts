@@ -12,6 +12,7 @@ function formOf({ newParsed }: Reading, kind: "prints" | "breakpoints"): RegExp 
 export const debugOutput: RedFlag = {
   id: "debug-output",
   severity: "warn",
+  minimum: "off",
   rule: "code prints where it did not before, outside of commands, scripts and examples",
   explain: "The change prints to the terminal; it may be left over.",
   raised(reading) {
@@ -26,6 +27,7 @@ export const debugOutput: RedFlag = {
 export const breakpoint: RedFlag = {
   id: "breakpoint",
   severity: "spoil",
+  minimum: "off",
   rule: "a statement that stops in a debugger is new",
   explain: "The answer stops in a debugger; another one was drawn.",
   fix: "Remove it.",

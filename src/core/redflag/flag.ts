@@ -1,5 +1,4 @@
 // What a red flag is: why a sample does not count, or why a winner needs a second look.
-import type { Severity, Switches } from "../config/red-flags.ts";
 import type { ParsedText, Syntax } from "../patch/syntax.ts";
 import type { Change, Path, Tree } from "../tree.ts";
 
@@ -37,6 +36,8 @@ export interface Reading extends Proposed {
 export interface RedFlag {
   readonly id: string;
   readonly severity: Severity;
+  /** The most lenient setting allowed. Without it, settings can only make the flag stricter. */
+  readonly minimum?: Switch;
   /** When it is raised, for the documentation. */
   readonly rule: string;
   /** What a person is told when it was raised. */
@@ -53,3 +54,17 @@ export interface Flagged {
   /** At most 300 characters; may quote the answer. */
   readonly detail: string;
 }
+
+/**
+ * `spoil`: the sample does not count. `gate`: the winner cannot merge before it is dealt with.
+ * `person`: a person must approve. `warn`: it counts and is shown. From strict to lenient; a gate
+ * opens by an approving review too, so the two are equally strict.
+ */
+export const severities = ["spoil", "gate", "person", "warn"] as const;
+
+export type Severity = (typeof severities)[number];
+
+export type Switch = Severity | "off";
+
+/** What a repository sets, by the id of the flag. */
+export type Switches = Readonly<Record<string, Switch | undefined>>;

@@ -7,6 +7,7 @@ const leftover = /^(?:<{7}(?: .*)?|={7}|>{7}(?: .*)?|\|{7}(?: .*)?|```[\w-]*)$/g
 export const markers: RedFlag = {
   id: "markers",
   severity: "spoil",
+  minimum: "off",
   rule: "a line is a conflict marker or a code fence, outside of strings and Markdown files",
   explain: "The answer holds leftovers of a merge or of Markdown; another one was drawn.",
   fix: "Remove the line.",

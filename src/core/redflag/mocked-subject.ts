@@ -10,6 +10,7 @@ import { declarationsOf } from "./outdated.ts";
 export const mockedSubject: RedFlag = {
   id: "mocked-subject",
   severity: "spoil",
+  minimum: "person",
   rule: "a test author gives a function an answer and then asserts what this function answers",
   explain: "The test tests its own mock; another one was drawn.",
   fix: "Call the real function; mock only what it depends on.",

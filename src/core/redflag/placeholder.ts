@@ -28,6 +28,7 @@ const bare = /^(?:\w+ ){0,2}(?:unchanged|omitted|same as before|unmodified)\.?$/
 export const placeholder: RedFlag = {
   id: "placeholder",
   severity: "spoil",
+  minimum: "person",
   rule: "a new comment stands for code that was left out, or is nothing but an ellipsis",
   explain: "The answer left code out behind a comment; another one was drawn.",
   fix: "Write the code in full and remove the comment.",

@@ -13,6 +13,7 @@ const removing = /\b(?:remov|delet|drop|simplif|replac|extract|mov|split|shorten
 export const shrink: RedFlag = {
   id: "shrink",
   severity: "spoil",
+  minimum: "off",
   rule: "of 20 lines or more under 30 % are left, of their code too, and no removal is asked for",
   explain: "The answer dropped most of the old text; another one was drawn.",
   fix: "Keep what the task does not ask you to remove.",
@@ -22,6 +23,7 @@ export const shrink: RedFlag = {
 export const halved: RedFlag = {
   id: "halved",
   severity: "warn",
+  minimum: "off",
   rule: "of 20 lines or more 30 to 50 % are left, of their code too, and no removal is asked for",
   explain: "The change drops more than half of the old text.",
   raised: (reading) => shrunk(reading, shareMin, halvedMin),
@@ -60,6 +62,7 @@ const bare = (code: string): number => code.replace(/\s+/g, "").length;
 export const large: RedFlag = {
   id: "large",
   severity: "person",
+  minimum: "off",
   rule: "an answer changes more lines than limits.patchLinesMax allows",
   explain:
     "The change is larger than a reviewer should be asked for, and was not split; please look at " +

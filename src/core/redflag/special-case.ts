@@ -16,6 +16,7 @@ interface Pair {
 export const specialCase: RedFlag = {
   id: "special-case",
   severity: "spoil",
+  minimum: "person",
   rule:
     "a new branch compares with a literal and answers another one, both stand in one test file, " +
     "and neither the issue, the brief nor other code knows the first",

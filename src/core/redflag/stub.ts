@@ -21,6 +21,7 @@ const meantEmpty = new RegExp(
 export const stub: RedFlag = {
   id: "stub",
   severity: "spoil",
+  minimum: "off",
   rule:
     "a new function says that it is not implemented, or is empty though it had a body, is a " +
     "test, or the issue, the brief or its own comment speaks of it",

@@ -12,6 +12,7 @@ const pragma = anyOf(patternsOf("suppressionLines"));
 export const suppression: RedFlag = {
   id: "suppression",
   severity: "gate",
+  minimum: "off",
   rule: "a new comment or attribute switches off a type check, a lint rule, a warning or coverage",
   explain: "The change switches off a check; it is listed for the reviewer.",
   raised(reading) {

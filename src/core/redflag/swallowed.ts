@@ -9,6 +9,7 @@ import { oneMore } from "./new-text.ts";
 export const swallowed: RedFlag = {
   id: "swallowed",
   severity: "warn",
+  minimum: "off",
   rule:
     "a new handler of errors does nothing, or nothing but log; an error is assigned to nothing; " +
     "a result of Rust is dropped by .ok()",

@@ -5,6 +5,7 @@ import { newComments } from "./new-text.ts";
 export const unfinished: RedFlag = {
   id: "unfinished",
   severity: "warn",
+  minimum: "off",
   rule: "a new comment says TODO, FIXME, HACK or XXX",
   explain: "A new comment says that something is still to be done.",
   raised(reading) {

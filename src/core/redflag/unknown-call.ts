@@ -11,6 +11,7 @@ const ofCompilers = /^__(?:builtin|sync|atomic)_/;
 export const unknownCall: RedFlag = {
   id: "unknown-call",
   severity: "warn",
+  minimum: "off",
   rule:
     "a new call names a function that neither the file nor any other of its language has, and " +
     "that the language does not bring; not where names may come from what no file shows",

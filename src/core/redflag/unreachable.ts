@@ -9,6 +9,7 @@ import { added } from "./new-text.ts";
 export const unreachable: RedFlag = {
   id: "unreachable",
   severity: "person",
+  minimum: "warn",
   rule: "code stands behind a return or a throw, or under a condition that never holds",
   explain: "Some code is never reached now; please look whether it was to be taken away.",
   raised: (reading) => (reading.role === "code" ? left(reading) : null),

@@ -10,6 +10,7 @@ import type { RedFlag } from "./flag.ts";
 export const unresolvedImport: RedFlag = {
   id: "unresolved-import",
   severity: "spoil",
+  minimum: "off",
   rule:
     "a new import names a module that is neither a file, there or planned, nor in the standard " +
     "library, a manifest or lock file, nor imported elsewhere in the repository",

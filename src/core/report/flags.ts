@@ -1,5 +1,4 @@
 // What the red flags did, in words and as a table.
-import { standings } from "../config/red-flags.ts";
 import { redFlags } from "../redflag/table.ts";
 import type { Flagging } from "../run/history/flagging.ts";
 import type { Run } from "../run/state.ts";
@@ -28,7 +27,7 @@ export function flagRows(of: Flagging): readonly FlagRow[] {
     .toSorted(([a], [b]) => place(a) - place(b))
     .map(([flag, { spoiled, marked }]) => ({
       flag,
-      severity: Object.hasOwn(standings, flag) ? (standings[flag]?.severity ?? null) : null,
+      severity: redFlags.find(({ id }) => id === flag)?.severity ?? null,
       samples: of.samples,
       flagged: spoiled + marked,
       share: (spoiled + marked) / of.samples,

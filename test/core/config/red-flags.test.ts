@@ -1,7 +1,7 @@
 // Red flags in the settings: known ones only, never weaker than what they guard allows.
 import { describe, expect, it } from "vitest";
 import { parseConfig } from "../../../src/core/config/config.ts";
-import { retiredFlags, standings } from "../../../src/core/config/red-flags.ts";
+import { retiredFlags } from "../../../src/core/config/red-flags.ts";
 import { redFlags } from "../../../src/core/redflag/table.ts";
 
 const read = (text: string) => parseConfig(`redFlags:\n  ${text}\n`);
@@ -11,12 +11,6 @@ const mistakes = (text: string): readonly string[] => {
 };
 
 describe("red flags in the settings", () => {
-  it("are those of the table, each with the severity that it has there", () => {
-    expect(Object.entries(standings).map(([id, { severity }]) => [id, severity])).toEqual(
-      redFlags.map(({ id, severity }) => [id, severity]),
-    );
-  });
-
   it("may be made stricter, or more lenient where nothing dangerous passes by it", () => {
     const set = read("swallowed: spoil\n  stub: off\n  placeholder: person\n  suppression: warn");
     expect(set.ok && set.value.redFlags).toEqual({
@@ -29,10 +23,10 @@ describe("red flags in the settings", () => {
 
   it.each(retiredFlags)("may still name the retired flag %s", (id) => {
     expect(mistakes(`${id}: spoil`)).toEqual([]);
-    expect(standings).not.toHaveProperty(id);
+    expect(redFlags.map((flag) => flag.id)).not.toContain(id);
   });
 
-  it.each(Object.keys(standings))("can be spoiled by each: %s", (id) => {
+  it.each(redFlags.map(({ id }) => id))("can be spoiled by each: %s", (id) => {
     expect(mistakes(`${id}: spoil`)).toEqual([]);
   });
 
