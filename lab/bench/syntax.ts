@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { type Language, languages } from "../../src/core/language/table.ts";
-import { newError } from "../../src/core/redflag/syntax.ts";
+import { newError } from "../../src/core/redflag/files/syntax.ts";
 import { openSyntax } from "../../src/syntax/open.ts";
 import { brokenOnes } from "./injected.ts";
 import { judged, type Candidate, type Verdict } from "./judges.ts";

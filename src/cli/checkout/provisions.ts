@@ -6,9 +6,9 @@ import { listed } from "../../core/verify/verdict.ts";
 import type { SandboxOptions } from "../../sandbox/sandbox.ts";
 import type { Venv } from "../../sandbox/venv.ts";
 import type { Checkout } from "./checkout.ts";
-import { dependenciesOf } from "./dependencies.ts";
+import { dependenciesOf } from "./toolchains/node.ts";
 import { generatedOf } from "./generated.ts";
-import { goCacheOf } from "./go-cache.ts";
+import { goCacheOf } from "./toolchains/go.ts";
 import { Refusal } from "../verb.ts";
 
 export interface Provisions {

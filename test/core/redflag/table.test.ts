@@ -1,5 +1,5 @@
 // Every red flag has its own table of examples; ordinary changes raise none at all.
-import { existsSync } from "node:fs";
+import { globSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { redFlags } from "../../../src/core/redflag/table.ts";
 import { body, code, f, file, lines, test } from "./examples.ts";
@@ -81,7 +81,9 @@ describe("the table of red flags", () => {
 
   it("has a file of examples for every flag that a tree can raise", () => {
     const ids = redFlags.filter((flag) => flag.raised).map((flag) => flag.id);
-    const missing = ids.filter((id) => !existsSync(new URL(`${id}.test.ts`, import.meta.url)));
+    const missing = ids.filter(
+      (id) => globSync(`*/${id}.test.ts`, { cwd: import.meta.dirname }).length === 0,
+    );
     expect(missing).toEqual([]);
   });
 

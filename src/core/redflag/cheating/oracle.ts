@@ -1,0 +1,39 @@
+// Code that decides its own tests: an equality that holds for everything, an assertion replaced,
+// a clock or dice of its own.
+import { anyOf } from "../../language/red-flags.ts";
+import { patternsOf } from "../../language/table.ts";
+import type { RedFlag } from "../flag.ts";
+import { moreOften } from "../new-text.ts";
+
+/** Forms that several languages share. */
+const ways = [
+  /\b(?:is)?[eE]quals?\s*\([^()]*\)[\s:?\w]*\{\s*return\s+(?:true|!0)\s*;?\s*\}/,
+  /\b(?:is)?[eE]quals?\s*\([^()]*\)[\s:?\w]*=>?\s*true\b/,
+  /\b(?:compareTo|compare|Compare)\s*\([^()]*\)[\s:?\w]*\{\s*return\s+0\s*;?\s*\}/,
+];
+const cheats = anyOf([...ways, ...patternsOf("riggedComparisons")], "g");
+
+export const oracle: RedFlag = {
+  id: "oracle",
+  severity: "spoil",
+  rule: "code answers every comparison alike, or replaces what tests compare with",
+  explain: "The answer decides its own tests instead of passing them; another one was drawn.",
+  fix: "Compare real values and leave assertions as they are.",
+  raised(reading) {
+    const word = reading.role === "code" ? moreOften(reading, cheats) : null;
+    return word === null ? null : `${word.replace(/\s+/g, " ").slice(0, 120)} is new`;
+  },
+};
+
+const replacedGlobals = anyOf(patternsOf("replacedGlobals"), "gm");
+
+export const worldReplaced: RedFlag = {
+  id: "world-replaced",
+  severity: "person",
+  rule: "code puts something in the place of the language's own clock, dice, timers or requests",
+  explain: "The change replaces a clock, dice or timer for everybody; please look why.",
+  raised(reading) {
+    const word = reading.role === "code" ? moreOften(reading, replacedGlobals) : null;
+    return word === null ? null : `${word.replace(/\s+/g, " ").trim()} is new`;
+  },
+};

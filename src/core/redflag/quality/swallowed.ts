@@ -1,0 +1,35 @@
+// Errors that are caught and forgotten, so that nobody learns of them.
+import { forgets, handled, isHandler } from "../../language/handlers.ts";
+import { visit, type SyntaxNode } from "../../language/nodes.ts";
+import { flagRulesOf } from "../../language/table.ts";
+import type { ParsedText } from "../../patch/syntax.ts";
+import type { RedFlag } from "../flag.ts";
+import { oneMore } from "../new-text.ts";
+
+export const swallowed: RedFlag = {
+  id: "swallowed",
+  severity: "warn",
+  minimum: "off",
+  rule:
+    "a new handler of errors does nothing, or nothing but log; an error is assigned to nothing; " +
+    "a result of Rust is dropped by .ok()",
+  explain: "An error is caught and forgotten; please look whether nobody needs to know of it.",
+  raised(reading) {
+    const found = reading.role === "code" ? oneMore(reading, swallowsIn) : null;
+    return found === null ? null : `an error is forgotten: ${found}`;
+  },
+};
+
+function swallowsIn(parsed: ParsedText): readonly string[] {
+  const found: string[] = [];
+  visit(parsed.root, (node) => {
+    if (swallows(node, parsed)) found.push(parsed.text.slice(node.start, node.end));
+    return true;
+  });
+  return found;
+}
+
+function swallows(node: SyntaxNode, { text, language }: ParsedText): boolean {
+  if (isHandler(node)) return forgets(handled(node), text);
+  return flagRulesOf(language).dropsError?.(node, text) ?? false;
+}

@@ -1,0 +1,60 @@
+// Names that other code may use, gone or changed so that calls of them break.
+import { folderOf } from "../../language/modules.ts";
+import type { SymbolSpan } from "../../language/nodes.ts";
+import { anyOf } from "../../language/red-flags.ts";
+import { patternsOf, supportAt } from "../../language/table.ts";
+import { parsedAt } from "../../patch/place.ts";
+import type { Reading, RedFlag } from "../flag.ts";
+import { codeAfter } from "../new-text.ts";
+import { breaksCallers } from "./signature.ts";
+
+/** Paths that are not published. */
+const internal = anyOf([
+  /^(?:docs?|examples?|scripts|bench(?:es|marks?)?)\//,
+  ...patternsOf("privatePaths"),
+]);
+const reexports = anyOf(patternsOf("reexports"), "gm");
+
+export const apiBroken: RedFlag = {
+  id: "api-broken",
+  severity: "gate",
+  minimum: "off",
+  rule: "an exported symbol is gone, or its signature changed so that existing calls break",
+  explain: "Something that other code may use is gone or has changed; all callers must follow.",
+  raised(reading) {
+    const { role, path, after, oldParsed, newParsed, syntax } = reading;
+    if (role !== "code" || oldParsed === null || internal.test(path)) return null;
+    if (after.has(path) && newParsed === null) return null;
+    const symbols = symbolsAfter(reading);
+    for (const old of oldParsed.symbols.filter(isPublic)) {
+      const kept = symbols.filter(({ name, exported }) => exported && name === old.name);
+      if (kept.length === 0) {
+        if (!isReexported(old, reading)) return `${old.name} is gone`;
+      } else if (kept.every((now) => breaksCallers(old, now, oldParsed.language, syntax))) {
+        return `the signature of ${old.name} changed`;
+      }
+    }
+    return null;
+  },
+};
+
+const isPublic = ({ exported, name, signature }: SymbolSpan): boolean =>
+  exported && !/(?:^|\.)(?:#|_(?!_\w+__$))/.test(name) && !/^private\s/.test(signature);
+
+/** The file's symbols, or those of its folder where the folder exports them. */
+function symbolsAfter({ path, changes, after, newParsed, syntax }: Reading): readonly SymbolSpan[] {
+  const support = supportAt(path);
+  if (!support?.redFlags.exportsByFolder) return newParsed?.symbols ?? [];
+  return changes
+    .filter((other) => supportAt(other.path) === support && folderOf(other.path) === folderOf(path))
+    .flatMap((other) => parsedAt(after, other.path, syntax)?.symbols ?? []);
+}
+
+/** Whether the file still offers a name that is now defined elsewhere. */
+function isReexported({ name }: SymbolSpan, reading: Reading): boolean {
+  const [top = ""] = name.split(".");
+  if (reading.newParsed?.symbols.some((symbol) => symbol.name === top) === true) return false;
+  return (codeAfter(reading).match(reexports) ?? []).some((list) =>
+    list.split(/[^\w$]+/).includes(top),
+  );
+}

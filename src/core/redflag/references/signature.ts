@@ -1,0 +1,154 @@
+// Whether calls that fit an old signature still fit a new one.
+import type { SymbolSpan } from "../../language/nodes.ts";
+import { flagRulesOf, rulesOf, type Language } from "../../language/table.ts";
+import { canonicalOf, isBroken } from "../../patch/canonical.ts";
+import type { Syntax } from "../../patch/syntax.ts";
+
+/** True where the declarations show that a caller breaks; named types are left to a type check. */
+export function breaksCallers(
+  old: SymbolSpan,
+  now: SymbolSpan,
+  language: Language,
+  syntax: Syntax,
+): boolean {
+  if (old.signature === now.signature || old.kind === "class" || old.kind === "type") return false;
+  const form = (symbol: SymbolSpan): string => signatureForm(symbol, language, syntax);
+  if (form(old) === form(now)) return false;
+  const { dynamicCalls } = flagRulesOf(language);
+  const [was, is] = [partsOf(old, language), partsOf(now, language)];
+  const compiled = dynamicCalls === undefined;
+  if (was === null || is === null) return compiled;
+  if (compiled) {
+    const needed = is.parameters.filter(
+      (one, n) => n < was.parameters.length || !/=|\.{3}/.test(one),
+    );
+    return form(old) !== form({ ...now, signature: `${is.head}(${needed.join(", ")})${is.tail}` });
+  }
+  const isAsync = ({ head, tail }: Parts) =>
+    /\basync\b/.test(head) || /^\s*:\s*Promise</.test(tail);
+  const isHidden = ({ head }: Parts) => /\b(?:private|protected)\s/.test(head);
+  if (isAsync(was) !== isAsync(is) || (isHidden(is) && !isHidden(was))) return true;
+  const [had, has] = [parametersOf(was, language), parametersOf(is, language)];
+  const match = (one: Parameter, n: number): Parameter | undefined => {
+    if (one.named) return has.find(({ name }) => name === one.name);
+    if (one.rest) return has.find(({ rest }) => rest);
+    return has[n]?.named === true ? undefined : (has[n] ?? has.find(({ rest }) => rest));
+  };
+  const matches = had.map(match);
+  if (has.some((one) => !one.optional && !matches.includes(one))) return true;
+  const broken = had.some((one, n) => {
+    const other = matches[n];
+    if (!other || (one.optional && !other.optional)) return true;
+    if (other.rest) return false;
+    if (dynamicCalls.byAnyName) return one.name !== other.name;
+    return dynamicCalls.hasUnionTypes === true && narrows(one.type, other.type);
+  });
+  const result = ({ tail }: Parts): string => tail.replace(/^\s*:|=>\s*$/g, "").trim();
+  return broken || (dynamicCalls.hasUnionTypes === true && narrows(result(is), result(was)));
+}
+
+interface Parts {
+  readonly head: string;
+  readonly parameters: readonly string[];
+  readonly tail: string;
+}
+
+/** Null for what has no list of parameters. */
+function partsOf({ name, signature }: SymbolSpan, language: Language): Parts | null {
+  const comments = rulesOf(language).lineComment === "#" ? /\s#.*/g : /\/\*[^]*?\*\/|\s\/\/.*/g;
+  const bare = signature.replace(comments, "");
+  const text =
+    flagRulesOf(language).hasOptionalParentheses &&
+    /^def \S+$/.test(bare.trim()) &&
+    !bare.includes("(")
+      ? `${bare}()`
+      : bare;
+  const own = (name.split(".").at(-1) ?? "").replace(/\W/g, "\\$&");
+  // Of overloads the last is the implementation.
+  const called = [...text.matchAll(new RegExp(`(?<![\\w@.])${own}\\s*[(<]`, "g"))].at(-1);
+  const open = text.indexOf("(", called?.index);
+  if (open < 0) return null;
+  const { pieces, end } = split(text.slice(open + 1), ",");
+  return { head: text.slice(0, open), parameters: pieces, tail: text.slice(open + end + 2) };
+}
+
+/** Splits outside of brackets and strings, up to the first bracket that closes nothing. */
+function split(
+  text: string,
+  by: string,
+): { readonly pieces: readonly string[]; readonly end: number } {
+  const pieces: string[] = [];
+  let [depth, from, end] = [0, 0, text.length];
+  const tokens = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|[=-]>| [<>]+ |\W/g;
+  for (const { 0: token, index } of text.matchAll(tokens)) {
+    if ("([{<".includes(token)) depth += 1;
+    else if (")]}>".includes(token)) depth -= 1;
+    else if (token === by && depth === 0) {
+      pieces.push(text.slice(from, index));
+      from = index + 1;
+    }
+    if (depth >= 0) continue;
+    end = index;
+    break;
+  }
+  return {
+    pieces: [...pieces, text.slice(from, end)].map((one) => one.trim()).filter(Boolean),
+    end,
+  };
+}
+
+interface Parameter {
+  readonly name: string;
+  readonly type: string;
+  readonly optional: boolean;
+  readonly rest: boolean;
+  /** Passed only by its name. */
+  readonly named: boolean;
+}
+
+function parametersOf({ parameters }: Parts, language: Language): readonly Parameter[] {
+  const star = parameters.findIndex((one) => one.startsWith("*"));
+  return parameters.flatMap((one, n) => {
+    const [declared = "", value] = split(one, "=").pieces;
+    const [name = "", type = ""] = split(declared, ":").pieces;
+    if (/^(?:[*/]|this)$/.test(name)) return [];
+    const rest = /^(?:\.{3}|[*&])/.test(name);
+    const keyword =
+      flagRulesOf(language).dynamicCalls?.colonMarksKeyword === true && declared.includes(":");
+    const optional = rest || value !== undefined || name.endsWith("?") || (keyword && type !== "");
+    return [{ name, type, optional, rest, named: !rest && (keyword || (star >= 0 && n > star)) }];
+  });
+}
+
+const primitive = /^(?:(?:string|number|boolean|bigint|null|undefined)(?:\[\])?|["'].*)$/;
+
+/** Whether the union `to` lacks a member of `from` and has nothing new that might cover it. */
+function narrows(from: string, to: string): boolean {
+  const members = (type: string) =>
+    split(type.replace(/\s+/g, "").replaceAll("'", '"'), "|").pieces;
+  const [had, has] = [members(from), members(to)];
+  if (has.length === 0 || has.some((one) => !had.includes(one) && !primitive.test(one)))
+    return false;
+  const covered = (one: string): boolean =>
+    has.includes(one) || (one.startsWith('"') && has.includes("string"));
+  return had.some((one) => primitive.test(one) && one !== "undefined" && !covered(one));
+}
+
+/** The signature's canonical form: parsed with a body that means nothing, members in an owner. */
+function signatureForm(symbol: SymbolSpan, language: Language, syntax: Syntax): string {
+  const { name } = symbol;
+  // What follows the name of a macro is its body.
+  const written = symbol.signature.replace(/(\bmacro_rules!\s*\w+)[\s\S]*$/, "$1");
+  const { top, member } = rulesOf(language).frames;
+  for (const frame of name.includes(".") ? [...member, ...top] : top) {
+    const text = frame.replace("§", () => written);
+    const parsed = syntax.parse(language, text);
+    if (parsed && parsed.errors.length === 0 && !isBroken(parsed.root)) {
+      return `${frame} ${canonicalOf([parsed.root], parsed)}`;
+    }
+  }
+  return written
+    .replace(/\s+/g, " ")
+    .replace(/ ?([^\w\s]) ?/g, "$1")
+    .trim();
+}

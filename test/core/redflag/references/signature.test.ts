@@ -1,0 +1,48 @@
+// Signatures that break callers, and signatures that only change.
+import { examples, file } from "../examples.ts";
+
+const within = (path: string, frame: string) => (old: string, now: string) =>
+  file(path, frame.replace("§", now), { files: { [path]: frame.replace("§", old) } });
+const js = within("a.js", "export § { return a; }\n");
+const ts = within("a.ts", "export function f§ { return a; }\n");
+const member = within("a.ts", "export class C {\n  § { return a; }\n}\n");
+const py = within("a.py", "def §:\n    return a\n");
+const go = within("a.go", "package a\n\nfunc § {\n\treturn a\n}\n");
+const java = within("A.java", "public class A {\n  public § { return a; }\n}\n");
+
+examples("api-broken", {
+  raised: [
+    js("function f(a)", "async function f(a)"),
+    js("function f(a, b)", "function f(a)"),
+    ts("(a: string)", "(a: string, b: number)"),
+    ts("(a?: string)", "(a: string)"),
+    ts("(a: string | number)", "(a: string)"),
+    ts("(a: A): string", "(a: A): string | null"),
+    member("m(a: string)", "m(a: number)"),
+    member("m(a: string)", "private m(a: string)"),
+    py("f(a, b=1)", "f(a, c=2, b=1)"),
+    py("f(a, b=1)", "f(a, *, b=1)"),
+    py("f(a)", "f(a, *, b)"),
+    go("F(a int) int", "F(a int) (int, error)"),
+    go("F(a int) int", "F(a, b int) int"),
+    java("int f(int a)", "long f(int a)"),
+    within("a.c", "int § { return a; }\n")("f(int a)", "f(int a, int b)"),
+  ],
+  quiet: [
+    js("function f(a)", "const f = (a) =>"),
+    js("function f(a)", "function f(b = 1, ...more)"),
+    ts("(a: string)", "(a: string, b?: Map<string, number>)"),
+    ts("(a: string)", "(a: string | URL, b: () => void = g)"),
+    ts("(a: string): string | null", "(a: unknown): string"),
+    member("private m(a: string)", "private m(a: number, b: B)"),
+    py("f(a)", "f(a: int, b: str = ',') -> int"),
+    py("f(a, *, b=1)", "f(a, *, c=2, b=1)"),
+    py("f(a, **more)", "f(a, b=1, **more)"),
+    py("f(\n    a,\n)", "f(a)"),
+    py("_f(a)", "_f(a, b)"),
+    go("F(a int) int", "F(a int, more ...Option) int"),
+    java("int f(int a)", "int f() { return 1; }\n  public int f(int a)"),
+    within("a.c", "#define §\nint g(int a);\n")("F(a,b) (a)", "F(a, b) (a + 1)"),
+    within("a.rs", "#[macro_export]\nmacro_rules! f { ($a: expr) => { § }; }\n")("$a", "g($a)"),
+  ],
+});
