@@ -1,9 +1,18 @@
-// Go's standard library, compiled once: without it, every test run and script compiles it anew.
+// The host's Go toolchain, with its standard library compiled once instead of in every job.
 import { spawnSync } from "node:child_process";
 import { statSync } from "node:fs";
 import { homedir } from "node:os";
 import { join } from "node:path";
 import { digest } from "../../../core/digest.ts";
+import { rootOf, type Toolchain } from "./toolchain.ts";
+
+export const go: Toolchain = (checkout) => {
+  if (checkout.read("go.mod") === null) return null;
+  const root = rootOf("go", "env", "GOROOT");
+  if (root === null) return null;
+  const goCache = goCacheOf(root);
+  return { options: { go: root, ...(goCache ? { goCache } : {}) }, summary: `Go from ${root}` };
+};
 
 /** With all that they import, these are most of what libraries and their tests use. */
 const packages = [
@@ -16,7 +25,7 @@ const packages = [
  * or run for it, and jobs get copies. The first call for a Go version takes about a minute.
  * @returns its folder; null where it cannot be made, and jobs compile for themselves.
  */
-export function goCacheOf(root: string): string | null {
+function goCacheOf(root: string): string | null {
   const go = join(root, "bin/go");
   const version = digest(`${go} ${statSync(go).mtimeMs}`).slice(0, 12);
   const folder = join(

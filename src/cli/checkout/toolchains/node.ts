@@ -1,13 +1,21 @@
-// Whether a checkout's node_modules is what its last commit asks for, before a sample is bought.
+// Whether a checkout's node_modules is what its last commit asks for, before any model call.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import semver from "semver";
 import { z } from "zod";
 import { wordsOf } from "../../../core/config/mistakes.ts";
-import type { Checkout } from "../checkout.ts";
 import { Refusal } from "../../verb.ts";
+import type { Checkout } from "../checkout.ts";
+import type { Toolchain } from "./toolchain.ts";
 
-export interface Dependencies {
+import semver from "semver";
+
+export const node: Toolchain = (checkout) => {
+  if (checkout.read("package.json") === null) return null;
+  const { folder, words } = dependenciesOf(checkout);
+  return { options: folder ? { deps: folder } : {}, summary: words };
+};
+
+interface Dependencies {
   /** The node_modules to mount read-only; null where the repository needs none. */
   readonly folder: string | null;
   /** What was compared, and what was not. */
