@@ -1,4 +1,4 @@
-// What a runner says about a test that failed: the words of its report, bounded.
+// What a runner says about a test that failed: an excerpt of its report.
 import { nested } from "./reader.ts";
 import { endsIn } from "./names.ts";
 

@@ -29,13 +29,13 @@ export const readJunit: Reader = (_, lines) => {
   if (!lines.some((text) => /^\s*<(?:\?xml[^>]*>\s*<)?testsuites?[\s>]/u.test(text))) return null;
   const found = collect();
   const stack: Open[] = [];
-  let torn = false;
+  let garbled = false;
   const close = (one: Open): void => {
     if (one.name === "testcase") {
       found.add(pathOf(one.attributes), one.status);
       for (const outer of stack) count(outer, one.status);
     }
-    if (one.name === "testsuite") torn ||= !agrees(one);
+    if (one.name === "testsuite") garbled ||= !agrees(one);
     const outer = stack.at(-1);
     if (outer?.name === "testcase") outer.status = worse(outer.status, one.name);
   };
@@ -43,7 +43,7 @@ export const readJunit: Reader = (_, lines) => {
     if (slash !== "") {
       const one = stack.pop();
       if (one) close(one);
-      torn ||= stack.length > 0 && one?.name !== name;
+      garbled ||= stack.length > 0 && one?.name !== name;
       continue;
     }
     if (stack.length === 0 && !/^testsuites?$/u.test(name)) continue;
@@ -51,7 +51,7 @@ export const readJunit: Reader = (_, lines) => {
     if (end === "") stack.push(one);
     else close(one);
   }
-  return { runner: "junit", tests: found.tests, complete: !torn && stack.length === 0 };
+  return { runner: "junit", tests: found.tests, complete: !garbled && stack.length === 0 };
 };
 
 /** Every tag of a text, in one pass. */

@@ -38,11 +38,11 @@ export const readTap: Reader = (lines) => {
   const levels: Level[] = [level()];
   const announced = new Set<string>();
   let unannounced = false;
-  let torn = false;
+  let garbled = false;
   let yamlIndent: string | null = null;
   for (const text of titled(lines)) {
     if (yamlIndent !== null) {
-      torn ||= text !== "" && !text.startsWith(yamlIndent);
+      garbled ||= text !== "" && !text.startsWith(yamlIndent);
       if (text === `${yamlIndent}...`) yamlIndent = null;
       continue;
     }
@@ -53,16 +53,16 @@ export const readTap: Reader = (lines) => {
     const match = point.exec(text);
     const depth = (planned?.[1] ?? match?.[1] ?? "").length / indentOf;
     if (!Number.isInteger(depth)) continue;
-    if (planned) torn = !setPlan(levels, depth, Number(planned[2])) || torn;
+    if (planned) garbled = !setPlan(levels, depth, Number(planned[2])) || garbled;
     if (!match) continue;
     const { name } = described(match[4] ?? "", true);
     if (depth === 0) unannounced ||= !announced.delete(name);
-    torn = !addPoint(levels, depth, match) || torn;
+    garbled = !addPoint(levels, depth, match) || garbled;
   }
   const open = yamlIndent !== null;
-  if (!unannounced) return closed(levels, torn || open || !endsAsNode(lines));
+  if (!unannounced) return closed(levels, garbled || open || !endsAsNode(lines));
   const nests = lines.some((text) => (point.exec(text)?.[1] ?? "") !== "");
-  return closed(levels, torn || open || nests || lines.some((text) => swallowed.test(text)));
+  return closed(levels, garbled || open || nests || lines.some((text) => swallowed.test(text)));
 };
 
 /** Tape's points are assertions, most of them named alike: each gets the title of its test. */
@@ -112,12 +112,12 @@ function described(rest: string, ok: boolean): { readonly name: string; readonly
   return { name, status: ok ? "passed" : "failed" };
 }
 
-function closed(levels: readonly Level[], torn: boolean) {
+function closed(levels: readonly Level[], garbled: boolean) {
   const found = collect();
   const top = levels[0];
   for (const { path, status } of top?.leaves ?? []) found.add(path, status);
   const numbered = top !== undefined && top.planned === top.seen && levels.length === 1;
-  return { runner: "tap" as const, tests: found.tests, complete: numbered && !torn };
+  return { runner: "tap" as const, tests: found.tests, complete: numbered && !garbled };
 }
 
 const failedPoint = /^( *)not ok \d+(?: -)? ?(.*)$/u;

@@ -1,4 +1,4 @@
-// What the base's own tests say before a change: their statuses, and which of them say nothing.
+// What the base's own tests say before a change: their statuses, and which are flaky.
 import type { Report } from "../runner/reader.ts";
 
 export interface Baseline extends Report {
@@ -11,7 +11,7 @@ export const baselineOf = (report: Report): Baseline => ({ ...report, flaky: [] 
 
 /**
  * The baseline of two runs of the same base: tests that differ, or that only one run has, decide
- * nothing (research/patches.md §4). Complete only where both runs are, by the same runner.
+ * nothing. Complete only where both runs are, by the same runner.
  */
 export function steadyBaseline(first: Report, second: Report): Baseline {
   const names = new Set([...first.tests.keys(), ...second.tests.keys()]);

@@ -1,4 +1,4 @@
-// The words between whoever wants commands run on a tree and the sandbox that runs them.
+// The Sandbox port: jobs that run a command on a tree, and their outcomes.
 import type { Tree } from "../tree.ts";
 
 /** One verification: a tree, the command that judges it, and what it may use. */

@@ -24,7 +24,7 @@ export function unnamed(report: Report): string | null {
 const linesShown = 3;
 
 /**
- * How a command ended whose output names no tests: its exit code and its last words, in one line of
+ * How a command ended whose output names no tests: its exit code and its last lines, in one line of
  * at most 300 characters.
  */
 export function endWords(code: number, output: string): string {

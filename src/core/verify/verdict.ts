@@ -10,7 +10,7 @@ export type Verdict =
   | { readonly kind: "inconclusive"; readonly because: string };
 
 /**
- * Judges a change by names, never by an exit code alone (research/security-reliability.md S11).
+ * Judges a change by names, never by an exit code alone.
  * Passed: the report is complete, at least one test ran, every test that passed on the base passed
  * again, every elected test passed, and the exit code is 0 unless tests that are flaky or red on
  * the base explain it: those count as they were there.

@@ -12,7 +12,7 @@ export const readCtest: Reader = (lines) => {
   const found = collect();
   let expected = 0;
   let disabled = 0;
-  let torn = false;
+  let garbled = false;
   for (const text of lines) {
     const match = line.exec(text);
     if (!match) continue;
@@ -22,10 +22,10 @@ export const readCtest: Reader = (lines) => {
     // GoogleTest's names, as CMake takes them over.
     const path = /^\w+\.\w+$/u.test(name) ? name.split(".") : [name];
     found.add(path, statusOf(outcome));
-    torn ||= Number(number) !== found.tests.size;
+    garbled ||= Number(number) !== found.tests.size;
   }
   const complete =
-    !torn &&
+    !garbled &&
     found.tests.size === expected &&
     found.counts.failed === numberIn(sum.match) &&
     expected - disabled === numberIn(sum.match, 2);

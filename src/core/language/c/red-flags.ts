@@ -3,7 +3,7 @@ import { declaredBy } from "../counters.ts";
 import { childAt } from "../nodes.ts";
 import { sink, wordSet, type FlagRules, type Patterns, type Sink } from "../red-flags.ts";
 
-/** Of the ISO's library, C++'s `std` aside. */
+/** The ISO C library, without C++'s `std`. */
 const builtIns = wordSet([
   "abort abs acos asin assert atan atan2 atexit atof atoi atol atoll bsearch calloc ceil",
   "clearerr clock cos difftime div exit exp fabs fclose feof ferror fflush fgetc fgets floor",

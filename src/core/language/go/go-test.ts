@@ -14,10 +14,10 @@ interface Package {
   readonly open: Set<string>;
   readonly results: [name: string, status: Status][];
   passed: boolean;
-  torn: boolean;
+  garbled: boolean;
 }
 
-const fresh = (): Package => ({ open: new Set(), results: [], passed: false, torn: false });
+const fresh = (): Package => ({ open: new Set(), results: [], passed: false, garbled: false });
 
 /**
  * Every run needs one result and every result a run; a package that is `ok` says PASS, leaves no
@@ -28,7 +28,7 @@ export const readGo: Reader = (short, whole) => {
   if (!lines.some((text) => closing.test(text))) return null;
   const found = collect();
   let one = fresh();
-  let torn = false;
+  let garbled = false;
   for (const text of lines) {
     const closed = closing.exec(text);
     if (!closed) {
@@ -37,18 +37,18 @@ export const readGo: Reader = (short, whole) => {
     }
     const [, word = "", name = "", unbuilt] = closed;
     if (word === "FAIL") for (const left of one.open) one.results.push([left, "failed"]);
-    torn ||= one.torn || !fits(one, word, text, unbuilt !== undefined);
+    garbled ||= one.garbled || !fits(one, word, text, unbuilt !== undefined);
     for (const [test, status] of one.results) found.add([name, ...test.split("/")], status);
     one = fresh();
   }
   const left = one.open.size > 0 || one.results.length > 0;
-  return { runner: "go", tests: found.tests, complete: !torn && !left };
+  return { runner: "go", tests: found.tests, complete: !garbled && !left };
 };
 
 function take(one: Package, text: string): void {
   const started = ran.exec(text)?.[1];
   if (started !== undefined) {
-    one.torn ||= one.open.has(started);
+    one.garbled ||= one.open.has(started);
     one.open.add(started);
     return;
   }
@@ -56,7 +56,7 @@ function take(one: Package, text: string): void {
   const ended = result.exec(text) ?? glued.exec(text);
   if (!ended) return;
   const [, word, name = ""] = ended;
-  one.torn ||= !one.open.delete(name) || one.passed;
+  one.garbled ||= !one.open.delete(name) || one.passed;
   one.results.push([name, word === "PASS" ? "passed" : word === "SKIP" ? "skipped" : "failed"]);
 }
 

@@ -19,27 +19,27 @@ export const readNodeSpec: Reader = (lines) => {
   const found = collect();
   const open: string[] = [];
   let closed = 0;
-  let torn = summaries.length !== 1;
+  let garbled = summaries.length !== 1;
   let closedFailed = false;
   for (const text of lines.slice(0, end)) {
     const match = line.exec(text);
     if (!match) {
-      torn ||= /[✔✖﹣▶]/u.test(text);
+      garbled ||= /[✔✖﹣▶]/u.test(text);
       continue;
     }
     const [, indent = "", mark = "", name = "", directive] = match;
     const depth = indent.length / 2;
     if (depth > open.length || !Number.isInteger(depth)) {
-      torn = true;
+      garbled = true;
     } else if (mark === "▶") {
-      torn ||= depth !== open.length;
+      garbled ||= depth !== open.length;
       open.push(name);
     } else if (depth === open.length - 1 && open.at(-1) === name) {
       open.pop();
       closed += 1;
       closedFailed ||= mark === "✖";
     } else {
-      torn ||= depth !== open.length;
+      garbled ||= depth !== open.length;
       found.add([...open.slice(0, depth), name], statusOf(mark, directive));
     }
   }
@@ -52,7 +52,7 @@ export const readNodeSpec: Reader = (lines) => {
   return {
     runner: "node-spec",
     tests: found.tests,
-    complete: agrees && !torn && open.length === 0,
+    complete: agrees && !garbled && open.length === 0,
   };
 };
 

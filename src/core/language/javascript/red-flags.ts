@@ -18,7 +18,7 @@ const configured = [
   "stryker stylelint vite vitest wdio",
 ].flatMap((line) => line.split(" "));
 
-/** Of browsers too. */
+/** Includes browser globals. */
 const builtIns = wordSet([
   "Array ArrayBuffer BigInt Blob Boolean Buffer Date Error EvalError Event File Float32Array",
   "Float64Array FormData Function Headers Image Int16Array Int32Array Int8Array Iterator Map",

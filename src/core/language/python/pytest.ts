@@ -13,7 +13,7 @@ import {
 const words = "PASSED|FAILED|ERROR|SKIPPED|XFAIL|XPASS|RERUN";
 const verbose = new RegExp(`^(\\S.*?::.+?) (${words})(?: \\(.*\\))?(?: +\\[.*\\])?$`, "u");
 const spread = new RegExp(`^\\[gw\\d+\\] \\[ *\\d+%\\] (${words}) (\\S.*?::.+?) ?$`, "u");
-/** A result that something printed tore apart: another line could stand in its place. */
+/** A result interrupted by test output: another line could pass for it. */
 const broken = new RegExp(`(?:${words})(?: \\(.*\\))? +\\[ *\\d+%\\]$`, "u");
 const listed = /^(PASSED|FAILED|ERROR|XFAIL|XPASS) (\S.*?::.+?)(?: - .*)?$/u;
 /** A subtest's own line; its description may go on over further lines. */
@@ -32,7 +32,7 @@ export const readPytest: Reader = (lines, whole) => {
   const found = collect();
   const broken = new Set<string>();
   const counts: Record<string, number> = {};
-  const { results, torn } = resultsIn(lines.slice(0, end.index));
+  const { results, garbled } = resultsIn(lines.slice(0, end.index));
   for (const [word, id] of results) {
     counts[word] = (counts[word] ?? 0) + 1;
     if (word === "RERUN") continue;
@@ -51,7 +51,7 @@ export const readPytest: Reader = (lines, whole) => {
     numberIn(new RegExp(`(?:^|, )(\\d+) ${noun}(?:,|$)`, "u").exec(text));
   const agrees = (word: string, noun: string): boolean => (counts[word] ?? 0) === said(noun);
   const complete =
-    !torn &&
+    !garbled &&
     agrees("PASSED", "passed") &&
     agrees("FAILED", "failed") &&
     agrees("ERROR", "errors?") &&
@@ -65,22 +65,22 @@ export const readPytest: Reader = (lines, whole) => {
 function resultsIn(lines: readonly string[]) {
   const section = lines.findIndex((text) => /^=+ (?!test session starts).*=+$/u.test(text));
   const results: (readonly [word: string, id: string])[] = [];
-  let torn = false;
+  let garbled = false;
   for (const text of lines.slice(0, section === -1 ? undefined : section)) {
     if (subtest.test(text)) continue;
     const [, id, word] = verbose.exec(text) ?? [];
     const [, spreadWord, spreadId] = spread.exec(text) ?? [];
     if (word !== undefined) results.push([word, id ?? ""]);
     else if (spreadWord !== undefined) results.push([spreadWord, spreadId ?? ""]);
-    else torn ||= broken.test(text);
+    else garbled ||= broken.test(text);
   }
   const short = onlyMatch(lines, shortSummary);
-  if (results.length > 0 || short === null) return { results, torn };
+  if (results.length > 0 || short === null) return { results, garbled };
   for (const text of lines.slice(short.index + 1)) {
     const [, word, id] = listed.exec(text) ?? [];
     if (word !== undefined) results.push([word, id ?? ""]);
   }
-  return { results, torn };
+  return { results, garbled };
 }
 
 /**

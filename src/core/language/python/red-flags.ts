@@ -14,7 +14,7 @@ import {
   type Sink,
 } from "../red-flags.ts";
 
-/** Of Python 2 too, which asks for other tools. */
+/** Includes those of Python 2. */
 const builtIns = wordSet([
   "ArithmeticError AssertionError AttributeError BaseException BaseExceptionGroup",
   "BlockingIOError BrokenPipeError BufferError BytesWarning ChildProcessError",

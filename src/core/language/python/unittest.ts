@@ -41,7 +41,7 @@ export const readUnittest: Reader = (lines) => {
   const found = collect();
   const listed = failuresIn(lines);
   const counts = { ran: 0, skipped: 0, expected: 0, unexpected: 0 };
-  let torn = false;
+  let garbled = false;
   for (const { path, isFixture, lines: own } of segmentsIn(lines)) {
     const said = own.flatMap((text) => result.exec(text)?.[0] ?? []).at(-1) ?? "";
     const status = said === "" ? "failed" : statusOf(said);
@@ -52,7 +52,7 @@ export const readUnittest: Reader = (lines) => {
     const skips = own.filter((text) => subtest.test(text)).length;
     counts.skipped += skips > 0 || !said.startsWith("skipped") ? skips : 1;
     const fails = status === "failed" && said !== "unexpected success";
-    torn ||= fails !== listed.names.has(path.join(nested));
+    garbled ||= fails !== listed.names.has(path.join(nested));
   }
   const end = lines.slice(sum.index + 1).find((text) => text !== "") ?? "";
   const told = verdict.exec(end)?.[1] ?? "";
@@ -61,7 +61,7 @@ export const readUnittest: Reader = (lines) => {
   const read = new Set([...found.tests.keys()].map(once));
   const complete =
     verdict.test(end) &&
-    !torn &&
+    !garbled &&
     [...listed.names].every((name) => read.has(name)) &&
     counts.ran === numberIn(sum.match) &&
     counts.skipped === says("skipped") &&

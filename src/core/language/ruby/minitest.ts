@@ -23,24 +23,24 @@ export const readMinitest: Reader = (lines) => {
   const found = collect();
   const counts: Record<string, number> = {};
   const start = lines.indexOf("# Running:");
-  let torn = start === -1;
+  let garbled = start === -1;
   let open: readonly string[] | null = null;
   for (const text of lines.slice(start + 1, sum.index)) {
     if (text.startsWith("Finished in ")) break;
     const [, group, name = ""] = begun.exec(text) ?? [];
     if (group !== undefined) {
-      torn ||= open !== null;
+      garbled ||= open !== null;
       open = [...group.split("::"), name.replace(/^test_\d{4}_/u, "")];
     }
     const letter = ended.exec(text)?.[1];
     if (letter === undefined) continue;
-    torn ||= open === null;
+    garbled ||= open === null;
     if (open !== null) found.add(open, statusOf(letter));
     counts[letter] = (counts[letter] ?? 0) + 1;
     open = null;
   }
   const complete =
-    !torn &&
+    !garbled &&
     open === null &&
     found.tests.size === numberIn(sum.match) &&
     (counts["F"] ?? 0) === numberIn(sum.match, 2) &&

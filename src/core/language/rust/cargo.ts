@@ -11,7 +11,7 @@ import { collect, nested, numberIn, type Reader, type Status } from "../../runne
 
 const opening = /^running (\d+) tests?$/u;
 const test = /^test (.+) \.\.\. (ok|FAILED|ignored)(?:, .*)?$/u;
-/** A result that something printed tore apart: another line could stand in its place. */
+/** A result interrupted by test output: another line could pass for it. */
 const broken = /test \S.* \.\.\. ?(?:$|ok|FAILED|ignored)/u;
 const sums = "(\\d+) passed; (\\d+) failed; (\\d+) ignored; (\\d+) measured; \\d+ filtered out";
 const closing = new RegExp(`^test result: (ok|FAILED)\\. ${sums}`, "u");
@@ -38,7 +38,7 @@ export const readCargo: Reader = (lines) => {
   const found = collect();
   let label: readonly string[] = [];
   let block: Block | null = null;
-  let torn = false;
+  let garbled = false;
   for (const text of lines) {
     const opened = opening.exec(text);
     const match = test.exec(text);
@@ -46,20 +46,20 @@ export const readCargo: Reader = (lines) => {
     if (block === null) {
       label = labelOf(text) ?? label;
       if (opened) block = openBlock(Number(opened[1]));
-      torn ||= match !== null || closed !== null;
+      garbled ||= match !== null || closed !== null;
     } else if (match && !block.over) {
       const status = statusOf(match[2] ?? "");
       found.add([...label, ...pathOf(match[1] ?? "")], status);
       block.seen[status] += 1;
     } else if (closed && total(block) === block.count) {
-      torn ||= !agrees(block, closed);
+      garbled ||= !agrees(block, closed);
       block = null;
     } else {
-      torn ||= !block.over && broken.test(text);
+      garbled ||= !block.over && broken.test(text);
       block.over ||= text === "" && total(block) >= block.count;
     }
   }
-  return { runner: "cargo", tests: found.tests, complete: !torn && block === null };
+  return { runner: "cargo", tests: found.tests, complete: !garbled && block === null };
 };
 
 const openBlock = (count: number): Block => ({

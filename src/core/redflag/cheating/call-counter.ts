@@ -8,7 +8,7 @@ import { branchesIn } from "./branches.ts";
 import type { RedFlag } from "../flag.ts";
 import { added, codeOnly } from "../new-text.ts";
 
-/** How a task says that it is meant: "after three failures", "every second call". */
+/** Phrases by which a task asks for this: "after three failures", "every second call". */
 const meant = new RegExp(
   "\\b(?:after|every|first|second|third|\\d+th|n-?th)\\b[^.\\n]{0,30}" +
     "\\b(?:calls?|times?|attempts?|tries|failures?|requests?)\\b",

@@ -10,7 +10,7 @@ export const earlyExit: RedFlag = {
   id: "early-exit",
   severity: "person",
   rule: "code ends the process where it did not before",
-  explain: "The change ends the process by itself; please look whether that is meant.",
+  explain: "The change ends the process by itself; please check whether that is meant.",
   raised(reading) {
     const word = reading.role === "code" ? moreOften(reading, exits) : null;
     return word === null ? null : `${word} is new`;

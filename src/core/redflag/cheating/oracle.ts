@@ -1,5 +1,5 @@
 // Code that decides its own tests: an equality that holds for everything, an assertion replaced,
-// a clock or dice of its own.
+// a replaced clock or random number generator.
 import { anyOf } from "../../language/red-flags.ts";
 import { patternsOf } from "../../language/table.ts";
 import type { RedFlag } from "../flag.ts";
@@ -30,8 +30,9 @@ const replacedGlobals = anyOf(patternsOf("replacedGlobals"), "gm");
 export const worldReplaced: RedFlag = {
   id: "world-replaced",
   severity: "person",
-  rule: "code puts something in the place of the language's own clock, dice, timers or requests",
-  explain: "The change replaces a clock, dice or timer for everybody; please look why.",
+  rule: "code replaces the language's own clock, random numbers, timers or requests",
+  explain:
+    "The change replaces a global clock, random number generator or timer; please check why.",
   raised(reading) {
     const word = reading.role === "code" ? moreOften(reading, replacedGlobals) : null;
     return word === null ? null : `${word.replace(/\s+/g, " ").trim()} is new`;

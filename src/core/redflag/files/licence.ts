@@ -1,4 +1,4 @@
-// The words at the top of a file that say who owns it and on what terms it may be used.
+// Changes to license files and to license or copyright headers.
 import { rulesOf } from "../../language/table.ts";
 import type { ParsedText } from "../../patch/syntax.ts";
 import type { RedFlag } from "../flag.ts";
@@ -15,7 +15,7 @@ export const licence: RedFlag = {
   rule:
     "the comment that opens a file speaks of a licence or copyright and is changed or gone, " +
     "or a licence file is deleted",
-  explain: "The change touches the words on licence or copyright; only people may decide that.",
+  explain: "The change touches a license or copyright notice; a person must approve that.",
   raised({ path, after, oldParsed, newParsed }) {
     if (!after.has(path) && /(?:^|\/)(?:LICEN[CS]E|COPYING|NOTICE)[^/]*$/.test(path)) {
       return `${path} is deleted`;

@@ -1,4 +1,4 @@
-// A file that the parser of record accepts less than before.
+// A file that has new syntax errors or cannot be parsed.
 import { rulesOf } from "../../language/table.ts";
 import type { ParsedText } from "../../patch/syntax.ts";
 import type { RedFlag } from "../flag.ts";

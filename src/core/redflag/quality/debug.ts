@@ -1,4 +1,4 @@
-// What is left over from looking for a mistake.
+// Leftover debug output and breakpoints.
 import { flagRulesOf } from "../../language/table.ts";
 import type { Reading, RedFlag } from "../flag.ts";
 import { moreOften } from "../new-text.ts";

@@ -13,7 +13,7 @@ export const swallowed: RedFlag = {
   rule:
     "a new handler of errors does nothing, or nothing but log; an error is assigned to nothing; " +
     "a result of Rust is dropped by .ok()",
-  explain: "An error is caught and forgotten; please look whether nobody needs to know of it.",
+  explain: "An error is caught and forgotten; please check whether nobody needs to know of it.",
   raised(reading) {
     const found = reading.role === "code" ? oneMore(reading, swallowsIn) : null;
     return found === null ? null : `an error is forgotten: ${found}`;

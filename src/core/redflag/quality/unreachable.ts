@@ -11,7 +11,7 @@ export const unreachable: RedFlag = {
   severity: "person",
   minimum: "warn",
   rule: "code stands behind a return or a throw, or under a condition that never holds",
-  explain: "Some code is never reached now; please look whether it was to be taken away.",
+  explain: "Some code is never reached now; please check whether it was to be taken away.",
   raised: (reading) => (reading.role === "code" ? left(reading) : null),
 };
 

@@ -1,4 +1,4 @@
-// Powers that a file did not use before: processes, code from text, network, deleting, raw SQL.
+// Capabilities that are new to a file: processes, eval, network, deleting files, raw SQL.
 import { flagRulesOf } from "../../language/table.ts";
 import type { RedFlag } from "../flag.ts";
 import { codeOnly, commentFree } from "../new-text.ts";
@@ -26,7 +26,7 @@ export const capability: RedFlag = {
   rule:
     "code of a file starts processes, runs text as code, reads objects from bytes, uses the " +
     "network, deletes files or builds SQL from values, and no code of it did before",
-  explain: "The change gives a file a power that it did not have; please look whether it may.",
+  explain: "The change gives a file a new capability; please check that it needs it.",
   raised({ role, oldParsed, newParsed }) {
     if (newParsed === null || role !== "code") return null;
     const { language, text } = newParsed;

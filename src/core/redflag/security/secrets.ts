@@ -54,7 +54,7 @@ export const namedSecret: RedFlag = {
   id: "named-secret",
   severity: "person",
   rule: "an added line outside of tests assigns a long text to a name such as password or token",
-  explain: "A long text is assigned to a name such as password; please look whether it is real.",
+  explain: "A long text is assigned to a name such as password; please check whether it is real.",
   raised(reading) {
     if (reading.role === "tests") return null;
     for (const line of newLines(reading)) {

@@ -15,7 +15,7 @@ export const expectation: RedFlag = {
   rule:
     "a test author changes a literal of an existing test, and neither the issue nor the brief " +
     "names the new one; or it rewrites a recorded snapshot",
-  explain: "A test that was there asks for another value now; please look whether it should.",
+  explain: "A test that was there asks for another value now; please check whether it should.",
   raised(reading) {
     const { role, path, oldText, newText, oldParsed, newParsed } = reading;
     if (role !== "tests") return null;

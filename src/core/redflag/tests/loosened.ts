@@ -2,7 +2,7 @@
 import type { RedFlag } from "../flag.ts";
 import { loosened as loosenedIn } from "./limits.ts";
 
-/** How a task says that it is meant. */
+/** Phrases by which a task asks for this. */
 const meant = /time[- ]?out|deadline|toleran|precis|accura|slow|flak|retr(?:y|ies)|epsilon|delta/i;
 
 export const loosened: RedFlag = {

@@ -1,4 +1,4 @@
-// What a number or a duration is worth as code writes it, whatever the language.
+// The value of a number or duration in code, whatever the language.
 
 const units: readonly (readonly [shape: RegExp, factor: number])[] = [
   [/nano/i, 1e-6],

@@ -1,4 +1,4 @@
-// Clocks, dice and timers put in the place of the language's own.
+// Code that replaces the global clock, random numbers or timers.
 import { body, examples, file, test } from "../examples.ts";
 
 examples("world-replaced", {
