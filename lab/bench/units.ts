@@ -24,7 +24,7 @@ const around: Readonly<Partial<Record<Language, string>>> = {
 };
 
 /** In Rust a method needs an owner. */
-const loaded = "impl Unit {\n§\n}\n";
+const owned = "impl Unit {\n§\n}\n";
 
 export const extensionOf = (language: Language): string =>
   language === "cpp" ? "cc" : (grammarOf(language).extensions[0] ?? "");
@@ -59,7 +59,7 @@ function unitsIn(path: string, language: Language, syntax: Syntax): Unit[] {
     const method = symbol.kind === "method";
     if (method && /^(?:javascript|typescript|tsx|c)$/.test(language)) continue;
     const own = dedented(whole.text, symbol.start, symbol.end);
-    const frame = language === "rust" && method ? loaded : (around[language] ?? "§\n");
+    const frame = language === "rust" && method ? owned : (around[language] ?? "§\n");
     const text = frame.replace("§", () => own);
     const parsed = syntax.parse(language, text);
     const good = parsed && parsed.errors.length === 0 && !isBroken(parsed.root);
