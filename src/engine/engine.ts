@@ -1,14 +1,14 @@
 // The only loop: fold the journal, start what is due, append what became of it.
-import { laneOf, type Action } from "../core/run/action.ts";
+import { actions, laneOf, type Action } from "../core/run/action.ts";
 import type { Event, Started } from "../core/run/event.ts";
 import { evolve } from "../core/run/evolve.ts";
 import { allDue } from "../core/run/next.ts";
 import type { RunId } from "../core/run/names.ts";
 import { isOver, type Run } from "../core/run/state.ts";
-import { abort, Aborted, abortIfStopped, awaitsStop, isAbortable } from "./loop/abort.ts";
+import { abort, Aborted, abortIfStopped, awaitsStop } from "./loop/abort.ts";
 import type { Agents } from "./agent/agents.ts";
 import { memoryDays } from "./day-store.ts";
-import { openDoing } from "./actions/perform.ts";
+import { openPerformer } from "./actions/perform.ts";
 import { failure } from "./loop/failure.ts";
 import { fold } from "./journal/fold.ts";
 import type { Log, Watcher } from "./log.ts";
@@ -175,8 +175,8 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     }
     loaded.inFlight.add(laneOf(action, key));
     underWay.begin(action, loaded.run.started.run, key);
-    const held = isAbortable(action) && awaitsStop(loaded.run, runs);
-    (held ? Promise.resolve([]) : doing(loaded, action)).then(
+    const held = actions[action.kind].access === "compute" && awaitsStop(loaded.run, runs);
+    (held ? Promise.resolve([]) : perform(loaded, action)).then(
       (events) => landed(loaded, action, key, events),
       (error: unknown) =>
         error instanceof Aborted
@@ -192,7 +192,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     },
     charge: note,
   };
-  const doing = openDoing(ports, agents, spending, { start, read, tell });
+  const perform = openPerformer(ports, agents, spending, { start, read, tell });
 
   function landed(loaded: LoadedRun, action: Action, key: string, events: readonly Event[]): void {
     underWay.end(action);

@@ -1,146 +1,250 @@
-// What should be under way: imperative, with a key that names it for ever, so that twice is
-// harmless.
-import type { Instant, Sha } from "../kernel.ts";
-import type { Pass } from "../gate/pass.ts";
+// The actions of a run, one row each. Performing an action twice is harmless.
 import { today, type Seat } from "../election/election.ts";
 import type { Observing, Task } from "../election/task.ts";
-import type { ElectionRef } from "./event.ts";
+import type { Pass } from "../gate/pass.ts";
+import type { Instant, Sha } from "../kernel.ts";
+import type { ElectionRef, Event } from "./event.ts";
 
-export type Action =
-  /** One agent's work on the tree of `onto`. */
-  | (ElectionRef & { readonly kind: "sample"; readonly onto: Sha; readonly task: Task })
-  /** Run scripts and tests on one version of a unit's code. */
-  | {
-      readonly kind: "observe";
-      readonly unit: number;
-      readonly attempt: number;
-      readonly onto: Sha;
-      readonly observing: Observing;
-    }
-  /** Verify the elected code and tests in the sandbox. */
-  | { readonly kind: "verify"; readonly unit: number; readonly attempt: number; readonly onto: Sha }
-  /** Run the settings' commands for the numbers that the unit must show, where it was verified. */
-  | {
-      readonly kind: "measure";
-      readonly unit: number;
-      readonly attempt: number;
-      readonly onto: Sha;
-    }
-  /** Run them on the finished line, for all of its requirements. */
-  | { readonly kind: "measureBranch"; readonly head: Sha }
-  /** Run the test command on the base before a sample is bought: does it name its tests? */
-  | { readonly kind: "testBase" }
-  | { readonly kind: "openBranch"; readonly at: Sha }
-  | { readonly kind: "push"; readonly unit: number; readonly attempt: number; readonly onto: Sha }
-  /** Read what people pushed to the unit's branch. */
-  | {
-      readonly kind: "takeOver";
-      readonly unit: number;
-      readonly attempt: number;
-      readonly onto: Sha;
-    }
-  | { readonly kind: "open"; readonly unit: number; readonly head: Sha }
-  | { readonly kind: "pollPull"; readonly unit: number; readonly head: Sha }
-  | {
-      readonly kind: "postGate";
-      readonly unit: number;
-      readonly head: Sha;
-      readonly conclusion: GateConclusion;
-    }
-  | { readonly kind: "merge"; readonly unit: number; readonly pass: Pass }
-  | { readonly kind: "pollBranch"; readonly head: Sha }
-  | { readonly kind: "openFinal"; readonly draft: boolean; readonly head: Sha }
-  /** Open the issue of a part that a child run works. */
-  | { readonly kind: "openChild"; readonly unit: number; readonly attempt: number }
-  /** Begin the child run where the line stands. */
-  | { readonly kind: "startChild"; readonly unit: number; readonly attempt: number }
-  | { readonly kind: "pollChild"; readonly unit: number; readonly attempt: number }
-  | {
-      readonly kind: "tellChild";
-      readonly unit: number;
-      readonly attempt: number;
-      readonly order: "stopped" | "retried" | "failed";
-    }
-  /** Close the pull request of a child run that came to nothing, and say why. */
-  | {
-      readonly kind: "closeChild";
-      readonly unit: number;
-      readonly attempt: number;
-      readonly pull: number;
-    }
-  /** Close the unmerged work of a run of format 1. */
-  | { readonly kind: "upgrade" }
-  | { readonly kind: "publish"; readonly revision: number };
+type Attempt = { unit: number; attempt: number };
 
-export type ActionOf<K extends Action["kind"]> = Extract<Action, { readonly kind: K }>;
+/** `unit` is an index into the plan; `onto` is the commit that the change is built on. */
+interface Arguments {
+  sample: ElectionRef & { onto: Sha; task: Task };
+  observe: Attempt & { onto: Sha; observing: Observing };
+  testBase: unknown;
+  verify: Attempt & { onto: Sha };
+  measure: Attempt & { onto: Sha };
+  measureBranch: { head: Sha };
+  push: Attempt & { onto: Sha };
+  open: { unit: number; head: Sha };
+  pollPull: { unit: number; head: Sha };
+  postGate: { unit: number; head: Sha; conclusion: GateConclusion };
+  merge: { unit: number; pass: Pass };
+  takeOver: Attempt & { onto: Sha };
+  openBranch: { at: Sha };
+  pollBranch: { head: Sha };
+  openFinal: { draft: boolean; head: Sha };
+  publish: { revision: number };
+  openChild: Attempt;
+  startChild: Attempt;
+  pollChild: Attempt;
+  tellChild: Attempt & { order: "stopped" | "retried" | "failed" };
+  closeChild: Attempt & { pull: number };
+  upgrade: unknown;
+}
 
+export type ActionKind = keyof Arguments;
+export type ActionOf<K extends ActionKind> = {
+  [P in K]: { readonly kind: P } & Readonly<Arguments[P]>;
+}[K];
+export type Action = ActionOf<ActionKind>;
 export type GateConclusion = "success" | "failure" | "action_required";
 
-/** An action and the instant from which it should be under way. */
-export interface Due {
-  readonly action: Action;
-  readonly key: string;
-  readonly due: Instant;
+interface Row<K extends ActionKind> {
+  /** Identifies the action within its run. Journals store keys, so they must not change. */
+  readonly key: (action: ActionOf<K>) => string;
+  /** Actions of one lane never run at the same time. Defaults to the key. */
+  readonly lane?: (action: ActionOf<K>) => string;
+  /**
+   * - `compute` uses models or the sandbox, and is aborted when the run stops.
+   * - `read` changes nothing on GitHub.
+   * - `poll` is a read that repeats; a webhook or a child run makes it due at once.
+   * - `write` changes GitHub; after a restart it waits until an earlier write would be visible.
+   */
+  readonly access: "compute" | "read" | "poll" | "write";
+  /** The journal is flushed first, so that no effect outlives its cause in a crash. */
+  readonly flush?: true;
+  /** The file in src/engine/actions that exports a function with the action's name. */
+  readonly by: string;
+  /** What that function may return. Errors and costs are recorded separately. */
+  readonly events: readonly Event["kind"][];
 }
 
-/** An action before its key is made: from when it should be under way. */
-export type Timed = readonly [Action, Instant];
+type WritesFlush = { access: "compute" | "read" | "poll" } | { flush: true };
 
-/** The name of an action among all of its run; equal keys never run at the same time. */
-export function keyOf(action: Action): string {
-  switch (action.kind) {
-    case "sample":
-      return sampleKey(action, action.task);
-    case "observe":
-      return observeKey(action, action.observing.version?.key ?? today);
-    case "verify":
-    case "measure":
-    case "takeOver":
-      return `${action.kind}/${action.unit}/${action.attempt}/${action.onto}`;
-    case "measureBranch":
-      return `measureLine/${action.head}`;
-    case "testBase":
-      return "rehearse";
-    case "openBranch":
-      return "openLine";
-    case "push":
-      return `push/${action.unit}/${action.attempt}/${action.onto}`;
-    case "open":
-      return `open/${action.unit}`;
-    case "pollPull":
-      return `look/${action.unit}/${action.head}`;
-    case "postGate":
-      return `postGate/${action.unit}/${action.head}/${action.conclusion}`;
-    case "merge":
-      return `merge/${action.unit}/${action.pass.head}`;
-    case "pollBranch":
-      return "lookLine";
-    case "openFinal":
-      return `openFinal/${action.draft ? "draft" : "ready"}`;
-    case "pollChild":
-      return `lookChild/${action.unit}/${action.attempt}`;
-    case "openChild":
-    case "startChild":
-    case "closeChild":
-      return `${action.kind}/${action.unit}/${action.attempt}`;
-    case "tellChild":
-      return `tellChild/${action.unit}/${action.attempt}/${action.order}`;
-    case "upgrade":
-    case "publish":
-      return action.kind;
-  }
-}
+const table = {
+  /** One agent answers one question about the tree of `onto`. */
+  sample: {
+    key: (a) => sampleKey(a, a.task),
+    access: "compute",
+    by: "election",
+    events: ["answered"],
+  },
+  /** Runs scripts and tests on one version of a unit's code. */
+  observe: {
+    key: (a) => observeKey(a, a.observing.version?.key ?? today),
+    access: "compute",
+    by: "election",
+    events: ["observed"],
+  },
+  /** Checks, before any model call, that the test command names its tests on the base. */
+  testBase: {
+    key: () => "rehearse",
+    access: "compute",
+    by: "verification",
+    events: ["rehearsed"],
+  },
+  /** Verifies the elected code and tests in the sandbox. */
+  verify: {
+    key: (a) => `verify/${a.unit}/${a.attempt}/${a.onto}`,
+    access: "compute",
+    by: "verification",
+    events: ["verified", "merged", "displaced", "lineMoved"],
+  },
+  /** Runs the `measures` commands of the requirements that a unit completes. */
+  measure: {
+    key: (a) => `measure/${a.unit}/${a.attempt}/${a.onto}`,
+    access: "compute",
+    by: "verification",
+    events: ["measured"],
+  },
+  /** Runs them for all requirements on the finished run branch. */
+  measureBranch: {
+    key: (a) => `measureLine/${a.head}`,
+    access: "compute",
+    by: "verification",
+    events: ["lineMeasured", "lineMoved"],
+  },
+  /** Commits the elected change to the unit's branch. */
+  push: {
+    key: (a) => `push/${a.unit}/${a.attempt}/${a.onto}`,
+    access: "write",
+    flush: true,
+    by: "pull-request",
+    events: ["pushed", "merged", "displaced", "lineMoved"],
+  },
+  /** Opens the unit's pull request, or updates its description. */
+  open: {
+    key: (a) => `open/${a.unit}`,
+    access: "write",
+    flush: true,
+    by: "pull-request",
+    events: ["opened", "displaced", "lineMoved"],
+  },
+  /** Reads the state, reviews and CI of the unit's pull request. */
+  pollPull: {
+    key: (a) => `look/${a.unit}/${a.head}`,
+    access: "poll",
+    by: "pull-request",
+    events: ["looked", "merged", "displaced", "lineMoved"],
+  },
+  /** Posts the gate's verdict as a check run. */
+  postGate: {
+    key: (a) => `postGate/${a.unit}/${a.head}/${a.conclusion}`,
+    access: "write",
+    flush: true,
+    by: "pull-request",
+    events: ["gatePosted"],
+  },
+  /** One at a time: a second merge would go onto a head that it was not verified on. */
+  merge: {
+    key: (a) => `merge/${a.unit}/${a.pass.head}`,
+    lane: () => "merge",
+    access: "write",
+    flush: true,
+    by: "pull-request",
+    events: ["merged", "displaced", "lineMoved"],
+  },
+  /** Reads what people pushed to the unit's branch. */
+  takeOver: {
+    key: (a) => `takeOver/${a.unit}/${a.attempt}/${a.onto}`,
+    access: "read",
+    by: "takeover",
+    events: ["takenOver", "merged", "lineMoved"],
+  },
+  /** Creates the run branch, or reads the head of the base branch if units go there. */
+  openBranch: {
+    key: () => "openLine",
+    access: "write",
+    flush: true,
+    by: "run",
+    events: ["lineOpened"],
+  },
+  /** Reads CI on the run branch. */
+  pollBranch: {
+    key: () => "lookLine",
+    access: "poll",
+    by: "run",
+    events: ["lineLooked"],
+  },
+  /** Opens the pull request from the run branch to the base branch. */
+  openFinal: {
+    key: (a) => `openFinal/${a.draft ? "draft" : "ready"}`,
+    access: "write",
+    flush: true,
+    by: "run",
+    events: ["finalOpened", "lineMoved"],
+  },
+  /** Creates or updates the status comment. */
+  publish: {
+    key: () => "publish",
+    access: "write",
+    flush: true,
+    by: "run",
+    events: ["published"],
+  },
+  /** Opens the sub-issue of a child run. */
+  openChild: {
+    key: (a) => `openChild/${a.unit}/${a.attempt}`,
+    access: "write",
+    flush: true,
+    by: "children",
+    events: ["childNamed"],
+  },
+  /** Starts the child run on the head of the run branch. */
+  startChild: {
+    key: (a) => `startChild/${a.unit}/${a.attempt}`,
+    lane: (a) => `child/${a.unit}`,
+    access: "read",
+    flush: true,
+    by: "children",
+    events: ["childStarted"],
+  },
+  /** Passes on raised budgets and reads the child run's state. */
+  pollChild: {
+    key: (a) => `lookChild/${a.unit}/${a.attempt}`,
+    access: "poll",
+    flush: true,
+    by: "children",
+    events: ["childSeen"],
+  },
+  /** Stops, resumes or ends the child run. An order sent during `startChild` would be lost. */
+  tellChild: {
+    key: (a) => `tellChild/${a.unit}/${a.attempt}/${a.order}`,
+    lane: (a) => `child/${a.unit}`,
+    access: "read",
+    flush: true,
+    by: "children",
+    events: ["childTold"],
+  },
+  /** Closes the pull request of an abandoned child run, with the reason. */
+  closeChild: {
+    key: (a) => `closeChild/${a.unit}/${a.attempt}`,
+    access: "write",
+    flush: true,
+    by: "children",
+    events: ["childClosed"],
+  },
+  /** Closes the unmerged work of a run whose journal has format 1. */
+  upgrade: {
+    key: () => "upgrade",
+    access: "write",
+    flush: true,
+    by: "upgrade",
+    events: ["upgraded", "childSeen", "merged", "lineMoved"],
+  },
+} as const satisfies { [K in ActionKind]: Row<K> & WritesFlush };
 
-/**
- * Actions of one lane never run at the same time. Merges share a lane: the second would meet a
- * line that its tree was not verified on. So do a child's beginning and what it is told: what was
- * told before it began would be lost.
- */
-export function laneOf(action: Action, key: string): string {
-  if (action.kind === "merge") return "merge";
-  const beginning = action.kind === "startChild" || action.kind === "tellChild";
-  return beginning ? `child/${action.unit}` : key;
-}
+/** The rows as literal types, against which the engine's functions are checked. */
+export type ActionTable = typeof table;
+
+export const actions: { readonly [K in ActionKind]: Row<K> } = table;
+
+export const keyOf = <K extends ActionKind>(action: ActionOf<K>): string =>
+  actions[action.kind].key(action);
+
+export const laneOf = <K extends ActionKind>(action: ActionOf<K>, key: string): string =>
+  actions[action.kind].lane?.(action) ?? key;
 
 /** The key of the action that draws a sample. */
 export const sampleKey = ({ unit, attempt }: ElectionRef, { role, round, n }: Seat): string =>
@@ -150,27 +254,12 @@ export const sampleKey = ({ unit, attempt }: ElectionRef, { role, round, n }: Se
 export const observeKey = ({ unit, attempt }: ElectionRef, of: string): string =>
   `observe/${unit}/${attempt}/${of}`;
 
-/** Actions that change something on GitHub: they wait out an unknown outcome. */
-export function isWrite(action: Action): boolean {
-  switch (action.kind) {
-    case "sample":
-    case "observe":
-    case "verify":
-    case "measure":
-    case "measureBranch":
-    case "testBase":
-    case "takeOver":
-    case "pollPull":
-    case "pollBranch":
-    case "startChild":
-    case "pollChild":
-    case "tellChild":
-      return false;
-    default:
-      return true;
-  }
-}
+/** An action and the instant from which it is due. */
+export type Timed = readonly [Action, Instant];
 
-/** Reads the truth on GitHub or of a child run; a webhook or the child asks for it at once. */
-export const isLook = ({ kind }: Action): boolean =>
-  kind === "pollPull" || kind === "pollBranch" || kind === "pollChild";
+/** The same with its key, after retry delays are applied. */
+export interface Due {
+  readonly action: Action;
+  readonly key: string;
+  readonly due: Instant;
+}

@@ -1,7 +1,7 @@
 // Everything that should be under way now, asked of the state alone; [] means waiting or done.
 import type { Instant, Sha } from "../kernel.ts";
 import { gate } from "../gate/gate.ts";
-import { isWrite, keyOf, type Action, type Due, type Timed } from "./action.ts";
+import { actions, keyOf, type Action, type Due, type Timed } from "./action.ts";
 import { decideBrief } from "../election/briefing.ts";
 import type { Election } from "../election/election.ts";
 import { childActions, childClosings, childOrders } from "./children/parent.ts";
@@ -42,8 +42,8 @@ export function allDue(run: Run): readonly Due[] {
 /** The actions of one place. */
 export function dueIn(run: Run, place: Place): readonly Due[] {
   const usual = place === "run" ? runActions(run) : unitActions(run, place);
-  const actions = run.format1 ? beforeUpgrade(run, place, usual) : usual;
-  return actions.map(([action, from]) => {
+  const timed = run.format1 ? beforeUpgrade(run, place, usual) : usual;
+  return timed.map(([action, from]) => {
     const key = keyOf(action);
     return { action, key, due: Math.max(from, heldUntil(run, action, key)) };
   });
@@ -52,7 +52,8 @@ export function dueIn(run: Run, place: Place): readonly Due[] {
 /** Retries and restarts hold an action back: pure arithmetic, no sleeping loop. */
 function heldUntil(run: Run, action: Action, key: string): Instant {
   const { quietMs } = run.started.pace;
-  const restarted = run.resumedAt !== null && isWrite(action) ? run.resumedAt + quietMs : 0;
+  const writes = actions[action.kind].access === "write";
+  const restarted = run.resumedAt !== null && writes ? run.resumedAt + quietMs : 0;
   const held = action.kind === "merge" ? Math.max(restarted, run.mergesHeldUntil) : restarted;
   const falter = run.retries.size > 0 ? run.retries.get(key) : undefined;
   return falter ? Math.max(held, retryAt(falter, quietMs)) : held;

@@ -1,116 +1,90 @@
-// Child runs under way: their issues, their beginnings, looks at them, and what they are told. A
-// child is found by what its parent made it from, so that doing it twice is harmless.
+// A parent's actions on its child runs. A child's id is derived from its unit and attempt, so
+// repeating an action is harmless.
 import { unreachable } from "../../core/kernel.ts";
-import { childClosing, childIssue } from "../../core/report/child.ts";
 import { childView } from "../../core/report/child-view.ts";
-import type { Action } from "../../core/run/action.ts";
+import { childClosing, childIssue } from "../../core/report/child.ts";
+import type { ActionOf } from "../../core/run/action.ts";
 import { budgetOf, childBudget } from "../../core/run/budget/limits.ts";
-import type { Child, ChildView } from "../../core/run/children/event.ts";
-import { childStart } from "../../core/run/children/start.ts";
-import { childRunId } from "../../core/run/children/parent.ts";
-import type { Event, Started } from "../../core/run/event.ts";
-import type { RunId } from "../../core/run/names.ts";
 import { budgetLimits } from "../../core/run/budget/spend.ts";
+import type { Child, ChildView } from "../../core/run/children/event.ts";
+import { childRunId } from "../../core/run/children/parent.ts";
+import { childStart } from "../../core/run/children/start.ts";
+import type { Event } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";
-import type { LoadedRun } from "../loop/loaded-run.ts";
-import type { Ports } from "../ports.ts";
+import type { ActionContext, Outcome } from "./context.ts";
 
-/** The other runs of the engine. */
-export interface Runs {
-  start(event: Started): Promise<"started" | "exists">;
-  read(run: RunId): Run | null;
-  tell(run: RunId, event: Event): Promise<boolean>;
+export async function openChild(
+  { unit, attempt }: ActionOf<"openChild">,
+  { run, loaded, github, now }: ActionContext,
+): Outcome<"openChild"> {
+  if (run.units[unit]?.attempt !== attempt) return [];
+  const { title, body, marker } = childIssue(run, unit);
+  const { at: since, issue: parent } = run.started;
+  const issue = await github.openIssue({ title, body, marker, since, parent: parent.number });
+  return [{ kind: "childNamed", at: now(), unit, attempt, issue, promised: loaded.promised }];
 }
 
-type OfChild = Extract<Action, { readonly kind: `${string}Child` }>;
-
-export const isOfChild = (action: Action): action is OfChild => action.kind.endsWith("Child");
-
-/** Does what a parent wants of a child. Throws OutsideError when the world falters. */
-export async function ofChild(
-  action: OfChild,
-  loaded: Pick<LoadedRun, "run" | "promised">,
-  ports: Ports,
-  runs: Runs,
-): Promise<readonly Event[]> {
-  const { unit, attempt } = action;
-  const { run } = loaded;
-  const { repository } = run.started;
+export async function startChild(
+  { unit, attempt }: ActionOf<"startChild">,
+  { run, runs, now }: ActionContext,
+): Outcome<"startChild"> {
   const state = run.units[unit];
-  if (action.kind === "closeChild") return closeChild(action, run, ports);
-  if (state?.attempt !== attempt || repository === null) return [];
-  // What was set aside, and what is told of a child, is durable before anything rests on it.
-  await ports.journal.flush();
-  const about = (): Pick<Event, "at"> & { unit: number; attempt: number } => ({
-    at: ports.clock.now(),
-    unit,
-    attempt,
-  });
-  switch (action.kind) {
-    case "openChild": {
-      const { title, body, marker } = childIssue(run, unit);
-      const { at: since, issue: parent } = run.started;
-      const draft = { title, body, marker, since, parent: parent.number };
-      const issue = await ports.repository(repository).openIssue(draft);
-      return [{ kind: "childNamed", ...about(), issue, promised: loaded.promised }];
-    }
-    case "startChild": {
-      const number = state.child?.issue;
-      if (number === undefined) return [];
-      const { title, text: body } = childIssue(run, unit);
-      const started = childStart(run, unit, { number, title, body }, ports.clock.now());
-      await runs.start(started);
-      // It may have begun before, where the line stood then.
-      const { base } = runs.read(started.run)?.started ?? started;
-      return [{ kind: "childStarted", ...about(), run: started.run, base: base.head }];
-    }
-    case "pollChild": {
-      const id = state.child?.run;
-      if (!id) return [];
-      await passBudget(run, state.child, runs, ports);
-      const child = runs.read(id);
-      return [{ kind: "childSeen", ...about(), view: child ? childView(child) : unknown }];
-    }
-    case "tellChild": {
-      const { order } = action;
-      await runs.tell(childRunId(run, unit, attempt), orderOf(run, order, ports.clock.now()));
-      return [{ kind: "childTold", ...about(), order }];
-    }
-    default:
-      return unreachable(action);
-  }
+  if (state?.attempt !== attempt || state.child === null) return [];
+  const { title, text: body } = childIssue(run, unit);
+  const started = childStart(run, unit, { number: state.child.issue, title, body }, now());
+  await runs.start(started);
+  // It may have started before, on an earlier head of the run branch.
+  const { base } = runs.read(started.run)?.started ?? started;
+  return [{ kind: "childStarted", at: now(), unit, attempt, run: started.run, base: base.head }];
 }
 
-/** Raises each limit of a child that is below what its parent grants it now. */
-async function passBudget(run: Run, { run: id, grant }: Child, runs: Runs, { clock }: Ports) {
-  const child = run.raises && id && runs.read(id);
-  if (!child) return;
-  for (const limit of budgetLimits) {
-    const [before, amount] = [budgetOf(child)[limit], childBudget(run, grant)[limit]];
-    if (before === null || amount === null || amount <= before) continue;
-    const from = { at: clock.now(), by: run.started.by, key: `parent:${limit}:${amount}` };
-    await runs.tell(child.started.run, { kind: "budgetRaised", ...from, limit, amount });
-  }
+export async function pollChild(
+  { unit, attempt }: ActionOf<"pollChild">,
+  context: ActionContext,
+): Outcome<"pollChild"> {
+  const state = context.run.units[unit];
+  if (state?.attempt !== attempt || !state.child?.run) return [];
+  await passBudget(state.child, context);
+  const child = context.runs.read(state.child.run);
+  const view = child ? childView(child) : unknown;
+  return [{ kind: "childSeen", at: context.now(), unit, attempt, view }];
 }
 
-/** The pull request may be of an earlier attempt than the unit is at now. */
-async function closeChild(
-  { unit, attempt, pull }: Extract<OfChild, { readonly kind: "closeChild" }>,
-  run: Run,
-  ports: Ports,
-): Promise<readonly Event[]> {
-  const { repository } = run.started;
+export async function tellChild(
+  { unit, attempt, order }: ActionOf<"tellChild">,
+  { run, runs, now }: ActionContext,
+): Outcome<"tellChild"> {
+  if (run.units[unit]?.attempt !== attempt) return [];
+  await runs.tell(childRunId(run, unit, attempt), orderOf(run, order, now()));
+  return [{ kind: "childTold", at: now(), unit, attempt, order }];
+}
+
+/** The pull request may belong to an earlier attempt of the unit. */
+export async function closeChild(
+  { unit, attempt, pull }: ActionOf<"closeChild">,
+  { run, github, now }: ActionContext,
+): Outcome<"closeChild"> {
   const dropped = run.units[unit]?.dropped.find((one) => one.pull === pull);
-  if (repository === null || dropped === undefined) return [];
-  await ports.journal.flush();
-  const github = ports.repository(repository);
-  // A person may have merged or closed it: then it would be untrue that Quorum closes it.
+  if (dropped === undefined) return [];
+  // If a person merged or closed it, the comment would be wrong.
   if ((await github.pull(pull)).state === "open") {
     const { marker, body } = childClosing(run, unit, dropped);
     await github.comment(pull, marker, body);
     await github.close(pull);
   }
-  return [{ kind: "childClosed", at: ports.clock.now(), unit, attempt, pull }];
+  return [{ kind: "childClosed", at: now(), unit, attempt, pull }];
+}
+
+/** Raises each limit of a child that is below what its parent grants it now. */
+async function passBudget({ run: id, grant }: Child, { run, runs, now }: ActionContext) {
+  const child = run.raises && id && runs.read(id);
+  if (!child) return;
+  for (const limit of budgetLimits) {
+    const [before, amount] = [budgetOf(child)[limit], childBudget(run, grant)[limit]];
+    if (before === null || amount === null || amount <= before) continue;
+    const from = { at: now(), by: run.started.by, key: `parent:${limit}:${amount}` };
+    await runs.tell(child.started.run, { kind: "budgetRaised", ...from, limit, amount });
+  }
 }
 
 const unknown: ChildView = {
@@ -128,7 +102,7 @@ const unknown: ChildView = {
 
 function orderOf(
   { started, phase }: Run,
-  order: Extract<OfChild, { readonly kind: "tellChild" }>["order"],
+  order: ActionOf<"tellChild">["order"],
   now: number,
 ): Event {
   const { by, issue } = started;

@@ -1,10 +1,14 @@
 // Reads CI on one commit: what is still to come, then the checks.
-import { ciSummary, nothingUpcoming, readCi, reliesOnSkip } from "../../core/gate/checks.ts";
-import type { Checks } from "../../core/gate/checks.ts";
+import {
+  ciSummary,
+  nothingUpcoming,
+  readCi,
+  reliesOnSkip,
+  type Checks,
+} from "../../core/gate/checks.ts";
 import { confirm, type CiReading } from "../../core/gate/confirm.ts";
-import type { Instant, Sha } from "../../core/kernel.ts";
-import type { Run } from "../../core/run/state.ts";
-import type { Repository } from "../ports.ts";
+import type { Sha } from "../../core/kernel.ts";
+import type { GitHubContext } from "./context.ts";
 
 interface Asked {
   readonly head: Sha;
@@ -17,9 +21,7 @@ interface Asked {
 /** Throws OutsideError when GitHub cannot be read. */
 export async function pollCi(
   { head, last, demanded }: Asked,
-  run: Run,
-  github: Repository,
-  now: () => Instant,
+  { run, github, now }: GitHubContext,
 ): Promise<CiReading & { readonly failed: Checks }> {
   const { config, pace } = run.started;
   const { required } = config.checks;

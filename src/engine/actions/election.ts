@@ -1,49 +1,39 @@
-// Drawing one sample: a conversation in which money is set aside before each model call.
+// The actions of an election: drawing a sample and observing a version of the code.
 import type { Draw, Prompt } from "../../core/agent/prompt.ts";
 import type { Answered } from "../../core/agent/reply.ts";
 import { digest } from "../../core/digest.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
 import { budgetOf } from "../../core/run/budget/limits.ts";
-import type { Event } from "../../core/run/event.ts";
-import { dueIn } from "../../core/run/next.ts";
 import type { Sum } from "../../core/run/budget/spend.ts";
-import { Aborted } from "../loop/abort.ts";
-import { tooLong, type Agents, type Workplace } from "../agent/agents.ts";
-import { hasRoom, hold, reserveDay, short, usd } from "../budget/limits.ts";
+import { dueIn } from "../../core/run/next.ts";
+import { usesSandbox } from "../../core/run/unit/plan.ts";
+import type { ActionContext, Outcome, Spending } from "./context.ts";
+import { tooLong } from "../agent/agents.ts";
 import { drawFor, type Drawn } from "../agent/draws.ts";
 import { plus } from "../budget/headroom.ts";
+import { hasRoom, hold, reserveDay, short, usd } from "../budget/limits.ts";
+import { messagesOf, sumOf, tokensMax } from "../budget/tokens.ts";
+import { Aborted } from "../loop/abort.ts";
 import { promise, type LoadedRun } from "../loop/loaded-run.ts";
 import { OutsideError, type Ports } from "../ports.ts";
-import { messagesOf, sumOf, tokensMax } from "../budget/tokens.ts";
 
 /** Calls that one reservation pays for, so that not every call waits for a flush. */
 const blockCalls = 32;
-
-/** The run's money in the loop's hands: it records what is set aside and what is gone. */
-export interface Spending {
-  /** Sets money aside durably before a call may spend it; appends the event. */
-  reserve(loaded: LoadedRun, microUsd: number): void;
-  /** Records what an action has taken while it is still under way. */
-  charge(loaded: LoadedRun, event: Event): void;
-}
 
 /**
  * Draws one sample. Throws Aborted where the run or the process stopped, and OutsideError when the
  * model said nothing, lasting when the run's money is used up. Replies are kept in memory until the
  * sample is done, so that a retry goes on where the conversation was.
  */
-export async function draw(
+export async function sample(
   action: ActionOf<"sample">,
-  place: Workplace,
-  loaded: LoadedRun,
-  ports: Ports,
-  agents: Agents,
-  spending: Spending,
-  ended: AbortSignal,
-): Promise<readonly Event[]> {
+  { run, loaded, ports, agents, trees, sandbox, spending, signal: ended }: ActionContext,
+): Outcome<"sample"> {
+  const tree = await trees.at(run, action.onto);
+  const place = { run, tree, sandbox: usesSandbox(run) ? sandbox : null };
   const { unit, attempt, task } = action;
   const key = keyOf(action);
-  const drawn = drawFor(place.run, action, agents.models);
+  const drawn = drawFor(run, action, agents.models);
   const replies = loaded.replies.get(key) ?? new Map<string, Answered>();
   loaded.replies.set(key, replies);
   const answer = await agents.sample(action, place, async (prompt) => {
@@ -63,6 +53,16 @@ export async function draw(
   loaded.replies.delete(key);
   const sample = { role: task.role, round: task.round, n: task.n, model: drawn.model, answer };
   return [{ kind: "answered", at: ports.clock.now(), unit, attempt, sample }];
+}
+
+export async function observe(
+  action: ActionOf<"observe">,
+  { run, agents, trees, sandbox, now }: ActionContext,
+): Outcome<"observe"> {
+  const { unit, attempt, onto } = action;
+  const tree = await trees.at(run, onto);
+  const observation = await agents.observe(action, { run, tree, sandbox });
+  return [{ kind: "observed", at: now(), unit, attempt, observation }];
 }
 
 async function call(

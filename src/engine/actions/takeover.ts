@@ -2,58 +2,43 @@
 import type { Sha } from "../../core/kernel.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { branchOf } from "../../core/run/children/parent.ts";
-import type { Event } from "../../core/run/event.ts";
+import type { EventOf } from "../../core/run/event.ts";
 import type { Manual } from "../../core/run/unit/manual.ts";
-import type { Run } from "../../core/run/state.ts";
 import { parsePath } from "../../core/tree.ts";
-import type { Agents } from "../agent/agents.ts";
-import { branchElsewhere } from "./outside-changes.ts";
-import { adopted } from "./pull-request.ts";
-import { OutsideError, type Ports, type Repository } from "../ports.ts";
-import { changesBetween, type Trees } from "../tree/trees.ts";
-
-type TakeOver = ActionOf<"takeOver">;
-
-interface Readers {
-  readonly trees: Trees;
-  readonly agents: Agents;
-}
+import type { ActionContext, Outcome } from "./context.ts";
+import { adopted, branchElsewhere } from "./outside-changes.ts";
+import { OutsideError } from "../ports.ts";
+import { changesBetween } from "../tree/trees.ts";
 
 /** Writes nothing and calls no model. Throws OutsideError when GitHub fails. */
 export async function takeOver(
-  action: TakeOver,
-  run: Run,
-  ports: Ports,
-  readers: Readers,
-): Promise<readonly Event[]> {
+  action: ActionOf<"takeOver">,
+  context: ActionContext,
+): Outcome<"takeOver"> {
+  const { run, github, now } = context;
   const { unit, attempt } = action;
   const state = run.units[unit];
-  const { repository } = run.started;
-  if (!state || repository === null) return [];
-  const github = ports.repository(repository);
-  const now = (): number => ports.clock.now();
-  const taken = async (head: Sha | null): Promise<Event> => {
-    const manual = head && (await manualAt(head, action, run, github, readers));
+  if (!state) return [];
+  const taken = async (head: Sha | null): Promise<EventOf<"takenOver">> => {
+    const manual = head && (await manualAt(head, action, context));
     return { kind: "takenOver", at: now(), unit, attempt, head, manual };
   };
   const pull = state.pull === null ? null : await github.pull(state.pull);
   if (pull?.state === "merged") {
-    return [await taken(pull.head), ...(await adopted(run, unit, pull, github, now))];
+    return [await taken(pull.head), ...(await adopted(unit, pull, context))];
   }
   const head = await github.head(branchOf(run, unit));
   if (pull?.state === "open" && pull.head !== head) {
     throw new OutsideError("GitHub does not show the branch's new head yet", { outcome: "none" });
   }
-  return [(await branchElsewhere(run, github, now)) ?? (await taken(head))];
+  return [(await branchElsewhere(context)) ?? (await taken(head))];
 }
 
 /** Trees decide whether people changed something: an amended commit keeps its author. */
 async function manualAt(
   head: Sha,
-  { unit, onto }: TakeOver,
-  run: Run,
-  github: Repository,
-  { trees, agents }: Readers,
+  { unit, onto }: ActionOf<"takeOver">,
+  { run, github, trees, agents }: ActionContext,
 ): Promise<Manual | null> {
   const { base, commits, paths } = await github.compare(onto, head);
   const unreadable = paths.find((path) => parsePath(path) === null) ?? null;

@@ -1,46 +1,40 @@
 // Ends what a run of format 1 left open, so that a new brief can take over. Every part of it can be
 // repeated after a crash.
 import { childView } from "../../core/report/child-view.ts";
+import type { ActionOf } from "../../core/run/action.ts";
 import { branchOf, childRunId } from "../../core/run/children/parent.ts";
-import type { Event } from "../../core/run/event.ts";
+import type { EventOf } from "../../core/run/event.ts";
 import { runBranch } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
-import type { Runs } from "./children.ts";
-import { adopted } from "./pull-request.ts";
-import type { Ports, PullState, Repository } from "../ports.ts";
+import type { ActionContext, Outcome, Runs } from "./context.ts";
+import { adopted } from "./outside-changes.ts";
+import type { PullState, Repository } from "../ports.ts";
 
 const marker = "<!-- quorum:upgraded -->";
 const reason =
   "Quorum was updated while this change was in progress, and the new version cannot finish it. " +
   "Merged units stay. The remaining work gets a new brief and new pull requests.";
 
-interface World {
-  readonly github: Repository;
-  readonly runs: Runs;
-  readonly now: () => number;
-}
-
 /**
  * Closes the pull requests of unmerged units and ends their child runs. One that turns out merged
  * is recorded first, and the action is due again. Throws OutsideError when GitHub fails.
  */
-export async function upgrade(run: Run, ports: Ports, runs: Runs): Promise<readonly Event[]> {
-  const now = (): number => ports.clock.now();
-  const { repository } = run.started;
-  if (repository === null) return [{ kind: "upgraded", at: now() }];
-  await ports.journal.flush();
-  const github = ports.repository(repository);
-  const seen: Event[] = [];
+export async function upgrade(
+  _action: ActionOf<"upgrade">,
+  context: ActionContext,
+): Outcome<"upgrade"> {
+  const { run, runs, now } = context;
+  if (run.started.repository === null) return [{ kind: "upgraded", at: now() }];
+  const seen: EventOf<"childSeen">[] = [];
   for (const unit of run.active) {
-    const pull = await endUnit(run, unit, { github, runs, now });
+    const pull = await endUnit(run, unit, context);
     const child = childOf(run, unit, runs);
     const attempt = run.units[unit]?.attempt ?? 1;
     // The last view of a child run holds what it spent.
-    const last: Event[] = child
+    const last: EventOf<"childSeen">[] = child
       ? [{ kind: "childSeen", at: now(), unit, attempt, view: childView(child) }]
       : [];
-    if (pull?.state === "merged")
-      return [...last, ...(await adopted(run, unit, pull, github, now))];
+    if (pull?.state === "merged") return [...last, ...(await adopted(unit, pull, context))];
     seen.push(...last);
   }
   return [...seen, { kind: "upgraded", at: now() }];
@@ -52,8 +46,8 @@ function childOf(run: Run, unit: number, runs: Runs): Run | null {
 }
 
 /** @returns the unit's pull request as it is afterwards; null where it has none. */
-async function endUnit(run: Run, unit: number, world: World): Promise<PullState | null> {
-  const { github, runs, now } = world;
+async function endUnit(run: Run, unit: number, context: ActionContext): Promise<PullState | null> {
+  const { github, runs, now } = context;
   const state = run.units[unit];
   if (!state) return null;
   for (const { pull } of state.dropped) await close(pull, github);
@@ -71,7 +65,7 @@ async function endUnit(run: Run, unit: number, world: World): Promise<PullState 
   }
   const after = pull === null ? null : await close(pull, github);
   if (child) {
-    for (const inner of child.active) await endUnit(child, inner, world);
+    for (const inner of child.active) await endUnit(child, inner, context);
     const because = `Quorum was updated; the run of #${run.started.issue.number} plans this again`;
     await runs.tell(child.started.run, { kind: "failed", at: now(), because });
   }

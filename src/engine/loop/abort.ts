@@ -8,18 +8,6 @@ import type { LoadedRun } from "./loaded-run.ts";
 /** Ends an action whose result nobody waits for; it starts again when it is due. */
 export class Aborted extends Error {}
 
-const abortable: ReadonlySet<Action["kind"]> = new Set([
-  "sample",
-  "observe",
-  "verify",
-  "measure",
-  "measureBranch",
-  "testBase",
-]);
-
-/** Whether the action calls models or the sandbox and writes nothing to GitHub. */
-export const isAbortable = ({ kind }: Action): boolean => abortable.has(kind);
-
 /** Aborts the run's queued and running model calls and sandbox jobs, but none that start later. */
 export function abort(loaded: LoadedRun): void {
   loaded.work.abort(new Aborted());

@@ -2,7 +2,7 @@
 // looked at.
 import type { Instant } from "../../core/kernel.ts";
 import type { Answered } from "../../core/agent/reply.ts";
-import { isLook, laneOf, type Due } from "../../core/run/action.ts";
+import { actions, laneOf, type Due } from "../../core/run/action.ts";
 import type { Event } from "../../core/run/event.ts";
 import { dueIn, type Place } from "../../core/run/next.ts";
 import type { Sum } from "../../core/run/budget/spend.ts";
@@ -89,11 +89,12 @@ export function dueNow(loaded: LoadedRun, now: Instant) {
   for (const place of places) {
     for (const one of dueIn(run, place)) {
       const { action, key, due } = one;
+      const pollsNow = woken && actions[action.kind].access === "poll";
       if (loaded.inFlight.has(laneOf(action, key))) {
-        if (woken && isLook(action)) loaded.lookAgain.add(key);
+        if (pollsNow) loaded.lookAgain.add(key);
         continue;
       }
-      const asked = (woken && isLook(action)) || loaded.lookAgain.has(key);
+      const asked = pollsNow || loaded.lookAgain.has(key);
       // Held until somebody calls: only a call or a retry can help.
       const called = due === Infinity && woken;
       const at = (asked && !run.retries.has(key)) || called ? now : due;

@@ -28,5 +28,5 @@ it.each([
   const config = { ...one.started.config, checks: { required: [{ name: "test", app: null }] } };
   const run = { ...one.run(), started: { ...one.started, config } };
   const asked = { head: one.started.base.head, last: null, demanded: true };
-  expect(await pollCi(asked, run, github, () => 0)).toMatchObject({ ci });
+  expect(await pollCi(asked, { run, github, now: () => 0 })).toMatchObject({ ci });
 });

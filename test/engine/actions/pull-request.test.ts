@@ -1,16 +1,13 @@
 // What one action makes of what GitHub shows.
 import { describe, expect, it } from "vitest";
-import type { Event } from "../../../src/core/run/event.ts";
-import { next } from "../../../src/core/run/next.ts";
-import { perform } from "../../../src/engine/actions/pull-request.ts";
-import { OutsideError, type Ports } from "../../../src/engine/ports.ts";
-import { openTrees } from "../../../src/engine/tree/trees.ts";
-import { simulatedModel } from "../../../lab/simulate/craft.ts";
 import { hub } from "../../../lab/simulate/hub.ts";
-import { memoryJournal } from "../../../lab/simulate/journal.ts";
 import { random } from "../../../lab/simulate/random.ts";
 import { simulatedRepository } from "../../../lab/simulate/repository.ts";
-import { commit, opened, planOf, readyUnit, plus, unit } from "../../core/run/facts.ts";
+import type { Event } from "../../../src/core/run/event.ts";
+import { next } from "../../../src/core/run/next.ts";
+import { merge } from "../../../src/engine/actions/pull-request.ts";
+import { OutsideError } from "../../../src/engine/ports.ts";
+import { commit, opened, planOf, plus, readyUnit, unit } from "../../core/run/facts.ts";
 
 const plan = planOf(unit("u1"), unit("u2", ["u1"]));
 /** Opened at 0, with a quiet time of a minute; its unit is about to be merged. */
@@ -33,24 +30,16 @@ async function mergedWithoutLine(now: number): Promise<readonly Event[]> {
   github.move("unit", null, github.commit(new Map(), [], "quorum"), 0, "quorum");
   const pull = { head: "unit", base: ready.branch.name, title: "", body: "", draft: false };
   expect(await repository.propose(pull)).toEqual({ ok: true, value: 100 });
-  const odds = { wrong: 0, hidden: 0, spoiled: 0, faltered: 0 };
-  const ports: Ports = {
-    clock: { now: () => now, at: () => () => {} },
-    journal: memoryJournal(),
-    model: simulatedModel("perform", odds, sleep, () => {}),
-    sandbox: null,
-    repository: () => repository,
-  };
-  const merge = next(ready, now).find((action) => action.kind === "merge");
-  if (merge?.kind !== "merge") throw new Error("nothing is to be merged");
-  return perform(merge, ready, ports, openTrees(ports));
+  const due = next(ready, now).find((action) => action.kind === "merge");
+  if (due?.kind !== "merge") throw new Error("nothing is to be merged");
+  return merge(due, { run: ready, github: repository, now: () => now });
 }
 
 describe("a line that GitHub does not show", () => {
   it("is looked for again while reads may still lag behind its opening", async () => {
-    const merge = mergedWithoutLine(59_999);
-    await expect(merge).rejects.toThrow(/does not show the line yet/);
-    await expect(merge).rejects.toBeInstanceOf(OutsideError);
+    const merging = mergedWithoutLine(59_999);
+    await expect(merging).rejects.toThrow(/does not show the line yet/);
+    await expect(merging).rejects.toBeInstanceOf(OutsideError);
   });
 
   it("is lost once it was opened long enough ago", async () => {

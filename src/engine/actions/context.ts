@@ -1,0 +1,58 @@
+// What the function that performs an action receives and returns.
+import type { Instant } from "../../core/kernel.ts";
+import type { ActionKind, ActionOf, ActionTable } from "../../core/run/action.ts";
+import type { Event, EventOf, Started } from "../../core/run/event.ts";
+import type { RunId } from "../../core/run/names.ts";
+import type { Run } from "../../core/run/state.ts";
+import type { Agents } from "../agent/agents.ts";
+import type { LoadedRun } from "../loop/loaded-run.ts";
+import type { Ports, Repository } from "../ports.ts";
+import type { Trees } from "../tree/trees.ts";
+import type { RunSandbox } from "../verification/sandbox.ts";
+
+/** Performs an action once. Throws OutsideError or Aborted; the run's state decides on retries. */
+export type Performer<K extends ActionKind> = (
+  action: ActionOf<K>,
+  context: ActionContext,
+) => Outcome<K>;
+
+/** The events that the action's row allows; none if the action no longer applies. */
+export type Outcome<K extends ActionKind> = Promise<
+  readonly EventOf<ActionTable[K]["events"][number]>[]
+>;
+
+export interface GitHubContext {
+  /** The state when the action started. */
+  readonly run: Run;
+  /** Reading this throws if the run has no repository. */
+  readonly github: Repository;
+  readonly now: () => Instant;
+}
+
+export interface ActionContext extends GitHubContext {
+  /** Holds the current state, which changes while the action runs. */
+  readonly loaded: LoadedRun;
+  readonly ports: Ports;
+  readonly agents: Agents;
+  readonly trees: Trees;
+  readonly sandbox: RunSandbox;
+  readonly spending: Spending;
+  readonly runs: Runs;
+  /** Aborted when the run or the process stops. */
+  readonly signal: AbortSignal;
+}
+
+/** The run's money in the loop's hands: it records what is set aside and what is gone. */
+export interface Spending {
+  /** Sets money aside durably before a call may spend it; appends the event. */
+  reserve(loaded: LoadedRun, microUsd: number): void;
+  /** Records what an action has taken while it is still under way. */
+  charge(loaded: LoadedRun, event: Event): void;
+}
+
+/** The other runs of the engine. */
+export interface Runs {
+  start(event: Started): Promise<"started" | "exists">;
+  read(run: RunId): Run | null;
+  tell(run: RunId, event: Event): Promise<boolean>;
+}
