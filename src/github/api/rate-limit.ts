@@ -1,4 +1,5 @@
 // The pace of one installation: writes one by one and spaced, reads a few at a time, pauses obeyed.
+import pLimit from "p-limit";
 import { OutsideError, type Clock } from "../../engine/ports.ts";
 import type { Instant } from "../../core/kernel.ts";
 import { wait } from "../waiting.ts";
@@ -40,12 +41,12 @@ const hourMs = 3_600_000;
 
 export function makeBudget(clock: Clock, pacing: Pacing): Budget {
   let pausedUntil: Instant = Number.NEGATIVE_INFINITY;
-  let tail: Promise<unknown> = Promise.resolve();
   let writes = 0;
   let spacingMsLeast: number | null = null;
   /** Starts of the writes of the last hour, oldest first. */
   let starts: Instant[] = [];
-  const reads = atMost(pacing.readsAtOnceMax);
+  const oneAtATime = pLimit(1);
+  const reads = pLimit(pacing.readsAtOnceMax);
 
   const due = (): Instant => {
     const now = clock.now();
@@ -79,11 +80,7 @@ export function makeBudget(clock: Clock, pacing: Pacing): Budget {
   };
 
   return {
-    write(job) {
-      const mine = tail.then(() => turn(job));
-      tail = mine.catch(() => undefined);
-      return mine;
-    },
+    write: (job) => oneAtATime(() => turn(job)),
     async read(job) {
       await untilDue(() => pausedUntil);
       return await reads(job);
@@ -92,23 +89,6 @@ export function makeBudget(clock: Clock, pacing: Pacing): Budget {
       pausedUntil = Math.max(pausedUntil, until);
     },
     figures: () => ({ writes, spacingMsLeast }),
-  };
-}
-
-/** Runs at most so many jobs at once; the others wait in the order they came. */
-function atMost(max: number): <T>(job: () => Promise<T>) => Promise<T> {
-  let running = 0;
-  const waiting: (() => void)[] = [];
-  return async (job) => {
-    if (running >= max) await new Promise<void>((resolve) => waiting.push(resolve));
-    else running += 1;
-    try {
-      return await job();
-    } finally {
-      const next = waiting.shift();
-      if (next) next();
-      else running -= 1;
-    }
   };
 }
 
