@@ -1,4 +1,4 @@
-// The GitHub App for real: settings refused line by line, edges built, engine started, drained.
+// Starts the GitHub App: validates its settings, connects the engine to its ports, and listens.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { machineClock, machineTurns } from "./clock.ts";
@@ -65,21 +65,21 @@ export async function openApp(env: Environment): Promise<Result<App, readonly st
     if (sandbox.ok) await sandbox.value.end();
     account.release();
   };
-  const door = await listen(edge, own.value);
-  if (!door.ok) {
+  const server = await listen(edge, own.value);
+  if (!server.ok) {
     await stopWork();
     files.close();
-    return door;
+    return server;
   }
   engine.resume();
   edge.start();
-  const { url } = door.value;
+  const { url } = server.value;
   log.info({ url, folder: own.value.data, sandbox: sandbox.ok }, "Quorum listens");
   return ok({
     url,
     async stop() {
       log.info({}, "draining");
-      await Promise.all([stopWork(), door.value.close().then(() => edge.drain())]);
+      await Promise.all([stopWork(), server.value.close().then(() => edge.drain())]);
       files.close();
       log.info({}, "stopped");
     },
@@ -126,11 +126,11 @@ async function build(
   const syntax = await openSyntax();
   const agents = openAgents(syntax, machineTurns(), names);
   const frame = { ports, agents, log, pace: githubPace, models: names, seed: null };
-  const { engine, house } = openRuns(frame);
+  const { engine, runs } = openRuns(frame);
   const { pushUnverified } = own;
   const bound: Runs = {
-    ...house,
-    start: (started) => house.start({ ...started, pushUnverified }),
+    ...runs,
+    start: (started) => runs.start({ ...started, pushUnverified }),
   };
   const edge = githubEdge(github, bound, inbox, machineClock, log);
   edges.github = edge;

@@ -1,4 +1,4 @@
-// Makes a folder with those above it, or says at once that it cannot.
+// Creates a folder and its parents, or fails immediately.
 import { existsSync, mkdirSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 

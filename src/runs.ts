@@ -1,4 +1,4 @@
-// The house put together: one engine over its ports, seen by the GitHub edge through one facade.
+// Opens the engine and exposes it as the Runs interface that GitHub and the command line use.
 import { randomBytes } from "node:crypto";
 import { no, ok, type Result } from "./core/kernel.ts";
 import { questionOf } from "./core/run/election/question.ts";
@@ -18,7 +18,7 @@ import { strataOf } from "./engine/agent/draws.ts";
 import type { Ports } from "./engine/ports.ts";
 import type { Runs, RunSeen, Where } from "./github/runs.ts";
 
-export interface Frame {
+interface Frame {
   readonly ports: Ports;
   readonly agents: Agents;
   readonly log: Log;
@@ -35,11 +35,11 @@ export interface Frame {
 /** Waits that suit GitHub: reads may lag, and people do not need an edit a second. */
 export const githubPace: Pace = { quietMs: 60_000, lookMs: 120_000, publishMs: 10_000 };
 
-export function openRuns(frame: Frame): { readonly engine: Engine; readonly house: Runs } {
+export function openRuns(frame: Frame): { readonly engine: Engine; readonly runs: Runs } {
   const { ports, agents, log, pace, models } = frame;
   const engine = openEngine(ports, agents, log, frame.watch);
   const history = openHistory(ports.journal);
-  const house: Runs = {
+  const runs: Runs = {
     terms(config) {
       const chosen = models.filter((name) => config.models.includes(name));
       const past = history();
@@ -79,7 +79,7 @@ export function openRuns(frame: Frame): { readonly engine: Engine; readonly hous
       return about === "status" ? status(run) : explain(run, ports.clock.now());
     },
   };
-  return { engine, house };
+  return { engine, runs };
 }
 
 async function record(engine: Engine, run: Run, event: Event): Promise<Result<void, string>> {

@@ -1,10 +1,10 @@
-// The app's front door: an HTTP server for the edge's handler, and its closing.
+// The App's HTTP server, with graceful shutdown.
 import { createServer } from "node:http";
 import type { Handler } from "./github/ingress.ts";
 
-export interface Door {
+interface HttpServer {
   readonly url: string;
-  /** Takes nothing new, lets the answers under way out, and hangs up on who stays connected. */
+  /** Takes nothing new, lets the answers in progress out, and hangs up on who stays connected. */
   close(): Promise<void>;
 }
 
@@ -17,7 +17,11 @@ const keepAliveMs = 75_000;
 const goodbyeMs = 5000;
 
 /** @param port 0 takes any that is free. Rejects when the address cannot be had. */
-export async function openServer(handler: Handler, host: string, port: number): Promise<Door> {
+export async function openServer(
+  handler: Handler,
+  host: string,
+  port: number,
+): Promise<HttpServer> {
   const server = createServer({ keepAliveTimeout: keepAliveMs }, (request, response) => {
     response.once("close", () => {
       if (!server.listening) setImmediate(() => server.closeIdleConnections());

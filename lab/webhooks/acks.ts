@@ -96,7 +96,7 @@ async function loaded(o: AckOptions, folder: string) {
   const ports = { clock: machineClock, journal, model, sandbox: null, repository };
   let votes = 0;
   const warm = Promise.withResolvers<void>();
-  const { engine, house } = openRuns({
+  const { engine, runs } = openRuns({
     ports,
     agents: votingAgents,
     log,
@@ -113,7 +113,7 @@ async function loaded(o: AckOptions, folder: string) {
   // Whatever the edge might ask of GitHub ends at a listener of our own.
   const api = await openServer((_, response) => void response.writeHead(404).end(), "127.0.0.1", 0);
   const settings = settingsWith(randomBytes(16).toString("hex"), api.url);
-  const woken = { ...house, wake: () => engine.wake(() => true) };
+  const woken = { ...runs, wake: () => engine.wake(() => true) };
   const edge = githubEdge(settings, woken, inbox, machineClock, log);
   const door = await openServer(edge.handler, "127.0.0.1", 0);
   const starting = Array.from({ length: runsAtOnce }, () => engine.start(next()));

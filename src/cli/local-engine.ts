@@ -62,8 +62,8 @@ export async function openLocalEngine(
   const { models, seed } = work;
   const log = quietAfterFailure(terminalLog("error"), () => failed);
   const frame = { ports, agents, log, pace: localPace, models, seed, watch };
-  const { engine, house } = openRuns({ ...frame, costs: work.costs?.read() ?? [] });
-  return { engine, house: withOverrides(house, work) };
+  const { engine, runs } = openRuns({ ...frame, costs: work.costs?.read() ?? [] });
+  return { engine, runs: withOverrides(runs, work) };
 }
 
 /** A store that failed is told once, with what to do, at the end of the command. */
@@ -76,13 +76,13 @@ function quietAfterFailure(log: Log, failed: () => boolean): Log {
   };
 }
 
-type Facade = ReturnType<typeof openRuns>["house"];
+type Facade = ReturnType<typeof openRuns>["runs"];
 
 /**
  * `--test` stands in for the repository's own test command; `approval: always` waits for nobody,
  * as whoever started the run is at the terminal, where nothing of theirs is merged.
  */
-function withOverrides(house: Facade, { test, budget }: LocalSettings): Facade {
+function withOverrides(runs: Facade, { test, budget }: LocalSettings): Facade {
   const own = (config: Started["config"]): Started["config"] => ({
     ...config,
     approval: "label",
@@ -90,10 +90,10 @@ function withOverrides(house: Facade, { test, budget }: LocalSettings): Facade {
     budget: { ...config.budget, ...(budget && { [budget.limit]: budget.amount }) },
   });
   return {
-    ...house,
-    terms: (config) => house.terms(own(config)),
+    ...runs,
+    terms: (config) => runs.terms(own(config)),
     start(started) {
-      return house.start({ ...started, mode: "auto", config: own(started.config) });
+      return runs.start({ ...started, mode: "auto", config: own(started.config) });
     },
   };
 }

@@ -62,7 +62,7 @@ export async function workLocally(work: LocalWork, host: Host): Promise<LocalRes
     stop.throwIfAborted();
     if (known === null) {
       work.say(`issue #1: “${issue.title}”, labelled quorum:auto`);
-      await host.start(app.house, issue);
+      await host.start(app.runs, issue);
     } else {
       await host.reopen?.();
       const idle = await resume(app, known, folder, work);

@@ -57,15 +57,15 @@ async function answer(app: App, run: Run, text: string): Promise<void> {
   }
   const { started, decisions } = asked.run;
   const choice = { at: machineClock.now(), by: started.by, key: `local:${decisions.length}`, text };
-  const told = await app.house.tell(started.run, { kind: "chosen", unit: null, ...choice });
+  const told = await app.runs.tell(started.run, { kind: "chosen", unit: null, ...choice });
   if (!told.ok) throw new Refusal(told.error);
 }
 
 /** Throws Refusal where the amount is not above the run's limit. */
-async function raise({ house }: App, { started }: Run, budget: BudgetAmount): Promise<void> {
+async function raise({ runs }: App, { started }: Run, budget: BudgetAmount): Promise<void> {
   const key = `local:${budget.limit}:${budget.amount}`;
   const from = { at: machineClock.now(), by: started.by, key };
-  const told = await house.tell(started.run, { kind: "budgetRaised", ...from, ...budget });
+  const told = await runs.tell(started.run, { kind: "budgetRaised", ...from, ...budget });
   if (!told.ok) throw new Refusal(`--budget was not used. ${told.error}`);
 }
 
@@ -80,7 +80,7 @@ export async function resume(
   folder: string,
   person: Person,
 ): Promise<Run | null> {
-  const { engine, house } = app;
+  const { engine, runs } = app;
   const run = engine.read(id);
   const unreadable = engine.unreadable(id);
   if (unreadable !== null) throw new Refusal(unreadable);
@@ -99,7 +99,7 @@ export async function resume(
   if (openQuestion(app, run)) return resting;
   const again = { kind: "retried", at: machineClock.now(), by: run.started.by } as const;
   // What it waits for may be a child run that is blocked.
-  const told = await Promise.all(engine.live().map((one) => house.tell(one.started.run, again)));
+  const told = await Promise.all(engine.live().map((one) => runs.tell(one.started.run, again)));
   return told.some(({ ok }) => ok) ? null : resting;
 }
 

@@ -4,7 +4,7 @@ import type { Clock, Repository } from "../engine/ports.ts";
 import type { Inbox } from "../engine/inbox.ts";
 import { makeApi, makeOctokit, type Api } from "./api/request.ts";
 import { makeAsApp } from "./api/app.ts";
-import { makeBudget, type Budget } from "./api/rate-limit.ts";
+import { makeRateLimit, type RateLimit } from "./api/rate-limit.ts";
 import type { Identity } from "./repository/comments.ts";
 import { discussionOf } from "./trigger/discussion.ts";
 import { makeDispatcher } from "./webhook/dispatch.ts";
@@ -14,7 +14,7 @@ import { causeOf, type Log } from "../engine/log.ts";
 import { issueNow } from "./api/issue.ts";
 import { permissionOf } from "./api/permission.ts";
 import { makePlaces } from "./api/locations.ts";
-import { makeReact } from "./webhook/handle.ts";
+import { makeWebhookHandler } from "./webhook/handle.ts";
 import { makeReceiver } from "./webhook/probot.ts";
 import { makeRepository } from "./repository/repository.ts";
 import type { GithubSettings } from "./settings.ts";
@@ -26,9 +26,9 @@ import { makeTurns } from "./webhook/serial.ts";
 export interface GithubEdge {
   /** For node:http: webhooks, /healthz, /readyz. */
   readonly handler: Handler;
-  /** Takes up what waits in the inbox and sweeps, now and on a timer. */
+  /** Processes what waits in the inbox and sweeps, now and on a timer. */
   start(): void;
-  /** Takes nothing new; resolves when the deliveries in hand are finished. */
+  /** Takes nothing new; resolves when the deliveries in progress are finished. */
   drain(): Promise<void>;
   repository(ref: RepositoryRef): Repository;
   /** One look for lost webhooks. Never throws. */
@@ -39,7 +39,7 @@ export interface GithubEdge {
 
 export function githubEdge(
   settings: GithubSettings,
-  house: Runs,
+  runs: Runs,
   inbox: Inbox,
   clock: Clock,
   log: Log,
@@ -47,8 +47,8 @@ export function githubEdge(
   const outside = makeOutside(settings, clock);
   const { labels } = settings;
   const { places } = outside;
-  const door: TriggerContext = {
-    house,
+  const context: TriggerContext = {
+    runs,
     clock,
     turns: makeTurns(),
     labels,
@@ -57,27 +57,27 @@ export function githubEdge(
     discussion: (ref, issue, until) => discussionOf(outside.api(ref), issue, until),
     issue: (ref, number) => issueNow(outside.api(ref), number),
   };
-  const react = makeReact({
-    door,
+  const handle = makeWebhookHandler({
+    context,
     log,
     own: () => ({ appId: settings.appId, login: outside.login() }),
     learn: places.learn,
     replying: (delivery): void => dispatcher.release(delivery),
     installation(id, gone) {
       outside.tokens.drop(id);
-      if (!gone) void takeUp(id);
+      if (!gone) void resume(id);
     },
   });
   /** What was refused in an installation may succeed now, for instance to say so. */
-  const takeUp = async (installation: number): Promise<void> => {
+  const resume = async (installation: number): Promise<void> => {
     await sweep();
-    for (const repositoryId of places.under(installation)) house.wake({ repositoryId });
+    for (const repositoryId of places.under(installation)) runs.wake({ repositoryId });
   };
-  const dispatcher = makeDispatcher({ inbox, clock, log, handle: makeReceiver(settings, react) });
+  const dispatcher = makeDispatcher({ inbox, clock, log, handle: makeReceiver(settings, handle) });
   const arrived = (): void => dispatcher.wake();
   let state: "new" | "started" | "draining" = "new";
   const { learn } = places;
-  const sweep = makeSweep({ ...outside, learn, inbox, house, clock, log, labels, arrived });
+  const sweep = makeSweep({ ...outside, learn, inbox, runs, clock, log, labels, arrived });
   let stopSweeping = (): Promise<void> => Promise.resolve();
 
   return {
@@ -103,13 +103,13 @@ export function githubEdge(
     },
     repository: outside.repository,
     sweep,
-    figures: () => figuresOf(outside.budgets()),
+    figures: () => figuresOf(outside.rateLimits()),
   };
 }
 
 /**
  * Does a job that never rejects now and again after each pause.
- * @returns a function that ends it and resolves when none is under way.
+ * @returns a function that ends it and resolves when none is in progress.
  */
 function repeat(clock: Clock, pauseMs: number, job: () => Promise<void>): () => Promise<void> {
   let cancel = (): void => undefined;
@@ -129,22 +129,22 @@ function repeat(clock: Clock, pauseMs: number, job: () => Promise<void>): () => 
   };
 }
 
-/** Everything that goes out: one budget per installation, one client per repository. */
+/** Everything that goes out: one rate limit per installation, one client per repository. */
 function makeOutside(settings: GithubSettings, clock: Clock) {
   const octokit = makeOctokit(settings.apiUrl, settings.fetch ?? globalThis.fetch);
   const tokens = makeTokens(settings, octokit, clock);
   const asApp = makeAsApp(octokit, tokens, clock, settings.appId);
-  const budgets = new Map<number, Budget>();
+  const rateLimits = new Map<number, RateLimit>();
   const places = makePlaces();
   const apis = new Map<string, { readonly api: Api; readonly repository: Repository }>();
   let known: Identity | null = null;
 
   const identity = async (): Promise<Identity> => (known ??= await asApp.identity());
 
-  const budgetOf = (installation: number): Budget => {
-    const budget = budgets.get(installation) ?? makeBudget(clock, settings.pacing);
-    budgets.set(installation, budget);
-    return budget;
+  const rateLimitOf = (installation: number): RateLimit => {
+    const rateLimit = rateLimits.get(installation) ?? makeRateLimit(clock, settings.pacing);
+    rateLimits.set(installation, rateLimit);
+    return rateLimit;
   };
 
   const clientOf = (from: RepositoryRef) => {
@@ -152,7 +152,7 @@ function makeOutside(settings: GithubSettings, clock: Clock) {
     const key = JSON.stringify([ref.installation, ref.id, ref.owner, ref.name]);
     const found = apis.get(key);
     if (found) return found;
-    const api = makeApi({ octokit, tokens, budget: budgetOf(ref.installation), clock }, ref);
+    const api = makeApi({ octokit, tokens, rateLimit: rateLimitOf(ref.installation), clock }, ref);
     const { appId, apiUrl } = settings;
     const client = { api, repository: makeRepository({ api, appId, identity, apiUrl }) };
     apis.set(key, client);
@@ -167,12 +167,12 @@ function makeOutside(settings: GithubSettings, clock: Clock) {
     login: () => known?.login ?? null,
     api: (ref: RepositoryRef) => clientOf(ref).api,
     repository: (ref: RepositoryRef) => clientOf(ref).repository,
-    budgets: () => [...budgets.values()],
+    rateLimits: () => [...rateLimits.values()],
   };
 }
 
-function figuresOf(budgets: readonly Budget[]): ReturnType<Budget["figures"]> {
-  const all = budgets.map((one) => one.figures());
+function figuresOf(rateLimits: readonly RateLimit[]): ReturnType<RateLimit["figures"]> {
+  const all = rateLimits.map((one) => one.figures());
   const spacings = all.map((one) => one.spacingMsLeast).filter((ms) => ms !== null);
   return {
     writes: all.reduce((sum, one) => sum + one.writes, 0),

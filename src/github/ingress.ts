@@ -1,4 +1,4 @@
-// The thin front door: size cap, signature, durable inbox, then 202; it answers constants only.
+// The webhook endpoint: checks size and signature, stores the delivery, then responds with 202.
 import { createHash } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { z } from "zod";
@@ -8,7 +8,7 @@ import { causeOf, type Log } from "../engine/log.ts";
 import { identify, parsePayload } from "./webhook/payload.ts";
 import { isSigned } from "./webhook/signature.ts";
 
-export interface IngressParts {
+interface IngressParts {
   /** The webhook secret, and the one before it during a rotation. */
   readonly secrets: readonly string[];
   readonly inbox: Inbox;
@@ -38,7 +38,7 @@ const answers = {
 
 const remedy =
   "GitHub was told so, and the sweep asks it to deliver again; where the disk is full make room, " +
-  "Quorum goes on by itself";
+  "Quorum resumes automatically";
 
 const headersShape = z.object({
   "x-github-delivery": z.string().regex(/^[A-Za-z0-9-]{1,100}$/),

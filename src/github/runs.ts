@@ -1,4 +1,4 @@
-// What the GitHub edge asks of the house: start a run, tell it something, wake it, words about it.
+// What the GitHub edge can do with runs: start, notify, wake and describe them.
 import type { Result } from "../core/kernel.ts";
 import type { Config } from "../core/config/config.ts";
 import type { Event, Pace, Started } from "../core/run/event.ts";

@@ -24,7 +24,7 @@ export interface GithubSettings {
 export type Environment = Readonly<Record<string, string | undefined>>;
 
 const labelLengthMax = 50;
-export const defaultApiUrl = "https://api.github.com";
+const defaultApiUrl = "https://api.github.com";
 
 /** What each variable means; the table in docs/settings.md is made from it. */
 export const variables = {

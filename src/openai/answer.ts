@@ -1,4 +1,4 @@
-// A chat completion as servers really send it, made a sample; nothing is trusted to be there.
+// Parses a chat completion into a sample. Any field may be missing.
 import { z } from "zod";
 import type { Answered } from "../core/agent/reply.ts";
 import type { Usage } from "../core/agent/prompt.ts";

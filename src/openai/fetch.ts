@@ -1,4 +1,4 @@
-// fetch as the edge needs it: no redirect is followed with our key, no answer is read without end.
+// A fetch that limits the response size and follows no redirects, which could leak the API key.
 
 /** The server sent more than the cap; nothing of it is kept. */
 export class AnswerTooLarge extends Error {

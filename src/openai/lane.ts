@@ -1,4 +1,4 @@
-// A queue before one model: so many calls at once, so many requests and tokens a minute.
+// A model's queue: limits concurrent calls, and requests and tokens per minute.
 import type { Instant } from "../core/kernel.ts";
 import type { Clock } from "../engine/ports.ts";
 
@@ -53,7 +53,7 @@ export class Lane {
   readonly #requests: Bucket;
   readonly #tokens: Bucket;
   #queue: Waiting[] = [];
-  #underWay = 0;
+  #running = 0;
   #pausedUntil: Instant = 0;
   #cancelWake: (() => void) | null = null;
 
@@ -83,7 +83,7 @@ export class Lane {
       if (!inside) return;
       inside = false;
       this.#tokens.giveBack(tokens, used);
-      this.#underWay -= 1;
+      this.#running -= 1;
       this.#move();
     };
   }
@@ -117,7 +117,7 @@ export class Lane {
     this.#cancelWake = null;
     for (;;) {
       const [first] = this.#queue;
-      if (!first || this.#underWay >= this.#concurrency) return;
+      if (!first || this.#running >= this.#concurrency) return;
       const now = this.#clock.now();
       const ready = Math.max(
         this.#pausedUntil,
@@ -131,7 +131,7 @@ export class Lane {
       this.#queue = this.#queue.slice(1);
       this.#requests.take(1);
       this.#tokens.take(first.tokens);
-      this.#underWay += 1;
+      this.#running += 1;
       first.start();
     }
   }

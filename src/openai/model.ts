@@ -148,8 +148,8 @@ function reserveOn(ledger: DayLedger, most: Sum): Reservation | Retry {
   try {
     const result = ledger.reserve(most);
     if (result.kind === "reserved") return result;
-    const limit = result.measure === "tokens" ? "QUORUM_DAY_TOKENS" : "QUORUM_DAY_USD";
-    const because = `today's budget for models is used up (${limit}); it is free again at 00:00 UTC`;
+    const name = result.measure === "tokens" ? "QUORUM_DAY_TOKENS" : "QUORUM_DAY_USD";
+    const because = `today's budget for models is used up (${name}); it is free again at 00:00 UTC`;
     return faltered(because, { retryAfterMs: result.retryAfterMs });
   } catch (error) {
     if (error instanceof OutsideError) return faltered(error.message);

@@ -1,4 +1,4 @@
-// Asks each model for one trivial edit, as agents are asked, before a run buys samples from it.
+// Asks each model for one trivial edit, to check that it works before a run uses it.
 import { readReply, type Answered } from "../core/agent/reply.ts";
 import type { Draw, Prompt } from "../core/agent/prompt.ts";
 import { opening } from "../core/agent/question.ts";

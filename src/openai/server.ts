@@ -1,4 +1,4 @@
-// What is known of a model's server: its queue, the fields it refuses, whether to leave it be.
+// The state of a model server: its queue, the fields it rejects, and whether it is blocked.
 import type OpenAI from "openai";
 import type { Draw, Prompt, Sample } from "../core/agent/prompt.ts";
 import type { Instant } from "../core/kernel.ts";
@@ -22,7 +22,7 @@ export interface Server {
   readonly lane: Lane;
   readonly thinking: ThinkingLog;
   unsupported: ReadonlySet<Field>;
-  blocked: { readonly until: Instant; readonly falter: Retry } | null;
+  blocked: { readonly until: Instant; readonly retry: Retry } | null;
 }
 
 export const serverOf = (setting: ModelSetting, key: string, clock: Clock): Server => ({
@@ -67,7 +67,7 @@ export function requestOf(
 /** The sample of a server that is left be for now; null when it may be asked. */
 export function blockOf({ blocked }: Server, now: Instant): Sample | null {
   if (blocked === null || blocked.until <= now) return null;
-  return sampleOf({ ...blocked.falter, retryAfterMs: blocked.until - now });
+  return sampleOf({ ...blocked.retry, retryAfterMs: blocked.until - now });
 }
 
 /**
@@ -102,11 +102,11 @@ export function failed(
       return failed(next, server, prompt, without, now);
     }
     case "faltered": {
-      const falter = { ...failure, because: `${setting.name}: ${redacted(failure.because, key)}` };
-      if (falter.everybody && falter.lasting) server.blocked = { until: now + blockMs, falter };
-      else if (falter.everybody) server.lane.pauseUntil(now + (falter.retryAfterMs ?? pauseMs));
-      const sample = sampleOf(falter);
-      if (falter.billed !== "unknown") return { sample, ...nothing };
+      const retry = { ...failure, because: `${setting.name}: ${redacted(failure.because, key)}` };
+      if (retry.everybody && retry.lasting) server.blocked = { until: now + blockMs, retry };
+      else if (retry.everybody) server.lane.pauseUntil(now + (retry.retryAfterMs ?? pauseMs));
+      const sample = sampleOf(retry);
+      if (retry.billed !== "unknown") return { sample, ...nothing };
       const usage = usageMax(prompt, server);
       return { sample: { ...sample, usage }, ...sumOf(usage) };
     }

@@ -9,7 +9,7 @@ export interface ModelSetting {
   /** Dollars per million tokens, which is the same as millionths of a dollar per token. */
   readonly priceIn: number;
   readonly priceOut: number;
-  /** Calls under way at the same time. */
+  /** Calls in progress at the same time. */
   readonly concurrency: number;
   readonly requestsPerMinute: number;
   readonly tokensPerMinute: number;

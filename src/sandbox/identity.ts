@@ -1,4 +1,4 @@
-// Which uid each place runs under outside: never 0, and one of its own, so that limits do not mix.
+// The host uid of each slot: never 0, and distinct so that resource limits are not shared.
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import type { Outside } from "./command.ts";
 

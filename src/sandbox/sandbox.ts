@@ -1,4 +1,4 @@
-// The Sandbox port over bubblewrap: generated code runs here, with nothing to find and no way out.
+// The Sandbox port over bubblewrap: runs generated code without secrets or network access.
 import { randomBytes } from "node:crypto";
 import { closeSync, openSync, writeFileSync, mkdirSync, chmodSync } from "node:fs";
 import { rm } from "node:fs/promises";

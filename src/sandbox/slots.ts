@@ -1,6 +1,6 @@
-// Places in which jobs run side by side; who finds none waits, in order.
+// A fixed number of slots for concurrent jobs. Further jobs wait in order.
 
-export interface Slots {
+interface Slots {
   /** Resolves with the number of a free place, from 0. */
   take(): Promise<number>;
   give(slot: number): void;

@@ -6,7 +6,7 @@ import type { JobSignal, SandboxOutcome } from "../core/verify/sandboxing.ts";
 import { inheritedDescriptors } from "./descriptors.ts";
 import { heldBytes } from "./memory.ts";
 
-export interface Launch {
+interface Launch {
   readonly program: string;
   readonly words: readonly string[];
   readonly env: Readonly<Record<string, string>>;

@@ -12,7 +12,7 @@ const blockBytes = 4096;
 /** Files written before other work gets its turn. */
 const filesAtOnce = 100;
 
-export interface Unwritten {
+interface Unwritten {
   readonly because: string;
   /** The tree itself is what stands in the way: another try changes nothing. */
   readonly lasting: boolean;

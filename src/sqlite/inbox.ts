@@ -16,7 +16,7 @@ const schema = `
 /** 16 MB of log: a checkpoint holds the event loop up while it syncs, so there are few of them. */
 const checkpointPages = 4000;
 
-export interface SqliteInbox extends Inbox {
+interface SqliteInbox extends Inbox {
   /** Commits what is pending and closes the file. */
   close(): void;
 }

@@ -95,7 +95,7 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
     known.clear();
     if (db.isTransaction) db.exec("rollback");
     const what = error instanceof Error ? error.message : String(error);
-    const room = isFull(error) ? ". Make room: Quorum goes on by itself" : "";
+    const room = isFull(error) ? ". Make room: Quorum resumes automatically" : "";
     return new OutsideError(`the journal ${file} cannot be written: ${what}${room}`, {
       outcome: "none",
       cause: error,

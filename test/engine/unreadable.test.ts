@@ -61,7 +61,7 @@ describe("a run with an event that this version does not know", () => {
   it("takes no order, and says why", async () => {
     const one = withNewer();
     expect(await one.engine().tell(other, retried)).toBe(false);
-    const { house } = openRuns({
+    const { runs } = openRuns({
       ports: {
         clock: one.time,
         journal: one.journal,
@@ -77,10 +77,10 @@ describe("a run with an event that this version does not know", () => {
       models: ["m"],
       seed: null,
     });
-    const answer = await house.tell(other, retried);
+    const answer = await runs.tell(other, retried);
     expect(answer.ok || answer.error).toMatch(/^Nothing was done: the journal of this/);
-    expect(house.runsOf(1, 8)).toEqual([{ id: other, standing: "live" }]);
-    expect(house.words(other, "status")).toMatch(/needs a person/);
+    expect(runs.runsOf(1, 8)).toEqual([{ id: other, standing: "live" }]);
+    expect(runs.words(other, "status")).toMatch(/needs a person/);
   });
 
   it("goes on where it was when the version that knows it is back", async () => {

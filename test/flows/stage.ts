@@ -182,7 +182,7 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
     repository: (ref: Parameters<GithubEdge["repository"]>[0]) => edge.repository(ref),
   };
   const agents = scene.agents ?? simulatedAgents({ plan: twoUnits, ...scene });
-  const { engine, house } = openRuns({
+  const { engine, runs } = openRuns({
     ports,
     agents,
     log,
@@ -205,7 +205,7 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
         return contract.fetch(url, init);
       },
     },
-    house,
+    runs,
     inbox,
     clock,
     log,
@@ -228,7 +228,7 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
     events: told,
     logged,
     run(issue) {
-      const [newest] = house.runsOf(id, issue);
+      const [newest] = runs.runsOf(id, issue);
       const run = newest === undefined ? null : engine.read(newest.id);
       if (run === null) throw new Error(`no run on #${issue}: ${logged.join("; ")}`);
       return run;
@@ -236,7 +236,7 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
     async labelled(label = "quorum:auto", body = "Please do it right.") {
       const number = await admin.createIssue(name, "eve", { title: "Do it", body });
       await admin.labelIssue(name, "ann", number, label);
-      await until(`a run on #${number}`, () => house.runsOf(id, number).length > 0);
+      await until(`a run on #${number}`, () => runs.runsOf(id, number).length > 0);
       return number;
     },
     async command(as, issue, text) {

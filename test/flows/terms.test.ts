@@ -7,7 +7,7 @@ import { memoryJournal } from "../../lab/simulate/journal.ts";
 const notAsked = (): never => {
   throw new Error("not asked");
 };
-const { house } = openRuns({
+const { runs } = openRuns({
   ports: {
     clock: { now: () => 0, at: notAsked },
     journal: memoryJournal(() => Promise.resolve()),
@@ -23,7 +23,7 @@ const { house } = openRuns({
 });
 
 it("gives the first run its models at full weight, and no cost history", () => {
-  const terms = house.terms(defaultConfig);
+  const terms = runs.terms(defaultConfig);
   expect(terms.models).toEqual([{ name: "m", weight: 1 }]);
   expect(terms).not.toHaveProperty("unitCosts");
 });

@@ -108,12 +108,12 @@ it("asks at the terminal until the run can finish", async () => {
 }, 120_000);
 
 it("names an answer by its comment, so that handling it twice is harmless", async () => {
-  const { house, hear, said } = reactor();
-  await house.start(started);
+  const { runs, hear, said } = reactor();
+  await runs.start(started);
   const payload = commentBody("/quorum choose A");
   await hear("issue_comment", payload);
   await hear("issue_comment", payload);
-  const keys = house.told.map(({ event }) => event.kind === "chosen" && event.key);
+  const keys = runs.told.map(({ event }) => event.kind === "chosen" && event.key);
   expect(keys).toEqual([expect.stringMatching(/^comment:\d+$/), keys[0]]);
   expect(said()).toHaveLength(1);
 });

@@ -27,34 +27,34 @@ describe("a lost comment", () => {
 
 describe("a label", () => {
   it("of somebody who may write starts one run with the issue and the base frozen", async () => {
-    const { forge, house, base } = await stage();
+    const { forge, runs, base } = await stage();
     const number = await forge.admin.createIssue(name, "eve", { title: "T", body: "Do it" });
     await forge.admin.labelIssue(name, "ann", number, "quorum");
-    await until("a run starts", () => house.started.length > 0);
-    expect(house.started).toMatchObject([
+    await until("a run starts", () => runs.started.length > 0);
+    expect(runs.started).toMatchObject([
       { issue: { number, title: "T", body: "Do it" }, mode: "plan", base: { head: base } },
     ]);
-    expect(house.started[0]?.by.login).toBe("ann");
+    expect(runs.started[0]?.by.login).toBe("ann");
   });
 
   it("freezes the comments of the author and of people who may write", async () => {
-    const { forge, house } = await stage();
+    const { forge, runs } = await stage();
     const number = await forge.admin.createIssue(name, "eve", { title: "T", body: "Do it" });
     for (const by of ["eve", "tom", "ann"]) await forge.admin.comment(name, by, number, "So.");
     await forge.admin.labelIssue(name, "ann", number, "quorum");
-    await until("a run starts", () => house.started.length > 0);
-    expect(house.started[0]?.issue.comments?.map(({ by }) => by)).toEqual(["eve", "ann"]);
+    await until("a run starts", () => runs.started.length > 0);
+    expect(runs.started[0]?.issue.comments?.map(({ by }) => by)).toEqual(["eve", "ann"]);
   });
 
   it("of somebody who may only triage starts nothing, and is told so once", async () => {
-    const { forge, house, writes } = await stage();
+    const { forge, runs, writes } = await stage();
     const number = await forge.admin.createIssue(name, "eve", { title: "T", body: "Do it" });
     await forge.admin.labelIssue(name, "tom", number, "quorum:auto");
     await until("something is written", () => writes().length > 0);
     const ids = forge.admin.deliveries().map((one) => one.id);
     for (const id of ids) await forge.admin.redeliver(id);
     await forge.admin.settled();
-    expect(house.started).toEqual([]);
+    expect(runs.started).toEqual([]);
     expect(writes()).toEqual([`POST /repos/octo/hello/issues/${number}/comments 201`]);
   });
 
@@ -63,35 +63,35 @@ describe("a label", () => {
       delivery: ({ event, redelivery }) =>
         event === "issues" && !redelivery ? { kind: "lost" } : null,
     };
-    const { forge, edge, house } = await stage(lose);
+    const { forge, edge, runs } = await stage(lose);
     const number = await forge.admin.createIssue(name, "eve", { title: "T", body: "Do it" });
     await forge.admin.labelIssue(name, "ann", number, "quorum");
     await forge.admin.settled();
-    expect(house.started).toEqual([]);
+    expect(runs.started).toEqual([]);
     await edge.sweep();
-    await until("a run starts", () => house.started.length > 0);
+    await until("a run starts", () => runs.started.length > 0);
   });
 
   it("delivered twice and in disorder starts one run", async () => {
     const twice: FaultPlan = {
       delivery: ({ nth }) => ({ kind: nth % 2 === 0 ? "duplicated" : "reordered" }),
     };
-    const { forge, house } = await stage(twice);
+    const { forge, runs } = await stage(twice);
     const numbers: number[] = [];
     for (const title of ["A", "B", "C"]) {
       numbers.push(await forge.admin.createIssue(name, "eve", { title, body: "Do it" }));
     }
     await Promise.all(numbers.map((n) => forge.admin.labelIssue(name, "ann", n, "quorum")));
     await forge.admin.settled();
-    await until("a run starts", () => house.started.length >= 3);
-    expect(new Set(house.started.map((one) => one.issue.number))).toEqual(new Set(numbers));
-    expect(house.started).toHaveLength(3);
+    await until("a run starts", () => runs.started.length >= 3);
+    expect(new Set(runs.started.map((one) => one.issue.number))).toEqual(new Set(numbers));
+    expect(runs.started).toHaveLength(3);
   });
 });
 
 describe("a command", () => {
   it("is answered once; an outsider is not answered at all", async () => {
-    const { forge, house, writes } = await stage();
+    const { forge, runs, writes } = await stage();
     const number = await forge.admin.createIssue(name, "eve", { title: "T", body: "Do it" });
     await forge.admin.comment(name, "eve", number, "/quorum run");
     await forge.admin.comment(name, "ann", number, "> /quorum run\n\nno");
@@ -100,11 +100,11 @@ describe("a command", () => {
     await forge.admin.comment(name, "ann", number, "/quorum help");
     await until("something is written", () => writes().length > 0);
     await forge.admin.settled();
-    expect(house.started).toEqual([]);
+    expect(runs.started).toEqual([]);
     expect(writes()).toEqual([`POST /repos/octo/hello/issues/${number}/comments 201`]);
     await forge.admin.comment(name, "ann", number, "/quorum run auto");
-    await until("a run starts", () => house.started.length > 0);
-    expect(house.started[0]?.mode).toBe("auto");
+    await until("a run starts", () => runs.started.length > 0);
+    expect(runs.started[0]?.mode).toBe("auto");
   });
 });
 

@@ -56,6 +56,6 @@ it("all come through the door, once and again, and this becomes of them", async 
   expect(
     counted.map((one) => `${one} ×${lines.filter((line) => line === one).length}`),
   ).toMatchSnapshot();
-  expect(s.house.started).toEqual([]);
+  expect(s.runs.started).toEqual([]);
   expect(s.writes()).toEqual([]);
 });

@@ -2,7 +2,7 @@
 import type { Level } from "../../src/core/command/command.ts";
 import { OutsideError, type Repository } from "../../src/engine/ports.ts";
 import { defaultLabels, type IssueNow } from "../../src/github/webhook/outcome.ts";
-import { makeReact } from "../../src/github/webhook/handle.ts";
+import { makeWebhookHandler } from "../../src/github/webhook/handle.ts";
 import { makeTurns } from "../../src/github/webhook/serial.ts";
 import { fakeRepository } from "./memory.ts";
 import { fakeRuns, silence, standingClock } from "./world.ts";
@@ -16,14 +16,14 @@ export interface Given {
 }
 
 export function reactor({ level = "write", repository: more = {}, issue = null }: Given = {}) {
-  const house = fakeRuns();
+  const runs = fakeRuns();
   const repository = fakeRepository(more);
   const clock = standingClock();
   /** What the log says came of each webhook that was not ignored. */
   const results: unknown[] = [];
-  const react = makeReact({
-    door: {
-      house,
+  const react = makeWebhookHandler({
+    context: {
+      runs,
       clock,
       turns: makeTurns(),
       labels: defaultLabels,
@@ -41,5 +41,5 @@ export function reactor({ level = "write", repository: more = {}, issue = null }
     installation: () => undefined,
   });
   const hear = (name: string, payload: object) => react({ delivery: "d", name, payload });
-  return { house, repository, clock, hear, results, said: () => [...repository.comments.values()] };
+  return { runs, repository, clock, hear, results, said: () => [...repository.comments.values()] };
 }

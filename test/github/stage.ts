@@ -37,7 +37,7 @@ export interface Stage {
   readonly edge: GithubEdge;
   /** Speaks to the forge under the eyes of GitHub's description, as the edge does. */
   readonly fetch: typeof fetch;
-  readonly house: FakeRuns;
+  readonly runs: FakeRuns;
   readonly ref: RepositoryRef;
   readonly repository: Repository;
   readonly base: Sha | null;
@@ -86,7 +86,7 @@ export async function stage(faults: FaultPlan = {}, log: Log = silence): Promise
     webhookSecret: secret,
   });
   const installation = await admin.install("quorum", [name]);
-  const house = fakeRuns();
+  const runs = fakeRuns();
   const inbox = openInbox(":memory:");
   const edge = githubEdge(
     {
@@ -99,7 +99,7 @@ export async function stage(faults: FaultPlan = {}, log: Log = silence): Promise
       sweepMs: 3_600_000,
       fetch: contract.fetch,
     },
-    house,
+    runs,
     inbox,
     machineClock,
     log,
@@ -113,7 +113,7 @@ export async function stage(faults: FaultPlan = {}, log: Log = silence): Promise
     forge,
     edge,
     fetch: contract.fetch,
-    house,
+    runs,
     ref,
     repository,
     base: await repository.head("main"),

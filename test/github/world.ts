@@ -6,7 +6,7 @@ import type { Event, Started } from "../../src/core/run/event.ts";
 import type { RepositoryRef, RunId } from "../../src/core/run/names.ts";
 import type { Clock } from "../../src/engine/ports.ts";
 import { makeApi, makeOctokit, type Api } from "../../src/github/api/request.ts";
-import { defaultPacing, makeBudget, type Budget } from "../../src/github/api/rate-limit.ts";
+import { defaultPacing, makeRateLimit, type RateLimit } from "../../src/github/api/rate-limit.ts";
 import type { Runs, RunSeen, Where } from "../../src/github/runs.ts";
 import type { Log } from "../../src/engine/log.ts";
 import { makeTokens } from "../../src/github/api/tokens.ts";
@@ -97,14 +97,14 @@ export const asking = validatingRequests((input, init) => globalThis.fetch(input
 export interface Bench {
   readonly api: Api;
   readonly clock: Clock;
-  readonly budget: Budget;
+  readonly rateLimit: RateLimit;
 }
 
 export function bench(clock: Clock = jumpingClock()): Bench {
   const octokit = makeOctokit(host, asking);
   const tokens = makeTokens({ appId, privateKey }, octokit, clock);
-  const budget = makeBudget(clock, defaultPacing);
-  return { api: makeApi({ octokit, tokens, budget, clock }, repo), clock, budget };
+  const rateLimit = makeRateLimit(clock, defaultPacing);
+  return { api: makeApi({ octokit, tokens, rateLimit, clock }, repo), clock, rateLimit };
 }
 
 export interface FakeRuns extends Runs {

@@ -115,7 +115,7 @@ describe.skipIf(!isolates)(`a disk without room${needsBubblewrap}`, () => {
     const said = saidThere("appender j.db 1000000").split("\n");
     expect(said.length).toBeGreaterThan(5);
     const because =
-      /^OutsideError: the journal j\.db cannot be written: .*full\. Make room: Quorum goes/;
+      /^OutsideError: the journal j\.db cannot be written: .*full\. Make room: Quorum resumes/;
     expect(said.at(-1)).toMatch(because);
   });
 });

@@ -1,5 +1,4 @@
-// Every way in which a request to GitHub can fail, turned into one OutsideError that says what to
-// do.
+// Turns a failed GitHub request into an OutsideError that says what to do.
 import { z } from "zod";
 import { OutsideError } from "../../engine/ports.ts";
 
@@ -92,7 +91,7 @@ export function faltered(
   const limited = rateLimitMs(failure, now);
   if (limited !== null) {
     const what = `GitHub asked for a pause of ${Math.ceil(limited / 1000)} s (${status})`;
-    const then = "Quorum waits for this installation and goes on by itself.";
+    const then = "Quorum waits for this installation and resumes automatically.";
     return new OutsideError(say(what, then), { outcome: "none", retryAfterMs: limited });
   }
   const what = `GitHub answered ${status} (${short(failure.message)})`;

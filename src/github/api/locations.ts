@@ -1,4 +1,4 @@
-// Where repositories are now, by the id that no rename and no new installation changes.
+// Tracks each repository's current name and installation by its id.
 import type { RepositoryRef } from "../../core/run/names.ts";
 
 export interface Places {

@@ -1,4 +1,4 @@
-// The pace of one installation: writes one by one and spaced, reads a few at a time, pauses obeyed.
+// Rate limits for one installation: writes are serial and spaced, reads run a few at a time.
 import pLimit from "p-limit";
 import { OutsideError, type Clock } from "../../engine/ports.ts";
 import type { Instant } from "../../core/kernel.ts";
@@ -10,7 +10,7 @@ export interface Pacing {
   readonly writesPerMinuteMax: number;
   readonly writesPerHourMax: number;
   readonly readsAtOnceMax: number;
-  /** A write that would wait longer than this falters instead, and is asked for again later. */
+  /** A write that would wait longer than this fails instead, and is asked for again later. */
   readonly waitMsMax: number;
 }
 
@@ -26,7 +26,7 @@ export const defaultPacing: Pacing = {
   waitMsMax: 90_000,
 };
 
-export interface Budget {
+export interface RateLimit {
   /** Runs the job when its turn comes. Throws OutsideError when that is too far away. */
   write<T>(job: () => Promise<T>): Promise<T>;
   read<T>(job: () => Promise<T>): Promise<T>;
@@ -39,7 +39,7 @@ export interface Budget {
 const minuteMs = 60_000;
 const hourMs = 3_600_000;
 
-export function makeBudget(clock: Clock, pacing: Pacing): Budget {
+export function makeRateLimit(clock: Clock, pacing: Pacing): RateLimit {
   let pausedUntil: Instant = Number.NEGATIVE_INFINITY;
   let writes = 0;
   let spacingMsLeast: number | null = null;
@@ -102,7 +102,7 @@ function tooFar(ms: number): OutsideError {
   const minutes = Math.ceil(ms / minuteMs);
   return new OutsideError(
     `GitHub's rate limit for this installation leaves room again in ${minutes} min. ` +
-      "Quorum waits and goes on by itself.",
+      "Quorum waits and resumes automatically.",
     { outcome: "none", retryAfterMs: ms },
   );
 }

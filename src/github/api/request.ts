@@ -1,10 +1,10 @@
-// One request to GitHub: token of the phase, budget, timeout, shape of the answer, errors mapped.
+// Sends one GitHub request with a scoped token, rate limit and timeout, and parses the response.
 import { Octokit } from "@octokit/rest";
 import type { z } from "zod";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
 import { OutsideError, type Clock } from "../../engine/ports.ts";
-import type { Budget } from "./rate-limit.ts";
+import type { RateLimit } from "./rate-limit.ts";
 import { faltered, rateLimitMs, readFailure, resetMs, type Failure } from "./errors.ts";
 import type { Phase, Tokens } from "./tokens.ts";
 import { wait } from "../waiting.ts";
@@ -23,7 +23,7 @@ export interface Call<T> {
   readonly doing: string;
   readonly parameters?: Readonly<Record<string, unknown>>;
   readonly shape: z.ZodType<T>;
-  /** Statuses that are values for the caller; every other one below 200 or above 299 falters. */
+  /** Statuses that are values for the caller; every other one below 200 or above 299 fails. */
   readonly expected?: readonly number[];
   /** Hand over the body as a stream instead of JSON. */
   readonly raw?: boolean;
@@ -63,7 +63,7 @@ export function makeOctokit(baseUrl: string, fetcher: typeof fetch): Octokit {
 interface Parts {
   readonly octokit: Octokit;
   readonly tokens: Tokens;
-  readonly budget: Budget;
+  readonly rateLimit: RateLimit;
   readonly clock: Clock;
 }
 
@@ -71,7 +71,7 @@ type Send = <T>(call: Call<T>, write: boolean) => Promise<Result<T, Refusal>>;
 
 /** One request and no more, but for a token that GitHub no longer takes. */
 function makeSend(parts: Parts, repository: RepositoryRef): Send {
-  const { octokit, tokens, budget, clock } = parts;
+  const { octokit, tokens, rateLimit, clock } = parts;
 
   const send = async <T>(call: Call<T>, write: boolean): Promise<Result<T, Failure>> => {
     const token = await tokens.token(repository, call.phase);
@@ -88,7 +88,7 @@ function makeSend(parts: Parts, repository: RepositoryRef): Send {
         },
       });
       const pauseMs = resetMs(plain(answer.headers), clock.now());
-      if (pauseMs !== null) budget.pause(clock.now() + pauseMs);
+      if (pauseMs !== null) rateLimit.pause(clock.now() + pauseMs);
       const read = call.shape.safeParse(answer.data);
       if (read.success) return ok(read.data);
       throw malformed(call.doing, write);
@@ -107,7 +107,7 @@ function makeSend(parts: Parts, repository: RepositoryRef): Send {
     if (read.ok) return read;
     const failure = read.error;
     const limited = rateLimitMs(failure, clock.now());
-    if (limited !== null) budget.pause(clock.now() + limited);
+    if (limited !== null) rateLimit.pause(clock.now() + limited);
     else if (failure.status !== null && call.expected?.includes(failure.status)) {
       return no({ status: failure.status, message: failure.message });
     }
@@ -116,13 +116,13 @@ function makeSend(parts: Parts, repository: RepositoryRef): Send {
 }
 
 export function makeApi(parts: Parts, repository: RepositoryRef): Api {
-  const { budget, clock } = parts;
+  const { rateLimit, clock } = parts;
   const once = makeSend(parts, repository);
 
   const reread = async <T>(call: Call<T>): Promise<Result<T, Refusal>> => {
     for (let tries = 1; ; tries += 1) {
       try {
-        return await budget.read(() => once(call, false));
+        return await rateLimit.read(() => once(call, false));
       } catch (error) {
         const passing =
           error instanceof OutsideError && !error.lasting && error.retryAfterMs === null;
@@ -133,7 +133,7 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
   };
 
   const call = <T>(one: Call<T>): Promise<Result<T, Refusal>> =>
-    one.route.startsWith("GET ") ? reread(one) : budget.write(() => once(one, true));
+    one.route.startsWith("GET ") ? reread(one) : rateLimit.write(() => once(one, true));
 
   const want = async <T>(one: Call<T>): Promise<T> => {
     const answer = await call(one);
@@ -158,7 +158,7 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
   };
 
   const listIfPermitted = async <T>(one: Call<readonly T[]>): Promise<readonly T[]> => {
-    const granted = await budget.read(() => parts.tokens.grants(repository, one.phase));
+    const granted = await rateLimit.read(() => parts.tokens.grants(repository, one.phase));
     return granted ? await list({ ...one, expected: [403, 404] }) : [];
   };
 

@@ -3,7 +3,7 @@
 import { z } from "zod";
 import { parseSha, type Sha } from "../../core/kernel.ts";
 
-export const shaText = z.string().transform((text, context): Sha => {
+const shaText = z.string().transform((text, context): Sha => {
   const parsed = parseSha(text);
   if (parsed !== null) return parsed;
   context.addIssue({ code: "custom", message: "not a sha" });

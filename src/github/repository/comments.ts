@@ -1,4 +1,4 @@
-// The one comment behind a marker: found among our own, created or rewritten, duplicates folded.
+// Creates or updates the comment that has a marker, and handles duplicates.
 import { OutsideError } from "../../engine/ports.ts";
 import * as answers from "../api/responses.ts";
 import type { Api } from "../api/request.ts";
@@ -12,7 +12,7 @@ export interface Identity {
   readonly login: string;
 }
 
-export type Commenter = (issue: number, marker: string, body: string) => Promise<number>;
+type Commenter = (issue: number, marker: string, body: string) => Promise<number>;
 
 /** Only comments of our own are looked at: the marker in anybody else's comment means nothing. */
 export function makeCommenter(api: Api, identity: () => Promise<Identity>): Commenter {

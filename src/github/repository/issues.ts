@@ -1,4 +1,4 @@
-// Issues of our own: the one behind a marker, found among those that we opened, or opened.
+// Finds the issue that Quorum opened with a marker, or opens it.
 import { z } from "zod";
 import { OutsideError, type IssueDraft, type Repository } from "../../engine/ports.ts";
 import type { Api } from "../api/request.ts";

@@ -12,7 +12,7 @@ import { makeTreeReader } from "./tree.ts";
 import { treeLimits } from "../../engine/tree-limits.ts";
 import { readUpcoming } from "./upcoming.ts";
 
-export interface RepositoryParts {
+interface RepositoryParts {
   readonly api: Api;
   readonly appId: number;
   readonly identity: () => Promise<Identity>;
@@ -20,7 +20,7 @@ export interface RepositoryParts {
   readonly apiUrl: string;
 }
 
-/** Every method throws OutsideError when GitHub falters; only refs under `quorum/` are written. */
+/** Every method throws OutsideError when GitHub fails; only refs under `quorum/` are written. */
 export function makeRepository({ api, appId, identity, apiUrl }: RepositoryParts): Repository {
   return {
     tree: makeTreeReader(api, treeLimits),

@@ -90,7 +90,7 @@ async function perform(door: TriggerContext, comment: Commented, effect: Effect)
       const runs = runsHere(door, comment);
       const run = runs.find(isOpen) ?? runs[0];
       if (run === undefined) return { words: nothingHere(comment) };
-      return { words: door.house.words(run.id, effect.about) };
+      return { words: door.runs.words(run.id, effect.about) };
     }
     case "tell":
       return await tell(door, comment, runsHere(door, comment).find(isOpen), effect.event);
@@ -121,12 +121,12 @@ async function tell(
   event: Event,
 ) {
   if (run === undefined) return { words: nothingHere(comment) };
-  const told = await door.house.tell(run.id, event);
+  const told = await door.runs.tell(run.id, event);
   return { words: told.ok ? "Done; the status comment shows how it goes on." : told.error };
 }
 
 const runsHere = (door: TriggerContext, { place, issue }: Commented) =>
-  door.house.runsOf(place.repository.id, issue.number);
+  door.runs.runsOf(place.repository.id, issue.number);
 
 const isOpen = (run: RunSeen): boolean => run.standing !== "over";
 

@@ -23,7 +23,7 @@ import type { Turns } from "../webhook/serial.ts";
 import { ciRoute } from "./workflows.ts";
 
 export interface TriggerContext {
-  readonly house: Runs;
+  readonly runs: Runs;
   readonly clock: Clock;
   readonly turns: Turns;
   readonly labels: Labels;
@@ -37,7 +37,7 @@ export interface TriggerContext {
   replying?(): void;
 }
 
-export interface Wish {
+interface RunRequest {
   readonly place: Place;
   readonly issue: IssueSeen;
   readonly sender: Actor;
@@ -58,63 +58,66 @@ export const ageMsMax = 7 * 24 * 3_600_000;
  * has to be tried again.
  * @returns what came of it, for the log.
  */
-export async function trigger(door: TriggerContext, wish: Wish): Promise<string> {
+export async function trigger(context: TriggerContext, wish: RunRequest): Promise<string> {
   const { place, issue } = wish;
   const run = runId(place.repository, issue.number, digest(wish.cause));
   const key = `${place.repository.id}/${issue.number}`;
-  const result = await door.turns(key, () => attempt(door, wish, run));
+  const result = await context.turns(key, () => attempt(context, wish, run));
   if (result.ok) return result.value;
-  await reply(door, wish, `<!-- quorum:trigger ${run} -->`, result.error);
+  await reply(context, wish, `<!-- quorum:trigger ${run} -->`, result.error);
   return "refused";
 }
 
 /** Writes one comment per marker. Call it outside the issue's turn, which a stop needs. */
 export async function reply(
-  door: TriggerContext,
-  { place, issue }: Pick<Wish, "place" | "issue">,
+  context: TriggerContext,
+  { place, issue }: Pick<RunRequest, "place" | "issue">,
   marker: string,
   words: string,
 ): Promise<void> {
-  door.replying?.();
-  const repository = door.repository(place.repository);
-  await door.turns(marker, () => repository.comment(issue.number, marker, words));
+  context.replying?.();
+  const repository = context.repository(place.repository);
+  await context.turns(marker, () => repository.comment(issue.number, marker, words));
 }
 
 /** `value` is for the log, `error` is what to tell the person. */
 async function attempt(
-  door: TriggerContext,
-  wish: Wish,
+  context: TriggerContext,
+  wish: RunRequest,
   run: RunId,
 ): Promise<Result<string, string>> {
   const { place, issue, sender } = wish;
   if (issue.isPull) return ok("a pull request, not an issue");
-  if (door.clock.now() - wish.at > ageMsMax) return ok("too old");
-  const runs = door.house.runsOf(place.repository.id, issue.number);
+  if (context.clock.now() - wish.at > ageMsMax) return ok("too old");
+  const runs = context.runs.runsOf(place.repository.id, issue.number);
   if (runs.some((one) => one.id === run)) return ok("exists");
-  const level = await door.permission(place.repository, sender);
+  const level = await context.permission(place.repository, sender);
   if (!atLeast(level, "triage")) return ok("not permitted");
   if (!atLeast(level, "write")) return no(refusals.notAllowed(sender.login));
   const live = runs.find((one) => one.standing === "live");
   if (live) return no(refusals.alreadyRunning(live.id));
   const unfit = unfitness(issue);
   if (unfit !== null) return no(unfit);
-  const base = await readBase(door.repository(place.repository), place.defaultBranch);
+  const base = await readBase(context.repository(place.repository), place.defaultBranch);
   if (!base.ok) return no(base.error);
-  const snapshot = await readIssue(door, wish);
+  const snapshot = await readIssue(context, wish);
   if (!snapshot.ok) return no(snapshot.error);
-  const mode = await modeOf(door, wish, base.value.config);
+  const mode = await modeOf(context, wish, base.value.config);
   for (const old of runs.filter((one) => one.standing === "stopped")) {
     const because = `a new run was started in its place, ${shortName(run)}`;
-    await door.house.tell(old.id, { kind: "failed", at: door.clock.now(), because });
+    await context.runs.tell(old.id, { kind: "failed", at: context.clock.now(), because });
   }
-  return ok(await start(door, { ...wish, mode }, run, base.value, snapshot.value));
+  return ok(await start(context, { ...wish, mode }, run, base.value, snapshot.value));
 }
 
 /** `error` is what to tell the person. Throws OutsideError when it has to be tried again. */
-async function readIssue(door: TriggerContext, wish: Wish): Promise<Result<IssueSnapshot, string>> {
+async function readIssue(
+  context: TriggerContext,
+  wish: RunRequest,
+): Promise<Result<IssueSnapshot, string>> {
   const { number, title, body } = wish.issue;
   try {
-    const comments = await door.discussion(wish.place.repository, wish.issue, wish.at);
+    const comments = await context.discussion(wish.place.repository, wish.issue, wish.at);
     const issue = { number, title, body, ...(comments.length > 0 ? { comments } : {}) };
     const refusal = issueRefusal(issue);
     return refusal === null ? ok(issue) : no(refusals.wordyIssue(refusal));
@@ -129,11 +132,15 @@ async function readIssue(door: TriggerContext, wish: Wish): Promise<Result<Issue
  * An issue reaches all agents alike, so votes do not guard against instructions in it: words of
  * somebody without write access never lead to a merge into the base branch without an approval.
  */
-async function modeOf(door: TriggerContext, wish: Wish, config: Config): Promise<Wish["mode"]> {
+async function modeOf(
+  context: TriggerContext,
+  wish: RunRequest,
+  config: Config,
+): Promise<RunRequest["mode"]> {
   if (wish.mode === "plan" || config.approval === "always") return "plan";
   if (config.merge.into !== "base") return "auto";
   const { author } = wish.issue;
-  const level = author === null ? "none" : await door.permission(wish.place.repository, author);
+  const level = author === null ? "none" : await context.permission(wish.place.repository, author);
   return atLeast(level, "write") ? "auto" : "plan";
 }
 
@@ -182,8 +189,8 @@ function readConfig(tree: Tree): Result<Config, readonly string[]> {
 }
 
 async function start(
-  door: TriggerContext,
-  wish: Wish,
+  context: TriggerContext,
+  wish: RunRequest,
   run: RunId,
   base: Base,
   issue: IssueSnapshot,
@@ -195,10 +202,10 @@ async function start(
     line: runBranch(run),
     unit: unitBranch(run, { id: "u1", title: "some unit" }),
   };
-  return await door.house.start({
+  return await context.runs.start({
     kind: "started",
     format: 2,
-    at: door.clock.now(),
+    at: context.clock.now(),
     run,
     repository: place.repository,
     issue,
@@ -207,7 +214,7 @@ async function start(
     config,
     mode,
     ciRoute: ciRoute(base.tree, config, branches),
-    ...door.house.terms(config),
+    ...context.runs.terms(config),
   });
 }
 

@@ -1,15 +1,15 @@
-// Works off the inbox: one handler for all, retried with growing waits, then a dead letter.
+// Processes the inbox. A failed delivery is retried with backoff, then kept as a dead letter.
 import { OutsideError, type Clock } from "../../engine/ports.ts";
 import type { Delivery, Inbox } from "../../engine/inbox.ts";
 import type { Instant } from "../../core/kernel.ts";
 import { causeOf, type Log } from "../../engine/log.ts";
 
-export interface Dispatcher {
+interface Dispatcher {
   /** Something new may be in the inbox. */
   wake(): void;
   /** Frees the slot of a delivery that has only its reply left, so that no stop waits for it. */
   release(delivery: string): void;
-  /** Takes nothing new; resolves when what is in hand is finished. */
+  /** Takes nothing new; resolves when what is in progress is finished. */
   drain(): Promise<void>;
 }
 
@@ -22,13 +22,13 @@ interface Parts {
 
 const atOnceMax = 4;
 /** Released deliveries included, which stay in memory until their reply is written. */
-const inHandMax = 256;
+const activeMax = 256;
 const triesMax = 10;
 
 export function makeDispatcher({ inbox, clock, log, handle }: Parts): Dispatcher {
-  const inHand = new Set<Promise<void>>();
+  const active = new Set<Promise<void>>();
   const slots = new Set<string>();
-  const hasRoom = (): boolean => slots.size < atOnceMax && inHand.size < inHandMax;
+  const hasRoom = (): boolean => slots.size < atOnceMax && active.size < activeMax;
   let draining = false;
   let cancel = (): void => undefined;
 
@@ -43,7 +43,7 @@ export function makeDispatcher({ inbox, clock, log, handle }: Parts): Dispatcher
       inbox.failed(delivery.delivery, causeOf(cause), again);
       const fields = { delivery: delivery.delivery, event: delivery.event, tries: delivery.tries };
       if (again === null) log.error({ ...fields, because: causeOf(cause) }, "delivery given up");
-      else log.warn({ ...fields, because: causeOf(cause) }, "delivery put back");
+      else log.warn({ ...fields, because: causeOf(cause) }, "delivery will be retried");
     } finally {
       slots.delete(delivery.delivery);
     }
@@ -55,10 +55,10 @@ export function makeDispatcher({ inbox, clock, log, handle }: Parts): Dispatcher
       const delivery = draining ? null : inbox.claim(clock.now());
       if (delivery === null) break;
       const job = work(delivery).finally(() => {
-        inHand.delete(job);
+        active.delete(job);
         pump();
       });
-      inHand.add(job);
+      active.add(job);
     }
     cancel = (): void => undefined;
     if (draining || !hasRoom()) return;
@@ -74,7 +74,7 @@ export function makeDispatcher({ inbox, clock, log, handle }: Parts): Dispatcher
     async drain() {
       draining = true;
       cancel();
-      await Promise.all(inHand);
+      await Promise.all(active);
     },
   };
 }

@@ -1,4 +1,4 @@
-// What is done about a webhook once it was read: the one handler of every delivery.
+// Handles one webhook delivery: parses it, acts on it and logs the result.
 import { unreachable } from "../../core/kernel.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
 import { answer } from "../trigger/command.ts";
@@ -10,28 +10,28 @@ import { trigger, type TriggerContext } from "../trigger/start.ts";
 import { readWebhook } from "./parse.ts";
 import { parsePayload, repositoryOf } from "./payload.ts";
 
-export interface ReactParts {
-  readonly door: TriggerContext;
+interface HandlerParts {
+  readonly context: TriggerContext;
   readonly log: Log;
   own(): Own;
   /** Records a repository's current name and installation. */
   learn(ref: RepositoryRef): void;
   /** A delivery has taken effect; only its reply is left. */
   replying?(delivery: string): void;
-  /** The app was installed, removed, suspended or taken up again somewhere. */
+  /** The app was installed, removed, suspended or unsuspended. */
   installation(id: number, gone: boolean): void;
 }
 
 /** @returns the handler; it rejects with OutsideError when the delivery has to be handled again. */
-export function makeReact(parts: ReactParts): (event: Event) => Promise<void> {
+export function makeWebhookHandler(parts: HandlerParts): (event: Event) => Promise<void> {
   const unsent = new Map<number, string>();
   return async (event) => {
     const payload = parsePayload(event.payload);
     const repository = repositoryOf(payload);
     if (repository) parts.learn(repository);
-    const outcome = readWebhook(event.name, payload, parts.own(), parts.door.labels);
-    const door = { ...parts.door, replying: () => parts.replying?.(event.delivery) };
-    const result = await act({ ...parts, door }, outcome, unsent);
+    const outcome = readWebhook(event.name, payload, parts.own(), parts.context.labels);
+    const context = { ...parts.context, replying: () => parts.replying?.(event.delivery) };
+    const result = await act({ ...parts, context }, outcome, unsent);
     const fields = { delivery: event.delivery, event: event.name, outcome: outcome.kind, result };
     if (outcome.kind === "ignored") parts.log.debug(fields, "webhook handled");
     else parts.log.info(fields, "webhook handled");
@@ -39,7 +39,7 @@ export function makeReact(parts: ReactParts): (event: Event) => Promise<void> {
 }
 
 async function act(
-  parts: ReactParts,
+  parts: HandlerParts,
   outcome: Outcome,
   unsent: Map<number, string>,
 ): Promise<string> {
@@ -48,14 +48,14 @@ async function act(
       return outcome.why;
     case "trigger": {
       const cause = `label:${outcome.issue.id}:${outcome.label}:${outcome.at}`;
-      return await trigger(parts.door, { ...outcome, cause, at: Date.parse(outcome.at) });
+      return await trigger(parts.context, { ...outcome, cause, at: Date.parse(outcome.at) });
     }
     case "comment":
-      return await answer(parts.door, outcome, unsent);
+      return await answer(parts.context, outcome, unsent);
     case "halt":
-      return await halt(parts.door, outcome);
+      return await halt(parts.context, outcome);
     case "wake":
-      parts.door.house.wake(outcome.where);
+      parts.context.runs.wake(outcome.where);
       return "woken";
     case "installation":
       parts.installation(outcome.installation, outcome.gone);

@@ -13,10 +13,10 @@ import { identify, labelKey, parsePayload } from "./payload.ts";
 import type { Repository } from "../../engine/ports.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
 
-export interface SweepParts {
+interface SweepParts {
   readonly asApp: AsApp;
   readonly inbox: Inbox;
-  readonly house: Runs;
+  readonly runs: Runs;
   readonly clock: Clock;
   readonly log: Log;
   readonly labels: Labels;
@@ -36,7 +36,7 @@ const sameMs = 2000;
 
 /**
  * @returns one round, to be called at start and on a timer; it looks at up to 25 repositories and
- * goes on from there the next time. It never throws: what fails is logged and done again later.
+ * continues from there the next time. It never throws: what fails is logged and done again later.
  */
 export function makeSweep(parts: SweepParts): () => Promise<void> {
   const redeliver = makeRedeliver(parts);
@@ -90,7 +90,7 @@ async function findLost(parts: SweepParts, repo: Repo): Promise<void> {
       shape: z.array(issueShape),
     });
     for (const issue of issues) {
-      const runs = parts.house.runsOf(repo.id, issue.number);
+      const runs = parts.runs.runsOf(repo.id, issue.number);
       const open = runs.some((one) => one.standing !== "over");
       if (!open && (issue.pull_request ?? null) === null) await rebuild(parts, repo, issue, label);
     }

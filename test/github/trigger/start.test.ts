@@ -26,16 +26,16 @@ describe("who may start a run", () => {
   );
 
   it.each(matrix)("%s by somebody with %s access", async (_name, level, event, payload) => {
-    const { house, said, hear } = stage(level);
+    const { runs, said, hear } = stage(level);
     await hear(event, payload);
-    expect(house.started.length > 0).toBe(level === "write" || level === "admin");
+    expect(runs.started.length > 0).toBe(level === "write" || level === "admin");
     expect(said().length > 0).toBe(level === "triage");
   });
 
   it.each(triggers)("%s starts nothing while GitHub cannot say", async (_, event, payload) => {
-    const { house, hear } = stage(unreachable);
+    const { runs, hear } = stage(unreachable);
     await expect(hear(event, payload)).rejects.toBe(unreachable);
-    expect(house.started).toEqual([]);
+    expect(runs.started).toEqual([]);
   });
 
   it.each([
@@ -46,11 +46,11 @@ describe("who may start a run", () => {
     "/quorum choose A",
   ])("%s needs write access", async (text) => {
     for (const level of levels) {
-      const { house, hear } = stage(level);
-      await house.start(started);
+      const { runs, hear } = stage(level);
+      await runs.start(started);
       await hear("issue_comment", commentBody(text));
       const may = level === "write" || level === "admin";
-      expect([level, house.told.length]).toEqual([level, may ? 1 : 0]);
+      expect([level, runs.told.length]).toEqual([level, may ? 1 : 0]);
     }
   });
 
@@ -64,9 +64,9 @@ describe("who may start a run", () => {
 });
 
 async function aStart() {
-  const { house, hear } = stage();
+  const { runs, hear } = stage();
   await hear("issues", labelBody("quorum"));
-  const [started] = house.started;
+  const [started] = runs.started;
   if (!started) throw new Error("nothing was started");
   return started;
 }
@@ -88,52 +88,52 @@ describe("a started run", () => {
   });
 
   it("is the same run however often the webhook comes, at the same time or later", async () => {
-    const { house, said, hear } = stage();
+    const { runs, said, hear } = stage();
     await Promise.all([1, 2, 3].map(() => hear("issues", labelBody("quorum"))));
     await hear("issues", labelBody("quorum"));
-    expect(house.started).toHaveLength(1);
+    expect(runs.started).toHaveLength(1);
     expect(said()).toEqual([]);
   });
 
   it("keeps a second label from starting another, and says so once", async () => {
-    const { house, said, hear } = stage();
+    const { runs, said, hear } = stage();
     await Promise.all([
       hear("issues", labelBody("quorum")),
       hear("issues", labelBody("quorum:auto")),
       hear("issues", labelBody("quorum:auto")),
     ]);
-    expect(house.started).toHaveLength(1);
+    expect(runs.started).toHaveLength(1);
     expect(said()).toHaveLength(1);
     expect(said()[0]).toContain("already working on this issue");
   });
 
   it("takes the place of one that a person stopped, which ends", async () => {
-    const { house, hear, said } = stage();
+    const { runs, hear, said } = stage();
     await hear("issues", labelBody("quorum"));
-    const old = house.started[0]?.run;
+    const old = runs.started[0]?.run;
     if (old === undefined) throw new Error("nothing was started");
-    house.standings.set(old, "stopped");
+    runs.standings.set(old, "stopped");
     await hear("issue_comment", commentBody("/quorum run", 1));
-    expect(house.started).toHaveLength(2);
-    expect(house.told).toMatchObject([{ run: old, event: { kind: "failed" } }]);
+    expect(runs.started).toHaveLength(2);
+    expect(runs.told).toMatchObject([{ run: old, event: { kind: "failed" } }]);
     expect(said()).toEqual([]);
   });
 
   it("does not take it where it cannot be started itself", async () => {
-    const { house, hear } = stage();
+    const { runs, hear } = stage();
     await hear("issues", labelBody("quorum"));
-    for (const { run } of house.started) house.standings.set(run, "stopped");
+    for (const { run } of runs.started) runs.standings.set(run, "stopped");
     await hear("issue_comment", commentBody("/quorum run", 1, { body: "" }));
-    expect(house.told).toEqual([]);
+    expect(runs.told).toEqual([]);
   });
 
   it("does not keep other issues from being worked at the same time", async () => {
-    const { house, hear } = stage();
+    const { runs, hear } = stage();
     const numbers = [7, 8, 9];
     await Promise.all(
       numbers.map((number) => hear("issues", labelBody("quorum", { id: number, number }))),
     );
-    expect(new Set(house.started.map((one) => one.issue.number))).toEqual(new Set(numbers));
+    expect(new Set(runs.started.map((one) => one.issue.number))).toEqual(new Set(numbers));
   });
 
   it("takes its settings and its way to CI from the base branch", async () => {
@@ -141,9 +141,9 @@ describe("a started run", () => {
       ".github/quorum.yml": "approval: always\n",
       ".github/workflows/ci.yml": "on: [pull_request]\njobs: {}\n",
     });
-    const { house, hear } = stage("write", { tree: () => Promise.resolve(tree) });
+    const { runs, hear } = stage("write", { tree: () => Promise.resolve(tree) });
     await hear("issues", labelBody("quorum:auto"));
-    expect(house.started[0]).toMatchObject({
+    expect(runs.started[0]).toMatchObject({
       mode: "plan",
       ciRoute: "units",
       config: { approval: "always" },
@@ -180,10 +180,10 @@ describe("what stands in the way becomes one comment", () => {
     ["a repository too large", {}, { tree: () => Promise.reject(lasting) }, "too large"],
   ];
   it.each(cases)("%s", async (_name, issue, more, words) => {
-    const { house, said, hear } = stage("write", more);
+    const { runs, said, hear } = stage("write", more);
     await hear("issues", labelBody("quorum", issue));
     await hear("issues", labelBody("quorum", issue));
-    expect(house.started).toEqual([]);
+    expect(runs.started).toEqual([]);
     expect(said()).toHaveLength(1);
     expect(said()[0]).toContain(words);
     expect(said()[0]).not.toContain("@");
@@ -209,9 +209,9 @@ describe("what stands in the way becomes one comment", () => {
     ["a pull request's label", "issues", labelBody("quorum", { pull_request: {} })],
     ["a replay of last month", "issues", labelBody("quorum", { updated_at: "2026-10-24" })],
   ])("%s is passed over in silence", async (_name, event, payload) => {
-    const { house, said, hear } = stage();
+    const { runs, said, hear } = stage();
     await hear(event, payload);
-    expect([house.started, said()]).toEqual([[], []]);
+    expect([runs.started, said()]).toEqual([[], []]);
   });
 });
 
@@ -242,18 +242,18 @@ describe("an answer to a command", () => {
     ["/quorum status", "No run is under way"],
     ["/quorum stop", "No run is under way"],
   ])("%s without a run", async (text, words) => {
-    const { house, said, hear } = stage();
+    const { runs, said, hear } = stage();
     await hear("issue_comment", commentBody(text));
     expect(said()[0]).toContain(words);
-    expect(house.told).toEqual([]);
+    expect(runs.told).toEqual([]);
   });
 
   it("tells the live run, and shows its words", async () => {
-    const { house, said, hear } = stage();
+    const { runs, said, hear } = stage();
     await hear("issues", labelBody("quorum"));
     await hear("issue_comment", commentBody("/quorum approve", 1));
     await hear("issue_comment", commentBody("/quorum why", 2));
-    expect(house.told).toMatchObject([{ event: { kind: "approved", by: { id: 9 } } }]);
+    expect(runs.told).toMatchObject([{ event: { kind: "approved", by: { id: 9 } } }]);
     expect(said()[1]).toContain("words about the why");
   });
 
@@ -275,10 +275,10 @@ describe("an answer to a command", () => {
 
 describe("what wakes", () => {
   it("passes on where it happened", async () => {
-    const { house, hear } = stage();
+    const { runs, hear } = stage();
     const sha = "c".repeat(40);
     await hear("status", { repository: { id: 42 }, sha });
-    expect(house.woken).toEqual([{ repositoryId: 42, head: sha }]);
+    expect(runs.woken).toEqual([{ repositoryId: 42, head: sha }]);
   });
 });
 
@@ -290,8 +290,8 @@ describe("the label quorum:auto", () => {
     ["line", { id: 3, login: "stranger" }, "auto"],
   ])("merging into the %s, on an issue by %j, starts in mode %s", async (into, user, mode) => {
     const tree = treeOf({ ".github/quorum.yml": `merge:\n  into: ${into}\n` });
-    const { house, hear } = stage("write", { tree: () => Promise.resolve(tree) });
+    const { runs, hear } = stage("write", { tree: () => Promise.resolve(tree) });
     await hear("issues", labelBody("quorum:auto", { user, author_association: "OWNER" }));
-    expect(house.started).toMatchObject([{ mode }]);
+    expect(runs.started).toMatchObject([{ mode }]);
   });
 });

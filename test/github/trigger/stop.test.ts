@@ -18,7 +18,7 @@ async function after(payload: object, given: Given) {
   const stage = reactor(given);
   await stage.hear("issues", labelBody("quorum"));
   await stage.hear("issues", payload);
-  return stage.house.told.map(({ event }) => event);
+  return stage.runs.told.map(({ event }) => event);
 }
 
 const bot = { id: 3, login: "stale[bot]", type: "Bot" };
@@ -69,12 +69,12 @@ describe("a run goes on", () => {
 
   it("when somebody takes the label off who may not stop it", async () => {
     for (const level of ["none", "read", "triage", "write", "admin"] satisfies Level[]) {
-      const { house, hear } = reactor({ level, issue: now() });
+      const { runs, hear } = reactor({ level, issue: now() });
       const started = reactor();
       await started.hear("issues", labelBody("quorum"));
-      for (const one of started.house.started) await house.start(one);
+      for (const one of started.runs.started) await runs.start(one);
       await hear("issues", body("unlabeled", { sender: ann }));
-      expect([level, house.told.length]).toEqual([level, /write|admin/.test(level) ? 1 : 0]);
+      expect([level, runs.told.length]).toEqual([level, /write|admin/.test(level) ? 1 : 0]);
     }
   });
 });

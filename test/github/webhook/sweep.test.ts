@@ -16,7 +16,7 @@ const time = "2026-11-24T11:00:00Z";
 
 function stage() {
   tokensFor(9);
-  const house = fakeRuns();
+  const runs = fakeRuns();
   const inbox = openInbox(":memory:");
   const settings = {
     appId,
@@ -28,8 +28,8 @@ function stage() {
     sweepMs: 300_000,
     fetch: asking,
   };
-  const edge = githubEdge(settings, house, inbox, standingClock(), silence);
-  return { house, inbox, edge };
+  const edge = githubEdge(settings, runs, inbox, standingClock(), silence);
+  return { runs, inbox, edge };
 }
 
 const attempt = (id: number, guid: string, more: object = {}) => ({
@@ -132,7 +132,7 @@ describe("a label whose webhook never came", () => {
     [
       "has a run already",
       async (s: ReturnType<typeof stage>) => {
-        await s.house.start(started);
+        await s.runs.start(started);
       },
     ],
     [
@@ -164,8 +164,8 @@ describe("a label whose webhook never came", () => {
 
   it("is found also on an issue whose earlier run is over", async () => {
     const s = stage();
-    await s.house.start(started);
-    s.house.standings.set(started.run, "over");
+    await s.runs.start(started);
+    s.runs.standings.set(started.run, "over");
     attempts([]);
     installed([issueBody({ updated_at: time })]);
     labelled();
