@@ -199,9 +199,9 @@ describe("core and engine", () => {
   const banned: Readonly<Record<string, string>> = {
     Date: "take the instant from the Clock port or from an event",
     performance: "take the instant from the Clock port",
-    setTimeout: "a wait is data: wakeAt() says when to ask again",
-    setInterval: "a wait is data: wakeAt() says when to ask again",
-    setImmediate: "a wait is data: wakeAt() says when to ask again",
+    setTimeout: "a wait is data: dueIn() says when to ask again",
+    setInterval: "a wait is data: dueIn() says when to ask again",
+    setImmediate: "a wait is data: dueIn() says when to ask again",
     fetch: "ask the world through a port",
     process: "pass the setting in as a value",
     console: "return what should be said, or log through the port",

@@ -13,7 +13,7 @@ import {
 import type { Task } from "../../src/core/election/task.ts";
 import { regression } from "../../src/core/election/won.ts";
 import { originOf } from "../../src/core/run/election/origin.ts";
-import { ruleOf } from "../../src/core/run/election/rule.ts";
+import { ruleOf } from "../../src/core/run/begin.ts";
 import type { Random } from "../simulate/random.ts";
 import { startAgent, type Agent, type Meter } from "./agent.ts";
 import { answerTo, observe, truthOf, type Truth } from "./answers.ts";

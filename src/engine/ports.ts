@@ -2,15 +2,14 @@
 import type { Instant, Result, Sha } from "../core/kernel.ts";
 import type { Change, Tree } from "../core/tree.ts";
 import type { Draw, Prompt, Sample } from "../core/agent/prompt.ts";
-import type { Pass } from "../core/gate/pass.ts";
+import type { Pass } from "../core/gate/gate.ts";
 import type { Checks, Upcoming } from "../core/gate/checks.ts";
 import type { Event } from "../core/run/event.ts";
 import type { ManualCommit } from "../core/run/unit/manual.ts";
 import type { RepositoryRef, RunId } from "../core/run/names.ts";
-import type { Sum } from "../core/run/budget/spend.ts";
+import type { Sum, BudgetLimit } from "../core/run/budget/spend.ts";
 import type { DayStore } from "./day-store.ts";
 import type { Sandbox } from "../core/verify/sandboxing.ts";
-import type { BudgetLimit } from "../core/run/budget/spend.ts";
 
 export interface Clock {
   now(): Instant;

@@ -1,11 +1,18 @@
 // The Repository port on a bare git repository. Every write is safe to repeat after a crash.
 import { nothingUpcoming } from "../core/gate/checks.ts";
-import type { Pass } from "../core/gate/pass.ts";
+import type { Pass } from "../core/gate/gate.ts";
 import { assert, no, ok, sha, type Sha } from "../core/kernel.ts";
 import { ownBranch } from "../core/run/names.ts";
 import { plain } from "../core/report/markdown.ts";
-import type { CommitDraft, Comparison, IssueDraft, PullDraft } from "../engine/ports.ts";
-import { OutsideError, type PullState, type Repository } from "../engine/ports.ts";
+import {
+  type CommitDraft,
+  type Comparison,
+  type IssueDraft,
+  type PullDraft,
+  OutsideError,
+  type PullState,
+  type Repository,
+} from "../engine/ports.ts";
 import { author, fields, git } from "./git.ts";
 import { nextNumber, readRecords, savePull, writeRecords, type Pull } from "./records.ts";
 import { readTree, writeTree } from "./trees.ts";

@@ -1,9 +1,8 @@
 // What the GitHub edge can do with runs: start, notify, wake and describe them.
 import type { Result } from "../core/kernel.ts";
 import type { Config } from "../core/config/config.ts";
-import type { Event, Pace, Started } from "../core/run/event.ts";
+import type { Event, Pace, Started, ModelTerm } from "../core/run/event.ts";
 import type { UnitCost } from "../core/run/budget/spend.ts";
-import type { ModelTerm } from "../core/run/history/terms.ts";
 import type { RunId } from "../core/run/names.ts";
 
 /** Where something happened; whatever is given narrows the runs that wake. */

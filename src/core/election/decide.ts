@@ -1,9 +1,8 @@
 // The election of one unit. Code is drawn in batches of the fewest samples that could decide; each
 // batch is examined, the best version is repaired once, and classes of behaviour are counted.
 import type { Example } from "../brief/requirement.ts";
-import type { Ballot, ClassId } from "../vote/ballot.ts";
+import { type Ballot, type ClassId, cast, emptyTally, failedCheck } from "../vote/tally.ts";
 import { standing, type Standing, type StopRule } from "../vote/rule.ts";
-import { cast, emptyTally, failedCheck } from "../vote/tally.ts";
 import {
   bestOf,
   candidatesOf,

@@ -1,6 +1,5 @@
 // May this head be merged, and why not: the only maker of a pass.
-import type { Sha } from "../kernel.ts";
-import type { Pass } from "./pass.ts";
+import type { Brand, Sha } from "../kernel.ts";
 
 /** Everything that the decision rests on, for one unit. */
 export interface GateInput {
@@ -188,3 +187,15 @@ function acceptance(input: GateInput): Condition {
     ? { kind, state: "holds", detail: `${approved.join(", ")} approved: ${lines}` }
     : { kind, state: "waits", detail: `an approving review has to say that it holds: ${lines}` };
 }
+
+/** Permits merging one pull request at one exact head onto one exact target head. */
+export type Pass = Brand<
+  {
+    readonly pull: number;
+    readonly head: Sha;
+    /** The head of the target branch that the verified tree was built on. */
+    readonly onto: Sha;
+    readonly title: string;
+  },
+  "Pass"
+>;

@@ -1,7 +1,7 @@
 // Numbers in words: money, durations, times of day, commits, votes.
 import type { Instant, Sha } from "../kernel.ts";
 import type { Won } from "../election/won.ts";
-import type { UnitState } from "../run/state.ts";
+import type { UnitState } from "../run/unit/state.ts";
 import type { Spend } from "../run/budget/spend.ts";
 
 const dayMs = 86_400_000;

@@ -1,5 +1,6 @@
 // The units of a run as a markdown table and as a Mermaid graph; both stay within a size.
-import type { Run, UnitState } from "../run/state.ts";
+import type { Run } from "../run/state.ts";
+import type { UnitState } from "../run/unit/state.ts";
 import { fit, neutral } from "./markdown.ts";
 import { many, score, winnerOf } from "./numbers.ts";
 import { stage } from "./waits.ts";

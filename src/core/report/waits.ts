@@ -2,8 +2,10 @@
 import { unreachable } from "../kernel.ts";
 import { isChild } from "../brief/plan.ts";
 import { conditionNames, needsPerson, type Condition } from "../gate/gate.ts";
-import { dueIn, turnOf } from "../run/next.ts";
-import type { Run, UnitPhase, UnitState } from "../run/state.ts";
+import { dueIn } from "../run/next.ts";
+import { turnOf } from "../run/unit/next.ts";
+import type { Run } from "../run/state.ts";
+import type { UnitPhase, UnitState } from "../run/unit/state.ts";
 import { verdictOf } from "../run/unit/verdict.ts";
 import { many, short } from "./numbers.ts";
 import { questionOf } from "../run/election/question.ts";

@@ -1,7 +1,7 @@
 // The actions of a run, one row each. Performing an action twice is harmless.
 import { today, type Seat } from "../election/election.ts";
 import type { Observing, Task } from "../election/task.ts";
-import type { Pass } from "../gate/pass.ts";
+import type { Pass } from "../gate/gate.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { ElectionRef, Event } from "./event.ts";
 

@@ -1,12 +1,12 @@
 // How a run begins: its frozen rules, and the refusal of one that nothing could verify.
 import { issueRefusal } from "../brief/issue.ts";
 import { emptyElection } from "../election/election.ts";
+import type { Spend } from "./budget/spend.ts";
 import type { Started } from "./event.ts";
 import { runBranch } from "./names.ts";
-import { ruleOf } from "./election/rule.ts";
-import type { Spend } from "./budget/spend.ts";
 import type { Run } from "./state.ts";
 import { sandboxes } from "./unit/plan.ts";
+import type { StopRule } from "../vote/rule.ts";
 
 const noSpend: Spend = {
   reserved: 0,
@@ -88,4 +88,20 @@ function unverifiable(started: Started): string | null {
         "the CI workflow run on pull requests into quorum/**"
     : "nothing could verify a change: no CI workflow runs on pull requests, and no sandbox " +
         "with a test command is there. Add a workflow or set `test:` in .github/quorum.yml";
+}
+
+/** The stop rule of all elections of a run, frozen with its settings. */
+export function ruleOf(started: Pick<Started, "config" | "strata" | "models">): StopRule {
+  const { vote } = started.config;
+  return {
+    unanimous: vote.unanimous,
+    lead: vote.lead,
+    capVotes: vote.votesMax,
+    samplesMax: vote.samplesMax,
+    strataMin: Math.min(vote.strataMin, started.strata),
+    scatterMax: vote.scatterMax,
+    discardsFrom: vote.discardsFrom,
+    weighted: started.models.some(({ weight }) => weight < 1),
+    failuresDissent: vote.failuresDissent,
+  };
 }

@@ -1,15 +1,13 @@
 // Facts in the past tense; the journal is a list of them, and the fold of the list is the run.
-import type { Instant, Sha } from "../kernel.ts";
 import type { Config } from "../config/config.ts";
-import type { Check } from "../gate/checks.ts";
 import type { Sampled } from "../election/election.ts";
-import type { UnitCost } from "./budget/spend.ts";
-import type { ModelTerm } from "./history/terms.ts";
+import type { Check } from "../gate/checks.ts";
+import type { Instant, Sha } from "../kernel.ts";
+import type { BudgetLimit, Raise, UnitCost } from "./budget/spend.ts";
 import type { ChildEvent, Parent } from "./children/event.ts";
-import type { TakenOver } from "./unit/manual.ts";
 import type { RepositoryRef, RunId } from "./names.ts";
 import type { SandboxEvent } from "./sandbox-event.ts";
-import type { BudgetLimit, Raise } from "./budget/spend.ts";
+import type { TakenOver } from "./unit/manual.ts";
 
 /** The issue as it was read at the trigger; later edits do not reach the run. */
 export interface IssueSnapshot {
@@ -233,3 +231,11 @@ export type Event =
   | { readonly kind: "failed"; readonly at: Instant; readonly because: string };
 
 export type EventOf<K extends Event["kind"]> = Extract<Event, { readonly kind: K }>;
+
+/** A model as a run uses it from its start to its end. */
+export interface ModelTerm {
+  /** As the operator's settings call it. */
+  readonly name: string;
+  /** What its votes weigh beside the best one's: above 0, at most 1, a multiple of 1/1024. */
+  readonly weight: number;
+}

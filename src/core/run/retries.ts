@@ -1,12 +1,13 @@
 // Actions that faltered: counted until they go through, then forgotten, so that only failures in a
 // row make the run give up, and a long run does not carry what is past.
-import { keyOf, observeKey, sampleKey } from "./action.ts";
-import type { Event, EventOf } from "./event.ts";
-import { modelsOf } from "./election/origin.ts";
+import type { Instant } from "../kernel.ts";
+import { actions, keyOf, observeKey, sampleKey, type Action } from "./action.ts";
 import { blocked } from "./control.ts";
-import type { Run } from "./state.ts";
-import { halted } from "./unit/spend.ts";
-import { withUnitRevised, revised } from "./unit/plan.ts";
+import { modelsOf } from "./election/origin.ts";
+import type { Event, EventOf } from "./event.ts";
+import type { Retry, Run } from "./state.ts";
+import { revised, withUnitRevised } from "./unit/plan.ts";
+import { halted } from "./unit/transitions.ts";
 
 const retriesMax = 10;
 
@@ -106,3 +107,28 @@ function settles(event: Event): (key: string) => boolean {
 
 /** The unit that an action's key names: `push/3/1/…`, `sample/3/1/code.0/7`. */
 const unitOf = (key: string): string | undefined => /^[a-zA-Z]+\/(\d+)(?:[./]|$)/.exec(key)?.[1];
+
+const retryFirstMs = 1000;
+
+const retryMaxMs = 300_000;
+
+/** Retries and restarts hold an action back: pure arithmetic, no sleeping loop. */
+export function heldUntil(run: Run, action: Action, key: string): Instant {
+  const { quietMs } = run.started.pace;
+  const writes = actions[action.kind].access === "write";
+  const restarted = run.resumedAt !== null && writes ? run.resumedAt + quietMs : 0;
+  const held = action.kind === "merge" ? Math.max(restarted, run.mergesHeldUntil) : restarted;
+  const falter = run.retries.size > 0 ? run.retries.get(key) : undefined;
+  return falter ? Math.max(held, retryAt(falter, quietMs)) : held;
+}
+
+/**
+ * Doubling waits from 1 s to 5 min; at least what was asked for, and the quiet time when
+ * unknown. Infinity where only somebody else can help: then a call or a retry asks again.
+ */
+export function retryAt(falter: Retry, quietMs: number): Instant {
+  if (falter.lasting) return Infinity;
+  const backoff = Math.min(retryMaxMs, retryFirstMs * 2 ** (falter.times - 1));
+  const quiet = falter.outcome === "unknown" ? quietMs : 0;
+  return falter.at + Math.max(backoff, quiet, falter.retryAfterMs ?? 0);
+}

@@ -1,6 +1,5 @@
 // The stop rule, split-margin: what a tally has come to, and the fewest votes that could end it.
-import type { ClassId } from "./ballot.ts";
-import { ranked, type Count, type Tally } from "./tally.ts";
+import { type ClassId, ranked, type Count, type Tally } from "./tally.ts";
 
 /** Both integers, lead ≥ unanimous ≥ 1. Equal, they are the paper's first-to-ahead-by-k. */
 export interface Margins {

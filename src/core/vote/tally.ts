@@ -1,6 +1,5 @@
 // Votes per class. The tally depends on which ballots were cast, never on the order they came in.
-import { assert } from "../kernel.ts";
-import type { Ballot, ClassId } from "./ballot.ts";
+import { assert, type Brand } from "../kernel.ts";
 
 /** Strata are bits of one integer, numbered from 0. */
 const strataMax = 31;
@@ -113,3 +112,16 @@ export function strike(tally: Tally, failed: ClassId): Tally {
     failed: withFailed(tally.failed, failed, struck.votes),
   };
 }
+
+/** Names an equivalence class of answers, or the proposal that a ballot chose. */
+export type ClassId = Brand<string, "ClassId">;
+
+export type Ballot =
+  | { readonly kind: "valid"; readonly class: ClassId }
+  /** `flags`: ids of the red flags raised, at least one. */
+  | {
+      readonly kind: "spoiled";
+      readonly flags: readonly string[];
+      /** The class that it voted for and that failed its check. */
+      readonly class?: ClassId;
+    };

@@ -3,7 +3,7 @@ import { readMeasure, type Reading } from "../../core/brief/measured.ts";
 import { isTestPath } from "../../core/redflag/paths.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { branchMeasures } from "../../core/run/branch/measures.ts";
-import type { ElectedPhase } from "../../core/run/state.ts";
+import type { ElectedPhase } from "../../core/run/unit/state.ts";
 import { measuresOf, type Measuring } from "../../core/run/unit/acceptance.ts";
 import type { Manual } from "../../core/run/unit/manual.ts";
 import type { Change, Path, Tree } from "../../core/tree.ts";

@@ -1,7 +1,6 @@
 // Pull requests: opened once per head and base, described, looked at, and merged at one exact head.
 import { assert, no, ok, sha, type Result, type Sha } from "../../core/kernel.ts";
-import type { Pass } from "../../core/gate/pass.ts";
-import type { z } from "zod";
+import type { Pass } from "../../core/gate/gate.ts";
 import { plain } from "../../core/report/markdown.ts";
 import {
   OutsideError,
@@ -9,10 +8,11 @@ import {
   type PullState,
   type Repository,
 } from "../../engine/ports.ts";
-import * as answers from "../api/responses.ts";
 import type { Api, Refusal } from "../api/request.ts";
 import { ownBranch } from "../../core/run/names.ts";
 import type { Reviews } from "./reviews.ts";
+import type { z } from "zod";
+import * as answers from "../api/responses.ts";
 
 type Pull = z.output<typeof answers.pull>;
 type Pulls = Pick<Repository, "propose" | "pull" | "describe" | "close" | "merge">;

@@ -6,7 +6,8 @@ import { allChangesText, changesMarkdown, changesText } from "../../../src/core/
 import { gateCheck } from "../../../src/core/report/gate.ts";
 import { winnerOf } from "../../../src/core/report/numbers.ts";
 import { finalPull, unitPull } from "../../../src/core/report/pull.ts";
-import { electedPhase, type Run } from "../../../src/core/run/state.ts";
+import { electedPhase } from "../../../src/core/run/unit/state.ts";
+import type { Run } from "../../../src/core/run/state.ts";
 import * as story from "./story.ts";
 
 /** A run whose units are elected with these winners. */

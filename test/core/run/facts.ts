@@ -1,16 +1,18 @@
 // Small runs told in events, for the tests of the fold and of what it asks for.
-import { defaultConfig, type Config } from "../../../src/core/config/config.ts";
-import { sha, type Sha } from "../../../src/core/kernel.ts";
 import type { Brief } from "../../../src/core/brief/brief.ts";
 import type { Plan } from "../../../src/core/brief/plan.ts";
 import type { Requirement } from "../../../src/core/brief/requirement.ts";
-import { today } from "../../../src/core/election/election.ts";
-import type { Answer, Patch, Role } from "../../../src/core/election/election.ts";
+import { defaultConfig, type Config } from "../../../src/core/config/config.ts";
+import { today, type Answer, type Patch, type Role } from "../../../src/core/election/election.ts";
 import { findingsOf } from "../../../src/core/election/findings.ts";
-import type { Event, EventOf, ElectionRef, Started } from "../../../src/core/run/event.ts";
+import { sha, type Instant, type Sha } from "../../../src/core/kernel.ts";
+import type { Action } from "../../../src/core/run/action.ts";
+import type { ElectionRef, Event, EventOf, Started } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
 import { runId } from "../../../src/core/run/names.ts";
-import type { Run, UnitState } from "../../../src/core/run/state.ts";
+import { allDue } from "../../../src/core/run/next.ts";
+import type { Run } from "../../../src/core/run/state.ts";
+import type { UnitState } from "../../../src/core/run/unit/state.ts";
 import { agreeing, briefOf, code, spoiled } from "./answers.ts";
 
 export {
@@ -238,3 +240,16 @@ export const readyUnit = (i: number, head: Sha, onto: Sha = line): readonly Even
   pulled(i),
   looked(i, head, "green"),
 ];
+
+/** Actions whose time has come. */
+export function next(run: Run, now: Instant): readonly Action[] {
+  return allDue(run)
+    .filter((d) => d.due <= now)
+    .map((d) => d.action);
+}
+
+/** When to ask again if nobody calls; null = only an event can change the answer. */
+export function wakeAt(run: Run, now: Instant): Instant | null {
+  const later = allDue(run).filter((d) => d.due > now && d.due < Infinity);
+  return later.length === 0 ? null : Math.min(...later.map((d) => d.due));
+}

@@ -3,9 +3,10 @@ import { describe, expect, it } from "vitest";
 import type { Instant } from "../../../src/core/kernel.ts";
 import { keyOf, laneOf } from "../../../src/core/run/action.ts";
 import type { Event } from "../../../src/core/run/event.ts";
-import { allDue, next, retryAt, turnOf, wakeAt } from "../../../src/core/run/next.ts";
-import type { Run } from "../../../src/core/run/state.ts";
+import { allDue } from "../../../src/core/run/next.ts";
 import {
+  next,
+  wakeAt,
   commit,
   elect,
   line,
@@ -22,6 +23,9 @@ import {
   unit,
   verified,
 } from "./facts.ts";
+import { turnOf } from "../../../src/core/run/unit/next.ts";
+import { retryAt } from "../../../src/core/run/retries.ts";
+import type { Run } from "../../../src/core/run/state.ts";
 
 const one = planOf(unit("u1"));
 const [a, b, c, d] = [commit("a"), commit("b"), commit("c"), commit("d")];

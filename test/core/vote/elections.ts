@@ -1,8 +1,14 @@
 // Ballots and rules for the tests of core/vote: arbitrary ones, and the sequential way to count.
 import * as fc from "fast-check";
-import type { Ballot, ClassId } from "../../../src/core/vote/ballot.ts";
+import {
+  type Ballot,
+  type ClassId,
+  cast,
+  emptyTally,
+  failedCheck,
+  type Tally,
+} from "../../../src/core/vote/tally.ts";
 import { standing, type Standing, type StopRule } from "../../../src/core/vote/rule.ts";
-import { cast, emptyTally, failedCheck, type Tally } from "../../../src/core/vote/tally.ts";
 
 export const named = (name: string): ClassId => name as ClassId;
 export const vote = (name: string): Ballot => ({ kind: "valid", class: named(name) });

@@ -4,10 +4,9 @@ import { hub } from "../../../lab/simulate/hub.ts";
 import { random } from "../../../lab/simulate/random.ts";
 import { simulatedRepository } from "../../../lab/simulate/repository.ts";
 import type { Event } from "../../../src/core/run/event.ts";
-import { next } from "../../../src/core/run/next.ts";
+import { next, commit, opened, planOf, plus, readyUnit, unit } from "../../core/run/facts.ts";
 import { merge } from "../../../src/engine/actions/pull-request.ts";
 import { OutsideError } from "../../../src/engine/ports.ts";
-import { commit, opened, planOf, plus, readyUnit, unit } from "../../core/run/facts.ts";
 
 const plan = planOf(unit("u1"), unit("u2", ["u1"]));
 /** Opened at 0, with a quiet time of a minute; its unit is about to be merged. */

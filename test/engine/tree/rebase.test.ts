@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { rebased } from "../../../src/engine/tree/rebase.ts";
 import type { Entry } from "../../../src/core/tree.ts";
-import { electedPhase } from "../../../src/core/run/state.ts";
+import { electedPhase } from "../../../src/core/run/unit/state.ts";
 import { electedTests } from "../../../src/engine/actions/verification.ts";
 import { elect, opened, planOf, plus, stateOf, unit } from "../../core/run/facts.ts";
 import { treeOf } from "../../core/patch/trees.ts";

@@ -1,8 +1,7 @@
 // Pull requests against single answers: adopted, refused, merged at one head only.
 import nock from "nock";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { gate } from "../../../src/core/gate/gate.ts";
-import type { Pass } from "../../../src/core/gate/pass.ts";
+import { gate, type Pass } from "../../../src/core/gate/gate.ts";
 import { makePulls } from "../../../src/github/repository/pulls.ts";
 import { bench, host, R, repo, shaOf, tokensFor } from "../world.ts";
 

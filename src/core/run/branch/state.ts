@@ -1,4 +1,5 @@
 // The branch that units are merged into, and the heads that it is known to have had.
+import type { Reading } from "../../brief/measured.ts";
 import type { Instant, Sha } from "../../kernel.ts";
 
 const headsMax = 64;
@@ -37,4 +38,12 @@ export function mergedInto(line: RunBranch, commit: Sha, head: Sha): RunBranch {
   if (known) return { ...line, foreign };
   const own = { ...line, foreign };
   return head === commit ? movedTo(own, head) : movedBy(own, head);
+}
+
+/** On the line itself. */
+export interface BranchMeasurement {
+  readonly head: Sha;
+  readonly found: readonly Reading[];
+  /** Who let missed bars pass there; null: nobody did. */
+  readonly passedBy: string | null;
 }

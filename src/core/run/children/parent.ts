@@ -7,12 +7,13 @@ import { isChild } from "../../brief/plan.ts";
 import type { Timed } from "../action.ts";
 import { budgetOf } from "../budget/limits.ts";
 import type { ChildEvent, Grant } from "./event.ts";
-import * as child from "./unit.ts";
 import type { Event } from "../event.ts";
 import { runBranch, runId, unitBranch, type RunId } from "../names.ts";
 import type { Sum } from "../budget/spend.ts";
-import type { Run, UnitState } from "../state.ts";
+import type { Run } from "../state.ts";
+import type { UnitState } from "../unit/state.ts";
 import { withUnitRevised, usesSandbox, revised, withUnit } from "../unit/plan.ts";
+import * as child from "./unit.ts";
 
 const events = ["childNamed", "childStarted", "childSeen", "childTold", "childClosed"] as const;
 

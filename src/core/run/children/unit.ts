@@ -1,7 +1,7 @@
 // How a unit moves that a child run works: named, started, seen, told; done, it stands where an
 // elected unit stands, and the gate treats its pull request alike.
 import type { Child, ChildEvent, ChildView, Grant } from "./event.ts";
-import { electedPhase, blockedPhase, type UnitState } from "../state.ts";
+import { electedPhase, blockedPhase, type UnitState } from "../unit/state.ts";
 
 type Of<K extends ChildEvent["kind"]> = Extract<ChildEvent, { readonly kind: K }>;
 

@@ -6,7 +6,8 @@ import { decideBrief } from "../../election/briefing.ts";
 import { emptyElection, recorded, type Sampled } from "../../election/election.ts";
 import { forecastOf } from "../history/forecast.ts";
 import { runBranch } from "../names.ts";
-import type { Run, UnitState } from "../state.ts";
+import type { Run } from "../state.ts";
+import type { UnitState } from "../unit/state.ts";
 import { restarted } from "../unit/transitions.ts";
 import { withUnitRevised, closed, revised, openUnits, planned, withUnit } from "../unit/plan.ts";
 

@@ -3,8 +3,7 @@ import { recorded } from "../../election/election.ts";
 import { briefed, rebriefed } from "./briefs.ts";
 import type { EventOf } from "../event.ts";
 import type { Run } from "../state.ts";
-import { charged, halted } from "../unit/spend.ts";
-import { counted } from "../unit/transitions.ts";
+import { charged, halted, counted } from "../unit/transitions.ts";
 import { revised, withUnit } from "../unit/plan.ts";
 
 /** A model call is paid for, whatever becomes of its sample. */

@@ -1,7 +1,6 @@
 // Format 1 records votes but no results: they are counted again by the run's stop rule.
-import type { Ballot, ClassId } from "../../vote/ballot.ts";
+import { type Ballot, type ClassId, cast, emptyTally, failedCheck } from "../../vote/tally.ts";
 import { standing, type Standing, type StopRule } from "../../vote/rule.ts";
-import { cast, emptyTally, failedCheck } from "../../vote/tally.ts";
 import { modelOf, originOf } from "../election/origin.ts";
 import type { Run } from "../state.ts";
 import type { ChoicePoll, Vote } from "./event.ts";

@@ -2,8 +2,9 @@
 import { issueRefusal } from "../../brief/issue.ts";
 import { begin } from "../begin.ts";
 import type { Event } from "../event.ts";
-import { electedPhase, type Run } from "../state.ts";
-import { charged } from "../unit/spend.ts";
+import { electedPhase } from "../unit/state.ts";
+import type { Run } from "../state.ts";
+import { charged } from "../unit/transitions.ts";
 import { revised, openUnits, planned, withUnit } from "../unit/plan.ts";
 import { planOf, startedOf } from "./convert.ts";
 import type { OldRun } from "./count.ts";

@@ -2,7 +2,8 @@
 // an event of a later attempt that the earlier one failed. Only that a unit is blocked has no event
 // of its own; that is inferred from its last votes, and any later event corrects it.
 import { emptyElection } from "../../election/election.ts";
-import { electedPhase, blockedPhase, type Run, type UnitPhase } from "../state.ts";
+import { electedPhase, blockedPhase, type UnitPhase } from "../unit/state.ts";
+import type { Run } from "../state.ts";
 import { merged } from "../unit/pull-request.ts";
 import { restarted } from "../unit/transitions.ts";
 import { openUnits, planned, withUnit, released } from "../unit/plan.ts";

@@ -3,8 +3,9 @@ import { issueRefusal } from "../../brief/issue.ts";
 import { defaultConfig, withCaps, type Config } from "../../config/config.ts";
 import type { Timed } from "../action.ts";
 import { briefingAgain } from "../election/briefs.ts";
-import { ruleOf } from "../election/rule.ts";
-import { isOver, type Phase, type Run, type UnitState } from "../state.ts";
+import { ruleOf } from "../begin.ts";
+import { isOver, type Phase, type Run } from "../state.ts";
+import type { UnitState } from "../unit/state.ts";
 import { revised, planned } from "../unit/plan.ts";
 
 /**

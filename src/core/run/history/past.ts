@@ -1,10 +1,9 @@
 // What ended runs teach the next one: how often each model was right, and what a unit takes.
 import { weightsOf, type Labelled } from "../../vote/worth.ts";
-import type { Event } from "../event.ts";
+import type { Event, ModelTerm } from "../event.ts";
 import { evolve } from "../evolve.ts";
 import type { UnitCost } from "../budget/spend.ts";
 import type { Run } from "../state.ts";
-import type { ModelTerm } from "./terms.ts";
 
 /** What estimates need to know of an ended run. */
 export interface CostRecord {

@@ -1,10 +1,10 @@
 // What the unit that completes a requirement must show beyond its tests: numbers, a person's look.
 import type { Sha } from "../../kernel.ts";
 import { reaches, type Reading } from "../../brief/measured.ts";
-import { measureLine } from "../../brief/requirement.ts";
-import type { Measure, Requirement } from "../../brief/requirement.ts";
+import { measureLine, type Measure, type Requirement } from "../../brief/requirement.ts";
 import type { EventOf } from "../event.ts";
-import type { Run, UnitState } from "../state.ts";
+import type { Run } from "../state.ts";
+import type { UnitState } from "./state.ts";
 import { usesSandbox } from "./plan.ts";
 
 /** A number that is to be measured by a command of the repository's settings. */

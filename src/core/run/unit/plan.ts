@@ -5,9 +5,9 @@ import type { Requirement } from "../../brief/requirement.ts";
 import { servingOf } from "../../brief/serving.ts";
 import { assert, type Sha } from "../../kernel.ts";
 import type { Started } from "../event.ts";
-import type { TransitionContext } from "./context.ts";
+import type { TransitionContext, UnitState } from "./state.ts";
 import { originOf } from "../election/origin.ts";
-import type { Run, UnitState } from "../state.ts";
+import type { Run } from "../state.ts";
 import * as unit from "./transitions.ts";
 
 /** The run with a plan. @param known states of its first units; the others wait. */

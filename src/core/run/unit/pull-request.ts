@@ -1,12 +1,14 @@
 // How an elected unit moves by what is seen of it outside: its branch, pull request, CI and merge.
-import { awaitsCi, readingOf } from "../../gate/confirm.ts";
 import { isChild } from "../../brief/plan.ts";
-import * as child from "../children/unit.ts";
+import { awaitsCi, readingOf } from "../../gate/confirm.ts";
+import { mergedInto } from "../branch/state.ts";
 import type { EventOf } from "../event.ts";
-import { blockedPhase, type UnitState } from "../state.ts";
-import type { TransitionContext } from "./context.ts";
+import type { Run } from "../state.ts";
+import { released, revised, withUnit, withUnitRevised } from "./plan.ts";
+import { blockedPhase, type TransitionContext, type UnitState } from "./state.ts";
 import { awaitingTakeover, hasManual } from "./takeover.ts";
 import { nextAttempt } from "./transitions.ts";
+import * as child from "../children/unit.ts";
 
 /** The unit's commit is on its branch; for an earlier attempt only the branch is noted. */
 export function pushed(state: UnitState, event: EventOf<"pushed">): UnitState {
@@ -42,11 +44,7 @@ export function displaced(
  * A look at the pull request: green or pending CI is noted; red CI on our head opens a new
  * attempt.
  */
-export function looked(
-  state: UnitState,
-  event: EventOf<"looked">,
-  context: TransitionContext,
-): UnitState {
+function looked(state: UnitState, event: EventOf<"looked">, context: TransitionContext): UnitState {
   const { phase } = state;
   if (phase.kind !== "elected" || phase.push?.head !== event.head) return state;
   if (event.ci === "red") {
@@ -75,13 +73,46 @@ export const opened = (state: UnitState, event: EventOf<"opened">): UnitState =>
   describedAttempt: state.attempt,
 });
 
-export function merged(
-  state: UnitState,
-  event: Pick<EventOf<"merged">, "head" | "commit">,
-): UnitState {
+export function merged(state: UnitState, event: Pick<EventOf<"merged">, "head" | "commit">): UnitState {
   if (state.phase.kind !== "elected") return state;
   const { won, proof, measured } = state.phase;
   const { head, commit } = event;
   const { pushedWon: _merged, ...rest } = state;
   return { ...rest, phase: { kind: "merged", won, proof, measured, head, commit } };
+}
+
+/** People are told what is new: another word of CI, or that waiting for it has come to an end. */
+export function lookedAt(run: Run, event: EventOf<"looked">): Run {
+  const seen = { ...run, redChecks: event.ci === "red" ? event.failed : run.redChecks };
+  const before = run.units[event.unit];
+  const same =
+    before?.phase.kind === "elected" &&
+    before.phase.status?.ci === event.ci &&
+    before.phase.status.because === event.because;
+  const after = withUnit(seen, event.unit, (s, f) => looked(s, event, f));
+  const stays = after.units[event.unit]?.phase.kind === before?.phase.kind;
+  return after === seen || (same && stays) ? after : revised(after);
+}
+
+/** An open gate ends a run of one unit: its commit is the run branch, and people take over. */
+export function gatePosted(run: Run, { unit: i, head, conclusion }: EventOf<"gatePosted">): Run {
+  const after = withUnit(run, i, (s) => ({ ...s, gatePosted: `${head}:${conclusion}` }));
+  const phase = run.units[i]?.phase;
+  const passed = conclusion === "success" && phase?.kind === "elected" && phase.push?.head === head;
+  return run.single && passed ? finished(after, i, { head, commit: head }) : after;
+}
+
+/** A look that began before a newer merge tells an older line: the line never goes back by it. */
+export function mergedUnit(run: Run, event: EventOf<"merged">): Run {
+  if (run.units[event.unit]?.phase.kind !== "elected") return run;
+  const line = mergedInto(run.branch, event.commit, event.line);
+  const after = finished({ ...run, branch: line }, event.unit, event);
+  return run.single ? { ...after, phase: { kind: "done" } } : after;
+}
+
+function finished(run: Run, i: number, merge: Pick<EventOf<"merged">, "head" | "commit">): Run {
+  const pull = run.single ? (run.units[i]?.pull ?? null) : null;
+  const final = pull === null ? run.final : { pull, draft: false };
+  const after = withUnitRevised({ ...run, final }, i, (s) => merged(s, merge));
+  return released(after, i, run.branch.head ?? merge.commit);
 }

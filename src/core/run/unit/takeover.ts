@@ -1,6 +1,6 @@
 // How a unit moves once people pushed to its branch: no election replaces what they changed.
 import type { ManualCommit, TakenOver } from "./manual.ts";
-import { electedPhase, blockedPhase, type UnitState } from "../state.ts";
+import { electedPhase, blockedPhase, type UnitState } from "./state.ts";
 
 /** Whether the unit's work, or that of its child run, includes changes by people. */
 export const hasManual = ({ manual, child }: UnitState): boolean =>

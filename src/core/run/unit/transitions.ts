@@ -1,16 +1,20 @@
 // How a unit moves until it is verified: pure transitions of one unit's state.
 import { isChild, type Unit } from "../../brief/plan.ts";
 import { decideUnit, type Decided } from "../../election/decide.ts";
-import { emptyElection, recorded } from "../../election/election.ts";
-import type { Election, Observation, Sampled } from "../../election/election.ts";
+import {
+  emptyElection,
+  recorded,
+  type Election,
+  type Observation,
+  type Sampled,
+} from "../../election/election.ts";
 import type { Won } from "../../election/won.ts";
 import type { Instant, Sha } from "../../kernel.ts";
-import * as child from "../children/unit.ts";
+import type { BudgetLimit, Sum } from "../budget/spend.ts";
 import type { EventOf } from "../event.ts";
-import type { TransitionContext } from "./context.ts";
-import { electedPhase, blockedPhase, type UnitState } from "../state.ts";
+import { blockedPhase, electedPhase, type TransitionContext, type UnitState } from "./state.ts";
 import { awaitingTakeover, hasManual, rereading } from "./takeover.ts";
-import { noSpend } from "./spend.ts";
+import * as child from "../children/unit.ts";
 
 const unclearMax = 4;
 const evidenceMax = 3;
@@ -163,4 +167,26 @@ export function retried(before: UnitState, context: TransitionContext): UnitStat
   const { paused } = before.phase;
   const funded = { ...state, spend: noSpend };
   return paused ? { ...funded, phase: paused.phase } : restarted(funded, context);
+}
+
+export const noSpend: Sum = { microUsd: 0, tokens: 0 };
+
+/** Samples for the unit were paid for, whatever they are good for; free ones change nothing. */
+export function charged(state: UnitState, { microUsd, tokens }: Sum): UnitState {
+  if (microUsd === 0 && tokens === 0) return state;
+  const { spend } = state;
+  return {
+    ...state,
+    spend: { microUsd: spend.microUsd + microUsd, tokens: spend.tokens + tokens },
+  };
+}
+
+/**
+ * The unit's own budget is used up: it alone waits for a person, and keeps its election.
+ * @param budget absent in older journals, whose later events belong to a new election.
+ */
+export function halted(state: UnitState, cause: string, budget?: BudgetLimit): UnitState {
+  if (state.phase.kind !== "voting" && state.phase.kind !== "briefing") return state;
+  const kept = budget && { paused: { budget, phase: state.phase } };
+  return { ...state, phase: { ...blockedPhase(cause), ...kept } };
 }

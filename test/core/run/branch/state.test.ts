@@ -1,9 +1,9 @@
 // What is asked of GitHub for the run as a whole: its line, and what people see.
 import { describe, expect, it } from "vitest";
 import type { Instant } from "../../../../src/core/kernel.ts";
-import { allDue, next } from "../../../../src/core/run/next.ts";
-import type { Run } from "../../../../src/core/run/state.ts";
+import { allDue } from "../../../../src/core/run/next.ts";
 import {
+  next,
   briefed,
   commit,
   elect,
@@ -19,6 +19,7 @@ import {
   startedWith,
   unit,
 } from "../facts.ts";
+import type { Run } from "../../../../src/core/run/state.ts";
 
 const one = planOf(unit("u1"));
 const [a, b] = [commit("a"), commit("b")];

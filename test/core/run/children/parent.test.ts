@@ -10,9 +10,9 @@ import { unitWait } from "../../../../src/core/report/waits.ts";
 import type { Event } from "../../../../src/core/run/event.ts";
 import { asksPeople } from "../../../../src/core/run/unit/acceptance.ts";
 import { evolve } from "../../../../src/core/run/evolve.ts";
-import { allDue, next } from "../../../../src/core/run/next.ts";
-import type { Run } from "../../../../src/core/run/state.ts";
+import { allDue } from "../../../../src/core/run/next.ts";
 import {
+  next,
   childPart,
   commit,
   line,
@@ -28,6 +28,7 @@ import {
   unit,
   type Settings,
 } from "../facts.ts";
+import type { Run } from "../../../../src/core/run/state.ts";
 
 const [a, b] = [commit("a"), commit("b")];
 const plan = planOf(unit("u1"), childPart("u2", ["u1"]), unit("u3", ["u1"]), unit("u4", ["u2"]));

@@ -1,0 +1,148 @@
+// The actions that are due for one unit, and the order in which units are pushed and merged.
+import { decideBrief } from "../../election/briefing.ts";
+import type { Election } from "../../election/election.ts";
+import { gate } from "../../gate/gate.ts";
+import type { Instant, Sha } from "../../kernel.ts";
+import type { Timed } from "../action.ts";
+import { childActions } from "../children/parent.ts";
+import type { ElectionRef } from "../event.ts";
+import type { Run } from "../state.ts";
+import { unitContext, usesSandbox } from "./plan.ts";
+import type { ElectedPhase, UnitState } from "./state.ts";
+import { resultOf } from "./transitions.ts";
+import { conclusionOf, inputOf, unmeasured, verdictOf } from "./verdict.ts";
+
+const unclearPauseMs = 5000;
+
+export function unitActions(run: Run, i: number): Timed[] {
+  const state = run.units[i];
+  if (state && run.single && run.phase.kind === "stopped") return lookOnCall(i, state);
+  if (!state || run.phase.kind !== "units") return [];
+  const { phase } = state;
+  if (state.takeover && (phase.kind === "voting" || phase.kind === "elected")) {
+    const { head: onto, lost } = run.branch;
+    return onto && !lost ? [[{ kind: "takeOver", unit: i, attempt: state.attempt, onto }, 0]] : [];
+  }
+  if (phase.kind === "voting") return votingActions(run, i, state);
+  if (phase.kind === "child") return childActions(run, i, state);
+  if (phase.kind === "briefing") {
+    return briefActions(run, phase.election, { unit: i, attempt: state.attempt, onto: phase.onto });
+  }
+  if (phase.kind !== "elected" || run.branch.head === null || run.branch.lost) return [];
+  return electedActions(run, i, state, phase, run.branch.head);
+}
+
+/** A merge by hand closes the issue, which stops the run; the merge's own webhook then ends it. */
+function lookOnCall(i: number, { phase, pull }: UnitState): Timed[] {
+  if (phase.kind !== "elected" || phase.push === null || pull === null) return [];
+  return [[{ kind: "pollPull", unit: i, head: phase.push.head }, Infinity]];
+}
+
+export function briefActions(
+  run: Run,
+  election: Election,
+  poll: ElectionRef & { readonly onto: Sha },
+): Timed[] {
+  const result = decideBrief(election, run.started.config.vote);
+  if (result.kind !== "open") return [];
+  return result.tasks.map((task) => [{ kind: "sample", ...poll, task }, 0]);
+}
+
+function votingActions(run: Run, i: number, state: UnitState): Timed[] {
+  const { phase, attempt } = state;
+  if (phase.kind !== "voting") return [];
+  const result = resultOf(phase.election, unitContext(run, i));
+  if (result.kind !== "open") return [];
+  const poll = { unit: i, attempt, onto: phase.onto };
+  return [
+    ...result.tasks.map((task): Timed => [{ kind: "sample", ...poll, task }, 0]),
+    ...result.observing.map((observing): Timed => [{ kind: "observe", ...poll, observing }, 0]),
+  ];
+}
+
+const unclearUntil = (state: UnitState): Instant =>
+  state.inconclusive ? state.inconclusive.at + unclearPauseMs * state.inconclusive.times : 0;
+
+export const nextLookAt = (run: Run, last: { at: number; confirmAt?: number }): number =>
+  last.confirmAt ?? last.at + run.started.pace.lookMs;
+
+function electedActions(
+  run: Run,
+  i: number,
+  state: UnitState,
+  phase: ElectedPhase,
+  line: Sha,
+): Timed[] {
+  const { push } = phase;
+  const { attempt } = state;
+  const stale = push !== null && push.onto !== line;
+  const rebuilding = stale && (turnOf(run) === i || phase.verifiedOnto === line);
+  if (push === null || rebuilding) {
+    if (push === null && !mayOpen(run, i)) return [];
+    if (usesSandbox(run) && phase.verifiedOnto !== line) {
+      return [[{ kind: "verify", unit: i, attempt, onto: line }, unclearUntil(state)]];
+    }
+    if (unmeasured(run, i, line)) return [[{ kind: "measure", unit: i, attempt, onto: line }, 0]];
+    return [[{ kind: "push", unit: i, attempt, onto: line }, 0]];
+  }
+  if (state.pull === null || state.describedAttempt !== attempt) {
+    return [[{ kind: "open", unit: i, head: push.head }, 0]];
+  }
+  const list: Timed[] = [];
+  if (!stale && unmeasured(run, i, line)) {
+    list.push([{ kind: "measure", unit: i, attempt, onto: line }, 0]);
+  }
+  const verdict = verdictOf(run, i);
+  const conclusion = conclusionOf(verdict);
+  if (conclusion !== null && state.gatePosted !== `${push.head}:${conclusion}`) {
+    list.push([{ kind: "postGate", unit: i, head: push.head, conclusion }, 0]);
+  }
+  if (verdict.kind === "open" && run.single) return list;
+  if (verdict.kind === "open" && turnOf(run) === i) {
+    return [...list, [{ kind: "merge", unit: i, pass: verdict.pass }, 0]];
+  }
+  const from = phase.status ? nextLookAt(run, phase.status) : 0;
+  return [...list, [{ kind: "pollPull", unit: i, head: push.head }, from]];
+}
+
+/** Units are pushed in plan order while fewer than `openPullsMax` are out. */
+function mayOpen(run: Run, i: number): boolean {
+  let room = run.started.config.limits.openPullsMax;
+  const queue: number[] = [];
+  for (const j of run.active) {
+    const phase = run.units[j]?.phase;
+    if (phase?.kind !== "elected") continue;
+    if (phase.push === null) queue.push(j);
+    else room -= 1;
+  }
+  return queue.indexOf(i) < room && queue.includes(i);
+}
+
+/**
+ * One unit at a time may merge or be rebuilt: the first that was opened, one that is current before
+ * one that must be rebuilt. While CI looks at a current one, nobody else is rebuilt in vain.
+ */
+export function turnOf(run: Run): number | null {
+  let stale: number | null = null;
+  let contested = false;
+  for (const j of inOpeningOrder(run)) {
+    const state = run.units[j];
+    if (state?.phase.kind !== "elected" || !state.phase.push) continue;
+    const { onto } = state.phase.push;
+    const current = onto === run.branch.head;
+    // What is asked of a stale one beyond its tests is asked again, of the tree it is rebuilt into.
+    const later = current ? {} : { measures: [], toAccept: [] };
+    const verdict = gate({ ...inputOf(run, j), targetHead: onto, verifiedOnto: onto, ...later });
+    if (verdict.kind === "open" && current) return j;
+    if (verdict.kind === "open") stale ??= j;
+    else if (current && verdict.kind === "waiting" && conclusionOf(verdict) === null)
+      contested = true;
+  }
+  return contested ? null : stale;
+}
+
+function inOpeningOrder(run: Run): readonly number[] {
+  const pullOf = (j: number): number => run.units[j]?.pull ?? Infinity;
+  const opened = run.active.filter((j) => pullOf(j) < Infinity);
+  return opened.sort((a, b) => pullOf(a) - pullOf(b));
+}

@@ -1,0 +1,166 @@
+// The state of one unit; each phase carries only its own data.
+import type { Question } from "../../brief/brief.ts";
+import type { Reading } from "../../brief/measured.ts";
+import type { Unit } from "../../brief/plan.ts";
+import type { Rules } from "../../election/decide.ts";
+import type { Election } from "../../election/election.ts";
+import type { Won } from "../../election/won.ts";
+import type { Instant, Sha } from "../../kernel.ts";
+import type { BudgetLimit, Sum } from "../budget/spend.ts";
+import type { Child, Dropped } from "../children/event.ts";
+import type { Manual } from "./manual.ts";
+
+export interface UnitState {
+  readonly attempt: number;
+  /** Attempts allowed before a person is asked; grows with each retry. */
+  readonly attemptsMax: number;
+  readonly phase: UnitPhase;
+  /** Why earlier attempts failed, newest last, at most three; goes into the prompts. */
+  readonly evidence: readonly string[];
+  /** Head of the unit's branch as we left it; kept over attempts. */
+  readonly branch: Sha | null;
+  /** The winner that was pushed last, until the unit is merged. */
+  readonly pushedWon?: Won;
+  /** Present while the branch must be read before the unit continues; holds the latest winner. */
+  readonly takeover?: {
+    readonly won: Won | null;
+    /** No push has been seen: if the branch has not moved, the unit continues as it is. */
+    readonly ifMoved?: true;
+  };
+  /** What people changed on the branch. */
+  readonly manual?: Manual;
+  readonly pull: number | null;
+  /** The attempt that the pull request's body is evidence of; 0 before there is one. */
+  readonly describedAttempt: number;
+  readonly gatePosted: string | null;
+  /** What its samples took since it began, or since a person asked for another try. */
+  readonly spend: Sum;
+  /** It had a new brief once; the next time a person is asked. */
+  readonly rebriefed: boolean;
+  /** Inconclusive verifications in a row, and when the last one came. */
+  readonly inconclusive: { readonly times: number; readonly at: Instant } | null;
+  /** The child run of this attempt; null before its issue is there, and for units. */
+  readonly child: Child | null;
+  /** Pull requests of earlier child runs that are still to be closed. */
+  readonly dropped: readonly Dropped[];
+}
+
+/**
+ * What a unit waits for.
+ * waiting: merges of the units it needs · voting: samples and observations · elected:
+ * verification, push, pull request, CI, reviews, merge · briefing: proposals for a new brief, then
+ * ballots · merged: nothing · blocked: a person.
+ */
+export type UnitPhase =
+  | { readonly kind: "waiting"; readonly missing: number }
+  /** A child run works it, or is to be started. */
+  | { readonly kind: "child" }
+  | { readonly kind: "voting"; readonly onto: Sha; readonly election: Election }
+  | {
+      readonly kind: "elected";
+      /** Null for the work of a child run, and in journals of format 1. */
+      readonly won: Won | null;
+      /** The line head on which the whole unit passed; null before. */
+      readonly verifiedOnto: Sha | null;
+      readonly proof: Proof | null;
+      /** What the settings' commands measured on the line's head that it was verified on. */
+      readonly measured: Measurement | null;
+      readonly push: Push | null;
+      readonly status: PullStatus | null;
+    }
+  | {
+      readonly kind: "merged";
+      readonly won: Won | null;
+      readonly proof: Proof | null;
+      readonly measured: Measurement | null;
+      readonly head: Sha;
+      readonly commit: Sha;
+    }
+  | {
+      /** Its answers or attempts failed, or it is too large: it gets a new brief, once. */
+      readonly kind: "briefing";
+      readonly onto: Sha;
+      readonly election: Election;
+      readonly cause: string;
+      /** Where it goes on if no brief is approved. */
+      readonly otherwise: UnitPhase;
+    }
+  | {
+      readonly kind: "blocked";
+      readonly cause: string;
+      readonly question: Question | null;
+      /** The diff of the best answer. */
+      readonly draft: string | null;
+      /** Its own budget blocks it: the limit, and the election to continue. */
+      readonly paused?: { readonly budget: BudgetLimit; readonly phase: UnitPhase };
+    };
+
+export type ElectedPhase = Extract<UnitPhase, { readonly kind: "elected" }>;
+
+/** The phase of a unit that is elected and not yet verified. */
+export const electedPhase = (won: Won | null): ElectedPhase => ({
+  kind: "elected",
+  won,
+  verifiedOnto: null,
+  proof: null,
+  measured: null,
+  push: null,
+  status: null,
+});
+
+/** The phase of a unit that waits for a retry. */
+export const blockedPhase = (cause: string): Extract<UnitPhase, { readonly kind: "blocked" }> => ({
+  kind: "blocked",
+  cause,
+  question: null,
+  draft: null,
+});
+
+/** What a verification that passed has shown. */
+export interface Proof {
+  /** Named tests that ran. */
+  readonly tests: number;
+  /** The unit's own new tests by name, each of which passed in every one of `runs` runs. */
+  readonly own: readonly string[];
+  readonly runs: number;
+  /** The first tests that fail both on the base and with the unit. */
+  readonly red?: readonly string[];
+}
+
+export interface Push {
+  readonly head: Sha;
+  /** The line's head that it was built on. */
+  readonly onto: Sha;
+  readonly at: Instant;
+}
+
+export interface PullStatus {
+  readonly at: Instant;
+  readonly head: Sha;
+  readonly ci: "green" | "red" | "pending";
+  readonly because: string;
+  readonly confirmAt?: Instant;
+  readonly changesRequestedBy: readonly string[];
+  readonly approvedBy: readonly string[];
+}
+
+/** With a unit, on the line's head that it was verified on. */
+export interface Measurement {
+  readonly onto: Sha;
+  /** Digest of the tree that was measured; absent where it could not be built. */
+  readonly tree?: string;
+  readonly found: readonly Reading[];
+}
+
+/** What a transition needs to know besides the unit itself. */
+export interface TransitionContext {
+  readonly unit: Unit;
+  readonly rules: Rules;
+  readonly target: Sha | null;
+  /** How long CI may stay pending, in milliseconds. */
+  readonly ciMs: number;
+  /** Whether a unit that fails gets one new brief before a person is asked. */
+  readonly rebriefs: boolean;
+  /** The unit's pull request is the run's only one, and people merge it. */
+  readonly single: boolean;
+}
