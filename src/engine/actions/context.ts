@@ -5,6 +5,7 @@ import type { Event, EventOf, Started } from "../../core/run/event.ts";
 import type { RunId } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Agents } from "../agent/agents.ts";
+import type { Spending } from "../budget/model-call.ts";
 import type { LoadedRun } from "../loop/loaded-run.ts";
 import type { Ports, Repository } from "../ports.ts";
 import type { Trees } from "../tree/trees.ts";
@@ -40,14 +41,6 @@ export interface ActionContext extends GitHubContext {
   readonly runs: Runs;
   /** Aborted when the run or the process stops. */
   readonly signal: AbortSignal;
-}
-
-/** The run's money in the loop's hands: it records what is set aside and what is gone. */
-export interface Spending {
-  /** Sets money aside durably before a call may spend it; appends the event. */
-  reserve(loaded: LoadedRun, microUsd: number): void;
-  /** Records what an action has taken while it is still under way. */
-  charge(loaded: LoadedRun, event: Event): void;
 }
 
 /** The other runs of the engine. */

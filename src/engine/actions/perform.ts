@@ -6,7 +6,8 @@ import {
   type ActionOf,
   type ActionTable,
 } from "../../core/run/action.ts";
-import type { Outcome, Performer, Runs, Spending } from "./context.ts";
+import type { Outcome, Performer, Runs } from "./context.ts";
+import type { Spending } from "../budget/model-call.ts";
 import type { Agents } from "../agent/agents.ts";
 import type { LoadedRun } from "../loop/loaded-run.ts";
 import type { Ports, Repository } from "../ports.ts";
