@@ -79,7 +79,7 @@ function answerOf(problem: Problem, { unit: i, task }: Sampling, run: Run, word:
       return errs ? failedTry : testsOf(unit, "amended");
     case "code":
     case "repair": {
-      // Some shared regressions resist their repair, so that a person has to weigh them.
+      // Some shared regressions resist their repair, so that a person has to decide on them.
       const resists = trouble === "regression" && task.role === "repair" && word === "reworded";
       if (trouble === "too hard" || resists) return failedTry;
       const patch = patchOf(unit.files, errs ? word : (sharedText(trouble, task) ?? word));

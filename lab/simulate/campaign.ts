@@ -1,8 +1,8 @@
-// Many worlds one after another: what faulted, and what went wrong in spite of it or because of it.
+// Simulates many seeds and counts injected faults and violations.
 import { simulateWorld, type WorldResult } from "./world.ts";
 import type { Bug } from "./repository.ts";
 
-export interface CampaignReport {
+interface CampaignReport {
   readonly seeds: number;
   readonly crashes: number;
   readonly faults: Readonly<Record<string, number>>;

@@ -1,5 +1,5 @@
 // Worlds whose issue asks for a number: the unit that completes it shows it, and on the finished
-// line it is missed now and then, as if a later unit had broken it.
+// run branch it is missed now and then, as if a later unit had broken it.
 import type { Plan } from "../../src/core/brief/plan.ts";
 import { awaitsWaiver } from "../../src/core/run/branch/measures.ts";
 import type { Run } from "../../src/core/run/state.ts";
@@ -10,7 +10,9 @@ import { numbered } from "./briefs.ts";
 import type { Hub } from "./hub.ts";
 import type { Random } from "./random.ts";
 
-/** Whether trees reached their bar when they were measured last, or a person let them pass. */
+/**
+ * Whether trees reached their threshold when they were measured last, or a person let them pass.
+ */
 export type Bars = Map<string, boolean>;
 
 const command = "bench";
@@ -27,13 +29,16 @@ export const serving = (plan: Plan): Plan => ({
   ),
 });
 
-/** The sandbox with the command that measures. @param closing whether the line is finished. */
+/**
+ * The sandbox with the command that measures.
+ * @param closing whether the run branch is finished.
+ */
 export const measuring = (
   inner: Sandbox,
   world: {
     readonly bars: Bars;
     readonly random: Random;
-    /** The bug that takes a missed bar for one that was reached. */
+    /** The bug that takes a missed threshold for one that was reached. */
     readonly deaf: boolean;
     closing(): boolean;
     sleep(ms: number): Promise<void>;
@@ -52,7 +57,7 @@ export const measuring = (
   },
 });
 
-/** Whether a person would rather let the finished line pass; then it counts as passed. */
+/** Whether a person would rather let the finished run branch pass; then it counts as passed. */
 export function letsPass(run: Run, github: Hub, bars: Bars, random: Random): boolean {
   const tree = run.branch.head && github.commits.get(run.branch.head)?.tree;
   if (!awaitsWaiver(run) || !tree || !random.chance(0.5)) return false;
@@ -60,7 +65,7 @@ export function letsPass(run: Run, github: Hub, bars: Bars, random: Random): boo
   return true;
 }
 
-/** What is proposed to the base was measured and reached its bar, or a person let it pass. */
+/** What is proposed to the base was measured and reached its threshold, or a person let it pass. */
 export function unmet(proposed: readonly Tree[], bars: Bars): string[] {
   return proposed.flatMap((tree) => {
     const held = bars.get(treeDigest(tree));

@@ -270,7 +270,7 @@ function mergedTree(hub: Hub, head: Sha, onto: Sha) {
   return new Map([...target, ...(theirs?.tree ?? [])]);
 }
 
-/** CI runs on a pull request's head that was no commit of a push: a child run's line. */
+/** CI runs on a pull request's head that was no commit of a push: a child run's branch. */
 function mergedHead(hub: Hub, branch: string, base: string): { readonly head?: Sha } {
   const head = standsAt(hub, branch);
   const made = hub.history.some((one) => one.kind === "merge" && one.commit === head);

@@ -9,7 +9,9 @@ interface Entry {
 }
 
 export interface Schedule extends Clock {
-  /** Runs until nothing is left, `until` says so, or so long after the start; can go on later. */
+  /**
+   * Runs until nothing is left, `until` says so, or so long after the start; can continue later.
+   */
   run(until: () => boolean, limitMs: number): Promise<void>;
   readonly steps: () => number;
 }
@@ -92,7 +94,7 @@ export function schedule(
 const before = (a: Entry, b: Entry): boolean =>
   a.when < b.when || (a.when === b.when && a.order < b.order);
 
-/** Every promise that could go on has gone on. */
+/** Every promise that could continue has gone on. */
 async function settled(busy: () => Promise<unknown> | null): Promise<void> {
   await turn();
   for (let work = busy(); work !== null; work = busy()) {

@@ -124,11 +124,11 @@ function missing(hub: Hub, expected: Expected, all: readonly Expected[]): string
   return found;
 }
 
-/** A labelled run ends on the base branch, a child run on its parent's line. */
+/** A labelled run ends on the base branch, a child run on its parent's run branch. */
 const into = (base: string, parent: number | undefined): boolean =>
   parent === undefined ? base === "main" : issueOf(base) === parent && unitOf(base) === null;
 
-/** One line for the run of an issue, and one branch for each of its units. */
+/** One branch for the run of an issue, and one branch for each of its units. */
 function branches(hub: Hub, { issue, plan, finished, single, child }: Expected): string[] {
   if (child && child.attempts > 1) return [];
   const mine = [...hub.branches().keys()].filter((name) => issueOf(name) === issue);
@@ -154,7 +154,7 @@ function proposed(hub: Hub, expected: Expected, verified: ReadonlySet<string>): 
   const found = moves.some((h) => h.branch === "main") ? ["Quorum moved the base branch"] : [];
   const pushes = hub.history.filter((h) => h.kind === "ref");
   const own = pushes.filter((h) => issueOf(h.branch) === issue);
-  // A person's commit counts once it was taken over; they may also push after the last look.
+  // A person's commit counts once it was taken over; they may also push after the last poll.
   const head = own.findLast((h) => h.by === "quorum" || hub.passed.has(h.to))?.to;
   const tree = head && hub.commits.get(head)?.tree;
   if (!finished || !tree) return found;

@@ -1,4 +1,4 @@
-// A whole run in memory: the real engine, rules and desk, a simulated GitHub, real tests as CI.
+// A whole run in memory: the real engine, rules and agents, a simulated GitHub, real tests as CI.
 import type { Config } from "../../src/core/config/config.ts";
 import type { Event, IssueSnapshot } from "../../src/core/run/event.ts";
 import { runBranch, runId } from "../../src/core/run/names.ts";
@@ -109,7 +109,7 @@ const jobOf = (config: Config, tree: Tree) => ({
   limitMs: config.limits.testSeconds * 1000,
 });
 
-/** Virtual time that stands still while a real process is under way. */
+/** Virtual time that is paused while a real process is in progress. */
 function virtualTime() {
   const working = new Set<Promise<unknown>>();
   const time = schedule(startMs, () => (working.size === 0 ? null : Promise.all(working)));
@@ -138,7 +138,7 @@ interface Around {
   test(tree: Tree): ReturnType<Sandbox["run"]>;
 }
 
-/** A GitHub where nothing falters, and whose CI runs the tests of every commit of a unit. */
+/** A GitHub where nothing fails, and whose CI runs the tests of every commit of a unit. */
 function repositoryOver(github: Hub, seed: string, around: Around): Repository {
   const { time, nap, wake, test } = around;
   const runCi = async (head: Parameters<Hub["ci"]["set"]>[0]): Promise<void> => {

@@ -1,5 +1,4 @@
-// One world from one seed: issues are labelled, everything that can falter falters, and time
-// passes.
+// One simulated run from one seed, with faults injected into every port.
 import { defaultConfig } from "../../src/core/config/config.ts";
 import type { Started } from "../../src/core/run/event.ts";
 import { runId } from "../../src/core/run/names.ts";

@@ -1,4 +1,4 @@
-// The only loop: fold the journal, start what is due, append what became of it.
+// The engine's loop: folds the journal, starts the actions that are due and appends their events.
 import { actions, laneOf, type Action } from "../core/run/action.ts";
 import type { Event, Started } from "../core/run/event.ts";
 import { evolve } from "../core/run/evolve.ts";
@@ -16,18 +16,18 @@ import { dueNow, mark, load, type LoadedRun } from "./loop/loaded-run.ts";
 import type { Ports } from "./ports.ts";
 import { monotonic } from "./loop/monotonic-clock.ts";
 import { notRecorded, openRecovery } from "./journal/recovery.ts";
-import { openUnderWay } from "./loop/shutdown.ts";
+import { trackRunning } from "./loop/shutdown.ts";
 
 export interface Engine {
   /** Begins a run, durably; `exists` when the journal knows it already. */
   start(event: Started): Promise<"started" | "exists">;
   /**
-   * Records an outside fact, durably. False: no live run. Rejects with OutsideError: tell it again.
+   * Records an outside event, durably. False: no live run. After an OutsideError, call it again.
    */
   tell(run: RunId, event: Event): Promise<boolean>;
-  /** Looks at the world now for the runs that the filter picks. */
+  /** Polls at once for the runs that match the filter. */
   wake(wanted: (run: Run) => boolean): void;
-  /** Takes up every live run of the journal. */
+  /** Resumes every live run of the journal. */
   resume(): void;
   /** The run's state, from memory or folded from the journal; null when unknown. */
   read(run: RunId): Run | null;
@@ -43,11 +43,11 @@ export interface Engine {
 
 export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watcher): Engine {
   const clock = monotonic(given.clock);
-  const store = openRecovery(given.journal, clock, log, putDown, () => !stopping && resume());
-  const ports: Ports = { days: memoryDays(), ...given, clock, journal: store.journal };
+  const recovery = openRecovery(given.journal, clock, log, unloadAll, () => !stopping && resume());
+  const ports: Ports = { days: memoryDays(), ...given, clock, journal: recovery.journal };
   const runs = new Map<RunId, LoadedRun>();
   let stopping = false;
-  const underWay = openUnderWay(clock, log);
+  const running = trackRunning(clock, log);
 
   function note(loaded: LoadedRun, event: Event): void {
     loaded.noted.push(event);
@@ -66,14 +66,14 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     const events = loaded.noted;
     loaded.noted = [];
     if (events.length > 0 && !append(loaded, events)) return false;
-    unlessBroken(loaded, () => {
-      for (const event of events) takeIn(loaded, event);
+    failOnBug(loaded, () => {
+      for (const event of events) apply(loaded, event);
       launchDue(loaded);
     });
     return true;
   }
 
-  function takeIn(loaded: LoadedRun, event: Event): void {
+  function apply(loaded: LoadedRun, event: Event): void {
     const before = loaded.run;
     loaded.run = evolve(before, event);
     mark(loaded, event, before);
@@ -81,28 +81,28 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     const parent = loaded.run.started.parent && runs.get(loaded.run.started.parent.run);
     const moved = loaded.run.phase.kind !== before.phase.kind;
     if (moved) abortIfStopped(loaded, runs);
-    if (parent && moved) queueMicrotask(() => call(parent));
+    if (parent && moved) queueMicrotask(() => wake(parent));
   }
 
-  /** Looks that are due later are due now. */
-  function call(loaded: LoadedRun): void {
+  /** Makes the run's polls due now. */
+  function wake(loaded: LoadedRun): void {
     loaded.woken = true;
     loaded.allDirty = true;
     startDue(loaded);
   }
 
-  /** A bug that one run meets is that run's end, with its cause: the others go on. */
-  function unlessBroken(loaded: LoadedRun, work: () => void): void {
+  /** A bug fails only the run in which it occurs. */
+  function failOnBug(loaded: LoadedRun, work: () => void): void {
     try {
       work();
     } catch (error) {
       const event = failure(loaded.run, "its journal", error, clock.now(), log);
       try {
         if (!append(loaded, [event])) return;
-        takeIn(loaded, event);
+        apply(loaded, event);
         launchDue(loaded);
       } catch {
-        disown(loaded);
+        unload(loaded);
       }
     }
   }
@@ -116,24 +116,24 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
         return true;
       }
       log.warn({ run: id }, "another process owns this run now; it is left alone");
-      disown(loaded);
+      unload(loaded);
     } catch (error) {
-      store.pause(error);
+      recovery.pause(error);
     }
     return false;
   }
 
-  function putDown(): void {
-    for (const loaded of runs.values()) disown(loaded);
+  function unloadAll(): void {
+    for (const loaded of runs.values()) unload(loaded);
   }
 
-  function disown(loaded: LoadedRun): void {
+  function unload(loaded: LoadedRun): void {
     loaded.cancelTimer();
     abort(loaded);
     runs.delete(loaded.run.started.run);
   }
 
-  const startDue = (loaded: LoadedRun): void => unlessBroken(loaded, () => launchDue(loaded));
+  const startDue = (loaded: LoadedRun): void => failOnBug(loaded, () => launchDue(loaded));
 
   function launchDue(loaded: LoadedRun): void {
     if (stopping || runs.get(loaded.run.started.run) !== loaded) return;
@@ -159,13 +159,13 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   function retire(loaded: LoadedRun): void {
     const moving = allDue(loaded.run).some((one) => one.due < Infinity);
     if (loaded.inFlight.size > 0 || moving) return;
-    disown(loaded);
-    store.guarded(() => ports.journal.end(loaded.run.started.run));
+    unload(loaded);
+    recovery.guarded(() => ports.journal.end(loaded.run.started.run));
     log.info({ run: loaded.run.started.run, phase: loaded.run.phase.kind }, "run is over");
   }
 
   function launch(loaded: LoadedRun, action: Action, key: string): void {
-    loaded.lookAgain.delete(key);
+    loaded.pollAgain.delete(key);
     if (action.kind === "sample") {
       if (loaded.sampling >= loaded.run.started.config.limits.samplesInFlightMax) {
         loaded.starved = true;
@@ -174,14 +174,14 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
       loaded.sampling += 1;
     }
     loaded.inFlight.add(laneOf(action, key));
-    underWay.begin(action, loaded.run.started.run, key);
+    running.begin(action, loaded.run.started.run, key);
     const held = actions[action.kind].access === "compute" && awaitsStop(loaded.run, runs);
     (held ? Promise.resolve([]) : perform(loaded, action)).then(
-      (events) => landed(loaded, action, key, events),
+      (events) => finished(loaded, action, key, events),
       (error: unknown) =>
         error instanceof Aborted
-          ? landed(loaded, action, key, [])
-          : landed(loaded, action, key, [failure(loaded.run, key, error, clock.now(), log)]),
+          ? finished(loaded, action, key, [])
+          : finished(loaded, action, key, [failure(loaded.run, key, error, clock.now(), log)]),
     );
   }
 
@@ -194,8 +194,13 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   };
   const perform = openPerformer(ports, agents, spending, { start, read, tell });
 
-  function landed(loaded: LoadedRun, action: Action, key: string, events: readonly Event[]): void {
-    underWay.end(action);
+  function finished(
+    loaded: LoadedRun,
+    action: Action,
+    key: string,
+    events: readonly Event[],
+  ): void {
+    running.end(action);
     loaded.inFlight.delete(laneOf(action, key));
     if (action.kind === "sample") loaded.sampling -= 1;
     if (runs.get(loaded.run.started.run) !== loaded) return;
@@ -207,7 +212,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     if (events.length === 0 && !stopping) setTimer(loaded, clock.now() + 1);
   }
 
-  /** Ours, or taken up from the journal: then what was under way before is unknown. */
+  /** Loads the run from the journal if needed; the outcomes of its earlier actions are unknown. */
   function take(id: RunId): LoadedRun | null {
     const known = runs.get(id);
     if (known) return known;
@@ -259,10 +264,10 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     tell,
     wake(wanted) {
       for (const loaded of runs.values()) {
-        if (wanted(loaded.run)) call(loaded);
+        if (wanted(loaded.run)) wake(loaded);
       }
     },
-    resume: () => store.guarded(resume),
+    resume: () => recovery.guarded(resume),
     read,
     unreadable: (id) => (runs.has(id) ? null : fold(ports.journal, id).unreadable),
     live: () => [...runs.values()].map((o) => o.run),
@@ -272,10 +277,10 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
         loaded.cancelTimer();
         abort(loaded);
       }
-      const whole = await underWay.settled();
+      const whole = await running.settled();
       for (const loaded of runs.values()) if (loaded.noted.length > 0) drain(loaded);
       await ports.journal.flush();
-      if (!whole) putDown();
+      if (!whole) unloadAll();
     },
   };
 }

@@ -1,4 +1,4 @@
-// What the engine needs from the world. Edges implement these; nothing here knows a product.
+// The interfaces through which the engine reaches GitHub, models, storage and time.
 import type { Instant, Result, Sha } from "../core/kernel.ts";
 import type { Change, Tree } from "../core/tree.ts";
 import type { Draw, Prompt, Sample } from "../core/agent/prompt.ts";
@@ -17,7 +17,7 @@ export interface Clock {
   at(when: Instant, wake: () => void): () => void;
 }
 
-export interface RunKept {
+interface RunKept {
   readonly run: RunId;
   readonly ended: boolean;
 }
@@ -52,7 +52,7 @@ export interface Journal {
 export interface Model {
   /**
    * One answer. Never rejects: what went wrong is a Sample too. Never retries by itself.
-   * @param ended once it is aborted, nobody waits for the answer: faltered, then, at once.
+   * @param ended once it is aborted, nobody waits for the answer: failed, then, at once.
    */
   sample(prompt: Prompt, draw: Draw, ended?: AbortSignal): Promise<Sample>;
   /** The most that one sample of this prompt can cost, in millionths of a dollar. */
@@ -133,7 +133,7 @@ export interface IssueDraft {
 /**
  * One repository through one installation. Every write first looks whether it was already done
  * (branch head, pull request by head, comment by marker, check by external id) and then adopts it.
- * Every method throws OutsideError when the world falters.
+ * Every method throws OutsideError when GitHub fails.
  */
 export interface Repository {
   /** Where a branch stands; null when it does not exist. */
@@ -164,8 +164,8 @@ export interface Repository {
   checks(head: Sha): Promise<Checks>;
   upcoming(head: Sha): Promise<Upcoming>;
   /**
-   * Merges exactly the head that the pass names; an already merged pull request is adopted. Retries
-   * lastingly where a rule of the repository stands against it.
+   * Merges exactly the head that the pass names; an earlier merge counts as success. Throws a
+   * lasting OutsideError if a repository rule forbids the merge.
    */
   merge(pass: Pass): Promise<Result<Sha, "head moved" | "closed">>;
   /** Creates or rewrites the one comment with this marker. @returns its id. */
@@ -186,7 +186,9 @@ export interface Ports {
   readonly days?: DayStore;
 }
 
-/** The world faltered. Recorded as an event; pure code decides when to try again. */
+/**
+ * An external service failed. It is recorded as an event, and the run's state decides on a retry.
+ */
 export class OutsideError extends Error {
   override readonly name = "OutsideError";
   /** `none` = certainly not done; `unknown` = it may have been done: look before doing it again. */

@@ -1,9 +1,9 @@
-// The test command is run on the base first: a run that nothing could judge buys nothing.
+// The test command is run on the base first: a run that nothing could judge draws nothing.
 import { describe, expect, it } from "vitest";
 import { minute, stage } from "./stage.ts";
 
 describe("the test command", () => {
-  it("ends the run before a sample is bought when it names no tests, and says why", async () => {
+  it("ends the run before a sample is drawn when it names no tests, and says why", async () => {
     const sandbox = {
       run: () =>
         Promise.resolve({ kind: "finished", code: 0, output: "all good\n", ms: 1 } as const),

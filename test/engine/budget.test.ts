@@ -94,7 +94,7 @@ describe("the money of a run", () => {
     expect(one.run().phase.kind).toBe("done");
   });
 
-  it("that does not pay for one call buys none", async () => {
+  it("that does not pay for one call makes none", async () => {
     const [one, books] = await played(9);
     expect(books.asked).toBe(0);
     expect(one.run().phase.kind).toBe("blocked");

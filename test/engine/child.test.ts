@@ -1,4 +1,5 @@
-// A part of a plan that a child run works: from its issue to the one pull request into the line.
+// A part of a plan that a child run works: from its issue to the one pull request into the run
+// branch.
 import { describe, expect, it } from "vitest";
 import { defaultConfig } from "../../src/core/config/config.ts";
 import { asks } from "../../src/core/report/headline.ts";
@@ -44,7 +45,7 @@ async function tell(one: Stage, run: Run, kind: "stopped" | "retried"): Promise<
 }
 
 describe("a part that is too large", () => {
-  it("becomes a child run that publishes one pull request into its parent's line", async () => {
+  it("becomes a child run that publishes one pull request into its parent's run branch", async () => {
     const one = await played();
     expect(one.violations()).toEqual([]);
     expect(one.summary()).toMatchObject({ phase: { kind: "done" }, merged: 4 });
@@ -139,7 +140,7 @@ describe("a child run", () => {
     expect(unitWait(one.run(), 1).ask).toContain("`/quorum budget 1`");
   });
 
-  it("is stopped with its parent, and goes on with it", async () => {
+  it("is stopped with its parent, and continues with it", async () => {
     const one = staged();
     await until(one, isUnderWay(one));
     await tell(one, one.run(), "stopped");

@@ -4,7 +4,7 @@ import type { Clock } from "../../src/engine/ports.ts";
 import { monotonic } from "../../src/engine/loop/monotonic-clock.ts";
 import { minute, stage, type Stage } from "./stage.ts";
 
-/** A clock as the machine has it: set back at will, while waits go on by themselves. */
+/** A clock as the machine has it: set back at will, while waits continue by themselves. */
 function settable(inner: Clock) {
   let back = 0;
   const clock: Clock = {
@@ -62,7 +62,7 @@ describe("steady time", () => {
     return { one: monotonic(clock), wakes, set: (to: number) => (time = to) };
   }
 
-  it("goes on from where it was when the clock goes back, and follows it ahead", () => {
+  it("continues from where it was when the clock goes back, and follows it ahead", () => {
     const { one, set } = clocks();
     expect(one.now()).toBe(1000);
     set(400);

@@ -51,7 +51,7 @@ const tell = (one: Stage, kind: "stopped" | "retried") =>
   one.engine().tell(one.started.run, { kind, at: one.time.now(), by: maintainer });
 
 describe("a conversation", () => {
-  it("ends before its next call when the run is stopped; a retry goes on there", async () => {
+  it("ends before its next call when the run is stopped; a retry continues there", async () => {
     const { one, asked, reach } = talking();
     await reach("ab");
     await Promise.all([tell(one, "stopped"), one.play(minute)]);

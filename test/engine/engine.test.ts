@@ -56,7 +56,7 @@ describe("a run", () => {
     expect(eventsOf(one)).toHaveLength(version);
   });
 
-  it("fails with its cause when the house has a bug, and does no more", async () => {
+  it("fails with its cause when Quorum has a bug, and does no more", async () => {
     const costMax = (): number => {
       throw new Error("A bug in Quorum: planted");
     };
@@ -151,7 +151,7 @@ describe("a fact from outside", () => {
     await one.play(10_000);
     one.journal.full(true);
     await expect(one.engine().tell(one.started.run, stop(one))).rejects.toThrow(
-      /could not take it/,
+      /could not be written/,
     );
     one.journal.full(false);
     await one.play(8000);
@@ -190,7 +190,7 @@ describe("a fact from outside", () => {
 });
 
 describe("a full disk", () => {
-  it("pauses the runs, and they go on when there is space again", async () => {
+  it("pauses the runs, and they continue when there is space again", async () => {
     const one = stage();
     await one.play(10_000);
     one.journal.full(true);

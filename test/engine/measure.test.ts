@@ -45,7 +45,7 @@ describe("a requirement with a number", () => {
     },
   );
 
-  it("goes on when a person lets a missed bar pass", async () => {
+  it("continues when a person lets a missed threshold pass", async () => {
     const { one } = await measured("p99_ms: 312\n", ["ann"]);
     expect(one.run().phase.kind).toBe("done");
   });
@@ -58,7 +58,7 @@ const play = (after: string, more: Partial<Play> = {}): Play => ({
   ...more,
 });
 
-/** What a person comments reaches the run while time goes on. */
+/** What a person comments reaches the run while time continues. */
 async function told(one: Stage, kind: "approved" | "retried"): Promise<void> {
   const telling = one.engine().tell(one.started.run, { kind, at: one.time.now(), by: maintainer });
   await one.play();
@@ -66,7 +66,7 @@ async function told(one: Stage, kind: "approved" | "retried"): Promise<void> {
 }
 
 describe("a number that a later unit changes", () => {
-  it("is measured again on the finished line", async () => {
+  it("is measured again on the finished run branch", async () => {
     const one = stage(play("p99_ms: 24\n"));
     await one.play();
     expect(one.run().branchMeasured?.found).toEqual([
@@ -76,7 +76,7 @@ describe("a number that a later unit changes", () => {
     expect(one.violations()).toEqual([]);
   });
 
-  it("holds the final pull request back where it misses its bar, until approved", async () => {
+  it("holds the final pull request back where it misses its threshold, until approved", async () => {
     const one = stage(play("p99_ms: 312\n"));
     await one.play(60 * minute);
     expect(one.run()).toMatchObject({ phase: { kind: "blocked" }, merged: 2, final: null });
@@ -86,7 +86,7 @@ describe("a number that a later unit changes", () => {
     expect(one.run().branchMeasured?.passedBy).toBe("maintainer");
   });
 
-  it("is measured where a person pushed to the line in the meantime", async () => {
+  it("is measured where a person pushed to the run branch in the meantime", async () => {
     const one = stage(play("p99_ms: 312\n"));
     await one.play(60 * minute);
     const line = one.run().branch.name;

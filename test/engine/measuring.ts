@@ -1,4 +1,4 @@
-// A play whose one requirement sets a bar for a number, and a sandbox that prints one.
+// A play whose one requirement sets a threshold for a number, and a sandbox that prints one.
 import type { Requirement } from "../../src/core/brief/requirement.ts";
 import type { Agents } from "../../src/engine/agent/agents.ts";
 import type { SandboxJob } from "../../src/core/verify/sandboxing.ts";

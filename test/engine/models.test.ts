@@ -54,7 +54,7 @@ describe("a run on two models", () => {
     expect(votes.every((vote) => vote.model === vote.n % 2)).toBe(true);
   });
 
-  it("asks the other one after a sample faltered twice, and records who answered", async () => {
+  it("asks the other one after a sample failed twice, and records who answered", async () => {
     const busy: Sample = { kind: "faltered", because: "503", retryAfterMs: null };
     const { one, asked, votes } = await playedOn((model) => (model === 1 ? busy : null));
     expect(one.run().phase.kind).toBe("done");
@@ -63,7 +63,7 @@ describe("a run on two models", () => {
     expect(one.violations()).toEqual([]);
   });
 
-  it("leaves a model out whose key is refused, and goes on with the other", async () => {
+  it("leaves a model out whose key is refused, and continues with the other", async () => {
     const refused: Sample = {
       kind: "faltered",
       because: "small: 401",

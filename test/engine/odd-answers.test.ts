@@ -1,5 +1,5 @@
 // Answers that no model should give, to every kind of question: each is spoiled, and the run ends
-// in a state that says so and from which a person goes on.
+// in a state that says so and from which a person continues.
 import { describe, expect, it } from "vitest";
 import type { Prompt, Sample } from "../../src/core/agent/prompt.ts";
 import type { Role } from "../../src/core/election/election.ts";

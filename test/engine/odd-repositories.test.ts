@@ -149,7 +149,7 @@ describe("a repository without a single file", () => {
     expect([...lineOf(ended).keys()].toSorted()).toEqual(["src/price.js", "test/round.txt"]);
   });
 
-  it("is given up before anything is bought where its tests were to judge", async () => {
+  it("is given up before any model call where its tests were to judge", async () => {
     const { run, events } = await play(new Map(), { tests: green });
     expect(run.phase).toMatchObject({ kind: "failed" });
     expect(run.spend.samples).toBe(0);

@@ -1,5 +1,5 @@
 // A person moves something between Quorum's look and its merge: nothing of theirs is lost, and one
-// retry at most lets the run go on.
+// retry at most lets the run continue.
 import { describe, expect, it } from "vitest";
 import { no } from "../../src/core/kernel.ts";
 import { blockedUnits } from "../../src/core/run/next.ts";
@@ -42,7 +42,7 @@ describe("a person who moves a head just before it is merged", () => {
     expect(one.violations()).toEqual([]);
   });
 
-  it("on the line has the unit built again there, and nobody is asked", async () => {
+  it("on the run branch has the unit built again there, and nobody is asked", async () => {
     const one = beforeMerge(() => {
       pushOnto(one, "quorum/7-aaaa");
       return no("head moved");

@@ -77,7 +77,7 @@ export interface Summary {
   readonly merged: number;
   /** Branch, base and state of each pull request, in the order of their numbers. */
   readonly pulls: readonly (readonly string[])[];
-  /** Path and content of each file on the line. */
+  /** Path and content of each file on the run branch. */
   readonly files: readonly (readonly [string, unknown])[];
   readonly comments: number;
 }

@@ -1,4 +1,4 @@
-// A process that is told to end: what it waits for, for how long, and what the next one takes up.
+// A process that is told to end: what it waits for, for how long, and what the next one resumes.
 import { describe, expect, it } from "vitest";
 import type { Sample } from "../../src/core/agent/prompt.ts";
 import type { Event } from "../../src/core/run/event.ts";
@@ -12,7 +12,7 @@ const outside = /^(createBranch|comment|commit|propose|check|merge|sample|sandbo
 const eventsOf = (one: Stage): Event[] => [...one.journal.read(one.started.run)].flat();
 
 describe("a process that is stopped", () => {
-  const givenUp = "not done in time and given up: the next start takes it up again";
+  const givenUp = "actions did not finish before shutdown; the next start retries them";
 
   it("leaves a sandbox job that ignores the abort to the next process", async () => {
     const held = Promise.withResolvers<void>();
@@ -102,7 +102,7 @@ describe("a process that is stopped", () => {
     expect(one.logged).toContain(givenUp);
   });
 
-  it("starts nothing more, waits for what is under way, and flushes it", async () => {
+  it("starts nothing more, waits for what is in progress, and flushes it", async () => {
     const one = stage();
     while (!one.calls.includes("checks")) await one.play(100);
     const before = one.calls.length;

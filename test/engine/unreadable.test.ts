@@ -1,4 +1,4 @@
-// A run whose journal cannot be understood stands still in words; it holds up nobody else.
+// A run whose journal cannot be understood is paused in words; it holds up nobody else.
 import { describe, expect, it } from "vitest";
 import type { Event } from "../../src/core/run/event.ts";
 import { runId, type RunId } from "../../src/core/run/names.ts";
@@ -83,7 +83,7 @@ describe("a run with an event that this version does not know", () => {
     expect(runs.words(other, "status")).toMatch(/needs a person/);
   });
 
-  it("goes on where it was when the version that knows it is back", async () => {
+  it("continues where it was when the version that knows it is back", async () => {
     const known = (event: Event): boolean => JSON.stringify(event) !== JSON.stringify(newer);
     const one = withNewer((inner) => ({
       ...inner,

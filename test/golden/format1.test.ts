@@ -1,4 +1,4 @@
-// Journals of format 1 read as they did then, and unfinished runs go on. The journals and their
+// Journals of format 1 read as they did then, and unfinished runs continue. The journals and their
 // outcomes in format1/ were written by commit 59ebab2 and cannot be recorded again.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";

@@ -25,7 +25,7 @@ export const eventsOf = (name: string): readonly Event[] =>
 
 /**
  * Everything that a run has come to, as JSON: its state without what its first event says anyway,
- * and the actions that should be under way, each with its time.
+ * and the actions that should be running, each with its time.
  */
 export function shown(events: readonly Event[]): unknown {
   let run: Run | null = null;

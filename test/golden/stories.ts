@@ -59,7 +59,7 @@ async function decided(play: Play, unit: number | null): Promise<Stage> {
   return one;
 }
 
-/** CI runs on the line alone, for a minute after each merge. */
+/** CI runs on the run branch alone, for a minute after each merge. */
 async function onLine(green: boolean): Promise<Stage> {
   const one: Stage = stage({
     terms: { ciRoute: "line" },

@@ -1,4 +1,4 @@
-// A stage whose engine takes up recorded journals, on a GitHub that looks as they left it.
+// A stage whose engine resumes recorded journals, on a GitHub that looks as they left it.
 import type { Sha } from "../../src/core/kernel.ts";
 import { branchOf } from "../../src/core/run/children/parent.ts";
 import type { Event } from "../../src/core/run/event.ts";

@@ -4,7 +4,7 @@ import { collect, majorityOf, poll } from "./collect.ts";
 import type { AnswerOf, Election } from "./election.ts";
 import { blocked, open, type Blocked, type Open } from "./task.ts";
 
-export type Briefed = Open | Blocked | { readonly kind: "elected"; readonly brief: Brief };
+type Briefed = Open | Blocked | { readonly kind: "elected"; readonly brief: Brief };
 
 const rounds = 2;
 

@@ -2,10 +2,10 @@
 import { sampleAt, type Answer, type AnswerOf, type Election, type Spoiled } from "./election.ts";
 import type { Assignment, Task } from "./task.ts";
 
-/** Samples that fail before no more are bought for the same question. */
+/** Samples that fail before no more are drawn for the same question. */
 export const failuresMax = 3;
 
-export interface Collected<K extends Answer["kind"]> {
+interface Collected<K extends Answer["kind"]> {
   readonly answers: readonly AnswerOf<K>[];
   /** What is still to arrive; while there is any, `answers` decides nothing. */
   readonly tasks: readonly Task[];

@@ -24,7 +24,7 @@ export type Role =
 
 /** Code or tests that apply, carry no spoiling red flag, and were tried. */
 export interface Patch {
-  /** The vote key K1: patches that differ in spelling alone have the same. */
+  /** The vote key: patches that differ in spelling alone have the same. */
   readonly key: string;
   readonly edits: readonly Edit[];
   readonly diff: string;

@@ -27,13 +27,13 @@ export interface Upcoming {
 export const nothingUpcoming: Upcoming = { running: [], certain: true };
 
 /** Demands on CI, frozen with the run. Empty = every check that is there, at least one. */
-export interface RequiredCheck {
+interface RequiredCheck {
   readonly name: string;
   /** Null = any app but Quorum's own. */
   readonly app: string | null;
 }
 
-export type CiVerdict =
+type CiVerdict =
   | { readonly kind: "green"; readonly passed: readonly Check[] }
   | { readonly kind: "red"; readonly failed: readonly Check[] }
   | { readonly kind: "pending"; readonly because: string };

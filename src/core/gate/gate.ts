@@ -1,4 +1,4 @@
-// May this head be merged, and why not: the only maker of a pass.
+// The merge gate: decides whether a head may be merged. Nothing else creates a Pass.
 import type { Brand, Sha } from "../kernel.ts";
 
 /** Everything that the decision rests on, for one unit. */
@@ -44,7 +44,7 @@ export type Verdict =
 
 interface Standing {
   readonly state: "holds" | "waits" | "fails";
-  /** Raw words about this head; may quote outside text. */
+  /** Unescaped text about this head; may quote outside text. */
   readonly detail: string;
 }
 
@@ -54,7 +54,7 @@ export type Condition = Standing &
     | { readonly kind: "current" | "verified" | "ci" | "approval" | "acceptance" | "evidence" }
     /** Whether every number was measured, so that only a person can let a missed one pass. */
     | { readonly kind: "measures"; readonly known: boolean }
-    /** Logins whose latest review requests changes; empty also before the first look. */
+    /** Logins whose latest review requests changes; empty also before the first poll. */
     | { readonly kind: "reviews"; readonly requestedBy: readonly string[] }
   );
 
@@ -82,18 +82,18 @@ export function needsPerson(condition: Condition): boolean {
 export function gate(input: GateInput): Verdict {
   const conditions = conditionsOf(input);
   const failing = conditions.find((c) => c.state === "fails");
-  if (failing) return { kind: "shut", because: wordsOf(failing), conditions };
+  if (failing) return { kind: "shut", because: reasonOf(failing), conditions };
   const waiting = conditions.find((c) => c.state === "waits");
   const { pull, head, builtOnto } = input;
   if (waiting || pull === null || head === null || builtOnto === null) {
-    const because = waiting ? wordsOf(waiting) : "nothing to merge yet";
+    const because = waiting ? reasonOf(waiting) : "nothing to merge yet";
     return { kind: "waiting", because, conditions };
   }
   const pass = { pull, head, onto: builtOnto, title: input.title } as Pass;
   return { kind: "open", pass, conditions };
 }
 
-const wordsOf = (c: Condition): string => `${conditionNames[c.kind]}: ${c.detail}`;
+const reasonOf = (c: Condition): string => `${conditionNames[c.kind]}: ${c.detail}`;
 
 function conditionsOf(input: GateInput): Condition[] {
   const list: Condition[] = [
@@ -130,7 +130,7 @@ function verified(input: GateInput): Condition {
 function ci(input: GateInput): Condition {
   const kind = "ci";
   const { status } = input;
-  if (status?.head !== input.head) return { kind, state: "waits", detail: "not looked at yet" };
+  if (status?.head !== input.head) return { kind, state: "waits", detail: "not checked yet" };
   if (status.ci === "green") return { kind, state: "holds", detail: status.because };
   return { kind, state: status.ci === "red" ? "fails" : "waits", detail: status.because };
 }
@@ -139,7 +139,7 @@ function reviews(input: GateInput): Condition {
   const kind = "reviews";
   const { status } = input;
   if (status?.head !== input.head)
-    return { kind, state: "waits", detail: "not looked at yet", requestedBy: [] };
+    return { kind, state: "waits", detail: "not checked yet", requestedBy: [] };
   const requestedBy = status.changesRequestedBy;
   return requestedBy.length === 0
     ? { kind, state: "holds", detail: "", requestedBy }
@@ -158,25 +158,25 @@ function approval(input: GateInput): Condition {
 const approvers = ({ status, head }: GateInput): readonly string[] =>
   status?.head === head ? (status?.approvedBy ?? []) : [];
 
-/** A bar that is missed holds the unit until a person lets it pass. */
+/** A missed threshold holds the unit until a person approves it. */
 function measures(input: GateInput): Condition {
   const kind = "measures";
   const list = input.measures;
-  const words = (some: GateInput["measures"]): string =>
+  const describe = (some: GateInput["measures"]): string =>
     some.map(({ bar, reading }) => `${bar}: ${reading}`).join("; ");
   const open = list.filter(({ holds }) => holds === null);
-  if (open.length > 0) return { kind, known: false, state: "waits", detail: words(open) };
+  if (open.length > 0) return { kind, known: false, state: "waits", detail: describe(open) };
   const missed = list.filter(({ holds }) => holds === false);
-  if (missed.length === 0) return { kind, known: true, state: "holds", detail: words(list) };
+  if (missed.length === 0) return { kind, known: true, state: "holds", detail: describe(list) };
   const approved = approvers(input);
   return approved.length > 0
     ? {
         kind,
         known: true,
         state: "holds",
-        detail: `${approved.join(", ")} let pass ${words(missed)}`,
+        detail: `${approved.join(", ")} waived ${describe(missed)}`,
       }
-    : { kind, known: true, state: "waits", detail: `a bar is missed: ${words(missed)}` };
+    : { kind, known: true, state: "waits", detail: `a threshold is missed: ${describe(missed)}` };
 }
 
 function acceptance(input: GateInput): Condition {

@@ -43,7 +43,7 @@ export function begin(started: Started): Run {
     active: [],
     merged: 0,
     branch: {
-      name: lineName(started),
+      name: branchName(started),
       openedAt: 0,
       head: null,
       heads: [],
@@ -68,7 +68,7 @@ export function begin(started: Started): Run {
   return blocked ? { ...empty, phase: { kind: "failed", because: blocked } } : empty;
 }
 
-function lineName(started: Started): string {
+function branchName(started: Started): string {
   return started.config.merge.into === "base" ? started.base.branch : runBranch(started.run);
 }
 

@@ -1,4 +1,4 @@
-// What people tell a run, and what stops it: approve, reject, stop, retry, blocked.
+// Approving, rejecting, stopping, retrying and blocking a run.
 import { briefed, briefingAgain } from "./election/briefs.ts";
 import type { Event, EventOf } from "./event.ts";
 import { waived, missedOnBranch } from "./branch/measures.ts";
@@ -61,8 +61,8 @@ export function continued(run: Run): Run {
 }
 
 /**
- * The run waits for a person, who can let it go on from where it was. Its question
- * stays open when another cause comes on top.
+ * The run waits for a person, who can let it continue from where it was. Its question stays open
+ * when another cause comes on top.
  */
 export function blocked(run: Run, cause: string, budget?: BudgetLimit): Run {
   const { phase } = run;

@@ -1,4 +1,5 @@
 // Facts in the past tense; the journal is a list of them, and the fold of the list is the run.
+// Kinds and fields are stored, so they are never renamed. In them, `line` is the run branch.
 import type { Config } from "../config/config.ts";
 import type { Sampled } from "../election/election.ts";
 import type { Check } from "../gate/checks.ts";
@@ -41,7 +42,7 @@ export interface Pace {
    * is looked up.
    */
   readonly quietMs: number;
-  /** Between two looks at CI when no webhook wakes the run. */
+  /** Between two polls of CI when no webhook wakes the run. */
   readonly lookMs: number;
   /** Between two edits of the status comment. */
   readonly publishMs: number;
@@ -79,13 +80,13 @@ export interface Started {
   readonly seed: string;
   /** Waits, in milliseconds, that the operator chose. */
   readonly pace: Pace;
-  /** The run whose part of a plan this one works; absent for a run that a person set off. */
+  /** The run whose part of a plan this one works; absent for a run that a person started. */
   readonly parent?: Parent;
 }
 
 export type Event =
   | Started
-  /** A process took the run up again; outcomes of writes under way before are unknown. */
+  /** A process resumed the run; the outcomes of its unfinished writes are unknown. */
   | { readonly kind: "resumed"; readonly at: Instant }
   /** A run of format 1 has closed its unmerged work; all later events are of today's format. */
   | { readonly kind: "upgraded"; readonly at: Instant }
@@ -148,7 +149,9 @@ export type Event =
       readonly head: Sha;
       readonly onto: Sha;
     }
-  /** The elected text does not apply to the line as it stands now, or the branch is not ours. */
+  /**
+   * The elected text does not apply to the run branch as it stands now, or the branch is not ours.
+   */
   | {
       readonly kind: "displaced";
       readonly at: Instant;
@@ -161,6 +164,7 @@ export type Event =
     }
   /** The unit's pull request is open and described. */
   | { readonly kind: "opened"; readonly at: Instant; readonly unit: number; readonly pull: number }
+  /** The unit's pull request was polled. */
   | {
       readonly kind: "looked";
       readonly at: Instant;
@@ -182,7 +186,7 @@ export type Event =
       /** Where the target stands after it. */
       readonly line: Sha;
     }
-  /** The early draft pull request from line to base, or the final one. */
+  /** The early draft pull request from the run branch to the base, or the final one. */
   | {
       readonly kind: "finalOpened";
       readonly at: Instant;
@@ -211,6 +215,7 @@ export type Event =
       readonly head: Sha;
       readonly conclusion: string;
     }
+  /** An action failed with an outside error. */
   | {
       readonly kind: "faltered";
       readonly at: Instant;
@@ -219,9 +224,9 @@ export type Event =
       readonly outcome: "none" | "unknown";
       readonly retryAfterMs: number | null;
       readonly lasting: boolean;
-      /** With `lasting`: only this model of the run is out; the others go on without it. */
+      /** With `lasting`: only this model of the run is out; the others continue without it. */
       readonly model?: number;
-      /** With `lasting`: only this unit waits for a person; the others go on. */
+      /** With `lasting`: only this unit waits for a person; the others continue. */
       readonly unit?: number;
       /** The limit that a model call would have exceeded. */
       readonly budget?: BudgetLimit;

@@ -3,10 +3,10 @@ import { assert, unreachable } from "../kernel.ts";
 import { begin } from "./begin.ts";
 import {
   finalOpened,
-  lineLooked,
-  lineMeasured,
-  lineMoved,
-  lineOpened,
+  branchPolled,
+  branchMeasured,
+  branchMoved,
+  branchOpened,
 } from "./branch/transitions.ts";
 import { budgetRaised } from "./budget/raise.ts";
 import { aboutChild, isAboutChild } from "./children/parent.ts";
@@ -24,7 +24,7 @@ import { revised, withUnitRevised } from "./unit/plan.ts";
 import {
   displaced,
   gatePosted,
-  lookedAt,
+  pullPolled,
   mergedUnit,
   opened,
   pushed,
@@ -43,13 +43,13 @@ function current(run: Run | null, event: Event): Run {
     assert(event.kind === "started", `a run begins with started, not ${event.kind}`);
     return begin(event);
   }
-  if (run.phase.kind === "failed" && !isTelling(event)) return run;
+  if (run.phase.kind === "failed" && !countsAfterFailure(event)) return run;
   const after = step(settledBy(run, event), event);
   return after === run || after.at >= event.at ? after : { ...after, at: event.at };
 }
 
-/** What still counts once a run was given up: people and its children are told. */
-const isTelling = (event: Event): boolean =>
+/** A failed run still updates its status comment and ends its child runs. */
+const countsAfterFailure = (event: Event): boolean =>
   event.kind === "published" || event.kind === "faltered" || isAboutChild(event);
 
 function step(run: Run, event: Event): Run {
@@ -66,11 +66,11 @@ function step(run: Run, event: Event): Run {
     case "answered":
       return answered(run, event);
     case "rehearsed":
-      return rehearsed(run, event);
+      return baseTested(run, event);
     case "observed":
       return observed(run, event);
     case "verified":
-      return withUnitRevised(run, event.unit, (s, f) => verified(s, event, f));
+      return withUnitRevised(run, event.unit, (s, c) => verified(s, event, c));
     case "measured":
       return withUnitRevised(run, event.unit, (s) => measured(s, event));
     case "chosen":
@@ -78,13 +78,13 @@ function step(run: Run, event: Event): Run {
     case "pushed":
       return withUnitRevised(run, event.unit, (s) => pushed(s, event));
     case "displaced":
-      return withUnitRevised(run, event.unit, (s, f) => displaced(s, event, f));
+      return withUnitRevised(run, event.unit, (s, c) => displaced(s, event, c));
     case "takenOver":
       return withUnitRevised(run, event.unit, (s) => takenOver(s, event));
     case "opened":
       return withUnitRevised(run, event.unit, (s) => opened(s, event));
     case "looked":
-      return lookedAt(run, event);
+      return pullPolled(run, event);
     case "merged":
       return mergedUnit(run, event);
     case "gatePosted":
@@ -100,13 +100,13 @@ function step(run: Run, event: Event): Run {
     case "published":
       return published(run, event);
     case "lineOpened":
-      return lineOpened(run, event);
+      return branchOpened(run, event);
     case "lineMoved":
-      return lineMoved(run, event.head);
+      return branchMoved(run, event.head);
     case "lineLooked":
-      return lineLooked(run, event);
+      return branchPolled(run, event);
     case "lineMeasured":
-      return lineMeasured(run, event);
+      return branchMeasured(run, event);
     case "finalOpened":
       return finalOpened(run, event);
     case "failed":
@@ -121,7 +121,7 @@ const published = (run: Run, { revision, at, comment }: EventOf<"published">): R
   published: { revision, at, comment },
 });
 
-function rehearsed(run: Run, { because }: EventOf<"rehearsed">): Run {
+function baseTested(run: Run, { because }: EventOf<"rehearsed">): Run {
   if (because === null) return revised({ ...run, baseTests: "passed" });
   return revised({ ...run, baseTests: "unusable", phase: { kind: "failed", because } });
 }

@@ -55,7 +55,7 @@ export const statusMarker = (id: RunId): string => `<!-- quorum:status ${id} -->
 export const gateCheckId = (id: RunId, unit: string, head: Sha): string =>
   `${id}:${unit}:${head.slice(0, 12)}`;
 
-/** The chokepoint of S8: a ref that Quorum may write. Anything else is a bug. */
+/** Every write to a branch passes this check, so that Quorum writes only to its own branches. */
 export function ownBranch(branch: string): string {
   const own = /^quorum\/\d{1,10}-[a-z0-9]{4,12}(\.[a-z0-9-]{1,120})?$/.test(branch);
   assert(own, `a write to the branch ${branch.slice(0, 100)}, which is not Quorum's own`);

@@ -1,4 +1,4 @@
-// Everything that should be under way now, asked of the state alone; [] means waiting or done.
+// The actions that are due, computed from the run's state alone.
 import type { Sha } from "../kernel.ts";
 import { keyOf, type Due, type Timed } from "./action.ts";
 import { branchUnmeasured } from "./branch/measures.ts";
@@ -6,7 +6,7 @@ import { childClosings, childOrders } from "./children/parent.ts";
 import { beforeUpgrade } from "./format1/upgrade.ts";
 import { heldUntil } from "./retries.ts";
 import type { Run } from "./state.ts";
-import { briefActions, nextLookAt, unitActions } from "./unit/next.ts";
+import { briefActions, nextPollAt, unitActions } from "./unit/next.ts";
 
 /** A part of the run whose actions can be asked for alone: the run itself, or one unit. */
 export type Place = "run" | number;
@@ -66,7 +66,7 @@ function branchActions(run: Run, head: Sha): Timed[] {
   if (carriesCi) {
     if (final === null) return [[{ kind: "openFinal", draft: true, head }, 0]];
     if (branchCi?.head !== head || branchCi.ci !== "green") {
-      const from = branchCi?.head === head ? nextLookAt(run, branchCi) : 0;
+      const from = branchCi?.head === head ? nextPollAt(run, branchCi) : 0;
       return [[{ kind: "pollBranch", head }, from]];
     }
   }

@@ -1,5 +1,4 @@
-// Actions that faltered: counted until they go through, then forgotten, so that only failures in a
-// row make the run give up, and a long run does not carry what is past.
+// Retries of failed actions. A success resets the count, so only consecutive failures block a run.
 import type { Instant } from "../kernel.ts";
 import { actions, keyOf, observeKey, sampleKey, type Action } from "./action.ts";
 import { blocked } from "./control.ts";
@@ -11,25 +10,25 @@ import { halted } from "./unit/transitions.ts";
 
 const retriesMax = 10;
 
-/** The run after an action faltered; it waits for a person after ten in a row, or at once. */
+/** The run after an action failed; it waits for a person after ten in a row, or at once. */
 export function actionFailed(run: Run, event: EventOf<"faltered">): Run {
   const known = run.retries.get(event.key);
   const times = (known?.times ?? 0) + 1;
   const model = (known?.model ?? 0) + (event.model === undefined ? 0 : 1);
   const retries = new Map(run.retries);
   const { at: when, because, outcome, retryAfterMs, budget } = event;
-  const down = event.lasting ? downAfter(run, event.model) : null;
+  const modelsDown = event.lasting ? downAfter(run, event.model) : null;
   // Where another model answers in its place, the question is asked again at once.
-  const lasting = event.lasting && event.unit === undefined && down === null;
-  const falter = { times, model, at: when, because, outcome, retryAfterMs, lasting };
-  retries.set(event.key, { ...falter, ...(budget && { budget }) });
+  const lasting = event.lasting && event.unit === undefined && modelsDown === null;
+  const retry = { times, model, at: when, because, outcome, retryAfterMs, lasting };
+  retries.set(event.key, { ...retry, ...(budget && { budget }) });
   const unknownMerge = event.key.startsWith("merge/") && outcome === "unknown";
   const mergesHeldUntil = unknownMerge ? when + run.started.pace.quietMs : run.mergesHeldUntil;
   const after = { ...run, retries, mergesHeldUntil };
   if (event.lasting && event.unit !== undefined) {
     return withUnitRevised(after, event.unit, (s) => halted(s, because, budget));
   }
-  if (down !== null) return revised({ ...after, modelsDown: down });
+  if (modelsDown !== null) return revised({ ...after, modelsDown });
   if (lasting) return blocked(after, because, budget);
   if (times < retriesMax) return times === 1 ? after : revised(after);
   return blocked(after, `gave up after ${times} tries: ${because}`, budget);
@@ -37,15 +36,15 @@ export function actionFailed(run: Run, event: EventOf<"faltered">): Run {
 
 /** The models that are out from now on; null when none would be left, or it is no model's fault. */
 function downAfter(
-  { modelsDown: down, started }: Run,
+  { modelsDown, started }: Run,
   model: number | undefined,
 ): readonly number[] | null {
   if (model === undefined) return null;
-  const out = down.includes(model) ? down : [...down, model];
+  const out = modelsDown.includes(model) ? modelsDown : [...modelsDown, model];
   return out.length < modelsOf(started) ? out : null;
 }
 
-/** Forgets the falters of the actions that this event says went through or came to nothing. */
+/** Forgets the failures of the actions that this event completes or makes obsolete. */
 export function settledBy(run: Run, event: Event): Run {
   if (run.retries.size === 0) return run;
   const isSettled = settles(event);
@@ -118,17 +117,17 @@ export function heldUntil(run: Run, action: Action, key: string): Instant {
   const writes = actions[action.kind].access === "write";
   const restarted = run.resumedAt !== null && writes ? run.resumedAt + quietMs : 0;
   const held = action.kind === "merge" ? Math.max(restarted, run.mergesHeldUntil) : restarted;
-  const falter = run.retries.size > 0 ? run.retries.get(key) : undefined;
-  return falter ? Math.max(held, retryAt(falter, quietMs)) : held;
+  const retry = run.retries.size > 0 ? run.retries.get(key) : undefined;
+  return retry ? Math.max(held, retryAt(retry, quietMs)) : held;
 }
 
 /**
  * Doubling waits from 1 s to 5 min; at least what was asked for, and the quiet time when
  * unknown. Infinity where only somebody else can help: then a call or a retry asks again.
  */
-export function retryAt(falter: Retry, quietMs: number): Instant {
-  if (falter.lasting) return Infinity;
-  const backoff = Math.min(retryMaxMs, retryFirstMs * 2 ** (falter.times - 1));
-  const quiet = falter.outcome === "unknown" ? quietMs : 0;
-  return falter.at + Math.max(backoff, quiet, falter.retryAfterMs ?? 0);
+export function retryAt(retry: Retry, quietMs: number): Instant {
+  if (retry.lasting) return Infinity;
+  const backoff = Math.min(retryMaxMs, retryFirstMs * 2 ** (retry.times - 1));
+  const quiet = retry.outcome === "unknown" ? quietMs : 0;
+  return retry.at + Math.max(backoff, quiet, retry.retryAfterMs ?? 0);
 }

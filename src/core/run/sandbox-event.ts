@@ -34,7 +34,7 @@ export type SandboxEvent =
       readonly tree?: string;
       readonly found: readonly Reading[];
     }
-  /** The same on the finished line, before it is proposed to the base branch. */
+  /** The same on the finished run branch, before it is proposed to the base branch. */
   | {
       readonly kind: "lineMeasured";
       readonly at: Instant;

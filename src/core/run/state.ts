@@ -41,13 +41,10 @@ export type Phase =
     }
   | { readonly kind: "failed"; readonly because: string };
 
-export type LivePhase = Exclude<
-  Phase,
-  { readonly kind: "blocked" | "stopped" | "failed" | "done" }
->;
+type LivePhase = Exclude<Phase, { readonly kind: "blocked" | "stopped" | "failed" | "done" }>;
 
 /** The latest election of the run's brief. */
-export interface Briefing {
+interface Briefing {
   /** From 1; each retry, answer and rejection draws afresh. */
   readonly attempt: number;
   readonly election: Election;
@@ -56,7 +53,7 @@ export interface Briefing {
 }
 
 /** A person's answer to a question of the run. */
-export interface Decision {
+interface Decision {
   readonly key: string;
   readonly by: string;
   readonly question: string;
@@ -76,7 +73,7 @@ export interface Run {
   readonly noChange: NoChange | null;
   /**
    * The run has one unit. Its commit is the run branch, its pull request goes to the base branch
-   * (the `line`), and the run is done when the gate opens: people merge it.
+   * (`branch`), and the run is done when the gate opens: people merge it.
    */
   readonly single: boolean;
   readonly plan: Plan;
@@ -86,7 +83,7 @@ export interface Run {
   readonly dependents: readonly (readonly number[])[];
   readonly serving: Serving;
   readonly units: readonly UnitState[];
-  /** Units that may have something under way: neither waiting nor merged, ascending. */
+  /** Units that may have something in progress: neither waiting nor merged, ascending. */
   readonly active: readonly number[];
   readonly merged: number;
   readonly branch: RunBranch;
@@ -101,7 +98,7 @@ export interface Run {
     readonly because: string;
     readonly confirmAt?: Instant;
   } | null;
-  /** The newest measurement of the finished line; null before. */
+  /** The newest measurement of the finished run branch; null before. */
   readonly branchMeasured: BranchMeasurement | null;
   readonly final: { readonly pull: number; readonly draft: boolean } | null;
   readonly spend: Spend;
@@ -128,6 +125,7 @@ export interface Run {
 
 export const isOver = ({ phase }: Run): boolean => ["done", "failed"].includes(phase.kind);
 
+/** A failed action, remembered until it succeeds. */
 export interface Retry {
   readonly times: number;
   /** How many of those times it was a model's doing. */
@@ -136,7 +134,7 @@ export interface Retry {
   readonly because: string;
   readonly outcome: "none" | "unknown";
   readonly retryAfterMs: number | null;
-  /** Trying again cannot help before somebody acts: the action waits for a call. */
+  /** A retry cannot help before somebody acts: the action waits until the run is woken. */
   readonly lasting: boolean;
   readonly budget?: BudgetLimit;
 }

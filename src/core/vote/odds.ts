@@ -3,7 +3,7 @@ import { assert } from "../kernel.ts";
 import type { Margins } from "./rule.ts";
 
 /** Steps of one kind are not equally hard: on a share `weight` votes are right with chance p. */
-export interface Component {
+interface Component {
   /** 0 … 1; the weights of a mixture sum to 1. */
   readonly weight: number;
   /** Chance that one valid vote is right, 0 … 1. */

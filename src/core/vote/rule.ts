@@ -27,7 +27,7 @@ export interface StopRule extends Margins {
 }
 
 export type Standing =
-  /** `short`: no fewer further samples can end it, so exactly these may be under way. */
+  /** `short`: no fewer further samples can end it, so exactly these may be in progress. */
   | { readonly kind: "open"; readonly short: number }
   | {
       readonly kind: "elected";
@@ -48,13 +48,12 @@ export type Standing =
     };
 
 /**
- * What the ballots cast so far have come to (research: split-margin with deficit dispatch).
- *
- * `short` is a lower bound on the distance to every end, elected or not. Keeping exactly `short`
- * samples in flight therefore never starts one that counting in sample-number order would not
- * have used: launched = arrived + short ≤ the sequential stopping time, whatever the latencies,
- * and nothing is in flight when the election ends. No vote weighs more than 1, so that the bound
- * holds for weighted votes too; it is the exact distance where every vote weighs 1.
+ * What the ballots cast so far have come to (split-margin with deficit dispatch). `short` is a
+ * lower bound on the distance to every end, elected or not. Keeping exactly `short` samples in
+ * flight therefore never starts one that counting in sample-number order would not have used:
+ * launched = arrived + short ≤ the sequential stopping time, whatever the latencies, and nothing is
+ * in flight when the election ends. No vote weighs more than 1, so that the bound holds for
+ * weighted votes too; it is the exact distance where every vote weighs 1.
  */
 export function standing(tally: Tally, rule: StopRule): Standing {
   const { counts, valid, spoiled } = tally;

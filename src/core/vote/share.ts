@@ -1,4 +1,4 @@
-// What a handful of verdicts proves: the lower bound of a share, exact for small numbers.
+// The lower confidence bound of a share, exact for small samples.
 import { assert } from "../kernel.ts";
 
 /**

@@ -32,7 +32,7 @@ export interface Tally {
   readonly failed: readonly Struck[];
 }
 
-export interface Struck {
+interface Struck {
   readonly class: ClassId;
   /** At least 1. */
   readonly votes: number;

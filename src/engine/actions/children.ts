@@ -89,7 +89,7 @@ async function passBudget({ run: id, grant }: Child, { run, runs, now }: ActionC
 
 const unknown: ChildView = {
   standing: "failed",
-  because: "the journal does not know it",
+  because: "it is not in the journal",
   merged: 0,
   units: 0,
   pull: null,

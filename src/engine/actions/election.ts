@@ -13,11 +13,11 @@ import { Aborted } from "../loop/abort.ts";
 /**
  * Draws one sample. Throws Aborted where the run or the process stopped, and OutsideError when the
  * model said nothing, lasting when the run's money is used up. Replies are kept in memory until the
- * sample is done, so that a retry goes on where the conversation was.
+ * sample is done, so that a retry continues where the conversation was.
  */
 export async function sample(
   action: ActionOf<"sample">,
-  { run, loaded, ports, agents, trees, sandbox, spending, signal: ended }: ActionContext,
+  { run, loaded, ports, agents, trees, sandbox, spending, signal }: ActionContext,
 ): Outcome<"sample"> {
   const tree = await trees.at(run, action.onto);
   const place = { run, tree, sandbox: usesSandbox(run) ? sandbox : null };
@@ -27,16 +27,16 @@ export async function sample(
   const replies = loaded.replies.get(key) ?? new Map<string, Answered>();
   loaded.replies.set(key, replies);
   const answer = await agents.sample(action, place, async (prompt) => {
-    ended.throwIfAborted();
+    signal.throwIfAborted();
     const asked = digest(JSON.stringify([drawn.model, messagesOf(prompt)]));
     // Nothing is awaited between this check and the reservation in `call`.
     while (!replies.has(asked) && mustWait(prompt, drawn.how, unit, loaded, ports)) {
-      await loaded.headroom.released(ended);
-      ended.throwIfAborted();
+      await loaded.headroom.released(signal);
+      signal.throwIfAborted();
     }
     if (!dueIn(loaded.run, unit ?? "run").some((one) => one.key === key)) throw new Aborted();
     const reply =
-      replies.get(asked) ?? (await call(prompt, drawn, unit, loaded, ports, spending, ended));
+      replies.get(asked) ?? (await call(prompt, drawn, unit, loaded, ports, spending, signal));
     replies.set(asked, reply);
     return reply;
   });

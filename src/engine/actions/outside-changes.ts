@@ -1,4 +1,4 @@
-// What it means that a unit's branch or pull request is not as Quorum left it.
+// Turns changes that others made to branches and pull requests into events.
 import { assert, type Instant, type Sha } from "../../core/kernel.ts";
 import { branchOf } from "../../core/run/children/parent.ts";
 import type { EventOf } from "../../core/run/event.ts";
@@ -10,16 +10,16 @@ import { OutsideError, type PullState } from "../ports.ts";
 type Found = Pick<EventOf<"displaced">, "because" | "detail">;
 
 /**
- * Looks for the cause behind what was found: the line is gone, the unit's branch is gone, or a
- * person did exactly that. Throws OutsideError when GitHub cannot say.
+ * Looks for the cause behind what was found: the run branch is gone, the unit's branch is gone, or
+ * a person did exactly that. Throws OutsideError when GitHub cannot say.
  */
 export async function displaced(
   unit: number,
   found: Found,
   { run, github, now }: GitHubContext,
 ): Promise<EventOf<"displaced" | "lineMoved">> {
-  const line = await github.head(run.branch.name);
-  if (line === null) return missingBranch(run, now());
+  const target = await github.head(run.branch.name);
+  if (target === null) return missingBranch(run, now());
   const state = run.units[unit];
   assert(state !== undefined, `unit ${unit} is not in the plan`);
   const branch = branchOf(run, unit);
@@ -42,23 +42,25 @@ export function pushedTo(
 }
 
 /**
- * Where somebody else moved the line, or that it is gone; null: as far as GitHub shows, it stands
- * at the head that is known, for a read that lags behind may show an older one.
+ * An event if somebody else moved or deleted the run branch. Null for any known head, because a
+ * read may lag behind.
  */
 export async function branchElsewhere({
   run,
   github,
   now,
 }: GitHubContext): Promise<EventOf<"lineMoved"> | null> {
-  const line = await github.head(run.branch.name);
-  if (line === null) return missingBranch(run, now());
-  return run.branch.heads.includes(line) ? null : { kind: "lineMoved", at: now(), head: line };
+  const target = await github.head(run.branch.name);
+  if (target === null) return missingBranch(run, now());
+  return run.branch.heads.includes(target) ? null : { kind: "lineMoved", at: now(), head: target };
 }
 
-/** GitHub shows no line: it is gone, unless it was opened so lately that reads may lag behind. */
+/**
+ * GitHub shows no run branch: it is gone, unless it was opened so lately that reads may lag behind.
+ */
 export function missingBranch(run: Run, now: Instant): EventOf<"lineMoved"> {
   if (now < run.branch.openedAt + run.started.pace.quietMs) {
-    throw new OutsideError("GitHub does not show the line yet", { outcome: "none" });
+    throw new OutsideError("GitHub does not show the target branch yet", { outcome: "none" });
   }
   return { kind: "lineMoved", at: now, head: null };
 }

@@ -11,14 +11,13 @@ import { OutsideError } from "../ports.ts";
 export const strataOf = (models: number): number => Math.min(31, models * variants);
 
 /**
- * A ladder that each model climbs in its own samples, so that they do not copy each other (mdap.md
- * §6.2). Each round through the strata begins one rung higher: no model and no prompt variant is
- * tied to a temperature.
+ * Each model cycles through these, so that its samples differ. Each round through the strata starts
+ * one step later, so no model or prompt variant is tied to a temperature.
  */
 const temperatures = [0.2, 0.4, 0.6, 0.8] as const;
 
 /** Retries of a model at one sample after which the next model is asked for it. */
-const patience = 2;
+const failuresPerModel = 2;
 
 export interface Drawn {
   readonly how: Draw;
@@ -27,8 +26,8 @@ export interface Drawn {
 }
 
 /**
- * The number's own model, or the next one after it that works: when this sample faltered twice,
- * when a person has to act before the model can be used, or when it is not configured any more.
+ * The number's own model, or the next one after it that works: when this sample failed twice, when
+ * a person has to act before the model can be used, or when it is not configured any more.
  * @param names the configured models. Throws OutsideError, lasting, when none of the run's is among
  * them.
  */
@@ -36,7 +35,7 @@ export function drawFor(run: Run, action: ActionOf<"sample">, names: readonly st
   const { started } = run;
   const { n } = action.task;
   const key = keyOf(action);
-  const model = standIn(run, key, modelOf(started, n), names);
+  const model = workingModel(run, key, modelOf(started, n), names);
   const rung = (variantOf(started, n) + roundOf(started, n)) % temperatures.length;
   const how = {
     model: names.indexOf(started.models[model]?.name ?? ""),
@@ -47,12 +46,12 @@ export function drawFor(run: Run, action: ActionOf<"sample">, names: readonly st
   return { how, model };
 }
 
-function standIn(run: Run, key: string, own: number, names: readonly string[]): number {
+function workingModel(run: Run, key: string, own: number, names: readonly string[]): number {
   const terms = run.started;
   const count = modelsOf(terms);
   const configured = (i: number): boolean => names.includes(terms.models[i]?.name ?? "");
-  const falters = run.retries.get(key)?.model ?? 0;
-  const first = own + Math.floor(falters / patience);
+  const failures = run.retries.get(key)?.model ?? 0;
+  const first = own + Math.floor(failures / failuresPerModel);
   const order = Array.from({ length: count }, (_, j) => (first + j) % count).filter(configured);
   const chosen = order.find((i) => !run.modelsDown.includes(i)) ?? order[0];
   if (chosen !== undefined) return chosen;

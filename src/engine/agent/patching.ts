@@ -112,7 +112,8 @@ function patchOf(
   }
   const ids = (shown: boolean) =>
     flags.filter((f) => (f.severity === "warn") === shown).map((f) => f.id);
-  // K1 leaves comments out; where they are what is asked for, each text counts for itself.
+  // The vote key leaves comments out; where they are what is asked for, each text counts for
+  // itself.
   const read =
     unit.tests.length === 0 || requirementsOf(run, context.index).some((one) => one.read);
   const key = read ? digest(JSON.stringify(changes)) : voteKey(tree, changes, syntax);

@@ -15,17 +15,15 @@ interface Account {
   readonly call: number;
   readonly unit: number | null;
   /** `the run's budget of $5.00`, and what was spent of it. */
-  readonly words: (limit: number, spent: number) => readonly [name: string, spent: string];
+  readonly describe: (limit: number, spent: number) => readonly [name: string, spent: string];
   readonly key: BudgetLimit;
 }
 
 /**
- * Throws OutsideError when a call whose cost is promised already could exceed the tokens of its
- * run,
- * or money or tokens of its unit: to be tried again while calls in flight may come out cheaper
- * than promised, lasting when none is. A unit's budget concerns that unit alone.
+ * Throws OutsideError if a call, already included in `promised`, could exceed the run's token
+ * budget or a budget of its unit. The error is lasting only if no other call is in flight.
  */
-export function hold(loaded: LoadedRun, unit: number | null, call: Sum): void {
+export function checkLimits(loaded: LoadedRun, unit: number | null, call: Sum): void {
   const { run } = loaded;
   const budget = budgetOf(run);
   const tokens = (whose: string) => (limit: number, spent: number) =>
@@ -36,7 +34,7 @@ export function hold(loaded: LoadedRun, unit: number | null, call: Sum): void {
     promised: loaded.promised.tokens,
     call: call.tokens,
     unit: null,
-    words: tokens("the run's"),
+    describe: tokens("the run's"),
     key: "runTokens",
   });
   const state = unit === null ? undefined : run.units[unit];
@@ -48,7 +46,7 @@ export function hold(loaded: LoadedRun, unit: number | null, call: Sum): void {
     promised: promised.microUsd,
     call: call.microUsd,
     unit,
-    words: (limit, spent) => [`the unit's budget of $${usd(limit)}`, `$${usd(spent)} spent`],
+    describe: (limit, spent) => [`the unit's budget of $${usd(limit)}`, `$${usd(spent)} spent`],
     key: "unitUsd",
   });
   within({
@@ -57,7 +55,7 @@ export function hold(loaded: LoadedRun, unit: number | null, call: Sum): void {
     promised: promised.tokens,
     call: call.tokens,
     unit,
-    words: tokens("the unit's"),
+    describe: tokens("the unit's"),
     key: "unitTokens",
   });
 }
@@ -83,14 +81,14 @@ export function hasRoom(loaded: LoadedRun, unit: number | null, need: Sum, ports
   return ledger === null || headroom.allows(need, ledger.left());
 }
 
-function within({ limit, spent, promised, call, unit, words, key }: Account): void {
+function within({ limit, spent, promised, call, unit, describe, key }: Account): void {
   if (limit === null || spent + promised <= limit) return;
-  const [name, sum] = words(limit, spent);
-  throw short(promised - call >= 1, name, sum, key, unit);
+  const [name, sum] = describe(limit, spent);
+  throw overBudget(promised - call >= 1, name, sum, key, unit);
 }
 
 /** Calls in flight may come out cheaper than promised: only without any is the budget used up. */
-export function short(
+export function overBudget(
   inFlight: boolean,
   name: string,
   spent: string,

@@ -7,16 +7,16 @@ import type { Event } from "../../core/run/event.ts";
 import { tooLong } from "../agent/agents.ts";
 import type { Drawn } from "../agent/draws.ts";
 import { plus } from "./headroom.ts";
-import { hasRoom, hold, reserveDay, short, usd } from "./limits.ts";
+import { hasRoom, checkLimits, reserveDay, overBudget, usd } from "./limits.ts";
 import { sumOf, tokensMax } from "./tokens.ts";
 import { promise, type LoadedRun } from "../loop/loaded-run.ts";
 import { OutsideError, type Ports } from "../ports.ts";
 
-/** The run's money in the loop's hands: it records what is set aside and what is gone. */
+/** How actions record reservations and costs in the journal. */
 export interface Spending {
   /** Sets money aside durably before a call may spend it; appends the event. */
   reserve(loaded: LoadedRun, microUsd: number): void;
-  /** Records what an action has taken while it is still under way. */
+  /** Records what an action has taken while it is still in progress. */
   charge(loaded: LoadedRun, event: Event): void;
 }
 
@@ -30,7 +30,7 @@ export async function call(
   loaded: LoadedRun,
   ports: Ports,
   spending: Spending,
-  ended: AbortSignal,
+  signal: AbortSignal,
 ): Promise<Answered> {
   const most = mostOf(prompt, how, ports);
   const thinking = ports.model.thinking?.(how);
@@ -39,20 +39,20 @@ export async function call(
   let taken: Sum = { microUsd: 0, tokens: 0 };
   let settle: (taken: Sum) => void = () => {};
   try {
-    hold(loaded, unit, most);
+    checkLimits(loaded, unit, most);
     settle = reserveDay(loaded, most, ports);
     if (most.microUsd > 0) {
       cover(loaded, most.microUsd, spending);
       await (loaded.covered ??= ports.journal.flush());
     }
-    ended.throwIfAborted();
-    const sample = await ports.model.sample(prompt, how, ended);
+    signal.throwIfAborted();
+    const sample = await ports.model.sample(prompt, how, signal);
     if (sample.usage) {
       taken = sumOf(sample.usage);
       spending.charge(loaded, { kind: "called", at: ports.clock.now(), unit, ...sample.usage });
     }
     if (sample.kind !== "faltered") return sample;
-    ended.throwIfAborted();
+    signal.throwIfAborted();
     const { because, retryAfterMs, lasting = false } = sample;
     const cause = sample.tooLong ? tooLong : undefined;
     throw new OutsideError(because, { outcome: "none", retryAfterMs, lasting, model, cause });
@@ -100,7 +100,7 @@ function cover(loaded: LoadedRun, cost: number, spending: Spending): void {
     const name = `the run's budget of $${usd(budget)}`;
     const others = spend.granted.microUsd;
     const granted = others === 0 ? "" : `, $${usd(others)} set aside for child runs`;
-    throw short(inFlight, name, `$${usd(spend.spent)} spent${granted}`, "runUsd");
+    throw overBudget(inFlight, name, `$${usd(spend.spent)} spent${granted}`, "runUsd");
   }
   loaded.covered = null;
   spending.reserve(loaded, Math.max(lacking, Math.min(left, cost * blockCalls)));

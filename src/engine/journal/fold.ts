@@ -6,13 +6,13 @@ import { blocked } from "../../core/run/control.ts";
 import type { Run } from "../../core/run/state.ts";
 import { OutsideError, type Journal, type Version } from "../ports.ts";
 
-export interface Folded {
+interface Folded {
   /** Null for a run that the journal does not know, or whose first event cannot be read. */
   readonly run: Run | null;
   readonly version: Version;
   /**
-   * Why the journal could not be read to its end; null when it was. The run is then the one before,
-   * blocked with these words: nothing is done for it, and nothing is written behind what is unread.
+   * Why the journal could not be read to its end; null if it could. `run` is then the last readable
+   * state, blocked with this message, and nothing is performed or appended for it.
    */
   readonly unreadable: string | null;
 }
@@ -40,7 +40,7 @@ export function fold(journal: Pick<Journal, "read">, id: RunId, visit?: Visitor)
     const unreadable =
       `the journal of this run cannot be read beyond event ${version} (${why}). ` +
       "Quorum changed nothing in it and does nothing for this run. Start the version of Quorum " +
-      "that wrote it, or put the journal back from a backup; then the run goes on by itself";
+      "that wrote it, or restore the journal from a backup; the run then resumes automatically";
     return { run: run === null ? null : blocked(run, unreadable), version, unreadable };
   }
 }

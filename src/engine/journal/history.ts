@@ -1,4 +1,4 @@
-// What the newest ended runs of the journal teach, read once for each run.
+// Statistics of the newest finished runs; each journal is read once.
 import { noPast, pastOf, together, type Past } from "../../core/run/history/past.ts";
 import type { RunId } from "../../core/run/names.ts";
 import type { Journal } from "../ports.ts";

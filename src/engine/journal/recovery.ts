@@ -1,43 +1,42 @@
-// The journal in the engine's hands: when it cannot be used, all runs are put down and, after a
-// pause, taken up again from what it holds, as after a crash.
+// Recovery from journal errors: all runs are unloaded and, after a pause, resumed as after a crash.
 import type { Log } from "../log.ts";
 import { OutsideError, type Clock, type Journal } from "../ports.ts";
 
-export interface Recovery {
+interface Recovery {
   /** The journal, whose failed flushes pause the runs. */
   readonly journal: Journal;
   /** Does work on the journal that may fail; then the runs are paused. */
   guarded(work: () => void): void;
-  /** The journal lost or took nothing: what memory knows beyond it is dropped. */
+  /** Unloads all runs, because memory may hold events that the journal lost. */
   pause(error: unknown): void;
 }
 
 /** How long the journal is left alone after it failed. */
 const pauseMs = 5000;
-const remedy = "see to the disk; the runs go on by themselves from what is recorded";
+const remedy = "check the disk; the runs resume automatically from the journal";
 
 /**
- * @param putDown forgets all runs.
- * @param takeUp takes up the live ones again; called after the pause, and again while it fails.
+ * @param unloadAll forgets all runs.
+ * @param resume resumes the live ones; called after the pause, and again while it fails.
  */
 export function openRecovery(
   journal: Journal,
   clock: Clock,
   log: Log,
-  putDown: () => void,
-  takeUp: () => void,
+  unloadAll: () => void,
+  resume: () => void,
 ): Recovery {
   let paused = false;
 
-  function faltered(error: unknown): void {
+  function pause(error: unknown): void {
     const because = error instanceof Error ? error.message : String(error);
     log.error({ because, pauseMs, remedy }, "the journal cannot be used; runs are paused");
-    putDown();
+    unloadAll();
     if (paused) return;
     paused = true;
     clock.at(clock.now() + pauseMs, () => {
       paused = false;
-      guarded(takeUp);
+      guarded(resume);
     });
   }
 
@@ -45,7 +44,7 @@ export function openRecovery(
     try {
       work();
     } catch (error) {
-      faltered(error);
+      pause(error);
     }
   }
 
@@ -56,16 +55,16 @@ export function openRecovery(
         try {
           await journal.flush();
         } catch (error) {
-          faltered(error);
+          pause(error);
           throw error;
         }
       },
     },
     guarded,
-    pause: faltered,
+    pause,
   };
 }
 
 /** Thrown to a caller whose fact or reservation is in no journal. */
 export const notRecorded = (): OutsideError =>
-  new OutsideError("the journal could not take it; nothing was done", { outcome: "none" });
+  new OutsideError("the journal could not be written; nothing was done", { outcome: "none" });

@@ -1,4 +1,4 @@
-// What an action's error becomes: the world faltered, or the house has a bug.
+// Turns an action's error into an event: an outside error is retried, a bug fails the run.
 import type { Instant } from "../../core/kernel.ts";
 import type { Event } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";
@@ -10,7 +10,7 @@ export function failure(run: Run, key: string, error: unknown, at: Instant, log:
   const id = run.started.run;
   if (error instanceof OutsideError) {
     const { message: because, outcome, retryAfterMs, lasting, model, unit, budget } = error;
-    log.warn({ run: id, key, because, outcome }, "the world faltered");
+    log.warn({ run: id, key, because, outcome }, "an action failed");
     const event = { kind: "faltered", at, key, because, outcome, retryAfterMs, lasting } as const;
     return {
       ...event,

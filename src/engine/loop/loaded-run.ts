@@ -1,5 +1,4 @@
-// One run in the hands of this process: its fold, what is in flight, and what is still to be
-// looked at.
+// A run that this process has loaded: its state and its actions in progress.
 import type { Instant } from "../../core/kernel.ts";
 import type { Answered } from "../../core/agent/reply.ts";
 import { actions, laneOf, type Due } from "../../core/run/action.ts";
@@ -13,9 +12,9 @@ import type { Version } from "../ports.ts";
 export interface LoadedRun {
   run: Run;
   version: Version;
-  /** Lanes of the actions under way. */
+  /** Lanes of the actions in progress. */
   readonly inFlight: Set<string>;
-  /** Aborts the model calls and sandbox jobs of the actions under way. */
+  /** Aborts the model calls and sandbox jobs of the actions in progress. */
   work: AbortController;
   /** Samples in flight; bounded by the run's limit. */
   sampling: number;
@@ -23,7 +22,7 @@ export interface LoadedRun {
   readonly replies: Map<string, Map<string, Answered>>;
   /** What samples may take that are in flight or not yet folded. */
   promised: Sum;
-  /** The same for each unit that has samples under way. */
+  /** The same for each unit that has samples in progress. */
   readonly promisedOf: Map<number, Sum>;
   readonly headroom: Headroom;
   /** Resolves once everything that was set aside is durable; null while nobody has seen to it. */
@@ -34,10 +33,10 @@ export interface LoadedRun {
   /** Places whose actions must be asked for again. */
   readonly dirty: Set<Place>;
   allDirty: boolean;
-  /** Looks were asked for from outside: those that are due later are due now. */
+  /** A webhook or a child run asked for the polls to be done now. */
   woken: boolean;
-  /** Looks that were asked for while the same look was under way: once more, right after it. */
-  readonly lookAgain: Set<string>;
+  /** Polls that were requested while they were running, and are repeated right after. */
+  readonly pollAgain: Set<string>;
   /** A sample had to wait for a free slot. */
   starved: boolean;
   cancelTimer: () => void;
@@ -61,7 +60,7 @@ export function load(run: Run, version: Version): LoadedRun {
     dirty: new Set(),
     allDirty: true,
     woken: false,
-    lookAgain: new Set(),
+    pollAgain: new Set(),
     starved: false,
     cancelTimer: () => {},
     timerAt: Infinity,
@@ -78,8 +77,8 @@ export function promise(loaded: LoadedRun, unit: number | null, more: Sum): void
 }
 
 /**
- * Actions whose time has come, and when to ask again. What is in flight is left out; a look that
- * was asked for is due at once, or once more when it lands.
+ * The actions that are due and not running, and when the next one will be. A requested poll is due
+ * at once, or again when it finishes.
  */
 export function dueNow(loaded: LoadedRun, now: Instant) {
   const { run, woken } = loaded;
@@ -91,11 +90,11 @@ export function dueNow(loaded: LoadedRun, now: Instant) {
       const { action, key, due } = one;
       const pollsNow = woken && actions[action.kind].access === "poll";
       if (loaded.inFlight.has(laneOf(action, key))) {
-        if (pollsNow) loaded.lookAgain.add(key);
+        if (pollsNow) loaded.pollAgain.add(key);
         continue;
       }
-      const asked = pollsNow || loaded.lookAgain.has(key);
-      // Held until somebody calls: only a call or a retry can help.
+      const asked = pollsNow || loaded.pollAgain.has(key);
+      // An action without a due time starts only when the run is woken or retried.
       const called = due === Infinity && woken;
       const at = (asked && !run.retries.has(key)) || called ? now : due;
       if (at <= now) ready.push(one);
@@ -109,8 +108,7 @@ export function dueNow(loaded: LoadedRun, now: Instant) {
 }
 
 /**
- * Notes what an event that was folded changes: the places to look at (a vote without news only its
- * own unit's), and money that is spent now and no longer promised.
+ * Notes where an event may have made actions due, and releases the promised money that it spent.
  */
 export function mark(loaded: LoadedRun, event: Event, before: Run): void {
   if (event.kind === "called") {

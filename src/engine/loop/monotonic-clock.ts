@@ -2,12 +2,12 @@
 import type { Instant } from "../../core/kernel.ts";
 import type { Clock } from "../ports.ts";
 
-export interface MonotonicClock extends Clock {
-  /** A journal tells of this instant: from now on none before it is told. */
+interface MonotonicClock extends Clock {
+  /** Ensures that the clock never returns a time before this one, which a journal recorded. */
   notBefore(instant: Instant): void;
 }
 
-/** The clock, moved ahead by as much as it was seen to be set back; still then while it stands. */
+/** Wraps a clock and compensates for every backward jump. */
 export function monotonic(clock: Clock): MonotonicClock {
   let ahead = 0;
   let last = Number.NEGATIVE_INFINITY;

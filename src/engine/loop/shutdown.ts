@@ -1,4 +1,4 @@
-// The actions under way, and how long a process that ends waits for them.
+// The actions in progress, and how long a process that ends waits for them.
 import type { Action } from "../../core/run/action.ts";
 import type { RunId } from "../../core/run/names.ts";
 import type { Log } from "../log.ts";
@@ -7,14 +7,16 @@ import type { Clock } from "../ports.ts";
 /** For GitHub to confirm a write. One that it does not is looked for later, as after a crash. */
 const waitMs = 5000;
 
-export interface UnderWay {
+interface Running {
   begin(action: Action, run: RunId, key: string): void;
   end(action: Action): void;
-  /** Resolves with true when nothing is under way; after 5 s with false, and logs what is left. */
+  /**
+   * Resolves with true when nothing is in progress; after 5 s with false, and logs what is left.
+   */
   settled(): Promise<boolean>;
 }
 
-export function openUnderWay(clock: Clock, log: Log): UnderWay {
+export function trackRunning(clock: Clock, log: Log): Running {
   const all = new Map<Action, { readonly run: RunId; readonly key: string }>();
   let idle: (() => void) | null = null;
 
@@ -31,7 +33,7 @@ export function openUnderWay(clock: Clock, log: Log): UnderWay {
       const cancel = clock.at(clock.now() + waitMs, done.resolve);
       await done.promise;
       cancel();
-      const message = "not done in time and given up: the next start takes it up again";
+      const message = "actions did not finish before shutdown; the next start retries them";
       for (const [run, left] of Map.groupBy(all.values(), (one) => one.run)) {
         log.warn({ run, keys: left.map(({ key }) => key), waitedMs: waitMs }, message);
       }

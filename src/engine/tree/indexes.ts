@@ -13,13 +13,13 @@ const bytesMaxUsual = 64 * 1024 * 1024;
 /** Of one tree, half a minute's work: of the files beyond it nothing but the path is known. */
 const charsMaxUsual = 100_000_000;
 
-export interface Indexes {
+interface Indexes {
   /** Costs about 0.3 s a megabyte that was never seen, and milliseconds where all were. */
   of(tree: Tree): Promise<Index>;
 }
 
 /**
- * @param turns when others have their turn: reading goes on in pieces.
+ * @param turns when others have their turn: reading continues in pieces.
  * @param bytesMax what is kept of blobs beyond the trees that are alive, in bytes.
  * @param charsMax what is read of a tree, in its own order.
  */

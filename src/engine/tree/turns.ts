@@ -1,8 +1,8 @@
-// Reading much code in pieces, so that everything else has its turn; and no more than a limit.
+// Parses large amounts of code in slices, up to a limit, so that the event loop is not blocked.
 import type { Language } from "../../core/language/table.ts";
 import type { Skim, Syntax } from "../../core/patch/syntax.ts";
 
-/** When to let others have their turn; an entry hands it out, for the engine asks no clock. */
+/** When to yield to the event loop. It is passed in, because the engine reads no real clock. */
 export interface Turns {
   /** True when others have waited for long, 20 ms or so. */
   due(): boolean;
@@ -13,15 +13,15 @@ export interface Turns {
 /** Where nobody else waits. */
 export const alone: Turns = { due: () => false, pass: () => Promise.resolve() };
 
-/** What a text costs that the parser gives up: half a second or more, as a megabyte of others. */
+/** A text that the parser gives up on takes about as long as a megabyte of ordinary code. */
 export const charsGivenUp = 1_000_000;
 /** All code that one prompt is made from; reading it takes a second, or ten where it is hostile. */
 const charsMaxUsual = 4_000_000;
 
 /**
- * What `make` makes of a syntax that reads in pieces: where others have waited for long it is made
- * again after their turn, with all that was read until then. It must do nothing but make. Beyond
- * `charsMax` characters a text is as one that no grammar reads.
+ * Calls `make`, which must be pure, with a caching parser. Whenever it is time to yield, the result
+ * is discarded and `make` is called again afterwards. Texts beyond `charsMax` characters in total
+ * count as unparsable.
  */
 export async function inTurns<Made>(
   syntax: Syntax,

@@ -1,4 +1,4 @@
-// One verification from trees to a verdict: base and candidate run, compared by names, and doubted.
+// Verifies a change: runs the tests on the base and on the change, and compares results by name.
 import { baselineOf, steadyBaseline, type Baseline } from "../../core/verify/baseline.ts";
 import { controlTree, seesFailure, type Ran } from "../../core/verify/control.ts";
 import { casesOf, retiredIn, tailOf } from "../../core/verify/cases.ts";
@@ -40,11 +40,10 @@ export const said = (verdict: Said["verdict"], because: string, tests: number): 
 });
 
 /**
- * Judges a candidate by the named tests of its base and by its own elected ones; all that judges it
- * is taken from the base. The base is run a second time only where the first comparison does not
- * pass: tests that differ then decide nothing, and to drop them cannot undo a pass. A pass is
- * doubted twice: with failing tests added, the same command must not say the same again; and the
- * elected tests must come to the same in every further run of the same tree.
+ * Judges a candidate by the base's tests and its own elected ones; protected files come from the
+ * base. If the comparison fails, the base is run again to exclude flaky tests. A pass is checked
+ * twice more: the report must change when failing tests are added, and the elected tests must pass
+ * in every further run.
  */
 export async function judge(candidate: Candidate, tests: Tests): Promise<Judged> {
   const { base } = candidate;
@@ -73,7 +72,7 @@ export async function judge(candidate: Candidate, tests: Tests): Promise<Judged>
     const because = `runs of the same tree differ in its own tests: ${listed(differing)}`;
     return said("failed", because, after.ran.tests.size);
   }
-  const all = await doubted(base, tree, { before, after, baseline }, tests);
+  const all = await controlled(base, tree, { before, after, baseline }, tests);
   if (all.verdict !== "passed") return all;
   const red = [...after.ran.tests.keys()].filter((name) =>
     [baseline, after.ran].every((report) => report.tests.get(name) === "failed"),
@@ -94,7 +93,7 @@ function compared({ elected, outdated }: Candidate, base: Baseline, { ran }: Att
   return verdict(base, ran, elected.names, retired);
 }
 
-export type BaseVerdict =
+type BaseVerdict =
   | { readonly kind: "named"; readonly tests: number }
   /** The tests cannot judge anything; says why and what to set. */
   | { readonly kind: "unusable"; readonly because: string }
@@ -106,14 +105,14 @@ export async function judgeBase(base: Tree, tests: Tests): Promise<BaseVerdict> 
   for (const time of [1, 2] as const) {
     const one = await attempt(tests, base, time);
     if (one.kind === "unavailable" && one.lasting) {
-      const because = `the sandbox cannot take this repository in: ${one.because}`;
+      const because = `the sandbox cannot load this repository: ${one.because}`;
       return { kind: "unusable", because };
     }
     if (one.kind === "unavailable") return { kind: "unavailable", because: one.because };
     if (one.kind === "limit") return { kind: "unusable", because: `on the base, ${one.because}` };
-    const mute = unnamed(one.ran);
-    if (mute === null) return { kind: "named", tests: one.ran.tests.size };
-    because = `${mute}${endWords(one.ran.code, one.output)}`;
+    const problem = unnamed(one.ran);
+    if (problem === null) return { kind: "named", tests: one.ran.tests.size };
+    because = `${problem}${endWords(one.ran.code, one.output)}`;
   }
   return { kind: "unusable", because };
 }
@@ -148,7 +147,7 @@ const stopped = (which: "wall" | "output" | "memory"): string =>
     ? "the tests took longer than limits.testSeconds in .github/quorum.yml allows"
     : `the tests were stopped at the sandbox's ${which} limit`;
 
-const flakyWords = ({ flaky }: Baseline): string =>
+const flakyNote = ({ flaky }: Baseline): string =>
   flaky.length === 0
     ? ""
     : `; not counted, because two runs of the base differ in them: ${listed(flaky)}`;
@@ -156,7 +155,7 @@ const flakyWords = ({ flaky }: Baseline): string =>
 type Refusal = Exclude<Verdict, { readonly kind: "passed" }>;
 
 function refused(result: Refusal, base: Baseline, { ran, output }: Attempt): Said {
-  const because = result.because + flakyWords(base);
+  const because = result.because + flakyNote(base);
   return result.kind === "failed"
     ? said("failed", `${because}\n${tailOf(output, 1200)}`, ran.tests.size)
     : said("inconclusive", because, ran.tests.size);
@@ -176,10 +175,10 @@ interface Runs {
 }
 
 /** The control: a report that stays the same whatever the tests are does not come from them. */
-async function doubted(base: Tree, tree: Tree, runs: Runs, tests: Tests): Promise<Said> {
+async function controlled(base: Tree, tree: Tree, runs: Runs, tests: Tests): Promise<Said> {
   const { before, after, baseline } = runs;
   const size = after.ran.tests.size;
-  const passed = said("passed", `${size} named tests${flakyWords(baseline)}`, size);
+  const passed = said("passed", `${size} named tests${flakyNote(baseline)}`, size);
   const control = controlTree(tree);
   if (control === null) return passed;
   const own = await attempt(tests, control, 1);

@@ -60,7 +60,7 @@ describe("every election", () => {
     );
   });
 
-  it("ends within its limits, and buys no code that it does not count", () => {
+  it("ends within its limits, and draws no code that it does not count", () => {
     fc.assert(
       fc.property(unruly, order, (world, picks) => {
         const { end, asked } = play(world, picks);

@@ -43,7 +43,7 @@ describe("CI on one commit", () => {
     expect(readCi([{ ...build, suite: 2 }, skipped], [test]).kind).toBe("green");
   });
 
-  it("is red at once, even while other checks are under way", () => {
+  it("is red at once, even while other checks are in progress", () => {
     expect(readCi([check("a", null), check("b", "failure")], []).kind).toBe("red");
   });
 

@@ -46,8 +46,13 @@ describe("the gate", () => {
     ["the target is unknown", { targetHead: null }, "waiting", /the target has moved/],
     ["the sandbox passed another tree", { verifiedOnto: other }, "waiting", /not yet on this tree/],
     ["the sandbox passed nothing", { verifiedOnto: null }, "waiting", /not yet on this tree/],
-    ["nobody looked", { status: null }, "waiting", /not looked at yet/],
-    ["CI was green on another head", { status: { ...look, head: other } }, "waiting", /not looked/],
+    ["nobody looked", { status: null }, "waiting", /not checked yet/],
+    [
+      "CI was green on another head",
+      { status: { ...look, head: other } },
+      "waiting",
+      /not checked/,
+    ],
     ["CI is pending", { status: { ...look, ci: "pending" } }, "waiting", /CI on the exact head/],
     ["CI is red", { status: { ...look, ci: "red" } }, "shut", /CI on the exact head/],
     [
@@ -64,10 +69,10 @@ describe("the gate", () => {
       /R1 m <= 1: not measured/,
     ],
     [
-      "a bar is missed",
+      "a threshold is missed",
       { measures: [{ bar: "R1 m <= 1", holds: false, reading: "measured 2" }] },
       "waiting",
-      /a bar is missed: R1 m <= 1: measured 2/,
+      /a threshold is missed: R1 m <= 1: measured 2/,
     ],
     [
       "a person has to look",
@@ -96,13 +101,13 @@ describe("the gate", () => {
     expect(gate({ ...flagged, status: older }).kind).toBe("waiting");
   });
 
-  it("takes an approval for what a person sees, and to let a missed bar pass", () => {
+  it("takes an approval for what a person sees, and to let a missed threshold pass", () => {
     const approved = { ...open, status: { ...look, approvedBy: ["ann"] } };
     const missed = [{ bar: "R1 m <= 1", holds: false, reading: "measured 2" }];
     const verdict = gate({ ...approved, toAccept: ["R1.A1 (proof)"], measures: missed });
     expect(verdict.kind).toBe("open");
     expect(verdict.conditions.map((c) => c.detail)).toEqual(
-      expect.arrayContaining(["ann let pass R1 m <= 1: measured 2", "ann approved: R1.A1 (proof)"]),
+      expect.arrayContaining(["ann waived R1 m <= 1: measured 2", "ann approved: R1.A1 (proof)"]),
     );
     const open1 = [{ bar: "R1 m <= 1", holds: null, reading: "not measured" }];
     expect(gate({ ...approved, measures: open1 }).kind).toBe("waiting");
@@ -124,7 +129,7 @@ describe("the gate", () => {
     ["a flag wants an approval", { flags: ["secret"] }, ["approval"]],
     ["a person has to look", { toAccept: ["R1.A1 (proof)"] }, ["acceptance"]],
     [
-      "a bar is missed",
+      "a threshold is missed",
       { measures: [{ bar: "R1 m <= 1", holds: false, reading: "measured 2" }] },
       ["measures"],
     ],

@@ -1,4 +1,4 @@
-// Nothing is bought before the test command has named its tests on the base.
+// Nothing is drawn before the test command has named its tests on the base.
 import { describe, expect, it } from "vitest";
 import { allDue } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
@@ -23,12 +23,12 @@ describe("a run that verifies in a sandbox", () => {
     expect(keys(run)).toEqual(["publish"]);
   });
 
-  it("goes on when it was begun before there was a rehearsal", () => {
+  it("continues when it was begun before the base was tested", () => {
     expect(keys(opened(one, sandboxed))).not.toContain("rehearse");
     expect(keys(opened(one, sandboxed))).toContain("sample/0/1/code.0/0");
   });
 
-  it("is not rehearsed where no sandbox stands behind it", () => {
+  it("does not test the base where no sandbox stands behind it", () => {
     expect(keys(fold(startedWith()))).not.toContain("rehearse");
     expect(keys(fold(startedWith({ ...sandboxed, repository: null })))).not.toContain("rehearse");
   });

@@ -144,7 +144,7 @@ describe("a run whose code CI would be the first to run", () => {
 });
 
 describe("a person's orders", () => {
-  it("stop a run, which then asks for nothing, and a retry lets it go on from there", () => {
+  it("stop a run, which then asks for nothing, and a retry lets it continue from there", () => {
     const run = opened(plan);
     const stopped = plus(run, { kind: "stopped", at: 1, by: maintainer });
     expect(allDue(stopped).map((d) => d.key)).toEqual(["publish"]);
@@ -161,7 +161,7 @@ describe("a person's orders", () => {
   });
 });
 
-describe("faltering", () => {
+describe("outside errors", () => {
   const falter = (
     key: string,
     more: Partial<Extract<Event, { kind: "faltered" }>> = {},

@@ -233,7 +233,7 @@ export const merged = (i: number, head: Sha, commitAt: Sha): Event => ({
   line: commitAt,
 });
 
-/** Elected, pushed, its pull request open and green on the line as it stands. */
+/** Elected, pushed, its pull request open and green on the run branch as it stands. */
 export const readyUnit = (i: number, head: Sha, onto: Sha = line): readonly Event[] => [
   ...elect(i),
   pushed(i, head, onto),

@@ -19,7 +19,7 @@ import {
 
 const units = 100;
 
-/** Every unit is elected, pushed and refused by CI again and again; each sample falters once. */
+/** Every unit is elected, pushed and refused by CI again and again; each sample fails once. */
 function* story(rounds: number): Generator<Event> {
   const plan = planOf(...Array.from({ length: units }, (_, i) => unit(`u${i + 1}`)));
   const election = elect(0);

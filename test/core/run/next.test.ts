@@ -1,4 +1,4 @@
-// What should be under way, and from when: waits are arithmetic, never loops.
+// What should be running, and from when: waits are arithmetic, never loops.
 import { describe, expect, it } from "vitest";
 import type { Instant } from "../../../src/core/kernel.ts";
 import { keyOf, laneOf } from "../../../src/core/run/action.ts";
@@ -48,7 +48,7 @@ const falter = (
   ...more,
 });
 
-describe("an action that faltered", () => {
+describe("an action that failed", () => {
   it("waits one second, then twice as long each time, at most five minutes", () => {
     const known = { model: 0, at: 0, because: "", outcome: "none", retryAfterMs: null } as const;
     const wait = (times: number) => retryAt({ ...known, times, lasting: false }, 60_000);
@@ -126,7 +126,7 @@ describe("merges", () => {
     expect(dueOf(request, `merge/1/${b}`)).toBe(60_100);
   });
 
-  it("wait for the unit to be rebuilt on the line when it has moved", () => {
+  it("wait for the unit to be rebuilt on the run branch when it has moved", () => {
     const after = plus(ready, merged(0, a, c));
     expect(keys(after)).toContain(`push/1/1/${c}`);
     expect(keys(after).some((k) => k.startsWith("merge"))).toBe(false);
@@ -156,7 +156,7 @@ describe("merges", () => {
     expect(keys(passed)).toContain(`push/1/1/${c}`);
   });
 
-  it("do not take the line back when an older one is told after a newer", () => {
+  it("do not take the run branch back when an older one is told after a newer", () => {
     const newer = plus(ready, merged(0, a, c), { kind: "lineMoved", at: 0, head: d });
     const late = plus(newer, merged(1, b, c));
     expect(late.merged).toBe(2);
@@ -216,7 +216,7 @@ describe("where CI runs on no unit", () => {
     expect(keys(drafted)).not.toContain("openFinal/draft");
   });
 
-  it("the final pull request waits until CI is green on the line's head", () => {
+  it("the final pull request waits until CI is green on the run branch's head", () => {
     const drafted = plus(firstIn, { kind: "finalOpened", at: 0, pull: 9, draft: true });
     const all = plus(drafted, ...green(1, c, b), merged(1, c, d));
     expect(all.phase.kind).toBe("closing");
@@ -232,7 +232,7 @@ describe("where CI runs on no unit", () => {
     expect(silent.revision).toBe(plus(all, look("pending")).revision);
     const late = plus(silent, { ...look("pending"), at: 7_201_001 });
     const cause = "cause" in late.phase ? late.phase.cause : "";
-    expect(cause).toMatch(/CI did not report on the line at \w+ in time: pend/);
+    expect(cause).toMatch(/CI did not report on the run branch at \w+ in time: pend/);
     const again = plus(late, { kind: "retried", at: 8_000_000, by: maintainer });
     expect(keys(plus(again, { ...look("pending"), at: 8_000_000 }))).toContain("lookLine");
   });

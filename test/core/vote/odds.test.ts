@@ -8,7 +8,7 @@ import "./elections.ts";
 const equal = (k: number) => ({ unanimous: k, lead: k });
 const defaults = { unanimous: 3, lead: 5 };
 
-/** Rows k = 1 … 8: chance of a wrong winner / expected votes (research: ahead-by-k, binary). */
+/** Rows k = 1 … 8: chance of a wrong winner / expected votes (ahead-by-k, binary). */
 const ps = [0.6, 0.7, 0.8, 0.9, 0.95, 0.99, 0.999];
 const aheadByK = [
   "4.0e-1 1 3.0e-1 1 2.0e-1 1 1.0e-1 1 5.0e-2 1 1.0e-2 1 1.0e-3 1",

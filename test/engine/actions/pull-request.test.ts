@@ -12,7 +12,7 @@ const plan = planOf(unit("u1"), unit("u2", ["u1"]));
 /** Opened at 0, with a quiet time of a minute; its unit is about to be merged. */
 const ready = plus(opened(plan), ...readyUnit(0, commit("a")));
 
-/** The merge, performed at an instant on a GitHub that shows no line. */
+/** The merge, performed at an instant on a GitHub that shows no run branch. */
 async function mergedWithoutLine(now: number): Promise<readonly Event[]> {
   const sleep = async (): Promise<void> => {};
   const faults = { api: 0, count: () => {} };
@@ -34,10 +34,10 @@ async function mergedWithoutLine(now: number): Promise<readonly Event[]> {
   return merge(due, { run: ready, github: repository, now: () => now });
 }
 
-describe("a line that GitHub does not show", () => {
+describe("a run branch that GitHub does not show", () => {
   it("is looked for again while reads may still lag behind its opening", async () => {
     const merging = mergedWithoutLine(59_999);
-    await expect(merging).rejects.toThrow(/does not show the line yet/);
+    await expect(merging).rejects.toThrow(/does not show the target branch yet/);
     await expect(merging).rejects.toBeInstanceOf(OutsideError);
   });
 

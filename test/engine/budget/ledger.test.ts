@@ -15,7 +15,7 @@ describe("DayLedger", () => {
         const days = memoryDays();
         const ledger = new DayLedger(days, { microUsd: limit, tokens: null }, () => 0);
         const open: { reservation: Reservation; cost: number; share: number }[] = [];
-        /** Spent, and set aside for calls under way. */
+        /** Spent, and set aside for calls in progress. */
         let known = 0;
         for (const { cost, share } of steps) {
           const reservation = ledger.reserve(money(cost));

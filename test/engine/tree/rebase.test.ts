@@ -32,7 +32,7 @@ describe("what a child made", () => {
     expect(result.ok || result.error).toBe(`${path} was changed on both branches`);
   });
 
-  it("is nothing where the line has it already", () => {
+  it("is nothing where the run branch has it already", () => {
     expect(rebased(base, made, made, same)).toEqual({ ok: true, value: [] });
   });
 

@@ -219,7 +219,7 @@ describe("the words of a failure", () => {
   });
 });
 
-describe("a rehearsal on the base", () => {
+describe("a test run on the base", () => {
   it("tells how many tests are named", async () => {
     const { tests, calls } = sandbox({ base: ran({ a: true, b: false }), after: green });
     expect(await judgeBase(base, tests)).toEqual({ kind: "named", tests: 2 });
@@ -262,7 +262,7 @@ describe("a rehearsal on the base", () => {
     const never = { ...none, because: "The tree holds a submodule at x.", lasting: true } as const;
     expect(await judgeBase(base, sandbox({ base: never, after: green }).tests)).toEqual({
       kind: "unusable",
-      because: "the sandbox cannot take this repository in: The tree holds a submodule at x.",
+      because: "the sandbox cannot load this repository: The tree holds a submodule at x.",
     });
   });
 });

@@ -1,29 +1,24 @@
-// The numbers on the finished line: later units may have broken what the unit that completed a
-// requirement had shown, so they are measured once more on the tree that is proposed to the base.
+// Measurements on the finished run branch, where a later unit may have undone an earlier result.
 import type { Sha } from "../../kernel.ts";
 import { reaches, unworsened, type Reading } from "../../brief/measured.ts";
 import { asksPeople, barOf, measuringOf, readingsOf, type Measuring } from "../unit/acceptance.ts";
 import type { Run } from "../state.ts";
 import { revised } from "../unit/plan.ts";
 
-/**
- * The numbers that the line has to show before it is proposed. Without a line there are none, and a
- * child run leaves them to its parent, which measures what the whole of the part came to.
- */
+/** What is measured before the final pull request. A child run leaves this to its parent. */
 export function branchMeasures(run: Run): readonly Measuring[] {
   if (!asksPeople(run) || run.single || run.started.config.merge.into !== "line") return [];
   const served = run.requirements.filter(({ id }) => (run.serving.get(id) ?? []).length > 0);
   return served.flatMap((r) => measuringOf(run, r) ?? []);
 }
 
-/** Whether the line is still to be measured at this head. */
+/** Whether the run branch is still to be measured at this head. */
 export const branchUnmeasured = (run: Run, head: Sha): boolean =>
   run.branchMeasured?.head !== head && branchMeasures(run).length > 0;
 
 /**
- * A line for each bar that the line misses where it was measured, with what was read before. What a
- * person let pass with a unit and has not become worse since does not count; nor does anything once
- * a person let the line pass.
+ * Describes each threshold that the run branch misses. A miss that was waived for a unit counts
+ * only if it became worse; none counts after a waiver for the branch.
  */
 export function missedOnBranch(run: Run): readonly string[] {
   const { branchMeasured: seen } = run;
@@ -32,13 +27,13 @@ export function missedOnBranch(run: Run): readonly string[] {
     const found = seen.found.find((one) => one.requirement === requirement);
     const now = found ?? { requirement, value: null, because: "it was not measured" };
     if (now.value !== null && reaches(now.value, measure)) return [];
-    const words = `${barOf(requirement, measure)}: ${readingText(now)}`;
+    const text = `${barOf(requirement, measure)}: ${readingText(now)}`;
     const before = earlierReading(run, requirement);
-    if (before === null) return [words];
+    if (before === null) return [text];
     const held = before.value !== null && reaches(before.value, measure);
     if (!held && unworsened(now.value, before.value, measure)) return [];
     const was = `${before.value ?? before.because} when ${before.unit} was merged`;
-    return [`${words} (${was}${held ? "" : ", which a person let pass"})`];
+    return [`${text} (${was}${held ? "" : ", which a person waived"})`];
   });
 }
 
@@ -56,13 +51,13 @@ function earlierReading(run: Run, requirement: string): (Reading & { unit: strin
   return readings.at(-1) ?? null;
 }
 
-/** Whether the run stands still because the finished line misses a bar. */
+/** Whether the run is blocked because the finished run branch misses a threshold. */
 export const awaitsWaiver = (run: Run): boolean =>
   run.phase.kind === "blocked" &&
   run.phase.resume.kind === "closing" &&
   missedOnBranch(run).length > 0;
 
-/** A person lets missed bars pass, and the run goes on; where none waits nothing changes. */
+/** A person waives the missed thresholds, and the run continues. */
 export function waived(run: Run, by: string): Run {
   const { phase, branchMeasured: seen } = run;
   if (!awaitsWaiver(run) || phase.kind !== "blocked" || seen === null) return run;

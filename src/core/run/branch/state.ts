@@ -17,33 +17,33 @@ export interface RunBranch {
   readonly foreign: readonly Sha[];
 }
 
-/** The line with a new head, which was read or made. */
-export const movedTo = (line: RunBranch, head: Sha): RunBranch => ({
-  ...line,
+/** The run branch with a new head, which was read or made. */
+export const movedTo = (branch: RunBranch, head: Sha): RunBranch => ({
+  ...branch,
   head,
-  heads: [head, ...line.heads].slice(0, headsMax),
+  heads: [head, ...branch.heads].slice(0, headsMax),
   lost: false,
 });
 
-/** The line where somebody else has moved it to. */
-export const movedBy = (line: RunBranch, head: Sha): RunBranch => ({
-  ...movedTo(line, head),
-  foreign: [head, ...line.foreign].slice(0, headsMax),
+/** The run branch where somebody else has moved it to. */
+export const movedBy = (branch: RunBranch, head: Sha): RunBranch => ({
+  ...movedTo(branch, head),
+  foreign: [head, ...branch.foreign].slice(0, headsMax),
 });
 
-/** The line after a merge of ours, and after whatever somebody else has put on top of it. */
-export function mergedInto(line: RunBranch, commit: Sha, head: Sha): RunBranch {
-  const known = line.heads.includes(head);
-  const foreign = line.foreign.filter((one) => one !== commit);
-  if (known) return { ...line, foreign };
-  const own = { ...line, foreign };
+/** The run branch after a merge of ours, and after whatever somebody else has put on top of it. */
+export function mergedInto(branch: RunBranch, commit: Sha, head: Sha): RunBranch {
+  const known = branch.heads.includes(head);
+  const foreign = branch.foreign.filter((one) => one !== commit);
+  if (known) return { ...branch, foreign };
+  const own = { ...branch, foreign };
   return head === commit ? movedTo(own, head) : movedBy(own, head);
 }
 
-/** On the line itself. */
+/** What the `measures` commands gave on the finished run branch. */
 export interface BranchMeasurement {
   readonly head: Sha;
   readonly found: readonly Reading[];
-  /** Who let missed bars pass there; null: nobody did. */
+  /** Who waived the missed thresholds; null if nobody did. */
   readonly passedBy: string | null;
 }

@@ -8,11 +8,11 @@ import type { EventOf } from "../event.ts";
 import type { Run } from "../state.ts";
 import { openUnits, revised, withUnit } from "../unit/plan.ts";
 
-export function lineOpened(run: Run, { at: openedAt, head }: EventOf<"lineOpened">): Run {
+export function branchOpened(run: Run, { at: openedAt, head }: EventOf<"lineOpened">): Run {
   return openUnits(revised({ ...run, branch: { ...movedTo(run.branch, head), openedAt } }));
 }
 
-export function lineMoved(run: Run, head: Sha | null): Run {
+export function branchMoved(run: Run, head: Sha | null): Run {
   if (head === null) {
     const lost = { ...run, branch: { ...run.branch, lost: true } };
     return blocked(withoutPulls(lost), `the branch ${run.branch.name} is gone; ${remedy(run)}`);
@@ -29,13 +29,13 @@ const remedy = ({ started, single }: Run): string =>
 const withoutPulls = (run: Run): Run =>
   run.active.reduce((after, i) => withUnit(after, i, (s) => ({ ...s, pull: null })), run);
 
-/** CI on the line: red, or silent for too long, it asks a person; the same again tells nobody. */
-export function lineLooked(run: Run, event: EventOf<"lineLooked">): Run {
+/** Blocks the run if CI on the run branch failed or did not report in time. */
+export function branchPolled(run: Run, event: EventOf<"lineLooked">): Run {
   const { at, head, ci, because } = event;
   const before = run.branchCi?.head === head ? run.branchCi : null;
   const since = before?.since ?? at;
   const seen = { ...run, branchCi: { at, since, head, ...readingOf(event) } };
-  const place = `the line at ${head.slice(0, 12)}`;
+  const place = `the run branch at ${head.slice(0, 12)}`;
   if (ci === "red") return blocked(seen, `CI is red on ${place}: ${because}`);
   if (awaitsCi(event) && at - since > run.started.config.limits.ciMinutes * 60_000) {
     return blocked(seen, `CI did not report on ${place} in time: ${because}`);
@@ -44,16 +44,16 @@ export function lineLooked(run: Run, event: EventOf<"lineLooked">): Run {
 }
 
 /**
- * The finished line was measured; bars that it misses are a person's to weigh. An older head, or
- * the same once more, tells nothing: what a person let pass stays passed.
+ * Blocks the run if the finished branch misses a threshold. An older or repeated measurement is
+ * ignored, so that a waiver stays valid.
  */
-export function lineMeasured(run: Run, { head, found }: EventOf<"lineMeasured">): Run {
+export function branchMeasured(run: Run, { head, found }: EventOf<"lineMeasured">): Run {
   if (head !== run.branch.head || head === run.branchMeasured?.head) return run;
   const after = revised({ ...run, branchMeasured: { head, found, passedBy: null } });
   const missed = missedOnBranch(after);
   if (missed.length === 0 || run.phase.kind !== "closing") return after;
-  const place = `the finished line at ${head.slice(0, 12)}`;
-  return blocked(after, `a bar is missed on ${place}: ${missed.join("; ")}`);
+  const place = `the run branch at ${head.slice(0, 12)}`;
+  return blocked(after, `a threshold is missed on ${place}: ${missed.join("; ")}`);
 }
 
 export function finalOpened(run: Run, { pull, draft }: EventOf<"finalOpened">): Run {

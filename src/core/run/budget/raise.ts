@@ -38,7 +38,9 @@ function isBlockedBy({ phase, retries }: Run, limit: BudgetLimit): boolean {
   );
 }
 
-/** A child run under way gets half of the increase; the next look at it, due now, passes it on. */
+/**
+ * A child run in progress gets half of the increase; the next poll of it, due now, passes it on.
+ */
 function shared(run: Run, i: number, limit: BudgetLimit, increase: number): Run {
   const state = run.units[i];
   if (state?.phase.kind !== "child" || state.child === null) return run;

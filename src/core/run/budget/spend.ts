@@ -12,7 +12,7 @@ export interface UnitCost extends Sum {
   readonly units: number;
 }
 
-/** The settings under `budget` that a person may raise while the run is under way. */
+/** The settings under `budget` that a person may raise while the run is in progress. */
 export const budgetLimits = ["runUsd", "runTokens", "unitUsd", "unitTokens"] as const;
 
 export type BudgetLimit = (typeof budgetLimits)[number];

@@ -12,9 +12,9 @@ export interface Parent {
   readonly issue: number;
   readonly unit: string;
   readonly title: string;
-  /** 1 for a child of a run that a person set off, 2 for its child, … */
+  /** 1 for a child of a run that a person started, 2 for its child, … */
   readonly depth: number;
-  /** The issue of the run that a person set off, where that is not the parent's. */
+  /** The issue of the run that a person started, where that is not the parent's. */
   readonly root?: number;
   /** What the part serves, as the parent elected it; ids are the parent's. */
   readonly requirements: readonly Requirement[];
@@ -35,17 +35,19 @@ export interface ChildView {
    * open; `failed`: it is over without one.
    */
   readonly standing: "working" | "waiting" | "done" | "failed";
-  /** Raw words: what it does, or why it stands still. */
+  /** Unescaped text: what it does, or why it is blocked. */
   readonly because: string;
   /** The limit that blocks it or a part of it. */
   readonly budget?: BudgetLimit;
   readonly merged: number;
   /** 0 before it has a plan. */
   readonly units: number;
-  /** The pull request that brings its line into the parent's, and the head of its line. */
+  /**
+   * The pull request that brings its run branch into the parent's, and the head of its run branch.
+   */
   readonly pull: number | null;
   readonly head: Sha | null;
-  /** Somebody else pushed to its line: a person must approve what is in it. */
+  /** Somebody else pushed to its run branch: a person must approve what is in it. */
   readonly touched: boolean;
   /** Present when its branch holds changes by people: their commits in its units. */
   readonly manual?: readonly ManualCommit[];
@@ -60,7 +62,7 @@ export interface ChildView {
 export interface Child {
   readonly issue: number;
   readonly grant: Grant;
-  /** Null until it was started: on the line as it stood at `base`. */
+  /** Null until it was started: on the run branch as it stood at `base`. */
   readonly run: RunId | null;
   readonly base: Sha | null;
   readonly view: ChildView | null;
@@ -77,7 +79,7 @@ export interface Child {
 export interface Dropped {
   readonly attempt: number;
   readonly pull: number;
-  /** Raw words: why nothing came of it. */
+  /** Unescaped text: why nothing came of it. */
   readonly because: string;
 }
 
@@ -100,11 +102,11 @@ export type ChildEvent =
   | (AboutChild & {
       readonly kind: "childStarted";
       readonly run: RunId;
-      /** Where the parent's line stood when the child began. */
+      /** Where the parent's run branch stood when the child began. */
       readonly base: Sha;
     })
   | (AboutChild & { readonly kind: "childSeen"; readonly view: ChildView })
-  /** The child was told to stop or go on with its parent, or that its parent is over. */
+  /** The child was told to stop or continue with its parent, or that its parent is over. */
   | (AboutChild & {
       readonly kind: "childTold";
       readonly order: "stopped" | "retried" | "failed";

@@ -1,6 +1,5 @@
-// Child runs in the hands of their parent. A part of a plan that is too large for it becomes a unit
-// that a run of its own works, on the parent's line, for half of the money that is left; its one
-// pull request goes into that line through the parent's gate. Nothing but these facts is shared.
+// Child runs as their parent sees them. A part that is too large for the plan gets its own run and
+// half of the remaining budget. Its one pull request passes the parent's gate like a unit's.
 import { assert, unreachable, type Instant } from "../../kernel.ts";
 import { digest } from "../../digest.ts";
 import { isChild } from "../../brief/plan.ts";
@@ -68,7 +67,7 @@ function shareOf(run: Run, promised: Sum): Grant {
 
 const nothing: Sum = { microUsd: 0, tokens: 0 };
 
-/** A child that is under way holds its grant; one that is over holds what it took. */
+/** A child that is in progress holds its grant; one that is over holds what it took. */
 function holdOf(state: UnitState | undefined): Sum {
   if (!state?.child) return nothing;
   const { grant, view } = state.child;
@@ -92,20 +91,20 @@ function spent(run: Run, before: UnitState, after: UnitState | undefined): Run["
   return { ...spend, reserved, granted, children: plus(spend.children, was, is) };
 }
 
-/** What should be under way for a unit that a child run works. */
+/** What should be running for a unit that a child run works. */
 export function childActions(run: Run, unit: number, state: UnitState): Timed[] {
   const { child: known, attempt } = state;
-  if (known?.run) return [[{ kind: "pollChild", unit, attempt }, lookAt(run, known.seenAt)]];
+  if (known?.run) return [[{ kind: "pollChild", unit, attempt }, pollAt(run, known.seenAt)]];
   if (run.branch.head === null || run.branch.lost) return [];
   if (known !== null) return [[{ kind: "startChild", unit, attempt }, 0]];
   return mayStart(run, unit) ? [[{ kind: "openChild", unit, attempt }, 0]] : [];
 }
 
-const lookAt = (run: Run, seenAt: Instant): Instant => seenAt + run.started.pace.lookMs;
+const pollAt = (run: Run, seenAt: Instant): Instant => seenAt + run.started.pace.lookMs;
 
 /**
  * One child at a time, in plan order: what a child will write is not known before it has, so the
- * next one begins where the line stands after it.
+ * next one begins where the run branch stands after it.
  */
 function mayStart(run: Run, i: number): boolean {
   return run.active.every((j) => {
@@ -127,7 +126,7 @@ export const childClosings = (run: Run): Timed[] =>
     });
   });
 
-/** What children are told when their parent is stopped, goes on, or is over. */
+/** What children are told when their parent is stopped, continues, or is over. */
 export function childOrders(run: Run): Timed[] {
   const { kind } = run.phase;
   const wanted = kind === "stopped" || kind === "failed" ? kind : null;
@@ -139,9 +138,9 @@ export function childOrders(run: Run): Timed[] {
   });
 }
 
-/** What is in a child's line must have been elected, or a person approves it. */
+/** What is in a child's run branch must have been elected, or a person approves it. */
 export const childFlags = (state: UnitState | undefined): readonly string[] =>
-  state?.child?.view?.touched === true ? ["somebody else pushed to the child run's line"] : [];
+  state?.child?.view?.touched === true ? ["somebody else pushed to the child run's branch"] : [];
 
 /** The issues of all child runs, those of their own children included. */
 export const childIssues = (run: Run): readonly number[] =>

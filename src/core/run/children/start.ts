@@ -11,28 +11,28 @@ import type { Run } from "../state.ts";
 import { requirementsOf } from "../unit/plan.ts";
 
 /**
- * The first event of a child. Its base is the parent's line, its own line goes there by one pull
- * request; it plans and votes by the parent's rules, within what the parent set aside, and waits
- * for an approval where the parent did.
+ * The first event of a child. Its base is the parent's run branch, its own run branch goes there by
+ * one pull request; it plans and votes by the parent's rules, within what the parent set aside, and
+ * waits for an approval where the parent did.
  * @param issue the text that it works from; its number is the sub-issue's.
  */
 export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: Instant): Started {
   const state = run.units[unit];
-  const { started, branch: line } = run;
-  assert(state?.child != null && line.head !== null, `unit ${unit} has no child run to start`);
+  const { started, branch } = run;
+  assert(state?.child != null && branch.head !== null, `unit ${unit} has no child run to start`);
   return {
     ...started,
     at: now,
     run: childRunId(run, unit, state.attempt),
     issue,
-    base: { branch: line.name, head: line.head },
+    base: { branch: branch.name, head: branch.head },
     config: {
       ...started.config,
       budget: childBudget(run, state.child.grant),
-      // Its units go into a line of its own, wherever those of the parent go.
+      // Its units go into a run branch of its own, wherever those of the parent go.
       merge: { into: "line" },
     },
-    // CI that runs on the parent's line alone runs nowhere on the child's.
+    // CI that runs on the parent's run branch alone runs nowhere on the child's.
     ciRoute: started.ciRoute === "line" ? "none" : started.ciRoute,
     seed: digest(`${started.seed}/${unit}/${state.attempt}`),
     parent: parentOf(run, unit),

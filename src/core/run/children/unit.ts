@@ -1,5 +1,4 @@
-// How a unit moves that a child run works: named, started, seen, told; done, it stands where an
-// elected unit stands, and the gate treats its pull request alike.
+// The transitions of a unit that a child run implements. Once that is done, it counts as elected.
 import type { Child, ChildEvent, ChildView, Grant } from "./event.ts";
 import { electedPhase, blockedPhase, type UnitState } from "../unit/state.ts";
 
@@ -38,7 +37,7 @@ export function told(state: UnitState, { order }: Of<"childTold">): UnitState {
   return { ...state, child: { ...state.child, told: order === "retried" ? null : order } };
 }
 
-/** What the child made cannot be merged, or there is nothing: another try is a person's to ask. */
+/** The child run produced nothing that can be merged; only a person's retry starts another. */
 export function gaveUp(state: UnitState, cause: string): UnitState {
   const child: Child | null = state.child === null ? null : { ...state.child, spent: true };
   const pull = state.pull ?? state.child?.view?.pull ?? null;

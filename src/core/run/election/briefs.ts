@@ -113,7 +113,7 @@ export function rebriefed(run: Run, i: number, sample: Sampled): Run {
     requirements: unit.requirements.filter((id) => run.plan.units[i]?.requirements.includes(id)),
   }));
   const after = planned(run, splitInPlace(run.plan, i, units), run.units);
-  const line = { ...run.branch, name: runBranch(run.started.run), lost: true };
-  const grown = run.single && units.length > 1 ? { ...after, single: false, branch: line } : after;
+  const branch = { ...run.branch, name: runBranch(run.started.run), lost: true };
+  const grown = run.single && units.length > 1 ? { ...after, single: false, branch } : after;
   return openUnits(withUnitRevised(grown, i, restarted));
 }

@@ -2,7 +2,7 @@
 import type { Sampled } from "../../election/election.ts";
 import type { Started } from "../event.ts";
 
-export interface Origin {
+interface Origin {
   /** 0 … 30: model and prompt variant. */
   readonly stratum: number;
   /** Above 0, at most 1. */

@@ -140,7 +140,7 @@ export function replanning(run: OldRun, poll: ChoicePoll, votes: readonly Vote[]
     return placed(run, unit, { ...known, replan: result.choice }, working(run));
   }
   const plan = result.kind === "elected" ? replanned(run, unit, result.text) : null;
-  // A unit that was only too large goes on without a new plan.
+  // A unit that was only too large continues without a new plan.
   const goesOn = !plan && known.votes.some(({ large }) => large !== undefined);
   const phase = goesOn ? working(run) : blockedPhase("it failed, and no new plan was agreed on");
   const ended = placed(run, unit, { ...known, replan: null, closed: plan !== null }, phase);

@@ -1,4 +1,4 @@
-// How an unfinished run of format 1 goes on: merged units stay, and a new brief covers the rest.
+// How an unfinished run of format 1 continues: merged units stay, and a new brief covers the rest.
 import { issueRefusal } from "../../brief/issue.ts";
 import { defaultConfig, withCaps, type Config } from "../../config/config.ts";
 import type { Timed } from "../action.ts";

@@ -1,4 +1,4 @@
-// What ended runs teach the next one: how often each model was right, and what a unit takes.
+// Statistics of finished runs: how often each model was right, and what a unit costs.
 import { weightsOf, type Labelled } from "../../vote/worth.ts";
 import type { Event, ModelTerm } from "../event.ts";
 import { evolve } from "../evolve.ts";
@@ -11,7 +11,7 @@ export interface CostRecord {
   readonly unitCost: UnitCost | null;
 }
 
-/** What one ended run teaches. */
+/** The statistics of one finished run. */
 interface Lesson extends CostRecord {
   /** The models that it asked, with their votes for and against the code that was merged. */
   readonly models: readonly (Labelled & { readonly name: string })[];
@@ -23,7 +23,7 @@ export const noPast: Past = [];
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
-/** What one run teaches. @param chunks its events in order. */
+/** The statistics of one run. @param chunks its events in order. */
 export function pastOf(chunks: Iterable<readonly Event[]>): Past {
   let run: Run | null = null;
   for (const events of chunks) for (const event of events) run = evolve(run, event);
@@ -53,7 +53,7 @@ function votesOf(run: Run): Lesson["models"] {
   }));
 }
 
-/** What two pasts teach together. */
+/** Combines the statistics of two sets of runs. */
 export const together = (a: Past, b: Past): Past => [...a, ...b];
 
 /** The models that a new run draws from, and what their votes weigh. @param names at least one. */

@@ -1,4 +1,4 @@
-// What the unit that completes a requirement must show beyond its tests: numbers, a person's look.
+// What a requirement needs beyond tests: measurements, or acceptance by a person.
 import type { Sha } from "../../kernel.ts";
 import { reaches, type Reading } from "../../brief/measured.ts";
 import { measureLine, type Measure, type Requirement } from "../../brief/requirement.ts";
@@ -28,7 +28,7 @@ export interface Measured {
  * The command behind a measure, out of the settings that the run started with: never what an issue
  * or an answer says. Null where a person has to look: no such name there, or no sandbox.
  */
-export function commandFor(run: Run, { metric }: Measure): string | null {
+function commandFor(run: Run, { metric }: Measure): string | null {
   const { measures } = run.started.config;
   if (!usesSandbox(run) || !Object.hasOwn(measures, metric)) return null;
   return measures[metric] ?? null;
@@ -57,7 +57,7 @@ export function measuringOf(run: Run, { id, measure }: Requirement): Measuring |
 }
 
 /** A line for what only a person can see of a requirement: text, and measures without a command. */
-export const seenOf = (run: Run, r: Requirement): readonly string[] => [
+const seenOf = (run: Run, r: Requirement): readonly string[] => [
   ...(r.read ? [`${r.id} (read, not run) ${r.says}`] : []),
   ...(r.measure !== null && measuringOf(run, r) === null
     ? [`${r.id} ${measureLine(r.measure)}`]

@@ -12,11 +12,11 @@ import type { ElectedPhase, UnitState } from "./state.ts";
 import { resultOf } from "./transitions.ts";
 import { conclusionOf, inputOf, unmeasured, verdictOf } from "./verdict.ts";
 
-const unclearPauseMs = 5000;
+const inconclusivePauseMs = 5000;
 
 export function unitActions(run: Run, i: number): Timed[] {
   const state = run.units[i];
-  if (state && run.single && run.phase.kind === "stopped") return lookOnCall(i, state);
+  if (state && run.single && run.phase.kind === "stopped") return pollWhenWoken(i, state);
   if (!state || run.phase.kind !== "units") return [];
   const { phase } = state;
   if (state.takeover && (phase.kind === "voting" || phase.kind === "elected")) {
@@ -33,7 +33,7 @@ export function unitActions(run: Run, i: number): Timed[] {
 }
 
 /** A merge by hand closes the issue, which stops the run; the merge's own webhook then ends it. */
-function lookOnCall(i: number, { phase, pull }: UnitState): Timed[] {
+function pollWhenWoken(i: number, { phase, pull }: UnitState): Timed[] {
   if (phase.kind !== "elected" || phase.push === null || pull === null) return [];
   return [[{ kind: "pollPull", unit: i, head: phase.push.head }, Infinity]];
 }
@@ -41,11 +41,11 @@ function lookOnCall(i: number, { phase, pull }: UnitState): Timed[] {
 export function briefActions(
   run: Run,
   election: Election,
-  poll: ElectionRef & { readonly onto: Sha },
+  ref: ElectionRef & { readonly onto: Sha },
 ): Timed[] {
   const result = decideBrief(election, run.started.config.vote);
   if (result.kind !== "open") return [];
-  return result.tasks.map((task) => [{ kind: "sample", ...poll, task }, 0]);
+  return result.tasks.map((task) => [{ kind: "sample", ...ref, task }, 0]);
 }
 
 function votingActions(run: Run, i: number, state: UnitState): Timed[] {
@@ -53,17 +53,17 @@ function votingActions(run: Run, i: number, state: UnitState): Timed[] {
   if (phase.kind !== "voting") return [];
   const result = resultOf(phase.election, unitContext(run, i));
   if (result.kind !== "open") return [];
-  const poll = { unit: i, attempt, onto: phase.onto };
+  const ref = { unit: i, attempt, onto: phase.onto };
   return [
-    ...result.tasks.map((task): Timed => [{ kind: "sample", ...poll, task }, 0]),
-    ...result.observing.map((observing): Timed => [{ kind: "observe", ...poll, observing }, 0]),
+    ...result.tasks.map((task): Timed => [{ kind: "sample", ...ref, task }, 0]),
+    ...result.observing.map((observing): Timed => [{ kind: "observe", ...ref, observing }, 0]),
   ];
 }
 
-const unclearUntil = (state: UnitState): Instant =>
-  state.inconclusive ? state.inconclusive.at + unclearPauseMs * state.inconclusive.times : 0;
+const reverifyAt = (state: UnitState): Instant =>
+  state.inconclusive ? state.inconclusive.at + inconclusivePauseMs * state.inconclusive.times : 0;
 
-export const nextLookAt = (run: Run, last: { at: number; confirmAt?: number }): number =>
+export const nextPollAt = (run: Run, last: { at: number; confirmAt?: number }): number =>
   last.confirmAt ?? last.at + run.started.pace.lookMs;
 
 function electedActions(
@@ -71,26 +71,27 @@ function electedActions(
   i: number,
   state: UnitState,
   phase: ElectedPhase,
-  line: Sha,
+  target: Sha,
 ): Timed[] {
   const { push } = phase;
   const { attempt } = state;
-  const stale = push !== null && push.onto !== line;
-  const rebuilding = stale && (turnOf(run) === i || phase.verifiedOnto === line);
+  const stale = push !== null && push.onto !== target;
+  const rebuilding = stale && (turnOf(run) === i || phase.verifiedOnto === target);
   if (push === null || rebuilding) {
     if (push === null && !mayOpen(run, i)) return [];
-    if (usesSandbox(run) && phase.verifiedOnto !== line) {
-      return [[{ kind: "verify", unit: i, attempt, onto: line }, unclearUntil(state)]];
+    if (usesSandbox(run) && phase.verifiedOnto !== target) {
+      return [[{ kind: "verify", unit: i, attempt, onto: target }, reverifyAt(state)]];
     }
-    if (unmeasured(run, i, line)) return [[{ kind: "measure", unit: i, attempt, onto: line }, 0]];
-    return [[{ kind: "push", unit: i, attempt, onto: line }, 0]];
+    if (unmeasured(run, i, target))
+      return [[{ kind: "measure", unit: i, attempt, onto: target }, 0]];
+    return [[{ kind: "push", unit: i, attempt, onto: target }, 0]];
   }
   if (state.pull === null || state.describedAttempt !== attempt) {
     return [[{ kind: "open", unit: i, head: push.head }, 0]];
   }
   const list: Timed[] = [];
-  if (!stale && unmeasured(run, i, line)) {
-    list.push([{ kind: "measure", unit: i, attempt, onto: line }, 0]);
+  if (!stale && unmeasured(run, i, target)) {
+    list.push([{ kind: "measure", unit: i, attempt, onto: target }, 0]);
   }
   const verdict = verdictOf(run, i);
   const conclusion = conclusionOf(verdict);
@@ -101,7 +102,7 @@ function electedActions(
   if (verdict.kind === "open" && turnOf(run) === i) {
     return [...list, [{ kind: "merge", unit: i, pass: verdict.pass }, 0]];
   }
-  const from = phase.status ? nextLookAt(run, phase.status) : 0;
+  const from = phase.status ? nextPollAt(run, phase.status) : 0;
   return [...list, [{ kind: "pollPull", unit: i, head: push.head }, from]];
 }
 

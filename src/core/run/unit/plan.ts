@@ -26,23 +26,23 @@ export function planned(run: Run, plan: Plan, known: readonly UnitState[] = []):
   return { ...run, plan, dependents: dependentsOf(plan), serving, units: states };
 }
 
-/** Starts every unit that needs nothing (more), once the line stands. */
+/** Starts every unit that needs nothing (more), once the run branch stands. */
 export function openUnits(run: Run): Run {
   if (run.phase.kind !== "units") return run;
-  const line = run.branch.head;
-  if (line === null) return run;
+  const target = run.branch.head;
+  if (target === null) return run;
   let after = run;
   run.units.forEach((state, i) => {
     if (state.phase.kind === "waiting" && state.phase.missing === 0)
-      after = starting(after, i, line);
+      after = starting(after, i, target);
   });
   return after;
 }
 
-function starting(run: Run, i: number, line: Sha): Run {
+function starting(run: Run, i: number, target: Sha): Run {
   const state = run.units[i];
   if (!state) return run;
-  const begun = unit.begun(state, unitContext(run, i), line);
+  const begun = unit.begun(state, unitContext(run, i), target);
   const units = run.units.with(i, begun);
   const active = [...run.active, i].sort((a, b) => a - b);
   return { ...run, units, active };
@@ -58,7 +58,7 @@ export function withUnitRevised(
   return after === run ? run : revised(after);
 }
 
-/** Applies a transition to one unit without telling people. */
+/** Applies a transition to one unit without raising the revision. */
 export function withUnit(
   run: Run,
   i: number,
@@ -108,7 +108,7 @@ export const sandboxes = ({ sandboxed, config, repository }: Started): boolean =
 export const usesSandbox = (run: Run): boolean => sandboxes(run.started);
 
 /** A unit is merged: its dependents wait for one less; the last one closes the run. */
-export function released(run: Run, i: number, line: Sha): Run {
+export function released(run: Run, i: number, target: Sha): Run {
   let after: Run = {
     ...run,
     merged: run.merged + 1,
@@ -120,7 +120,7 @@ export function released(run: Run, i: number, line: Sha): Run {
     const missing = state.phase.missing - 1;
     const waiting: UnitState = { ...state, phase: { kind: "waiting", missing } };
     after = { ...after, units: after.units.with(j, waiting) };
-    if (missing === 0) after = starting(after, j, line);
+    if (missing === 0) after = starting(after, j, target);
   }
   return after.merged < after.units.length || after.phase.kind !== "units" ? after : closed(after);
 }
@@ -131,5 +131,5 @@ export function closed(run: Run): Run {
   return revised({ ...run, phase: { kind: done ? "done" : "closing" } });
 }
 
-/** Something happened that people should see. */
+/** Raises the revision, which makes an update of the status comment due. */
 export const revised = (run: Run): Run => ({ ...run, revision: run.revision + 1 });

@@ -1,4 +1,4 @@
-// How an elected unit moves by what is seen of it outside: its branch, pull request, CI and merge.
+// The transitions of an elected unit: push, pull request, CI, gate and merge.
 import { isChild } from "../../brief/plan.ts";
 import { awaitsCi, readingOf } from "../../gate/confirm.ts";
 import { mergedInto } from "../branch/state.ts";
@@ -41,10 +41,9 @@ export function displaced(
 }
 
 /**
- * A look at the pull request: green or pending CI is noted; red CI on our head opens a new
- * attempt.
+ * A poll of the pull request: green or pending CI is noted; red CI on our head opens a new attempt.
  */
-function looked(state: UnitState, event: EventOf<"looked">, context: TransitionContext): UnitState {
+function polled(state: UnitState, event: EventOf<"looked">, context: TransitionContext): UnitState {
   const { phase } = state;
   if (phase.kind !== "elected" || phase.push?.head !== event.head) return state;
   if (event.ci === "red") {
@@ -66,14 +65,17 @@ function looked(state: UnitState, event: EventOf<"looked">, context: TransitionC
   };
 }
 
-/** The pull request is there, and its body tells of the attempt under way. */
+/** The pull request is there, and its body tells of the attempt in progress. */
 export const opened = (state: UnitState, event: EventOf<"opened">): UnitState => ({
   ...state,
   pull: event.pull,
   describedAttempt: state.attempt,
 });
 
-export function merged(state: UnitState, event: Pick<EventOf<"merged">, "head" | "commit">): UnitState {
+export function merged(
+  state: UnitState,
+  event: Pick<EventOf<"merged">, "head" | "commit">,
+): UnitState {
   if (state.phase.kind !== "elected") return state;
   const { won, proof, measured } = state.phase;
   const { head, commit } = event;
@@ -81,15 +83,15 @@ export function merged(state: UnitState, event: Pick<EventOf<"merged">, "head" |
   return { ...rest, phase: { kind: "merged", won, proof, measured, head, commit } };
 }
 
-/** People are told what is new: another word of CI, or that waiting for it has come to an end. */
-export function lookedAt(run: Run, event: EventOf<"looked">): Run {
+/** The status comment changes only if the CI result or the unit's phase did. */
+export function pullPolled(run: Run, event: EventOf<"looked">): Run {
   const seen = { ...run, redChecks: event.ci === "red" ? event.failed : run.redChecks };
   const before = run.units[event.unit];
   const same =
     before?.phase.kind === "elected" &&
     before.phase.status?.ci === event.ci &&
     before.phase.status.because === event.because;
-  const after = withUnit(seen, event.unit, (s, f) => looked(s, event, f));
+  const after = withUnit(seen, event.unit, (s, c) => polled(s, event, c));
   const stays = after.units[event.unit]?.phase.kind === before?.phase.kind;
   return after === seen || (same && stays) ? after : revised(after);
 }
@@ -102,11 +104,11 @@ export function gatePosted(run: Run, { unit: i, head, conclusion }: EventOf<"gat
   return run.single && passed ? finished(after, i, { head, commit: head }) : after;
 }
 
-/** A look that began before a newer merge tells an older line: the line never goes back by it. */
+/** A poll that began before a newer merge reports an older head, which is ignored. */
 export function mergedUnit(run: Run, event: EventOf<"merged">): Run {
   if (run.units[event.unit]?.phase.kind !== "elected") return run;
-  const line = mergedInto(run.branch, event.commit, event.line);
-  const after = finished({ ...run, branch: line }, event.unit, event);
+  const branch = mergedInto(run.branch, event.commit, event.line);
+  const after = finished({ ...run, branch }, event.unit, event);
   return run.single ? { ...after, phase: { kind: "done" } } : after;
 }
 

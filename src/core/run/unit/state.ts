@@ -60,10 +60,10 @@ export type UnitPhase =
       readonly kind: "elected";
       /** Null for the work of a child run, and in journals of format 1. */
       readonly won: Won | null;
-      /** The line head on which the whole unit passed; null before. */
+      /** The run branch head on which the whole unit passed; null before. */
       readonly verifiedOnto: Sha | null;
       readonly proof: Proof | null;
-      /** What the settings' commands measured on the line's head that it was verified on. */
+      /** What the settings' commands measured on the run branch's head that it was verified on. */
       readonly measured: Measurement | null;
       readonly push: Push | null;
       readonly status: PullStatus | null;
@@ -82,7 +82,7 @@ export type UnitPhase =
       readonly onto: Sha;
       readonly election: Election;
       readonly cause: string;
-      /** Where it goes on if no brief is approved. */
+      /** Where it continues if no brief is approved. */
       readonly otherwise: UnitPhase;
     }
   | {
@@ -129,7 +129,7 @@ export interface Proof {
 
 export interface Push {
   readonly head: Sha;
-  /** The line's head that it was built on. */
+  /** The run branch's head that it was built on. */
   readonly onto: Sha;
   readonly at: Instant;
 }
@@ -144,8 +144,8 @@ export interface PullStatus {
   readonly approvedBy: readonly string[];
 }
 
-/** With a unit, on the line's head that it was verified on. */
-export interface Measurement {
+/** What the `measures` commands gave for a unit, on the head that it was verified on. */
+interface Measurement {
   readonly onto: Sha;
   /** Digest of the tree that was measured; absent where it could not be built. */
   readonly tree?: string;

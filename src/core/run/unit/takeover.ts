@@ -1,4 +1,4 @@
-// How a unit moves once people pushed to its branch: no election replaces what they changed.
+// The transitions of a unit after people pushed to its branch; no election replaces their changes.
 import type { ManualCommit, TakenOver } from "./manual.ts";
 import { electedPhase, blockedPhase, type UnitState } from "./state.ts";
 

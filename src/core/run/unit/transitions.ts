@@ -1,4 +1,4 @@
-// How a unit moves until it is verified: pure transitions of one unit's state.
+// The transitions of a unit until it is verified.
 import { isChild, type Unit } from "../../brief/plan.ts";
 import { decideUnit, type Decided } from "../../election/decide.ts";
 import {
@@ -16,7 +16,7 @@ import { blockedPhase, electedPhase, type TransitionContext, type UnitState } fr
 import { awaitingTakeover, hasManual, rereading } from "./takeover.ts";
 import * as child from "../children/unit.ts";
 
-const unclearMax = 4;
+const inconclusiveMax = 4;
 const evidenceMax = 3;
 
 /** A unit that waits for all that it needs. */
@@ -72,24 +72,24 @@ export function nextAttempt(
   );
 }
 
-/** The cause goes into one new brief; without one, the unit goes on in the phase that it has. */
+/** The cause goes into one new brief; without one, the unit continues in the phase that it has. */
 function rebriefing(
   state: UnitState,
   cause: string,
-  { rebriefs, target: line }: TransitionContext,
+  { rebriefs, target }: TransitionContext,
 ): UnitState {
-  if (!rebriefs || state.rebriefed || line === null) return state;
-  const fresh = { kind: "briefing", onto: line, election: emptyElection } as const;
+  if (!rebriefs || state.rebriefed || target === null) return state;
+  const fresh = { kind: "briefing", onto: target, election: emptyElection } as const;
   return { ...state, rebriefed: true, phase: { ...fresh, cause, otherwise: state.phase } };
 }
 
-const standings = new WeakMap<Election, Decided>();
+const results = new WeakMap<Election, Decided>();
 
 /** What a unit's election has come to; worked out once, though every model call asks. */
 export function resultOf(election: Election, { rules }: TransitionContext): Decided {
-  const result = standings.get(election) ?? decideUnit(election, rules);
+  const result = results.get(election) ?? decideUnit(election, rules);
   // All units begin with the same empty record, under rules of their own.
-  if (election !== emptyElection) standings.set(election, result);
+  if (election !== emptyElection) results.set(election, result);
   return result;
 }
 
@@ -154,7 +154,7 @@ export function verified(
 
 function inconclusive(state: UnitState, at: Instant, because: string): UnitState {
   const times = (state.inconclusive?.times ?? 0) + 1;
-  if (times < unclearMax) return { ...state, inconclusive: { times, at } };
+  if (times < inconclusiveMax) return { ...state, inconclusive: { times, at } };
   const cause = `verification stayed inconclusive after ${times} tries: ${because}`;
   return { ...state, inconclusive: null, phase: blockedPhase(cause) };
 }

@@ -1,4 +1,4 @@
-// Numbers that a requirement demands are measured once more on the finished line.
+// Numbers that a requirement demands are measured once more on the finished run branch.
 import { describe, expect, it } from "vitest";
 import type { Config } from "../../../../src/core/config/config.ts";
 import { asks } from "../../../../src/core/report/headline.ts";
@@ -74,9 +74,9 @@ const due = (run: Run): string[] =>
   allDue(run).flatMap(({ key }) => (key === "publish" ? [] : [key]));
 const approved: Event = { kind: "approved", at: 0, by: maintainer };
 const retried: Event = { kind: "retried", at: 0, by: maintainer };
-const place = `the finished line at ${end.slice(0, 12)}`;
+const place = `the run branch at ${end.slice(0, 12)}`;
 
-describe("the finished line", () => {
+describe("the finished run branch", () => {
   it("is measured where it stands, before the final pull request", () => {
     expect(due(closing(12))).toEqual([`measureLine/${end}`]);
     expect(due(plus(closing(12), onLine(200)))).toEqual(["openFinal/ready"]);
@@ -113,14 +113,14 @@ describe("the finished line", () => {
   });
 });
 
-describe("a bar that the finished line misses", () => {
+describe("a threshold that the finished run branch misses", () => {
   const run = plus(closing(12), onLine(312));
 
   it("stops the run and says what it was, what it is, and what a person can do", () => {
     const bar = "R1 p99_ms <= 200: measured 312 (12 when u1 was merged)";
     expect(run.phase).toMatchObject({
       kind: "blocked",
-      cause: `a bar is missed on ${place}: ${bar}`,
+      cause: `a threshold is missed on ${place}: ${bar}`,
     });
     expect(due(run)).toEqual([]);
     const [ask] = asks(run);
@@ -141,7 +141,7 @@ describe("a bar that the finished line misses", () => {
     expect(none.phase).toMatchObject({ cause: expect.stringContaining("it was not measured") });
   });
 
-  it("goes on when a person approves, and says who", () => {
+  it("continues when a person approves, and says who", () => {
     expect(whyInapplicable(run, "approved")).toBeNull();
     const passed = plus(run, approved);
     expect(due(passed)).toEqual(["openFinal/ready"]);
@@ -151,7 +151,7 @@ describe("a bar that the finished line misses", () => {
     ]);
   });
 
-  it("is measured again on a retry, and a better number goes on", () => {
+  it("is measured again on a retry, and a better number continues", () => {
     const again = plus(run, retried);
     expect(due(again)).toEqual([`measureLine/${end}`]);
     expect(whyInapplicable(again, "approved")).not.toBeNull();
@@ -165,11 +165,11 @@ describe("a bar that the finished line misses", () => {
     expect(due(plus(run, stopped, retried))).toEqual([`measureLine/${end}`]);
   });
 
-  it("asks again only where it is worse than what a person let pass with its unit", () => {
+  it("asks again only where it is worse than what a person waived with its unit", () => {
     expect(due(plus(closing(250), onLine(250)))).toEqual(["openFinal/ready"]);
     expect(due(plus(closing(null), onLine(null)))).toEqual(["openFinal/ready"]);
     expect(plus(closing(250), onLine(260)).phase).toMatchObject({
-      cause: expect.stringContaining("(250 when u1 was merged, which a person let pass)"),
+      cause: expect.stringContaining("(250 when u1 was merged, which a person waived)"),
     });
     expect(plus(closing(12), onLine(null)).phase).toMatchObject({
       cause: expect.stringContaining("it printed nothing (12 when u1 was merged)"),

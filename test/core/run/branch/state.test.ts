@@ -1,4 +1,4 @@
-// What is asked of GitHub for the run as a whole: its line, and what people see.
+// What is asked of GitHub for the run as a whole: its run branch, and what people see.
 import { describe, expect, it } from "vitest";
 import type { Instant } from "../../../../src/core/kernel.ts";
 import { allDue } from "../../../../src/core/run/next.ts";
@@ -27,7 +27,7 @@ const keys = (run: Run): string[] => allDue(run).map((due) => due.key);
 const dueOf = (run: Run, key: string): Instant | undefined =>
   allDue(run).find((due) => due.key === key)?.due;
 
-describe("the line", () => {
+describe("the run branch", () => {
   it("is opened first, and nothing is drawn before it stands", () => {
     const run = fold(startedWith(), briefed(one));
     expect(keys(run)).toEqual(["openLine", "publish"]);

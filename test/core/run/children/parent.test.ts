@@ -97,7 +97,7 @@ describe("a child run", () => {
     expect(next(run, 30_000).map(keyOf)).toContain("lookChild/1/1");
   });
 
-  it("has everything frozen by its parent, and a line that goes into its parent's", () => {
+  it("has everything frozen by its parent, and a run branch that goes into its parent's", () => {
     const config = { merge: { into: "base" as const } };
     const run = plus(ready({ config, mode: "plan", seed: "seed" }), named);
     const text = { number: issue, title: "T", body: "B" };
@@ -129,12 +129,12 @@ describe("a child run", () => {
     expect(stateOf(plus(green, merged(1, a, commit("c"))), 3).phase.kind).toBe("voting");
   });
 
-  it("whose line somebody else pushed to is not merged before a person approves it", () => {
+  it("whose branch somebody else pushed to is not merged before a person approves it", () => {
     const run = plus(underWay(), seen({ ...done.view, touched: true }), looked(1, a, "green"));
     expect(next(run, 0).map(keyOf)).not.toContain(`merge/1/${a}`);
     expect(unitWait(run, 1)).toMatchObject({
       on: "person",
-      words: expect.stringContaining("somebody else pushed to the child run's line"),
+      words: expect.stringContaining("somebody else pushed to the child run's branch"),
     });
     const approved = plus(run, looked(1, a, "green", { approvedBy: ["ann"] }));
     expect(next(approved, 0).map(keyOf)).toContain(`merge/1/${a}`);
@@ -146,7 +146,7 @@ describe("a child run", () => {
     expect([asksPeople(run), asksPeople(child)]).toEqual([true, false]);
   });
 
-  it("has a touched line where a head is none of its own merges", () => {
+  it("has a touched run branch where a head is none of its own merges", () => {
     const child = plus(opened(plan), ...readyUnit(0, a));
     const moved = plus(child, { kind: "lineMoved", at: 0, head: b });
     expect(childView(moved).touched).toBe(true);
@@ -164,7 +164,7 @@ describe("a child run", () => {
     );
   });
 
-  it("is told once that its parent was stopped, goes on, or is over", () => {
+  it("is told once that its parent was stopped, continues, or is over", () => {
     const by = maintainer;
     const stopped = plus(underWay(), { kind: "stopped", at: 0, by });
     expect(keys(stopped)).toEqual(["tellChild/1/1/stopped"]);

@@ -1,4 +1,4 @@
-// The name of a state tells it from all that can go on differently, and from no other.
+// The name of a state tells it from all that can continue differently, and from no other.
 import type { Action } from "../../../../src/core/run/action.ts";
 import type { Run } from "../../../../src/core/run/state.ts";
 import { due, numberOf } from "./shared.ts";

@@ -78,8 +78,8 @@ export function after(run: Run, what: Held): Run {
 const asked = new WeakMap<Run, readonly Due[]>();
 
 /**
- * What should be under way; publishing and the gate's check run change nothing here and are left
- * out. @param run canonical.
+ * What should be running; publishing and the gate's check run change nothing here and are left out.
+ * @param run canonical.
  */
 export function due(run: Run): readonly Due[] {
   const known = asked.get(run);

@@ -65,7 +65,7 @@ export interface Owner {
   readonly stale: boolean;
   /** What it found out or did and has not recorded yet. */
   readonly held: Held | null;
-  /** A first look that an act is to follow, e.g. "there is no pull request yet". */
+  /** A first poll that an act is to follow, e.g. "there is no pull request yet". */
   readonly looked: string | null;
   /** A webhook asked it to look once more, news or not. */
   readonly woken: boolean;

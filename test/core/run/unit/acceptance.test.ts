@@ -67,7 +67,7 @@ const keys = (run: Run): string[] =>
     .map((d) => d.key)
     .filter((key) => key !== "publish");
 
-/** u1 is merged; u2 is elected and verified where the line stands now. */
+/** u1 is merged; u2 is elected and verified where the run branch stands now. */
 const last = (asked: Requirement, config?: Partial<Config>): Run =>
   plus(
     under(asked, config),
@@ -88,7 +88,7 @@ describe("a measure", () => {
     expect(keys(plus(run, reading(200)))).toEqual([`push/1/1/${second}`]);
   });
 
-  it("is taken anew after the line has moved, and never held against another tree", () => {
+  it("is taken anew after the run branch has moved, and never held against another tree", () => {
     const moved = plus(run, reading(200), ...opened(1, third, second), {
       kind: "lineMoved",
       at: 0,
@@ -105,7 +105,7 @@ describe("a measure", () => {
       1,
     );
 
-  it("opens the gate when it reaches its bar", () => {
+  it("opens the gate when it reaches its threshold", () => {
     const verdict = gateAt(reading(200));
     expect(verdict.kind).toBe("open");
     expect(verdict.conditions.at(-1)).toMatchObject({
@@ -115,10 +115,10 @@ describe("a measure", () => {
   });
 
   it.each([
-    [reading(200.5), "a bar is missed: R1 p99_ms <= 200: measured 200.5"],
+    [reading(200.5), "a threshold is missed: R1 p99_ms <= 200: measured 200.5"],
     [
       reading(null, second, "it said nothing"),
-      "a bar is missed: R1 p99_ms <= 200: it said nothing",
+      "a threshold is missed: R1 p99_ms <= 200: it said nothing",
     ],
   ])("holds the gate with a sentence when it does not", (event, detail) => {
     const verdict = gateAt(event);

@@ -127,7 +127,7 @@ describe("an attempt", () => {
     expect(stateOf(again, 0).phase.kind).toBe("voting");
   });
 
-  it("that is under way is left alone by a retry", () => {
+  it("that is in progress is left alone by a retry", () => {
     const run = opened(one);
     expect(stateOf(plus(run, retried), 0)).toBe(stateOf(run, 0));
   });
@@ -149,7 +149,7 @@ describe("an attempt", () => {
     expect(cause(wait(120_001))).toMatch(/CI did not report on aaaaaaaaaaaa in time: waiting/);
   });
 
-  it("starts again when the whole unit fails on a new head of the line", () => {
+  it("starts again when the whole unit fails on a new head of the run branch", () => {
     const unitOf = plus(opened(one, sandboxed), elect(0), verified(0, "passed"));
     const run = plus(unitOf, verified(0, "failed", { onto: commit("2") }));
     expect(stateOf(run, 0)).toMatchObject({ attempt: 2, phase: { kind: "voting" } });
@@ -159,7 +159,7 @@ describe("an attempt", () => {
 describe("a displaced unit", () => {
   const run = plus(opened(one), elect(0), pushed(0, commit("a")), pulled(0));
 
-  it("is voted again when its text no longer fits the line", () => {
+  it("is voted again when its text no longer fits the run branch", () => {
     expect(stateOf(plus(run, displaced("stale")), 0)).toMatchObject({ attempt: 2 });
   });
 
@@ -189,7 +189,7 @@ describe("a displaced unit", () => {
     expect(keys(plus(second, pulled(0)))).not.toContain("open/0");
   });
 
-  it("looks for its pull request again once the line that it went with is back", () => {
+  it("looks for its pull request again once the run branch that it went with is back", () => {
     const lost = plus(run, { kind: "lineMoved", at: 0, head: null }, retried);
     expect(keys(lost)).toContain("openLine");
     expect(keys(lost)).not.toContain("open/0");
@@ -217,7 +217,7 @@ describe("a unit that needs others", () => {
     return plus(run, ...readyUnit(i, head, onto), merged(i, head, lines[i] ?? line));
   };
 
-  it("starts on the line's new head when the last of them is merged", () => {
+  it("starts on the run branch's new head when the last of them is merged", () => {
     let run = opened(diamond);
     expect(run.active).toEqual([0]);
     run = done(run, 0);
