@@ -1,6 +1,19 @@
 // Votes per class. The tally depends on which ballots were cast, never on the order they came in.
 import { assert, type Brand } from "../kernel.ts";
 
+/** Names an equivalence class of answers, or the proposal that a ballot chose. */
+export type ClassId = Brand<string, "ClassId">;
+
+export type Ballot =
+  | { readonly kind: "valid"; readonly class: ClassId }
+  /** `flags`: ids of the red flags raised, at least one. */
+  | {
+      readonly kind: "spoiled";
+      readonly flags: readonly string[];
+      /** The class that it voted for and that failed its check. */
+      readonly class?: ClassId;
+    };
+
 /** Strata are bits of one integer, numbered from 0. */
 const strataMax = 31;
 
@@ -99,29 +112,3 @@ function counted(counts: readonly Count[], one: Count): Count[] {
 /** Classes with most weight first, then lowest sample number. */
 export const ranked = ({ counts }: Tally): readonly Count[] =>
   counts.toSorted((a, b) => b.weight - a.weight || a.first - b.first);
-
-/** The class failed its check: its votes become spoiled. A class without votes changes nothing. */
-export function strike(tally: Tally, failed: ClassId): Tally {
-  const struck = tally.counts.find((count) => count.class === failed);
-  if (!struck) return tally;
-  return {
-    counts: tally.counts.filter((count) => count !== struck),
-    valid: tally.valid - struck.votes,
-    spoiled: tally.spoiled + struck.votes,
-    struck: tally.struck + struck.votes,
-    failed: withFailed(tally.failed, failed, struck.votes),
-  };
-}
-
-/** Names an equivalence class of answers, or the proposal that a ballot chose. */
-export type ClassId = Brand<string, "ClassId">;
-
-export type Ballot =
-  | { readonly kind: "valid"; readonly class: ClassId }
-  /** `flags`: ids of the red flags raised, at least one. */
-  | {
-      readonly kind: "spoiled";
-      readonly flags: readonly string[];
-      /** The class that it voted for and that failed its check. */
-      readonly class?: ClassId;
-    };

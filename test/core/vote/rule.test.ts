@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { standing, type Standing, type StopRule } from "../../../src/core/vote/rule.ts";
-import { cast, strike, type Tally } from "../../../src/core/vote/tally.ts";
+import { cast, type Tally } from "../../../src/core/vote/tally.ts";
 import { dispatched, fewestToEnd, smallRule } from "./dispatch.ts";
 import {
   anyRule,
@@ -11,6 +11,7 @@ import {
   paper,
   samplesOf,
   sequentially,
+  struck,
   tallyOf,
   vote,
   type Sample,
@@ -18,6 +19,14 @@ import {
 
 const split: StopRule = { unanimous: 3, lead: 5, capVotes: 24, samplesMax: 60, strataMin: 1 };
 const after = (text: string, rule: StopRule): Standing => standing(tallyOf(samplesOf(text)), rule);
+
+/** The tally of these votes, in which one class failed its check. */
+const withFailed = (votes: string, failed: string): Tally =>
+  tallyOf(
+    samplesOf(votes).map((sample, n) =>
+      votes[n] === failed ? { ...sample, ballot: { ...struck, class: named(failed) } } : sample,
+    ),
+  );
 
 describe("the split-margin rule", () => {
   it.each([
@@ -37,10 +46,10 @@ describe("the split-margin rule", () => {
 
   it("takes classes that failed their check for dissent where it is told so", () => {
     const rule = { ...split, failuresDissent: true };
-    const torn = strike(tallyOf(samplesOf("BAA")), named("B"));
-    expect(standing(torn, split)).toEqual({ kind: "open", short: 1 });
-    expect(standing(torn, rule)).toEqual({ kind: "open", short: 3 });
-    const won = strike(tallyOf(samplesOf("BAAAAA")), named("B"));
+    const divided = withFailed("BAA", "B");
+    expect(standing(divided, split)).toEqual({ kind: "open", short: 1 });
+    expect(standing(divided, rule)).toEqual({ kind: "open", short: 3 });
+    const won = withFailed("BAAAAA", "B");
     expect(standing(won, rule)).toEqual({ kind: "elected", class: "A", votes: 5, runnerUp: 0 });
   });
 
@@ -168,7 +177,7 @@ describe("samples that are mostly discarded", () => {
   });
 
   it("are not those of a class that failed its check", () => {
-    const tally = strike(tallyOf(samplesOf("AAAA-B")), named("A"));
+    const tally = withFailed("AAAA-B", "A");
     expect(standing(tally, picky).kind).toBe("open");
   });
 });

@@ -1,17 +1,8 @@
 // The tally: counting, spoiled ballots, struck classes, independence of order.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { cast, emptyTally, strike } from "../../../src/core/vote/tally.ts";
-import {
-  anySamples,
-  anyWeighted,
-  named,
-  samplesOf,
-  spoiled,
-  struck,
-  tallyOf,
-  vote,
-} from "./elections.ts";
+import { cast, emptyTally } from "../../../src/core/vote/tally.ts";
+import { anyWeighted, named, samplesOf, spoiled, struck, tallyOf, vote } from "./elections.ts";
 
 describe("a tally", () => {
   it("counts votes, strata and the first sample number of every class", () => {
@@ -32,7 +23,7 @@ describe("a tally", () => {
     const before = tallyOf(samplesOf("AB"));
     const copy = structuredClone(before);
     cast(before, 2, 0, vote("A"));
-    strike(before, named("A"));
+    cast(before, 2, 0, { ...struck, class: named("A") });
     expect(before).toEqual(copy);
   });
 
@@ -66,19 +57,6 @@ describe("a tally", () => {
           if (next) tally = cast(tally, next.n, next.stratum, next.ballot, next.weight);
         }
         expect(tally).toEqual(tallyOf(samples));
-      }),
-    );
-  });
-
-  it("turns the votes of a struck class into spoiled ones, as if they had been so at once", () => {
-    fc.assert(
-      fc.property(anySamples, fc.constantFrom("A", "B", "E"), (samples, failed) => {
-        const asIf = samples.map((s) =>
-          s.ballot.kind === "valid" && s.ballot.class === failed
-            ? { ...s, ballot: { ...struck, class: named(failed) } }
-            : s,
-        );
-        expect(strike(tallyOf(samples), named(failed))).toEqual(tallyOf(asIf));
       }),
     );
   });
