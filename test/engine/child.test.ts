@@ -45,7 +45,7 @@ async function tell(one: Stage, run: Run, kind: "stopped" | "retried"): Promise<
 }
 
 describe("a part that is too large", () => {
-  it("becomes a child run that publishes one pull request into its parent's run branch", async () => {
+  it("becomes a child run that publishes one pull request into its parent's branch", async () => {
     const one = await played();
     expect(one.violations()).toEqual([]);
     expect(one.summary()).toMatchObject({ phase: { kind: "done" }, merged: 4 });

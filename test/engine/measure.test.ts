@@ -86,7 +86,7 @@ describe("a number that a later unit changes", () => {
     expect(one.run().branchMeasured?.passedBy).toBe("maintainer");
   });
 
-  it("is measured where a person pushed to the run branch in the meantime", async () => {
+  it("is measured where a person pushed to the run branch meanwhile", async () => {
     const one = stage(play("p99_ms: 312\n"));
     await one.play(60 * minute);
     const line = one.run().branch.name;

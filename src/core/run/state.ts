@@ -15,9 +15,12 @@ import type { StopRule } from "../vote/rule.ts";
 
 /**
  * What a run waits for.
- * briefing: proposals, then ballots · approval: a person's `/quorum approve` · units: elections,
- * verification, CI and merges · closing: the final pull request · done, failed: nothing · blocked: a
- * person's answer to its question, or `/quorum retry` · stopped: `/quorum retry`.
+ * - briefing: proposals, then ballots
+ * - approval: `/quorum approve`
+ * - units: elections, verification, CI and merges
+ * - closing: the final pull request
+ * - blocked: the answer to its question, or `/quorum retry`
+ * - stopped: `/quorum retry`
  */
 export type Phase =
   | { readonly kind: "briefing" }
