@@ -76,7 +76,7 @@ describe("a number that a later unit changes", () => {
     expect(one.violations()).toEqual([]);
   });
 
-  it("holds the final pull request back where it misses its threshold, until approved", async () => {
+  it("holds the final pull request back if it misses its threshold, until approved", async () => {
     const one = stage(play("p99_ms: 312\n"));
     await one.play(60 * minute);
     expect(one.run()).toMatchObject({ phase: { kind: "blocked" }, merged: 2, final: null });
