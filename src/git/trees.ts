@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { sha, type Sha } from "../core/kernel.ts";
 import { parsePath, type Entry, type Path, type Tree } from "../core/tree.ts";
 import type { CommitDraft } from "../engine/ports.ts";
-import { decode, parseMode, tooLarge, treeLimits } from "../engine/tree-limits.ts";
+import { decode, parseMode, tooLarge, treeLimits } from "../engine/tree/limits.ts";
 import { fields, git, gitBytes } from "./git.ts";
 
 const submodule = "160000";

@@ -9,7 +9,7 @@ import { makePulls } from "./pulls.ts";
 import { makeRefs } from "./refs.ts";
 import { makeReviews } from "./reviews.ts";
 import { makeTreeReader } from "./tree.ts";
-import { treeLimits } from "../../engine/tree-limits.ts";
+import { treeLimits } from "../../engine/tree/limits.ts";
 import { readUpcoming } from "./upcoming.ts";
 
 interface RepositoryParts {

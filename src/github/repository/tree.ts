@@ -5,7 +5,7 @@ import { z } from "zod";
 import { parsePath, type Entry, type Mode, type Path, type Tree } from "../../core/tree.ts";
 import type { Sha } from "../../core/kernel.ts";
 import { OutsideError } from "../../engine/ports.ts";
-import { decode, parseMode, tooLarge, type TreeLimits } from "../../engine/tree-limits.ts";
+import { decode, parseMode, tooLarge, type TreeLimits } from "../../engine/tree/limits.ts";
 import * as answers from "../api/responses.ts";
 import type { Api } from "../api/request.ts";
 import { BadArchive, unpack } from "./tarball.ts";

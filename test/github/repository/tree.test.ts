@@ -4,7 +4,7 @@ import nock from "nock";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { readTar } from "../../../src/github/repository/tarball.ts";
 import { blobSha, makeTreeReader } from "../../../src/github/repository/tree.ts";
-import { treeLimits } from "../../../src/engine/tree-limits.ts";
+import { treeLimits } from "../../../src/engine/tree/limits.ts";
 import { bench, host, R, shaOf, tokensFor } from "../world.ts";
 
 beforeEach(() => {

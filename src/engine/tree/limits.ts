@@ -1,6 +1,6 @@
 // How much of a tree a Repository reads, and which files count as text.
-import type { Entry, Mode } from "../core/tree.ts";
-import { OutsideError } from "./ports.ts";
+import type { Entry, Mode } from "../../core/tree.ts";
+import { OutsideError } from "../ports.ts";
 
 export interface TreeLimits {
   readonly entriesMax: number;
