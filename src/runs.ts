@@ -2,12 +2,11 @@
 import { randomBytes } from "node:crypto";
 import { no, ok, type Result } from "./core/kernel.ts";
 import { questionOf } from "./core/run/election/question.ts";
-import type { Event, EventOf, Pace } from "./core/run/event.ts";
+import type { CommandEvent, Event, Pace } from "./core/run/event.ts";
 import { modelTerms, unitCostsOf, type CostRecord } from "./core/run/history/past.ts";
 import { isOver, type Run } from "./core/run/state.ts";
-import { raiseProblem } from "./core/report/budget.ts";
-import { whyInapplicable, choiceProblem } from "./core/report/inapplicable.ts";
-import { isOrder } from "./core/run/control.ts";
+import { refusalOf } from "./core/report/inapplicable.ts";
+import { handledBefore, isCommand } from "./core/run/commands.ts";
 import { explain } from "./core/report/why.ts";
 import { status } from "./core/report/status.ts";
 import type { Agents } from "./engine/agent/agents.ts";
@@ -62,10 +61,10 @@ export function openRuns(frame: Frame): { readonly engine: Engine; readonly runs
       if (known === null) return no("There is no such run.");
       const unreadable = engine.unreadable(id);
       if (unreadable !== null) return no(`Nothing was done: ${unreadable}.`);
-      if (event.kind === "chosen") return await choose(engine, known, event);
-      if (event.kind === "budgetRaised") return await raise(engine, known, event);
-      const because = isOrder(event) ? whyInapplicable(known, event.kind) : null;
-      return because === null ? await record(engine, known, event) : no(because);
+      if (!isCommand(event)) return await record(engine, known, event);
+      const earlier = earlierDelivery(engine, ports, known, event);
+      if (!earlier) return await execute(engine, known, event);
+      return earlier.refusal === null ? ok(undefined) : no(earlier.refusal);
     },
     wake: (where) => engine.wake((run) => concerns(run, where)),
     runsOf: (repositoryId, issue) =>
@@ -87,18 +86,25 @@ async function record(engine: Engine, run: Run, event: Event): Promise<Result<vo
   return told ? ok(undefined) : no("Nothing was done: the run is over.");
 }
 
-/** An answer goes to the question that is open; one that was recorded before changes nothing. */
-async function choose(engine: Engine, run: Run, event: EventOf<"chosen">) {
-  if (run.decisions.some(({ key }) => key === event.key)) return ok(undefined);
-  const because = choiceProblem(run, event.text);
-  if (because !== null) return no(because);
-  return await record(engine, run, { ...event, unit: questionOf(run)?.unit ?? null });
+/** Searches every run of the issue: another may have started since the first delivery. */
+function earlierDelivery(engine: Engine, { journal }: Ports, run: Run, event: CommandEvent) {
+  const { repository, issue } = run.started;
+  if (repository === null || event.key === undefined) return undefined;
+  return journal
+    .ofIssue(repository.id, issue.number)
+    .flatMap((one) => engine.read(one.run) ?? [])
+    .flatMap((one) => handledBefore(one, event) ?? [])[0];
 }
 
-async function raise(engine: Engine, run: Run, event: EventOf<"budgetRaised">) {
-  if (run.raises?.some(({ key }) => key === event.key)) return ok(undefined);
-  const problem = isOver(run) ? null : raiseProblem(run, event);
-  return problem === null ? await record(engine, run, event) : no(`Nothing was done: ${problem}.`);
+async function execute(engine: Engine, run: Run, event: CommandEvent) {
+  const reply = refusalOf(run, event);
+  if (reply === null) {
+    const unit = questionOf(run)?.unit ?? null;
+    return await record(engine, run, event.kind === "chosen" ? { ...event, unit } : event);
+  }
+  const { at, by, key } = event;
+  if (key !== undefined) await record(engine, run, { kind: "commandRefused", at, by, key, reply });
+  return no(reply);
 }
 
 function standingOf(run: Run): RunSeen["standing"] {

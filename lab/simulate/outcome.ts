@@ -82,10 +82,10 @@ function incomplete({ commits }: Hub, { units }: Plan, final: Tree): readonly st
   });
 }
 
-function misrecorded({ spend, decisions }: Run, events: readonly Event[]): readonly string[] {
+function misrecorded({ spend, commands = [] }: Run, events: readonly Event[]): readonly string[] {
   const keys = [
     ...events.flatMap((one) => (one.kind === "answered" ? [sampleKey(one, one.sample)] : [])),
-    ...decisions.map(({ key }) => `the choice ${key}`),
+    ...commands.map(({ key }) => `the command ${key}`),
   ];
   const twice = keys.filter((key, i) => keys.indexOf(key) < i);
   const overspent = spend.spent > spend.reserved ? ["more was spent than was reserved"] : [];

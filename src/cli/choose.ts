@@ -1,7 +1,7 @@
 // Answering a run's question on this machine: with `--choose`, or on the terminal.
 import { createInterface } from "node:readline";
 import { answerTo, type Question } from "../core/brief/brief.ts";
-import { answerProblem } from "../core/command/choose.ts";
+import { answerProblem } from "../core/command/arguments.ts";
 import { noSuchOption, questionText } from "../core/report/blocked.ts";
 
 /** Why a text does not answer a question; null where it does. */

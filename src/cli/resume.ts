@@ -55,16 +55,15 @@ async function answer(app: App, run: Run, text: string): Promise<void> {
   if (problem !== null) {
     throw new Refusal(`--choose was not used: ${problem}.\n${questionText(asked.question)}`);
   }
-  const { started, decisions } = asked.run;
-  const choice = { at: machineClock.now(), by: started.by, key: `local:${decisions.length}`, text };
+  const { started } = asked.run;
+  const choice = { at: machineClock.now(), by: started.by, text };
   const told = await app.runs.tell(started.run, { kind: "chosen", unit: null, ...choice });
   if (!told.ok) throw new Refusal(told.error);
 }
 
 /** Throws Refusal where the amount is not above the run's limit. */
 async function raise({ runs }: App, { started }: Run, budget: BudgetAmount): Promise<void> {
-  const key = `local:${budget.limit}:${budget.amount}`;
-  const from = { at: machineClock.now(), by: started.by, key };
+  const from = { at: machineClock.now(), by: started.by };
   const told = await runs.tell(started.run, { kind: "budgetRaised", ...from, ...budget });
   if (!told.ok) throw new Refusal(`--budget was not used. ${told.error}`);
 }

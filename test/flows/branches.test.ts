@@ -149,7 +149,7 @@ describe("CI", () => {
     const body = await s.told(issue, "nothing could verify a change");
     expect(body).toContain("Comment `/quorum run` to start a new run");
     expect(s.run(issue).spend.samples).toBe(0);
-    expect(await s.command("ann", issue, "/quorum retry")).toContain("No run is under way");
+    expect(await s.command("ann", issue, "/quorum retry")).toContain("is over");
     const workflow = "on: pull_request\njobs: {test: {steps: [{run: check}]}}\n";
     const added = { ".github/workflows/ci.yml": workflow };
     await s.forge.admin.pushDirectory(name, added, "Add CI");

@@ -82,7 +82,7 @@ it("run, approve, reject, stop and retry lead a run from state to state", async 
   expect(await say("retry")).toMatch(/^Done/);
   expect(await say("approve")).toMatch(/^Done/);
   await done(s, issue);
-  expect(await say("stop")).toContain("No run is under way");
+  expect(await say("stop")).toContain("is over");
   expect(await say("status")).toContain("**Quorum:** done");
   const first = s.run(issue).started.run;
   await s.forge.admin.comment(name, "ann", issue, "/quorum run");

@@ -48,6 +48,7 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
   stopped: true,
   retried: true,
   budgetRaised: true,
+  commandRefused: true,
   lineOpened: true,
   lineMoved: true,
   pushed: true,

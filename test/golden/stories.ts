@@ -147,6 +147,15 @@ export const stories: Readonly<Record<string, Story>> = {
     await one.play();
     return one;
   },
+  async "command-refused"() {
+    const one = stage({ config: { budget: { ...usual.budget, runUsd: 15e-6 } } });
+    await until(one, isBlocked);
+    const { run, by } = one.started;
+    const sent = { at: one.time.now(), by, key: "comment:1" };
+    void one.engine().tell(run, { kind: "commandRefused", ...sent, reply: "Nothing was done." });
+    await one.play();
+    return one;
+  },
   async "no-money"() {
     const one = stage({ config: { budget: { ...usual.budget, runUsd: 15e-6 } } });
     await until(one, isBlocked);

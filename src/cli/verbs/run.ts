@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { issueRefusal } from "../../core/brief/issue.ts";
-import { parseBudget } from "../../core/command/budget.ts";
+import { parseBudget } from "../../core/command/arguments.ts";
 import { draftsOf } from "../../core/report/blocked.ts";
 import { allChangesText } from "../../core/report/changes.ts";
 import { changesFile, draftFile, ending } from "../../core/report/terminal/ending.ts";

@@ -1,21 +1,17 @@
-// What a command is: its pattern, the permission it needs, its words and what it comes to.
-import type { Actor, Event } from "../run/event.ts";
-import type { Instant } from "../kernel.ts";
-import type { BudgetAmount } from "../run/budget/spend.ts";
+// What a command is: its syntax, required permission, help text and effect.
+import type { CommandEvent, Sent } from "../run/event.ts";
 
 /** What somebody may do in a repository, ascending. */
 export type Level = "none" | "read" | "triage" | "write" | "admin";
 
-/** What a command comes to, once its sender was permitted. */
+/** What a command does, once its sender is authorized. */
 export type Effect =
-  | { readonly kind: "tell"; readonly event: Event }
-  | { readonly kind: "choose"; readonly text: string }
-  | (BudgetAmount & { readonly kind: "budget" })
+  | { readonly kind: "tell"; readonly event: CommandEvent }
   | { readonly kind: "start"; readonly mode: "plan" | "auto" }
-  | { readonly kind: "words"; readonly about: "status" | "why" }
+  | { readonly kind: "report"; readonly about: "status" | "why" }
   | { readonly kind: "help"; readonly verb: string | null };
 
-/** The arguments behind the verb did not fit; `problem` says what is wrong with them. */
+/** The arguments are invalid; `problem` says what is wrong with them. */
 export interface Misused {
   readonly kind: "misused";
   readonly problem: string;
@@ -30,12 +26,6 @@ export interface Command {
   readonly help: string;
   /** Its arguments are the whole rest of the comment, uncut. */
   readonly multiline?: true;
-  /** What was typed behind the verb, trimmed; of one line at most 500 characters. Total. */
-  effect(args: string, by: Actor, at: Instant): Effect | Misused;
+  /** @param args the text after the verb, trimmed; at most 500 characters unless multiline. */
+  effect(args: string, sent: Sent): Effect | Misused;
 }
-
-export const misused = (problem: string): Misused => ({ kind: "misused", problem });
-
-/** The answer of a command that takes no arguments. */
-export const alone = (args: string, effect: Effect): Effect | Misused =>
-  args === "" ? effect : misused("it takes nothing behind it");

@@ -1,28 +1,106 @@
-// Every command, in the order in which help and manual list them.
-import { approve } from "./approve.ts";
-import { budget } from "./budget.ts";
-import { choose } from "./choose.ts";
-import type { Command } from "./command.ts";
-import { help } from "./help.ts";
-import { reject } from "./reject.ts";
-import { retry } from "./retry.ts";
-import { run } from "./run.ts";
-import { status } from "./status.ts";
-import { stop } from "./stop.ts";
-import { why } from "./why.ts";
+// Every command. Parsing, permissions, `/quorum help` and the documentation use this table.
+import type { CommandEvent } from "../run/event.ts";
+import { answerProblem, parseBudget } from "./arguments.ts";
+import type { Command, Effect, Misused } from "./command.ts";
 
 export const commands: readonly Command[] = [
-  run,
-  approve,
-  reject,
-  choose,
-  status,
-  why,
-  stop,
-  retry,
-  budget,
-  help,
+  {
+    verb: "run",
+    usage: "run [plan|auto]",
+    needs: "write",
+    help: "Starts a run. `plan` waits for approval of the brief; `auto` does not.",
+    effect(args) {
+      const mode = args || "plan";
+      return mode === "plan" || mode === "auto"
+        ? { kind: "start", mode }
+        : misused("the argument must be `plan` or `auto`");
+    },
+  },
+  {
+    verb: "approve",
+    usage: "approve",
+    needs: "write",
+    help: "Approves the brief, or accepts finished work that misses a measured target.",
+    effect: (args, sent) => noArguments(args, tell({ kind: "approved", ...sent })),
+  },
+  {
+    verb: "reject",
+    usage: "reject [reason]",
+    needs: "write",
+    help: "Rejects the brief and records the reason.",
+    effect: (args, sent) => tell({ kind: "rejected", ...sent, because: args || "no reason given" }),
+  },
+  {
+    verb: "choose",
+    usage: "choose <letter or your own words>",
+    needs: "write",
+    help: "Answers Quorum's question. The answer can span several lines.",
+    multiline: true,
+    effect(args, sent) {
+      // A letter alone on its line is the whole answer: replies by email have more below it.
+      const text = /^\(?[a-z][.)]?(?= *\n)/iu.exec(args)?.[0] ?? args;
+      const problem = answerProblem(text);
+      return problem ? misused(problem) : tell({ kind: "chosen", ...sent, unit: null, text });
+    },
+  },
+  {
+    verb: "status",
+    usage: "status",
+    needs: "triage",
+    help: "Shows the status of the run and its units.",
+    effect: (args) => noArguments(args, { kind: "report", about: "status" }),
+  },
+  {
+    verb: "why",
+    usage: "why",
+    needs: "triage",
+    help: "Explains what the run is waiting for and what you can do next.",
+    effect: (args) => noArguments(args, { kind: "report", about: "why" }),
+  },
+  {
+    verb: "stop",
+    usage: "stop",
+    needs: "write",
+    help: "Stops all model calls, pushes and merges until you retry.",
+    effect: (args, sent) => noArguments(args, tell({ kind: "stopped", ...sent })),
+  },
+  {
+    verb: "retry",
+    usage: "retry",
+    needs: "write",
+    help: "Resumes a blocked or stopped run.",
+    effect: (args, sent) => noArguments(args, tell({ kind: "retried", ...sent })),
+  },
+  {
+    verb: "budget",
+    usage: "budget <amount> [tokens] [per unit]",
+    needs: "write",
+    help: "Raises the budget to a new total, such as `10` dollars, and resumes work it blocked.",
+    effect(args, sent) {
+      const parsed = parseBudget(args);
+      return parsed.ok
+        ? tell({ kind: "budgetRaised", ...sent, ...parsed.value })
+        : misused(parsed.error);
+    },
+  },
+  {
+    verb: "help",
+    usage: "help [command]",
+    needs: "triage",
+    help: "Lists the commands, or explains one.",
+    effect: (args) =>
+      /^[a-z]{0,20}$/.test(args)
+        ? { kind: "help", verb: args || null }
+        : misused("the argument must be the name of one command"),
+  },
 ];
+
+const tell = (event: CommandEvent): Effect => ({ kind: "tell", event });
+
+const misused = (problem: string): Misused => ({ kind: "misused", problem });
+
+const noArguments = (args: string, effect: Effect): Effect | Misused =>
+  args === "" ? effect : misused("it takes no arguments");
 
 /** @returns the command of exactly this verb, or null. */
 export const commandOf = (verb: string): Command | null =>

@@ -7,6 +7,17 @@ import { isOver, type Run } from "../run/state.ts";
 import { answerTo } from "../brief/brief.ts";
 import { questionOf } from "../run/election/question.ts";
 import { noSuchOption, questionMarkdown } from "./blocked.ts";
+import { raiseProblem } from "./budget.ts";
+import type { CommandEvent } from "../run/event.ts";
+
+/** The reply to a command that does not apply to the run; null if it applies. */
+export function refusalOf(run: Run, event: CommandEvent): string | null {
+  if (event.kind === "commandRefused") return event.reply;
+  if (event.kind === "chosen") return choiceProblem(run, event.text);
+  if (event.kind !== "budgetRaised") return whyInapplicable(run, event.kind);
+  const problem = isOver(run) ? "the run is over" : raiseProblem(run, event);
+  return problem === null ? null : `Nothing was done: ${problem}.`;
+}
 
 /** @returns null when the order fits the run as it stands: then the fold changes by it. */
 export function whyInapplicable(run: Run, order: Order): string | null {

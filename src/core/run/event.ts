@@ -4,7 +4,7 @@ import type { Config } from "../config/config.ts";
 import type { Sampled } from "../election/election.ts";
 import type { Check } from "../gate/checks.ts";
 import type { Instant, Sha } from "../kernel.ts";
-import type { BudgetLimit, Raise, UnitCost } from "./budget/spend.ts";
+import type { BudgetAmount, BudgetLimit, UnitCost } from "./budget/spend.ts";
 import type { ChildEvent, Parent } from "./children/event.ts";
 import type { RepositoryRef, RunId } from "./names.ts";
 import type { SandboxEvent } from "./sandbox-event.ts";
@@ -24,6 +24,27 @@ export interface Actor {
   readonly id: number;
   readonly login: string;
 }
+
+/** Who sent a command, and when. */
+export interface Sent {
+  readonly at: Instant;
+  readonly by: Actor;
+  /** Identifies the comment, so that its command runs once however often it is delivered. */
+  readonly key?: string;
+}
+
+/** What a command records. */
+export type CommandEvent =
+  | (Sent & { readonly kind: "approved" })
+  | (Sent & { readonly kind: "rejected"; readonly because: string })
+  /** `because`: a cause other than a command, such as a closed issue. */
+  | (Sent & { readonly kind: "stopped"; readonly because?: string })
+  | (Sent & { readonly kind: "retried" })
+  /** An option's letter or free text, for the question of a unit or (null) of the run. */
+  | (Sent & { readonly kind: "chosen"; readonly unit: number | null; readonly text: string })
+  | (Sent & BudgetAmount & { readonly kind: "budgetRaised" })
+  /** The command did not apply when it arrived, so it must not apply later. */
+  | (Sent & { readonly kind: "commandRefused"; readonly reply: string });
 
 /** Names an election: of a unit's attempt, or with `unit` null of the run's brief. */
 export interface ElectionRef {
@@ -111,34 +132,8 @@ export type Event =
       readonly because: string | null;
       readonly tests: number;
     }
-  /** A person answered the question of a unit, or with `unit` null of the run. */
-  | {
-      readonly kind: "chosen";
-      readonly at: Instant;
-      readonly by: Actor;
-      readonly unit: number | null;
-      /** Names the comment, so that a second delivery answers no later question. */
-      readonly key: string;
-      /** An option's letter, or their own words. */
-      readonly text: string;
-    }
+  | CommandEvent
   | SandboxEvent
-  | { readonly kind: "approved"; readonly at: Instant; readonly by: Actor }
-  | {
-      readonly kind: "rejected";
-      readonly at: Instant;
-      readonly by: Actor;
-      readonly because: string;
-    }
-  | {
-      readonly kind: "stopped";
-      readonly at: Instant;
-      readonly by: Actor;
-      /** What else than a command did it, such as the issue that was closed. */
-      readonly because?: string;
-    }
-  | { readonly kind: "retried"; readonly at: Instant; readonly by: Actor }
-  | (Raise & { readonly kind: "budgetRaised"; readonly at: Instant; readonly by: Actor })
   | { readonly kind: "lineOpened"; readonly at: Instant; readonly head: Sha }
   | { readonly kind: "lineMoved"; readonly at: Instant; readonly head: Sha | null }
   | {

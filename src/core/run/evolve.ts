@@ -8,10 +8,8 @@ import {
   branchMoved,
   branchOpened,
 } from "./branch/transitions.ts";
-import { budgetRaised } from "./budget/raise.ts";
 import { aboutChild, isAboutChild } from "./children/parent.ts";
-import { isOrder, ordered } from "./control.ts";
-import { chosen } from "./election/question.ts";
+import { commanded, isCommand } from "./commands.ts";
 import { answered, called, observed } from "./election/samples.ts";
 import type { Event, EventOf } from "./event.ts";
 import type { Stored } from "./format1/event.ts";
@@ -54,8 +52,7 @@ const countsAfterFailure = (event: Event): boolean =>
 
 function step(run: Run, event: Event): Run {
   if (isAboutChild(event)) return aboutChild(run, event);
-  if (isOrder(event)) return ordered(run, event);
-  if (event.kind === "budgetRaised") return budgetRaised(run, event);
+  if (isCommand(event)) return commanded(run, event);
   switch (event.kind) {
     case "started":
       return run;
@@ -73,8 +70,6 @@ function step(run: Run, event: Event): Run {
       return withUnitRevised(run, event.unit, (s, c) => verified(s, event, c));
     case "measured":
       return withUnitRevised(run, event.unit, (s) => measured(s, event));
-    case "chosen":
-      return chosen(run, event);
     case "pushed":
       return withUnitRevised(run, event.unit, (s) => pushed(s, event));
     case "displaced":

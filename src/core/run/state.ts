@@ -7,7 +7,7 @@ import type { Election } from "../election/election.ts";
 import type { Check } from "../gate/checks.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { BranchMeasurement, RunBranch } from "./branch/state.ts";
-import type { BudgetLimit, Raise, RunForecast, Spend } from "./budget/spend.ts";
+import type { BudgetAmount, BudgetLimit, RunForecast, Spend } from "./budget/spend.ts";
 import type { Started } from "./event.ts";
 import type { Format1 } from "./format1/state.ts";
 import type { PullStatus, UnitState } from "./unit/state.ts";
@@ -55,9 +55,14 @@ interface Briefing {
   readonly notes: readonly string[];
 }
 
+export interface HandledCommand {
+  readonly key: string;
+  /** Why it was refused; null if it was applied. */
+  readonly refusal: string | null;
+}
+
 /** A person's answer to a question of the run. */
 interface Decision {
-  readonly key: string;
   readonly by: string;
   readonly question: string;
   readonly answer: string;
@@ -106,7 +111,9 @@ export interface Run {
   readonly final: { readonly pull: number; readonly draft: boolean } | null;
   readonly spend: Spend;
   /** Limits that were raised, oldest first; absent before the first. */
-  readonly raises?: readonly Raise[];
+  readonly raises?: readonly BudgetAmount[];
+  /** Absent before the first command from a comment. */
+  readonly commands?: readonly HandledCommand[];
   readonly retries: ReadonlyMap<string, Retry>;
   /** Models of the run, by index, that cannot be used before a person acts. */
   readonly modelsDown: readonly number[];

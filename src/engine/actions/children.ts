@@ -82,7 +82,7 @@ async function passBudget({ run: id, grant }: Child, { run, runs, now }: ActionC
   for (const limit of budgetLimits) {
     const [before, amount] = [budgetOf(child)[limit], childBudget(run, grant)[limit]];
     if (before === null || amount === null || amount <= before) continue;
-    const from = { at: now(), by: run.started.by, key: `parent:${limit}:${amount}` };
+    const from = { at: now(), by: run.started.by };
     await runs.tell(child.started.run, { kind: "budgetRaised", ...from, limit, amount });
   }
 }

@@ -7,42 +7,46 @@ import { helpWords, misusedWords } from "../../../src/core/command/words.ts";
 import { notPermittedWords, unknownWords } from "../../../src/core/command/words.ts";
 import { processorMs } from "../../processor.ts";
 
-const by = { id: 9, login: "ann" };
+const sent = { at: 5, by: { id: 9, login: "ann" }, key: "comment:1" };
+const chosen = (text: string) => ({
+  kind: "tell",
+  event: { kind: "chosen", ...sent, unit: null, text },
+});
 const effectOf = (text: string) => {
   const parsed = parseCommand(text);
-  return parsed.kind === "command" ? parsed.command.effect(parsed.args, by, 5) : parsed;
+  return parsed.kind === "command" ? parsed.command.effect(parsed.args, sent) : parsed;
 };
 const rejected = (because: string) => ({
   kind: "tell",
-  event: { kind: "rejected", at: 5, by, because },
+  event: { kind: "rejected", ...sent, because },
 });
 
 describe("a command", () => {
   it.each([
     ["/quorum run", { kind: "start", mode: "plan" }],
     ["/quorum run auto", { kind: "start", mode: "auto" }],
-    ["/quorum approve", { kind: "tell", event: { kind: "approved", at: 5, by } }],
+    ["/quorum approve", { kind: "tell", event: { kind: "approved", ...sent } }],
     ["/quorum reject too big", rejected("too big")],
     ["/quorum reject", rejected("no reason given")],
-    ["/quorum choose A", { kind: "choose", text: "A" }],
-    ["/quorum choose b\r\n\r\n> quoted mail", { kind: "choose", text: "b" }],
-    ["/quorum choose Throw:\r\n  f(0)\u0007", { kind: "choose", text: "Throw:\n  f(0)" }],
-    ["/quorum choose\nA list", { kind: "choose", text: "A list" }],
-    ["/quorum status", { kind: "words", about: "status" }],
-    ["/quorum why", { kind: "words", about: "why" }],
-    ["/quorum stop", { kind: "tell", event: { kind: "stopped", at: 5, by } }],
-    ["/quorum retry", { kind: "tell", event: { kind: "retried", at: 5, by } }],
+    ["/quorum choose A", chosen("A")],
+    ["/quorum choose b\r\n\r\n> quoted mail", chosen("b")],
+    ["/quorum choose Throw:\r\n  f(0)\u0007", chosen("Throw:\n  f(0)")],
+    ["/quorum choose\nA list", chosen("A list")],
+    ["/quorum status", { kind: "report", about: "status" }],
+    ["/quorum why", { kind: "report", about: "why" }],
+    ["/quorum stop", { kind: "tell", event: { kind: "stopped", ...sent } }],
+    ["/quorum retry", { kind: "tell", event: { kind: "retried", ...sent } }],
     ["/quorum help", { kind: "help", verb: null }],
     ["/quorum help run", { kind: "help", verb: "run" }],
     ["/quorum", { kind: "help", verb: null }],
-    ["\r\n  \n   /quorum\tstatus  \r\nthank you", { kind: "words", about: "status" }],
+    ["\r\n  \n   /quorum\tstatus  \r\nthank you", { kind: "report", about: "status" }],
   ])("%j is carried out", (text, effect) => {
     expect(effectOf(text)).toEqual(effect);
   });
 
   it("refuses an answer that is empty or too long, and cuts none", () => {
     const text = "x".repeat(4000);
-    expect(effectOf(`/quorum choose ${text}`)).toEqual({ kind: "choose", text });
+    expect(effectOf(`/quorum choose ${text}`)).toEqual(chosen(text));
     expect(effectOf(`/quorum choose ${text}x`)).toMatchObject({ kind: "misused" });
     expect(effectOf("/quorum choose \n")).toMatchObject({ kind: "misused" });
   });
@@ -118,8 +122,8 @@ describe("the table", () => {
 
   it("lets nobody below write change a run", () => {
     for (const one of commands) {
-      const effect = one.effect("", by, 0);
-      if (effect.kind === "tell" || effect.kind === "start") expect(one.needs).toBe("write");
+      const kinds = ["", "1"].map((args) => one.effect(args, sent).kind);
+      if (kinds.includes("tell") || kinds.includes("start")) expect(one.needs).toBe("write");
     }
   });
 
@@ -139,7 +143,7 @@ describe("the words about commands", () => {
       helpWords("nonsense"),
       unknownWords("aprove", "approve"),
       unknownWords("deploy", null),
-      misusedWords(approve, "it takes nothing behind it"),
+      misusedWords(approve, "it takes no arguments"),
       notPermittedWords(approve),
     ]).toMatchSnapshot();
   });

@@ -174,10 +174,14 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
   record("tested", { at }),
   record("called", { at, unit: fc.option(place), microUsd: n, inputTokens: n, outputTokens: n }),
   record("chosen", { at, by, unit: fc.option(place), key: name, text: name }),
+  record("commandRefused", { at, by, key: name, reply: name }),
   record("reserved", { at, microUsd: n }),
-  record("approved", { at, by }),
-  record("rejected", { at, by, because }),
-  record("stopped", { at, by, because }),
-  { weight: 3, arbitrary: record("retried", { at, by }) },
+  record("approved", { at, by, key: fc.option(name, { nil: undefined, freq: 2 }) }),
+  record("rejected", { at, by, key: fc.option(name, { nil: undefined, freq: 2 }), because }),
+  record("stopped", { at, by, key: fc.option(name, { nil: undefined, freq: 2 }), because }),
+  {
+    weight: 3,
+    arbitrary: record("retried", { at, by, key: fc.option(name, { nil: undefined, freq: 2 }) }),
+  },
   record("failed", { at, because }),
 );

@@ -238,7 +238,7 @@ describe("an answer to a command", () => {
 
   it.each([
     ["/quorum aprove", "Did you mean `/quorum approve`?"],
-    ["/quorum approve all of it", "takes nothing behind it"],
+    ["/quorum approve all of it", "takes no arguments"],
     ["/quorum status", "No run is under way"],
     ["/quorum stop", "No run is under way"],
   ])("%s without a run", async (text, words) => {

@@ -74,6 +74,7 @@ function wordsOf(event: Event, run: Run): string | null {
       return "Quorum was updated: merged units stay, and a new brief covers what is left";
     case "resumed":
       return `the run was taken up again: ${headline(run).doing}`;
+    case "commandRefused":
     case "called":
     case "tested":
     case "reserved":

@@ -8,10 +8,10 @@ import { isOver, type Run } from "../state.ts";
 import { revised, withUnit } from "../unit/plan.ts";
 
 /** The run with a higher limit. A stopped run stays stopped, and other blocks stay as well. */
-export function budgetRaised(run: Run, { key, limit, amount }: EventOf<"budgetRaised">): Run {
+export function budgetRaised(run: Run, { limit, amount }: EventOf<"budgetRaised">): Run {
   const before = budgetOf(run)[limit];
   if (isOver(run) || before === null || amount <= before) return run;
-  let after = revised({ ...run, raises: [...(run.raises ?? []), { key, limit, amount }] });
+  let after = revised({ ...run, raises: [...(run.raises ?? []), { limit, amount }] });
   for (const i of run.active) {
     after = withUnit(shared(after, i, limit, amount - before), i, (state) => {
       const paused = state.phase.kind === "blocked" ? state.phase.paused : undefined;

@@ -23,11 +23,6 @@ export interface BudgetAmount {
   readonly amount: number;
 }
 
-export interface Raise extends BudgetAmount {
-  /** Names the comment, so that a second delivery gets the same reply. */
-  readonly key: string;
-}
-
 export interface Spend {
   /** Millionths of a dollar. */
   readonly reserved: number;

@@ -22,14 +22,14 @@ export function questionOf(
 
 /**
  * The answer becomes part of the issue for all later agents, and a requirement of the unit that
- * asked. The same answer delivered again, and one to no question, change nothing.
+ * asked. An answer to no question changes nothing.
  */
-export function chosen(run: Run, { key, by, text, unit }: EventOf<"chosen">): Run {
+export function chosen(run: Run, { by, text, unit }: EventOf<"chosen">): Run {
   const own = unit === null ? run.phase : run.units[unit]?.phase;
   const question = own?.kind === "blocked" ? own.question : null;
   const answer = question && answerTo(question, text);
-  if (!question || answer === null || run.decisions.some((one) => one.key === key)) return run;
-  const decision = { key, by: by.login, question: question.text, answer };
+  if (!question || answer === null) return run;
+  const decision = { by: by.login, question: question.text, answer };
   const after = revised({ ...run, decisions: [...run.decisions, decision] });
   if (unit === null)
     return run.phase.kind === "blocked" ? { ...after, phase: run.phase.resume } : run;

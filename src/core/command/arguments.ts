@@ -1,19 +1,18 @@
-// `/quorum budget`: raises a limit of the run; the daily limits are out of its reach.
+// Validates the arguments that comments and the command line share.
 import { tokensMax, usdMax } from "../config/config.ts";
 import { no, ok, type Result } from "../kernel.ts";
 import type { BudgetAmount } from "../run/budget/spend.ts";
-import { misused, type Command } from "./command.ts";
 
-export const budget: Command = {
-  verb: "budget",
-  usage: "budget <amount> [tokens] [per unit]",
-  needs: "write",
-  help: "Raises the run's budget to a new total, such as `10` dollars; what it blocked continues.",
-  effect(args) {
-    const parsed = parseBudget(args);
-    return parsed.ok ? { kind: "budget", ...parsed.value } : misused(parsed.error);
-  },
-};
+/** An answer goes into every later prompt; a longer one is refused, never cut. */
+const answerCharsMax = 4000;
+
+/** Why the text cannot answer any question; null if it can. */
+export function answerProblem(text: string): string | null {
+  if (text.trim() === "") return "it needs the letter of an option, or your own words";
+  return text.length > answerCharsMax
+    ? `an answer may have at most ${answerCharsMax} characters`
+    : null;
+}
 
 const number = String.raw`(?:[1-9]\d{0,2}(?:,\d{3})+|\d+)(?:\.\d{1,6})?|\.\d{1,6}`;
 const inDollars = new RegExp(String.raw`^(?:(?:us)?\$|usd)? ?(${number}) ?(?:\$|usd|dollars?)?$`);

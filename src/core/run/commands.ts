@@ -1,0 +1,28 @@
+// Applies commands to a run, each comment at most once.
+import { budgetRaised } from "./budget/raise.ts";
+import { isOrder, ordered } from "./control.ts";
+import { chosen } from "./election/question.ts";
+import type { CommandEvent, Event } from "./event.ts";
+import type { HandledCommand, Run } from "./state.ts";
+
+export const isCommand = (event: Event): event is CommandEvent =>
+  isOrder(event) || ["chosen", "budgetRaised", "commandRefused"].includes(event.kind);
+
+/** The outcome of an earlier delivery of the same comment, if there was one. */
+export const handledBefore = (run: Run, { key }: CommandEvent): HandledCommand | undefined =>
+  run.commands?.find((one) => one.key === key);
+
+/** The run after the command; unchanged if the command was handled before or does not apply. */
+export function commanded(run: Run, event: CommandEvent): Run {
+  if (handledBefore(run, event)) return run;
+  const after = applied(run, event);
+  const refusal = event.kind === "commandRefused" ? event.reply : null;
+  if (event.key === undefined || (after === run && refusal === null)) return after;
+  return { ...after, commands: [...(run.commands ?? []), { key: event.key, refusal }] };
+}
+
+function applied(run: Run, event: CommandEvent): Run {
+  if (isOrder(event)) return ordered(run, event);
+  if (event.kind === "chosen") return chosen(run, event);
+  return event.kind === "budgetRaised" ? budgetRaised(run, event) : run;
+}
