@@ -1,12 +1,21 @@
-// The house rules that no compiler checks: who imports whom, sizes, banned words, the lockfile.
+// The rules that no compiler checks: who imports whom, sizes, banned words, the lockfile.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { corePackages, objection, ownPackages, roomOf } from "./tidy/rooms.ts";
-import { circle, isNode, lineAt, nodes, sources, top, type Source } from "./tidy/source.ts";
+import {
+  circle,
+  isNode,
+  lineAt,
+  nodesBelow,
+  sources,
+  top,
+  type Node,
+  type Source,
+} from "./tidy/source.ts";
 
-const house = sources("src", "lab");
-const all = [...house, ...sources("test", "scripts")];
+const shipped = sources("src", "lab");
+const all = [...shipped, ...sources("test", "scripts")];
 
 const linesMax = 300;
 const functionLinesMax = 60;
@@ -20,7 +29,7 @@ const complaints = (
 
 describe("imports", () => {
   it("run entries → edges → engine → core, and inside core by floor", () => {
-    const wrong = complaints(house, (source) =>
+    const wrong = complaints(shipped, (source) =>
       source.imports.flatMap(({ file }) => {
         if (file === null) return [];
         const because = objection(roomOf(source.file), roomOf(file));
@@ -31,8 +40,8 @@ describe("imports", () => {
   });
 
   it("make no circle, neither between files nor between rooms of core", () => {
-    expect(circle(house)).toBeNull();
-    const rooms = house.flatMap((source) => {
+    expect(circle(shipped)).toBeNull();
+    const rooms = shipped.flatMap((source) => {
       const room = roomOf(source.file);
       if (room.kind !== "core") return [];
       const imports = source.imports.map((one) => {
@@ -46,14 +55,14 @@ describe("imports", () => {
       file,
       lines: [],
       comments: [],
-      program: null,
+      nodes: [],
       imports: rooms.filter((room) => room.file === file).flatMap((room) => room.imports),
     }));
     expect(circle(merged)).toBeNull();
   });
 
   it("take from packages only what the room may use", () => {
-    const wrong = complaints(house, (source) =>
+    const wrong = complaints(shipped, (source) =>
       source.imports.flatMap(({ from, file }) => {
         if (file !== null) return [];
         const room = roomOf(source.file);
@@ -75,7 +84,7 @@ describe("imports", () => {
     const wrong = complaints(all, (source) =>
       source.imports.flatMap(({ file, from }) => {
         if (file === null || from.endsWith(".json")) return [];
-        const reach = house.includes(source) ? /^(src|lab)\// : /^(src|lab|test|scripts)\//;
+        const reach = shipped.includes(source) ? /^(src|lab)\// : /^(src|lab|test|scripts)\//;
         if (!reach.test(file)) return [` imports ${from}, which is out of its reach`];
         return known.has(file) ? [] : [` imports ${from}, which is no TypeScript file`];
       }),
@@ -93,9 +102,9 @@ describe("files", () => {
   });
 
   it(`have at most ${columnsMax} columns, inline snapshots aside`, () => {
-    const wide = complaints(all, ({ file, lines, program }) => {
+    const wide = complaints(all, ({ file, lines, nodes }) => {
       const text = lines.join("\n");
-      const snapshots = file.endsWith(".test.ts") ? templates(program, text) : [];
+      const snapshots = file.endsWith(".test.ts") ? templates(nodes, text) : [];
       return lines.flatMap((line, i) =>
         line.length > columnsMax && !snapshots.some(([a, b]) => a <= i + 1 && i + 1 <= b)
           ? [`:${i + 1} has ${line.length} columns: break the line`]
@@ -129,9 +138,9 @@ describe("files", () => {
   });
 
   it(`hold no function above ${functionLinesMax} lines, the functions inside it counted apart`, () => {
-    const long = complaints(house, ({ lines, program }) => {
+    const long = complaints(shipped, ({ lines, nodes }) => {
       const text = lines.join("\n");
-      const functions = [...nodes(program)].filter(isFunction).map(({ start, end }) => ({
+      const functions = nodes.filter(isFunction).map(({ start, end }) => ({
         from: lineAt(text, start),
         to: lineAt(text, end),
       }));
@@ -158,14 +167,14 @@ describe("files", () => {
   });
 
   it("cast nothing to any, and run every test", () => {
-    const loose = complaints(all, ({ lines, program }) => {
+    const loose = complaints(all, ({ lines, nodes }) => {
       const text = lines.join("\n");
-      return [...nodes(program)].flatMap((node) => {
-        const at = `:${lineAt(text, node.start)}`;
-        if (node.type === "TSAnyKeyword") return [`${at} says any: name the type, or parse it`];
+      return nodes.flatMap((node) => {
+        const at = () => `:${lineAt(text, node.start)}`;
+        if (node.type === "TSAnyKeyword") return [`${at()} says any: name the type, or parse it`];
         const partial = /^(?:it|test|describe)\.(?:only|skip|todo)$/;
         return node.type === "MemberExpression" && partial.test(text.slice(node.start, node.end))
-          ? [`${at} leaves tests out: run it, or remove it`]
+          ? [`${at()} leaves tests out: run it, or remove it`]
           : [];
       });
     });
@@ -175,14 +184,14 @@ describe("files", () => {
 
 describe("tests", () => {
   it("compare no value with a pattern where any value passes", () => {
-    const blind = complaints(all, ({ lines, program }) => {
+    const blind = complaints(all, ({ lines, nodes }) => {
       const text = lines.join("\n");
-      const inside = [...nodes(program)].filter(({ type, start, end }) => {
+      const inside = nodes.filter(({ type, start, end }) => {
         const call = type === "CallExpression" ? text.slice(start, end) : "";
         return /^expect\b/.test(call) && /\.toMatchObject\(/.test(call);
       });
       return inside.flatMap((call) =>
-        [...nodes(call["arguments"])].flatMap((node) => {
+        nodesBelow(call["arguments"]).flatMap((node) => {
           const value = node.type === "Property" ? node["value"] : null;
           const pattern = isNode(value) && value.type === "Literal" && "regex" in value;
           const instead = "toMatchObject lets every text pass there: expect.stringMatching";
@@ -208,25 +217,25 @@ describe("core and engine", () => {
   };
 
   it("ask no clock, chance, timer or machine by themselves", () => {
-    const inside = house.filter((source) => /^src\/(core|engine)\//.test(source.file));
-    const wrong = complaints(inside, ({ lines, program }) => {
+    const inside = shipped.filter((source) => /^src\/(core|engine)\//.test(source.file));
+    const wrong = complaints(inside, ({ lines, nodes }) => {
       const text = lines.join("\n");
-      return [...nodes(program)].flatMap((node) => {
-        const at = `:${lineAt(text, node.start)}`;
+      return nodes.flatMap((node) => {
+        const at = () => `:${lineAt(text, node.start)}`;
         if (node.type === "MemberExpression") {
           return text.slice(node.start, node.end) === "Math.random"
-            ? [`${at} uses Math.random: chance is made from the run's seed`]
+            ? [`${at()} uses Math.random: chance is made from the run's seed`]
             : [];
         }
         const instead = machineGlobal(node);
-        return instead === null ? [] : [`${at} ${instead}`];
+        return instead === null ? [] : [`${at()} ${instead}`];
       });
     });
     expect(wrong).toEqual([]);
   });
 
   /** A call or `new` of a banned global, or a member of one. */
-  function machineGlobal(node: ReturnType<typeof nodes> extends Generator<infer N> ? N : never) {
+  function machineGlobal(node: Node) {
     if (node.type !== "CallExpression" && node.type !== "NewExpression") return null;
     let { callee } = node;
     while (isNode(callee) && callee.type === "MemberExpression") callee = callee["object"];
@@ -270,8 +279,8 @@ const isFunction = (node: { readonly type: string }): boolean =>
   /^(Arrow)?Function(Declaration|Expression)$/.test(node.type);
 
 /** Line ranges of template literals: inline snapshots are as wide as what they show. */
-function templates(program: unknown, text: string): (readonly [number, number])[] {
-  return [...nodes(program)].flatMap((node) =>
+function templates(nodes: readonly Node[], text: string): (readonly [number, number])[] {
+  return nodes.flatMap((node) =>
     node.type === "TemplateLiteral"
       ? [[lineAt(text, node.start), lineAt(text, node.end)] as const]
       : [],

@@ -1,7 +1,7 @@
 // Code outside a language's folder reaches the language only through the table.
 import { expect, it } from "vitest";
 import { languages } from "../../src/core/language/table.ts";
-import { nodes, sources } from "./source.ts";
+import { sources } from "./source.ts";
 
 const folder = /^src\/core\/language\/(?:\w+\/|table\.ts)/;
 /** Toolchains touch the host, so they are outside core. */
@@ -10,9 +10,9 @@ const exempt = /^src\/(?:cli\/checkout|sandbox)\//;
 it("only language folders and their table name a language", () => {
   const names = new Set<unknown>(languages);
   const others = sources("src").filter(({ file }) => !folder.test(file) && !exempt.test(file));
-  const wrong = others.flatMap(({ file, imports, program }) => {
+  const wrong = others.flatMap(({ file, imports, nodes }) => {
     const imported = imports.filter((one) => /^src\/core\/language\/\w+\//.test(one.file ?? ""));
-    const literals = [...nodes(program)].filter(({ type }) => type === "Literal");
+    const literals = nodes.filter(({ type }) => type === "Literal");
     // "tsx" is also a mode of oxc.
     const named = literals
       .map((node) => node["value"])

@@ -20,8 +20,8 @@ export interface Source {
   readonly lines: readonly string[];
   readonly imports: readonly Import[];
   readonly comments: readonly { readonly text: string; readonly line: number }[];
-  /** The ESTree as oxc-parser gives it. */
-  readonly program: unknown;
+  /** Every node of oxc-parser's ESTree, parents first. */
+  readonly nodes: readonly Node[];
 }
 
 /** Every TypeScript file below the folders, in the order of their paths. */
@@ -57,7 +57,7 @@ function read(file: string): Source {
     }),
   ];
   const said = comments.map((one) => ({ text: one.value, line: lineAt(text, one.start) }));
-  return { file, lines: text.split("\n"), imports, comments: said, program };
+  return { file, lines: text.split("\n"), imports, comments: said, nodes: nodesBelow(program) };
 }
 
 export const lineAt = (text: string, offset: number): number =>
@@ -72,14 +72,15 @@ export interface Node {
 }
 
 /** Every node below a value, itself included, parents first. */
-export function* nodes(value: unknown): Generator<Node> {
-  if (Array.isArray(value)) {
-    for (const one of value) yield* nodes(one);
-    return;
-  }
-  if (typeof value !== "object" || value === null) return;
-  if (isNode(value)) yield value;
-  for (const inner of Object.values(value)) yield* nodes(inner);
+export function nodesBelow(root: unknown): readonly Node[] {
+  const found: Node[] = [];
+  const visit = (value: unknown): void => {
+    if (typeof value !== "object" || value === null) return;
+    if (isNode(value)) found.push(value);
+    for (const inner of Object.values(value)) visit(inner);
+  };
+  visit(root);
+  return found;
 }
 
 export const isNode = (value: unknown): value is Node =>
