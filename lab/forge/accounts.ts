@@ -24,6 +24,8 @@ export interface AppDraft {
   readonly webhookSecret: string;
   /** Login of who owns the app; by default the first user. */
   readonly owner?: string;
+  /** RSA keys as PEM. By default a new pair is generated, which is slow. */
+  readonly keys?: { readonly publicKey: string; readonly privateKey: string };
 }
 
 export interface RepositoryDraft {
@@ -92,7 +94,7 @@ export function addApp(
   outbox: Outbox,
   draft: AppDraft,
 ): { readonly app: App; readonly privateKeyPem: string } {
-  const { publicKey, privateKey } = newKeys();
+  const { publicKey, privateKey } = draft.keys ?? newKeys();
   const app = registerApp(world, draft, publicKey);
   ping(world, outbox, app);
   return { app, privateKeyPem: privateKey };
@@ -105,7 +107,8 @@ export function renewApp(app: App, hook: Pick<AppDraft, "webhookUrl" | "webhookS
   return privateKey;
 }
 
-const newKeys = () =>
+/** Generates an RSA key pair in the PEM formats that GitHub uses. */
+export const newKeys = () =>
   generateKeyPairSync("rsa", {
     modulusLength: 2048,
     publicKeyEncoding: { type: "spki", format: "pem" },

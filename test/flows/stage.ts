@@ -34,6 +34,7 @@ import { makeContract } from "../contract/openapi/watched.ts";
 import { unit } from "../../lab/simulate/plans.ts";
 import { planOf } from "../core/run/facts.ts";
 import { until } from "../until.ts";
+import { keys } from "../keys.ts";
 import { makeReader, type Reader } from "./reader.ts";
 
 export const name = "octo/hello";
@@ -164,7 +165,7 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
   });
   const door = await openServer();
   const hook = { webhookUrl: door.url, webhookSecret: secret };
-  const app = await admin.createApp({ slug: "quorum", permissions, events, ...hook });
+  const app = await admin.createApp({ slug: "quorum", permissions, events, keys, ...hook });
   const installation = await admin.install("quorum", [name]);
   const clock = fastClock(scene.speed ?? 50);
   const [journal, inbox] = [openJournal(":memory:"), openInbox(":memory:")];

@@ -21,6 +21,7 @@ import { openInbox } from "../../src/sqlite/inbox.ts";
 import { makeContract } from "../contract/openapi/watched.ts";
 import type { Log } from "../../src/engine/log.ts";
 import { sign } from "../../src/github/webhook/signature.ts";
+import { keys } from "../keys.ts";
 import { fakeRuns, silence, type FakeRuns } from "./world.ts";
 
 const secret = "a secret of good length";
@@ -82,6 +83,7 @@ export async function stage(faults: FaultPlan = {}, log: Log = silence): Promise
     slug: "quorum",
     permissions,
     events,
+    keys,
     webhookUrl: door,
     webhookSecret: secret,
   });

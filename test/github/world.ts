@@ -1,5 +1,4 @@
 // A GitHub made of single nocked answers, and the clock, log and house that the tests look into.
-import { generateKeyPairSync } from "node:crypto";
 import nock from "nock";
 import { sha, type Instant } from "../../src/core/kernel.ts";
 import type { Event, Started } from "../../src/core/run/event.ts";
@@ -12,6 +11,7 @@ import type { Log } from "../../src/engine/log.ts";
 import { makeTokens } from "../../src/github/api/tokens.ts";
 import { object } from "../contract/objections.ts";
 import { validatingRequests } from "../contract/openapi/validate.ts";
+import { keys } from "../keys.ts";
 
 export const host = "https://api.github.test";
 export const appId = 77;
@@ -19,9 +19,7 @@ export const repo: RepositoryRef = { installation: 5, id: 42, owner: "octo", nam
 export const R = `/repos/${repo.owner}/${repo.name}`;
 export const shaOf = (digit: string) => sha(digit.repeat(40));
 
-export const privateKey = generateKeyPairSync("rsa", { modulusLength: 2048 })
-  .privateKey.export({ type: "pkcs1", format: "pem" })
-  .toString();
+export const { privateKey } = keys;
 
 /** A clock that jumps to the next wake-up whenever the process has nothing else to do. */
 export function jumpingClock(start: Instant = Date.parse("2026-11-24T12:00:00Z")): Clock {

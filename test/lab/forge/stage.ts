@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { z } from "zod";
 import { startForge, type Forge, type ForgeOptions } from "../../../lab/forge/forge.ts";
 import { validateWebhook, validatingFetch } from "../../contract/openapi/validate.ts";
+import { keys } from "../../keys.ts";
 
 export const repository = "mira/garden";
 export const root = `/repos/${repository}`;
@@ -153,7 +154,7 @@ export async function setStage(
   });
   await admin.addCollaborator(repository, "odo", "write");
   const hook = { webhookUrl: door.url, webhookSecret: secret };
-  const app = await admin.createApp({ slug: "sower", permissions, events, ...hook });
+  const app = await admin.createApp({ slug: "sower", permissions, events, keys, ...hook });
   const installation = await admin.install("sower", [repository]);
   await admin.pushDirectory(repository, files, "Lay out the garden");
   await admin.settled();
