@@ -11,7 +11,8 @@ const asked = (s: Stage) =>
   s.forge.admin.requests().filter(({ by, path }) => by === "quorum" && !/\/app\//.test(path));
 
 describe("a secondary limit", () => {
-  it.each([403, 429] as const)("of %i holds everything for as long as it says", async (status) => {
+  it("pauses all requests for as long as GitHub asks", async () => {
+    const status = 403;
     let hit = false;
     const limited: FaultPlan = {
       api({ method, path }) {

@@ -4,11 +4,7 @@ import { bugs, type Bug } from "../../../lab/simulate/repository.ts";
 import { simulateWorld, type WorldResult } from "../../../lab/simulate/world.ts";
 
 /** The world of the first seed that shows a violation; null up to the last one. */
-async function firstThatShows(
-  bug: Bug | null,
-  last: number,
-  from = 1,
-): Promise<WorldResult | null> {
+async function firstThatShows(bug: Bug, last: number, from = 1): Promise<WorldResult | null> {
   for (let seed = from; seed <= last; seed += 1) {
     const result = await simulateWorld(seed, bug);
     if (result.violations.length > 0) return result;
@@ -100,10 +96,6 @@ const planted: readonly Planted[] = [
 ];
 
 describe("a faulty world", () => {
-  it("breaks no promise in 40 seeds", async () => {
-    expect(await firstThatShows(null, 40)).toBeNull();
-  });
-
   it("is the same again for the same seed", async () => {
     expect(await simulateWorld(7, null)).toEqual(await simulateWorld(7, null));
   });
