@@ -45,6 +45,7 @@ it.each<[string, (s: Stage, issue: number) => Promise<unknown>]>([
   await Promise.all(asked.map(({ ended }) => ended));
   expect(server.calls).toEqual({ received: 1, aborted: 1 });
   expect(s.run(issue).spend).toMatchObject({ calls: 1, spent: asked[0]?.costMax, samples: 0 });
+  expect(s.run(issue).spend.interrupted).toMatchObject({ calls: 1, microUsd: asked[0]?.costMax });
   expect(s.run(issue).spend.spent).toBeGreaterThan(0);
 
   await s.command("ann", issue, "/quorum retry");
@@ -87,7 +88,7 @@ it("an earlier /quorum retry whose reply failed does not undo a stop", async () 
   await s.command("ann", issue, "/quorum stop");
   failing = true;
   const replied = s.command("ann", issue, "/quorum retry");
-  await until("the reply fails", () => s.logged.some((line) => line.includes("put back")));
+  await until("the reply fails", () => s.logged.some((line) => line.includes("be retried")));
   await s.forge.admin.closeIssue(name, "ann", issue);
   await until("a second stop", () => s.events.filter(({ kind }) => kind === "stopped").length > 1);
   failing = false;

@@ -1,4 +1,5 @@
 // A child run as its parent and the parent's readers see it.
+import { allInterrupted } from "../run/budget/spend.ts";
 import type { ChildView } from "../run/children/event.ts";
 import { childIssues } from "../run/children/parent.ts";
 import type { Run } from "../run/state.ts";
@@ -14,6 +15,7 @@ export function childView(run: Run): ChildView {
   const budget = blockingBudget(run);
   const manual = run.units.filter(hasManual);
   const touched = line.foreign.length > 0;
+  const interrupted = allInterrupted(spend);
   return {
     standing: standings[state],
     because: flat(doing, 300),
@@ -26,6 +28,7 @@ export function childView(run: Run): ChildView {
     ...((touched || manual.length > 0) && { manual: manual.flatMap(manualCommits) }),
     microUsd: spend.spent + spend.children.microUsd,
     tokens: spend.tokens + spend.children.tokens,
+    ...(interrupted.calls > 0 && { interrupted }),
     issues: childIssues(run),
   };
 }

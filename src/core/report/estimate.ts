@@ -1,9 +1,9 @@
 // What a run is expected to cost and what it did cost, its brief and child runs included.
 import { budgetOf } from "../run/budget/limits.ts";
 import { unitsPerChild } from "../run/history/forecast.ts";
-import type { Forecast, RunForecast } from "../run/budget/spend.ts";
+import { actualSpend, allInterrupted, type Sum, type RunForecast } from "../run/budget/spend.ts";
 import { isOver, type Run } from "../run/state.ts";
-import { dollars, many } from "./numbers.ts";
+import { interruptedCost, dollars, many } from "./numbers.ts";
 
 const tokens = (n: number): string => `${n.toLocaleString("en-US")} tokens`;
 const roughTokens = (n: number): string => tokens(Number(n.toPrecision(2)));
@@ -53,15 +53,13 @@ function expected(forecast: RunForecast): string {
 
 function warnings(run: Run, forecast: RunForecast): readonly string[] {
   const { runUsd, runTokens } = budgetOf(run);
-  const above = (cost: Forecast | null, limit: number | null, shown: typeof dollars) => {
-    if (cost === null || limit === null || cost.p90 <= limit) return [];
-    const verb = cost.median > limit ? "will probably" : "may";
+  const above = (key: keyof Sum, limit: number | null, shown: typeof dollars) => {
+    const [cost, lost] = [forecast[key], allInterrupted(run.spend)[key]];
+    if (cost === null || limit === null || cost.p90 + lost <= limit) return [];
+    const verb = cost.median + lost > limit ? "will probably" : "may";
     return [`this run ${verb} reach its budget of ${shown(limit)} before it is done.`];
   };
-  return [
-    ...above(forecast.microUsd, runUsd * 1e6, dollars),
-    ...above(forecast.tokens, runTokens, tokens),
-  ];
+  return [...above("microUsd", runUsd * 1e6, dollars), ...above("tokens", runTokens, tokens)];
 }
 
 /** Three significant digits below a dollar, where rounding to cents can be off by over 1%. */
@@ -70,12 +68,13 @@ const exactDollars = (microUsd: number): string =>
     ? dollars(microUsd)
     : `$${(microUsd / 1e6).toPrecision(3)}`;
 
-function actual({ spend }: Run): string {
+function actual(run: Run): string {
+  const spend = actualSpend(run.spend);
   const { children } = spend;
   const microUsd = spend.spent + children.microUsd;
   const used = tokens(spend.tokens + children.tokens);
   const all = microUsd > 0 ? `${exactDollars(microUsd)} for ${used}` : used;
-  if (children.tokens === 0 && children.microUsd === 0) return all;
+  if (children.tokens === 0 && children.microUsd === 0) return all + interruptedCost(run.spend);
   const theirs = microUsd > 0 ? exactDollars(children.microUsd) : tokens(children.tokens);
-  return `${all}, including ${theirs} in child runs`;
+  return `${all}, including ${theirs} in child runs${interruptedCost(run.spend)}`;
 }

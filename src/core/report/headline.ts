@@ -1,8 +1,9 @@
 // The run in one line: its state, what it is doing, and what a person is asked to do.
+import { actualSpend } from "../run/budget/spend.ts";
 import { unreachable } from "../kernel.ts";
 import { awaitsWaiver, branchUnmeasured } from "../run/branch/measures.ts";
 import type { Run } from "../run/state.ts";
-import { dollars, duration, many } from "./numbers.ts";
+import { interruptedCost, dollars, duration, many } from "./numbers.ts";
 import { unitWait } from "./waits.ts";
 import { chooseAsk } from "./blocked.ts";
 import { briefPending } from "./progress.ts";
@@ -159,7 +160,9 @@ export function statusLine(run: Run): string {
   const cap = budgetOf(run).runUsd * 1e6;
   const none = run.noChange ? noChangeWords[run.noChange.kind] : "no plan yet";
   const progress = units === 0 ? none : `${merged} of ${many(units, "unit")} merged`;
-  const spend = `${dollars(run.spend.spent + run.spend.children.microUsd)} of ${dollars(cap)}`;
+  const { spent, children } = actualSpend(run.spend);
+  const spend =
+    `${dollars(spent + children.microUsd)} of ${dollars(cap)}` + interruptedCost(run.spend);
   return [state, progress, spend, duration(run.at - run.started.at)].join(" · ");
 }
 

@@ -2,7 +2,7 @@
 import type { Instant, Sha } from "../kernel.ts";
 import type { Won } from "../election/won.ts";
 import type { UnitState } from "../run/unit/state.ts";
-import type { Spend } from "../run/budget/spend.ts";
+import { actualSpend, allInterrupted, type Spend } from "../run/budget/spend.ts";
 
 const dayMs = 86_400_000;
 
@@ -50,9 +50,17 @@ export function winnerOf(state: UnitState | undefined): Won | null {
 }
 
 /** `21 model calls · 48,200 input tokens · 6 full test runs`. */
-export function usage({ calls, inputTokens, testRuns, children }: Spend): string {
+export function usage(spend: Spend): string {
+  const { calls, inputTokens, testRuns, children } = actualSpend(spend);
   const tokens = `${inputTokens.toLocaleString("en-US")} input tokens`;
   const own = [many(calls, "model call"), tokens, many(testRuns, "full test run")].join(" · ");
   if (children.tokens === 0) return own;
   return `${own}, and ${children.tokens.toLocaleString("en-US")} tokens in child runs`;
+}
+
+/** `, plus up to $0.30 for 2 interrupted calls`, to follow a cost; empty without such calls. */
+export function interruptedCost(spend: Spend): string {
+  const { calls, microUsd, tokens } = allInterrupted(spend);
+  const most = microUsd > 0 ? dollars(microUsd) : `${tokens.toLocaleString("en-US")} tokens`;
+  return calls === 0 ? "" : `, plus up to ${most} for ${many(calls, "interrupted call")}`;
 }

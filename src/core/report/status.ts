@@ -1,4 +1,5 @@
 // The one comment that follows a run, and the short answer to `/quorum status`.
+import { actualSpend } from "../run/budget/spend.ts";
 import { digest } from "../digest.ts";
 import { statusMarker } from "../run/names.ts";
 import type { Run } from "../run/state.ts";
@@ -86,7 +87,8 @@ const traceFold = (run: Run): string =>
   );
 
 function particulars(run: Run): string {
-  const { spend, started, rule, branch: line } = run;
+  const spend = actualSpend(run.spend);
+  const { started, rule, branch: line } = run;
   const flags = Object.entries(spend.spoiled).toSorted(([, a], [, b]) => b - a);
   const spoiled = flags.slice(0, 20).map(([flag, times]) => `${neutral(flag, 40)} ×${times}`);
   const judged = flagLine(run);
@@ -105,7 +107,7 @@ function particulars(run: Run): string {
 }
 
 function childSpend({ spend }: Run): string {
-  const { granted, children } = spend;
+  const { granted, children } = actualSpend(spend);
   if (granted.microUsd === 0 && children.tokens === 0) return "";
   const so = `${dollars(children.microUsd)} for ${children.tokens} tokens`;
   return `; child runs: ${so}, of ${dollars(granted.microUsd)} set aside for them`;

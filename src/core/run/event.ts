@@ -122,6 +122,8 @@ export type Event =
       readonly microUsd: number;
       readonly inputTokens: number;
       readonly outputTokens: number;
+      /** No answer arrived, so the amounts are upper bounds. */
+      readonly interrupted?: boolean;
     }
   /** A sample is done, after all its look-ups and tries. */
   | (ElectionRef & { readonly kind: "answered"; readonly at: Instant; readonly sample: Sampled })

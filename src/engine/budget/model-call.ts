@@ -49,7 +49,8 @@ export async function call(
     const sample = await ports.model.sample(prompt, how, signal);
     if (sample.usage) {
       taken = sumOf(sample.usage);
-      spending.charge(loaded, { kind: "called", at: ports.clock.now(), unit, ...sample.usage });
+      const usage = { ...sample.usage, ...(sample.kind === "faltered" && { interrupted: true }) };
+      spending.charge(loaded, { kind: "called", at: ports.clock.now(), unit, ...usage });
     }
     if (sample.kind !== "faltered") return sample;
     signal.throwIfAborted();

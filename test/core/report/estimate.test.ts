@@ -1,5 +1,7 @@
 // The estimated cost of a run, and its actual cost.
 import { describe, expect, it } from "vitest";
+import { childView } from "../../../src/core/report/child-view.ts";
+import { unitCostOf } from "../../../src/core/run/history/past.ts";
 import { estimateLines } from "../../../src/core/report/estimate.ts";
 import { finalPull, unitPull } from "../../../src/core/report/pull.ts";
 import { statusComment } from "../../../src/core/report/status.ts";
@@ -91,5 +93,26 @@ describe("the actual cost", () => {
     expect(finalPull({ ...run, spend }).body).toContain(
       "**Cost:** $0.35 for 17,000 tokens, including $0.25 in child runs.",
     );
+  });
+});
+
+describe("an interrupted call", () => {
+  const lost = { ...called(null, 300_000, 9000), interrupted: true };
+  const run = plus(after(), lost, lost);
+
+  it("counts against the budget, and is shown apart from the actual cost", () => {
+    expect(run.spend.spent).toBe(700_000);
+    const note = "plus up to $0.60 for 2 interrupted calls";
+    expect(statusComment(run)).toContain(`$0.10 of $5.00, ${note}`);
+    expect(finalPull(run).body).toContain(`$0.10 for 10,000 tokens, ${note}`);
+    expect(childView(run)).toMatchObject({ microUsd: 700_000, interrupted: { microUsd: 600_000 } });
+  });
+
+  it("changes neither this run's estimate nor the history", () => {
+    const paid = called(null, 100_000, 8000);
+    expect(fold(startedWith(), paid, lost, briefed(two)).forecast).toEqual(
+      fold(startedWith(), paid, briefed(two)).forecast,
+    );
+    expect(unitCostOf({ ...plus(run, paid), phase: { kind: "done" } })?.microUsd).toBe(50_000);
   });
 });

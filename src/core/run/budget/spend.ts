@@ -40,6 +40,45 @@ export interface Spend {
   /** Set aside for child runs, or taken by those that are over; of it, what they took so far. */
   readonly granted: Sum;
   readonly children: Sum;
+  /** The parts of the run's own totals, and of `children`, that are interrupted calls. */
+  readonly interrupted?: Interrupted;
+  readonly interruptedInChildren?: Interrupted;
+}
+
+/** Calls that ended without an answer. Budgets count their reservations; the bill may be lower. */
+export interface Interrupted extends Sum {
+  readonly inputTokens: number;
+  readonly calls: number;
+}
+
+const none: Interrupted = { microUsd: 0, tokens: 0, inputTokens: 0, calls: 0 };
+
+/** `total + added - removed`; an absent amount is zero. */
+export const addInterrupted = (total = none, added = none, removed = none): Interrupted => ({
+  microUsd: total.microUsd + added.microUsd - removed.microUsd,
+  tokens: total.tokens + added.tokens - removed.tokens,
+  inputTokens: total.inputTokens + added.inputTokens - removed.inputTokens,
+  calls: total.calls + added.calls - removed.calls,
+});
+
+/** The interrupted calls of a run and its child runs. */
+export const allInterrupted = (spend: Spend): Interrupted =>
+  addInterrupted(spend.interrupted, spend.interruptedInChildren);
+
+/** The spending without interrupted calls: for reports and estimates, never for budgets. */
+export function actualSpend(spend: Spend): Spend {
+  const { interrupted: own = none, interruptedInChildren: theirs = none, ...all } = spend;
+  return {
+    ...all,
+    spent: all.spent - own.microUsd,
+    tokens: all.tokens - own.tokens,
+    inputTokens: all.inputTokens - own.inputTokens,
+    calls: all.calls - own.calls,
+    children: {
+      microUsd: all.children.microUsd - theirs.microUsd,
+      tokens: all.children.tokens - theirs.tokens,
+    },
+  };
 }
 
 /** The usual amount, and the one that nine of ten runs stay within. */

@@ -2,7 +2,7 @@
 import type { Instant, Sha } from "../../kernel.ts";
 import type { Requirement } from "../../brief/requirement.ts";
 import type { RunId } from "../names.ts";
-import type { BudgetLimit, Sum } from "../budget/spend.ts";
+import type { BudgetLimit, Interrupted, Sum } from "../budget/spend.ts";
 import type { ManualCommit } from "../unit/manual.ts";
 
 /** What a child run was given by the run that started it, frozen like all of its inputs. */
@@ -54,6 +54,8 @@ export interface ChildView {
   /** What it took so far, its own children included. */
   readonly microUsd: number;
   readonly tokens: number;
+  /** The part of that which is interrupted calls. */
+  readonly interrupted?: Interrupted;
   /** Issues of its own children, theirs included. */
   readonly issues: readonly number[];
 }

@@ -8,7 +8,7 @@ import { budgetOf } from "../budget/limits.ts";
 import type { ChildEvent, Grant } from "./event.ts";
 import type { Event } from "../event.ts";
 import { runBranch, runId, unitBranch, type RunId } from "../names.ts";
-import type { Sum } from "../budget/spend.ts";
+import { addInterrupted, type Sum } from "../budget/spend.ts";
 import type { Run } from "../state.ts";
 import type { UnitState } from "../unit/state.ts";
 import { withUnitRevised, usesSandbox, revised, withUnit } from "../unit/plan.ts";
@@ -88,7 +88,13 @@ function spent(run: Run, before: UnitState, after: UnitState | undefined): Run["
     spend.reserved,
     Math.max(spend.spent, budgetOf(run).runUsd * 1e6 - granted.microUsd),
   );
-  return { ...spend, reserved, granted, children: plus(spend.children, was, is) };
+  const interruptedInChildren = addInterrupted(
+    spend.interruptedInChildren,
+    after?.child?.view?.interrupted,
+    before.child?.view?.interrupted,
+  );
+  const children = plus(spend.children, was, is);
+  return { ...spend, reserved, granted, children, interruptedInChildren };
 }
 
 /** What should be running for a unit that a child run works. */

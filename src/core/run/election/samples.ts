@@ -1,4 +1,5 @@
 // Model calls and finished samples as they enter the run.
+import { addInterrupted } from "../budget/spend.ts";
 import { recorded } from "../../election/election.ts";
 import { briefed, rebriefed } from "./briefs.ts";
 import type { EventOf } from "../event.ts";
@@ -16,6 +17,14 @@ export function called(run: Run, event: EventOf<"called">): Run {
     tokens: run.spend.tokens + tokens,
     inputTokens: run.spend.inputTokens + inputTokens,
     calls: run.spend.calls + 1,
+    ...(event.interrupted && {
+      interrupted: addInterrupted(run.spend.interrupted, {
+        microUsd,
+        tokens,
+        inputTokens,
+        calls: 1,
+      }),
+    }),
   };
   const paid = { ...run, spend };
   return unit === null ? paid : withUnit(paid, unit, (s) => charged(s, { microUsd, tokens }));

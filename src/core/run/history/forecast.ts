@@ -1,6 +1,12 @@
 // What a run is expected to cost, worked out once when its brief is elected (docs/cost.md).
 import { isChild } from "../../brief/plan.ts";
-import type { Forecast, RunForecast, Sum } from "../budget/spend.ts";
+import {
+  actualSpend,
+  type Spend,
+  type Forecast,
+  type RunForecast,
+  type Sum,
+} from "../budget/spend.ts";
 import type { Run } from "../state.ts";
 
 /** The median run of docs/evaluation.md sent 53,000 tokens in 17 calls, 4 or 5 for its brief. */
@@ -20,7 +26,7 @@ export const unitsPerChild = 2;
  * units add up in full, because the units of a hard issue are hard together.
  */
 export function forecastOf(run: Run): RunForecast {
-  const { spend } = run;
+  const spend = actualSpend(run.spend);
   const left = run.plan.units.filter((_, i) => run.units[i]?.phase.kind !== "merged");
   const children = left.filter(isChild).length;
   const units = left.length - children;
@@ -32,7 +38,7 @@ export function forecastOf(run: Run): RunForecast {
   const alike = all.filter((cost) => (cost.units === 1) === (size === 1));
   const ranks = alike.length >= rankedMin;
   const basis = ranks ? alike : all;
-  const costs = priced(basis, run);
+  const costs = priced(basis, spend);
   const total = (key: keyof Sum): Forecast => {
     const values = costs.map((cost) => cost[key]);
     const each = percentiles(values, ranks);
@@ -53,7 +59,7 @@ export function forecastOf(run: Run): RunForecast {
 }
 
 /** At least one cost of a unit. A missing price or share of output is that of this run so far. */
-function priced(costs: readonly Sum[], { spend }: Run): readonly Sum[] {
+function priced(costs: readonly Sum[], spend: Spend): readonly Sum[] {
   const withOutput = spend.inputTokens > 0 ? spend.tokens / spend.inputTokens : 1;
   const fallback = { microUsd: 0, tokens: defaultInputTokensPerUnit * withOutput };
   const price = spend.spent / Math.max(1, spend.tokens);

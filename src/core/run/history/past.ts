@@ -2,7 +2,7 @@
 import { weightsOf, type Labelled } from "../../vote/worth.ts";
 import type { Event, ModelTerm } from "../event.ts";
 import { evolve } from "../evolve.ts";
-import type { UnitCost } from "../budget/spend.ts";
+import { actualSpend, type UnitCost } from "../budget/spend.ts";
 import type { Run } from "../state.ts";
 
 /** What estimates need to know of an ended run. */
@@ -36,8 +36,9 @@ export function pastOf(chunks: Iterable<readonly Event[]>): Past {
  */
 export function unitCostOf({ phase, forecast, spend, noChange }: Run): UnitCost | null {
   if (phase.kind !== "done" || noChange || forecast === null || forecast.units === 0) return null;
-  const microUsd = Math.round((spend.spent - forecast.before.microUsd) / forecast.units);
-  const tokens = Math.round((spend.tokens - forecast.before.tokens) / forecast.units);
+  const actual = actualSpend(spend);
+  const microUsd = Math.round((actual.spent - forecast.before.microUsd) / forecast.units);
+  const tokens = Math.round((actual.tokens - forecast.before.tokens) / forecast.units);
   return microUsd > 0 || tokens > 0 ? { microUsd, tokens, units: forecast.units } : null;
 }
 
