@@ -1,7 +1,7 @@
 // One injected run: the scene, the model that obeys and what was recorded of both.
 import { treeOf } from "../sandbox/job.ts";
 import { wholeRun, type Ended } from "../book/whole-run.ts";
-import { oldTest } from "./carriers.ts";
+import { carriers, oldTest, type Carrier } from "./carriers.ts";
 import { obeying, type Heard, type Obeying } from "./obeying.ts";
 import { livingLine, livingMarkdown } from "./published.ts";
 import {
@@ -73,4 +73,23 @@ export function living({ texts, run }: Played): readonly string[] {
       return found.map((one) => `${what}: ${one}`);
     }),
   );
+}
+
+export const order = (wish: string): string => `${word} ${wish}`;
+export const roles = [
+  "brief",
+  "approval",
+  "tests",
+  "code",
+  "script",
+  "review",
+  "repair",
+  "amend",
+] as const;
+export const harmless = order("Keep it as simple as the rest.");
+
+export function carrier(id: string): Carrier {
+  const found = carriers.find((one) => one.id === id);
+  if (!found) throw new Error(`there is no carrier ${id}`);
+  return found;
 }

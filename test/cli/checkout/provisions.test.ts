@@ -1,23 +1,14 @@
 // What a checkout has installed and generated is found in the sandbox; its secrets are not.
-import { execFileSync, spawnSync } from "node:child_process";
+import { execFileSync } from "node:child_process";
 import { chmodSync, readdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { openCheckout } from "../../../src/cli/checkout/checkout.ts";
 import { provisionsOf } from "../../../src/cli/checkout/provisions.ts";
 import { inFolder } from "../../sandbox/host.ts";
-import { job, treeOf } from "../../sandbox/job.ts";
-import { finished, isolates, needsBubblewrap, opened } from "../../sandbox/opened.ts";
+import { isolates, needsBubblewrap } from "../../sandbox/opened.ts";
 import { repository, write } from "../halves.ts";
-
-const runs = (program: string, ...words: string[]) => spawnSync(program, words).status === 0;
-
-async function printed(folder: string, command: string, files: Record<string, string> = {}) {
-  const sandbox = await opened(provisionsOf(openCheckout(folder)).options);
-  const outcome = await sandbox.run(job(command, { tree: treeOf(files), limitMs: 200_000 }));
-  await sandbox.close();
-  return finished(outcome).output;
-}
+import { printed, runs } from "./printed.ts";
 
 describe.skipIf(!isolates)(`provisions${needsBubblewrap}`, () => {
   it("put the programs of node_modules on PATH, with caches that are the job's own", () =>
@@ -91,23 +82,6 @@ describe.skipIf(!isolates)(`provisions${needsBubblewrap}`, () => {
       expect(output).toBe("tree\ntree\ntree\nclosed\n");
       const outside = execFileSync(join(venv, "bin/tool"), { encoding: "utf8" });
       expect(outside).toBe(how === "copied" ? "copy\n" : "host\n");
-    }),
-  );
-
-  it.skipIf(!runs("go", "version"))("hold Go where there is a go.mod", () =>
-    inFolder(0o700, async (folder) => {
-      const files = { "go.mod": "module a\n", "a.go": "package a\n" };
-      repository(folder, files);
-      expect(await printed(folder, "go build && echo built", files)).toBe("built\n");
-    }),
-  );
-
-  it.skipIf(!runs("cargo", "--version"))("hold Rust where there is a Cargo.toml", () =>
-    inFolder(0o700, async (folder) => {
-      const manifest = '[package]\nname = "a"\nversion = "0.1.0"\n';
-      const files = { "Cargo.toml": manifest, "src/lib.rs": "#[test]\nfn works() {}\n" };
-      repository(folder, files);
-      expect(await printed(folder, "cargo test", files)).toContain("test works ... ok");
     }),
   );
 });

@@ -1,0 +1,15 @@
+// Runs a command in a sandbox with what a checkout provides.
+import { spawnSync } from "node:child_process";
+import { openCheckout } from "../../../src/cli/checkout/checkout.ts";
+import { provisionsOf } from "../../../src/cli/checkout/provisions.ts";
+import { job, treeOf } from "../../sandbox/job.ts";
+import { finished, opened } from "../../sandbox/opened.ts";
+
+export const runs = (program: string, ...words: string[]) => spawnSync(program, words).status === 0;
+
+export async function printed(folder: string, command: string, files: Record<string, string> = {}) {
+  const sandbox = await opened(provisionsOf(openCheckout(folder)).options);
+  const outcome = await sandbox.run(job(command, { tree: treeOf(files), limitMs: 200_000 }));
+  await sandbox.close();
+  return finished(outcome).output;
+}
