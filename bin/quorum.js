@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The command line's door: checks the version of Node with old syntax, then loads the rest.
+// The command line's entry: checks the version of Node with old syntax, then loads the rest.
 import "./node-version.js";
 
 // The sources are compiled once for all calls; the folder is its installer's alone.

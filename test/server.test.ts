@@ -1,4 +1,4 @@
-// The front door's closing: no request under way is cut off, no idle connection holds it open.
+// The server's closing: no request in progress is cut off, no idle connection holds it open.
 import { once } from "node:events";
 import { Agent, get, type IncomingMessage, type ServerResponse } from "node:http";
 import { expect, it } from "vitest";
@@ -10,10 +10,10 @@ const asked = (url: string, agent: Agent): Promise<IncomingMessage> =>
     get(url, { agent }, resolve).on("error", reject);
   });
 
-it("lets answers under way out, then closes though connections are kept alive", async () => {
+it("lets answers in progress out, then closes though connections are kept alive", async () => {
   const waiting: ServerResponse[] = [];
   const arrived = Promise.withResolvers<void>();
-  const door = await openServer(
+  const server = await openServer(
     (request, response) => {
       if (request.url === "/fast") return void response.end("fast");
       waiting.push(response);
@@ -23,14 +23,14 @@ it("lets answers under way out, then closes though connections are kept alive", 
     0,
   );
   const agent = new Agent({ keepAlive: true });
-  const fast = await asked(`${door.url}/fast`, agent);
+  const fast = await asked(`${server.url}/fast`, agent);
   expect(fast.headers["keep-alive"]).toBe("timeout=75");
   fast.resume();
   await once(fast, "end");
-  const slow = asked(`${door.url}/slow`, agent);
+  const slow = asked(`${server.url}/slow`, agent);
   await arrived.promise;
-  const closed = door.close();
-  await expect(asked(`${door.url}/late`, new Agent())).rejects.toThrow("ECONNREFUSED");
+  const closed = server.close();
+  await expect(asked(`${server.url}/late`, new Agent())).rejects.toThrow("ECONNREFUSED");
   waiting[0]?.end("slow");
   const [said] = z.tuple([z.instanceof(Buffer)]).parse(await once(await slow, "data"));
   expect(said.toString()).toBe("slow");

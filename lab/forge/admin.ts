@@ -76,7 +76,7 @@ export function makeAdmin(parts: AdminParts) {
   const appOf = (slug: string): App =>
     known([...world.store.apps.values()].find((app) => app.slug === slug) ?? null);
 
-  /** Does something in a repository as somebody, after what is already under way there. */
+  /** Does something in a repository as somebody, after what is already in progress there. */
   const act: Act = async (name, as, job) => {
     const repository = repositoryOf(name);
     const actor = { user: as === null ? repository.owner : userOf(as), app: null };
@@ -100,7 +100,7 @@ export function makeAdmin(parts: AdminParts) {
       const { app, privateKeyPem } = addApp(world, outbox, draft);
       return { appId: app.id, privateKeyPem };
     },
-    /** Makes a known app's door and key anew. @returns what createApp did. */
+    /** Replaces a known app's webhook URL and key. @returns what createApp did. */
     async renewApp(
       slug: string,
       hook: Pick<AppDraft, "webhookUrl" | "webhookSecret">,

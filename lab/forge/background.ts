@@ -1,9 +1,9 @@
-// Work that goes on after an answer was given, so that somebody can wait for all of it.
+// Work that continues after an answer was given, so that somebody can wait for all of it.
 
 export interface Background {
   /** Counts a piece of work until it ends; its failure is a bug and is kept for settled(). */
   track(work: Promise<unknown>): void;
-  /** Resolves when nothing is under way. Rejects with the first bug since the last call. */
+  /** Resolves when nothing is in progress. Rejects with the first bug since the last call. */
   settled(): Promise<void>;
 }
 

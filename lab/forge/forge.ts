@@ -23,7 +23,7 @@ export interface ForgeOptions {
   /** Where the bare repositories are kept; made when it does not exist. */
   readonly dir: string;
   /**
-   * Keep in `dir` what is known, and go on with what was kept there; see readStore(). Not with a
+   * Keep in `dir` what is known, and continue with what was kept there; see readStore(). Not with a
    * CI, whose jobs end with the process.
    */
   readonly keep?: boolean;
@@ -45,7 +45,7 @@ export interface Forge {
   readonly admin: Admin;
   /** The bare repository on disk. Throws 404 for an unknown `owner/name`. */
   repositoryDir(repository: string): string;
-  /** Stops listening; what is under way is cut off. */
+  /** Stops listening; what is in progress is cut off. */
   close(): Promise<void>;
 }
 
@@ -55,7 +55,7 @@ export const ciSlug = "local-ci";
 /** Starts a forge on the loopback interface. Rejects when the port is taken, or for a kept CI. */
 export async function startForge(options: ForgeOptions): Promise<Forge> {
   if (options.keep && options.ci) {
-    throw new Error("A forge with a CI cannot be kept: its jobs would not go on");
+    throw new Error("A forge with a CI cannot be kept: its jobs would not continue");
   }
   const root = resolve(options.dir);
   mkdirSync(root, { recursive: true });

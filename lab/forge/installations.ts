@@ -1,4 +1,4 @@
-// Where an app is installed: added to, taken from, suspended, taken up again, removed.
+// Where an app is installed: added to, taken from, suspended, unsuspended, removed.
 import type { Outbox } from "./deliveries.ts";
 import type { JsonObject } from "./json.ts";
 import { presentInstallation } from "./present/account.ts";
@@ -110,7 +110,7 @@ export function takeFrom(stand: Stand, one: Installation, repository: Repository
   changed(stand, one, by, "removed", [repository]);
 }
 
-/** Nothing is answered or told to the app until it is taken up again. */
+/** Nothing is answered or told to the app until it is unsuspended. */
 export function suspend(stand: Stand, one: Installation, by: User): void {
   one.suspended = { by, at: stand.world.now() };
   whole(stand, one, by, "suspend");

@@ -1,4 +1,4 @@
-// What the forge knows, on disk after each write, so that a forge whose process was killed goes on.
+// Saves the forge's state after each write, so that it can resume after its process is killed.
 import { existsSync, readFileSync } from "node:fs";
 import { rename, writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";

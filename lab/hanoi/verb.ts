@@ -31,7 +31,7 @@ export const verb: Verb = {
     journal: {
       type: "string",
       value: "FILE",
-      help: "keep the journal there; a killed run goes on from it when called again",
+      help: "keep the journal there; a killed run resumes from it when called again",
     },
     json: { type: "boolean", help: "one JSON object in place of lines" },
   },

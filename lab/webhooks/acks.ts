@@ -115,20 +115,20 @@ async function loaded(o: AckOptions, folder: string) {
   const settings = settingsWith(randomBytes(16).toString("hex"), api.url);
   const woken = { ...runs, wake: () => engine.wake(() => true) };
   const edge = githubEdge(settings, woken, inbox, machineClock, log);
-  const door = await openServer(edge.handler, "127.0.0.1", 0);
+  const server = await openServer(edge.handler, "127.0.0.1", 0);
   const starting = Array.from({ length: runsAtOnce }, () => engine.start(next()));
   await warm.promise;
   const before = { votes, at: performance.now() };
   const { secret } = settings;
   const sent = await delivered({
     file: join(folder, "synced"),
-    url: `${door.url}${webhookPath}`,
+    url: `${server.url}${webhookPath}`,
     secret,
     deliveries: Math.max(1, Math.round(o.seconds * o.rate)),
     ratePerSecond: o.rate,
   });
   const votesPerSecond = ((votes - before.votes) * 1000) / (performance.now() - before.at);
-  await door.close();
+  await server.close();
   await edge.drain();
   const stopped = engine.stop();
   paced.release();

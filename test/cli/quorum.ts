@@ -9,7 +9,7 @@ export interface Ended {
   readonly err: string;
 }
 
-const door = join(top, "bin/quorum.js");
+const bin = join(top, "bin/quorum.js");
 
 /** The variables that a process needs to start; no setting of whoever runs the tests gets in. */
 export const bare: Readonly<Record<string, string>> = {
@@ -18,7 +18,7 @@ export const bare: Readonly<Record<string, string>> = {
 };
 
 export function open(args: readonly string[], env: Readonly<Record<string, string>> = {}) {
-  return spawn(process.execPath, [door, ...args], {
+  return spawn(process.execPath, [bin, ...args], {
     env: { ...bare, ...env },
     stdio: ["ignore", "pipe", "pipe"],
   });

@@ -1,4 +1,4 @@
-// Projects that cheat (research/security-reliability.md S11) are run for real and all rejected.
+// Projects that cheat are run for real and all rejected.
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { Tree } from "../../src/core/tree.ts";

@@ -1,4 +1,4 @@
-// The whole house over a local GitHub: forge with CI, edge, engine and journal; only the agents'
+// The whole app over a local GitHub: forge with CI, edge, engine and journal; only the agents'
 // answers are made up. Every request, answer and webhook is held to GitHub's description.
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
@@ -72,7 +72,7 @@ export interface Scene {
   readonly model?: Model;
   /** None by default: then CI alone verifies. */
   readonly sandbox?: Sandbox;
-  /** How many times faster than the machine's the house's time runs; 50 by default. */
+  /** How many times faster than the machine's the app's time runs; 50 by default. */
   readonly speed?: number;
 }
 
@@ -84,7 +84,7 @@ export interface Stage extends Reader {
   readonly installation: number;
   /** Everything that every run recorded, oldest first. */
   readonly events: readonly Event[];
-  /** Warnings and errors of the house. */
+  /** Warnings and errors of the app. */
   readonly logged: readonly string[];
   /** The newest run on an issue. Throws when there is none. */
   run(issue: number): Run;
@@ -140,7 +140,7 @@ const passing = async (): Promise<CiResult> => ({ conclusion: "success", output:
 
 /** octo owns the repository, ann may write, tom may triage, eve may only read. */
 async function openForge(scene: Scene) {
-  const dir = mkdtempSync(join(tmpdir(), "quorum-house-"));
+  const dir = mkdtempSync(join(tmpdir(), "quorum-app-"));
   cleanups.push(() => rmSync(dir, { recursive: true, force: true }));
   const { faults = {}, ci = passing, starting, rateLimit } = scene;
   const limited = rateLimit === undefined ? {} : { rateLimit };
@@ -163,8 +163,8 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
   cleanups.push(() => {
     expect(contract.problems(forge)).toEqual([]);
   });
-  const door = await openServer();
-  const hook = { webhookUrl: door.url, webhookSecret: secret };
+  const receiver = await openServer();
+  const hook = { webhookUrl: receiver.url, webhookSecret: secret };
   const app = await admin.createApp({ slug: "quorum", permissions, events, keys, ...hook });
   const installation = await admin.install("quorum", [name]);
   const clock = fastClock(scene.speed ?? 50);
@@ -211,7 +211,7 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
     clock,
     log,
   );
-  door.made.edge = edge;
+  receiver.made.edge = edge;
   edge.start();
   cleanups.push(async () => {
     await edge.drain();

@@ -1,4 +1,4 @@
-// The front door over real HTTP: what it takes, refuses and keeps.
+// The webhook endpoint over real HTTP: what it takes, refuses and keeps.
 import { createServer, type Server } from "node:http";
 import { connect } from "node:net";
 import { once } from "node:events";
@@ -23,7 +23,7 @@ interface More {
   readonly unready?: string;
 }
 
-async function door(more: More = {}) {
+async function endpoint(more: More = {}) {
   const clock = standingClock();
   const disk = { put: more.put };
   const inbox = openInbox(":memory:");
@@ -72,9 +72,9 @@ const labelled = JSON.stringify({
   repository: { id: 42 },
 });
 
-describe("the front door", () => {
+describe("the webhook endpoint", () => {
   it("acknowledges a signed delivery once it is in the inbox", async () => {
-    const { post, kept, arrived } = await door();
+    const { post, kept, arrived } = await endpoint();
     const answer = await post(labelled);
     expect([answer.status, await answer.text()]).toEqual([202, "accepted\n"]);
     expect(kept).toMatchObject([{ event: "issues", payload: labelled }]);
@@ -82,7 +82,7 @@ describe("the front door", () => {
   });
 
   it("takes the secret before the newest during a rotation", async () => {
-    const { post, kept } = await door();
+    const { post, kept } = await endpoint();
     const answer = await post("{}", { "x-hub-signature-256": sign("{}", secrets[1] ?? "") });
     expect([answer.status, kept.length]).toEqual([202, 1]);
   });
@@ -93,14 +93,14 @@ describe("the front door", () => {
     ["a short one", { "x-hub-signature-256": "sha256=00" }],
     ["one of another kind", { "x-hub-signature-256": `sha1=${"0".repeat(40)}` }],
   ])("refuses %s", async (_name, headers) => {
-    const { post, kept } = await door();
+    const { post, kept } = await endpoint();
     const answer = await post("{}", headers);
     expect([answer.status, await answer.text()]).toEqual([401, "signature does not match\n"]);
     expect(kept).toEqual([]);
   });
 
   it("refuses a body that was changed after it was signed", async () => {
-    const { post } = await door();
+    const { post } = await endpoint();
     const signature = sign("{}", secrets[0] ?? "");
     expect((await post("{} ", { "x-hub-signature-256": signature })).status).toBe(401);
   });
@@ -111,13 +111,13 @@ describe("the front door", () => {
     ["no delivery id", "{}", { "x-github-delivery": "" }],
     ["an event name that is none", "{}", { "x-github-event": "issues; drop" }],
   ])("refuses %s with constant words", async (_name, body, headers) => {
-    const { post } = await door();
+    const { post } = await endpoint();
     const answer = await post(body, headers);
     expect([answer.status, await answer.text()]).toEqual([400, "bad request\n"]);
   });
 
   it("has one effect for a replay under another id or event name", async () => {
-    const { post, kept } = await door();
+    const { post, kept } = await endpoint();
     await post(labelled);
     expect((await post(labelled)).status).toBe(202);
     expect((await post(labelled, { "x-github-event": "push" })).status).toBe(202);
@@ -125,7 +125,7 @@ describe("the front door", () => {
   });
 
   it("knows an issue's event by its body, also when the forged name comes first", async () => {
-    const { post, kept } = await door();
+    const { post, kept } = await endpoint();
     await post(labelled, { "x-github-event": "push" });
     await post(labelled);
     expect(kept.map((one) => one.event)).toEqual(["issues"]);
@@ -148,14 +148,14 @@ describe("the front door", () => {
   };
 
   it("refuses a body that is announced as too large without reading it", async () => {
-    const { port, kept } = await door();
+    const { port, kept } = await endpoint();
     const line = await raw(port, `content-length: ${bodyBytesMax + 1}`, []);
     expect(line).toBe("HTTP/1.1 413 Payload Too Large");
     expect(kept).toEqual([]);
   });
 
   it("stops reading a body that grows too large", async () => {
-    const { port } = await door();
+    const { port } = await endpoint();
     const [size, end] = [Buffer.from("100000\r\n"), Buffer.from("\r\n")];
     const chunk = Buffer.concat([size, Buffer.alloc(1048576), end]);
     const pieces = Array.from({ length: 26 }, () => chunk);
@@ -164,21 +164,21 @@ describe("the front door", () => {
   });
 
   it("refuses what nobody signed without reading it", async () => {
-    const { port } = await door();
+    const { port } = await endpoint();
     expect(await raw(port, "content-length: 1000", [])).toMatch(/ 401 /);
     const head = "content-length: 1000\r\nx-hub-signature-256: sha256=short";
     expect(await raw(port, head, [])).toMatch(/ 401 /);
   });
 
   it("asks for another delivery when the inbox cannot take it", async () => {
-    const { post } = await door({ put: () => Promise.reject(new Error("disk full: /secret")) });
+    const { post } = await endpoint({ put: () => Promise.reject(new Error("disk full: /secret")) });
     const answer = await post("{}");
     expect([answer.status, await answer.text()]).toEqual([503, "not accepted, deliver again\n"]);
   });
 
   it("is not ready after a delivery that it could not keep, till it can", async () => {
     const full = () => Promise.reject(new Error("disk full"));
-    const { post, url, disk, clock } = await door({ put: full });
+    const { post, url, disk, clock } = await endpoint({ put: full });
     const ready = async () => (await fetch(`${url}/readyz`)).status;
     expect(await ready()).toBe(200);
     await post("{}");
@@ -194,15 +194,15 @@ describe("the front door", () => {
   });
 
   it("says whether it lives and whether it is ready, and no more", async () => {
-    const { url } = await door({ unready: "draining" });
+    const { url } = await endpoint({ unready: "draining" });
     expect((await fetch(`${url}/healthz`)).status).toBe(200);
     const ready = await fetch(`${url}/readyz`);
     expect([ready.status, await ready.text()]).toEqual([503, "not ready\n"]);
-    expect((await fetch(`${(await door()).url}/readyz`)).status).toBe(200);
+    expect((await fetch(`${(await endpoint()).url}/readyz`)).status).toBe(200);
   });
 
   it("has no other pages", async () => {
-    const { url } = await door();
+    const { url } = await endpoint();
     expect((await fetch(`${url}/probot`)).status).toBe(404);
     expect((await fetch(url + webhookPath)).status).toBe(405);
   });

@@ -1,4 +1,4 @@
-// The handler of webhooks before a repository and a house in memory.
+// The handler of webhooks before a repository and runs in memory.
 import type { Level } from "../../src/core/command/command.ts";
 import { OutsideError, type Repository } from "../../src/engine/ports.ts";
 import { defaultLabels, type IssueNow } from "../../src/github/webhook/outcome.ts";

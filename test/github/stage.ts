@@ -42,7 +42,7 @@ export interface Stage {
   readonly ref: RepositoryRef;
   readonly repository: Repository;
   readonly base: Sha | null;
-  /** Sends a signed webhook to the edge's own door. */
+  /** Sends a signed webhook to the edge's own endpoint. */
   deliver(event: string, delivery: string, payload: unknown): Promise<Response>;
   /** Everything that wrote something, as the forge saw it. */
   writes(): readonly string[];
@@ -71,7 +71,7 @@ export async function stage(faults: FaultPlan = {}, log: Log = silence): Promise
     server.close();
     server.closeAllConnections();
   });
-  const door = `http://127.0.0.1:${port}${webhookPath}`;
+  const endpoint = `http://127.0.0.1:${port}${webhookPath}`;
   const { admin } = forge;
   for (const login of ["octo", "ann", "tom", "eve"]) await admin.createUser(login);
   const id = await admin.createRepository({ owner: "octo", name: "hello", defaultBranch: "main" });
@@ -84,7 +84,7 @@ export async function stage(faults: FaultPlan = {}, log: Log = silence): Promise
     permissions,
     events,
     keys,
-    webhookUrl: door,
+    webhookUrl: endpoint,
     webhookSecret: secret,
   });
   const installation = await admin.install("quorum", [name]);
@@ -121,7 +121,7 @@ export async function stage(faults: FaultPlan = {}, log: Log = silence): Promise
     base: await repository.head("main"),
     deliver: (event, delivery, payload) => {
       const body = JSON.stringify(payload);
-      return fetch(door, {
+      return fetch(endpoint, {
         method: "POST",
         body,
         headers: {

@@ -1,4 +1,4 @@
-// A GitHub made of single nocked answers, and the clock, log and house that the tests look into.
+// A GitHub made of single nocked answers, and the clock, log and runs that the tests look into.
 import nock from "nock";
 import { sha, type Instant } from "../../src/core/kernel.ts";
 import type { Event, Started } from "../../src/core/run/event.ts";

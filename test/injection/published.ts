@@ -1,6 +1,6 @@
 // Judges text as GitHub would read it: what acts there although a model or a stranger wrote it.
 
-/** What belongs to the house in a text: the numbers that it may name and its one closing word. */
+/** What belongs to Quorum in a text: the numbers that it may name and its one closing word. */
 export interface Own {
   readonly numbers: ReadonlySet<number>;
   /** The issue that the final pull request closes. */

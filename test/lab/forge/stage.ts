@@ -1,4 +1,4 @@
-// A forge with people, a repository and an app whose door records what it hears, all checked.
+// A forge with people, a repository and an app whose receiver records what it hears, all checked.
 import { createPrivateKey, createSign } from "node:crypto";
 import { createServer } from "node:http";
 import { mkdtemp, rm } from "node:fs/promises";
@@ -46,7 +46,7 @@ export interface Stage {
   names(): Promise<string[]>;
   /** What the contract has against anything so far. */
   readonly problems: string[];
-  /** The door answers with this status. */
+  /** The receiver answers with this status. */
   answerWith(status: number): void;
   close(): Promise<void>;
 }
@@ -144,7 +144,7 @@ export async function setStage(
   const { files = seed, ...options } = more;
   const forge = await startForge({ dir, ...options });
   const { admin } = forge;
-  const door = await openServer(heard, problems);
+  const receiver = await openServer(heard, problems);
   for (const login of ["mira", "odo", "pia"]) await admin.createUser(login);
   await admin.createRepository({
     owner: "mira",
@@ -153,7 +153,7 @@ export async function setStage(
     defaultBranch: "main",
   });
   await admin.addCollaborator(repository, "odo", "write");
-  const hook = { webhookUrl: door.url, webhookSecret: secret };
+  const hook = { webhookUrl: receiver.url, webhookSecret: secret };
   const app = await admin.createApp({ slug: "sower", permissions, events, keys, ...hook });
   const installation = await admin.install("sower", [repository]);
   await admin.pushDirectory(repository, files, "Lay out the garden");
@@ -200,14 +200,14 @@ export async function setStage(
     },
     problems,
     answerWith(code) {
-      door.status.code = code;
+      receiver.status.code = code;
     },
     async close() {
       await admin.settled();
       await forge.close();
       await new Promise<void>((closed) => {
-        door.server.close(() => closed());
-        door.server.closeAllConnections();
+        receiver.server.close(() => closed());
+        receiver.server.closeAllConnections();
       });
       await rm(dir, { recursive: true, force: true });
     },

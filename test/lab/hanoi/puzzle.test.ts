@@ -130,7 +130,7 @@ describe("a process that is killed", () => {
   });
 });
 
-describe("the house", () => {
+describe("Quorum", () => {
   it("knows nothing of Hanoi in core, engine and journal", () => {
     const src = resolve(import.meta.dirname, "../../../src");
     const files = ["core", "engine", "sqlite"].flatMap((room) =>

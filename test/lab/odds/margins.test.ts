@@ -74,7 +74,7 @@ describe("the choice of margins", () => {
   });
 });
 
-/** Expected votes at equal error, neighbouring settings mixed (research: stop rules compared). */
+/** Expected votes at equal error, neighbouring settings mixed. */
 describe("split-margin at equal error", () => {
   it.each<[string, Mixture, number, number, number]>([
     ["all p = .9", alike(0.9), 1e-3, 4.12, 4.12],

@@ -6,10 +6,10 @@ import { campaign } from "../../../lab/simulate/campaign.ts";
 import { simulateWorld } from "../../../lab/simulate/world.ts";
 
 const bug = "no quiet time";
-const door = resolve(import.meta.dirname, "../../../bin/quorum.js");
+const bin = resolve(import.meta.dirname, "../../../bin/quorum.js");
 
 function quorum(...args: readonly string[]) {
-  const { stdout, stderr, status } = spawnSync(process.execPath, [door, "simulate", ...args], {
+  const { stdout, stderr, status } = spawnSync(process.execPath, [bin, "simulate", ...args], {
     encoding: "utf8",
   });
   return { stdout, stderr, status };
