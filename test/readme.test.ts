@@ -1,5 +1,5 @@
-// The tables of the documentation are those of the code, and its links lead somewhere.
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+// The documentation's tables, links, source paths and quoted messages match the code.
+import { existsSync, globSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { verb as run } from "../src/cli/verbs/run.ts";
@@ -13,6 +13,7 @@ import { variables as ofGithub } from "../src/github/settings.ts";
 import { variables as ofModels } from "../src/openai/settings.ts";
 import { variables as ofProcess } from "../src/settings.ts";
 import { runners } from "../src/core/verify/runners.ts";
+import { grammarOf, languages, supportOf } from "../src/core/language/table.ts";
 import { top } from "./tidy/source.ts";
 
 const read = (path: string): string => readFileSync(join(top, path), "utf8");
@@ -21,7 +22,8 @@ const docs = readdirSync(join(top, "docs"))
   .map((name) => `docs/${name}`);
 const settings = read("docs/settings.md");
 const commands = read("docs/commands.md");
-const aboutFlags = read("docs/red-flags.md");
+const testRunners = read("docs/test-runners.md");
+const pages = ["README.md", "CONTRIBUTING.md", "SECURITY.md", ...docs];
 
 /** The rows between `<!-- table: name -->` and `<!-- end -->`, without indentation. */
 function table(name: string, page = settings): string {
@@ -77,26 +79,28 @@ describe("the documentation", () => {
     expect(table("run options", read("docs/local-run.md"))).toBe([...head, ...rows].join("\n"));
   });
 
-  it("lists the red flags that can be made more lenient, and how far", () => {
-    const rows = redFlags.flatMap(({ id, severity, minimum: least = severity }) => {
-      return least === severity ? [] : [`| \`${id}\` | ${severity} | ${least} |`];
-    });
-    const head = ["| red flag | default | minimum |", "|---|---|---|"];
-    expect(table("lenient flags")).toBe([...head, ...rows].join("\n"));
+  it("lists every red flag with its severities and its rule", () => {
+    const rows = redFlags.map(
+      ({ id, severity, minimum = severity, rule }) =>
+        `| \`${id}\` | ${severity} | ${minimum} | ${rule} |`,
+    );
+    const head = ["| red flag | default | minimum | rule |", "|---|---|---|---|"];
+    expect(table("red flags", read("docs/red-flags.md"))).toBe([...head, ...rows].join("\n"));
   });
 
-  it("lists every red flag with its rule and what people are told", () => {
-    const rows = table("red flags", aboutFlags).split("\n").slice(2);
-    const cells = rows.map((row) => row.split(" | ").map((cell) => cell.replace(/^\| | \|$/g, "")));
-    expect(cells.map(([id, , ...more]) => [id, ...more])).toEqual(
-      redFlags.map(({ id, severity, rule, explain }) => [`\`${id}\``, severity, rule, explain]),
-    );
+  it("lists the languages with their extensions", () => {
+    const rows = languages.map((name) => {
+      const extensions = grammarOf(name).extensions.map((one) => `\`.${one}\``);
+      return `| ${name} | ${extensions.join(" ")} | ${supportOf(name).harness ? "yes" : "no"} |`;
+    });
+    const head = ["| language | files | comparison scripts |", "|---|---|---|"];
+    expect(table("languages", testRunners)).toBe([...head, ...rows].join("\n"));
   });
 
   it("lists the runners whose output is read, with a command for each", () => {
     const rows = runners.map(({ name, command }) => `| ${name} | \`${command}\` |`);
     const head = ["| runner | a command that names every test |", "|---|---|"];
-    expect(table("runners")).toBe([...head, ...rows].join("\n"));
+    expect(table("runners", testRunners)).toBe([...head, ...rows].join("\n"));
   });
 
   it("shows what `odds` prints, whole", () => {
@@ -113,23 +117,57 @@ describe("the documentation", () => {
     expect(rows).toContain("-- run --repo PATH --issue FILE.md`");
   });
 
+  it("names only source paths that exist", () => {
+    // These belong to the repositories in examples.
+    const examples = ["src/ab-test.js", "src/build/", "src/round.js", "test/spelling.test.js"];
+    const paths = inPages(
+      /(?<=`(?:node |npx vitest run )?)(?:src|lab|test|bin|scripts|sample)\/[\w./-]*(?=`)/g,
+    );
+    expect(paths.filter((path) => !existsSync(join(top, path))).toSorted()).toEqual(examples);
+  });
+
+  it("names only npm scripts that exist", () => {
+    const names = inPages(/(?<=npm run )[\w:]+/g);
+    const scripts = /"scripts": \{[^]*?\n {2}\}/.exec(read("package.json"))?.[0] ?? "";
+    expect(names).toContain("demo");
+    expect(names.filter((name) => !scripts.includes(`"${name}":`))).toEqual([]);
+  });
+
+  it("quotes in troubleshooting only messages that the source contains", () => {
+    // Comments are removed and concatenated strings joined. `…` stands for a variable part.
+    const sources = globSync(["src/**/*.ts", "bin/*.js"], { cwd: top }).map((file) =>
+      read(file)
+        .replace(/^ *(?:\/\/|\/?\*).*/gm, "")
+        .replace(/["`] \+\s+["`]/g, ""),
+    );
+    const cells = read("docs/troubleshooting.md").match(/^\|[^|]+/gm) ?? [];
+    const messages = cells.flatMap((cell) => cell.match(/`[^`]+`/g) ?? []);
+    const missing = messages.filter((message) => {
+      const parts = message.slice(1, -1).split("…");
+      return !sources.some((source) => parts.every((part) => source.includes(part.trim())));
+    });
+    expect(messages).not.toEqual([]);
+    expect(missing).toEqual([]);
+  });
+
   it("lists every page in the README", () => {
     expect(linksIn("README.md")).toEqual(expect.arrayContaining(docs));
   });
 
-  it.each(["README.md", "CONTRIBUTING.md", "SECURITY.md", ...docs])(
-    "links only to files and headings that exist: %s",
-    (page) => {
-      const broken = linksIn(page).filter((link) => {
-        const [file, anchor] = link.split("#");
-        const path = file ? join(dirname(page), file) : page;
-        if (!existsSync(join(top, path))) return true;
-        return anchor !== undefined && !anchorsIn(path).includes(anchor);
-      });
-      expect(broken).toEqual([]);
-    },
-  );
+  it.each(pages)("links only to files and headings that exist: %s", (page) => {
+    const broken = linksIn(page).filter((link) => {
+      const [file, anchor] = link.split("#");
+      const path = file ? join(dirname(page), file) : page;
+      if (!existsSync(join(top, path))) return true;
+      return anchor !== undefined && !anchorsIn(path).includes(anchor);
+    });
+    expect(broken).toEqual([]);
+  });
 });
+
+function inPages(pattern: RegExp): readonly string[] {
+  return [...new Set(pages.flatMap((page) => read(page).match(pattern) ?? []))];
+}
 
 function linksIn(page: string): readonly string[] {
   const prose = read(page).replace(/^```[^]*?^```|`[^`\n]*`/gm, "");
