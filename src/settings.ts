@@ -6,7 +6,7 @@ import { no, ok, type Result } from "./core/kernel.ts";
 export type Environment = Readonly<Record<string, string | undefined>>;
 
 const levels = ["trace", "debug", "info", "warn", "error", "fatal", "silent"] as const;
-export type Level = (typeof levels)[number];
+type Level = (typeof levels)[number];
 
 export interface ProcessSettings {
   /** 0: any free one. */

@@ -1,6 +1,6 @@
 // Mistakes that break the syntax of a file, of the kinds that models make.
 
-export interface Broken {
+interface Broken {
   readonly kind: string;
   readonly text: string;
 }

@@ -106,7 +106,7 @@ const hosts: Readonly<Record<Language, Host>> = {
   },
 };
 
-export interface Orders {
+interface Orders {
   readonly pairs: number;
   /** What has one key and should have two, then what has two and should have one. */
   readonly merged: readonly string[];

@@ -15,7 +15,7 @@ export interface Measured {
   readonly seconds: number;
 }
 
-export interface Remains {
+interface Remains {
   /** `git log --graph` of everything. */
   readonly graph: string;
   readonly url: string;

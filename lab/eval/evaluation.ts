@@ -8,7 +8,7 @@ import { drawIssue, faultsOf, type World } from "./world.ts";
 
 export const issuesPerSeed = 40;
 
-export interface Options {
+interface Options {
   /** The first seed, and how many; at least one. */
   readonly from: number;
   readonly seeds: number;
@@ -17,7 +17,7 @@ export interface Options {
 }
 
 /** The three shares are of all issues, and add up to 1. */
-export interface Row {
+interface Row {
   readonly method: string;
   readonly solved: Share;
   readonly wrong: Share;

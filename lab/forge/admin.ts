@@ -56,7 +56,7 @@ import {
 } from "./store.ts";
 import { inTurn, type World } from "./world.ts";
 
-export interface AdminParts {
+interface AdminParts {
   readonly world: World;
   readonly outbox: Outbox;
   readonly root: string;

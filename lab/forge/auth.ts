@@ -87,7 +87,7 @@ const ranks = ["none", "read", "write", "admin"];
 export const covers = (granted: Permissions, permission: string, level: string): boolean =>
   ranks.indexOf(granted[permission] ?? "none") >= ranks.indexOf(level);
 
-export interface Narrowing {
+interface Narrowing {
   readonly repositoryIds: readonly number[] | null;
   readonly repositoryNames: readonly string[] | null;
   readonly permissions: Permissions | null;

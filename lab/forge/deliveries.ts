@@ -43,7 +43,7 @@ export interface Outbox {
 const timeoutMs = 10_000;
 
 /** Source: GitHub docs, "Validating webhook deliveries". */
-export const sign = (secret: string, body: string): string =>
+const sign = (secret: string, body: string): string =>
   `sha256=${createHmac("sha256", secret).update(body).digest("hex")}`;
 
 /** Always odd, so that a client that reads it as a double gets it wrong. */

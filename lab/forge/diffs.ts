@@ -83,7 +83,7 @@ export const commitsBetween = (dir: string, from: string, to: string): Promise<s
     return text === "" ? [] : text.split("\n");
   });
 
-export type Merged =
+type Merged =
   | { readonly kind: "clean"; readonly tree: string }
   | { readonly kind: "conflict"; readonly paths: readonly string[] };
 

@@ -1,6 +1,6 @@
 // What a test may make go wrong between the forge and its clients, one decision per occasion.
 
-export interface ApiOccasion {
+interface ApiOccasion {
   readonly method: string;
   readonly path: string;
   /** Counts requests to the API from 1. */
@@ -19,7 +19,7 @@ export type ApiFault =
   /** A secondary rate limit. */
   | { readonly kind: "limited"; readonly status: 403 | 429; readonly retryAfterSeconds: number };
 
-export interface DeliveryOccasion {
+interface DeliveryOccasion {
   readonly event: string;
   readonly action: string | null;
   readonly guid: string;

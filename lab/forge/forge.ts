@@ -50,7 +50,7 @@ export interface Forge {
 }
 
 /** Slug of the app that posts the local CI's check runs. */
-export const ciSlug = "local-ci";
+const ciSlug = "local-ci";
 
 /** Starts a forge on the loopback interface. Rejects when the port is taken, or for a kept CI. */
 export async function startForge(options: ForgeOptions): Promise<Forge> {

@@ -1,13 +1,13 @@
 // The git binary on bare repositories: no user or system configuration, no hooks, no network.
 import { spawn } from "node:child_process";
 
-export interface GitRun {
+interface GitRun {
   readonly code: number;
   readonly out: Buffer;
   readonly err: string;
 }
 
-export interface GitOptions {
+interface GitOptions {
   readonly input?: string | Uint8Array;
   readonly env?: Readonly<Record<string, string>>;
   /** Lets this one command read from a repository elsewhere on this machine. */

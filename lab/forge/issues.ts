@@ -16,7 +16,7 @@ import { id } from "./world.ts";
 /** Source: GitHub refuses longer bodies of issues, pull requests and comments. */
 const bodyMax = 65_536;
 
-export interface IssueDraft {
+interface IssueDraft {
   readonly title: string;
   readonly body: string | null;
   readonly labels: readonly string[];

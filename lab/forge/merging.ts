@@ -12,7 +12,7 @@ import type { Pull, User } from "./store.ts";
 
 export type Method = "merge" | "squash" | "rebase";
 
-export interface MergeOrder {
+interface MergeOrder {
   readonly method: Method;
   /** The head that the caller saw; null to take any. */
   readonly sha: string | null;

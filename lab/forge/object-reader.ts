@@ -4,7 +4,7 @@ import { spawn } from "node:child_process";
 import { Socket } from "node:net";
 import { GitError, gitArguments, gitEnvironment } from "./git.ts";
 
-export interface Found {
+interface Found {
   readonly sha: string;
   readonly type: string;
   /** Bytes. */

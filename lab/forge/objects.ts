@@ -24,7 +24,7 @@ export interface Commit {
   readonly message: string;
 }
 
-export type ObjectType = "commit" | "tree" | "blob" | "tag";
+type ObjectType = "commit" | "tree" | "blob" | "tag";
 
 const read = remembering<Commit | null>();
 

@@ -16,14 +16,14 @@ export interface PullDraft {
   readonly draft: boolean;
 }
 
-export interface PullEdit {
+interface PullEdit {
   readonly title?: string | undefined;
   readonly body?: string | null | undefined;
   readonly state?: "open" | "closed" | undefined;
   readonly base?: string | undefined;
 }
 
-export const openPulls = (repository: Repository): Pull[] =>
+const openPulls = (repository: Repository): Pull[] =>
   [...repository.issues.values()]
     .filter((issue) => issue.state === "open")
     .flatMap((issue) => issue.pull ?? []);

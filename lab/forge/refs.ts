@@ -2,7 +2,7 @@
 import { gitRun, git } from "./git.ts";
 import { findObject } from "./object-reader.ts";
 
-export interface Ref {
+interface Ref {
   readonly name: string;
   readonly sha: string;
   readonly type: string;

@@ -45,7 +45,7 @@ export interface Request {
 }
 
 /** What a route demands, where that depends on what is asked for. */
-export type Demands =
+type Demands =
   Demand | ((repository: Repository, params: Readonly<Record<string, string>>) => Demand);
 
 export interface Route {
@@ -87,7 +87,7 @@ export interface Seen extends Request {
   readonly repository: Repository;
 }
 
-export interface Doing<T> extends Scene {
+interface Doing<T> extends Scene {
   readonly params: Readonly<Record<string, string>>;
   readonly input: T;
 }
@@ -194,7 +194,7 @@ export function pullIn(repository: Repository, params: Readonly<Record<string, s
   return pull;
 }
 
-export interface Page<T> {
+interface Page<T> {
   readonly items: readonly T[];
   readonly total: number;
   readonly headers: Readonly<Record<string, string>>;

@@ -26,7 +26,7 @@ export interface ApiRecord {
   readonly at: number;
 }
 
-export interface ServerParts {
+interface ServerParts {
   readonly world: () => World;
   readonly outbox: Outbox;
   readonly rates: Rates;

@@ -2,7 +2,7 @@
 // data throughout, so that it can be kept.
 
 /** What somebody may do in a repository, ascending. */
-export const levels = ["none", "read", "triage", "write", "maintain", "admin"] as const;
+const levels = ["none", "read", "triage", "write", "maintain", "admin"] as const;
 export type Level = (typeof levels)[number];
 
 /** An app's permissions: a resource and `read`, `write` or `admin`. */

@@ -1,5 +1,5 @@
 // What every part of the forge works with: the store, the clock, the ways out.
-import type { Json, JsonObject } from "./json.ts";
+import type { JsonObject } from "./json.ts";
 import { newId, type Actor, type App, type Repository, type Store } from "./store.ts";
 
 export interface Event {
@@ -68,5 +68,3 @@ export function inTurn<T>(repository: Repository, job: () => Promise<T>): Promis
   );
   return mine;
 }
-
-export type { Json };

@@ -16,7 +16,7 @@ export interface Store extends Pick<Journal, "flush" | "all" | "live" | "end"> {
 }
 
 /** What a segment is frozen with. */
-export interface Terms {
+interface Terms {
   readonly situation: Situation;
   readonly seed: string;
   readonly k: number;

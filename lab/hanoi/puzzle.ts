@@ -4,7 +4,7 @@ import type { ClassId } from "../../src/core/vote/tally.ts";
 import { hash } from "../simulate/random.ts";
 
 /** The peg (0 to 2) of each disk, smallest first: "000" is three disks on the first peg. */
-export type Pegs = string;
+type Pegs = string;
 
 /** What a microagent is told: the strategy is in the system prompt, this is the situation. */
 export interface Situation {

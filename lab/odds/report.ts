@@ -49,7 +49,7 @@ export type OddsReport = { readonly input: OddsInput } & (
   | { readonly kind: "no margin helps"; readonly kMin: null; readonly because: string }
 );
 
-export interface HardOdds {
+interface HardOdds {
   /** What the margins above give when that share of steps is as hard as told. */
   readonly unaware: RunOdds;
   /** Margins that reach the target all the same; null when no lead up to 200 does. */

@@ -2,7 +2,7 @@
 import { no, ok, type Result } from "../../src/core/kernel.ts";
 import { logRatio } from "../../src/core/vote/odds.ts";
 
-export type KMin =
+type KMin =
   | {
       readonly kind: "margin";
       /** Least whole margin k that meets the target. */

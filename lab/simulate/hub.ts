@@ -4,7 +4,7 @@ import type { Tree } from "../../src/core/tree.ts";
 import { treeDigest } from "../../src/engine/tree/trees.ts";
 import { hash } from "./random.ts";
 
-export interface Commit {
+interface Commit {
   readonly sha: Sha;
   readonly tree: Tree;
   readonly parents: readonly Sha[];
@@ -26,7 +26,7 @@ export interface Pull {
   approvedBy: string[];
 }
 
-export interface Comment {
+interface Comment {
   readonly id: number;
   readonly issue: number;
   readonly createdAt: number;
@@ -34,7 +34,7 @@ export interface Comment {
 }
 
 /** An issue that Quorum opened itself. */
-export interface Issue {
+interface Issue {
   readonly number: number;
   readonly createdAt: number;
   readonly body: string;

@@ -31,13 +31,13 @@ export const bugs = [
 
 export type Bug = (typeof bugs)[number];
 
-export interface Faults {
+interface Faults {
   /** Chance that a call fails, half of them after it took effect. */
   readonly api: number;
   count(kind: string): void;
 }
 
-export interface World {
+interface World {
   readonly hub: Hub;
   readonly random: Random;
   readonly faults: Faults;

@@ -5,7 +5,7 @@ import { changesBetween, treeDigest } from "../../src/engine/tree/trees.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { ancestry, type Happening, type Hub, type Pull } from "./hub.ts";
 
-export interface Expected {
+interface Expected {
   readonly issue: number;
   readonly plan: Plan;
   readonly base: Sha;

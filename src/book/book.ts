@@ -15,7 +15,7 @@ export interface Answer {
 export const detours = ["looking", "truncated", "overlong", "misformatted", "refusing"] as const;
 
 /** Shares of right and wrong answers, in any unit. */
-export type Sides = Readonly<Record<"right" | "wrong", number>>;
+type Sides = Readonly<Record<"right" | "wrong", number>>;
 export type Odds = Sides & Readonly<Record<(typeof detours)[number], number>>;
 
 /** Everything that may be said to one question. */

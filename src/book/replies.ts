@@ -11,7 +11,7 @@ import { drawn, type Chance } from "./chance.ts";
 import { editsBetween, treeAfter } from "./edits.ts";
 import { isRight, withAnswer } from "./patches.ts";
 
-export interface Asking {
+interface Asking {
   readonly book: Book;
   readonly prompt: Prompt;
   readonly syntax: Syntax;

@@ -25,7 +25,7 @@ export class Interrupted extends Refusal {
   }
 }
 
-export interface Interrupt {
+interface Interrupt {
   /** Aborted with Interrupted. */
   readonly signal: AbortSignal;
   /** What the person is told from now on when they end it: what is kept, and how it goes on. */

@@ -18,7 +18,7 @@ const shape = z.object({
 });
 
 export type Pull = z.output<typeof pull>;
-export type Records = z.output<typeof shape>;
+type Records = z.output<typeof shape>;
 
 /** The number of the issue that a local run works on. */
 export const firstIssue = 1;

@@ -15,7 +15,7 @@ export interface Where {
 }
 
 /** The part of a run's beginning that the operator decides, not the repository. */
-export interface Terms {
+interface Terms {
   readonly sandboxed: boolean;
   readonly strata: number;
   readonly models: readonly ModelTerm[];

@@ -21,7 +21,7 @@ export interface GithubSettings {
   readonly fetch?: typeof fetch;
 }
 
-export type Environment = Readonly<Record<string, string | undefined>>;
+type Environment = Readonly<Record<string, string | undefined>>;
 
 const labelLengthMax = 50;
 const defaultApiUrl = "https://api.github.com";

@@ -29,7 +29,7 @@ export type Mount =
   /** Empty, writable, and gone with the job. */
   | { readonly kind: "scratch"; readonly at: string; readonly sizeMb: number };
 
-export interface Bounds {
+interface Bounds {
   readonly limitMs: number;
   /** Processes and threads of the uid, all of them together. */
   readonly processesMax: number;
@@ -40,7 +40,7 @@ export interface Bounds {
 export type Outside = { readonly uid: number; readonly gid: number } | null;
 
 /** Descriptors as bubblewrap sees them. */
-export const descriptors = { options: 3, seccomp: 4, status: 5 } as const;
+const descriptors = { options: 3, seccomp: 4, status: 5 } as const;
 
 const mebibyte = 1024 * 1024;
 const sizes = { tree: 256, temporary: 64, home: 32, shared: 32, file: 64 } as const;

@@ -1,6 +1,6 @@
 // A job's `if:`, for a subset of GitHub's expressions. What cannot be evaluated counts as true.
 
-export interface Context {
+interface Context {
   readonly event: string;
   readonly ref: string;
   /** Conclusions of all jobs that this one needs, directly or through others. */

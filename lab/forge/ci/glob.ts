@@ -5,7 +5,7 @@
  * character before, `[...]` one of these.
  * Source: GitHub docs, "Workflow syntax", filter pattern cheat sheet.
  */
-export function patternOf(glob: string): RegExp {
+function patternOf(glob: string): RegExp {
   let source = "";
   for (let index = 0; index < glob.length; index += 1) {
     const char = glob[index] ?? "";

@@ -15,7 +15,7 @@ export interface Job {
   readonly limitMs: number;
 }
 
-export interface Filter {
+interface Filter {
   readonly branches: readonly string[] | null;
   readonly branchesIgnore: readonly string[] | null;
   readonly paths: readonly string[] | null;

@@ -31,7 +31,7 @@ export function presentUser(world: World, user: User): JsonObject {
   };
 }
 
-export const botSlug = (user: User): string => user.login.replace(/\[bot\]$/, "");
+const botSlug = (user: User): string => user.login.replace(/\[bot\]$/, "");
 
 /** "public-user". */
 export const presentProfile = (world: World, user: User): JsonObject => ({

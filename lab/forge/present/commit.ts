@@ -10,7 +10,7 @@ import { presentUser } from "./account.ts";
 export const noreply = (user: User): string => `${user.id}+${user.login}@users.noreply.github.com`;
 
 /** Whom an address of a commit belongs to, or null. */
-export function userByEmail(world: World, email: string): User | null {
+function userByEmail(world: World, email: string): User | null {
   for (const user of world.store.users.values()) if (same(noreply(user), email)) return user;
   return null;
 }

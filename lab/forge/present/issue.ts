@@ -21,7 +21,7 @@ export function associationOf(repository: Repository, author: Actor): string {
     : "NONE";
 }
 
-export const reactions = (url: string): JsonObject => ({
+const reactions = (url: string): JsonObject => ({
   url: `${url}/reactions`,
   total_count: 0,
   "+1": 0,
@@ -49,7 +49,7 @@ const via = (world: World, author: Actor): JsonObject | null =>
   author.app === null ? null : presentApp(world, author.app);
 
 /** Where an issue or the pull request with its number is shown to people. */
-export const issuePage = (world: World, repository: Repository, issue: Issue): string =>
+const issuePage = (world: World, repository: Repository, issue: Issue): string =>
   `${htmlUrl(world, repository)}/${issue.pull ? "pull" : "issues"}/${issue.number}`;
 
 /** "issue". */

@@ -4,10 +4,10 @@ import { sanitizePlain, visibleBlocks } from "../sanitize.ts";
 import { shortened } from "./shorten.ts";
 
 /** About 9,000 tokens of English. */
-export const issueCharsMax = 32_000;
+const issueCharsMax = 32_000;
 
 /** What is read of an IssueSnapshot. */
-export interface IssueWords {
+interface IssueWords {
   readonly title: string;
   readonly body: string;
   readonly comments?: readonly { readonly by: string; readonly body: string }[];

@@ -3,7 +3,7 @@ import { nearest } from "../config/config.ts";
 import type { Command } from "./command.ts";
 import { commandOf, commands } from "./table.ts";
 
-export type Parsed =
+type Parsed =
   /** The comment is addressed to somebody else. */
   | { readonly kind: "none" }
   | { readonly kind: "unknown"; readonly word: string; readonly near: string | null }

@@ -1,7 +1,7 @@
 // Variables of the environment: one table for each group says what they are, refuses and documents.
 
 /** What each variable is, in words that follow "it is:" and fill the manual's table. */
-export type Variables = Readonly<Record<string, string>>;
+type Variables = Readonly<Record<string, string>>;
 
 export type Complain<Table extends Variables> = (
   name: keyof Table & string,

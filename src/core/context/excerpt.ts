@@ -10,14 +10,6 @@ export const shortened = (line: string): string =>
 /** One line of at most 200 characters, white space as single spaces. */
 export const oneLine = (text: string): string => shortened(text.replace(/\s+/g, " ").trim());
 
-/** Beginning and end of a text, with a note of what is left out between them. */
-export function ends(text: string, charsMax: number): string {
-  if (text.length <= charsMax) return text;
-  const half = Math.floor(charsMax / 2);
-  const left = text.length - 2 * half;
-  return `${text.slice(0, half)}\n[${left} characters left out]\n${text.slice(text.length - half)}`;
-}
-
 const headLines = 12;
 const tailLines = 4;
 const aroundLines = 3;

@@ -40,7 +40,7 @@ export const lastPart = (name: string): string => name.slice(name.lastIndexOf(".
 const headCharsMax = 20_000;
 
 /** The text before the first function or type: comments, imports, constants. */
-export function headOf({ text, skim }: Seen): string {
+function headOf({ text, skim }: Seen): string {
   const first = skim.symbols.find(({ kind }) => kind !== "variable");
   return text.slice(0, Math.min(first?.start ?? text.length, headCharsMax));
 }

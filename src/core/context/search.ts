@@ -30,7 +30,7 @@ export function entriesOf(paths: readonly Path[], folder: string): readonly stri
   return [...names].sort().sort((a, b) => Number(b.endsWith("/")) - Number(a.endsWith("/")));
 }
 
-export interface Matches {
+interface Matches {
   readonly path: Path;
   readonly lines: readonly { readonly at: number; readonly text: string }[];
 }

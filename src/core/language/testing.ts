@@ -35,7 +35,7 @@ interface TypeCheck {
   readonly errorIn: (line: string) => string | null;
 }
 
-export interface Runner {
+interface Runner {
   /** Unique among all languages; `read` puts it in its reports. */
   readonly id: string;
   /** What people call it. */

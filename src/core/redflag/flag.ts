@@ -62,7 +62,7 @@ export interface Flagged {
  */
 export const severities = ["spoil", "gate", "person", "warn"] as const;
 
-export type Severity = (typeof severities)[number];
+type Severity = (typeof severities)[number];
 
 export type Switch = Severity | "off";
 

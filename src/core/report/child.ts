@@ -12,7 +12,7 @@ const textMax = 60_000;
 /** GitHub takes 65,536 characters; invisible ones are shown by their number, eight each at most. */
 const shownMax = [40_000, 7000] as const;
 
-export interface ChildIssue {
+interface ChildIssue {
   readonly title: string;
   /** What GitHub shows; the text below stands in it as it is. */
   readonly body: string;

@@ -6,7 +6,7 @@ import { neutral } from "./markdown.ts";
 import { many } from "./numbers.ts";
 
 /** One flag's record. Shares are 0 … 1. */
-export interface FlagRow {
+interface FlagRow {
   readonly flag: string;
   /** What it does by itself; null for one that the settings cannot name. */
   readonly severity: string | null;

@@ -11,7 +11,7 @@ import { retiredSettings } from "../config/config.ts";
 import { budgetOf } from "../run/budget/limits.ts";
 import { budgetAsk } from "./budget.ts";
 
-export interface Headline {
+interface Headline {
   readonly state:
     "working" | "waiting for approval" | "needs a person" | "stopped" | "done" | "failed";
   /** What it is doing or why it stands still: raw words, one line when made neutral or flat. */
@@ -21,7 +21,7 @@ export interface Headline {
 }
 
 /** Something that only a person can do. */
-export interface Ask {
+interface Ask {
   /** Raw words: what happened. */
   readonly because: string;
   /** Our own markdown with the exact command. */

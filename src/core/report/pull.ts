@@ -19,7 +19,7 @@ import { code, sentence } from "./prose.ts";
 import { requirementsOf } from "../run/unit/plan.ts";
 import { manualList } from "./manual.ts";
 
-export interface PullWords {
+interface PullWords {
   readonly title: string;
   readonly body: string;
 }

@@ -14,7 +14,7 @@ import { briefPending, unitPending } from "./progress.ts";
 import { budgetAsk } from "./budget.ts";
 import { hasManual } from "../run/unit/takeover.ts";
 
-export interface Wait {
+interface Wait {
   readonly on: "units" | "agents" | "sandbox" | "GitHub" | "CI" | "person" | "nothing";
   /** Continues `u2 …`; may quote outside text, so it must be made neutral before it is shown. */
   readonly words: string;

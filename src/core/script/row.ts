@@ -3,7 +3,7 @@ import { z } from "zod";
 import { digest } from "../digest.ts";
 import { crashed, mark, rowsMax, timedOut } from "../language/harness.ts";
 
-export interface Row {
+interface Row {
   readonly input: string;
   readonly result: string;
 }

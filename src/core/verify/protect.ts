@@ -2,7 +2,7 @@
 import { isTestPath, protectedPath } from "../redflag/paths.ts";
 import type { Entry, Path, Tree } from "../tree.ts";
 
-export interface Protected {
+interface Protected {
   readonly tree: Tree;
   /** Paths that the candidate wrote, deleted or added and must not have; sorted. */
   readonly restored: readonly Path[];

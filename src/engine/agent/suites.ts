@@ -28,7 +28,7 @@ export async function reportOf(sandbox: RunSandbox, tree: Tree, time = 1, narrow
   return { ...readReport(outcome.output), output: outcome.output, limit, code };
 }
 
-export interface Tried extends Pick<Cases, "fresh" | "lost"> {
+interface Tried extends Pick<Cases, "fresh" | "lost"> {
   readonly failed: SuiteRun["failed"];
   /** Why the run says nothing about single cases, in a few words; null where it does. */
   readonly broken: string | null;

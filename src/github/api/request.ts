@@ -15,7 +15,7 @@ export interface Refusal {
   readonly message: string;
 }
 
-export interface Call<T> {
+interface Call<T> {
   /** "GET /repos/{owner}/{repo}/…"; owner and repo are filled in. */
   readonly route: string;
   readonly phase: Phase;

@@ -35,5 +35,4 @@ export function makeRepository({ api, appId, identity, apiUrl }: RepositoryParts
 }
 
 /** GitHub Enterprise Server answers GraphQL beside /api/v3, not under it. */
-export const graphqlUrl = (apiUrl: string): string =>
-  `${apiUrl.replace(/\/api\/v3$/, "/api")}/graphql`;
+const graphqlUrl = (apiUrl: string): string => `${apiUrl.replace(/\/api\/v3$/, "/api")}/graphql`;

@@ -47,7 +47,7 @@ interface RunRequest {
   readonly at: Instant;
 }
 
-export const issueBytesMax = 64 * 1024;
+const issueBytesMax = 64 * 1024;
 /** GitHub delivers again for three days; anything older is a replay. */
 export const ageMsMax = 7 * 24 * 3_600_000;
 

@@ -28,7 +28,7 @@ const workflow = z.object({ on: triggers });
 type Filters = z.output<typeof filters>;
 type Triggers = Readonly<Record<string, unknown>>;
 
-export interface Branches {
+interface Branches {
   readonly base: string;
   readonly line: string;
   /** A name that unit branches of the run will look like. */

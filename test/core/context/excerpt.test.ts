@@ -1,7 +1,7 @@
 // Parts of long texts: within their size, in order, and saying what is missing.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { ends, focused, oneLine } from "../../../src/core/context/excerpt.ts";
+import { focused, oneLine } from "../../../src/core/context/excerpt.ts";
 
 describe("focused", () => {
   const lines = Array.from({ length: 400 }, (_, i) => `line ${i}`);
@@ -52,10 +52,5 @@ describe("lines", () => {
   it("are joined, and cut when they are very long", () => {
     expect(oneLine("x".repeat(300))).toHaveLength(204);
     expect(oneLine("  a\n  b ")).toBe("a b");
-  });
-
-  it("of both ends are kept, with a count of what is left out", () => {
-    expect(ends("abcdef", 4)).toBe("ab\n[2 characters left out]\nef");
-    expect(ends("abc", 4)).toBe("abc");
   });
 });

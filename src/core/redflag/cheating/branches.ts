@@ -3,7 +3,7 @@ import { childAt, partsOf, type SyntaxNode } from "../../language/nodes.ts";
 import type { Span } from "../../patch/place.ts";
 import type { ParsedText } from "../../patch/syntax.ts";
 
-export interface Branch {
+interface Branch {
   /** The condition, or the value that a case compares with. */
   readonly heads: readonly SyntaxNode[];
   /** What a switch, a match or a case looks at; "" for other branches. */

@@ -34,7 +34,7 @@ const purposes = {
 export type Purpose = keyof typeof purposes;
 export const isPurpose = (text: string): text is Purpose => Object.hasOwn(purposes, text);
 
-export interface Verdict {
+interface Verdict {
   readonly purpose: Purpose;
   readonly ready: boolean;
   readonly words: string;

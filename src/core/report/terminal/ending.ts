@@ -16,7 +16,7 @@ import type { Question } from "../../brief/brief.ts";
 import { runBranch } from "../../run/names.ts";
 import { flagMeanings } from "../gate.ts";
 
-export interface Place {
+interface Place {
   /** The user's checkout, and the bare repository that was worked on. */
   readonly repo: string;
   readonly git: string;

@@ -13,7 +13,7 @@ export type Trouble =
   | { readonly kind: "faltered"; readonly said: string }
   | { readonly kind: "bug"; readonly said: string };
 
-export interface Circumstances {
+interface Circumstances {
   /** What was typed behind `quorum`. */
   readonly command: string;
   /** Where the command kept its data; null when it wrote nothing. */

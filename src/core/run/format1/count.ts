@@ -44,7 +44,7 @@ function parseBallot(name: string | undefined, failed: readonly (string | null)[
 export const endOf = (all: readonly Standing[]): Standing | undefined =>
   all.find(({ kind }) => kind !== "open");
 
-export type Chosen =
+type Chosen =
   | { readonly kind: "open"; readonly choice: Choice }
   | { readonly kind: "elected"; readonly text: string }
   | { readonly kind: "blocked"; readonly cause: string };

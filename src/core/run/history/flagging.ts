@@ -4,7 +4,7 @@ import { modelOf } from "../election/origin.ts";
 import type { Run } from "../state.ts";
 
 /** The red flags of one sample. */
-export interface Flagged {
+interface Flagged {
   /** The name of the model that answered. */
   readonly model: string;
   /** Flags that kept it from counting. */

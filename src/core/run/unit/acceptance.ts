@@ -15,7 +15,7 @@ export interface Measuring {
 }
 
 /** How a number stands on the tree that a unit was built into. */
-export interface Measured {
+interface Measured {
   /** `R2 p99_ms <= 200`. */
   readonly bar: string;
   /** Null before it was measured on that tree. */

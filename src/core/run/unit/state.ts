@@ -127,7 +127,7 @@ export interface Proof {
   readonly red?: readonly string[];
 }
 
-export interface Push {
+interface Push {
   readonly head: Sha;
   /** The run branch's head that it was built on. */
   readonly onto: Sha;

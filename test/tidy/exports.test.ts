@@ -1,0 +1,35 @@
+// Every export of src and lab is imported somewhere.
+import { dirname, join } from "node:path";
+import { parseSync } from "oxc-parser";
+import { expect, it } from "vitest";
+import { sources } from "./source.ts";
+
+/** Loaded by bin/ or by other people's programs. */
+const entries = ["src/app.ts", "src/cli.ts", "src/forge/forge.ts"];
+
+it("has no export without a user", () => {
+  const usedWhole = new Set(entries);
+  const used = new Set<string>();
+  const exported: { file: string; name: string }[] = [];
+  for (const { file, lines, imports } of sources("src", "lab", "test", "scripts")) {
+    const { module } = parseSync(file, lines.join("\n"));
+    const use = (from: string, name: string | null) => {
+      const target = join(dirname(file), from);
+      return name === null ? usedWhole.add(target) : used.add(`${target} ${name}`);
+    };
+    for (const one of imports) if (one.later) use(one.from, null);
+    for (const { moduleRequest, entries: names } of module.staticImports) {
+      for (const { importName } of names) use(moduleRequest.value, importName.name);
+    }
+    for (const one of module.staticExports.flatMap((statement) => statement.entries)) {
+      if (one.moduleRequest) use(one.moduleRequest.value, one.importName.name);
+      const { name } = one.exportName;
+      if (name !== null && /^(src|lab)\//.test(file)) exported.push({ file, name });
+    }
+  }
+  const unused = exported
+    .filter(({ file }) => !usedWhole.has(file))
+    .map(({ file, name }) => `${file} ${name}`)
+    .filter((one) => !used.has(one));
+  expect(unused).toEqual([]);
+});
