@@ -8,7 +8,7 @@ import { conclusion } from "./conclusion.ts";
 import { runBranch } from "../../src/core/run/names.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
-import { openPlain } from "../../src/sandbox/plain.ts";
+import { openPlain } from "./no-sandbox.ts";
 import { openSandbox } from "../../src/sandbox/sandbox.ts";
 import { packageFile } from "../../src/package.ts";
 import { readFolder } from "./folder.ts";

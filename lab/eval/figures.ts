@@ -1,5 +1,5 @@
 // Shares and means with their confidence intervals.
-import { shareAtLeast } from "../../src/core/vote/share.ts";
+import { shareAtLeast } from "../share.ts";
 
 export interface Share {
   readonly count: number;

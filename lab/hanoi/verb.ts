@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { shareAtLeast } from "../../src/core/vote/share.ts";
+import { shareAtLeast } from "../share.ts";
 import {
   failureOdds,
   runHanoi,

@@ -10,7 +10,7 @@ import type { Prompt } from "../../src/core/agent/prompt.ts";
 import { defaultConfig } from "../../src/core/config/config.ts";
 import { parsePath, textAt, type Tree } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
-import { openPlain } from "../../src/sandbox/plain.ts";
+import { openPlain } from "../../lab/demo/no-sandbox.ts";
 import type { Setting } from "../../lab/simulate/whole-run.ts";
 import { top } from "../tidy/source.ts";
 import { syntax } from "./desk.ts";

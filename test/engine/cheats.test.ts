@@ -8,7 +8,7 @@ import type { Sandbox, SandboxOutcome } from "../../src/core/verify/sandboxing.t
 import { verdict } from "../../src/core/verify/verdict.ts";
 import { judge, type Said } from "../../src/engine/verification/judge.ts";
 import { treeDigest } from "../../src/engine/tree/trees.ts";
-import { openPlain } from "../../src/sandbox/plain.ts";
+import { openPlain } from "../../lab/demo/no-sandbox.ts";
 import { pathAt, treeOf } from "../core/patch/trees.ts";
 import { flagsOf } from "../core/redflag/reading.ts";
 import { isolates, needsBubblewrap, opened } from "../sandbox/opened.ts";

@@ -3,7 +3,7 @@ import { readdirSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { readReport } from "../../src/core/verify/report.ts";
 import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
-import { openPlain } from "../../src/sandbox/plain.ts";
+import { openPlain } from "../../lab/demo/no-sandbox.ts";
 import { inFolder, processesWith } from "./host.ts";
 import { file, job, treeOf } from "./job.ts";
 import { eventually, finished, isolates, needsBubblewrap, opened } from "./opened.ts";

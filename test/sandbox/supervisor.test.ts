@@ -7,7 +7,7 @@ import { describe, expect, it } from "vitest";
 import { inFolder, processesWith } from "./host.ts";
 import { job } from "./job.ts";
 import { eventually, finished, isolates, needsBubblewrap, opened } from "./opened.ts";
-import { openPlain } from "../../src/sandbox/plain.ts";
+import { openPlain } from "../../lab/demo/no-sandbox.ts";
 
 const main = fileURLToPath(new URL("supervised.ts", import.meta.url));
 

@@ -3,11 +3,11 @@ import { chmodSync, mkdirSync, mkdtempSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { availableParallelism, constants, tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import type { Sandbox, SandboxJob, SandboxOutcome } from "../core/verify/sandboxing.ts";
-import { plainEnvironment, refusedVariable } from "./environment.ts";
-import { openSlots } from "./slots.ts";
-import { aborted, supervise } from "./supervise.ts";
-import { writeTree } from "./write-tree.ts";
+import type { Sandbox, SandboxJob, SandboxOutcome } from "../../src/core/verify/sandboxing.ts";
+import { plainEnvironment, refusedVariable } from "../../src/sandbox/environment.ts";
+import { openSlots } from "../../src/sandbox/slots.ts";
+import { aborted, supervise } from "../../src/sandbox/supervise.ts";
+import { writeTree } from "../../src/sandbox/write-tree.ts";
 
 const script = 'exec 2>&1; if [ -n "$1" ]; then sh -c "$1" || exit; fi; exec sh -c "$2"';
 const memoryMaxBytes = 1024 * 1024 * 1024;

@@ -1,5 +1,5 @@
 // The lower confidence bound of a share, exact for small samples.
-import { assert } from "../kernel.ts";
+import { assert } from "../src/core/kernel.ts";
 
 /**
  * One-sided Clopper–Pearson lower bound (Biometrika 26, 1934): with the given confidence the true
