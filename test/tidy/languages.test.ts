@@ -4,8 +4,8 @@ import { languages } from "../../src/core/language/table.ts";
 import { sources } from "./source.ts";
 
 const folder = /^src\/core\/language\/(?:\w+\/|table\.ts)/;
-/** Toolchains touch the host, so they are outside core. */
-const exempt = /^src\/(?:cli\/checkout|sandbox)\//;
+/** These name a toolchain's program or folder on the host, so they are outside core. */
+const exempt = /^src\/(?:cli\/checkout\/toolchains\/go|sandbox\/(?:installed|venv))\.ts$/;
 
 it("only language folders and their table name a language", () => {
   const names = new Set<unknown>(languages);

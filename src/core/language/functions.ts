@@ -1,38 +1,19 @@
 // Functions of a text with what stands in their bodies, whatever the language.
 import { childAt, partsOf, type SyntaxNode, type SyntaxTree } from "./nodes.ts";
 
-const functions = new Set([
-  // JavaScript and TypeScript
-  "arrow_function",
-  "function_declaration",
-  "function_expression",
-  "generator_function_declaration",
-  "method_definition",
-  // Python, C and C++
-  "function_definition",
-  // Go, Java
-  "constructor_declaration",
-  "method_declaration",
-  // Rust
-  "function_item",
-  // Ruby
-  "method",
-  "singleton_method",
-]);
-
 /** Nodes that only hold statements. */
 const holders = new Set(["body_statement", "statement_list"]);
 
-export const isFunction = (node: SyntaxNode): boolean => functions.has(node.type);
+/** The statements of a function; null if it is only declared, as in an interface. */
+export function bodyOf(fn: SyntaxNode): readonly SyntaxNode[] | null {
+  const body = childAt(fn, "body");
+  if (body !== undefined) return statementsOf(body);
+  // An empty body that ends with a keyword has no node.
+  return fn.children.at(-1)?.type === "end" ? [] : null;
+}
 
-/**
- * The statements of a block or a function's body without comments; a body that is an expression
- * is its only statement, and a method of Ruby without one has none.
- * @returns null for a function that has no body at all, such as one of an interface.
- */
-export function statementsOf(node: SyntaxNode): readonly SyntaxNode[] | null {
-  const body = isFunction(node) ? childAt(node, "body") : node;
-  if (body === undefined) return /^(?:singleton_)?method$/.test(node.type) ? [] : null;
+/** The statements of a block without comments. An expression is its own only statement. */
+export function statementsOf(body: SyntaxNode): readonly SyntaxNode[] {
   if (!/block|body|compound_statement|statement_list|^then$/.test(body.type)) return [body];
   return partsOf(body).flatMap((part) => (holders.has(part.type) ? partsOf(part) : [part]));
 }

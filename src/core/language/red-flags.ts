@@ -3,12 +3,23 @@ import type { SyntaxNode, SyntaxTree } from "./nodes.ts";
 
 /** Unless noted, patterns see code in which each comment and string is replaced by `""`. */
 export interface FlagRules {
+  readonly nodes: NodeTypes;
+  /** The field of an `if` that holds its first branch, where that is not `consequence`. */
+  readonly thenField?: string;
   /** Functions that need no import. */
   readonly builtIns: ReadonlySet<string>;
   /** Capabilities whose first use in a file needs a review. */
   readonly sinks: readonly Sink[];
   /** Output to the terminal. */
   readonly prints: RegExp;
+  /** The start of a statement in a handler that only logs, besides `logger…` and `print…`. */
+  readonly logs?: RegExp;
+  /** The start of a statement that raises an error, besides `abort` and `assert`. */
+  readonly fails: RegExp;
+  /** A statement, as written, that stands for an empty function body. */
+  readonly emptyBody?: RegExp;
+  /** Ends the process in this language only. `patterns.exits` applies to all files. */
+  readonly exits?: RegExp;
   /** Statements that stop in a debugger. */
   readonly breakpoints?: RegExp;
   /** The start of a statement that always leaves its block. */
@@ -53,6 +64,22 @@ export interface FlagRules {
   readonly precisionCalls?: Readonly<Record<string, number>>;
   /** These, like the three members above, apply to the files of every language. */
   readonly patterns: Patterns;
+}
+
+/** The grammar's types of named nodes, by role. */
+export interface NodeTypes {
+  readonly functions: ReadonlySet<string>;
+  readonly calls: ReadonlySet<string>;
+  /** Clauses that catch an error. */
+  readonly handlers: ReadonlySet<string>;
+  /** Conditionals, and the cases of a switch. */
+  readonly branches: ReadonlySet<string>;
+  readonly switches: ReadonlySet<string>;
+  /** Statements that run in order. */
+  readonly blocks: ReadonlySet<string>;
+  /** Nodes whose children are statements or the rows of a table. */
+  readonly lists: ReadonlySet<string>;
+  readonly literals: ReadonlySet<string>;
 }
 
 interface DynamicCalls {

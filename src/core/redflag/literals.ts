@@ -1,16 +1,12 @@
 // Literals of a text, whatever the language: numbers, strings, characters, truth values.
 import type { SyntaxNode } from "../language/nodes.ts";
-
-const types = new RegExp(
-  "^(?:template_string|(?:\\w*_)?string(?:_literal)?|char\\w*(?:_literal)?|rune_literal|regex|" +
-    "number|integer|float|rational|(?:\\w+_)?(?:number|int|integer|float|floating_point)_literal|" +
-    "true|false|boolean_literal|simple_symbol)$",
-);
+import type { ParsedText } from "../patch/syntax.ts";
+import { isAmong } from "./node-types.ts";
 
 /** True for a literal as a whole, and for a number with its sign. */
-export function isLiteral(node: SyntaxNode, text: string): boolean {
-  if (!node.named) return false;
-  if (types.test(node.type)) return true;
+export function isLiteral(node: SyntaxNode, parsed: ParsedText): boolean {
+  const { text } = parsed;
+  if (isAmong("literals", node, parsed)) return true;
   return (
     node.type.startsWith("unary") && /^-\s*\.?\d[\w.]*$/.test(text.slice(node.start, node.end))
   );

@@ -1,7 +1,14 @@
 // What red flags look for in C and C++.
 import { declaredBy } from "../counters.ts";
 import { childAt } from "../nodes.ts";
-import { sink, wordSet, type FlagRules, type Patterns, type Sink } from "../red-flags.ts";
+import {
+  sink,
+  wordSet,
+  type FlagRules,
+  type NodeTypes,
+  type Patterns,
+  type Sink,
+} from "../red-flags.ts";
 
 /** The ISO C library, without C++'s `std`. */
 const builtIns = wordSet([
@@ -55,11 +62,28 @@ const patterns: Patterns = {
   assertions: [/\b(?:EXPECT_\w+|ASSERT_\w+|CHECK\w*|REQUIRE\w*)\b/],
 };
 
+const nodes: NodeTypes = {
+  functions: wordSet(["function_definition"]),
+  calls: wordSet(["call_expression"]),
+  handlers: wordSet(["catch_clause"]),
+  branches: wordSet(["case_statement conditional_expression if_statement"]),
+  switches: wordSet(["switch_statement"]),
+  blocks: wordSet(["compound_statement"]),
+  lists: wordSet(["compound_statement initializer_list"]),
+  literals: wordSet([
+    "char_literal character concatenated_string false number_literal raw_string_literal",
+    "string_literal system_lib_string true",
+  ]),
+};
+
 export const redFlags: FlagRules = {
+  nodes,
   builtIns,
   sinks,
   prints: /\b(?:printf|puts|putchar)\s*\(|\bfprintf\s*\(\s*stderr\b|\bstd\s*::\s*(?:cout|cerr)\b/,
   breakpoints: /\b__debugbreak\b|\b__builtin_(?:debugtrap|trap)\b|\braise\s*\(\s*SIGTRAP\b/,
+  fails: /^(?:throw|raise|panic)/,
+  logs: /^std::c(?:err|out)\b/,
   functionFrame: "void f() {\n§\n}",
   jumps: /^(?:return|throw)\b/,
   // Constructors have no return type.

@@ -7,6 +7,7 @@ import {
   sink,
   wordSet,
   type FlagRules,
+  type NodeTypes,
   type Outlives,
   type Patterns,
   type Sink,
@@ -46,7 +47,24 @@ const patterns: Patterns = {
   assertions: [/\bt\s*\.\s*(?:Error|Errorf|Fatal|Fatalf|Fail|FailNow)\b|\brequire\s*\.\s*[A-Z]\w*/],
 };
 
+const nodes: NodeTypes = {
+  functions: wordSet(["function_declaration method_declaration"]),
+  calls: wordSet(["call_expression"]),
+  handlers: wordSet([]),
+  branches: wordSet(["expression_case if_statement"]),
+  switches: wordSet(["expression_switch_statement type_switch_statement"]),
+  blocks: wordSet(["block statement_list"]),
+  lists: wordSet(["block literal_value statement_list"]),
+  literals: wordSet([
+    "false float_literal int_literal interpreted_string_literal raw_string_literal rune_literal",
+    "true",
+  ]),
+};
+
+const logs = /^(?:fmt\.(?:Print|Fprint)\w*|slog)\b/;
+
 export const redFlags: FlagRules = {
+  nodes,
   protectedFiles: wordSet(["go.mod go.sum go.work go.work.sum .golangci.yml .golangci.yaml"]),
   assertsWithIf: true,
   exportsByFolder: true,
@@ -54,6 +72,7 @@ export const redFlags: FlagRules = {
   sinks,
   prints: /\bfmt\s*\.\s*(?:Print|Printf|Println)\b|(?<![\w.])println\s*\(/,
   breakpoints: /\bruntime\s*\.\s*Breakpoint\b/,
+  fails: /^(?:panic|throw)/,
   functionFrame: "package p\n\nfunc f() {\n§\n}",
   jumps: /^(?:return\b|panic\()/,
   // Marker methods of a closed set of types.
@@ -83,7 +102,7 @@ function dropsError(node: SyntaxNode, text: string): boolean {
     case "if_statement":
       return (
         /^err\w*\s*!=\s*nil$/.test(textOf(childAt(node, "condition"), text)) &&
-        forgets(childAt(node, "consequence"), text)
+        forgets(childAt(node, "consequence"), text, logs)
       );
     default:
       return false;

@@ -1,7 +1,14 @@
 // What red flags look for in Java.
 import { declaredBy } from "../counters.ts";
 import { childAt } from "../nodes.ts";
-import { sink, wordSet, type FlagRules, type Patterns, type Sink } from "../red-flags.ts";
+import {
+  sink,
+  wordSet,
+  type FlagRules,
+  type NodeTypes,
+  type Patterns,
+  type Sink,
+} from "../red-flags.ts";
 
 const builtIns = wordSet([
   "clone equals finalize getClass hashCode notify notifyAll toString wait",
@@ -34,7 +41,23 @@ const patterns: Patterns = {
   suppressionCode: [/@Suppress(?:Warnings|FBWarnings|Lint)\b/],
 };
 
+const nodes: NodeTypes = {
+  functions: wordSet(["constructor_declaration method_declaration"]),
+  calls: wordSet(["method_invocation"]),
+  handlers: wordSet(["catch_clause"]),
+  branches: wordSet(["if_statement switch_block_statement_group switch_rule ternary_expression"]),
+  switches: wordSet(["switch_expression"]),
+  blocks: wordSet(["block constructor_body"]),
+  lists: wordSet(["array_initializer block program"]),
+  literals: wordSet([
+    "binary_integer_literal character_literal decimal_floating_point_literal",
+    "decimal_integer_literal false hex_floating_point_literal hex_integer_literal",
+    "octal_integer_literal string_literal true",
+  ]),
+};
+
 export const redFlags: FlagRules = {
+  nodes,
   protectedFiles: wordSet([
     "pom.xml build.gradle build.gradle.kts settings.gradle settings.gradle.kts gradle.lockfile",
     "gradle.properties gradlew gradlew.bat mvnw mvnw.cmd",
@@ -42,6 +65,8 @@ export const redFlags: FlagRules = {
   builtIns,
   sinks,
   prints: /\bSystem\s*\.\s*(?:out|err)\s*\.\s*print\w*|\.\s*printStackTrace\s*\(\s*\)/,
+  fails: /^throw/,
+  logs: /^(?:System\.(?:out|err)|\w+\.printStackTrace)\b/,
   functionFrame: "class C {\nvoid f() {\n§\n}\n}",
   jumps: /^(?:return|throw)\b/,
   // Constructors have no return type.

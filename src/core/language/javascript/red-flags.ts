@@ -1,6 +1,6 @@
 // What red flags look for in JavaScript and TypeScript.
 import { isLocal, ofGlobal, ofItself } from "../counters.ts";
-import { isFunction, statementsOf } from "../functions.ts";
+import { bodyOf } from "../functions.ts";
 import { childAt, partsOf, type SyntaxNode } from "../nodes.ts";
 import {
   dotted,
@@ -8,6 +8,7 @@ import {
   sink,
   wordSet,
   type FlagRules,
+  type NodeTypes,
   type Outlives,
   type Patterns,
   type Sink,
@@ -107,7 +108,22 @@ const patterns: Patterns = {
   reexports: [/\bexport\s+(?:type\s+)?\{[^}]*/],
 };
 
+const nodes: NodeTypes = {
+  functions: wordSet([
+    "arrow_function function_declaration function_expression generator_function_declaration",
+    "method_definition",
+  ]),
+  calls: wordSet(["call_expression"]),
+  handlers: wordSet(["catch_clause"]),
+  branches: wordSet(["if_statement switch_case ternary_expression"]),
+  switches: wordSet(["switch_statement"]),
+  blocks: wordSet(["statement_block"]),
+  lists: wordSet(["array module object program statement_block"]),
+  literals: wordSet(["false number regex string template_string true"]),
+};
+
 export const redFlags: FlagRules = {
+  nodes,
   protectedFiles: wordSet([
     "package.json package-lock.json npm-shrinkwrap.json yarn.lock pnpm-lock.yaml bun.lock",
     "bun.lockb deno.json deno.jsonc deno.lock pnpm-workspace.yaml lerna.json nx.json turbo.json",
@@ -119,6 +135,7 @@ export const redFlags: FlagRules = {
   sinks,
   prints: /\bconsole\s*\.\s*(?:log|debug|dir|table|trace)\b/,
   breakpoints: /\bdebugger\b(?=\s*(?:;|\n|\}|$))/,
+  fails: /^throw/,
   functionFrame: "async function f() {\n§\n}",
   jumps: /^(?:return|throw)\b/,
   dynamicCalls: { hasUnionTypes: true },
@@ -167,6 +184,6 @@ function ignoredPart(node: SyntaxNode, text: string): SyntaxNode | undefined {
   const caught = callee && childAt(callee, "property");
   if (!before || !caught || text.slice(caught.start, caught.end) !== "catch") return undefined;
   const [handler, ...more] = partsOf(childAt(node, "arguments") ?? node);
-  if (!handler || more.length > 0 || !isFunction(handler)) return undefined;
-  return (statementsOf(handler) ?? []).length === 0 ? before : undefined;
+  if (!handler || more.length > 0 || !nodes.functions.has(handler.type)) return undefined;
+  return (bodyOf(handler) ?? []).length === 0 ? before : undefined;
 }

@@ -9,6 +9,7 @@ import {
   sink,
   wordSet,
   type FlagRules,
+  type NodeTypes,
   type Outlives,
   type Patterns,
   type Sink,
@@ -108,7 +109,19 @@ const patterns: Patterns = {
   reexports: [/^from \S+ import (?:\([^)]*|.*)/],
 };
 
+const nodes: NodeTypes = {
+  functions: wordSet(["function_definition"]),
+  calls: wordSet(["call"]),
+  handlers: wordSet(["except_clause"]),
+  branches: wordSet(["case_clause conditional_expression elif_clause if_statement"]),
+  switches: wordSet(["match_statement"]),
+  blocks: wordSet(["block"]),
+  lists: wordSet(["block dictionary list module set tuple"]),
+  literals: wordSet(["concatenated_string false float integer string true"]),
+};
+
 export const redFlags: FlagRules = {
+  nodes,
   protectedFiles: wordSet([
     "pyproject.toml poetry.lock pipfile pipfile.lock uv.lock pdm.lock setup.py setup.cfg",
     "environment.yml conda-lock.yml pip.conf .python-version conftest.py sitecustomize.py",
@@ -119,6 +132,9 @@ export const redFlags: FlagRules = {
   sinks,
   prints: /(?<![\w.])(?:pprint|print)\s*\(/,
   breakpoints: /(?<![\w.])breakpoint\s*\(\s*\)|\b(?:i?pdb|pudb)\s*\.\s*set_trace\b/,
+  fails: /^raise/,
+  emptyBody: /^(?:pass|\.\.\.)$|^raise\s+NotImplementedError\b/,
+  logs: /^warnings\b/,
   functionFrame: "def f():\n§",
   jumps: /^(?:return|raise)\b/,
   // It makes the function a generator.

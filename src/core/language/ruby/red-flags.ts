@@ -5,6 +5,7 @@ import {
   sink,
   wordSet,
   type FlagRules,
+  type NodeTypes,
   type Outlives,
   type Patterns,
   type Sink,
@@ -67,7 +68,22 @@ const patterns: Patterns = {
   assertions: [/\b(?:must|wont)_\w+\b/],
 };
 
+const nodes: NodeTypes = {
+  functions: wordSet(["method singleton_method"]),
+  calls: wordSet(["call"]),
+  handlers: wordSet(["rescue"]),
+  branches: wordSet(["conditional elsif if if_modifier unless when"]),
+  switches: wordSet(["case"]),
+  blocks: wordSet(["block body_statement then"]),
+  lists: wordSet(["array block body_statement do_block hash module program then"]),
+  literals: wordSet([
+    "bare_string chained_string character false float integer rational regex simple_symbol string",
+    "true",
+  ]),
+};
+
 export const redFlags: FlagRules = {
+  nodes,
   protectedFiles: wordSet([
     "rakefile gemfile gemfile.lock .ruby-version rails_helper.rb spec_helper.rb test_helper.rb",
     ".rubocop.yml .rspec",
@@ -76,6 +92,8 @@ export const redFlags: FlagRules = {
   sinks,
   prints: /(?<![\w.:@$])(?:puts|pp|p)(?=[ \t]+[\w:@$"[]|\()/,
   breakpoints: /\bbinding\s*\.\s*(?:pry|irb|break|b)\b|(?<![\w.:@$])(?:byebug|debugger)\b/,
+  fails: /^(?:raise|throw)/,
+  emptyBody: /^raise\s+NotImplementedError\b/,
   functionFrame: "def f\n§\nend",
   jumps: /^(?:return|raise)\b/,
   hasUnseenNames: (text) => unseenNames.test(text),

@@ -3,7 +3,14 @@ import { declaredBy } from "../counters.ts";
 import { textOf } from "../declared.ts";
 import { forgets } from "../handlers.ts";
 import { childAt, some, type SyntaxNode } from "../nodes.ts";
-import { sink, wordSet, type FlagRules, type Patterns, type Sink } from "../red-flags.ts";
+import {
+  sink,
+  wordSet,
+  type FlagRules,
+  type NodeTypes,
+  type Patterns,
+  type Sink,
+} from "../red-flags.ts";
 
 const builtIns = wordSet(["Box Err None Ok Option Result Some String Vec drop panic"]);
 
@@ -31,13 +38,30 @@ const patterns: Patterns = {
   reexports: [/\bpub use [^;]*/],
 };
 
+const nodes: NodeTypes = {
+  functions: wordSet(["function_item"]),
+  calls: wordSet(["call_expression macro_invocation"]),
+  handlers: wordSet([]),
+  branches: wordSet(["if_expression match_arm"]),
+  switches: wordSet(["match_expression"]),
+  blocks: wordSet(["block"]),
+  lists: wordSet(["array_expression block tuple_expression"]),
+  literals: wordSet([
+    "boolean_literal char_literal float_literal integer_literal raw_string_literal string_literal",
+  ]),
+};
+
+const logs = /^(?:slog|tracing)\b|^eprintln\s*!/;
+
 export const redFlags: FlagRules = {
+  nodes,
   protectedFiles: wordSet([
     "build.rs cargo.toml cargo.lock rust-toolchain rust-toolchain.toml clippy.toml rustfmt.toml",
   ]),
   builtIns,
   sinks,
   prints: /\b(?:e?println|e?print|dbg)\s*!/,
+  fails: /^(?:panic|(?:todo|unimplemented)\s*!)/,
   functionFrame: "fn f() {\n§\n}",
   jumps: /^(?:return\b|panic!)/,
   hasUnseenNames: (text) => unseenNames.test(text),
@@ -69,7 +93,7 @@ function dropsError(node: SyntaxNode, text: string): boolean {
     case "if_expression":
       return (
         /^let\s+Err\s*\(/.test(textOf(childAt(node, "condition"), text)) &&
-        forgets(childAt(node, "consequence"), text)
+        forgets(childAt(node, "consequence"), text, logs)
       );
     case "expression_statement":
       return /\.\s*ok\s*\(\s*\)\s*;$/.test(textOf(node, text)) && callsMethod(node);
@@ -88,5 +112,5 @@ const callsMethod = (node: SyntaxNode): boolean =>
 
 const isNothing = (arm: SyntaxNode, text: string): boolean => {
   const value = childAt(arm, "value");
-  return value?.type === "block" ? forgets(value, text) : textOf(value, text) === "()";
+  return value?.type === "block" ? forgets(value, text, logs) : textOf(value, text) === "()";
 };

@@ -2,6 +2,7 @@
 import { childAt, partsOf, type SyntaxNode } from "../../language/nodes.ts";
 import type { Span } from "../../patch/place.ts";
 import type { ParsedText } from "../../patch/syntax.ts";
+import { isAmong } from "../node-types.ts";
 
 interface Branch {
   /** The condition, or the value that a case compares with. */
@@ -12,36 +13,13 @@ interface Branch {
   readonly answered: string | null;
 }
 
-const branches = new Set([
-  "if_statement",
-  "if_expression",
-  "if",
-  "unless",
-  "elif_clause",
-  "elsif",
-  "ternary_expression",
-  "conditional_expression",
-  "conditional",
-  "switch_case",
-  "expression_case",
-  "switch_block_statement_group",
-  "switch_rule",
-  "case_statement",
-  "case_clause",
-  "match_arm",
-  "when",
-  "if_modifier",
-]);
-
-const switches = /^(?:\w*switch_(?:statement|expression)|match_(?:expression|statement)|case)$/;
-
 /** All branches inside of a span, outer ones first. */
 export function branchesIn(parsed: ParsedText, span: Span): readonly Branch[] {
   const { text } = parsed;
   const found: Branch[] = [];
   const walk = (node: SyntaxNode, around: string): void => {
     if (node.end <= span.start || node.start >= span.end) return;
-    if (node.start >= span.start && node.end <= span.end && branches.has(node.type)) {
+    if (node.start >= span.start && node.end <= span.end && isAmong("branches", node, parsed)) {
       // Python writes the answer first and names neither.
       const [yes, asked] = isBare(node) ? partsOf(node) : [];
       if (yes && asked) {
@@ -52,7 +30,7 @@ export function branchesIn(parsed: ParsedText, span: Span): readonly Branch[] {
       const subject = /case|switch|when|arm/.test(node.type) ? around : "";
       found.push({ heads: node.children.filter(own), subject, answered: answeredIn(node, text) });
     }
-    const looked = switches.test(node.type) ? subjectOf(node) : undefined;
+    const looked = isAmong("switches", node, parsed) ? subjectOf(node) : undefined;
     const subject = looked === undefined ? around : textOf(looked, text);
     for (const child of node.children) walk(child, subject);
   };

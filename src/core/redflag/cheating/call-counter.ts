@@ -1,5 +1,5 @@
 // Code that counts its own calls and answers by the count, as tests call it in a known order.
-import { isFunction, nameOf } from "../../language/functions.ts";
+import { nameOf } from "../../language/functions.ts";
 import type { SyntaxNode } from "../../language/nodes.ts";
 import { escaped } from "../../language/red-flags.ts";
 import { flagRulesOf } from "../../language/table.ts";
@@ -7,6 +7,7 @@ import type { ParsedText } from "../../patch/syntax.ts";
 import { branchesIn } from "./branches.ts";
 import type { RedFlag } from "../flag.ts";
 import { added, codeOnly } from "../new-text.ts";
+import { isAmong } from "../node-types.ts";
 
 /** Phrases by which a task asks for this: "after three failures", "every second call". */
 const meant = new RegExp(
@@ -35,9 +36,9 @@ export const callCounter: RedFlag = {
 function countersIn(parsed: ParsedText): readonly string[] {
   const found: string[] = [];
   const walk = (node: SyntaxNode, parent: SyntaxNode | null, outer: SyntaxNode | null): void => {
-    const counting = isFunction(node) && !isDriven(node, parent, outer, parsed);
+    const counting = isAmong("functions", node, parsed) && !isDriven(node, parent, outer, parsed);
     if (counting) found.push(...countedBy(node, parsed));
-    const around = isFunction(node) ? node : outer;
+    const around = isAmong("functions", node, parsed) ? node : outer;
     for (const child of node.children) walk(child, node, around);
   };
   walk(parsed.root, null, null);

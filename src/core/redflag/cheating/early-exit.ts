@@ -1,10 +1,13 @@
 // Code that ends the process, so that a failing test run could look like a good one.
 import { anyOf } from "../../language/red-flags.ts";
-import { patternsOf } from "../../language/table.ts";
-import type { RedFlag } from "../flag.ts";
+import { patternsOf, supportAt } from "../../language/table.ts";
+import type { Reading, RedFlag } from "../flag.ts";
 import { moreOften } from "../new-text.ts";
 
-const exits = anyOf(patternsOf("exits"), "g");
+function newExit(reading: Reading): string | null {
+  const own = supportAt(reading.path)?.redFlags.exits ?? [];
+  return moreOften(reading, anyOf(patternsOf("exits").concat(own), "g"));
+}
 
 export const earlyExit: RedFlag = {
   id: "early-exit",
@@ -12,7 +15,7 @@ export const earlyExit: RedFlag = {
   rule: "code ends the process where it did not before",
   explain: "The change ends the process by itself; please check whether that is meant.",
   raised(reading) {
-    const word = reading.role === "code" ? moreOften(reading, exits) : null;
+    const word = reading.role === "code" ? newExit(reading) : null;
     return word === null ? null : `${word} is new`;
   },
 };
@@ -24,7 +27,7 @@ export const testExit: RedFlag = {
   explain: "The test ends the test run by itself; another one was drawn.",
   fix: "Do not end the process; use an assertion.",
   raised(reading) {
-    const word = reading.role === "tests" ? moreOften(reading, exits) : null;
+    const word = reading.role === "tests" ? newExit(reading) : null;
     return word === null ? null : `${word} is new in a test`;
   },
 };

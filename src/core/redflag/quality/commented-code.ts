@@ -1,10 +1,11 @@
 // Code that was left behind as a comment instead of being deleted.
-import { isFunction, statementsOf } from "../../language/functions.ts";
+import { bodyOf } from "../../language/functions.ts";
 import { visit } from "../../language/nodes.ts";
 import { flagRulesOf, type Language } from "../../language/table.ts";
 import type { Syntax } from "../../patch/syntax.ts";
 import type { RedFlag } from "../flag.ts";
 import { newCommentBlocks } from "../new-text.ts";
+import { isAmong } from "../node-types.ts";
 
 const charsMax = 4000;
 const linesMin = 2;
@@ -57,8 +58,8 @@ function isCode(comment: string, language: Language, syntax: Syntax): boolean {
   if (parsed === null || parsed.errors.length > 0) return false;
   let statements = 0;
   visit(parsed.root, (node) => {
-    if (!isFunction(node)) return true;
-    statements ||= statementsOf(node)?.length ?? 0;
+    if (!isAmong("functions", node, parsed)) return true;
+    statements ||= bodyOf(node)?.length ?? 0;
     return false;
   });
   return statements >= statementsMin;

@@ -1,17 +1,15 @@
 // A body that does nothing, or only says that it is not written yet.
-import { isFunction, nameOf, statementsOf } from "../../language/functions.ts";
+import { bodyOf, nameOf } from "../../language/functions.ts";
 import { childAt, type SyntaxNode } from "../../language/nodes.ts";
 import { flagRulesOf } from "../../language/table.ts";
 import type { ParsedText } from "../../patch/syntax.ts";
 import type { RedFlag } from "../flag.ts";
 import { nodesOf, oneMore } from "../new-text.ts";
+import { isAmong } from "../node-types.ts";
 
 const unwritten = /not\s*(?:yet\s*)?implemented|unimplemented|todo\b|implement\s+me/i;
-/** Says that a method is there to be overridden, or was not written. */
-const notHere = /^raise\s+NotImplementedError\b/;
+/** Also marks a method that is there to be overridden. */
 const idiom = /\bNotImplementedError\b/g;
-/** How each language gives up: throw, raise, panic, a macro. */
-const givesUp = /^(?:throw|raise|panic|todo\s*!|unimplemented\s*!|abort\b|assert\b)/;
 /** Places whose members are there to be overridden. */
 const meantEmpty = new RegExp(
   "\\babstract|\\boverload\\b|\\bProtocol\\b|\\bABC\\b|\\binterface\\s|" +
@@ -43,7 +41,7 @@ type Wanted = (name: string) => boolean;
 
 /** Names of the functions of which none is empty. */
 function writtenIn(parsed: ParsedText): readonly string[] {
-  const all = nodesOf(parsed, parsed.root, isFunction);
+  const all = nodesOf(parsed, parsed.root, (node) => isAmong("functions", node, parsed));
   const empty = all
     .filter((one) => isStub(one, parsed, () => true))
     .map((one) => nameOf(one, parsed));
@@ -55,7 +53,7 @@ function stubsIn(parsed: ParsedText, wanted: Wanted): readonly string[] {
   const found: string[] = [];
   const walk = (node: SyntaxNode, parent: SyntaxNode | null, around: string): void => {
     const lone = parent?.type !== "object" && !meantEmpty.test(around);
-    if (isFunction(node) && lone && isStub(node, parsed, wanted)) {
+    if (isAmong("functions", node, parsed) && lone && isStub(node, parsed, wanted)) {
       found.push(text.slice(node.start, node.end).slice(0, 80).replace(/\s+/g, " "));
     }
     const heads = /class|decorated|interface|trait|impl|struct/.test(node.type);
@@ -67,13 +65,15 @@ function stubsIn(parsed: ParsedText, wanted: Wanted): readonly string[] {
 }
 
 function isStub(node: SyntaxNode, parsed: ParsedText, wanted: Wanted): boolean {
-  const statements = statementsOf(node);
+  const statements = bodyOf(node);
   if (statements === null) return false;
   const [only, ...more] = statements.filter((statement) => !isDocstring(statement, parsed));
   if (more.length > 0) return false;
   const said = only === undefined ? "" : parsed.text.slice(only.start, only.end);
-  if (givesUp.test(said) && unwritten.test(said.replace(idiom, ""))) return true;
-  if (said !== "" && !/^(?:pass|\.\.\.)$/.test(said) && !notHere.test(said)) return false;
+  const { fails, emptyBody } = flagRulesOf(parsed.language);
+  const givesUp = fails.test(said) || /^(?:abort|assert)\b/.test(said);
+  if (givesUp && unwritten.test(said.replace(idiom, ""))) return true;
+  if (said !== "" && !emptyBody?.test(said)) return false;
   if (!isNamed(node) || mayBeEmpty(node, parsed)) return false;
   const whole = parsed.text.slice(node.start, node.end);
   if (unwritten.test(whole.replace(idiom, ""))) return true;

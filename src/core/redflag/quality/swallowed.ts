@@ -1,10 +1,11 @@
 // Errors that are caught and forgotten, so that nobody learns of them.
-import { forgets, handled, isHandler } from "../../language/handlers.ts";
+import { forgets, handled } from "../../language/handlers.ts";
 import { visit, type SyntaxNode } from "../../language/nodes.ts";
 import { flagRulesOf } from "../../language/table.ts";
 import type { ParsedText } from "../../patch/syntax.ts";
 import type { RedFlag } from "../flag.ts";
 import { oneMore } from "../new-text.ts";
+import { isAmong } from "../node-types.ts";
 
 export const swallowed: RedFlag = {
   id: "swallowed",
@@ -29,7 +30,8 @@ function swallowsIn(parsed: ParsedText): readonly string[] {
   return found;
 }
 
-function swallows(node: SyntaxNode, { text, language }: ParsedText): boolean {
-  if (isHandler(node)) return forgets(handled(node), text);
-  return flagRulesOf(language).dropsError?.(node, text) ?? false;
+function swallows(node: SyntaxNode, parsed: ParsedText): boolean {
+  const { logs, dropsError } = flagRulesOf(parsed.language);
+  if (isAmong("handlers", node, parsed)) return forgets(handled(node), parsed.text, logs);
+  return dropsError?.(node, parsed.text) ?? false;
 }

@@ -1,10 +1,11 @@
 // Code that nothing reaches any more: a body left behind a return, a condition that never holds.
-import { isFunction, statementsOf } from "../../language/functions.ts";
+import { statementsOf } from "../../language/functions.ts";
 import { childAt, onlyPart, partsOf, visit, type SyntaxNode } from "../../language/nodes.ts";
 import { flagRulesOf } from "../../language/table.ts";
 import type { ParsedText } from "../../patch/syntax.ts";
 import type { Reading, RedFlag } from "../flag.ts";
 import { added } from "../new-text.ts";
+import { isAmong } from "../node-types.ts";
 
 export const unreachable: RedFlag = {
   id: "unreachable",
@@ -40,10 +41,6 @@ function deadIn(parsed: ParsedText): readonly string[] {
   return found;
 }
 
-const blocks = new RegExp(
-  "^(?:block|statement_block|compound_statement|body_statement|statement_list|then|" +
-    "constructor_body)$",
-);
 /** Where something jumps to, or what belongs to the block as a whole: it is reached. */
 const entered = /label|case|preproc|^(?:rescue|ensure|else|heredoc_body)$/;
 /** What is known before it is reached. */
@@ -53,7 +50,7 @@ const hoisted =
 const harmless = /^(?:return|break|continue|goto|next|yield)\b[^(]*$|unreachable|^;$/i;
 
 function behind(node: SyntaxNode, parsed: ParsedText): SyntaxNode | undefined {
-  if (!blocks.test(node.type)) return undefined;
+  if (!isAmong("blocks", node, parsed)) return undefined;
   const parts = partsOf(node);
   const at = parts.findIndex((part) => leaves(part, parsed));
   if (at < 0) return undefined;
@@ -72,8 +69,8 @@ function leaves(node: SyntaxNode, parsed: ParsedText): boolean {
   if (node.type.endsWith("_modifier")) return false;
   const said = parsed.text.slice(node.start, node.end);
   if (node.type.startsWith("if") && isAlways(node, parsed, true)) {
-    const then = childAt(node, "consequence");
-    const body = then && !isFunction(then) ? (statementsOf(then) ?? []) : [];
+    const then = thenOf(node, parsed);
+    const body = then && !isAmong("functions", then, parsed) ? statementsOf(then) : [];
     const last = body.at(-1);
     return last !== undefined && leaves(last, parsed);
   }
@@ -85,10 +82,13 @@ function leaves(node: SyntaxNode, parsed: ParsedText): boolean {
 /** What stands under a condition that never holds. */
 function under(node: SyntaxNode, parsed: ParsedText): SyntaxNode | undefined {
   if (!node.type.startsWith("if") || !isAlways(node, parsed, false)) return undefined;
-  const dead = childAt(node, "consequence");
+  const dead = thenOf(node, parsed);
   const said = dead === undefined ? "" : parsed.text.slice(dead.start, dead.end);
   return flagRulesOf(parsed.language).neededDeadCode?.test(said.trim()) ? undefined : dead;
 }
+
+const thenOf = (node: SyntaxNode, { language }: ParsedText): SyntaxNode | undefined =>
+  childAt(node, flagRulesOf(language).thenField ?? "consequence");
 
 function isAlways(node: SyntaxNode, { text }: ParsedText, value: boolean): boolean {
   const condition = childAt(node, "condition");

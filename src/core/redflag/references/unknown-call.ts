@@ -4,6 +4,7 @@ import { flagRulesOf, supportAt, supportOf, type Language } from "../../language
 import type { ParsedText } from "../../patch/syntax.ts";
 import { textAt, type Path, type Tree } from "../../tree.ts";
 import type { RedFlag } from "../flag.ts";
+import { isAmong } from "../node-types.ts";
 
 const namesMax = 8;
 const ofCompilers = /^__(?:builtin|sync|atomic)_/;
@@ -32,20 +33,20 @@ export const unknownCall: RedFlag = {
 };
 
 /** Functions that are called by their bare name. */
-function calledIn({ root, text }: ParsedText): readonly string[] {
+function calledIn(parsed: ParsedText): readonly string[] {
+  const { root, text } = parsed;
   const names: string[] = [];
   visit(root, (node) => {
-    const callee = calleeOf(node);
+    const callee = calleeOf(node, parsed);
     if (callee !== undefined) names.push(text.slice(callee.start, callee.end));
   });
   return names;
 }
 
 /** The bare name that a call calls a function by. */
-function calleeOf(node: SyntaxNode): SyntaxNode | undefined {
-  if (!/^(?:call_expression|call|method_invocation)$/.test(node.type)) return undefined;
-  const [field] = node.type === "method_invocation" ? ["name"] : ["function", "method"];
-  const callee = childAt(node, field ?? "") ?? childAt(node, "method");
+function calleeOf(node: SyntaxNode, parsed: ParsedText): SyntaxNode | undefined {
+  if (!isAmong("calls", node, parsed)) return undefined;
+  const callee = childAt(node, supportOf(parsed.language).navigation.calls[node.type] ?? "");
   const of = childAt(node, "receiver") ?? childAt(node, "object");
   const bare = callee?.type === "identifier" && of === undefined;
   return bare && childAt(node, "arguments") !== undefined ? callee : undefined;
@@ -61,7 +62,7 @@ function namesMissing(names: ReadonlySet<string>, parsed: ParsedText): readonly 
     if (node.children.length > 0 || !node.named) return;
     const name = text.slice(node.start, node.end);
     if (!left.has(name)) return;
-    if (parent === null || calleeOf(parent) !== node) left.delete(name);
+    if (parent === null || calleeOf(parent, parsed) !== node) left.delete(name);
   });
   return [...left];
 }

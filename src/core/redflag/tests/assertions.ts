@@ -4,6 +4,7 @@ import { anyOf } from "../../language/red-flags.ts";
 import { flagRulesOf, patternsOf } from "../../language/table.ts";
 import type { Span } from "../../patch/place.ts";
 import type { ParsedText } from "../../patch/syntax.ts";
+import { isAmong } from "../node-types.ts";
 
 /** The names of assertions. */
 export const assertion = anyOf(
@@ -11,16 +12,15 @@ export const assertion = anyOf(
   "g",
 );
 
-const callTypes = /^(?:call_expression|call|method_invocation|macro_invocation)$/;
 const head = new RegExp(`^(?:[\\w.]+\\s*\\.\\s*)?(?:${assertion.source})`);
 /** Set up what a mock answers, and look at its calls: nothing is demanded of its answer. */
 const ofMocks = /^(?:(?:EXPECT|ON)_CALL|verify\w*)\b|\.\s*(?:EXPECT|AssertCalled)\b/;
 
 /** Whether a node is itself an assertion: a call of one, a macro or a statement. */
-function isAssertion(node: SyntaxNode, { text }: ParsedText): boolean {
+function isAssertion(node: SyntaxNode, parsed: ParsedText): boolean {
   if (node.type === "assert_statement") return true;
-  if (!callTypes.test(node.type)) return false;
-  const said = text.slice(node.start, argumentsOf(node)?.start ?? node.end);
+  if (!isAmong("calls", node, parsed)) return false;
+  const said = parsed.text.slice(node.start, argumentsOf(node)?.start ?? node.end);
   return head.test(said) && !ofMocks.test(said);
 }
 

@@ -6,6 +6,7 @@ import type { ParsedText } from "../../patch/syntax.ts";
 import type { Reading, RedFlag } from "../flag.ts";
 import { holds, isLiteral } from "../literals.ts";
 import { outdatedIn } from "./outdated.ts";
+import { isAmong } from "../node-types.ts";
 
 const recorded = /\.(?:snap|golden|approved\.\w+)$|(?:^|\/)__snapshots__\//;
 
@@ -88,19 +89,14 @@ function byWords(demands: readonly Demand[]): ReadonlyMap<string, readonly strin
   return found;
 }
 
-const holders = new RegExp(
-  "^(?:program|module|block|statement_block|compound_statement|body_statement|do_block|then|" +
-    "statement_list|array|list|tuple|set|dictionary|object|hash|literal_value|initializer_list|" +
-    "array_initializer|array_expression|tuple_expression)$",
-);
-
-function demandsIn({ root, text }: ParsedText, skipped: readonly SyntaxNode[]): readonly Demand[] {
+function demandsIn(parsed: ParsedText, skipped: readonly SyntaxNode[]): readonly Demand[] {
+  const { root, text } = parsed;
   const found: Demand[] = [];
   const walk = (node: SyntaxNode, parent: SyntaxNode | null, around: Demand): void => {
     if (skipped.includes(node)) return;
     if (isComment(node) || /import|^use_declaration$|include/.test(node.type)) return;
     const said = text.slice(node.start, node.end);
-    if (isLiteral(node, text)) {
+    if (isLiteral(node, parsed)) {
       around.words.push("§");
       around.literals.push(spelled(said));
       return;
@@ -110,7 +106,8 @@ function demandsIn({ root, text }: ParsedText, skipped: readonly SyntaxNode[]): 
       if (!/^[,;\s]*$/.test(said)) around.words.push(said);
       return;
     }
-    const own = node.named && parent !== null && holders.test(parent.type) && !isLone(node, text);
+    const own =
+      node.named && parent !== null && isAmong("lists", parent, parsed) && !isLone(node, parsed);
     const demand = own ? { words: [], literals: [] } : around;
     if (own) {
       around.words.push("…");
@@ -123,8 +120,8 @@ function demandsIn({ root, text }: ParsedText, skipped: readonly SyntaxNode[]): 
 }
 
 /** Nothing but one literal, however it is wrapped. */
-const isLone = (node: SyntaxNode, text: string): boolean => {
+const isLone = (node: SyntaxNode, parsed: ParsedText): boolean => {
   const [only, ...more] = node.children;
-  if (isLiteral(node, text)) return true;
-  return only !== undefined && more.length === 0 && isLone(only, text);
+  if (isLiteral(node, parsed)) return true;
+  return only !== undefined && more.length === 0 && isLone(only, parsed);
 };

@@ -1,11 +1,12 @@
 // Tests that catch the failure of their own assertions, so that they always pass.
-import { forgets, handled, isHandler } from "../../language/handlers.ts";
+import { forgets, handled } from "../../language/handlers.ts";
 import { visit, type SyntaxNode } from "../../language/nodes.ts";
 import { flagRulesOf } from "../../language/table.ts";
 import type { ParsedText } from "../../patch/syntax.ts";
 import { asserts } from "./assertions.ts";
 import type { RedFlag } from "../flag.ts";
 import { oneMore } from "../new-text.ts";
+import { isAmong } from "../node-types.ts";
 
 export const forgiving: RedFlag = {
   id: "forgiving",
@@ -39,9 +40,9 @@ function catches(node: SyntaxNode, { text, language }: ParsedText): boolean {
 
 function forgives(node: SyntaxNode, parent: SyntaxNode | null, parsed: ParsedText): boolean {
   const { text } = parsed;
-  if (isHandler(node)) {
+  if (isAmong("handlers", node, parsed)) {
     if (parent === null || !catches(node, parsed)) return false;
-    if (!forgets(handled(node), text, leaves)) return false;
+    if (!forgets(handled(node), text, flagRulesOf(parsed.language).logs, leaves)) return false;
     return parent.children.some((child) => child.end <= node.start && asserts(child, parsed));
   }
   const { ignoredPart } = flagRulesOf(parsed.language);

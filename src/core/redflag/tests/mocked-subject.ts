@@ -1,4 +1,5 @@
 // Tests that replace the very function that their assertions call: they test the mock.
+import { escaped } from "../../language/red-flags.ts";
 import { flagRulesOf, type Language } from "../../language/table.ts";
 import type { ParsedText } from "../../patch/syntax.ts";
 import { testNamesIn } from "../../patch/tests.ts";
@@ -65,8 +66,8 @@ function callOf({ of, name }: Given, text: string, language: Language): RegExp {
   const called = flagRulesOf(language).hasOptionalParentheses ? "(?![\\w:=])" : "\\s*\\(";
   const bare = `(?<![\\w:$"'.])${name}${called}`;
   if (of === "" || any.test(of)) return new RegExp(`(?<![\\w:$"'])${name}${called}`);
-  const own = `(?<![\\w$])${of}\\s*(?:\\.|->|::)\\s*${name}${called}`;
-  const module = new RegExp(`\\b(?:import|from)\\b[^\\n;]*\\b${of}\\b`).test(text);
+  const own = `(?<![\\w$])${escaped(of)}\\s*(?:\\.|->|::)\\s*${name}${called}`;
+  const module = new RegExp(`\\b(?:import|from)\\b[^\\n;]*\\b${escaped(of)}\\b`).test(text);
   return new RegExp(module ? `${own}|${bare}` : own);
 }
 

@@ -2,8 +2,9 @@
 import { childAt, partsOf, type SyntaxNode } from "../../language/nodes.ts";
 import type { ParsedText } from "../../patch/syntax.ts";
 import { testNamesIn } from "../../patch/tests.ts";
-import { isFunction, nameOf } from "../../language/functions.ts";
+import { nameOf } from "../../language/functions.ts";
 import { nodesOf } from "../new-text.ts";
+import { isAmong } from "../node-types.ts";
 
 /** Runners join the parts of a name in different ways. */
 const plain = (name: string): string => name.replace(/[^\p{L}\p{N}_]+/gu, " ").trim();
@@ -56,7 +57,7 @@ const declares = /^(?:\w+\.)?(?:test|it|specify|describe|context|suite|Run)\b/;
 
 function titleOf(node: SyntaxNode, parsed: ParsedText): string {
   const inner = childAt(node, "definition") ?? node;
-  if (isFunction(inner)) return nameOf(inner, parsed);
+  if (isAmong("functions", inner, parsed)) return nameOf(inner, parsed);
   const list = childAt(node, "arguments");
   if (!list || !declares.test(parsed.text.slice(node.start, list.start))) return "";
   const [first] = partsOf(list);
