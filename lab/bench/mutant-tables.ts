@@ -62,6 +62,7 @@ export const dropped: Readonly<Record<Language, ReadonlySet<string>>> = {
   java: listed("! - static final synchronized private public"),
   c: listed("! - & * ~ static const unsigned volatile"),
   cpp: listed("! - & * ~ static const virtual constexpr override noexcept"),
+  php: listed("! - & @ ... static new clone return"),
   ruby: listed("! not - * ** &"),
 };
 
@@ -81,6 +82,7 @@ export const words: Readonly<Record<Language, Words>> = {
   java: { break: "continue", continue: "break", int: "long", this: "super" },
   c: { ...braces, int: "long" },
   cpp: { ...braces, int: "long" },
+  php: { break: "continue", "?->": "->", self: "static" },
   ruby: { unless: "if", if: "unless", "&.": ".", while: "until", break: "next", next: "break" },
 };
 

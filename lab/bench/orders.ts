@@ -96,6 +96,14 @@ const hosts: Readonly<Record<Language, Host>> = {
     telling: [],
     free: [['import "a"', 'import b "c"']],
   },
+  php: {
+    path: "a.php",
+    symbol: "f",
+    text: "<?php\n\nuse Q\\R;\n\nfunction f($x) {\n  return $x;\n}\n",
+    answer: "function f($x) {\n  return $x + 1;\n}",
+    telling: [],
+    free: [["use A\\B;", "use function C\\d;"]],
+  },
   java: {
     path: "A.java",
     symbol: "A.f",

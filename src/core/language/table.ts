@@ -5,6 +5,7 @@ import { go } from "./go/language.ts";
 import { java } from "./java/language.ts";
 import { javascript } from "./javascript/language.ts";
 import type { Grammar, LanguageSupport } from "./language.ts";
+import { php } from "./php/language.ts";
 import { python } from "./python/language.ts";
 import type { FlagRules, Patterns } from "./red-flags.ts";
 import { ruby } from "./ruby/language.ts";
@@ -19,6 +20,7 @@ const table = {
   java,
   c,
   ruby,
+  php,
 };
 
 /** The name of a language folder. */

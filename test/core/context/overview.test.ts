@@ -23,8 +23,8 @@ it("shows a document that the issue names", () => {
 
 it("names source files without a matching word or a grammar", () => {
   expect(overview(shop, "", 10_000).paths).toHaveLength(4);
-  const php = repository({ "a.php": "<?php echo 1;", "README.md": "Hello" });
-  expect(overview(php, "Hello", 10_000).paths).toEqual(["a.php"]);
+  const lua = repository({ "a.lua": "print(1)", "README.md": "Hello" });
+  expect(overview(lua, "Hello", 10_000).paths).toEqual(["a.lua"]);
   expect(overview(repository({}), "Hello", 10_000).paths).toEqual([]);
 });
 

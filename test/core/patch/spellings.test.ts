@@ -7,6 +7,7 @@ import { c } from "./spellings/c.ts";
 import { cpp } from "./spellings/cpp.ts";
 import { go } from "./spellings/go.ts";
 import { java } from "./spellings/java.ts";
+import { php } from "./spellings/php.ts";
 import { python } from "./spellings/python.ts";
 import { ruby } from "./spellings/ruby.ts";
 import { rust } from "./spellings/rust.ts";
@@ -22,6 +23,7 @@ const tables: readonly (readonly [language: Language, examples: Spellings])[] = 
   ["c", c],
   ["cpp", cpp],
   ["ruby", ruby],
+  ["php", php],
 ];
 
 function form(language: Language, text: string): string {

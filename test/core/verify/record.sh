@@ -2,7 +2,7 @@
 # Records what the runners of other languages print for the small projects beside this file.
 #
 # Needs Debian's python3-pytest, python3-pytest-xdist, golang-go, cargo, ruby-rspec, ruby-minitest,
-# cmake and a C compiler; a second pytest when PYTEST names one; Maven with its plugins when MAVEN
+# phpunit, cmake and a C compiler; a second pytest when PYTEST names one; Maven with its plugins when MAVEN
 # names it. The recorded outputs are checked in: the tests need none of these.
 set -u
 here=$(cd "$(dirname "$0")" && pwd)
@@ -65,6 +65,7 @@ record rspec rspec "rspec --format documentation"
 record rspec-default rspec "rspec"
 record minitest minitest "ruby test/test_adder.rb -v --seed 1"
 record minitest-default minitest "ruby test/test_adder.rb --seed 1"
+record phpunit phpunit "phpunit --log-junit report.xml tests; cat report.xml"
 record ctest ctest "cmake -B build >/dev/null && cmake --build build >/dev/null && ctest --test-dir build"
 record ctest-failures ctest "cmake -B build >/dev/null && cmake --build build >/dev/null && ctest --test-dir build --output-on-failure -j2"
 

@@ -1,0 +1,31 @@
+// PHP.
+import type { LanguageSupport } from "../language.ts";
+import { declarations } from "./declarations.ts";
+import { modules } from "./modules.ts";
+import { redFlags } from "./red-flags.ts";
+import { rules } from "./rules.ts";
+import { testing } from "./testing.ts";
+
+export const php: LanguageSupport<"php"> = {
+  grammars: {
+    php: { wasm: "tree-sitter-php/tree-sitter-php.wasm", extensions: ["php"], hasLargeLexer: true },
+  },
+  rules,
+  navigation: {
+    calls: {
+      function_call_expression: "function",
+      member_call_expression: "name",
+      nullsafe_member_call_expression: "name",
+      scoped_call_expression: "name",
+    },
+    identifiers: ["name"],
+    importLine: /^(?:use|namespace|(?:require|include)(?:_once)?)\b/,
+    testAnnotation: /^#\[Test\]|@test\b/,
+    projectFile: "composer.json",
+    lockfiles: ["composer.lock"],
+  },
+  declarations,
+  modules,
+  redFlags,
+  testing,
+};

@@ -1,0 +1,64 @@
+// What PHP trees mean for keys, imports, indents and tests.
+import { isComment, type SyntaxNode, type SyntaxTree } from "../nodes.ts";
+import type { Rules } from "../rules.ts";
+import { bindings } from "./bindings.ts";
+import { forms, isAnnotation } from "./forms.ts";
+
+/** Not `list_literal`, where a comma can skip an element. */
+const commaLists = new Set([
+  "array_creation_expression",
+  "arguments",
+  "formal_parameters",
+  "match_block",
+]);
+
+function dropped(node: SyntaxNode, parent: SyntaxNode | null, text: string): boolean {
+  if (isComment(node)) return !isAnnotation(node, text);
+  if (node.type !== "," || parent === null || !commaLists.has(parent.type)) return false;
+  return parent.children.at(-2) === node && parent.children.at(-3)?.named === true;
+}
+
+/** After the opening tag, `declare` and `namespace`. */
+function headEnd({ children }: SyntaxNode): number {
+  const first = (type: string) => children.find((child) => child.type === type);
+  return (
+    (first("namespace_definition") ?? first("declare_statement") ?? first("php_tag"))?.end ?? 0
+  );
+}
+
+/** PHPUnit's tests, as `CartTest > testAdds`: public methods named or marked as tests. */
+function testNames({ symbols, text }: SyntaxTree): readonly string[] {
+  return symbols.flatMap(({ name, kind, start, signature }) => {
+    if (kind !== "method" || /\b(?:private|protected) [\w ]*function\b/.test(signature)) return [];
+    const head = text.slice(start, text.indexOf(signature, start)) + signature;
+    const isTest = name.includes(".test") || /@test\b|[[,\\] ?Test[\],]/.test(head);
+    return isTest ? [name.replace(".", " > ")] : [];
+  });
+}
+
+export const rules: Rules = {
+  forms,
+  dropped,
+  bindings,
+  // Variables outside of these are global.
+  functions: new Set(["function_definition", "method_declaration"]),
+  verbatim: new Set([
+    "string",
+    "encapsed_string",
+    "heredoc",
+    "nowdoc",
+    "shell_command_expression",
+    "text_interpolation",
+  ]),
+  importKind: ({ type }) => (type === "namespace_use_declaration" ? "use" : null),
+  headEnd,
+  prologue: "<?php ",
+  comments: new Set(["comment"]),
+  lineComment: "//",
+  blankLines: 1,
+  frames: {
+    top: ["<?php § {}", "<?php §;"],
+    member: ["<?php class C { § {} }", "<?php class C { §; }", "<?php class C { § }"],
+  },
+  testNames,
+};

@@ -1,0 +1,11 @@
+<?php
+
+namespace App;
+
+final class Adder
+{
+    public static function add(int $a, int $b): int
+    {
+        return $a + $b;
+    }
+}
