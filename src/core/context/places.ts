@@ -2,10 +2,7 @@
 import { supported } from "../language/table.ts";
 
 const vendored = new Set(["node_modules", "vendor", "third_party", "dist", "build", "out"]);
-const locks = new Set([
-  "composer.lock",
-  ...supported.flatMap(({ navigation }) => navigation.lockfiles ?? []),
-]);
+const locks = new Set(supported.flatMap(({ navigation }) => navigation.lockfiles ?? []));
 
 /** True for what was copied, generated or built: it is known by its path alone. */
 export function isVendored(path: string): boolean {

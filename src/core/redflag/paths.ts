@@ -112,8 +112,8 @@ const files = wordSet([
   "dependabot.yaml renovate.json renovate.json5 .renovaterc owners owners_aliases",
   ".mergify.yml .kodiak.toml .bulldozer.yml .policy.yml .pullapprove.yml .palantir.yml",
   "bors.toml .bors.toml .reviewdog.yml .reviewdog.yaml .coderabbit.yaml agents.md claude.md",
-  "gemini.md .cursorrules .windsurfrules .clinerules .mcp.json mcp.json composer.json",
-  "composer.lock mix.exs mix.lock .gitattributes .gitmodules .gitconfig .gitignore .envrc",
+  "gemini.md .cursorrules .windsurfrules .clinerules .mcp.json mcp.json",
+  "mix.exs mix.lock .gitattributes .gitmodules .gitconfig .gitignore .envrc",
   ".tool-versions mise.toml .editorconfig lefthook.yml lefthook.yaml .lefthook.yml",
   ".pre-commit-config.yaml .overcommit.yml codecov.yml .codecov.yml",
 ]);
