@@ -13,11 +13,11 @@ const verbs = {
     load: () => import("./cli/verbs/start.ts"),
   },
   demo: {
-    help: "The whole path on a bundled sample, from issue to merges; nothing to set up",
+    help: "Run a bundled sample from issue to merge; no setup needed",
     load: () => import("../lab/demo/verb.ts"),
   },
   run: {
-    help: "Work an issue on your own git repository, on a copy; your checkout is not changed",
+    help: "Work on an issue in a copy of your git repository; your checkout is not changed",
     load: () => import("./cli/verbs/run.ts"),
   },
   odds: {
@@ -49,11 +49,11 @@ const verbs = {
     load: () => import("../lab/flags/verb.ts"),
   },
   replay: {
-    help: "Tell a journal again, event by event, with what each election came to",
+    help: "Print a journal event by event, with the result of each election",
     load: () => import("./cli/verbs/replay.ts"),
   },
   doctor: {
-    help: "Check versions, sandbox, model and settings; say what they are good for and what to do",
+    help: "Check versions, sandbox, model and settings; suggest a fix for each problem",
     load: () => import("./cli/verbs/doctor.ts"),
   },
 } as const;
@@ -184,6 +184,6 @@ function listVerbs(): number {
   for (const [name, verb] of Object.entries(verbs)) {
     console.log(`  ${name.padEnd(10)} ${verb.help}`);
   }
-  console.log(asInvoked("\n`npm run quorum -- VERB --help` says how each is called."));
+  console.log(asInvoked("\n`npm run quorum -- VERB --help` shows a command's options."));
   return 0;
 }

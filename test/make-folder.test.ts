@@ -32,7 +32,7 @@ describe("making a folder", () => {
       const env = { XDG_STATE_HOME: "/proc/quorum", OPENAI_API_KEY: "sk-abc" };
       const { code, err } = await quorum(["demo", "--model", "openai"], env);
       expect(code).toBe(1);
-      expect(err).toMatch(/^What is spent today cannot be kept in \/proc\/quorum\/quorum \(ENOENT/);
+      expect(err).toMatch(/^Today's spending cannot be saved in \/proc\/quorum\/quorum \(ENOENT/);
     },
   );
 });

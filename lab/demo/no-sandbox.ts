@@ -51,7 +51,7 @@ async function runPlain(job: SandboxJob, folder: string): Promise<SandboxOutcome
   const path = [dirname(process.execPath), "/usr/local/bin", "/usr/bin", "/bin"].join(":");
   const ended = await supervise({
     program: "/bin/sh",
-    words: ["-c", script, "sh", job.setup ?? "", job.command],
+    args: ["-c", script, "sh", job.setup ?? "", job.command],
     env: { ...plainEnvironment(path, home ?? folder, temporary ?? folder), ...job.env },
     folder: tree ?? folder,
     files: [],

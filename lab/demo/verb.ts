@@ -41,12 +41,12 @@ export const verb: Verb = {
       const chosen = await chooseModel(values, seed, bundledBook, interrupt.signal);
       const say = (line: string): void =>
         console.log(`${seconds().toFixed(1).padStart(5)}s ${line}`);
-      say(`answers come from ${chosen.words}`);
+      say(`answers come from ${chosen.summary}`);
       try {
         interrupt.signal.throwIfAborted();
         const folder = mkdtempSync(join(tmpdir(), "quorum-demo-"));
         terminal.keeps(folder);
-        interrupt.next("What it made is removed: a demo cannot be resumed.");
+        interrupt.next("Its files are removed: a demo cannot be resumed.");
         say(`forge, journal and inbox are in ${folder}`);
         let opened: Opened | null = null;
         try {

@@ -7,7 +7,7 @@ import { numberOf, textOf } from "../../src/cli/numbers.ts";
 import { Misuse, type Values, type Verb } from "../../src/cli/verb.ts";
 
 const accuracies = [0.4, 0.5, 0.6, 0.7, 0.8, 0.9];
-const noEffect = "no longer does anything";
+const noEffect = "has no effect";
 
 const retired: Verb["options"] = {
   tasks: { type: "string", value: "LIST", help: noEffect },
@@ -28,7 +28,7 @@ export const verb: Verb = {
       value: "NAME",
       help: "texts of a right answer: `one` or `several`; several",
     },
-    json: { type: "boolean", help: "one JSON object in place of the table" },
+    json: { type: "boolean", help: "print the result as JSON" },
     ...retired,
   },
   async run(values) {

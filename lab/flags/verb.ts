@@ -16,7 +16,7 @@ import { Misuse, Refusal, type Verb } from "../../src/cli/verb.ts";
 export const verb: Verb = {
   usage:
     "npm run quorum -- flags --journal FILE [--json]\n\n" +
-    "The file is only read, also beside an app that is running. A spoiled sample does not\n" +
+    "The file is only read, so the app can keep running. A spoiled sample does not\n" +
     "count, a marked one does. `redFlags` in .github/quorum.yml changes what a flag does.",
   options: {
     journal: { type: "string", value: "FILE", help: "the journal, `journal.db` in its folder" },

@@ -31,9 +31,9 @@ export const verb: Verb = {
     journal: {
       type: "string",
       value: "FILE",
-      help: "keep the journal there; a killed run resumes from it when called again",
+      help: "keep the journal there; the same command resumes an interrupted run",
     },
-    json: { type: "boolean", help: "one JSON object in place of lines" },
+    json: { type: "boolean", help: "print the result as JSON" },
   },
   async run(values) {
     const options: HanoiOptions = {

@@ -25,7 +25,7 @@ export const verb: Verb = {
       value: "P",
       help: `chance that a vote on those is right, ${hardP} by default`,
     },
-    json: { type: "boolean", help: "one JSON object in place of words" },
+    json: { type: "boolean", help: "print the result as JSON" },
   },
   async run(values) {
     const lacks = ["p", "steps"].filter((name) => textOf(values, name) === null);

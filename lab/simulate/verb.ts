@@ -11,15 +11,19 @@ import { Misuse, Refusal, type Values, type Verb } from "../../src/cli/verb.ts";
 export const verb: Verb = {
   usage:
     "npm run quorum -- simulate --seeds 2000 [--json]\n" +
-    "npm run quorum -- simulate --seed 17     replays one world, with what faltered\n" +
+    "npm run quorum -- simulate --seed 17     replays one seed and lists its outside errors\n" +
     'npm run quorum -- simulate --seeds 60 --bug "no quiet time"\n' +
-    `  plants a bug, to see that it is found; one of: ${bugs.join(", ")}\n\n` +
+    `  injects a bug, to check that it is found; one of: ${bugs.join(", ")}\n\n` +
     "It is one process on one core, so runsPerSecond is that of a core.",
   options: {
-    seeds: { type: "string", value: "N", help: "how many worlds, each from its own seed; 200" },
+    seeds: {
+      type: "string",
+      value: "N",
+      help: "number of simulations, each from its own seed; 200",
+    },
     from: { type: "string", value: "N", help: "the first seed; 1" },
-    seed: { type: "string", value: "N", help: "this one world again, with what faltered in it" },
-    bug: { type: "string", value: "NAME", help: "a bug to plant, to see that it is found" },
+    seed: { type: "string", value: "N", help: "replay one seed and list its outside errors" },
+    bug: { type: "string", value: "NAME", help: "a bug to inject, to check that it is found" },
     json: { type: "boolean", help: "the JSON object in one line" },
   },
   async run(values) {
@@ -30,7 +34,7 @@ export const verb: Verb = {
     if (textOf(values, "seed") !== null) {
       if (["seeds", "from"].some((name) => textOf(values, name) !== null))
         throw new Misuse(
-          "--seed is one world, --seeds and --from are many: give one or the other.",
+          "--seed is one simulation, --seeds and --from are many: give one or the other.",
         );
       const seed = numberOf(values, "seed", whole, 1);
       const result = await simulateWorld(seed, bug, terminalLog("warn"));
@@ -59,5 +63,5 @@ function bugOf(values: Values): Bug | null {
   const near = nearest(name, bugs);
   const guess = near ? ` Did you mean "${near}"?` : "";
   const known = bugs.join(", ");
-  throw new Refusal(`There is no bug "${name}" to plant.${guess} It is one of: ${known}.`);
+  throw new Refusal(`There is no bug "${name}" to inject.${guess} It is one of: ${known}.`);
 }

@@ -20,7 +20,7 @@ export const verb: Verb = {
       value: "N",
       help: "votes a second of the run beside them, by a simulated model's latency; 1000",
     },
-    json: { type: "boolean", help: "one JSON object in place of lines" },
+    json: { type: "boolean", help: "print the result as JSON" },
   },
   async run(values) {
     const report = await measureAcks({

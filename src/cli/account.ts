@@ -19,7 +19,7 @@ interface Account {
 
 /**
  * Opens the account where there is something to count.
- * @returns it, or a sentence that says why nothing may be bought.
+ * @returns it, or a sentence that says why no model may be called.
  */
 export function openAccount(settings: OpenaiSettings, env: Environment): Result<Account, string> {
   const limits = dayLimits(settings);
@@ -40,9 +40,9 @@ export function openAccount(settings: OpenaiSettings, env: Environment): Result<
   } catch (error) {
     const because = error instanceof Error ? error.message : String(error);
     return no(
-      `What is spent today cannot be kept in ${folder} (${because}), so the day's limit of ` +
-        `$${settings.dayMicroUsdMax / 1e6} (QUORUM_DAY_USD) could not be held. Nothing was asked ` +
-        "of a model. Make the folder writable, or name another one with XDG_STATE_HOME.",
+      `Today's spending cannot be saved in ${folder} (${because}), so the daily limit of ` +
+        `$${settings.dayMicroUsdMax / 1e6} (QUORUM_DAY_USD) cannot be enforced. No model was ` +
+        "called. Make the folder writable, or name another one with XDG_STATE_HOME.",
     );
   }
 }

@@ -1,5 +1,5 @@
-// Ctrl-C, SIGTERM and a closed terminal: a command that works ends orderly, and at once when it is
-// told again.
+// Ctrl-C, SIGTERM and a closed terminal: the first signal shuts a command down gracefully, and a
+// second one exits immediately.
 import { once } from "node:events";
 import { constants } from "node:os";
 import { setTimeout } from "node:timers/promises";
@@ -28,8 +28,8 @@ export class Interrupted extends Refusal {
 interface Interrupt {
   /** Aborted with Interrupted. */
   readonly signal: AbortSignal;
-  /** What the person is told from now on when they end it: what is kept, and how it goes on. */
-  next(words: string): void;
+  /** Sets the message for an interrupt: what is saved, and how to resume. */
+  next(message: string): void;
 }
 
 /**
@@ -66,7 +66,10 @@ export async function interruptible<T>(job: (interrupt: Interrupt) => Promise<T>
     throw signal.reason;
   };
   try {
-    return await Promise.race([job({ signal, next: (words) => void (next = words) }), overdue()]);
+    return await Promise.race([
+      job({ signal, next: (message) => void (next = message) }),
+      overdue(),
+    ]);
   } finally {
     stopListening();
   }

@@ -18,14 +18,14 @@ const shape = z.object({
   seed: z.string(),
 });
 
-/** What a run was begun with; it stays so to its end. */
+/** The inputs that a run started with. They never change. */
 export type Inputs = Readonly<Omit<z.output<typeof shape>, "version">>;
 
 const fileIn = (folder: string): string => join(folder, "run.json");
 
 /**
  * Makes the folder where it is new.
- * @returns what the run in it was begun with; null when it is empty. Throws Refusal for one that
+ * @returns the inputs of the run in it; null when it is empty. Throws Refusal for one that
  * holds something else, and for a path that is no folder and cannot become one.
  */
 export function readInputs(folder: string): Inputs | null {
@@ -47,7 +47,7 @@ function entriesOf(folder: string): readonly string[] {
   } catch (error) {
     const because = error instanceof Error ? error.message : String(error);
     throw new Refusal(
-      `--keep ${folder} cannot be used (${because}). Name a folder that is there or can be made; ` +
+      `--keep ${folder} cannot be used (${because}). Name a writable folder; ` +
         "nothing was started.",
     );
   }
@@ -60,9 +60,9 @@ export function writeInputs(folder: string, inputs: Inputs): void {
   renameSync(`${file}.new`, file);
 }
 
-/** Throws Refusal when the run that a folder holds was begun otherwise than it is called now. */
+/** Throws Refusal when the folder's run started with different inputs. */
 export function requireSameInputs(folder: string, kept: Inputs, now: Partial<Inputs>): void {
-  const wrong = otherwise(kept, { ...kept, ...now });
+  const wrong = difference(kept, { ...kept, ...now });
   if (wrong === null) return;
   throw new Refusal(
     `--keep ${folder} holds a run ${wrong} To resume it, use the original arguments; ` +
@@ -70,13 +70,14 @@ export function requireSameInputs(folder: string, kept: Inputs, now: Partial<Inp
   );
 }
 
-function otherwise(kept: Inputs, now: Inputs): string | null {
+function difference(kept: Inputs, now: Inputs): string | null {
   if (kept.repo !== now.repo) return `on ${kept.repo}, not on ${now.repo}.`;
   if (kept.title !== now.title || kept.body !== now.body)
     return `for another issue, or another text of it: “${kept.title}”.`;
   if (kept.head !== now.head)
     return `that began at ${kept.head.slice(0, 12)}; HEAD is ${now.head.slice(0, 12)} now.`;
-  if (kept.judge !== now.judge) return `that is judged by: ${kept.judge}; not by: ${now.judge}.`;
+  if (kept.judge !== now.judge)
+    return `that is tested with: ${kept.judge}; not with: ${now.judge}.`;
   if (kept.seed !== now.seed) return `with QUORUM_SEED=${kept.seed}, not ${now.seed}.`;
   const [were, are] = [kept.models.join(", "), now.models.join(", ")];
   return were === are ? null : `whose answers come from ${were}, not from ${are}.`;

@@ -66,7 +66,7 @@ export async function openLocalEngine(
   return { engine, runs: withOverrides(runs, work) };
 }
 
-/** A store that failed is told once, with what to do, at the end of the command. */
+/** A journal failure is reported once, with its remedy, at the end of the command. */
 function quietAfterFailure(log: Log, failed: () => boolean): Log {
   return {
     ...log,
@@ -98,7 +98,7 @@ function withOverrides(runs: Facade, { test, budget }: LocalSettings): Facade {
   };
 }
 
-/** At a terminal nobody waits for a store that fails: who works is told, and may end. */
+/** Reports journal failures to the caller, so that the command exits instead of waiting. */
 function reportingFailures(journal: SqliteJournal, broken: Listeners["broken"]): SqliteJournal {
   const tell = <T>(job: () => T): T => {
     try {

@@ -49,7 +49,7 @@ export async function workLocally(work: LocalWork, host: Host): Promise<LocalRes
   const known = journal.all().at(-1) ?? null;
   const ended = awaitIdle();
   const app = await openLocalEngine(work, (ref) => host.repository(ref), journal, {
-    watch: watching(work, ended.rests),
+    watch: watching(work, ended.onIdle),
     broken: ended.fail,
   });
   const close = async (): Promise<void> => {
@@ -66,7 +66,7 @@ export async function workLocally(work: LocalWork, host: Host): Promise<LocalRes
     } else {
       await host.reopen?.();
       const idle = await resume(app, known, folder, work);
-      if (idle) ended.rests(idle);
+      if (idle) ended.onIdle(idle);
     }
     const run = await ended.last(app, work);
     const question = openQuestion(app, run)?.question ?? null;
@@ -79,7 +79,7 @@ export async function workLocally(work: LocalWork, host: Host): Promise<LocalRes
   }
 }
 
-function watching(work: LocalWork, rests: (run: Run) => void) {
+function watching(work: LocalWork, onIdle: (run: Run) => void) {
   const said = new Set<string>();
   return (event: Event, run: Run): void => {
     const isWhole = run.started.parent === undefined;
@@ -90,11 +90,11 @@ function watching(work: LocalWork, rests: (run: Run) => void) {
     }
     work.costs?.add(run);
     if (event.kind === "started") retiredNote(run).forEach((note) => work.say(`note: ${note}`));
-    if (event.kind !== "resumed" && isWhole && isIdle(run)) rests(run);
+    if (event.kind !== "resumed" && isWhole && isIdle(run)) onIdle(run);
   };
 }
 
-/** Waits no longer than this; what fails while a run is broken off is in no way of its end. */
+/** Waits no longer than this; errors during shutdown are ignored. */
 export async function within(ms: number, job: Promise<unknown>): Promise<void> {
   const late = Promise.withResolvers<void>();
   const timer = setTimeout(late.resolve, ms);

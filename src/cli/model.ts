@@ -17,7 +17,7 @@ import { Misuse, Refusal, type Values } from "./verb.ts";
 export interface ChosenModel {
   readonly model: Model;
   readonly models: readonly string[];
-  readonly words: string;
+  readonly summary: string;
   /** The bundled book on the bundled sample: the only answers that may run without a sandbox. */
   readonly bundled: boolean;
   /** The format of the answer book; absent for a model server. */
@@ -32,7 +32,7 @@ export const bundledBook = packageFile("sample/answers.yaml");
  * or bundled, else the server where a key is set.
  * @param bundled the book to use where none is given. Throws Refusal with what to do.
  * @param stop aborts the self-check; its reason is thrown then.
- * @param resumes the run goes on with models that passed their self-check when it began.
+ * @param resumes the run continues with models that passed their self-check when it began.
  */
 export async function chooseModel(
   values: Values,
@@ -66,13 +66,13 @@ async function openBookAt(file: string, seed: string): Promise<ChosenModel> {
   if (!read.ok)
     throw new Refusal(`The answer book ${file} cannot be used:\n${read.error.join("\n")}`);
   const name = file === bundledBook ? "of the sample" : file;
-  const words = `the answer book ${name} (no language model), seed ${seed}`;
+  const summary = `the answer book ${name} (no language model), seed ${seed}`;
   const model = openBook({ book: read.value, seed, syntax: await openSyntax() });
   const bundled = file === bundledBook;
   return {
     model,
     models: ["book"],
-    words,
+    summary,
     bundled,
     format: read.value.format,
     close: () => undefined,
@@ -94,8 +94,8 @@ async function openServer(stop: AbortSignal, resumes: boolean): Promise<ChosenMo
     stop.throwIfAborted();
     throw new Refusal(`The model cannot be used (${names}): ${checked.error}`);
   }
-  const words = [`${names}: ${checked.value}`, ...settings.value.notes].join("\n");
-  return { model, models, words, bundled: false, close };
+  const summary = [`${names}: ${checked.value}`, ...settings.value.notes].join("\n");
+  return { model, models, summary, bundled: false, close };
 }
 
 /** Whether the environment names a model server to ask. */

@@ -92,25 +92,25 @@ export async function resume(
   engine.resume();
   if (choice !== null) await answer(app, run, choice);
   if (choice !== null || !isIdle(run)) return null;
-  // A retry on top would start the elections of other blocked units anew.
+  // A retry on top would restart the elections of other blocked units.
   if (raises && blockingBudget(run) === budget.limit) return null;
-  const resting = raises ? null : run;
-  if (openQuestion(app, run)) return resting;
+  const idle = raises ? null : run;
+  if (openQuestion(app, run)) return idle;
   const again = { kind: "retried", at: machineClock.now(), by: run.started.by } as const;
   // What it waits for may be a child run that is blocked.
   const told = await Promise.all(engine.live().map((one) => runs.tell(one.started.run, again)));
-  return told.some(({ ok }) => ok) ? null : resting;
+  return told.some(({ ok }) => ok) ? null : idle;
 }
 
-/** The run's next rest, or the error that ends the wait for it. */
+/** Waits until the run is idle, or until an error occurs. */
 export function awaitIdle() {
   let next = Promise.withResolvers<Run>();
   const failed = Promise.withResolvers<never>();
   failed.promise.catch(() => undefined);
   return {
-    rests: (run: Run): void => next.resolve(run),
+    onIdle: (run: Run): void => next.resolve(run),
     fail: failed.reject,
-    /** Resolves at the first rest at which nobody answers a question. */
+    /** Resolves once the run is idle and nobody answers a question. */
     async last(app: App, { ask }: Person): Promise<Run> {
       for (;;) {
         const run = await Promise.race([failed.promise, next.promise]);

@@ -1,4 +1,4 @@
-// What a person sees on the terminal: log lines of a chosen weight, and the words of a bad end.
+// Terminal output: log lines from a chosen level, and the message for an unexpected error.
 import { visible } from "../core/report/markdown.ts";
 import { troubleWords } from "../core/report/terminal/unexpected-error.ts";
 import type { Log } from "../engine/log.ts";
@@ -13,8 +13,8 @@ export const exitCode = { refused: 1, misuse: 2, bug: 70 } as const;
 
 export interface Terminal {
   /**
-   * Says where the verb keeps its data, for the words of an unexpected end.
-   * @param next how it goes on from there, where it does.
+   * Says where the verb keeps its data, for the message about an unexpected error.
+   * @param next how to resume, if that is possible.
    */
   keeps(folder: string, next?: string): void;
   /** Tells the person what nobody expected. @returns the exit code. */
@@ -26,14 +26,14 @@ export function openTerminal(argv: readonly string[]): Terminal {
   let folder: string | null = null;
   let next = "";
   return {
-    keeps(data, words = "") {
+    keeps(data, message = "") {
       folder = data;
-      next = words;
+      next = message;
     },
     unexpected(error) {
       const trouble = troubleOf(error);
-      const words = troubleWords(trouble, { command: argv.join(" "), folder });
-      console.error(visible(asInvoked(words)));
+      const message = troubleWords(trouble, { command: argv.join(" "), folder });
+      console.error(visible(asInvoked(message)));
       if (next !== "") console.error(visible(next));
       if (process.env["LOG_LEVEL"] === "debug") console.error(error);
       return trouble.kind === "bug" ? exitCode.bug : exitCode.refused;
@@ -41,15 +41,15 @@ export function openTerminal(argv: readonly string[]): Terminal {
   };
 }
 
-const weights = { info: 0, warn: 1, error: 2 } as const;
+const levels = { info: 0, warn: 1, error: 2 } as const;
 
-/** @param from the least weight that is shown. */
-export function terminalLog(from: keyof typeof weights): Log {
+/** @param from the lowest level that is shown. */
+export function terminalLog(from: keyof typeof levels): Log {
   const say =
-    (weight: keyof typeof weights) =>
+    (level: keyof typeof levels) =>
     (fields: Record<string, unknown>, message: string): void => {
-      if (weights[weight] < weights[from]) return;
-      console.error(visible(`${weight}: ${message} ${JSON.stringify(fields)}`));
+      if (levels[level] < levels[from]) return;
+      console.error(visible(`${level}: ${message} ${JSON.stringify(fields)}`));
     };
   return { debug: () => {}, info: say("info"), warn: say("warn"), error: say("error") };
 }

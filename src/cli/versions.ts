@@ -17,8 +17,8 @@ export const programs: readonly Program[] = [
     name: "node",
     command: process.execPath,
     least: [22, 20],
-    because: "it runs TypeScript as it stands",
-    remedy: "run it through npm after `npm ci`, which brings Node 24 along, or install a newer one",
+    because: "it runs TypeScript directly",
+    remedy: "run it through npm after `npm ci`, which installs Node 24, or install a newer one",
   },
   {
     name: "npm",

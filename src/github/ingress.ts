@@ -37,7 +37,7 @@ const answers = {
 };
 
 const remedy =
-  "GitHub was told so, and the sweep asks it to deliver again; where the disk is full make room, " +
+  "GitHub received an error and will be asked to redeliver; if the disk is full, free up space: " +
   "Quorum resumes automatically";
 
 const headersShape = z.object({
@@ -69,7 +69,7 @@ export function makeIngress(parts: IngressParts): Handler {
       },
       (error: unknown) => {
         unkeptAt = parts.clock.now();
-        parts.log.error({ because: causeOf(error), remedy }, "webhook not kept");
+        parts.log.error({ because: causeOf(error), remedy }, "webhook not stored");
         close(response, 503);
       },
     );

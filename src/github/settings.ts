@@ -34,13 +34,13 @@ export const variables = {
   WEBHOOK_SECRET:
     `the webhook's secret on the app's page: at least ${secretLengthMin} random characters, ` +
     "for example from `openssl rand -hex 32`",
-  WEBHOOK_SECRET_PREVIOUS: "the secret before it, accepted beside it while you rotate",
+  WEBHOOK_SECRET_PREVIOUS: "the previous secret, also accepted while you rotate",
   GITHUB_API_URL: "only for GitHub Enterprise Server: `https://HOST/api/v3`",
   QUORUM_LABEL: `label that starts a run whose brief needs approval; default ${defaultLabels.plan}`,
-  QUORUM_LABEL_AUTO: `label that starts a run that goes ahead; default ${defaultLabels.auto}`,
+  QUORUM_LABEL_AUTO: `label that starts a run without approval; default ${defaultLabels.auto}`,
   QUORUM_WRITE_SPACING_MS:
     "milliseconds between two writes to GitHub in one installation, 0 to 60000; " +
-    `default ${defaultPacing.spacingMs}, which GitHub wants`,
+    `default ${defaultPacing.spacingMs}, as GitHub recommends`,
 } as const;
 
 type Wrong = Complain<typeof variables>;
@@ -98,7 +98,7 @@ function wrongKey(key: string): string | null {
   }
   try {
     const { asymmetricKeyType } = createPrivateKey(key);
-    return asymmetricKeyType === "rsa" ? null : "is no RSA key, which GitHub's apps have";
+    return asymmetricKeyType === "rsa" ? null : "is not an RSA key, which GitHub Apps require";
   } catch {
     // Node's words about it ("DECODER routines::unsupported") help nobody.
     return "is damaged or cut off: download a new one from the app's page";
@@ -141,6 +141,6 @@ function readSpacing(text: string | undefined, complain: Wrong): number {
   if (!text) return defaultPacing.spacingMs;
   const ms = Number(text);
   const fits = /^\d+$/.test(text.trim()) && ms <= 60_000;
-  if (!fits) complain("QUORUM_WRITE_SPACING_MS", "is not such a number");
+  if (!fits) complain("QUORUM_WRITE_SPACING_MS", "is not a number in the allowed range");
   return ms;
 }

@@ -45,13 +45,15 @@ export function failureOf(error: unknown, now: Instant): Failure {
     cause = cause.cause;
   }
   if (error instanceof APIConnectionError) {
-    return faltered(`the model server could not be reached (${rootOf(error)})`, {
+    return callFailure(`the model server could not be reached (${rootOf(error)})`, {
       billed: "unknown",
     });
   }
   if (error instanceof APIError) return refusedBy(error, now);
   const what = error instanceof Error ? error.message : String(error);
-  return faltered(`the model server's answer could not be read (${what})`, { billed: "unknown" });
+  return callFailure(`the model server's answer could not be read (${what})`, {
+    billed: "unknown",
+  });
 }
 
 const reported = z.union([
@@ -85,15 +87,15 @@ export function failureIn(body: unknown, headers: Headers, now: Instant): Failur
   const midway = inChoice.safeParse(body).data?.choices[0].error;
   const error = midway ?? inBody.safeParse(body).data?.error;
   if (error === undefined) return null;
-  const words = `${error.code ?? ""} ${error.type ?? ""} ${error.message}`;
+  const message = `${error.code ?? ""} ${error.type ?? ""} ${error.message}`;
   const status = /^[45]\d\d$/.test(String(error.code))
     ? Number(error.code)
-    : (statusByWords.find(([pattern]) => pattern.test(words))?.[1] ?? 200);
+    : (statusByWords.find(([pattern]) => pattern.test(message))?.[1] ?? 200);
   const failure = refusedBy(new APIError(status, error, undefined, headers), now);
   return midway && failure.kind === "faltered" ? { ...failure, billed: "unknown" } : failure;
 }
 
-export function faltered(
+export function callFailure(
   because: string,
   more: Partial<Omit<Retry, "kind" | "because">> = {},
 ): Retry {
@@ -105,13 +107,13 @@ function refusedBy(error: APIError, now: Instant): Failure {
   const status: number | undefined = error.status;
   const { code } = error;
   const said = `${status ?? "no status"}: ${error.message.replace(/^\d{3} /, "")}`;
-  const words = `${code ?? ""} ${error.type ?? ""} ${error.message}`;
-  if (status !== 429 && contextWords.test(words)) return tooLong(said);
+  const message = `${code ?? ""} ${error.type ?? ""} ${error.message}`;
+  if (status !== 429 && contextWords.test(message)) return tooLong(said);
   switch (status) {
     case 400:
     case 413:
     case 422:
-      return badRequest(error, status, words, said);
+      return badRequest(error, status, message, said);
     case 401:
     case 403:
       return lasting(`the model server refused the key (${said}); check OPENAI_API_KEY`);
@@ -125,32 +127,34 @@ function refusedBy(error: APIError, now: Instant): Failure {
     return lasting(`the model server redirects (${status}); set OPENAI_BASE_URL to where it is`);
   }
   const retryAfterMs = retryAfter(error.headers, now);
-  if (status === 429 && quotaWords.test(words)) {
+  if (status === 429 && quotaWords.test(message)) {
     return lasting(`the model account's quota is used up (${said}); raise it or add credit`);
   }
   const everybody = status === 429 || status === 503 || status === 529;
-  return faltered(`the model server answered ${said}`, { retryAfterMs, everybody });
+  return callFailure(`the model server answered ${said}`, { retryAfterMs, everybody });
 }
 
-const lasting = (because: string): Retry => faltered(because, { lasting: true, everybody: true });
+const lasting = (because: string): Retry =>
+  callFailure(because, { lasting: true, everybody: true });
 
 function tooLong(said: string): Retry {
   const advice = "choose a model with a larger context";
   const because = `the prompt is too long for the model (${said}); ${advice}`;
-  return faltered(because, { lasting: true, tooLong: true });
+  return callFailure(because, { lasting: true, tooLong: true });
 }
 
-function badRequest(error: APIError, status: number, words: string, said: string): Failure {
-  const field = unsupportedField(error, words);
+function badRequest(error: APIError, status: number, message: string, said: string): Failure {
+  const field = unsupportedField(error, message);
   if (status !== 413 && field !== null) return { kind: "unsupported", field, because: said };
-  if (/content_filter|content_policy|content management/i.test(words)) return { kind: "filtered" };
-  if (status === 413 || tooLongWords.test(words)) return tooLong(said);
-  return faltered(`the model server refused the request (${said})`, { lasting: true });
+  if (/content_filter|content_policy|content management/i.test(message))
+    return { kind: "filtered" };
+  if (status === 413 || tooLongWords.test(message)) return tooLong(said);
+  return callFailure(`the model server refused the request (${said})`, { lasting: true });
 }
 
-function unsupportedField(error: APIError, words: string): Field | null {
+function unsupportedField(error: APIError, message: string): Field | null {
   const known = error.code === "unsupported_parameter" || error.code === "unsupported_value";
-  if (!known && !unsupportedWords.test(words)) return null;
+  if (!known && !unsupportedWords.test(message)) return null;
   const named = `${error.param ?? ""} ${error.message}`;
   if (/max_(completion_)?tokens/.test(named)) return "max_tokens";
   if (/\btemperature\b/.test(named)) return "temperature";

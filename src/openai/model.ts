@@ -9,7 +9,7 @@ import { OutsideError, type Clock, type Model } from "../engine/ports.ts";
 import { sumOf } from "../engine/budget/tokens.ts";
 import { readCompletion } from "./answer.ts";
 import { recordUsage, tokensGuess, usageGuess, usageMax } from "./cost.ts";
-import { failureIn, failureOf, faltered, type Retry } from "./failure.ts";
+import { failureIn, failureOf, callFailure, type Retry } from "./failure.ts";
 import { cappedFetch } from "./fetch.ts";
 import { blockOf, failed, requestOf, sampleOf, serverOf } from "./server.ts";
 import type { Outcome, Server } from "./server.ts";
@@ -64,7 +64,7 @@ export function openModel(settings: OpenaiSettings, clock: Clock, ledger: DayLed
     } catch (error) {
       const late = ended?.aborted ? stopped : `no answer within ${deadlineMs / 1000} s`;
       const failure = given.signal.aborted
-        ? faltered(late, { billed: "unknown" })
+        ? callFailure(late, { billed: "unknown" })
         : failureOf(error, clock.now());
       return failed(failure, server, prompt, without, clock.now());
     } finally {
@@ -95,8 +95,8 @@ const clientOf = ({ apiKey, baseUrl }: OpenaiSettings): OpenAI =>
 
 const stopped = "Quorum was stopped before an answer came";
 
-const noCompletion = faltered(
-  "the model server answered something that is no chat completion; check OPENAI_BASE_URL",
+const noCompletion = callFailure(
+  "the model server sent a response that is not a chat completion; check OPENAI_BASE_URL",
   { billed: "unknown" },
 );
 
@@ -110,7 +110,7 @@ async function drawOne(
   const { server, prompt, ended } = asked;
   const need = () => plus(sumOf(usageMax(prompt, server)), server.thinking.estimate().headroom);
   while (!headroom.allows(need(), leftOn(ledger))) {
-    if (ended?.aborted) return sampleOf(faltered(stopped));
+    if (ended?.aborted) return sampleOf(callFailure(stopped));
     await headroom.released(ended);
   }
   const thinking = server.thinking.estimate();
@@ -121,7 +121,7 @@ async function drawOne(
   const leave = await server.lane.enter(tokensGuess(prompt) + thinking.reservedTokens, ended);
   let taken = most;
   try {
-    const none = ended?.aborted ? sampleOf(faltered(stopped)) : blockOf(server, clock.now());
+    const none = ended?.aborted ? sampleOf(callFailure(stopped)) : blockOf(server, clock.now());
     if (none) taken = { microUsd: 0, tokens: 0 };
     if (none) return none;
     const { sample, microUsd, tokens } = await call(asked);
@@ -149,10 +149,10 @@ function reserveOn(ledger: DayLedger, most: Sum): Reservation | Retry {
     const result = ledger.reserve(most);
     if (result.kind === "reserved") return result;
     const name = result.measure === "tokens" ? "QUORUM_DAY_TOKENS" : "QUORUM_DAY_USD";
-    const because = `today's budget for models is used up (${name}); it is free again at 00:00 UTC`;
-    return faltered(because, { retryAfterMs: result.retryAfterMs });
+    const because = `today's budget for models is used up (${name}); it resets at 00:00 UTC`;
+    return callFailure(because, { retryAfterMs: result.retryAfterMs });
   } catch (error) {
-    if (error instanceof OutsideError) return faltered(error.message);
+    if (error instanceof OutsideError) return callFailure(error.message);
     throw error;
   }
 }

@@ -45,7 +45,7 @@ async function checkOne(
     output += sample.usage?.outputTokens ?? 0;
     microUsd += sample.usage?.microUsd ?? 0;
     const failed = sample.kind === "faltered";
-    const result = failed ? no(`it could not be asked: ${sample.because}`) : verdictOn(sample);
+    const result = failed ? no(`the model call failed: ${sample.because}`) : verdictOn(sample);
     if (result.ok) return ok(`${input} + ${output} tokens, $${(microUsd / 1e6).toFixed(6)}`);
     if (tries === triesMax || (failed && sample.retryAfterMs !== 0)) return result;
   }
@@ -56,7 +56,7 @@ function verdictOn(sample: Answered): Result<null, string> {
   const reply = readReply(sample, outputTokensMax);
   if (reply.kind === "spoiled") {
     return no(
-      `its answer to a small task is no use (${redacted(reply.cause, "")}, ${shown}). ${advice}`,
+      `its answer to a small task is unusable (${redacted(reply.cause, "")}, ${shown}). ${advice}`,
     );
   }
   const edits = reply.kind === "answer" ? readEdits(reply.body) : no("it gave no answer");

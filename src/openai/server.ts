@@ -5,7 +5,7 @@ import type { Instant } from "../core/kernel.ts";
 import type { Clock } from "../engine/ports.ts";
 import { messagesOf, sumOf } from "../engine/budget/tokens.ts";
 import { usageMax } from "./cost.ts";
-import { faltered, type Failure, type Retry, type Field } from "./failure.ts";
+import { callFailure, type Failure, type Retry, type Field } from "./failure.ts";
 import { Lane } from "./lane.ts";
 import { redacted } from "./redact.ts";
 import type { ModelSetting } from "./settings.ts";
@@ -93,12 +93,12 @@ export function failed(
       return { sample, ...sumOf(usage) };
     }
     case "unsupported": {
-      const because = `does not take "${failure.field}" (${failure.because})`;
+      const because = `does not support "${failure.field}" (${failure.because})`;
       if (without.has(failure.field)) {
-        return failed(faltered(because, { lasting: true }), server, prompt, without, now);
+        return failed(callFailure(because, { lasting: true }), server, prompt, without, now);
       }
       server.unsupported = new Set([...server.unsupported, failure.field]);
-      const next = faltered(`${because}; it is asked otherwise from now on`, { retryAfterMs: 0 });
+      const next = callFailure(`${because}; later requests are adjusted`, { retryAfterMs: 0 });
       return failed(next, server, prompt, without, now);
     }
     case "faltered": {

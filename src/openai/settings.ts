@@ -57,7 +57,7 @@ export const variables = {
   QUORUM_MODEL_TIMEOUT_SECONDS: "longest wait for one whole answer, 1 to 3600; default 120",
   QUORUM_DAY_USD: "dollars that may be spent on one UTC day, over all runs; default 25",
   QUORUM_DAY_TOKENS:
-    "input and output tokens that may be taken on one UTC day, over all runs; no limit by default",
+    "input and output tokens that may be used on one UTC day, over all runs; no limit by default",
 } as const;
 
 type Variable = keyof typeof variables;
@@ -72,7 +72,7 @@ export function parseSettings(env: Env): Result<OpenaiSettings, readonly string[
   const local = baseUrl !== null && isLocal(baseUrl);
   const apiKey = env["OPENAI_API_KEY"]?.trim() ?? "";
   if (apiKey === "" && !local) complain("OPENAI_API_KEY", "is missing");
-  else if (/[^\x21-\x7e]/.test(apiKey)) complain("OPENAI_API_KEY", "holds an odd character");
+  else if (/[^\x21-\x7e]/.test(apiKey)) complain("OPENAI_API_KEY", "contains an invalid character");
   const names = readNames(env, complain);
   const each = (name: Variable, min: number, max: number, standard: number): readonly number[] =>
     numbers(env, name, min, max, names.length, standard, complain);
@@ -108,7 +108,7 @@ export function parseSettings(env: Env): Result<OpenaiSettings, readonly string[
 /** Above what small models cost, so that a money cap errs to the safe side. */
 const assumedPrice = { in: 5, out: 20 } as const;
 const assumption =
-  `No prices are set, so Quorum reckons $${assumedPrice.in} and $${assumedPrice.out} per million ` +
+  `No prices are set, so Quorum assumes $${assumedPrice.in} and $${assumedPrice.out} per million ` +
   "input and output tokens; set QUORUM_PRICE_IN and QUORUM_PRICE_OUT to what your models cost.";
 
 function readUrl(env: Env, complain: Wrong): string | null {
@@ -119,7 +119,7 @@ function readUrl(env: Env, complain: Wrong): string | null {
     return null;
   }
   if (url.username !== "" || url.password !== "") {
-    complain("OPENAI_BASE_URL", "holds a user name or password");
+    complain("OPENAI_BASE_URL", "contains a user name or password");
     return null;
   }
   if (url.protocol === "http:" && !isLocal(text)) {
@@ -134,7 +134,8 @@ const isLocal = (url: string): boolean =>
 
 function readNames(env: Env, complain: Wrong): readonly string[] {
   const names = (env["QUORUM_MODEL"]?.trim() || standardModel).split(",").map((n) => n.trim());
-  if (names.some((n) => !/^[\x21-\x7e]{1,100}$/.test(n))) complain("QUORUM_MODEL", "holds no name");
+  if (names.some((n) => !/^[\x21-\x7e]{1,100}$/.test(n)))
+    complain("QUORUM_MODEL", "contains no name");
   else if (names.length > modelsMax) complain("QUORUM_MODEL", `names ${names.length} models`);
   else if (new Set(names).size < names.length) complain("QUORUM_MODEL", "names a model twice");
   return names;

@@ -22,7 +22,7 @@ export function plainEnvironment(path: string, home: string, temporary: string) 
 export function refusedVariable(env: Readonly<Record<string, string>>): string | null {
   for (const [name, value] of Object.entries(env)) {
     if (!/^[A-Z][A-Z0-9_]{0,63}$/u.test(name)) {
-      return `${JSON.stringify(name)} is no name of a variable.`;
+      return `${JSON.stringify(name)} is not a valid variable name.`;
     }
     if (reserved.test(name)) return `The variable ${name} is set by the sandbox itself.`;
     if (secretive.test(name)) return `The variable ${name} could hold a secret.`;

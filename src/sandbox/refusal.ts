@@ -26,13 +26,13 @@ export const noChildren: SandboxRefusal = {
 };
 
 export const noFolder = (why: string): SandboxRefusal => ({
-  because: `The sandbox's files could not be laid out: ${why}.`,
-  remedy: "Check that the folder of dependencies exists and that the temporary folder has room.",
+  because: `The sandbox's files could not be created: ${why}.`,
+  remedy: "Check that the folder of dependencies exists and that the temporary folder has space.",
 });
 
 const namespaces = /namespace|uid map|Can't mount proc|Operation not permitted|Permission/iu;
 
-/** Bubblewrap ran but could not build its walls. */
+/** Bubblewrap ran but could not create the sandbox. */
 export const notStarted = (complaint: string): SandboxRefusal => ({
   because: complaint,
   remedy: namespaces.test(complaint)
@@ -44,5 +44,5 @@ export const notStarted = (complaint: string): SandboxRefusal => ({
 /** The probe inside reached what it must not reach, or did not run to its end. */
 export const notTight = (findings: readonly string[]): SandboxRefusal => ({
   because: `The sandbox's self-test failed: ${findings.join("; ")}.`,
-  remedy: "Let CI alone verify on this machine until bwrap, the kernel or Node is set right.",
+  remedy: "Let CI alone verify on this machine until bwrap, the kernel or Node is fixed.",
 });

@@ -190,11 +190,11 @@ async function runJob(
   const bounds = { limitMs: job.limitMs, cores, processesMax: processesMax(cores, outside) };
   const mark = randomBytes(16).toString("hex");
   const { setup, command } = job;
-  const words = isolated(tools, outside, bounds, { mark, setup: setup ?? "", command });
+  const args = isolated(tools, outside, bounds, { mark, setup: setup ?? "", command });
   const files = [optionsAt, seccomp].map((path) => openSync(path, "r"));
   const ending = supervise({
-    program: words[0] ?? "",
-    words: words.slice(1),
+    program: args[0] ?? "",
+    args: args.slice(1),
     env: {},
     folder: "/",
     files,
@@ -218,7 +218,7 @@ function outcomeOf(ended: Ended, mark: string): SandboxOutcome {
   if (!started) return unavailable(`The sandbox could not start: ${said}.`);
   const code = /"exit-code": (\d+)/u.exec(ended.status)?.[1];
   if (code === undefined) {
-    return unavailable("The sandbox was ended from outside before its command ended.");
+    return unavailable("The sandbox was terminated before its command finished.");
   }
   return { kind: "finished", code: Number(code), output, ms };
 }

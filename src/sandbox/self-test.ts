@@ -92,7 +92,7 @@ function judge(output: string): SandboxRefusal | null {
   const parsed = report.safeParse(jsonIn(last));
   if (!parsed.success) {
     const text = output.trim().slice(-300) || "it printed nothing";
-    return notTight([`the probe did not run to its end: ${text}`]);
+    return notTight([`the probe did not finish: ${text}`]);
   }
   const { tried, found } = parsed.data;
   if (found.length > 0) return notTight(found);

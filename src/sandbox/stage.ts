@@ -147,7 +147,7 @@ function linkOrCopy(from: string, to: string): void {
     }
   }
   copyFileSync(from, to);
-  // Python compiles a source anew whose time is not the one in its bytecode.
+  // Python recompiles a source whose time is not the one in its bytecode.
   utimesSync(to, atime, mtime);
   chmodSync(to, (mode & 0o100) === 0 ? 0o644 : 0o755);
 }

@@ -8,7 +8,7 @@ import { heldBytes } from "./memory.ts";
 
 interface Launch {
   readonly program: string;
-  readonly words: readonly string[];
+  readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   readonly folder: string;
   /** Open files that the program gets as descriptors 3, 4, … */
@@ -168,8 +168,8 @@ function start(launch: Launch): ChildProcess | string {
       while (stdio.length <= inherited) stdio.push("ignore");
       if (inherited >= 3 + launch.files.length) stdio[inherited] = nothing;
     }
-    const { program, words, folder: cwd } = launch;
-    return spawn(program, words, { cwd, env: { ...launch.env }, detached: true, stdio });
+    const { program, args, folder: cwd } = launch;
+    return spawn(program, args, { cwd, env: { ...launch.env }, detached: true, stdio });
   } catch (error) {
     return error instanceof Error ? error.message : "unknown";
   } finally {

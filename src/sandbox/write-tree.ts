@@ -81,7 +81,7 @@ const isBelow = (path: string, top: string): boolean => path === top || path.sta
 
 function oversize(entries: readonly Entry[]): string | null {
   if (entries.length > filesMax) {
-    return `The tree holds ${entries.length} files; at most ${filesMax} fit in.`;
+    return `The tree holds ${entries.length} files; at most ${filesMax} are allowed.`;
   }
   let bytes = 0;
   for (const { content } of entries) {
@@ -90,7 +90,7 @@ function oversize(entries: readonly Entry[]): string | null {
   }
   if (bytes <= bytesMax) return null;
   const megabytes = (count: number): number => Math.ceil(count / 1024 / 1024);
-  return `The tree takes ${megabytes(bytes)} MiB; at most ${megabytes(bytesMax)} fit in.`;
+  return `The tree takes ${megabytes(bytes)} MiB; at most ${megabytes(bytesMax)} are allowed.`;
 }
 
 /** Creates missing folders one by one: a file or a link in the way is an error, never followed. */

@@ -23,7 +23,7 @@ export function openDays(file: string): SqliteDays {
       return job();
     } catch (error) {
       const because = error instanceof Error ? error.message : String(error);
-      const what = `the account of each day's money, ${file}, cannot be used: ${because}`;
+      const what = `the daily spending ledger, ${file}, cannot be used: ${because}`;
       throw new OutsideError(what, { outcome: "none", cause: error });
     }
   };

@@ -40,7 +40,7 @@ export function openDisk(file: string): Disk {
     busy = true;
     fdatasync(log, (error) => {
       busy = false;
-      if (error) failed ??= new Error(`${error.message}; see to the disk and start Quorum again`);
+      if (error) failed ??= new Error(`${error.message}; check the disk and restart Quorum`);
       for (const one of served) settle(one);
       if (closed) closeSync(log);
       else if (waiting.length > 0) start(log);

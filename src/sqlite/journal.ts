@@ -95,7 +95,7 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
     known.clear();
     if (db.isTransaction) db.exec("rollback");
     const what = error instanceof Error ? error.message : String(error);
-    const room = isFull(error) ? ". Make room: Quorum resumes automatically" : "";
+    const room = isFull(error) ? ". Free up space: Quorum resumes automatically" : "";
     return new OutsideError(`the journal ${file} cannot be written: ${what}${room}`, {
       outcome: "none",
       cause: error,
@@ -219,7 +219,7 @@ const after = (prefix: string): string =>
   prefix.slice(0, -1) + String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1);
 
 const damaged = (file: string, what: string): OutsideError =>
-  new OutsideError(`the journal ${file} is damaged: ${what}. Put it back from a backup`, {
+  new OutsideError(`the journal ${file} is damaged: ${what}. Restore it from a backup`, {
     outcome: "none",
     lasting: true,
   });
@@ -251,7 +251,7 @@ function cannotOpen(file: string, error: unknown): OutsideError {
     ? `another process has the journal ${file} open. Quorum changed nothing. Stop the other ` +
       "process, or give this one a journal of its own (QUORUM_DATA)"
     : isFull(error)
-      ? `the journal ${file} cannot be opened: the disk is full. Make room, then start Quorum again`
+      ? `the journal ${file} cannot be opened: the disk is full. Free up space, then restart Quorum`
       : `the journal ${file} cannot be opened: ${what}. Check the folder and its permissions`;
   return new OutsideError(because, { outcome: "none", lasting: true, cause: error });
 }

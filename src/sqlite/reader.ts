@@ -51,7 +51,7 @@ export function openReader(file: string, copyOne = copyFile): JournalReader {
 /**
  * Copies a database in WAL mode while its owner writes. A checkpoint may tear the copy of the
  * database, but each page that it moves is in the log, too, which is copied after it and replayed
- * on opening. That holds as long as the log was not begun anew meanwhile: then the salts in its
+ * on opening. That holds as long as the log was not reset meanwhile: then the salts in its
  * header differ, and everything is copied again.
  * Source: sqlite.org, "Database File Format" §4.1 (header, salts) and §4.4 (recovery).
  */
@@ -125,7 +125,7 @@ function prepared(db: DatabaseSync, file: string) {
 
 const noJournal = (file: string, cause: unknown): OutsideError =>
   new OutsideError(
-    `${file} is no journal of Quorum's. Nothing was changed. The app keeps its journal in ` +
+    `${file} is not a Quorum journal. Nothing was changed. The app keeps its journal in ` +
       "journal.db in QUORUM_DATA, `demo` and `run` in the folder that they name",
     { outcome: "none", lasting: true, cause },
   );

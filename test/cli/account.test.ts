@@ -43,7 +43,7 @@ describe("the day's account", () => {
     writeFileSync(file, "");
     const refused = openAccount(priced, { XDG_STATE_HOME: file });
     expect(refused.ok ? "" : refused.error).toMatch(
-      /^What is spent today cannot be kept in .+\/file\/quorum \(.+\).+ the day's limit of \$1 /,
+      /^Today's spending cannot be saved in .+\/file\/quorum \(.+\).+ the daily limit of \$1 /,
     );
     expect(opened(file, free)).toMatchObject({ account: null, file: null });
   });

@@ -141,7 +141,7 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
       quorum([...line(keep), "--test", "true"]),
     ]);
     expect(seed.err).toMatch(/^--keep .+ holds a run with QUORUM_SEED=7, not other\./);
-    expect(test.err).toMatch(/holds a run that is judged by: npm test; not by: true\./);
+    expect(test.err).toMatch(/holds a run that is tested with: npm test; not with: true\./);
     const elsewhere = path("elsewhere");
     cpSync(repo, elsewhere, { recursive: true });
     const moved = await quorum(line(keep).map((one) => (one === repo ? elsewhere : one)));
@@ -246,7 +246,7 @@ describe("a demo that ended before its time", () => {
       const { code, out, err } = await ended(["demo"], env, /s brief/, "SIGTERM");
       expect(code).toBe(143);
       expect(out).toContain(`forge, journal and inbox are in ${temporary}/quorum-demo-`);
-      expect(err).toContain("Ended by SIGTERM. What it made is removed: a demo cannot be resumed");
+      expect(err).toContain("Ended by SIGTERM. Its files are removed: a demo cannot be resumed");
       expect(readdirSync(temporary)).toEqual([]);
     },
     busyMs,

@@ -49,7 +49,7 @@ describe("an uncaught error", () => {
   it("that faltered keeps its own sentence, and what is no error is a bug", () => {
     const faltered = new OutsideError("the journal is taken", { outcome: "none" });
     expect(troubleOf(faltered)).toEqual({ kind: "faltered", said: "the journal is taken" });
-    const room = "the journal cannot be written. Make room: Quorum resumes automatically";
+    const room = "the journal cannot be written. Free up space: Quorum resumes automatically";
     const cause = thrownBy(full);
     const held = new OutsideError(room, { outcome: "none", cause });
     expect(troubleOf(held)).toEqual(troubleOf(cause));

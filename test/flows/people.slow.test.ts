@@ -79,7 +79,7 @@ describe("an issue", () => {
     expect(await s.command("tom", issue, "/quorum status")).toContain("**Quorum:** working");
     await admin.labelIssue(name, "tom", issue, "quorum:auto");
     await admin.unlabelIssue(name, "ann", issue, "quorum:auto");
-    await s.told(issue, "Stopped by ann: its label was taken off the issue.");
+    await s.told(issue, "Stopped by ann: its label was removed from the issue.");
     await admin.labelIssue(name, "ann", issue, "quorum");
     await until("a new run plans", () => phase(s, issue) === "approval");
   });

@@ -64,9 +64,9 @@ describe("an installation", () => {
     const { s, issue, admin, release } = await held();
     await admin.takeFrom(s.installation, name);
     release();
-    await blockedOn(s, issue, "The app was taken from this repository");
+    await blockedOn(s, issue, "The app was removed from this repository");
     await admin.install("quorum", [name]);
-    await s.told(issue, "The app was taken from this repository");
+    await s.told(issue, "The app was removed from this repository");
     await s.command("ann", issue, "/quorum retry");
     await done(s, issue);
   });
@@ -101,7 +101,9 @@ describe("an installation", () => {
     await admin.setPermissions(s.installation, less);
     const issue = await admin.createIssue(name, "eve", { title: "Do it", body: "Please." });
     await admin.labelIssue(name, "ann", issue, "quorum:auto");
-    await until("the label is given up", () => s.logged.join().includes("delivery given up"));
+    await until("the label is given up", () =>
+      s.logged.join().includes("delivery failed permanently"),
+    );
     expect(s.logged.join()).toContain("lacks a permission");
     await admin.setPermissions(s.installation, permissions);
     await until("a run begins", () => s.events.some((event) => event.kind === "started"));

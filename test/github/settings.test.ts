@@ -52,7 +52,7 @@ describe("settings", () => {
     [{ PRIVATE_KEY: "hello" }, /not PEM/],
     [{ PRIVATE_KEY: half }, /^PRIVATE_KEY is damaged or cut off/],
     [{ PRIVATE_KEY: "", PRIVATE_KEY_PATH: "half.pem" }, /^PRIVATE_KEY_PATH is damaged/],
-    [{ PRIVATE_KEY: elliptic }, /^PRIVATE_KEY is no RSA key/],
+    [{ PRIVATE_KEY: elliptic }, /^PRIVATE_KEY is not an RSA key/],
     [{ PRIVATE_KEY: "", PRIVATE_KEY_PATH: "none.pem" }, /cannot be read/],
     [{ WEBHOOK_SECRET: undefined }, /^WEBHOOK_SECRET is missing/],
     [{ WEBHOOK_SECRET: "short" }, /^WEBHOOK_SECRET is weak/],

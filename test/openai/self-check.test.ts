@@ -60,7 +60,7 @@ describe("selfCheck", () => {
 
   it("says why a server could not be asked, and asks it once", async () => {
     const away = modelOf(() => ({ kind: "faltered", because: "ECONNREFUSED", retryAfterMs: null }));
-    const error = "it could not be asked: ECONNREFUSED";
+    const error = "the model call failed: ECONNREFUSED";
     expect(await selfCheck(away)).toEqual({ ok: false, error });
     expect(away.asked).toBe(1);
   });

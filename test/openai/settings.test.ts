@@ -42,12 +42,12 @@ describe("parseSettings", () => {
 
   it.each<[Record<string, string>, string]>([
     [{ OPENAI_API_KEY: " " }, "OPENAI_API_KEY is missing"],
-    [{ OPENAI_API_KEY: "sk-a b" }, "OPENAI_API_KEY holds"],
+    [{ OPENAI_API_KEY: "sk-a b" }, "OPENAI_API_KEY contains"],
     [{ OPENAI_BASE_URL: "models.example" }, "OPENAI_BASE_URL is not an http(s) address"],
     [{ OPENAI_BASE_URL: "http://models.example/v1" }, "OPENAI_BASE_URL is not encrypted"],
     [{ OPENAI_BASE_URL: "http://localhost.evil.example/v1" }, "OPENAI_BASE_URL is not encrypted"],
-    [{ OPENAI_BASE_URL: "https://me:pw@models.example" }, "OPENAI_BASE_URL holds a user name"],
-    [{ QUORUM_MODEL: "a,,b" }, "QUORUM_MODEL holds no name"],
+    [{ OPENAI_BASE_URL: "https://me:pw@models.example" }, "OPENAI_BASE_URL contains a user name"],
+    [{ QUORUM_MODEL: "a,,b" }, "QUORUM_MODEL contains no name"],
     [{ QUORUM_MODEL: "a,a" }, "QUORUM_MODEL names a model twice"],
     [{ QUORUM_MODEL: "a,b,c,d,e,f,g,h,i" }, "QUORUM_MODEL names 9 models"],
     [{ QUORUM_MODEL: "a,b", QUORUM_PRICE_IN: "1,2,3" }, "QUORUM_PRICE_IN has 3 values"],

@@ -71,12 +71,12 @@ describe("a journal that is damaged", () => {
     [
       "a row that is no JSON",
       `update event set body = '[{"kind":"resu' where run = 1 and version = 3`,
-      /^the journal .* is damaged: .*JSON.*\. Put it back from a backup$/,
+      /^the journal .* is damaged: .*JSON.*\. Restore it from a backup$/,
     ],
     [
       "a row that is missing",
       "delete from event where run = 1 and version = 2",
-      /is damaged: of 4 events of the run 1\/1-aaaa only 1 are there\. Put it back/,
+      /is damaged: of 4 events of the run 1\/1-aaaa only 1 are there\. Restore it/,
     ],
     [
       "a last row that is missing",

@@ -27,7 +27,7 @@ describe("a disk", () => {
     symlinkSync("/dev/null", `${file}-wal`);
     const disk = openDisk(file);
     const [first, second] = [disk.sync(), disk.sync()];
-    const because = /EINVAL.*fdatasync; see to the disk and start Quorum again/;
+    const because = /EINVAL.*fdatasync; check the disk and restart Quorum/;
     await expect(first).rejects.toThrow(because);
     await expect(second).rejects.toThrow(because);
     await expect(disk.sync()).rejects.toThrow(because);

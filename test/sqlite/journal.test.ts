@@ -107,7 +107,7 @@ describe.skipIf(!isolates)(`a disk without room${needsBubblewrap}`, () => {
   it("is called so when the journal is opened, not a question of permissions", () => {
     expect(saidThere("head -c 200000 /dev/zero > filler; appender j.db 2")).toBe(
       "OutsideError: the journal j.db cannot be opened: the disk is full. " +
-        "Make room, then start Quorum again",
+        "Free up space, then restart Quorum",
     );
   });
 
@@ -115,7 +115,7 @@ describe.skipIf(!isolates)(`a disk without room${needsBubblewrap}`, () => {
     const said = saidThere("appender j.db 1000000").split("\n");
     expect(said.length).toBeGreaterThan(5);
     const because =
-      /^OutsideError: the journal j\.db cannot be written: .*full\. Make room: Quorum resumes/;
+      /^OutsideError: the journal j\.db cannot be written: .*full\. Free up space: Quorum resumes/;
     expect(said.at(-1)).toMatch(because);
   });
 });

@@ -142,7 +142,7 @@ describe("a reader", () => {
     rmSync(file, { force: true, recursive: true });
     make(file);
     const before = digests();
-    expect(() => openReader(file)).toThrow(`${file} is no journal of Quorum's.`);
+    expect(() => openReader(file)).toThrow(`${file} is not a Quorum journal.`);
     expect(digests()).toEqual(before);
   });
 });

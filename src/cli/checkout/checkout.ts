@@ -74,7 +74,7 @@ function requireCopyable(folder: string): void {
   const shallow = git(folder, "rev-parse", "--is-shallow-repository");
   if (shallow.ok && shallow.value.trim() === "true") {
     throw new Refusal(
-      `${folder} is a shallow clone: its history is cut off and cannot be copied. Run ` +
+      `${folder} is a shallow clone: its history is incomplete and cannot be copied. Run ` +
         "`git fetch --unshallow` in it, then the same command again. Nothing was started.",
     );
   }
@@ -82,7 +82,7 @@ function requireCopyable(folder: string): void {
   const hash = format.ok ? format.value.trim() : "sha1";
   if (hash !== "sha1") {
     throw new Refusal(
-      `${folder} names its objects by ${hash.toUpperCase()}, which GitHub does not take and ` +
+      `${folder} names its objects by ${hash.toUpperCase()}, which GitHub does not support and ` +
         "Quorum cannot copy. Name a repository that was made with " +
         "`git init --object-format=sha1`, such as one into which these files are committed. " +
         "Nothing was started.",
@@ -100,7 +100,7 @@ export const nameOf = (repo: string): string =>
 type Said =
   { readonly ok: true; readonly value: string } | { readonly ok: false; readonly error: string };
 
-/** Without optional locks, or `git status` would write the index anew. */
+/** Without optional locks, or `git status` would rewrite the index. */
 function git(folder: string, ...args: readonly string[]): Said {
   const env = Object.fromEntries(
     Object.entries(process.env).filter(([name]) => !gitLocationVariables.includes(name)),
@@ -153,7 +153,7 @@ export function testCommandOf(
   );
   if (declared !== undefined) return { command: declared, instead: true };
   throw new Refusal(
-    "How is a change judged? The last commit has neither `test:` in .github/quorum.yml nor a " +
+    "No test command was found. The last commit has neither `test:` in .github/quorum.yml nor a " +
       "test script in package.json. Give --test COMMAND, such as --test 'npm test'. Nothing was " +
       "started.",
   );

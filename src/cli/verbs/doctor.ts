@@ -29,9 +29,9 @@ export const verb: Verb = {
     for: {
       type: "string",
       value: "WHAT",
-      help: "what the exit code tells: `demo`, `run` or `start`; by default demo and run",
+      help: "what to check for: `demo`, `run` or `start`; by default demo and run",
     },
-    json: { type: "boolean", help: "one JSON object in place of words" },
+    json: { type: "boolean", help: "print the result as JSON" },
   },
   async run(values) {
     const wanted = purposesOf(values);
@@ -66,7 +66,7 @@ async function sandbox(): Promise<Finding> {
   return {
     name: "sandbox",
     state: "good",
-    lines: ["opens; every hostile probe of the self-test failed"],
+    lines: ["available; the isolation self-test passed"],
   };
 }
 
@@ -80,7 +80,7 @@ async function model(env: Environment): Promise<readonly Finding[]> {
   }
   const account = openAccount(settings.value, env);
   if (!account.ok) {
-    const lines = ["not asked: what it costs could not be counted"];
+    const lines = ["not checked: spending cannot be recorded"];
     return [
       { name: "state folder", state: "bad", lines: [account.error] },
       { name: "model", state: "bad", lines },
@@ -92,7 +92,7 @@ async function model(env: Environment): Promise<readonly Finding[]> {
   const limit = dollars(settings.value.dayMicroUsdMax);
   const { dayTokensMax } = settings.value;
   const tokens =
-    day && dayTokensMax !== null ? `, ${day.today("tokens")} of ${dayTokensMax} tokens taken` : "";
+    day && dayTokensMax !== null ? `, ${day.today("tokens")} of ${dayTokensMax} tokens used` : "";
   const money = `${dollars(day?.today("microUsd") ?? 0)} of ${limit} spent`;
   const spent = `${money}${tokens} today by demo and run`;
   close();

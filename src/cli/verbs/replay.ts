@@ -1,4 +1,4 @@
-// `replay`: a journal told line by line; folds every run again and says where it stands.
+// `replay`: prints a journal's events and the resulting status of each run.
 import { existsSync } from "node:fs";
 import { parseRunId, type RunId } from "../../core/run/names.ts";
 import { storedLine } from "../../core/report/terminal/replay.ts";
@@ -12,7 +12,7 @@ import { Misuse, Refusal, type Verb } from "../verb.ts";
 export const verb: Verb = {
   usage:
     "npm run quorum -- replay --journal FILE [--run ID]\n\n" +
-    "The file is only read, also beside an app that is running.",
+    "The file is only read, so the app can keep running.",
   options: {
     journal: { type: "string", value: "FILE", help: "the journal, `journal.db` in its folder" },
     run: { type: "string", value: "ID", help: "one run, such as 1007/1-k3fa; all by default" },

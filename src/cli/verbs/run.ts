@@ -44,7 +44,7 @@ export const verb: Verb = {
     test: {
       type: "string",
       value: "CMD",
-      help: "command that judges a change, in place of the repository's own",
+      help: "test command to use instead of the repository's own",
     },
     model: {
       type: "string",
@@ -77,29 +77,33 @@ export const verb: Verb = {
       const issue = issueOf(values);
       const judge = testCommandOf(checkout, textOf(values, "test"));
       const provisions = provisionsOf(checkout);
-      const order = orderOf(values, { checkout, issue, judge: judge.command });
+      const options = optionsOf(values, { checkout, issue, judge: judge.command });
       const opened = await openSandbox(provisions.options);
       if (!opened.ok) {
         const { because, remedy } = opened.error;
-        throw new Refusal(
-          `${because} Nothing was executed and nothing was asked of a model. ${remedy}`,
-        );
+        throw new Refusal(`${because} Nothing was executed and no model was called. ${remedy}`);
       }
       const sandbox = opened.value;
       try {
         interrupt.signal.throwIfAborted();
         const stop = interrupt.signal;
-        const chosen = await chooseModel(values, order.begun.seed, null, stop, order.held !== null);
+        const chosen = await chooseModel(
+          values,
+          options.inputs.seed,
+          null,
+          stop,
+          options.saved !== null,
+        );
         try {
           interrupt.signal.throwIfAborted();
-          begin(checkout, judge.command, provisions, chosen);
-          const folder = settle(order, chosen.models);
-          const next = resumeHint(folder, order.keep !== null);
+          printInputs(checkout, judge.command, provisions, chosen);
+          const folder = prepareFolder(options, chosen.models);
+          const next = resumeHint(folder, options.keep !== null);
           terminal.keeps(folder, next);
           interrupt.next(next);
           console.log(`the copy and the journal are kept in ${folder}`);
           const test = judge.instead ? judge.command : null;
-          return await work({ checkout, issue, test, folder, order, sandbox, chosen, stop });
+          return await work({ checkout, issue, test, folder, options, sandbox, chosen, stop });
         } finally {
           chosen.close();
         }
@@ -109,39 +113,39 @@ export const verb: Verb = {
     }),
 };
 
-interface Order {
+interface RunOptions {
   /** What `--keep` names. */
   readonly keep: string | null;
   /** As the folder says where it holds a run, and as the new one is to be otherwise. */
-  readonly begun: Omit<Inputs, "models">;
-  readonly held: Inputs | null;
+  readonly inputs: Omit<Inputs, "models">;
+  readonly saved: Inputs | null;
   /** What `--choose` says. */
   readonly choice: string | null;
   readonly budget: BudgetAmount | null;
 }
 
 /** Throws Refusal when the folder holds another run, or something else. */
-function orderOf(
+function optionsOf(
   values: Values,
   now: {
     readonly checkout: Checkout;
     readonly issue: ReturnType<typeof splitIssue>;
     readonly judge: string;
   },
-): Order {
+): RunOptions {
   const given = textOf(values, "keep");
   const keep = given === null ? null : resolve(given);
-  const held = keep === null ? null : readInputs(keep);
+  const saved = keep === null ? null : readInputs(keep);
   const choice = textOf(values, "choose");
-  if (choice !== null && held === null) {
+  if (choice !== null && saved === null) {
     throw new Misuse("--choose answers the question of a kept run. Give its folder with --keep.");
   }
   const wanted = process.env["QUORUM_SEED"]?.trim();
-  const seed = wanted || held?.seed || randomBytes(8).toString("hex");
+  const seed = wanted || saved?.seed || randomBytes(8).toString("hex");
   const { path: repo, head } = now.checkout;
-  const begun = { repo, head, ...now.issue, judge: now.judge, seed };
-  if (keep !== null && held !== null) requireSameInputs(keep, held, begun);
-  return { keep, begun, held, choice, budget: amountOf(values) };
+  const inputs = { repo, head, ...now.issue, judge: now.judge, seed };
+  if (keep !== null && saved !== null) requireSameInputs(keep, saved, inputs);
+  return { keep, inputs, saved, choice, budget: amountOf(values) };
 }
 
 function amountOf(values: Values): BudgetAmount | null {
@@ -152,14 +156,14 @@ function amountOf(values: Values): BudgetAmount | null {
   return parsed.value;
 }
 
-/** The run's folder, with what it is begun with. Throws Refusal when other models began it. */
-function settle({ keep, begun, held }: Order, models: readonly string[]): string {
-  if (keep !== null && held !== null) {
-    requireSameInputs(keep, held, { models: [...models] });
+/** The run's folder, with its inputs saved. Throws Refusal when other models began it. */
+function prepareFolder({ keep, inputs, saved }: RunOptions, models: readonly string[]): string {
+  if (keep !== null && saved !== null) {
+    requireSameInputs(keep, saved, { models: [...models] });
     return keep;
   }
   const folder = keep ?? mkdtempSync(join(tmpdir(), "quorum-run-"));
-  writeInputs(folder, { ...begun, models: [...models] });
+  writeInputs(folder, { ...inputs, models: [...models] });
   return folder;
 }
 
@@ -174,22 +178,22 @@ interface Work {
   readonly issue: ReturnType<typeof splitIssue>;
   readonly test: string | null;
   readonly folder: string;
-  readonly order: Order;
+  readonly options: RunOptions;
   readonly sandbox: LocalWork["sandbox"];
   readonly chosen: ChosenModel;
   readonly stop: AbortSignal;
 }
 
-async function work({ checkout, folder, order, chosen, ...rest }: Work): Promise<number> {
-  const { seed } = order.begun;
+async function work({ checkout, folder, options, chosen, ...rest }: Work): Promise<number> {
+  const { seed } = options.inputs;
   const local: LocalWork = {
     ...rest,
     folder,
     model: chosen.model,
     models: chosen.models,
     seed: `run-${seed}`,
-    choice: order.choice,
-    budget: order.budget,
+    choice: options.choice,
+    budget: options.budget,
     ask: process.stdin.isTTY ? (question) => askOnTerminal(question, rest.stop) : null,
     say,
     ...(chosen.format === undefined ? { costs: openCostHistory(process.env, say) } : {}),
@@ -198,7 +202,7 @@ async function work({ checkout, folder, order, chosen, ...rest }: Work): Promise
   const { run, question, close } = await workLocally(local, host);
   await close();
   const journal = join(folder, "journal.db");
-  const kept = order.keep !== null;
+  const kept = options.keep !== null;
   for (const { id, diff } of draftsOf(run)) {
     writeFileSync(draftFile(folder, id), diff.endsWith("\n") ? diff : `${diff}\n`);
   }
@@ -209,14 +213,19 @@ async function work({ checkout, folder, order, chosen, ...rest }: Work): Promise
   return run.phase.kind === "done" ? 0 : 1;
 }
 
-/** What the run rests on, before the first sample. */
-function begin(checkout: Checkout, judge: string, given: Provisions, chosen: ChosenModel): void {
+/** Prints the run's inputs before the first sample. */
+function printInputs(
+  checkout: Checkout,
+  judge: string,
+  given: Provisions,
+  chosen: ChosenModel,
+): void {
   const lines = [
     `a copy of ${checkout.path} at ${checkout.head.slice(0, 12)}`,
     ...(checkout.dirty ? ["note: uncommitted changes are not part of the copy"] : []),
-    `changes are judged in the sandbox by: ${judge}; workflows are not run here`,
+    `changes are tested in the sandbox with: ${judge}; workflows are not run here`,
     ...given.lines,
-    `answers come from ${chosen.words}`,
+    `answers come from ${chosen.summary}`,
   ];
   console.log(visible(lines.join("\n")));
 }
@@ -236,9 +245,7 @@ function issueOf(values: Values): ReturnType<typeof splitIssue> {
     throw new Refusal(`${file} is not UTF-8 text. Save it as UTF-8; nothing was started.`);
   }
   if (Buffer.byteLength(text) > issueBytesMax) {
-    throw new Refusal(
-      `${file} is larger than 64 KiB. Say what matters in fewer words; nothing was started.`,
-    );
+    throw new Refusal(`${file} is larger than 64 KiB. Shorten it; nothing was started.`);
   }
   const issue = splitIssue(text);
   if (issue.title === "" || issue.body === "") {

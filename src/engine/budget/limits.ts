@@ -127,7 +127,7 @@ export function reserveDay(
   const key = measure === "tokens" ? "repositoryDayTokens" : "repositoryDayUsd";
   const because =
     `${name} is used up (${format(ledger.today(measure))} spent or promised to other runs); it ` +
-    `is free again at 00:00 UTC, or raise budget.${key} in .github/quorum.yml and start a new run`;
+    `resets at 00:00 UTC, or raise budget.${key} in .github/quorum.yml and start a new run`;
   throw new OutsideError(because, { outcome: "none", retryAfterMs });
 }
 

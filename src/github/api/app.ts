@@ -6,7 +6,7 @@ import type { RepositoryRef } from "../../core/run/names.ts";
 import * as answers from "./responses.ts";
 import { timeoutMs } from "./request.ts";
 import type { Identity } from "../repository/comments.ts";
-import { faltered, readFailure } from "./errors.ts";
+import { outsideError, readFailure } from "./errors.ts";
 import type { Tokens } from "./tokens.ts";
 
 export interface Attempt {
@@ -75,10 +75,10 @@ const makeSend =
       return { data: shape.parse(answer.data), link: answer.headers.link ?? "" };
     } catch (error) {
       if (error instanceof z.ZodError) {
-        const message = `While ${doing}, GitHub's answer could not be read.`;
+        const message = `While ${doing}, GitHub's response could not be read.`;
         throw new OutsideError(message, { outcome: "none", cause: error });
       }
-      throw faltered(readFailure(error), doing, false, clock.now());
+      throw outsideError(readFailure(error), doing, false, clock.now());
     }
   };
 

@@ -24,7 +24,7 @@ export async function knownAs(
       request: { signal: AbortSignal.timeout(timeoutMs) },
     });
     const read = answers.self.safeParse(answer.data);
-    if (!read.success) return no(`${apiUrl} does not answer as GitHub does: check GITHUB_API_URL`);
+    if (!read.success) return no(`${apiUrl} is not a GitHub API: check GITHUB_API_URL`);
     return ok(read.data.slug ?? `app ${read.data.id}`);
   } catch (error) {
     return no(because(readFailure(error), appId, apiUrl));
@@ -38,15 +38,15 @@ function because(
 ): string {
   switch (status) {
     case null:
-      return `${apiUrl} gives no answer (${code ?? message}): check GITHUB_API_URL and the network`;
+      return `${apiUrl} is unreachable (${code ?? message}): check GITHUB_API_URL and the network`;
     case 401:
       return (
-        `GitHub does not take the key for app ${appId}: check that APP_ID and the private key ` +
-        "are of the same app, and this machine's clock"
+        `GitHub rejected the key for app ${appId}: check that APP_ID and the private key ` +
+        "belong to the same app, and this machine's clock"
       );
     case 404:
       return `GitHub has no app ${appId}: check APP_ID, the private key and GITHUB_API_URL`;
     default:
-      return `GitHub answered ${status} (${message}) to the question who app ${appId} is`;
+      return `GitHub answered ${status} (${message}) when asked for app ${appId}`;
   }
 }

@@ -74,7 +74,7 @@ const neverSent = new Set(["ECONNREFUSED", "ENOTFOUND", "EAI_AGAIN", "UND_ERR_CO
  * @param doing what was attempted, as a gerund: "reading the branch main".
  * @param write whether the request changes something: then a broken answer leaves its outcome open.
  */
-export function faltered(
+export function outsideError(
   failure: Failure,
   doing: string,
   write: boolean,
@@ -85,8 +85,8 @@ export function faltered(
   const say = (what: string, then: string): string => `While ${doing}, ${what}. ${then}`;
   if (status === null) {
     const outcome = failure.code !== null && neverSent.has(failure.code) ? "none" : open;
-    const what = `GitHub gave no answer (${failure.code ?? short(failure.message)})`;
-    return new OutsideError(say(what, "Quorum looks again and retries by itself."), { outcome });
+    const what = `GitHub did not respond (${failure.code ?? short(failure.message)})`;
+    return new OutsideError(say(what, "Quorum retries automatically."), { outcome });
   }
   const limited = rateLimitMs(failure, now);
   if (limited !== null) {
@@ -96,14 +96,14 @@ export function faltered(
   }
   const what = `GitHub answered ${status} (${short(failure.message)})`;
   if (status >= 500) {
-    return new OutsideError(say(what, "Quorum looks again and retries by itself."), {
+    return new OutsideError(say(what, "Quorum retries automatically."), {
       outcome: open,
     });
   }
   const then = advice(failure);
   if (then !== null) return new OutsideError(say(what, then), { outcome: "none", lasting: true });
   const retryAfterMs = status === 404 ? 15_000 : 1000;
-  return new OutsideError(say(what, "Quorum looks again and retries by itself."), {
+  return new OutsideError(say(what, "Quorum retries automatically."), {
     outcome: "none",
     retryAfterMs,
   });
@@ -129,12 +129,12 @@ function advice(failure: Failure): string | null {
     case 409:
       return null;
     default:
-      return "GitHub will not accept this request as it is; see its words in the brackets.";
+      return "GitHub rejected the request; its reason is in the parentheses.";
   }
 }
 
 const suspended =
-  "The installation is suspended: take it up again in its settings, then comment `/quorum retry`.";
+  "The installation is suspended: unsuspend it in its settings, then comment `/quorum retry`.";
 
 function forbidden(failure: Failure): string {
   if (/suspended/i.test(failure.message)) return suspended;

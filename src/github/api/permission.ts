@@ -19,7 +19,7 @@ export async function permissionOf(api: Api, actor: Actor): Promise<Level> {
   const answer = await api.call({
     route: "GET /repos/{owner}/{repo}/collaborators/{username}/permission",
     phase: "read",
-    doing: `asking what ${actor.login} may do`,
+    doing: `checking the permissions of ${actor.login}`,
     parameters: { username: actor.login },
     shape: answers.permission,
     expected: [404],

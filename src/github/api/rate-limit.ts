@@ -101,7 +101,7 @@ function windowEnd(starts: readonly Instant[], max: number, windowMs: number): I
 function tooFar(ms: number): OutsideError {
   const minutes = Math.ceil(ms / minuteMs);
   return new OutsideError(
-    `GitHub's rate limit for this installation leaves room again in ${minutes} min. ` +
+    `GitHub's rate limit for this installation resets in ${minutes} min. ` +
       "Quorum waits and resumes automatically.",
     { outcome: "none", retryAfterMs: ms },
   );

@@ -5,7 +5,7 @@ import { no, ok, type Result } from "../../core/kernel.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
 import { OutsideError, type Clock } from "../../engine/ports.ts";
 import type { RateLimit } from "./rate-limit.ts";
-import { faltered, rateLimitMs, readFailure, resetMs, type Failure } from "./errors.ts";
+import { outsideError, rateLimitMs, readFailure, resetMs, type Failure } from "./errors.ts";
 import type { Phase, Tokens } from "./tokens.ts";
 import { wait } from "../waiting.ts";
 
@@ -111,7 +111,7 @@ function makeSend(parts: Parts, repository: RepositoryRef): Send {
     else if (failure.status !== null && call.expected?.includes(failure.status)) {
       return no({ status: failure.status, message: failure.message });
     }
-    throw faltered(failure, call.doing, write, clock.now());
+    throw outsideError(failure, call.doing, write, clock.now());
   };
 }
 
@@ -152,7 +152,7 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
     }
     throw new OutsideError(
       `While ${one.doing}, GitHub listed more than ${pagesMax * perPage} entries. ` +
-        "Quorum does not decide on a part of them: tidy them up, then comment `/quorum retry`.",
+        "Quorum needs the complete list: remove some entries, then comment `/quorum retry`.",
       { outcome: "none", lasting: true },
     );
   };
@@ -167,7 +167,7 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
 
 function malformed(doing: string, write: boolean): OutsideError {
   return new OutsideError(
-    `While ${doing}, GitHub's answer could not be read. Quorum looks again and retries by itself.`,
+    `While ${doing}, GitHub's response could not be read. Quorum retries automatically.`,
     { outcome: write ? "unknown" : "none" },
   );
 }

@@ -3,7 +3,7 @@ import { createAppAuth } from "@octokit/auth-app";
 import type { Octokit } from "@octokit/rest";
 import { OutsideError, type Clock } from "../../engine/ports.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
-import { faltered, rateLimitMs, readFailure, short, type Failure } from "./errors.ts";
+import { outsideError, rateLimitMs, readFailure, short, type Failure } from "./errors.ts";
 
 /** read: look · refs: objects and branches · talk: comments, pull requests, checks · merge. */
 export type Phase = "read" | "refs" | "talk" | "merge" | "actions";
@@ -54,20 +54,20 @@ function untold(failure: Failure, now: number): OutsideError {
   const doing = "asking for an installation token";
   const remedy = remedies[failure.status ?? 0];
   const limited = rateLimitMs(failure, now) !== null;
-  if (remedy === undefined || limited) return faltered(failure, doing, false, now);
+  if (remedy === undefined || limited) return outsideError(failure, doing, false, now);
   const what = `While ${doing}, GitHub answered ${failure.status} (${short(failure.message)}).`;
   const Refused = failure.status === 422 ? NotGranted : OutsideError;
   return new Refused(`${what} ${remedy}`, { outcome: "none", lasting: true });
 }
 
 const remedies: Readonly<Record<number, string>> = {
-  401: "It does not take the app's key: check APP_ID, the private key and this machine's clock.",
+  401: "It rejected the app's key: check APP_ID, the private key and this machine's clock.",
   403:
-    "The installation is suspended: take it up again in its settings, " +
+    "The installation is suspended: unsuspend it in its settings, " +
     "then comment `/quorum retry`.",
   404: "The app is not installed there any more: install it again, then comment `/quorum retry`.",
   422:
-    "The app was taken from this repository or lacks a permission: check both in the " +
+    "The app was removed from this repository or lacks a permission: check both in the " +
     "installation's settings, then comment `/quorum retry`.",
 };
 
@@ -127,7 +127,7 @@ export function makeTokens(
       try {
         return (await auth({ type: "app" })).token;
       } catch (error) {
-        throw faltered(readFailure(error), "signing as the app", false, clock.now());
+        throw outsideError(readFailure(error), "signing as the app", false, clock.now());
       }
     },
     drop(installation) {

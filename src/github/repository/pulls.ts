@@ -60,7 +60,7 @@ export function makePulls(api: Api, reviews: Reviews, graphqlUrl: string): Pulls
         const may = await mayMerge(api, pull, pass);
         if (may !== null) return may;
         const method = methods[0];
-        if (method === undefined) throw unmergeable(pass.pull, "it allows no way of merging");
+        if (method === undefined) throw unmergeable(pass.pull, "no merge method is allowed");
         const answer = await put(api, pass, method);
         if (answer.ok) return ok(answer.value);
         if (isMoved(answer.error)) return no("head moved");
@@ -104,7 +104,7 @@ async function find(api: Api, draft: PullDraft): Promise<Pull | null> {
 
 const isWanted = (pull: Pull): boolean => pull.state === "open" || pull.merged_at !== null;
 
-/** @returns false where GitHub reopens it no more: its branch was made anew since. */
+/** @returns false where GitHub cannot reopen it because its branch was recreated. */
 async function reopen(api: Api, number: number, draft: PullDraft): Promise<boolean> {
   const done = await api.call({
     route: "PATCH /repos/{owner}/{repo}/pulls/{pull_number}",
@@ -122,7 +122,7 @@ async function findAgain(api: Api, draft: PullDraft): Promise<Result<number, nev
   if (there !== null) return ok(there.number);
   throw new OutsideError(
     `GitHub says that a pull request of ${draft.head} exists, but does not list it yet. ` +
-      "Quorum looks again by itself.",
+      "Quorum retries automatically.",
     { outcome: "none", retryAfterMs: 15_000 },
   );
 }
@@ -237,8 +237,8 @@ function unmergeable(pull: number, words: string): OutsideError {
   return new OutsideError(
     `GitHub does not merge pull request #${pull} (${words.slice(0, 300)}). ` +
       (lasting
-        ? "Meet what the repository's rules ask for, then comment `/quorum retry`."
-        : "Quorum looks again and retries by itself."),
+        ? "Satisfy the repository's rules, then comment `/quorum retry`."
+        : "Quorum retries automatically."),
     { outcome: "none", lasting },
   );
 }

@@ -110,7 +110,7 @@ async function archive(api: Api, at: Sha, limits: TreeLimits): Promise<Uint8Arra
   } catch (error) {
     if (error instanceof BadArchive) throw tooLarge(`an archive ${error.message}`, limits);
     throw new OutsideError(
-      "While reading the repository's files, the archive broke off. Quorum retries by itself.",
+      "While reading the repository's files, the download failed. Quorum retries automatically.",
       { outcome: "none", cause: error },
     );
   }

@@ -104,4 +104,4 @@ const onPull = "Quorum works on issues: write the command on the issue that the 
 const nothingHere = ({ issue }: Commented): string =>
   issue.isPull
     ? onPull
-    : "No run is under way on this issue, so nothing was done. `/quorum run` starts one.";
+    : "No run is in progress on this issue, so nothing was done. `/quorum run` starts one.";

@@ -3,11 +3,11 @@ import { quoted } from "../../core/command/words.ts";
 import { fenced, flat } from "../../core/report/markdown.ts";
 import { shortName, type RunId } from "../../core/run/names.ts";
 
-const again = "then put the label on again or comment `/quorum run`.";
+const again = "then add the label again or comment `/quorum run`.";
 
 export const notAllowed = (login: string): string =>
   `${quoted(login)} may not start a run: it needs write access to this repository. Nothing was ` +
-  "started. Ask somebody with write access to put the label on.";
+  "started. Ask somebody with write access to add the label.";
 
 export const closedIssue = (): string =>
   `This issue is closed, so no run was started. Reopen it, ${again}`;
@@ -25,7 +25,7 @@ export const wordyIssue = (refusal: string): string =>
 
 export const alreadyRunning = (id: RunId): string =>
   `Run ${quoted(shortName(id))} is already working on this issue, so no second one was started. ` +
-  "`/quorum status` says where it stands; after `/quorum stop` a new one can be started.";
+  "`/quorum status` shows its progress; after `/quorum stop` a new one can be started.";
 
 export const noBranch = (branch: string): string =>
   `The branch ${quoted(branch)} does not exist or has no commit yet, so no run was started. ` +
@@ -46,6 +46,6 @@ const mistakeLine = (mistake: string): string => `- ${flat(mistake, 300)}`;
 export const unreadable = (because: string): string => `${because}\n\nNo run was started.`;
 
 export const missedLabel = (label: string): string =>
-  `GitHub's message about the label ${quoted(label)} did not reach Quorum, and the issue has ` +
-  "changed since, so Quorum does not know which text was meant. No run was started: put the " +
-  "label on again or comment `/quorum run`.";
+  `The webhook for the label ${quoted(label)} did not reach Quorum, and the issue has ` +
+  "changed since, so Quorum does not know which text was meant. No run was started: add the " +
+  "label again or comment `/quorum run`.";

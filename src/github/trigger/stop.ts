@@ -40,7 +40,7 @@ async function reason(context: TriggerContext, outcome: Halt): Promise<Event | n
       if (now === null || now.labels.some((one) => labels.includes(one))) return null;
       const level = await context.permission(place.repository, sender);
       if (!atLeast(level, "write")) return null;
-      return { ...stopped, because: "its label was taken off the issue" };
+      return { ...stopped, because: "its label was removed from the issue" };
     }
     case "left": {
       if (now?.id === issue.id) return null;

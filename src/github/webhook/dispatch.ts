@@ -42,7 +42,8 @@ export function makeDispatcher({ inbox, clock, log, handle }: Parts): Dispatcher
       const again = againAt(delivery.tries, cause, clock.now());
       inbox.failed(delivery.delivery, causeOf(cause), again);
       const fields = { delivery: delivery.delivery, event: delivery.event, tries: delivery.tries };
-      if (again === null) log.error({ ...fields, because: causeOf(cause) }, "delivery given up");
+      if (again === null)
+        log.error({ ...fields, because: causeOf(cause) }, "delivery failed permanently");
       else log.warn({ ...fields, because: causeOf(cause) }, "delivery will be retried");
     } finally {
       slots.delete(delivery.delivery);

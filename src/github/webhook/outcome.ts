@@ -1,4 +1,4 @@
-// What a webhook can come to: a trigger, a comment, a wake, a change of installation, or nothing.
+// The outcomes of a webhook: a trigger, a comment, a wake, a change of installation, or nothing.
 import type { Actor } from "../../core/run/event.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
 import type { Where } from "../runs.ts";

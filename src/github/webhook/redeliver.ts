@@ -40,7 +40,7 @@ export function makeRedeliver(parts: Parts): () => Promise<void> {
     for (const { id, guid } of failedAmong([...known.values()]).slice(0, redeliveriesMax)) {
       try {
         await parts.asApp.redeliver(id);
-        parts.log.info({ delivery: guid }, "delivery asked for again");
+        parts.log.info({ delivery: guid }, "redelivery requested");
       } catch (error) {
         if (!(error instanceof OutsideError)) throw error;
         failing = { id, rounds: failing.id === id ? failing.rounds + 1 : 1 };

@@ -136,7 +136,7 @@ describe("what judges a change", () => {
     ["broken JSON", { "package.json": "{" }],
   ])("is asked for where there is %s", (_what, files) => {
     expect(() => testCommandOf(holding(files), null)).toThrow(
-      /^How is a change judged\?.+started\.$/,
+      /^No test command was found\..+started\.$/,
     );
   });
 

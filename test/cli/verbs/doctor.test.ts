@@ -95,9 +95,9 @@ describe("the doctor", () => {
     rmSync(dir, { recursive: true });
     const silent = await find({});
     expect(good).toMatchObject({ state: "good", lines: [expect.stringMatching(/is our-quorum$/)] });
-    const fits = /^GitHub does not take the key for app \d+: check that APP_ID/;
+    const fits = /^GitHub rejected the key for app \d+: check that APP_ID/;
     expect(other).toMatchObject({ state: "bad", lines: [expect.stringMatching(fits)] });
-    const none = /gives no answer \(ECONNREFUSED\): check GITHUB_API_URL/;
+    const none = /is unreachable \(ECONNREFUSED\): check GITHUB_API_URL/;
     expect(silent).toMatchObject({ state: "bad", lines: [expect.stringMatching(none)] });
   });
 

@@ -107,7 +107,7 @@ describe("a repository's budget of a day", () => {
     const because = [...one.run().retries.values()].map((falter) => falter.because);
     expect(because).toContain(
       "today's budget of this repository, $0.00, is used up ($0.00 spent or promised to other " +
-        "runs); it is free again at 00:00 UTC, or raise budget.repositoryDayUsd in " +
+        "runs); it resets at 00:00 UTC, or raise budget.repositoryDayUsd in " +
         ".github/quorum.yml and start a new run",
     );
     await one.play(48 * hour);
@@ -127,7 +127,7 @@ describe("a repository's budget of a day", () => {
     const because = [...one.run().retries.values()].map((falter) => falter.because);
     expect(because).toContain(
       "today's budget of this repository, 94 tokens, is used up (27 tokens spent or promised to " +
-        "other runs); it is free again at 00:00 UTC, or raise budget.repositoryDayTokens in " +
+        "other runs); it resets at 00:00 UTC, or raise budget.repositoryDayTokens in " +
         ".github/quorum.yml and start a new run",
     );
     days.close();

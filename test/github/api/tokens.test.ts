@@ -11,13 +11,16 @@ const look = (phase: Phase) =>
   ({ route: "GET /repos/{owner}/{repo}", phase, doing: "looking", shape: anything }) as const;
 
 describe("a token that GitHub does not give", () => {
-  const asked = () =>
-    nock(host).post(`/app/installations/${repo.installation}/access_tokens`);
+  const asked = () => nock(host).post(`/app/installations/${repo.installation}/access_tokens`);
   it.each([
     [401, "A JSON web token could not be decoded", "check APP_ID"],
-    [403, "This installation has been suspended", "take it up again in its settings"],
+    [403, "This installation has been suspended", "unsuspend it in its settings"],
     [404, "Not Found", "install it again"],
-    [422, "There is at least one repository that is not accessible", "taken from this repository"],
+    [
+      422,
+      "There is at least one repository that is not accessible",
+      "removed from this repository",
+    ],
   ])("for %i needs a person, who reads what to do", async (status, message, remedy) => {
     asked().reply(status, { message });
     const tried = bench().api.call(look("read"));

@@ -248,9 +248,9 @@ describe("merging", () => {
   });
 
   it.each([
-    [405, "Pull Request is not mergeable", false, "retries by itself"],
+    [405, "Pull Request is not mergeable", false, "retries automatically"],
     [405, "At least 1 approving review is required", true, "`/quorum retry`"],
-    [422, "Required status check is expected", true, "rules ask for"],
+    [422, "Required status check is expected", true, "Satisfy the"],
   ])("falters on %i %s in GitHub's words", async (status, message, lasting, words) => {
     looks();
     puts(status, message);

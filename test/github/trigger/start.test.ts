@@ -11,7 +11,7 @@ import { repo } from "../world.ts";
 const stage = (level: Level | OutsideError = "write", more: Partial<Repository> = {}) =>
   reactor({ level, repository: more });
 
-const unreachable = new OutsideError("GitHub gave no answer", { outcome: "none" });
+const unreachable = new OutsideError("GitHub did not respond", { outcome: "none" });
 const levels: readonly Level[] = ["none", "read", "triage", "write", "admin"];
 
 describe("who may start a run", () => {
@@ -239,8 +239,8 @@ describe("an answer to a command", () => {
   it.each([
     ["/quorum aprove", "Did you mean `/quorum approve`?"],
     ["/quorum approve all of it", "takes no arguments"],
-    ["/quorum status", "No run is under way"],
-    ["/quorum stop", "No run is under way"],
+    ["/quorum status", "No run is in progress"],
+    ["/quorum stop", "No run is in progress"],
   ])("%s without a run", async (text, words) => {
     const { runs, said, hear } = stage();
     await hear("issue_comment", commentBody(text));

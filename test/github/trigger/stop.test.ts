@@ -35,7 +35,7 @@ describe("a run is stopped", () => {
       { issue: now({ state: "closed" }) },
       "the issue was closed",
     ],
-    ["unlabelled", body("unlabeled"), { issue: now() }, "its label was taken off the issue"],
+    ["unlabelled", body("unlabeled"), { issue: now() }, "its label was removed from the issue"],
   ];
   it.each(cases)("when its issue is %s", async (_name, payload, given, because) => {
     const told = await after(payload, given);

@@ -124,7 +124,7 @@ describe("a label whose webhook never came", () => {
         return [201, { id: 1 }];
       });
     await edge.sweep();
-    expect(said).toContain("put the label on again");
+    expect(said).toContain("add the label again");
     expect(inbox.holds(`sweep-42-7-${Date.parse(time)}`)).toBe(false);
   });
 

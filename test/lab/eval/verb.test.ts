@@ -33,7 +33,7 @@ describe("eval", { timeout: 60_000 }, () => {
     async (flag) => {
       const { code, error } = await run(...small, flag);
       expect(code).toBe(0);
-      expect(error).toContain(`${flag.split("=")[0]} no longer does anything`);
+      expect(error).toContain(`${flag.split("=")[0]} has no effect`);
     },
   );
 

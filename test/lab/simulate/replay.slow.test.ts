@@ -46,6 +46,6 @@ describe("a failing seed", () => {
   it("cannot be asked for with a bug that there is not", () => {
     const { status, stderr } = quorum("--seed", "1", "--bug", "no quite time");
     expect(status).toBeGreaterThan(0);
-    expect(stderr).toMatch(/^There is no bug "no quite time" to plant\. Did you mean/);
+    expect(stderr).toMatch(/^There is no bug "no quite time" to inject\. Did you mean/);
   });
 });

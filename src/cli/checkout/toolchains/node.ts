@@ -11,15 +11,15 @@ import semver from "semver";
 
 export const node: Toolchain = (checkout) => {
   if (checkout.read("package.json") === null) return null;
-  const { folder, words } = dependenciesOf(checkout);
-  return { options: folder ? { deps: folder } : {}, summary: words };
+  const { folder, summary } = dependenciesOf(checkout);
+  return { options: folder ? { deps: folder } : {}, summary };
 };
 
 interface Dependencies {
   /** The node_modules to mount read-only; null where the repository needs none. */
   readonly folder: string | null;
   /** What was compared, and what was not. */
-  readonly words: string;
+  readonly summary: string;
 }
 
 const versions = z.record(z.string(), z.string()).default({});
@@ -60,22 +60,22 @@ const shownMax = 5;
  */
 export function dependenciesOf(checkout: Checkout): Dependencies {
   const text = checkout.read("package.json");
-  if (text === null) return { folder: null, words: "no package.json: no dependencies" };
+  if (text === null) return { folder: null, summary: "no package.json: no dependencies" };
   const manifest = parsed(text, manifestShape, "package.json");
   const { dependencies, devDependencies, optionalDependencies, workspaces } = manifest;
   const declared = Object.entries({ ...devDependencies, ...dependencies }).filter(
     ([name]) => !(name in optionalDependencies),
   );
   if (declared.length === 0 && workspaces === undefined)
-    return { folder: null, words: "package.json names no dependencies" };
+    return { folder: null, summary: "package.json names no dependencies" };
   const tool = tools.find(({ lock }) => checkout.read(lock) !== null);
   const install = tool?.install ?? "npm install";
   const remedy = `Run \`${install}\` in ${checkout.path}, then try again. Nothing was started.`;
   const folder = join(checkout.path, "node_modules");
   if (!existsSync(folder))
     throw new Refusal(`${checkout.path} has dependencies but no node_modules. ${remedy}`);
-  const { wrong, against, words } = compared(checkout, folder, declared, tool ?? null, remedy);
-  if (wrong.length === 0) return { folder, words };
+  const { wrong, against, summary } = compared(checkout, folder, declared, tool ?? null, remedy);
+  if (wrong.length === 0) return { folder, summary };
   const more = wrong.length > shownMax ? `, and ${wrong.length - shownMax} more` : "";
   const shown = wrong.slice(0, shownMax).join(", ") + more;
   throw new Refusal(`node_modules differs from the committed ${against}: ${shown}. ${remedy}`);
@@ -91,14 +91,14 @@ function compared(
   const locked = tool?.npm ? lockedBy(checkout, tool.lock) : null;
   const there = locked === null ? null : installedBy(folder, remedy);
   if (tool && locked && there) {
-    const words = `node_modules agrees with ${tool.lock}`;
-    return { wrong: unlike(locked, there), against: tool.lock, words };
+    const summary = `node_modules agrees with ${tool.lock}`;
+    return { wrong: unlike(locked, there), against: tool.lock, summary };
   }
   const because = tool === null ? "there is no lockfile" : `${tool.lock} was not compared`;
-  const words =
-    `${because}: node_modules holds what package.json names, in fitting versions; what those ` +
-    "need in turn was not looked at";
-  return { wrong: unfit(folder, declared), against: "package.json", words };
+  const summary =
+    `${because}: node_modules has the versions that package.json requires; transitive ` +
+    "dependencies were not checked";
+  return { wrong: unfit(folder, declared), against: "package.json", summary };
 }
 
 /** @returns the packages of npm's lockfile; null for one from before npm 7, which lists none. */

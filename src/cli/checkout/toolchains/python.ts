@@ -26,7 +26,7 @@ function venvOf(checkout: Checkout): Venv | null {
     .find((path) => /\/bin\/python[\w.]*$/u.test(path) && !path.startsWith(`${folder}/`));
   if (python !== undefined) return { folder, python };
   throw new Refusal(
-    `The Python that ${folder} was made from is not found. Make the environment anew with ` +
+    `The Python that ${folder} was made from is not found. Recreate the environment with ` +
       `\`python3 -m venv --clear ${name}\` and install into it. Nothing was started.`,
   );
 }

@@ -18,8 +18,8 @@ function compared(committed: Files, there: Files) {
   folders.push(path);
   write(path, there);
   const read = (file: string): string | null => committed[file] ?? null;
-  const { folder, words } = dependenciesOf({ path, head: "", dirty: false, read });
-  return { folder: folder === null ? null : folder.slice(path.length + 1), words };
+  const { folder, summary } = dependenciesOf({ path, head: "", dirty: false, read });
+  return { folder: folder === null ? null : folder.slice(path.length + 1), summary };
 }
 
 const manifest = (dependencies: Files, more: object = {}): Files => ({
@@ -58,7 +58,7 @@ describe("dependencies", () => {
     };
     expect(compared(committed, hidden(zod))).toEqual({
       folder: "node_modules",
-      words: "node_modules agrees with package-lock.json",
+      summary: "node_modules agrees with package-lock.json",
     });
   });
 
@@ -77,13 +77,11 @@ describe("dependencies", () => {
       own: "0.0.0",
       fork: "9.9.9",
     });
-    expect(compared(wanted, there).words).toMatch(
-      /^there is no lockfile: .+ in fitting versions; /,
-    );
+    expect(compared(wanted, there).summary).toMatch(/^there is no lockfile: .+ requires; /);
     const yarn = compared({ ...wanted, "yarn.lock": "" }, there);
-    expect(yarn.words).toMatch(/^yarn\.lock was not compared: node_modules holds what /);
+    expect(yarn.summary).toMatch(/^yarn\.lock was not compared: node_modules has the /);
     const old = compared({ ...wanted, "package-lock.json": '{"lockfileVersion":1}' }, there);
-    expect(old.words).toMatch(/^package-lock\.json was not compared: /);
+    expect(old.summary).toMatch(/^package-lock\.json was not compared: /);
   });
 
   it.each<[string, Files, Files, RegExp]>([
