@@ -29,7 +29,8 @@ const fileIn = (folder: string): string => join(folder, "run.json");
  * holds something else, and for a path that is no folder and cannot become one.
  */
 export function readInputs(folder: string): Inputs | null {
-  if (entriesOf(folder).length === 0) return null;
+  // A crash or a full disk during writeInputs leaves only its temporary file.
+  if (entriesOf(folder).every((name) => name === "run.json.new")) return null;
   try {
     return shape.parse(JSON.parse(readFileSync(fileIn(folder), "utf8")));
   } catch {

@@ -1,10 +1,10 @@
 // Creates and reopens the bare copy that a local run works on. The original is only read.
-import { globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, globSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { deserialize } from "node:v8";
 import { z } from "zod";
 import { git } from "./git.ts";
-import { hasRecords, writeRecords } from "./records.ts";
+import { hasRecords, readRecords, readSaved, writeRecords } from "./records.ts";
 
 export const baseBranch = "main";
 
@@ -30,7 +30,9 @@ export async function reopenCopy(dir: string, forgeState: string): Promise<void>
   for (const lock of globSync(["*.lock", "refs/**/*.lock"], { cwd: dir })) {
     rmSync(join(dir, lock), { force: true });
   }
-  if (!hasRecords(dir)) await migrate(dir, forgeState);
+  if (!hasRecords(dir) && existsSync(forgeState)) await migrate(dir, forgeState);
+  // Reports a damaged copy before the run makes any model call.
+  readRecords(dir);
 }
 
 const forgePull = z.object({
@@ -54,7 +56,7 @@ const forgeShape = z.object({
 
 /** Resets branches to the saved state, which undoes a merge that was never recorded. */
 async function migrate(dir: string, file: string): Promise<void> {
-  const { store, refs } = forgeShape.parse(deserialize(readFileSync(file)));
+  const { store, refs } = readSaved(file, (bytes) => forgeShape.parse(deserialize(bytes)));
   const saved = [...refs.values()].flatMap((one) => [...one]);
   const input = saved.map(([name, id]) => `update ${name} ${id}\n`).join("");
   await git(dir, ["update-ref", "--stdin"], { input });

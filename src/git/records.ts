@@ -27,8 +27,19 @@ const fileIn = (dir: string): string => join(dir, "quorum.json");
 
 export const hasRecords = (dir: string): boolean => existsSync(fileIn(dir));
 
+/** Throws OutsideError for a missing or damaged file, so the run can resume once it is restored. */
+export function readSaved<T>(file: string, parse: (bytes: Buffer) => T): T {
+  try {
+    return parse(readFileSync(file));
+  } catch (cause) {
+    const reason = cause instanceof z.ZodError ? "unexpected content" : String(cause);
+    const message = `${file} cannot be read (${reason}). Restore it, or use a new --keep folder.`;
+    throw new OutsideError(message, { outcome: "none", lasting: true, cause });
+  }
+}
+
 export const readRecords = (dir: string): Records =>
-  shape.parse(JSON.parse(readFileSync(fileIn(dir), "utf8")));
+  readSaved(fileIn(dir), (bytes) => shape.parse(JSON.parse(bytes.toString())));
 
 export function writeRecords(dir: string, records: Records): void {
   try {

@@ -43,6 +43,16 @@ it.each(["merged", "open"])("continues a merge that the forge saved as %s", asyn
   expect(await merge()).toBe(await copy.repository.head(draft.base));
 });
 
+it.each([null, "", "{}"])("reports records that are %j as an outside error", async (text) => {
+  const { dir, repository } = await smallCopy();
+  const file = join(dir, "quorum.json");
+  if (text === null) rmSync(file);
+  else writeFileSync(file, text);
+  const error = { name: "OutsideError", lasting: true, message: expect.stringContaining(file) };
+  await expect(reopenCopy(dir, join(dir, "forge.state"))).rejects.toMatchObject(error);
+  await expect(repository.propose(draft)).rejects.toMatchObject(error);
+});
+
 it("runs no hook and no filter", async () => {
   const copy = await smallCopy();
   const mark = join(copy.dir, "ran");
