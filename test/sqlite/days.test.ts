@@ -53,7 +53,7 @@ describe("the account of a day", () => {
 
   it("that cannot be kept is refused with its file's name", () => {
     expect(() => openDays("/none/days.db")).toThrow(OutsideError);
-    expect(() => openDays("/none/days.db")).toThrow(/money, \/none\/days\.db, cannot be used/);
+    expect(() => openDays("/none/days.db")).toThrow(/ledger, \/none\/days\.db, cannot be used/);
     const days = openDays(join(folder, "closed.db"));
     days.close();
     expect(() => days.add(day, 1)).toThrow(/closed\.db, cannot be used/);
