@@ -1,6 +1,6 @@
 // How the demo ends: what was made and where it is, and one JSON object as the last line.
 import type { Run } from "../../src/core/run/state.ts";
-import { standing } from "../../src/core/report/terminal/ending.ts";
+import { outcomeText } from "../../src/core/report/terminal/ending.ts";
 import { flat } from "../../src/core/report/markdown.ts";
 import { runBranch } from "../../src/core/run/names.ts";
 
@@ -45,7 +45,7 @@ export function conclusion(
     `forge: ${remains.url} (while this ran), its data: ${remains.folder}`,
     `line: git -C ${remains.git} log ${run.single ? runBranch(run.started.run) : run.branch.name}`,
     `writes to GitHub: ${measured.writes}, at least ${measured.spacingMsLeast ?? 0} ms apart`,
-    ...(done ? [] : standing(run)),
+    ...(done ? [] : outcomeText(run)),
     JSON.stringify(summary(run, { ...measured, wrong })),
   ];
   return { lines, good: done && merged && wrong.length === 0 && testsPassed };

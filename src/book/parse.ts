@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { LineCounter, parseDocument, type Document } from "yaml";
 import type { z } from "zod";
 import { nearest } from "../core/config/config.ts";
-import { inFileOrder, offsetOf, wordsOf, yamlWords } from "../core/config/mistakes.ts";
+import { inFileOrder, offsetOf, messageOf, yamlMessage } from "../core/config/mistakes.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import type { Book } from "./book.ts";
 import { format, knownKeys } from "./format.ts";
@@ -40,7 +40,7 @@ export function parseBook(text: string): Result<Book, readonly string[]> {
     lineCounter: lines,
   });
   if (document.errors.length > 0) {
-    return no(document.errors.map((e) => `is not YAML: ${yamlWords(e)}`));
+    return no(document.errors.map((e) => `is not YAML: ${yamlMessage(e)}`));
   }
   let value: unknown;
   try {
@@ -63,7 +63,7 @@ export function parseBook(text: string): Result<Book, readonly string[]> {
 
 function problemsOf(issue: z.core.$ZodIssue): Problem[] {
   const at = issue.path.filter((key) => typeof key !== "symbol");
-  if (issue.code !== "unrecognized_keys") return [{ at, message: wordsOf(issue) }];
+  if (issue.code !== "unrecognized_keys") return [{ at, message: messageOf(issue) }];
   return issue.keys.map((key) => {
     const near = nearest(key, knownKeys);
     const hint = near && near !== key ? `; did you mean "${near}"?` : " here";

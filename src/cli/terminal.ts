@@ -1,6 +1,6 @@
 // Terminal output: log lines from a chosen level, and the message for an unexpected error.
 import { visible } from "../core/report/markdown.ts";
-import { troubleWords } from "../core/report/terminal/unexpected-error.ts";
+import { errorMessage } from "../core/report/terminal/unexpected-error.ts";
 import type { Log } from "../engine/log.ts";
 import { asInvoked } from "./invocation.ts";
 import { troubleOf } from "./trouble.ts";
@@ -32,7 +32,7 @@ export function openTerminal(argv: readonly string[]): Terminal {
     },
     unexpected(error) {
       const trouble = troubleOf(error);
-      const message = troubleWords(trouble, { command: argv.join(" "), folder });
+      const message = errorMessage(trouble, { command: argv.join(" "), folder });
       console.error(visible(asInvoked(message)));
       if (next !== "") console.error(visible(next));
       if (process.env["LOG_LEVEL"] === "debug") console.error(error);

@@ -1,4 +1,4 @@
-// The few words that every room uses: results, brands, instants, assertions.
+// Basics shared by all modules: results, brands, instants, assertions.
 
 declare const brand: unique symbol;
 
@@ -21,7 +21,7 @@ export const no = <E>(error: E): { readonly ok: false; readonly error: E } => ({
   error,
 });
 
-/** Throws when the house contradicts itself. Never used for what the world may do. */
+/** Throws when an invariant is broken. Never used for outside errors. */
 export function assert(truth: boolean, what: string): asserts truth {
   if (!truth) throw new Error(`A bug in Quorum: ${what}`);
 }

@@ -120,7 +120,7 @@ describe("reading an answer book", () => {
     expect(mistakes(`book: 1\n${steps}about: ''\nodds: { wrong: -1 }\n`)).toEqual([
       "line 4, steps[0] (a).right: must not be empty",
       "line 5, steps[1].right[0].text: must not be empty",
-      "line 6, steps[1].place: must be a text",
+      "line 6, steps[1].place: must be a string",
       "line 7, about: must not be empty",
       "line 8, odds.wrong: must be at least 0",
     ]);
@@ -128,7 +128,7 @@ describe("reading an answer book", () => {
 
   it("refuses a book of another version and an empty one", () => {
     expect(mistakes("book: 3\n")[0]).toContain("line 1, book:");
-    expect(mistakes("")[0]).toBe("line 1, the book: must be a group of keys");
+    expect(mistakes("")[0]).toBe("line 1, the book: must be a mapping");
   });
 
   it("refuses a text that expands without end", () => {

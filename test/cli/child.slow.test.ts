@@ -30,7 +30,7 @@ describe.skipIf(!isolates)(`a part that a child run works${needsBubblewrap}`, ()
       const argv = ["run", "--repo", repo, ...files, "--keep", path("kept")];
       const ended = await quorum(argv, { QUORUM_SEED: "7", TMPDIR: folder });
       expect(ended).toMatchObject({ code: 0, err: "" });
-      expect(ended.out).toContain("u1 is left to a child run, on issue #2");
+      expect(ended.out).toContain("u1 is delegated to a child run on issue #2");
       expect(ended.out).toMatch(/ merge quorum\/1-\w+\n/);
       const commands = ended.out.split("\n").filter((one) => one.startsWith("  git -C "));
       for (const command of commands) execFileSync("sh", ["-c", command], { stdio: "ignore" });

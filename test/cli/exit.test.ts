@@ -92,7 +92,7 @@ describe("the process", () => {
       quorum(["help", "replay"], { ...bug, LOG_LEVEL: "debug" }),
     ]);
     expect(told.code).toBe(70);
-    expect(told.err).toMatch(/^Quorum met what it does not expect: .+ a mistake in Quorum\.\n/);
+    expect(told.err).toMatch(/^Unexpected error: .+ a bug in Quorum\.\n/);
     expect(told.err).toContain("LOG_LEVEL=debug npm run quorum -- help replay");
     expect(told.err).not.toMatch(/^\s+at /m);
     expect(debug.err).toMatch(/^\s+at .*cli\.ts/m);

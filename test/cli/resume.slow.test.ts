@@ -227,7 +227,7 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
       const env = { ...process.env, TMPDIR: folder, QUORUM_SEED: "7" };
       const done = await execute("bwrap", [...cage, "--", "sh", "-c", script], { env });
       const full = readFileSync(path("full"), "utf8");
-      expect(full).toMatch(/^The disk is full \(.+\)\.\nWhat was recorded until then is kept in /m);
+      expect(full).toMatch(/^The disk is full \(.+\)\.\nProgress so far is saved in /m);
       expect(full).toMatch(/\nThe same command resumes the run.+\nended with 1\n$/);
       expect(full).not.toMatch(/^error:/m);
       expect(done.stdout).toMatch(/^Quorum: done /m);

@@ -188,9 +188,9 @@ describe("a child run", () => {
     expect(unitWait(one.run(), 0)).toEqual({
       on: "person",
       words:
-        `is worked by a child run in #${issue}, ` +
-        `which waits: a person stopped it (${maintainer.login})`,
-      ask: `Look at #${issue}, and comment there what it asks for.`,
+        `is handled by a child run in #${issue}, ` +
+        `which needs you: stopped by ${maintainer.login}`,
+      ask: `Follow the instructions in #${issue}.`,
     });
     await tell(one, childOf(one), "retried");
     await one.play();
@@ -219,7 +219,7 @@ describe("a child run", () => {
   });
 
   it.each([
-    ["open", [expect.stringContaining("u2 of #7 does not take it. CI was red on")]],
+    ["open", [expect.stringContaining("u2 of #7 cannot use it. CI was red on")]],
     ["closed", []],
   ] as const)(
     "whose pull request, %s, is given up leaves none open behind it",

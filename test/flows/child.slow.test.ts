@@ -64,7 +64,7 @@ describe("a part that is too large for its plan", () => {
     expect(await s.told(issue, "done ·")).toContain("| u2 | Unit u2 | u1 | merged |  | green | #");
     const said = await s.told(child, "done ·");
     expect(said).toContain(`child run of #${issue}, its u2 · asked by ann`);
-    expect(said.replaceAll("&#8203;", "")).toContain(`waits for the gate of #${issue}`);
+    expect(said.replaceAll("&#8203;", "")).toContain(`is waiting for the gate of #${issue}`);
   });
 
   it("shows on both issues what a person stopped, and goes on with its parent", async () => {

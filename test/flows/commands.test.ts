@@ -76,7 +76,7 @@ it("run, approve, reject, stop and retry lead a run from state to state", async 
   expect(await say("retry")).toMatch(/^Done/);
   await until("another plan waits", () => phase(s, issue) === "approval");
   expect(await say("stop")).toMatch(/^Done/);
-  expect(await say("stop")).toContain("is stopped already");
+  expect(await say("stop")).toContain("is already stopped");
   expect(await say("status")).toContain("**Quorum:** stopped");
   expect(await say("why")).toContain("**Next:** Comment `/quorum retry`");
   expect(await say("retry")).toMatch(/^Done/);

@@ -49,7 +49,7 @@ describe("an issue labelled quorum:auto", () => {
       expect(await s.check(pull.head.sha, "quorum/gate")).toMatchObject({
         conclusion: "success",
         app: { slug: "quorum" },
-        output: { title: "Passed: 3 conditions hold, votes 2–0" },
+        output: { title: "Passed: 3 conditions met, votes 2–0" },
       });
     }
     expect(final).toMatchObject({ state: "open", draft: false, base: { ref: "main" } });

@@ -38,9 +38,9 @@ describe("an acceptance that only a person can see", () => {
     const agents = demanding(simulatedAgents({ plan: brokenLater }), read);
     const { s, issue, pull, admin, release } = await held({ agents });
     expect(pull.body).toMatch(/\| R1.*\| u1/);
-    expect(pull.body).toContain("waits for a person's review");
+    expect(pull.body).toContain("awaiting review");
     release();
-    const body = await s.told(issue, "it reads well. See for yourself on");
+    const body = await s.told(issue, "it reads well. Review");
     expect(body).toContain(`#${pull.number}, then approve it or request changes.`);
     await admin.review(name, "eve", pull.number, "APPROVE");
     await admin.settled();
@@ -63,11 +63,11 @@ describe("an issue", () => {
     await until("it is stopped", () => phase(s, issue) === "stopped");
     const body = await s.told(issue, "stopped ·");
     expect(body).toContain("Stopped by eve: the issue was closed.");
-    expect(body).toContain("Comment `/quorum retry` to go on from here, or `/quorum run`");
+    expect(body).toContain("Comment `/quorum retry` to resume, or `/quorum run`");
     release();
     await admin.settled();
     expect((await s.pulls()).map((one) => one.merged_at)).toEqual([null]);
-    expect(await s.command("ann", issue, "/quorum stop")).toContain("is stopped already");
+    expect(await s.command("ann", issue, "/quorum stop")).toContain("is already stopped");
     await admin.reopenIssue(name, "ann", issue);
     expect(await s.command("ann", issue, "/quorum retry")).toMatch(/^Done/);
     await done(s, issue);

@@ -44,7 +44,7 @@ export type Sample =
       readonly usage: Usage;
     }
   | { readonly kind: "refused"; readonly text: string; readonly usage: Usage }
-  /** The world faltered: nothing was said, or nobody knows what. Retried, never counted. */
+  /** The call failed or its outcome is unknown. Retried, never counted. */
   | {
       readonly kind: "faltered";
       readonly because: string;

@@ -21,7 +21,7 @@ export function ancestorsOf(plan: Plan): readonly ReadonlySet<number>[] | null {
   return all;
 }
 
-/** Indices of units so that each stands behind those it needs; null when needs run in a circle. */
+/** Indices of units so that each follows its dependencies; null if they form a cycle. */
 export function orderOf(plan: Plan): readonly number[] | null {
   const dependents = dependentsOf(plan);
   const missing = plan.units.map((u) => u.needs.length);

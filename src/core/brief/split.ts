@@ -1,4 +1,4 @@
-// Several units in the place of one that is under way; the graph around it stays.
+// Replaces an active unit with several, keeping its dependencies.
 import { lastNumber, type Plan, type Unit } from "./plan.ts";
 
 /**

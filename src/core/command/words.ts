@@ -1,4 +1,4 @@
-// What Quorum answers to commands: plain Markdown, nothing of the comment in it but a safe word.
+// Replies to commands. They quote at most one sanitized word of the comment.
 import type { Command } from "./command.ts";
 import { commandOf, commands } from "./table.ts";
 
@@ -7,7 +7,7 @@ export const quoted = (word: string): string =>
   `\`${word.replace(/[^A-Za-z0-9_.:/-]/g, "?").slice(0, 40)}\``;
 
 /** @param verb the command to explain; null or an unknown one lists them all. */
-export function helpWords(verb: string | null): string {
+export function helpReply(verb: string | null): string {
   const one = verb === null ? null : commandOf(verb);
   if (one !== null) return `${line(one)}\n\nIt needs at least ${one.needs} access.`;
   const lead = verb === null ? "" : `There is no command ${quoted(verb)}. `;
@@ -18,20 +18,20 @@ export function helpWords(verb: string | null): string {
   ].join("\n");
 }
 
-export function unknownWords(word: string, near: string | null): string {
+export function unknownReply(word: string, near: string | null): string {
   const hint = near === null ? "" : ` Did you mean \`/quorum ${near}\`?`;
   return `There is no command ${quoted(word)}, so nothing was done.${hint} See \`/quorum help\`.`;
 }
 
-export function misusedWords(command: Command, problem: string): string {
+export function misusedReply(command: Command, problem: string): string {
   const lead = `\`/quorum ${command.verb}\` was not carried out: ${problem}.`;
   return `${lead} Write \`/quorum ${command.usage}\`.`;
 }
 
-export function notPermittedWords(command: Command): string {
+export function notPermittedReply(command: Command): string {
   return (
     `\`/quorum ${command.verb}\` was not carried out: it needs at least ${command.needs} access ` +
-    "to this repository. Ask somebody who has it to write the command."
+    "to this repository. Ask someone with that access to run it."
   );
 }
 

@@ -3,7 +3,7 @@ import { parseDocument } from "yaml";
 import { z } from "zod";
 import { no, ok, type Result } from "../kernel.ts";
 import { redFlags } from "../redflag/table.ts";
-import { inFileOrder, wordsOf, yamlWords, type Keys } from "./mistakes.ts";
+import { inFileOrder, messageOf, yamlMessage, type Keys } from "./mistakes.ts";
 import { retiredFlags, switches, tooLenient } from "./red-flags.ts";
 
 const count = (min: number, max: number, standard: number) =>
@@ -19,7 +19,7 @@ const command = z
   .trim()
   .min(1)
   .max(1000)
-  .regex(/^[^\u0000-\u0008\u000b-\u001f\u007f]*$/, "holds a control character");
+  .regex(/^[^\u0000-\u0008\u000b-\u001f\u007f]*$/, "contains a control character");
 
 const measures = z
   .record(z.string().regex(/^[A-Za-z][\w.-]{0,79}$/, "not the name of a metric"), command)
@@ -34,7 +34,7 @@ const required = z.union(
       .transform((name) => ({ name, app: null })),
     z.strictObject({ name: z.string().min(1).max(200), app: z.string().min(1).max(100) }),
   ],
-  { error: "must be the name of a check, or a group with its `name` and the `app` it is from" },
+  { error: "must be the name of a check, or a mapping with `name` and `app`" },
 );
 
 const optional = (min: number, max: number) => z.number().int().min(min).max(max).optional();
@@ -134,7 +134,7 @@ const schema = z.strictObject({
   budget: z
     .strictObject({
       runUsd: z.number().min(0).max(usdMax).default(5),
-      /** Of one unit, before a person is asked; a retry gives it as much again. */
+      /** Of one unit, before a person is asked; a retry resets the unit's budget instead. */
       unitUsd: usd,
       /** Of one UTC day, over all runs of the repository. */
       repositoryDayUsd: usd,
@@ -180,7 +180,7 @@ export function parseConfig(text: string): Result<Config, readonly string[]> {
   if (tooDeep(text)) return no([`the file is nested deeper than ${depthMax} levels`]);
   const document = parseDocument(text, { version: "1.2", uniqueKeys: true });
   const unread = [...document.errors, ...document.warnings];
-  if (unread.length > 0) return no(unread.map(yamlWords));
+  if (unread.length > 0) return no(unread.map(yamlMessage));
   let value: unknown;
   try {
     value = document.toJS({ maxAliasCount: 0 });
@@ -231,7 +231,7 @@ function explain(issue: z.core.$ZodIssue): { readonly at: Keys; readonly words: 
       return { at: [...at, key], words: `unknown key "${full}"; ${hint}` };
     });
   }
-  return [{ at, words: `${where || "the file"}: ${wordsOf(issue)}` }];
+  return [{ at, words: `${where || "the file"}: ${messageOf(issue)}` }];
 }
 
 function knownKeys(path: readonly string[]): string[] {

@@ -1,4 +1,4 @@
-// What is wrong with a written file, in words for whoever wrote it and in the order of the file.
+// Validation messages for YAML files, in file order.
 import { isNode, type Document, type YAMLError } from "yaml";
 import type { z } from "zod";
 
@@ -21,11 +21,11 @@ export const inFileOrder = <T extends { readonly at: Keys }>(
 ): readonly T[] => mistakes.toSorted((a, b) => offsetOf(a.at, document) - offsetOf(b.at, document));
 
 /** The YAML reader's own sentence with its line, without the excerpt that it announces. */
-export const yamlWords = (error: YAMLError): string =>
+export const yamlMessage = (error: YAMLError): string =>
   (error.message.split("\n")[0] ?? "").replace(/:$/, "");
 
-/** What a value must be. Zod's own words only where a schema has words of ours. */
-export function wordsOf(issue: z.core.$ZodIssue): string {
+/** What a value must be. Custom messages of the schema are passed through. */
+export function messageOf(issue: z.core.$ZodIssue): string {
   switch (issue.code) {
     case "invalid_type":
       if (issue.message.endsWith("received undefined")) return "is missing";
@@ -40,16 +40,16 @@ export function wordsOf(issue: z.core.$ZodIssue): string {
       if (issue.origin === "array") return `must have at most ${issue.maximum} entries`;
       return `must be at most ${issue.maximum}`;
     default:
-      return issue.message.startsWith("Invalid") ? "does not belong here" : issue.message;
+      return issue.message.startsWith("Invalid") ? "is not valid here" : issue.message;
   }
 }
 
 const kinds: Readonly<Record<string, string>> = {
   int: "a whole number",
   number: "a number",
-  string: "a text",
+  string: "a string",
   boolean: "true or false",
   array: "a list",
-  object: "a group of keys",
-  record: "a group of keys",
+  object: "a mapping",
+  record: "a mapping",
 };

@@ -30,7 +30,7 @@ export function tooLenient(of: Switches): readonly string[] {
     if (to === undefined || flag === undefined) return [];
     const { severity, minimum: least = severity } = flag;
     if (strictness[to] >= strictness[least]) return [];
-    const most = least === severity ? "only stricter" : `${least} at the least`;
-    return [`redFlags.${id} is ${severity} by itself and may be ${most}, not ${to}`];
+    const most = least === severity ? "can only be made stricter" : `must be at least ${least}`;
+    return [`redFlags.${id} is ${severity} by default and ${most}, not ${to}`];
   });
 }

@@ -47,8 +47,8 @@ export function requirementLists(all: readonly Requirement[], charsMax: number):
     const rest = (left: number): string => `- … and ${many(left, "more requirement")}`;
     return lines.length === 0 ? "" : [`**${title}**`, ...fit(lines, room, rest)].join("\n");
   };
-  const must = list("Must hold afterwards", "must", charsMax * 0.8);
-  return [must, list("Stays as it is", "stays", charsMax - must.length)].filter(
+  const must = list("Required behavior", "must", charsMax * 0.8);
+  return [must, list("Must not change", "stays", charsMax - must.length)].filter(
     (one) => one !== "",
   );
 }

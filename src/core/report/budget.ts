@@ -26,7 +26,7 @@ export function blockingBudget({ phase, active, units }: Run): BudgetLimit | nul
 }
 
 /** `$10.00`, `5000 tokens per unit`. */
-export const budgetWords = ({ limit, amount }: BudgetAmount): string =>
+export const budgetText = ({ limit, amount }: BudgetAmount): string =>
   `${kinds[limit].isMoney ? dollars(amount * 1e6) : amount}${kinds[limit].suffix}`;
 
 /** What to type to double a limit, rounded up to a whole number. */
@@ -54,6 +54,6 @@ export function raiseProblem(run: Run, { limit, amount }: BudgetAmount): string 
   const now = budgetOf(run)[limit];
   if (now === null) return `the run has no \`budget.${limit}\` limit to raise`;
   if (amount > now) return null;
-  const words = budgetWords({ limit, amount: now });
+  const words = budgetText({ limit, amount: now });
   return `the budget is already ${words}. Give a higher total, such as \`${doubled(run, limit)}\``;
 }

@@ -27,13 +27,13 @@ export function changesMarkdown(view: Overview | null): readonly string[] {
     ...titled(`⚠️ ${headings.disputed}`, first),
     ...(first.length > 0 ? titled(headings.asked, table(asked, 2800)) : table(asked, 2800)),
     ...titled(headings.also, table(also, 2800)),
-    ...table(rest, 5000, origin).map((body) => folded(restWords(rest), body)),
+    ...table(rest, 5000, origin).map((body) => folded(restSummary(rest), body)),
     ...view.notes.map((note) => neutral(note)),
     ...titled(headings.caught, bullets(firstCaught(caught), 1600)),
   ];
 }
 
-function restWords(rest: readonly ChangedRow[]): string {
+function restSummary(rest: readonly ChangedRow[]): string {
   const calls = many(rest.length, "more changed call");
   const unasked = rest.filter(({ kind }) => kind === "also").length;
   return `${calls}${unasked > 0 ? `, ${unasked} not asked for` : ""}`;
@@ -73,7 +73,7 @@ export function changesText(view: Overview | null, file: string): readonly strin
   const titled = (title: string, lines: readonly string[]): readonly string[] =>
     lines.length === 0 ? [] : [[`${title}:`, ...lines].join("\n  ")];
   const list = (lines: readonly string[]) => lines.map((line) => `- ${flat(line, 500)}`);
-  const notes = [...(rest.length > 0 ? [`${restWords(rest)}: ${file}`] : []), ...view.notes];
+  const notes = [...(rest.length > 0 ? [`${restSummary(rest)}: ${file}`] : []), ...view.notes];
   return [
     headings.all,
     ...titled(headings.disputed, [...columns(disputed), ...list(objections)]),

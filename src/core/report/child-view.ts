@@ -11,10 +11,10 @@ import { flat } from "./markdown.ts";
 /** @param run the child, as it stands. */
 export function childView(run: Run): ChildView {
   const { state, doing, merged, units } = headline(run);
-  const { spend, final, branch: line } = run;
+  const { spend, final, branch } = run;
   const budget = blockingBudget(run);
   const manual = run.units.filter(hasManual);
-  const touched = line.foreign.length > 0;
+  const touched = branch.foreign.length > 0;
   const interrupted = allInterrupted(spend);
   return {
     standing: standings[state],
@@ -23,7 +23,7 @@ export function childView(run: Run): ChildView {
     merged,
     units,
     pull: final === null || final.draft ? null : final.pull,
-    head: line.head,
+    head: branch.head,
     touched,
     ...((touched || manual.length > 0) && { manual: manual.flatMap(manualCommits) }),
     microUsd: spend.spent + spend.children.microUsd,

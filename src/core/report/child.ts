@@ -32,9 +32,9 @@ export function childIssue(run: Run, i: number): ChildIssue {
   const body = [
     marker,
     `Part of #${issue.number}: ${neutral(unit.id, 12)} of its plan is too large for one pull ` +
-      "request, so a run of its own works it. Its pull request goes into the line of " +
-      `#${issue.number} by itself; comment \`/quorum status\` here to see how it stands. ` +
-      "What it works from is frozen: later changes of this text do not reach it.",
+      "request, so a child run handles it. Its pull request is merged into the run branch of " +
+      `#${issue.number}. Comment \`/quorum status\` here to see its progress. ` +
+      "Editing this issue does not affect the run.",
     shown(text),
     `Child run of ${id}.`,
   ];
@@ -43,7 +43,7 @@ export function childIssue(run: Run, i: number): ChildIssue {
 }
 
 /**
- * What is said on the pull request of a child run that came to nothing, before it is closed.
+ * What is said on the pull request of a child run that failed, before it is closed.
  * @returns the hidden marker, and the comment that begins with it.
  */
 export function childClosing(
@@ -55,8 +55,8 @@ export function childClosing(
   const unit = neutral(run.plan.units[i]?.id ?? "", 12);
   const marker = `<!-- quorum:dropped ${id} ${unit} ${attempt} -->`;
   const body =
-    `${marker}\n\nQuorum closes this pull request: ${unit} of #${issue.number} does not take it. ` +
-    `${sentence(because, 600)} Its branch stays. \`/quorum retry\` on #${issue.number} starts ` +
+    `${marker}\n\nQuorum closed this pull request: ${unit} of #${issue.number} cannot use it. ` +
+    `${sentence(because, 600)} Its branch is kept. \`/quorum retry\` on #${issue.number} starts ` +
     "another child run, which opens a pull request of its own.";
   return { marker, body };
 }

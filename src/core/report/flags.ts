@@ -1,4 +1,4 @@
-// What the red flags did, in words and as a table.
+// Describes the red flags of elected code.
 import { redFlags } from "../redflag/table.ts";
 import type { Flagging } from "../run/history/flagging.ts";
 import type { Run } from "../run/state.ts";

@@ -31,7 +31,7 @@ export function gateCheck(
   const summary = [
     lines.join("\n"),
     ...(won ? [`Votes, winner–runner-up: ${score(won)}.`, ...flagMeanings(won.flags)] : []),
-    "Comment `/quorum why` on the issue to see what the whole run waits for.",
+    "Comment `/quorum why` on the issue to see what the run is waiting for.",
   ];
   return { title: flat(titleOf(verdict, won), titleMax), summary: summary.join("\n\n") };
 }
@@ -42,7 +42,7 @@ function titleOf(verdict: Verdict, won: Won | null): string {
   const votes = won ? `, votes ${score(won)}` : "";
   switch (verdict.kind) {
     case "open":
-      return `Passed: ${verdict.conditions.length} conditions hold${votes}`;
+      return `Passed: ${verdict.conditions.length} conditions met${votes}`;
     case "waiting":
       return `Waiting: ${name ?? verdict.because}`;
     case "shut":
@@ -57,13 +57,13 @@ function fixOf(condition: Condition): string {
     case "acceptance":
       return ". Approve the pull request.";
     case "measures":
-      return condition.known ? ". Approve the pull request to let it pass all the same." : "";
+      return condition.known ? ". Approve the pull request to accept the result." : "";
     case "evidence":
       return ". Set `test:` in .github/quorum.yml where a sandbox runs, or add a CI workflow.";
     case "reviews":
       return condition.requestedBy.length > 0 ? ". Dismiss the review, or approve." : "";
     case "ci":
-      return condition.state === "fails" ? ". Quorum answers with a new attempt." : "";
+      return condition.state === "fails" ? ". Quorum will make a new attempt." : "";
     case "current":
     case "verified":
       return "";

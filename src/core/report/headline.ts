@@ -1,9 +1,11 @@
 // The run in one line: its state, what it is doing, and what a person is asked to do.
+import { stoppedByCommand } from "../run/control.ts";
+import { sentence } from "./prose.ts";
 import { actualSpend } from "../run/budget/spend.ts";
 import { unreachable } from "../kernel.ts";
 import { awaitsWaiver, branchUnmeasured } from "../run/branch/measures.ts";
 import type { Run } from "../run/state.ts";
-import { interruptedCost, dollars, duration, many } from "./numbers.ts";
+import { capital, interruptedCost, dollars, duration, many } from "./numbers.ts";
 import { unitWait } from "./waits.ts";
 import { chooseAsk } from "./blocked.ts";
 import { briefPending } from "./progress.ts";
@@ -14,7 +16,7 @@ import { budgetAsk } from "./budget.ts";
 interface Headline {
   readonly state:
     "working" | "waiting for approval" | "needs a person" | "stopped" | "done" | "failed";
-  /** What it is doing or why it stands still: raw words, one line when made neutral or flat. */
+  /** What it is doing or why it is blocked; not escaped. */
   readonly doing: string;
   readonly merged: number;
   readonly units: number;
@@ -22,8 +24,8 @@ interface Headline {
 
 /** Something that only a person can do. */
 interface Ask {
-  /** Raw words: what happened. */
-  readonly because: string;
+  /** What happened, unescaped; absent when the headline already says it. */
+  readonly because?: string;
   /** Our own markdown with the exact command. */
   readonly ask: string;
 }
@@ -32,6 +34,14 @@ interface Ask {
 export function headline(run: Run): Headline {
   const counts = { merged: run.merged, units: run.plan.units.length };
   return { ...stateOf(run), ...counts };
+}
+
+/** What the run is doing, or why it cannot continue, as one sentence of Markdown. */
+export function headlineSentence(run: Run, charsMax: number): string {
+  const { kind } = run.phase;
+  const lead =
+    kind === "blocked" ? "The run is blocked: " : kind === "failed" ? "The run failed: " : "";
+  return sentence(capital(lead + headline(run).doing), charsMax);
 }
 
 function stateOf(run: Run): Pick<Headline, "state" | "doing"> {
@@ -44,8 +54,8 @@ function stateOf(run: Run): Pick<Headline, "state" | "doing"> {
     case "units": {
       const waits = run.active.map((i) => unitWait(run, i));
       const held = waits.length > 0 && waits.every((w) => w.on === "person");
-      if (held) return { state: "needs a person", doing: "no unit can move by itself" };
-      return { state: "working", doing: `${many(run.active.length, "unit")} under way` };
+      if (held) return { state: "needs a person", doing: "every active unit is waiting for you" };
+      return { state: "working", doing: `${many(run.active.length, "unit")} in progress` };
     }
     case "closing":
       return { state: "working", doing: closing(run) };
@@ -53,8 +63,10 @@ function stateOf(run: Run): Pick<Headline, "state" | "doing"> {
       return { state: "done", doing: done(run) };
     case "blocked":
       return { state: "needs a person", doing: phase.cause };
-    case "stopped":
-      return { state: "stopped", doing: `${phase.cause} (${phase.by})` };
+    case "stopped": {
+      const cause = phase.cause === stoppedByCommand ? "" : `: ${phase.cause}`;
+      return { state: "stopped", doing: `stopped by ${phase.by}${cause}` };
+    }
     case "failed":
       return { state: "failed", doing: phase.because };
     default:
@@ -64,31 +76,30 @@ function stateOf(run: Run): Pick<Headline, "state" | "doing"> {
 
 const briefing = (run: Run): string =>
   run.baseTests === "due"
-    ? "running the tests on the base before anything is asked of a model"
+    ? "running the tests on the base branch"
     : `writing the brief: waiting for ${briefPending(run, run.briefing.election)}`;
 
 function closing(run: Run): string {
-  const { branchCi, branch: line } = run;
-  if (line.head === null) return "opening the final pull request";
-  const green = branchCi?.head === line.head && branchCi.ci === "green";
+  const { branchCi, branch } = run;
+  if (branch.head === null) return "opening the final pull request";
+  const green = branchCi?.head === branch.head && branchCi.ci === "green";
   if (run.started.ciRoute !== "line" || green) {
-    return branchUnmeasured(run, line.head)
-      ? `measuring what the requirements demand on the line at ${line.head.slice(0, 12)}`
+    return branchUnmeasured(run, branch.head)
+      ? `measuring the requirements on the run branch at ${branch.head.slice(0, 12)}`
       : "opening the final pull request";
   }
-  const seen = branchCi?.head === line.head ? `: ${branchCi.because}` : "";
-  return `waiting for CI on the line at ${line.head.slice(0, 12)}${seen}`;
+  const seen = branchCi?.head === branch.head ? `: ${branchCi.because}` : "";
+  return `waiting for CI on the run branch at ${branch.head.slice(0, 12)}${seen}`;
 }
 
 function done(run: Run): string {
   if (run.noChange?.kind === "answer") return "the issue is answered; it asks for no change";
-  if (run.noChange) return "what the issue asks for holds already, so nothing was changed";
+  if (run.noChange) return "the code already does what the issue asks, so nothing was changed";
   if (!run.final || isMergedByPerson(run)) return "every unit is merged";
-  if (run.single)
-    return `pull request #${run.final.pull} passed the gate and waits for a person to merge it`;
+  if (run.single) return `pull request #${run.final.pull} passed the gate and is ready to merge`;
   const { parent } = run.started;
   const whose = parent ? `the gate of #${parent.issue}` : "review";
-  return `every unit is merged; pull request #${run.final.pull} waits for ${whose}`;
+  return `every unit is merged; pull request #${run.final.pull} is waiting for ${whose}`;
 }
 
 /** Somebody merged the pull request of a single unit before its gate opened. */
@@ -109,31 +120,25 @@ export function asks(run: Run): readonly Ask[] {
   switch (phase.kind) {
     case "approval": {
       const ask = "Comment `/quorum approve` to start, or `/quorum reject` and the reason.";
-      return [{ because: "The brief waits for your approval.", ask }];
+      return [{ ask }];
     }
     case "blocked": {
-      if (phase.question)
-        return [{ because: "Quorum needs one answer from you.", ask: chooseAsk(phase.question) }];
+      if (phase.question) return [{ ask: chooseAsk(phase.question) }];
       if (awaitsWaiver(run)) {
-        return [{ because: `Quorum cannot go on: ${phase.cause}`, ask: passAsk(run) }];
+        return [{ ask: waiverAsk(run) }];
       }
       const ask = phase.budget
         ? budgetAsk(run, phase.budget)
-        : "Comment `/quorum retry` once the cause is dealt with; `/quorum stop`, then " +
-          "`/quorum run` starts anew.";
-      return [{ because: `Quorum cannot go on: ${phase.cause}`, ask }];
+        : "Fix the cause, then comment `/quorum retry`. To start over, comment " +
+          "`/quorum stop`, then `/quorum run`.";
+      return [{ ask }];
     }
     case "stopped": {
-      const because = `Stopped by ${phase.by}: ${phase.cause}.`;
-      const ask = "Comment `/quorum retry` to go on from here, or `/quorum run` to start anew.";
-      return [{ because, ask }];
+      const ask = "Comment `/quorum retry` to resume, or `/quorum run` to start a new run.";
+      return [{ ask }];
     }
-    case "failed": {
-      const because = `Quorum gave this run up: ${phase.because}`;
-      return [
-        { because, ask: "Comment `/quorum run` to start a new run; this one stays as it is." },
-      ];
-    }
+    case "failed":
+      return [{ ask: "Comment `/quorum run` to start a new run." }];
     case "done":
       return doneAsks(run);
     case "briefing":
@@ -149,16 +154,16 @@ export function asks(run: Run): readonly Ask[] {
   }
 }
 
-/** What a person can do about a bar that the finished line misses. */
-const passAsk = ({ branch: line }: Run): string =>
-  `Comment \`/quorum approve\` to let it pass all the same; or push what is missing to ` +
-  `\`${line.name}\`, then \`/quorum retry\`: it is measured again where the line stands then.`;
+/** What a person can do about a target that the run branch misses. */
+const waiverAsk = ({ branch }: Run): string =>
+  `Comment \`/quorum approve\` to accept the result, or push a fix to ` +
+  `\`${branch.name}\` and comment \`/quorum retry\` to measure again.`;
 
 /** `working · 2 of 5 units merged · $0.12 of $5.00 · 3 min 12 s`. */
 export function statusLine(run: Run): string {
   const { state, merged, units } = headline(run);
   const cap = budgetOf(run).runUsd * 1e6;
-  const none = run.noChange ? noChangeWords[run.noChange.kind] : "no plan yet";
+  const none = run.noChange ? noChangeLabels[run.noChange.kind] : "no brief yet";
   const progress = units === 0 ? none : `${merged} of ${many(units, "unit")} merged`;
   const { spent, children } = actualSpend(run.spend);
   const spend =
@@ -166,7 +171,7 @@ export function statusLine(run: Run): string {
   return [state, progress, spend, duration(run.at - run.started.at)].join(" · ");
 }
 
-const noChangeWords = { answer: "answered", holds: "holds already" } as const;
+const noChangeLabels = { answer: "answered", holds: "holds already" } as const;
 
 /** One sentence on the settings that no longer do anything; none where the run has none. */
 export function retiredNote({ started }: Run): readonly string[] {

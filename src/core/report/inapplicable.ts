@@ -1,4 +1,4 @@
-// Why a person's order would change nothing, in words for whoever gave it.
+// Replies to commands that do not apply to the run's current state.
 import { unreachable } from "../kernel.ts";
 import type { Order } from "../run/control.ts";
 import { shortName } from "../run/names.ts";
@@ -19,7 +19,7 @@ export function refusalOf(run: Run, event: CommandEvent): string | null {
   return problem === null ? null : `Nothing was done: ${problem}.`;
 }
 
-/** @returns null when the order fits the run as it stands: then the fold changes by it. */
+/** @returns null when the command applies, and so changes the run. */
 export function whyInapplicable(run: Run, order: Order): string | null {
   const { phase } = run;
   const name = `run \`${shortName(run.started.run)}\``;
@@ -38,7 +38,7 @@ export function choiceProblem(run: Run, text: string): string | null {
     const next =
       run.phase.kind === "approval"
         ? "`/quorum approve` accepts its brief."
-        : "`/quorum why` says what it waits for.";
+        : "`/quorum why` shows what it is waiting for.";
     return `Nothing was done: run \`${shortName(run.started.run)}\` has no open question. ${next}`;
   }
   if (answerTo(question, text) !== null) return null;
@@ -53,10 +53,10 @@ function objection(run: Run, order: Order): string | null {
       return unasked(run);
     case "stopped":
       return run.phase.kind === "stopped"
-        ? "is stopped already. `/quorum retry` takes it up again."
+        ? "is already stopped. `/quorum retry` resumes it."
         : null;
     case "retried":
-      return isHeld(run)
+      return canRetry(run)
         ? null
         : "is neither blocked nor stopped. `/quorum status` says what it is doing.";
     default:
@@ -72,16 +72,16 @@ function unasked({ phase }: Run): string | null {
     case "briefing":
       return "has no brief yet. The status comment shows it as soon as the agents agree on one.";
     case "blocked":
-      return "is blocked, and no brief waits for approval. `/quorum why` says what holds it up.";
+      return "is blocked, and no brief waits for approval. `/quorum why` shows the cause.";
     case "stopped":
-      return "is stopped. `/quorum retry` takes it up again.";
+      return "is stopped. `/quorum retry` resumes it.";
     default:
-      return "works on its brief already. `/quorum stop` stops it.";
+      return "is already implementing its brief. `/quorum stop` stops it.";
   }
 }
 
-/** Something stands still that a retry moves: the run, one of its units, or a failed try. */
-function isHeld(run: Run): boolean {
+/** A retry would resume the run, one of its units, or a failed action. */
+function canRetry(run: Run): boolean {
   const { kind } = run.phase;
   const stands = kind === "blocked" || kind === "stopped" || run.retries.size > 0;
   return stands || run.units.some((state) => state.phase.kind === "blocked");

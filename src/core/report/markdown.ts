@@ -55,8 +55,8 @@ export function plain(text: string, max = 100): string {
 
 /**
  * Text inside a line of GitHub markdown, a table cell or a `<summary>`: rendered as it reads, it
- * mentions nobody, refers to, links and closes nothing, and opens no block, image or HTML
- * (research/security-reliability.md S14). At most five times as long as what is kept.
+ * mentions nobody, refers to, links and closes nothing, and opens no block, image or HTML.
+ * At most five times as long as what is kept.
  * @param max characters of the text that are kept.
  */
 export function neutral(text: string, max = 300): string {

@@ -1,4 +1,4 @@
-// Numbers in words: money, durations, times of day, commits, votes.
+// Formats money, durations, times of day, commits, votes.
 import type { Instant, Sha } from "../kernel.ts";
 import type { Won } from "../election/won.ts";
 import type { UnitState } from "../run/unit/state.ts";

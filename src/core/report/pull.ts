@@ -19,7 +19,7 @@ import { code, sentence } from "./prose.ts";
 import { requirementsOf } from "../run/unit/plan.ts";
 import { manualList } from "./manual.ts";
 
-interface PullWords {
+interface PullText {
   readonly title: string;
   readonly body: string;
 }
@@ -29,20 +29,20 @@ interface PullWords {
  * issue as `Part of`; only that of a single unit, which goes to the base branch, closes it.
  * @param i index of a unit of the plan.
  */
-export function unitPull(run: Run, i: number): PullWords {
+export function unitPull(run: Run, i: number): PullText {
   const unit = run.plan.units[i];
   assert(unit !== undefined, `unit ${i} is not in the plan`);
   const { issue, base } = run.started;
   const requirements = requirementsOf(run, i);
   const opening = run.single
-    ? `${purpose(run)} This pull request waits for you: Quorum does not merge it into ` +
+    ? `${purpose(run)} Quorum does not merge this pull request into ` +
       `${code(base.branch, 120)}. Review it, and merge it once \`quorum/gate\` has passed.`
     : `Part of #${issue.number}. ${neutral(unit.title, 120)}: ${position(run, unit)}`;
   const brief = [unitLines(unit).join("\n"), ...requirementLists(requirements, 6000)];
   const details = [
     ...traced(run, unit.requirements),
     ...earlier(run, i),
-    `**Gate when this was written**\n${conditionLines(run, i)}`,
+    `**Gate status at the last update**\n${conditionLines(run, i)}`,
     `**How to undo**\nRevert this pull request${run.single ? "" : ", and the units that need it"}.`,
   ];
   const parts = [
@@ -57,8 +57,8 @@ export function unitPull(run: Run, i: number): PullWords {
     [...voteLines(run, i), ...testLines(run, i)].join("\n"),
     ...(run.single ? [costMarkdown(run)] : []),
     folded("Requirements, gate, how to undo", details.join("\n\n")),
-    folded("The same for machines", record(run, i)),
-    `Run ${run.started.run}. Comment \`/quorum why\` on #${issue.number} to see what it waits for.`,
+    folded("Machine-readable summary", record(run, i)),
+    `Run ${run.started.run}. Comment \`/quorum why\` on #${issue.number} for its status.`,
   ];
   const prefix = run.single ? "" : `${plain(unit.id, 12)}: `;
   const title = `${prefix}${plain(unit.title, 100)}` || `Issue ${issue.number}`;
@@ -71,7 +71,7 @@ function position(run: Run, unit: Unit): string {
   const before = unit.needs.slice(0, 12).map((id) => named(run, id));
   const after = run.plan.units.filter((u) => u.needs.includes(unit.id)).slice(0, 12);
   const needs =
-    before.length > 0 ? ` It builds on ${before.join(", ")}.` : " It builds on nothing else.";
+    before.length > 0 ? ` It depends on ${before.join(", ")}.` : " It has no dependencies.";
   const serves = after.map((u) => named(run, u.id)).join(", ");
   return `${place}.${needs}${serves ? ` Needed by ${serves}.` : ""}`;
 }
@@ -84,7 +84,7 @@ function named(run: Run, id: string): string {
 
 function traced(run: Run, ids: readonly string[]): string[] {
   if (run.requirements.length === 0) return [];
-  return [`**From requirement to result**\n\n${traceTable(run, ids, 4000)}`];
+  return [`**Results by requirement**\n\n${traceTable(run, ids, 4000)}`];
 }
 
 function flagged(run: Run, i: number): readonly string[] {
@@ -99,7 +99,7 @@ function flagged(run: Run, i: number): readonly string[] {
   };
   return [
     ...list("Red flags that need your approval", raised("flags")),
-    ...list("Red flags that are only shown", raised("warned")),
+    ...list("Red flags for your information", raised("warned")),
   ];
 }
 
@@ -126,7 +126,7 @@ function testLines(run: Run, i: number): readonly string[] {
   const steady =
     own.length > 0 ? `, its ${many(own.length, "new one")} in ${many(runs, "run")}` : "";
   return [
-    `- Sandbox: ${passed}${steady}, on the tree built onto ${short(phase.verifiedOnto)}.`,
+    `- Sandbox: ${passed}${steady}, on top of ${short(phase.verifiedOnto)}.`,
     ...fit(
       own.map((name) => `  - ${code(name, 120)}`),
       800,
@@ -141,18 +141,20 @@ function testLines(run: Run, i: number): readonly string[] {
   ];
 }
 
-/** Why earlier attempts came to nothing, such as a test that was elected and found wrong. */
+/** Why earlier attempts failed, such as a test that was elected and found wrong. */
 function earlier(run: Run, i: number): string[] {
   const lines = (run.units[i]?.evidence ?? []).map((one) => `- ${sentence(one, 500)}`);
-  return lines.length === 0 ? [] : [`**Attempts before this one**\n${lines.join("\n")}`];
+  return lines.length === 0 ? [] : [`**Previous attempts**\n${lines.join("\n")}`];
 }
+
+const conditionStates = { holds: "passed", waits: "pending", fails: "failed" } as const;
 
 function conditionLines(run: Run, i: number): string {
   const lines = verdictOf(run, i).conditions.map((c) => {
     const detail = c.detail === "" ? "" : ` (${neutral(c.detail, 300)})`;
-    return `- ${conditionNames[c.kind]}: ${c.state}${detail}`;
+    return `- ${conditionNames[c.kind]}: ${conditionStates[c.state]}${detail}`;
   });
-  lines.push("- the check `quorum/gate` on this pull request says how it stands now");
+  lines.push("- the check `quorum/gate` on this pull request shows the current status");
   return lines.join("\n");
 }
 
@@ -187,17 +189,17 @@ function record(run: Run, i: number): string {
 }
 
 /**
- * The pull request that brings the line to the base branch: `Fixes` stands here, and not in
- * the early draft that carries CI for the line.
+ * The pull request that merges the run branch into the base branch: `Fixes` is here, and not in
+ * the early draft that runs CI for the run branch.
  */
-export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false): PullWords {
+export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false): PullText {
   const { issue, base, parent } = run.started;
   const opening = draft
     ? `Part of #${issue.number}. A draft that lets CI run on this branch while units are merged; ` +
-      "Quorum takes it out of draft when every unit is there."
+      "Quorum marks it ready for review when every unit is merged."
     : `${purpose(run)} Every unit was elected, verified and merged by the gate; ` +
       `this brings them to ${neutral(base.branch, 120)} and is ` +
-      (parent ? `merged by the gate of #${parent.issue}.` : "yours to review and merge.");
+      (parent ? `merged by the gate of #${parent.issue}.` : "ready for your review.");
   const parts = [
     opening,
     ...manualList(run),
@@ -214,8 +216,8 @@ export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false):
     ...(draft ? [] : [costMarkdown(run)]),
     `**Usage**\n${usage(run.spend)}; elections without agreement: ${run.spend.noAgreement}.`,
     "**How to undo**\nRevert the merge commit of this pull request; " +
-      "one unit alone can be reverted by its own.",
-    folded("The same for machines", finalRecord(run)),
+      "to undo one unit, revert that unit's pull request.",
+    folded("Machine-readable summary", finalRecord(run)),
   ];
   return { title: plain(issue.title, 120) || `Issue ${issue.number}`, body: parts.join("\n\n") };
 }

@@ -4,10 +4,10 @@ import { digest } from "../digest.ts";
 import { statusMarker } from "../run/names.ts";
 import type { Run } from "../run/state.ts";
 import { estimateMarkdown } from "./estimate.ts";
-import { asks, headline, retiredNote, statusLine } from "./headline.ts";
+import { asks, headlineSentence, retiredNote, statusLine } from "./headline.ts";
 import { flagLine } from "./flags.ts";
 import { folded, neutral } from "./markdown.ts";
-import { capital, dollars, usage } from "./numbers.ts";
+import { dollars, usage } from "./numbers.ts";
 import { unitGraph, unitTable } from "./table.ts";
 import { traceTable } from "./trace.ts";
 import { draftFolds, questionMarkdown } from "./blocked.ts";
@@ -26,7 +26,7 @@ export function statusComment(run: Run): string {
     ...manualList(run),
     ...decisionList(run),
     ...retiredNote(run),
-    folded("Spend, inputs, run id", particulars(run)),
+    folded("Usage and run details", details(run)),
   ].join("\n\n");
 }
 
@@ -41,7 +41,7 @@ const opening = (run: Run): readonly string[] => [
 const otherwise =
   "If something should change after all, say what in the issue and comment `/quorum run`.";
 
-/** The brief stands open while it waits for approval; afterwards progress comes first. */
+/** The brief is expanded while it waits for approval; afterwards progress comes first. */
 function work(run: Run): readonly string[] {
   if (run.plan.units.length === 0) return [];
   const estimate = estimateMarkdown(run);
@@ -62,7 +62,7 @@ function summary(run: Run): string {
   const { parent } = run.started;
   const of = parent ? `child run of #${parent.issue}, its ${neutral(parent.unit, 12)} · ` : "";
   const by = `${of}asked by ${neutral(run.started.by.login, 40)}`;
-  const doing = sentence(capital(headline(run).doing), 600);
+  const doing = headlineSentence(run, 600);
   return `**Quorum:** ${statusLine(run)} · ${by}\n\n${doing}`;
 }
 
@@ -70,7 +70,9 @@ function summary(run: Run): string {
 function needsYou(run: Run): string[] {
   const list = asks(run);
   if (list.length === 0) return [];
-  const bullets = list.slice(0, asksMax).map((a) => `- ${sentence(a.because, 600)} ${a.ask}`);
+  const bullets = list
+    .slice(0, asksMax)
+    .map((a) => (a.because ? `- ${sentence(a.because, 600)} ${a.ask}` : `- ${a.ask}`));
   const left = list.length - asksMax;
   if (left > 0) bullets.push(`- … and ${left} more: comment \`/quorum why\`.`);
   return [`**Needs you:**\n${bullets.join("\n")}`];
@@ -78,7 +80,7 @@ function needsYou(run: Run): string[] {
 
 const traceFold = (run: Run): string =>
   folded(
-    "From requirement to result",
+    "Results by requirement",
     traceTable(
       run,
       run.requirements.map((r) => r.id),
@@ -86,9 +88,9 @@ const traceFold = (run: Run): string =>
     ),
   );
 
-function particulars(run: Run): string {
+function details(run: Run): string {
   const spend = actualSpend(run.spend);
-  const { started, rule, branch: line } = run;
+  const { started, rule, branch } = run;
   const flags = Object.entries(spend.spoiled).toSorted(([, a], [, b]) => b - a);
   const spoiled = flags.slice(0, 20).map(([flag, times]) => `${neutral(flag, 40)} ×${times}`);
   const judged = flagLine(run);
@@ -99,7 +101,7 @@ function particulars(run: Run): string {
     `- elections: ${spend.elections}, without agreement: ${spend.noAgreement}`,
     `- votes needed: ${rule.unanimous} unanimous, or a lead of ${rule.lead} after dissent`,
     `- spent: ${dollars(spend.spent)} for ${spend.tokens} tokens${childSpend(run)}`,
-    `- target branch: ${neutral(line.name, 120)}${line.head === null ? "" : ` at ${line.head}`}`,
+    `- target branch: ${neutral(branch.name, 120)}${branch.head ? ` at ${branch.head}` : ""}`,
     `- base: ${neutral(started.base.branch, 120)} at ${started.base.head}`,
     `- inputs digest: ${inputsDigest(run)}`,
     `- run: ${started.run}`,

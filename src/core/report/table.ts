@@ -59,7 +59,7 @@ export function unitGraph(run: Run): string {
   const { units } = run.plan;
   const edges = units.reduce((sum, unit) => sum + unit.needs.length, 0);
   if (units.length > graphUnitsMax || edges > graphEdgesMax) {
-    return `A graph of ${many(units.length, "unit")} and ${edges} needs is too large to draw.`;
+    return `A graph of ${many(units.length, "unit")} and ${edges} edges is too large to draw.`;
   }
   const states = run.units;
   const look = (i: number): string => {

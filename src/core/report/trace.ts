@@ -1,4 +1,4 @@
-// From requirement to result: which units answer for each requirement and what they showed.
+// Results by requirement: which units answer for each requirement and what they showed.
 import type { Requirement } from "../brief/requirement.ts";
 import { reaches } from "../brief/measured.ts";
 import { asksPeople, measuringOf, readingsOf } from "../run/unit/acceptance.ts";
@@ -26,7 +26,7 @@ interface Row {
 export function traceTable(run: Run, ids: readonly string[], charsMax: number): string {
   const wanted = run.requirements.filter((r) => ids.includes(r.id));
   const rows = wanted.map((r) => rowOf(run, r));
-  if (rows.length === 0) return "No requirement is named.";
+  if (rows.length === 0) return "There are no requirements.";
   const lines = rows.map(({ id, must, units, result }) => {
     const kind = must ? "must" : "stays";
     const names = units.map((i) => named(run, i)).join(", ");
@@ -40,10 +40,10 @@ export function traceTable(run: Run, ids: readonly string[], charsMax: number): 
 
 function coverage(rows: readonly Row[]): string {
   const open = rows.filter((row) => row.must && !row.shown).map((row) => row.id);
-  if (open.length === 0) return "Every must has a result.";
+  if (open.length === 0) return "Every required behavior has a result.";
   const names = open.slice(0, 20).map((id) => neutral(id, 20));
   const more = open.length > 20 ? ` and ${open.length - 20} more` : "";
-  return `A must without a result so far: ${names.join(", ")}${more}.`;
+  return `No result yet for: ${names.join(", ")}${more}.`;
 }
 
 function named(run: Run, i: number): string {
@@ -82,20 +82,20 @@ function otherwise(run: Run, r: Requirement, states: readonly UnitState[]): Resu
   const merged = states.length > 0 && states.every(isMerged);
   const { measure } = r;
   if (measure === null || measuringOf(run, r) === null) {
-    if (run.single || !asksPeople(run))
-      return { result: "for people to see when they review", shown: true };
-    return { result: merged ? accepted : "waits for a person's review", shown: merged };
+    if (run.single || !asksPeople(run)) return { result: "check during review", shown: true };
+    return { result: merged ? accepted : "awaiting review", shown: merged };
   }
   const bar = `${measure.metric} ${measure.op} ${measure.value}`;
-  const onLine = run.branchMeasured?.found.find((one) => one.requirement === r.id);
-  const reading = onLine ?? states.flatMap(readingsOf).findLast((one) => one.requirement === r.id);
+  const onBranch = run.branchMeasured?.found.find((one) => one.requirement === r.id);
+  const reading =
+    onBranch ?? states.flatMap(readingsOf).findLast((one) => one.requirement === r.id);
   if (!reading) return { result: `${bar}: not measured yet`, shown: false };
   const { value } = reading;
   const holds = value !== null && reaches(value, measure);
-  const words = `${bar}: ${readingText(reading)}${onLine ? " on the finished line" : ""}`;
+  const words = `${bar}: ${readingText(reading)}${onBranch ? " on the run branch" : ""}`;
   if (holds) return { result: words, shown: true };
   const passedBy = run.branchMeasured?.passedBy ?? null;
-  if (passedBy !== null) return { result: `${words}, ${passedBy} let it pass`, shown: true };
+  if (passedBy !== null) return { result: `${words}, ${passedBy} accepted it`, shown: true };
   const missed = !merged || missedOnBranch(run).some((line) => line.startsWith(`${r.id} `));
   return { result: `${words}, ${missed ? "missed" : accepted}`, shown: !missed };
 }

@@ -1,4 +1,4 @@
-// What one unit waits for, read from the state and from what next() would do; raw words, one line.
+// What a unit is waiting for, as one line of unescaped text.
 import { unreachable } from "../kernel.ts";
 import { isChild } from "../brief/plan.ts";
 import { conditionNames, needsPerson, type Condition } from "../gate/gate.ts";
@@ -22,7 +22,7 @@ interface Wait {
   readonly ask: string | null;
 }
 
-const stuckAsk = "Deal with the cause, then comment `/quorum retry`.";
+const blockedAsk = "Fix the cause, then comment `/quorum retry`.";
 const manualAsk =
   "Quorum keeps manual commits. When the branch is ready, comment `/quorum retry` to verify it.";
 /** A run works from the issue as it was: an edited issue reaches only a new run. */
@@ -48,7 +48,7 @@ export function unitWait(run: Run, i: number): Wait {
       return waitingFor(run, i);
     case "voting": {
       const { on, what } = unitPending(run, i, phase.election);
-      return wait(on, `waits for ${what}`);
+      return wait(on, `is waiting for ${what}`);
     }
     case "child":
       return childWait(run, state);
@@ -58,7 +58,7 @@ export function unitWait(run: Run, i: number): Wait {
       return wait("nothing", `is merged as ${short(phase.commit)}`);
     case "briefing": {
       const what = briefPending(run, phase.election);
-      return wait("agents", `waits for ${what} for a new brief: ${phase.cause}`);
+      return wait("agents", `is waiting for ${what} for a new brief: ${phase.cause}`);
     }
     case "blocked":
       return wait("person", `is blocked: ${phase.cause}`, askOf(run, i, state, phase));
@@ -73,29 +73,32 @@ function askOf(run: Run, i: number, state: UnitState, phase: Phase<"blocked">): 
     return questionOf(run)?.unit === i ? chooseAsk(phase.question) : "Its question comes next.";
   }
   if (phase.paused) {
-    return `${budgetAsk(run, phase.paused.budget)} \`/quorum retry\` gives it as much again.`;
+    return `${budgetAsk(run, phase.paused.budget)} \`/quorum retry\` renews the budget.`;
   }
   if (state.branch !== null && (state.takeover || hasManual(state))) return manualAsk;
-  if (!planned || !isChild(planned)) return phase.draft === null ? stuckAsk : draftAsk;
-  const ask = stuckAsk.slice(0, -1);
+  if (!planned || !isChild(planned)) return phase.draft === null ? blockedAsk : draftAsk;
+  const ask = blockedAsk.slice(0, -1);
   return state.child?.spent === false
-    ? `${ask}: what its child run made is built again where the line stands.`
+    ? `${ask}: the child run's changes are reapplied to the run branch.`
     : `${ask}: it starts another child run.`;
 }
 
 function childWait(run: Run, { child }: UnitState): Wait {
-  if (child === null) return wait("units", "waits for its turn to become a child run");
+  if (child === null) return wait("units", "is waiting for its turn to become a child run");
   const place = `#${child.issue}`;
-  if (child.view === null) return wait("GitHub", `waits for its child run in ${place} to start`);
+  if (child.view === null)
+    return wait("GitHub", `is waiting for its child run in ${place} to start`);
   const { standing, because, budget, merged, units } = child.view;
   if (standing === "waiting") {
-    const ask = budget
-      ? budgetAsk(run, budget)
-      : `Look at ${place}, and comment there what it asks for.`;
-    return wait("person", `is worked by a child run in ${place}, which waits: ${because}`, ask);
+    const ask = budget ? budgetAsk(run, budget) : `Follow the instructions in ${place}.`;
+    return wait(
+      "person",
+      `is handled by a child run in ${place}, which needs you: ${because}`,
+      ask,
+    );
   }
   const so = units === 0 ? because : `${merged} of ${many(units, "unit")} merged`;
-  return wait("agents", `is worked by a child run in ${place} (${so})`);
+  return wait("agents", `is handled by a child run in ${place} (${so})`);
 }
 
 function waitingFor(run: Run, i: number): Wait {
@@ -104,50 +107,50 @@ function waitingFor(run: Run, i: number): Wait {
     const need = run.plan.units.findIndex((unit) => unit.id === id);
     return run.units[need]?.phase.kind !== "merged";
   });
-  if (open.length === 0) return wait("GitHub", `waits for the branch ${run.branch.name}`);
-  return wait("units", `waits for ${open.join(", ")} to be merged`);
+  if (open.length === 0) return wait("GitHub", `is waiting for the branch ${run.branch.name}`);
+  return wait("units", `is waiting for ${open.join(", ")} to be merged`);
 }
 
 function elected(run: Run, i: number, state: UnitState, phase: Phase<"elected">): Wait {
   for (const { action } of dueIn(run, i)) {
     switch (action.kind) {
       case "verify":
-        return wait(
-          "sandbox",
-          `waits for the verification of the whole unit on ${short(action.onto)}`,
-        );
+        return wait("sandbox", `is being verified on ${short(action.onto)}`);
       case "measure":
-        return wait("sandbox", `waits for what is measured on ${short(action.onto)}`);
+        return wait("sandbox", `is being measured on ${short(action.onto)}`);
       case "push":
-        return wait("GitHub", `is pushed onto ${short(action.onto)}`);
+        return wait("GitHub", `is being pushed onto ${short(action.onto)}`);
       case "open":
         return state.pull === null
-          ? wait("GitHub", `waits for its pull request to be opened at ${short(action.head)}`)
-          : wait("GitHub", `waits for #${state.pull} to tell of attempt ${state.attempt}`);
+          ? wait("GitHub", `is waiting for its pull request to be opened at ${short(action.head)}`)
+          : wait(
+              "GitHub",
+              `is waiting for #${state.pull} to be updated for attempt ${state.attempt}`,
+            );
       case "merge":
-        return wait("GitHub", `is merged at ${short(action.pass.head)}`);
+        return wait("GitHub", `is being merged at ${short(action.pass.head)}`);
     }
   }
   const { openPullsMax } = run.started.config.limits;
   if (phase.push === null) {
     return wait(
       "units",
-      `waits for room: ${many(openPullsMax, "pull request")} may be open at a time`,
+      `is queued: only ${many(openPullsMax, "pull request")} may be open at a time`,
     );
   }
   const verdict = verdictOf(run, i);
   const open = verdict.conditions.find((c) => c.state !== "holds");
   const turn = turnOf(run);
   const first = turn === null || turn === i ? "" : `, after ${run.plan.units[turn]?.id ?? ""}`;
-  if (!open && run.single) return wait("GitHub", "waits for the check of the gate to be posted");
-  if (!open) return wait("units", `waits for its turn to merge${first}`);
+  if (!open && run.single) return wait("GitHub", "is waiting for the gate's check to be posted");
+  if (!open) return wait("units", `is waiting for its turn to merge${first}`);
   if (phase.push.onto !== run.branch.head && open.kind === "current") {
     // What a person accepts is asked of the tree that it is rebuilt into.
     const later = (c: Condition): boolean => c.kind === "acceptance" || c.kind === "measures";
     const waiting = verdict.conditions.filter((c) => c.state !== "holds" && !later(c));
     const others = waiting.find((c) => c !== open);
     if (others) return onCondition(run, state, phase.push.head, others);
-    return wait("units", `waits for its turn to be rebuilt where the line stands now${first}`);
+    return wait("units", `is waiting for its turn to be rebased on the run branch${first}`);
   }
   return onCondition(run, state, phase.push.head, open);
 }
@@ -161,26 +164,30 @@ function onCondition(
   const pull = state.pull === null ? "the pull request" : `#${state.pull}`;
   if (open.kind === "ci") {
     const names = run.started.config.checks.required.map((check) => check.name).join(", ");
-    return wait("CI", `waits for CI${names ? ` ${names}` : ""} on ${short(head)}: ${open.detail}`);
+    return wait(
+      "CI",
+      `is waiting for CI${names ? ` ${names}` : ""} on ${short(head)}: ${open.detail}`,
+    );
   }
   if (open.kind === "approval") {
     const ask = `Review ${pull} and approve it, or request changes.`;
-    return wait("person", `waits because ${open.detail}`, ask);
+    return wait("person", `is waiting because ${open.detail}`, ask);
   }
   if (open.kind === "measures" && needsPerson(open)) {
-    const ask = `Approve ${pull} to let it pass all the same, or comment \`/quorum stop\`.`;
-    return wait("person", `is held: ${open.detail}`, ask);
+    const ask = `Approve ${pull} to accept the result, or comment \`/quorum stop\`.`;
+    return wait("person", `needs approval: ${open.detail}`, ask);
   }
   if (open.kind === "acceptance") {
-    const ask = `See for yourself on ${pull}, then approve it or request changes.`;
-    return wait("person", `waits for a person: ${open.detail}`, ask);
+    const ask = `Review ${pull}, then approve it or request changes.`;
+    return wait("person", `is waiting for a person: ${open.detail}`, ask);
   }
   if (open.kind === "reviews" && needsPerson(open)) {
     const ask = `On ${pull}, dismiss the review or approve; or comment \`/quorum stop\`.`;
-    return wait("person", `waits because changes were ${open.detail}`, ask);
+    return wait("person", `is waiting because changes were ${open.detail}`, ask);
   }
   const name = conditionNames[open.kind];
-  if (open.state === "waits") return wait("GitHub", `waits for a look at ${pull}: ${name}`);
+  if (open.state === "waits")
+    return wait("GitHub", `is waiting for the status of ${pull}: ${name}`);
   return wait("person", `cannot be merged: ${name}: ${open.detail}`, "Comment `/quorum why`.");
 }
 
@@ -199,7 +206,7 @@ export function stage(run: Run, i: number): string {
       if (child === null) return "child run";
       const { merged = 0, units = 0, standing = "working" } = child.view ?? {};
       const so = units > 0 ? `, ${merged} of ${units} merged` : "";
-      return `child run in #${child.issue}${so}${standing === "waiting" ? ", waits" : ""}`;
+      return `child run in #${child.issue}${so}${standing === "waiting" ? ", waiting" : ""}`;
     }
     case "elected":
       return phase.push === null ? "elected" : "pull request";

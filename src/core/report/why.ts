@@ -3,7 +3,7 @@ import type { Instant } from "../kernel.ts";
 import type { Action } from "../run/action.ts";
 import { dueIn, type Place } from "../run/next.ts";
 import type { Run } from "../run/state.ts";
-import { asks, headline, statusLine } from "./headline.ts";
+import { asks, headline, headlineSentence, statusLine } from "./headline.ts";
 import { flagLine } from "./flags.ts";
 import { fenced, fit, neutral } from "./markdown.ts";
 import { capital, many, utc } from "./numbers.ts";
@@ -16,25 +16,24 @@ import { prose, sentence } from "./prose.ts";
  * the next command of every state that needs a person, and what each active unit waits for.
  */
 export function explain(run: Run, now: Instant): string {
-  const { doing } = headline(run);
-  const parts = [`**Quorum:** ${statusLine(run)}`, sentence(capital(doing), 1200)];
+  const parts = [`**Quorum:** ${statusLine(run)}`, headlineSentence(run, 1200)];
   const held = holds(run, "run", now);
   if (held.length > 0) parts.push(held.join("\n"));
   parts.push(...evidenceOf(run));
   const units = run.active.map((i) => unitParagraph(run, i, now));
-  const rest = (left: number): string => `- … and ${many(left, "more unit")} under way.`;
+  const rest = (left: number): string => `- … and ${many(left, "more unit")} in progress.`;
   parts.push(...fit(units, 18_000, rest), ...questionMarkdown(run), ...draftFolds(run, 12_000));
   const waiting = run.plan.units.length - run.merged - run.active.length;
   if (waiting > 0) parts.push(`Waiting for others to be merged: ${many(waiting, "unit")}.`);
   const judged = flagLine(run);
-  if (judged !== null) parts.push(`Red flags: ${judged}.`);
+  if (judged !== null) parts.push(`${capital(judged)}.`);
   const own = run.phase.kind === "units" ? [] : asks(run);
   parts.push(...own.map((a) => `**Next:** ${a.ask}`));
-  if (own.length === 0 && units.length === 0) parts.push("Nobody needs to do anything.");
+  if (own.length === 0 && units.length === 0) parts.push("No action is needed.");
   return parts.join("\n\n");
 }
 
-/** What backs up a state in which the run itself stands still. */
+/** What backs up a blocked or failed run. */
 function evidenceOf(run: Run): string[] {
   const { phase } = run;
   if (phase.kind !== "blocked" && phase.kind !== "failed") return [];
@@ -44,19 +43,19 @@ function evidenceOf(run: Run): string[] {
     const conclusion = neutral(check.conclusion ?? "", 40);
     return `Check ${neutral(check.name, 100)}: ${conclusion}${link}${said}`;
   });
-  const faltered = [...run.retries.values()]
+  const failures = [...run.retries.values()]
     .slice(-3)
     .map(
-      (f) => `Failed ${many(f.times, "time")}, last at ${utc(f.at)}: ${neutral(f.because, 400)}`,
+      (f) => `Failed ${many(f.times, "time")}, last at ${utc(f.at)}${newCause(run, f.because)}.`,
     );
-  return [...checks, ...faltered];
+  return [...checks, ...failures];
 }
 
 function unitParagraph(run: Run, i: number, now: Instant): string {
   const state = run.units[i];
   const still = run.phase.kind !== "units" && state?.phase.kind !== "blocked";
   const { words, ask } = still
-    ? { words: `stands still with the run (${stage(run, i)})`, ask: null }
+    ? { words: `is paused with the run (${stage(run, i)})`, ask: null }
     : unitWait(run, i);
   const id = neutral(run.plan.units[i]?.id ?? "", 12);
   const lines = [`- **${id}** ${prose(words, 900)}`];
@@ -64,7 +63,7 @@ function unitParagraph(run: Run, i: number, now: Instant): string {
   lines.push(...holds(run, i, now).map((line) => `  ${line}`));
   const last = state?.evidence.at(-1);
   if (last !== undefined && !words.includes(last))
-    lines.push(`  The attempt before failed: ${sentence(last, 700)}`);
+    lines.push(`  The previous attempt failed: ${sentence(last, 700)}`);
   if (ask !== null) lines.push(`  **Next:** ${ask}`);
   return lines.join("\n");
 }
@@ -73,16 +72,16 @@ function unitParagraph(run: Run, i: number, now: Instant): string {
 function holds(run: Run, place: Place, now: Instant): string[] {
   const lines: string[] = [];
   for (const { action, key, due } of dueIn(run, place)) {
-    const falter = run.retries.get(key);
-    if (falter) {
+    const retry = run.retries.get(key);
+    if (retry) {
       const again =
         due === Infinity
-          ? "tries again when something changes there, or at `/quorum retry`"
+          ? "will retry on the next change, or on `/quorum retry`"
           : due > now
-            ? `tries again at ${utc(due)}`
-            : "tries again now";
-      const because = neutral(falter.because, 400);
-      lines.push(`${doing(action)} failed ${many(falter.times, "time")}: ${because}; ${again}.`);
+            ? `will retry at ${utc(due)}`
+            : "retrying now";
+      const because = newCause(run, retry.because);
+      lines.push(`${doing(action)} failed ${many(retry.times, "time")}${because}; ${again}.`);
     } else if (due > now && action.kind !== "publish") {
       lines.push(`${doing(action)} is due at ${utc(due)}.`);
     }
@@ -90,23 +89,27 @@ function holds(run: Run, place: Place, now: Instant): string[] {
   return lines.slice(0, 5);
 }
 
+/** `: cause`, or nothing if the headline already gives that cause. */
+const newCause = (run: Run, cause: string): string =>
+  headline(run).doing.includes(cause) ? "" : `: ${neutral(cause, 400).replace(/\.$/, "")}`;
+
 /** What an action does, as the subject of a sentence. */
 function doing(action: Action): string {
   switch (action.kind) {
     case "sample":
-      return "Asking the model";
+      return "The model call";
     case "verify":
       return "Verification in the sandbox";
     case "measure":
       return "Measuring in the sandbox";
     case "measureBranch":
-      return "Measuring the finished line in the sandbox";
+      return "Measuring the run branch in the sandbox";
     case "observe":
       return "Running scripts and tests in the sandbox";
     case "testBase":
       return "Running the tests on the base";
     case "openBranch":
-      return "Creating the line";
+      return "Creating the run branch";
     case "takeOver":
       return "Reading the manual commits";
     case "push":
@@ -115,7 +118,7 @@ function doing(action: Action): string {
       return "Opening the pull request";
     case "pollPull":
     case "pollBranch":
-      return "The next look at CI";
+      return "The next CI status check";
     case "postGate":
       return "Posting the gate's check";
     case "merge":
@@ -127,9 +130,9 @@ function doing(action: Action): string {
     case "startChild":
       return "Starting a child run";
     case "pollChild":
-      return "The next look at the child run";
+      return "The next status check of the child run";
     case "tellChild":
-      return "Telling the child run";
+      return "Forwarding a command to the child run";
     case "closeChild":
       return "Closing a pull request of a child run";
     case "upgrade":

@@ -10,6 +10,9 @@ import type { BudgetLimit } from "./budget/spend.ts";
 /** What people tell a run. */
 export type Order = (typeof orders)[number];
 
+/** The cause of a stop that has no other. */
+export const stoppedByCommand = "a person stopped it";
+
 const orders = ["approved", "rejected", "stopped", "retried"] as const;
 
 export const isOrder = (event: Event): event is EventOf<Order> =>
@@ -33,7 +36,7 @@ export function ordered(run: Run, event: EventOf<Order>): Run {
     case "stopped": {
       if (phase.kind === "done" || phase.kind === "failed" || phase.kind === "stopped") return run;
       const resume = phase.kind === "blocked" ? phase.resume : phase;
-      const cause = event.because ?? "a person stopped it";
+      const cause = event.because ?? stoppedByCommand;
       return revised({ ...run, phase: { kind: "stopped", by: event.by.login, cause, resume } });
     }
     case "retried":

@@ -2,10 +2,10 @@
 import { parseCommand } from "../../core/command/parse.ts";
 import type { Command, Effect, Level } from "../../core/command/command.ts";
 import {
-  helpWords,
-  misusedWords,
-  notPermittedWords,
-  unknownWords,
+  helpReply,
+  misusedReply,
+  notPermittedReply,
+  unknownReply,
 } from "../../core/command/words.ts";
 import { unreachable } from "../../core/kernel.ts";
 import type { Outcome } from "../webhook/outcome.ts";
@@ -48,7 +48,7 @@ async function execute(context: TriggerContext, comment: Commented): Promise<Don
   const level = await context.permission(comment.place.repository, comment.sender);
   if (!atLeast(level, "triage")) return { result: "not permitted" };
   return parsed.kind === "unknown"
-    ? { words: unknownWords(parsed.word, parsed.near) }
+    ? { words: unknownReply(parsed.word, parsed.near) }
     : await carryOut(context, comment, parsed.command, parsed.args, level);
 }
 
@@ -62,17 +62,17 @@ async function carryOut(
   args: string,
   level: Level,
 ): Promise<Done> {
-  if (!atLeast(level, command.needs)) return { words: notPermittedWords(command) };
+  if (!atLeast(level, command.needs)) return { words: notPermittedReply(command) };
   const sent = { at: context.clock.now(), by: comment.sender, key: `comment:${comment.commentId}` };
   const effect = command.effect(args, sent);
-  if (effect.kind === "misused") return { words: misusedWords(command, effect.problem) };
+  if (effect.kind === "misused") return { words: misusedReply(command, effect.problem) };
   return await perform(context, comment, effect);
 }
 
 async function perform(context: TriggerContext, comment: Commented, effect: Effect): Promise<Done> {
   switch (effect.kind) {
     case "help":
-      return { words: helpWords(effect.verb) };
+      return { words: helpReply(effect.verb) };
     case "start": {
       if (comment.issue.isPull) return { words: onPull };
       const result = await trigger(context, {

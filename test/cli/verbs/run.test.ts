@@ -69,7 +69,9 @@ describe.skipIf(!isolates)(`a run on somebody's own repository${needsBubblewrap}
   });
 
   it("draws from the seed that is set and nothing else, and says how to draw so again", () => {
-    expect(good.out).toContain("The same draws again: QUORUM_SEED=7 and the same command");
+    expect(good.out).toContain(
+      "To repeat it with the same seed: QUORUM_SEED=7 and the same command",
+    );
     const seeds = ["good", "torn"].map((keep) => {
       const journal = openJournal(join(path(keep), "journal.db"));
       const facts = journal.all().flatMap((id) => [...journal.read(id)].flat());

@@ -3,8 +3,8 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { parseCommand } from "../../../src/core/command/parse.ts";
 import { commandOf, commands, commandTable } from "../../../src/core/command/table.ts";
-import { helpWords, misusedWords } from "../../../src/core/command/words.ts";
-import { notPermittedWords, unknownWords } from "../../../src/core/command/words.ts";
+import { helpReply, misusedReply } from "../../../src/core/command/words.ts";
+import { notPermittedReply, unknownReply } from "../../../src/core/command/words.ts";
 import { processorMs } from "../../processor.ts";
 
 const sent = { at: 5, by: { id: 9, login: "ann" }, key: "comment:1" };
@@ -138,18 +138,18 @@ describe("the words about commands", () => {
     expect(approve).not.toBeNull();
     if (!approve) return;
     expect([
-      helpWords(null),
-      helpWords("run"),
-      helpWords("nonsense"),
-      unknownWords("aprove", "approve"),
-      unknownWords("deploy", null),
-      misusedWords(approve, "it takes no arguments"),
-      notPermittedWords(approve),
+      helpReply(null),
+      helpReply("run"),
+      helpReply("nonsense"),
+      unknownReply("aprove", "approve"),
+      unknownReply("deploy", null),
+      misusedReply(approve, "it takes no arguments"),
+      notPermittedReply(approve),
     ]).toMatchSnapshot();
   });
 
   it("carry no mention, reference or markup out of a comment", () => {
-    const words = unknownWords("@octo/team#1`<img>", null);
+    const words = unknownReply("@octo/team#1`<img>", null);
     expect(words).not.toMatch(/@|#1|<img>|octo`/);
   });
 });

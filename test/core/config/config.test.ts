@@ -40,7 +40,7 @@ describe("settings", () => {
   it("are refused with one sentence for each mistake, in the order of the file", () => {
     const text = "merge: 3\nvote:\n  lead: 0\n  led: 1\n  unanimous: many\napproval: never\n";
     expect(mistakes(text)).toEqual([
-      "merge: must be a group of keys",
+      "merge: must be a mapping",
       "vote.lead: must be at least 1",
       'unknown key "vote.led"; did you mean "lead"?',
       "vote.unanimous: must be a number",
@@ -54,7 +54,7 @@ describe("settings", () => {
     ["fewer samples than votes", "vote: { votesMax: 40, samplesMax: 23 }", /samplesMax at least/],
     ["an empty command", "test: ''", /^test: must not be empty$/],
     ["a long command", `test: ${"x".repeat(1001)}`, /^test: must have at most 1000 characters$/],
-    ["a command that no process can have", 'test: "npm\\0test"', /^test: holds a control char/],
+    ["a command that no process can have", 'test: "npm\\0test"', /^test: contains a control char/],
     ["a tag that nobody knows", "test: !run npm", /Unresolved tag/],
     ["a measure that is no metric's name", "measures: { 'a b': run }", /^measures/],
     ["a measure without a command", "measures: { p99_ms: '' }", /^measures.p99_ms:/],
@@ -64,7 +64,7 @@ describe("settings", () => {
     ["too many units", "limits: { unitsMax: 999 }", /^limits.unitsMax: must be at most 300$/],
     ["a check that is none", "checks: { required: [3] }", /^checks.required.0: must be the name/],
     ["another version", "version: 2", /^version: must be 1$/],
-    ["a list", "- test", /^the file: must be a group of keys$/],
+    ["a list", "- test", /^the file: must be a mapping$/],
     ["the same key twice", "test: a\ntest: b\n", /unique at line 2, column 1$/],
     ["text that is no YAML", "test: [", / at line 1, column 8$/],
   ])("refuse %s", (_name, text, because) => {

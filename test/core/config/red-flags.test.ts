@@ -41,15 +41,15 @@ describe("red flags in the settings", () => {
     ["test-weakened", "person"],
   ])("are refused where %s would become %s", (id, to) => {
     expect(mistakes(`${id}: ${to}`)).toEqual([
-      `redFlags.${id} is spoil by itself and may be only stricter, not ${to}`,
+      `redFlags.${id} is spoil by default and can only be made stricter, not ${to}`,
     ]);
   });
 
   it("are refused where they would become weaker than their least", () => {
     expect(mistakes("placeholder: warn")).toEqual([
-      "redFlags.placeholder is spoil by itself and may be person at the least, not warn",
+      "redFlags.placeholder is spoil by default and must be at least person, not warn",
     ]);
-    expect(mistakes("early-exit: warn")[0]).toMatch(/person by itself/);
+    expect(mistakes("early-exit: warn")[0]).toMatch(/person by default/);
   });
 
   it("are refused with the nearest known name, and with the words that are known", () => {

@@ -1,4 +1,4 @@
-// What the red flags did, in words and as a table.
+// Describes the red flags of elected code.
 import { describe, expect, it } from "vitest";
 import { flagLine, flagTable, meanings } from "../../../src/core/report/flags.ts";
 import { noFlagging } from "../../../src/core/run/history/flagging.ts";

@@ -16,7 +16,7 @@ describe("a unit's pull request", () => {
     const { title, body } = unitPull(story.told(story.inReview), 0);
     expect(title).toBe("u1: Add keyOf");
     expect(story.undigested(body)).toMatchInlineSnapshot(`
-      "Part of #7. Add keyOf: unit u1 of 2. It builds on nothing else. Needed by u2.
+      "Part of #7. Add keyOf: unit u1 of 2. It has no dependencies. Needed by u2.
 
       ### What changes for callers
 
@@ -31,7 +31,7 @@ describe("a unit's pull request", () => {
       - Export \`keyOf(cell)\`.
       - Files: \`src/value.js\`
 
-      **Must hold afterwards**
+      **Required behavior**
       - **R1** \`keyOf\` gives a cell's key.
         - \`keyOf(1)\`: today \`throws TypeError\` → afterwards \`"n:1"\`
         - From the issue: “join two tables”
@@ -42,26 +42,26 @@ describe("a unit's pull request", () => {
 
       <details><summary>Requirements, gate, how to undo</summary>
 
-      **From requirement to result**
+      **Results by requirement**
 
       | requirement | units | result |
       |---|---|---|
       | R1 (must) | u1 (#12) | not yet |
 
-      A must without a result so far: R1.
+      No result yet for: R1.
 
-      **Gate when this was written**
-      - built on the target's head: holds (aaaaaaaaaaaa)
-      - CI on the exact head: waits (no check named test yet)
-      - no changes requested: holds
-      - the check \`quorum/gate\` on this pull request says how it stands now
+      **Gate status at the last update**
+      - built on the target's head: passed (aaaaaaaaaaaa)
+      - CI on the exact head: pending (no check named test yet)
+      - no changes requested: passed
+      - the check \`quorum/gate\` on this pull request shows the current status
 
       **How to undo**
       Revert this pull request, and the units that need it.
 
       </details>
 
-      <details><summary>The same for machines</summary>
+      <details><summary>Machine-readable summary</summary>
 
       \`\`\`json
       {
@@ -91,7 +91,7 @@ describe("a unit's pull request", () => {
 
       </details>
 
-      Run 42/7-k3fa. Comment \`/quorum why\` on #7 to see what it waits for."
+      Run 42/7-k3fa. Comment \`/quorum why\` on #7 for its status."
     `);
   });
 
@@ -99,7 +99,7 @@ describe("a unit's pull request", () => {
     const { title, body } = unitPull(story.told([...story.single, ...story.judged(0)]), 0);
     expect(title).toBe("Add keyOf");
     expect(body).toMatch(
-      /^Fixes #7\. .*Quorum does not merge it into `main`.*\n\n### What changes/,
+      /^Fixes #7\. .*Quorum does not merge this pull request into `main`.*\n\n### What changes/,
     );
   });
 
@@ -147,7 +147,7 @@ describe("the final pull request", () => {
     const run = story.told(story.finished);
     expect(finalPull(run).title).toBe("Join two tables");
     expect(story.undigested(finalPull(run).body)).toMatchInlineSnapshot(`
-      "Fixes #7. Every unit was elected, verified and merged by the gate; this brings them to main and is yours to review and merge.
+      "Fixes #7. Every unit was elected, verified and merged by the gate; this brings them to main and is ready for your review.
 
       ### What changes for callers
 
@@ -166,20 +166,20 @@ describe("the final pull request", () => {
 
       ### Brief
 
-      **Must hold afterwards**
+      **Required behavior**
       - **R1** \`keyOf\` gives a cell's key.
         - \`keyOf(1)\`: today \`throws TypeError\` → afterwards \`"n:1"\`
         - From the issue: “join two tables”
       - **R2** Rows are matched by key.
         - From the issue: “Please join”
 
-      **Stays as it is**
+      **Must not change**
       - **R3** Empty tables stay empty.
         - \`join([], [])\`: stays \`[]\`
 
       ### How it was checked
 
-      **From requirement to result**
+      **Results by requirement**
 
       | requirement | units | result |
       |---|---|---|
@@ -187,7 +187,7 @@ describe("the final pull request", () => {
       | R2 (must) | u2 (#13) | CI was green |
       | R3 (stays) | u2 (#13) | CI was green |
 
-      Every must has a result.
+      Every required behavior has a result.
 
       **Units**
 
@@ -202,9 +202,9 @@ describe("the final pull request", () => {
       1 model call · 1,800 input tokens · 1 full test run; elections without agreement: 0.
 
       **How to undo**
-      Revert the merge commit of this pull request; one unit alone can be reverted by its own.
+      Revert the merge commit of this pull request; to undo one unit, revert that unit's pull request.
 
-      <details><summary>The same for machines</summary>
+      <details><summary>Machine-readable summary</summary>
 
       \`\`\`json
       {
@@ -258,7 +258,7 @@ describe("the gate's check", () => {
   const green = story.looked(0, story.commit("b"), "green", "test succeeded");
   const cases: readonly (readonly [string, readonly Event[], string])[] = [
     ["waits for CI", story.inReview, "Waiting: CI on the exact head"],
-    ["passes", [...story.inReview, green], "Passed: 3 conditions hold, votes 2–0"],
+    ["passes", [...story.inReview, green], "Passed: 3 conditions met, votes 2–0"],
     [
       "waits for a reviewer",
       [...story.inReview, { ...green, changesRequestedBy: ["mona"] }],
@@ -279,7 +279,7 @@ describe("the gate's check", () => {
 
       Votes, winner–runner-up: 2–0.
 
-      Comment \`/quorum why\` on the issue to see what the whole run waits for."
+      Comment \`/quorum why\` on the issue to see what the run is waiting for."
     `);
   });
 });

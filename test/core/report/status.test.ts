@@ -35,7 +35,7 @@ describe("the status comment", () => {
     expect(status(run)).toMatchInlineSnapshot(`
       "**Quorum:** done · holds already · $0.00 of $5.00 · 2 s · asked by octocat
 
-      What the issue asks for holds already, so nothing was changed.
+      The code already does what the issue asks, so nothing was changed.
 
       It does, @&#8203;mona:
 
@@ -55,7 +55,7 @@ describe("the status comment", () => {
     expect(status(story.told(story.passed))).toMatchInlineSnapshot(`
       "**Quorum:** done · 1 of 1 unit merged · $0.00 of $5.00 · 13 s · asked by octocat
 
-      Pull request #&#8203;12 passed the gate and waits for a person to merge it.
+      Pull request #&#8203;12 passed the gate and is ready to merge.
 
       **Needs you:**
       - The change is not in main yet. Review and merge #12.
@@ -77,7 +77,7 @@ describe("the status comment", () => {
 
       **Quorum:** working · 1 of 2 units merged · $0.04 of $5.00 · 15 s · asked by octocat
 
-      1 unit under way.
+      1 unit in progress.
 
       **Estimated cost:** usually $1.82, at most $4.48 in nine of ten runs. This is a rough default from Quorum's evaluation: no run with these models is on record. So far: $0.04 for 1,800 tokens.
 
@@ -104,14 +104,14 @@ describe("the status comment", () => {
 
       <details><summary>Brief</summary>
 
-      **Must hold afterwards**
+      **Required behavior**
       - **R1** \`keyOf\` gives a cell's key.
         - \`keyOf(1)\`: today \`throws TypeError\` → afterwards \`"n:1"\`
         - From the issue: “join two tables”
       - **R2** Rows are matched by key.
         - From the issue: “Please join”
 
-      **Stays as it is**
+      **Must not change**
       - **R3** Empty tables stay empty.
         - \`join([], [])\`: stays \`[]\`
 
@@ -126,7 +126,7 @@ describe("the status comment", () => {
 
       </details>
 
-      <details><summary>From requirement to result</summary>
+      <details><summary>Results by requirement</summary>
 
       | requirement | units | result |
       |---|---|---|
@@ -134,11 +134,11 @@ describe("the status comment", () => {
       | R2 (must) | u2 | not yet |
       | R3 (stays) | u2 | not yet |
 
-      A must without a result so far: R2.
+      No result yet for: R2.
 
       </details>
 
-      <details><summary>Spend, inputs, run id</summary>
+      <details><summary>Usage and run details</summary>
 
       - 1 model call · 1,800 input tokens · 0 full test runs
       - samples: 6; spoiled: none
@@ -252,16 +252,16 @@ describe("the headline", () => {
       The brief is ready.
 
       **Needs you:**
-      - The brief waits for your approval. Comment \`/quorum approve\` to start, or \`/quorum reject\` and the reason.
+      - Comment \`/quorum approve\` to start, or \`/quorum reject\` and the reason.
 
-      **Must hold afterwards**
+      **Required behavior**
       - **R1** \`keyOf\` gives a cell's key.
         - \`keyOf(1)\`: today \`throws TypeError\` → afterwards \`"n:1"\`
         - From the issue: “join two tables”
       - **R2** Rows are matched by key.
         - From the issue: “Please join”
 
-      **Stays as it is**
+      **Must not change**
       - **R3** Empty tables stay empty.
         - \`join([], [])\`: stays \`[]\`
 

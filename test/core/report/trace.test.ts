@@ -45,30 +45,30 @@ describe("the table from requirement to result", () => {
       |---|---|---|
       | R1 (must) | u1 | tests passed, 1 of them new |
       | R2 (must) | u1 | p99\\_ms &lt;= 200: measured 12 |
-      | R3 (stays) | u1 | waits for a person's review |
+      | R3 (stays) | u1 | awaiting review |
 
-      Every must has a result."
+      Every required behavior has a result."
     `);
   });
 
   it("says what a must still lacks, and nothing of what stays", () => {
-    expect(table(told([]))).toMatch(/A must without a result so far: R1, R2\.$/);
+    expect(table(told([]))).toMatch(/No result yet for: R1, R2\.$/);
     const missed = table(told([passed(["adds"]), measured(312)]));
     expect(missed).toContain("p99\\_ms &lt;= 200: measured 312, missed");
-    expect(missed).toMatch(/without a result so far: R2\.$/);
+    expect(missed).toMatch(/No result yet for: R2\.$/);
   });
 
   it("says that a person accepted what was merged all the same", () => {
     const shown = table(told([passed(["adds"]), measured(312), ...merged]));
     expect(shown.match(/accepted by a person when its unit was merged/g)).toHaveLength(2);
-    expect(shown).toMatch(/Every must has a result\.$/);
+    expect(shown).toMatch(/Every required behavior has a result\.$/);
   });
 
   it("leaves what no command measures to a person, and with a single unit to the review", () => {
     const unnamed = table(told([passed([])], { measures: {} }));
-    expect(unnamed.match(/waits for a person's review/g)).toHaveLength(2);
+    expect(unnamed.match(/awaiting review/g)).toHaveLength(2);
     const single = table({ ...told([passed([])], { measures: {} }), single: true });
-    expect(single.match(/for people to see when they review/g)).toHaveLength(2);
+    expect(single.match(/check during review/g)).toHaveLength(2);
   });
 
   it("tells in the status who must look, and at which pull request", () => {
@@ -82,10 +82,8 @@ describe("the table from requirement to result", () => {
           facts.looked(0, head, "green"),
         ]),
       );
-    expect(open(12)).toContain(
-      "R3 (read, not run) R3 holds. See for yourself on #100, then approve",
-    );
-    expect(open(312)).toContain("measured 312. Approve #100 to let it pass all the same");
+    expect(open(12)).toContain("R3 (read, not run) R3 holds. Review #100, then approve");
+    expect(open(312)).toContain("measured 312. Approve #100 to accept the result");
   });
 
   it("stays within its size", () => {
@@ -103,6 +101,6 @@ describe("the table from requirement to result", () => {
 
   it("has no line for requirements that are not asked for", () => {
     expect(traceTable(told([]), ["R3"], 8000)).not.toContain("R1");
-    expect(traceTable(told([]), ["R8"], 8000)).toBe("No requirement is named.");
+    expect(traceTable(told([]), ["R8"], 8000)).toBe("There are no requirements.");
   });
 });

@@ -1,5 +1,8 @@
-// `/quorum why`: every unit says what it waits for, every standstill its cause and next command.
+// The reply to `/quorum why`.
 import { describe, expect, it } from "vitest";
+import { fold } from "../run/facts.ts";
+import { eventsOf } from "../../golden/golden.ts";
+import { statusComment } from "../../../src/core/report/status.ts";
 import { explain } from "../../../src/core/report/why.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import * as story from "./story.ts";
@@ -14,9 +17,9 @@ describe("an explanation", () => {
     expect(why(story.inReview)).toMatchInlineSnapshot(`
       "**Quorum:** working · 0 of 2 units merged · $0.04 of $5.00 · 12 s
 
-      1 unit under way.
+      1 unit in progress.
 
-      - **u1** waits for CI test on bbbbbbbbbbbb: no check named test yet
+      - **u1** is waiting for CI test on bbbbbbbbbbbb: no check named test yet
 
       Waiting for others to be merged: 1 unit."
     `);
@@ -26,9 +29,9 @@ describe("an explanation", () => {
     expect(why(story.secondUnit)).toMatchInlineSnapshot(`
       "**Quorum:** working · 1 of 2 units merged · $0.04 of $5.00 · 15 s
 
-      1 unit under way.
+      1 unit in progress.
 
-      - **u2** waits for 1 solution"
+      - **u2** is waiting for 1 solution"
     `);
   });
 
@@ -36,7 +39,7 @@ describe("an explanation", () => {
     expect(why([...story.planned, ...story.failing()])).toMatchInlineSnapshot(`
       "**Quorum:** needs a person · 0 of 2 units merged · $0.04 of $5.00 · 8 s
 
-      No unit can move by itself.
+      Every active unit is waiting for you.
 
       - **u1** is blocked: 4 of 4 answers failed because the test "sorts" fails
         **Next:** Finish its best draft yourself, comment \`/quorum retry\` for new answers, or clarify the issue and comment \`/quorum stop\`, then \`/quorum run\`.
@@ -58,7 +61,7 @@ describe("an explanation", () => {
     expect(why(story.divided)).toMatchInlineSnapshot(`
       "**Quorum:** needs a person · 0 of 2 units merged · $0.04 of $5.00 · 9 s
 
-      No unit can move by itself.
+      Every active unit is waiting for you.
 
       - **u1** is blocked: the ballots are divided
         **Next:** Comment \`/quorum choose\` with a letter, as in \`/quorum choose A\`, or with your own words.
@@ -95,10 +98,10 @@ describe("an explanation", () => {
     expect(why(events)).toMatchInlineSnapshot(`
       "**Quorum:** working · 0 of 2 units merged · $0.04 of $5.00 · 11 s
 
-      1 unit under way.
+      1 unit in progress.
 
-      - **u1** waits for its pull request to be opened at bbbbbbbbbbbb
-        Opening the pull request failed 1 time: GitHub answered 503; tries again at 22:15:31 UTC.
+      - **u1** is waiting for its pull request to be opened at bbbbbbbbbbbb
+        Opening the pull request failed 1 time: GitHub answered 503; will retry at 22:15:31 UTC.
 
       Waiting for others to be merged: 1 unit."
     `);
@@ -110,9 +113,9 @@ describe("an explanation", () => {
     expect(why([...story.inReview, blocked])).toMatchInlineSnapshot(`
       "**Quorum:** needs a person · 0 of 2 units merged · $0.04 of $5.00 · 13 s
 
-      No unit can move by itself.
+      Every active unit is waiting for you.
 
-      - **u1** waits because changes were requested by mona
+      - **u1** is waiting because changes were requested by mona
         **Next:** On #12, dismiss the review or approve; or comment \`/quorum stop\`.
 
       Waiting for others to be merged: 1 unit."
@@ -152,4 +155,11 @@ describe("an explanation", () => {
       60_000,
     );
   });
+});
+
+it("gives the cause of a block once, as the status comment does", () => {
+  const run = fold(eventsOf("no-money"));
+  for (const text of [explain(run, run.at), statusComment(run)]) {
+    expect(text.match(/is used up/g)).toHaveLength(1);
+  }
 });

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
-import { wordsOf } from "../../../core/config/mistakes.ts";
+import { messageOf } from "../../../core/config/mistakes.ts";
 import { Refusal } from "../../verb.ts";
 import type { Checkout } from "../checkout.ts";
 import type { Toolchain } from "./toolchain.ts";
@@ -155,7 +155,7 @@ function parsed<T>(text: string, shape: z.ZodType<T>, file: string): T {
   if (read.success) return read.data;
   const [issue] = read.error.issues;
   const at = issue?.path.join(".") ?? "";
-  throw unreadable(file, `${at === "" ? "" : `${at}: `}${issue ? wordsOf(issue) : ""}`);
+  throw unreadable(file, `${at === "" ? "" : `${at}: `}${issue ? messageOf(issue) : ""}`);
 }
 
 function json(text: string, file: string): unknown {

@@ -1,4 +1,4 @@
-// The doctor's words: what was found on this machine, and what can be done with it.
+// The output of `doctor`: what was found on this machine, and what can be done with it.
 import { flat } from "../markdown.ts";
 
 /** `unset`: not there, and not needed by everything. */
@@ -58,9 +58,9 @@ function limitsOf(purpose: Purpose, model: boolean, sandbox: boolean): string {
   switch (purpose) {
     case "demo":
       if (!sandbox) return " without isolation, and only with the sample's own answers";
-      return model ? "" : ", with the sample's answer book; no model is set that can be asked";
+      return model ? "" : ", with the sample's answer book; no working model is configured";
     case "run":
-      return model ? "" : " with an answer book; no model is set that can be asked";
+      return model ? "" : " with an answer book; no working model is configured";
     case "start":
       return sandbox ? "" : "; without a sandbox CI alone verifies";
   }

@@ -1,4 +1,4 @@
-// How a run on somebody's own machine ended, in words for a terminal: there is no issue to answer.
+// The summary that a local run prints when it ends.
 import { unreachable } from "../../kernel.ts";
 import { branchOf } from "../../run/children/parent.ts";
 import type { Run } from "../../run/state.ts";
@@ -23,7 +23,7 @@ interface Place {
   readonly journal: string;
   /** What `QUORUM_SEED` must be for the same draws. */
   readonly seed: string;
-  /** The run's folder, and whether `--keep` named it: then the same command goes on there. */
+  /** The run's folder, and whether `--keep` named it: then the same command resumes it. */
   readonly folder: string;
   readonly kept: boolean;
   /** The open question, which may be that of a child run. */
@@ -33,22 +33,22 @@ interface Place {
 const unitsMax = 10;
 
 /**
- * What came of it, why it stands still where it does, what Quorum did, and what the person can do
+ * The outcome, the cause of any block, what Quorum did, and what the person can do
  * in this terminal. Text of models and repositories comes without control characters.
  */
 export function ending(run: Run, place: Place): string {
   const parts = [
     `Quorum: ${statusLine(run)}\n${usage(run.spend)}`,
     ...changesText(overviewOf(run), changesFile(place.folder)),
-    ...standing(run),
+    ...outcomeText(run),
     ...draftsOf(run).map(({ id }) => `Best draft of ${id}: ${draftFile(place.folder, id)}`),
     ...nextSteps(run, place),
     "Your checkout was not changed.",
     ...fetching(run, place),
   ];
   parts.push(
-    `The whole story: npm run quorum -- replay --journal ${quoted(place.journal)}\n` +
-      `The same draws again: QUORUM_SEED=${quoted(place.seed)} and the same command`,
+    `To replay the run: npm run quorum -- replay --journal ${quoted(place.journal)}\n` +
+      `To repeat it with the same seed: QUORUM_SEED=${quoted(place.seed)} and the same command`,
   );
   return parts.join("\n\n");
 }
@@ -67,7 +67,7 @@ function nextSteps(run: Run, place: Place): readonly string[] {
     const letter = question.options.length > 0 ? " --choose A (or another letter), or" : "";
     return [
       questionText(question),
-      `To answer: the same command with${keep}${letter} --choose 'your own words'`,
+      `To answer: run the same command with${keep}${letter} --choose 'your own words'`,
     ];
   }
   if (run.phase.kind === "failed") return [whatNext(run, place)];
@@ -75,31 +75,34 @@ function nextSteps(run: Run, place: Place): readonly string[] {
   if (limit) {
     const flags = `${keep} --budget ${quoted(doubled(run, limit))}`;
     return [
-      `Finished work is kept. To continue with a higher total: the same command with${flags}`,
+      `Finished work is kept. To continue with a higher total: run the same command with${flags}`,
     ];
   }
   if (whyInapplicable(run, "retried") !== null) return [];
-  return [whatNext(run, place), `To retry in this run: the same command${keep && ` with${keep}`}`];
+  return [
+    whatNext(run, place),
+    `To retry in this run: run the same command${keep && ` with${keep}`}`,
+  ];
 }
 
 /** Ends with one full stop, whether the text has one or not. */
 const sentence = (text: string, max: number): string => `${flat(text, max).replace(/\.$/, "")}.`;
 
-/** What came of it or why it does not go on: a paragraph for each thing that stands still. */
-export function standing(run: Run): readonly string[] {
+/** The outcome, or one paragraph for each cause that blocks the run. */
+export function outcomeText(run: Run): readonly string[] {
   const { phase } = run;
   switch (phase.kind) {
     case "done":
       if (run.noChange) return [`${capital(headline(run).doing)}.`, visible(run.noChange.reply)];
-      return [`The change is verified and waits on the branch ${resultOf(run)} for you to merge.`];
+      return [`The change is verified and ready to merge from the branch ${resultOf(run)}.`];
     case "failed":
-      return [`Quorum gave the run up: ${sentence(phase.because, 600)}`];
+      return [`The run failed: ${sentence(phase.because, 600)}`];
     case "blocked":
       return [`The run is blocked: ${sentence(phase.cause, 900)}`];
     case "stopped":
       return [`The run is stopped: ${sentence(phase.cause, 900)}`];
     case "units": {
-      const still = run.active.slice(0, unitsMax).map((i) => unitWords(run, i));
+      const still = run.active.slice(0, unitsMax).map((i) => unitParagraph(run, i));
       const left = run.active.length - still.length;
       return left > 0 ? [...still, `… and ${many(left, "more unit")}.`] : still;
     }
@@ -112,7 +115,7 @@ export function standing(run: Run): readonly string[] {
   }
 }
 
-function unitWords(run: Run, i: number): string {
+function unitParagraph(run: Run, i: number): string {
   const unit = run.plan.units[i];
   const state = run.units[i];
   const name = `${unit?.id ?? ""} “${flat(unit?.title ?? "", 80)}”`;
@@ -120,28 +123,27 @@ function unitWords(run: Run, i: number): string {
   const said = `${name} ${sentence(words, 900)}`;
   if (on !== "person" || state?.phase.kind !== "elected") return said;
   const branch = branchOf(run, i);
-  const next = `Nobody can review it here: look at ${branch} and merge it yourself.`;
+  const next = `A local run cannot be approved: review ${branch} and merge it yourself.`;
   return [said, ...flagMeanings(state.phase.won?.flags ?? []), next].join("\n");
 }
 
 /** What Quorum did about it, and what helps. */
 function whatNext(run: Run, place: Place): string {
   const { merged, spend } = run;
-  const kept = merged === 0 ? "merged nothing" : `kept the ${many(merged, "unit")} merged before`;
+  const kept = merged === 0 ? "merged nothing" : `kept ${many(merged, "merged unit")}`;
   const again = place.kept
     ? "then run the same command with a new folder for --keep: it starts from your last commit."
-    : "then run the same command again: it starts anew from your last commit.";
+    : "then run the same command again: it starts over from your last commit.";
   if (run.phase.kind === "failed" && run.baseTests === "unusable") {
-    return `Quorum asked no model for anything and ${kept}. Deal with the cause, ${again}`;
+    return `Quorum made no model calls and ${kept}. Fix the cause, ${again}`;
   }
   if (run.phase.kind === "failed") {
-    return `Quorum ${kept}. That is a mistake in Quorum: please report it with its whole story.`;
+    return `Quorum ${kept}. This is a bug in Quorum: please report it with the replay output.`;
   }
   if (spend.noAgreement === 0) {
-    const retry = place.kept ? "then run the same command again: it goes on." : again;
-    return `Quorum ${kept} and stopped. Deal with the cause, ${retry}`;
+    return `Quorum ${kept} and stopped. Fix the cause, ${place.kept ? "then retry." : again}`;
   }
-  return `Quorum ${kept}. Clarify the issue or ask other models, ${again}`;
+  return `Quorum ${kept}. Clarify the issue or try other models, ${again}`;
 }
 
 /** A refspec with a star names whole refs, or git fetches nothing and does not say so. */
@@ -159,7 +161,7 @@ function fetching(run: Run, { repo, git }: Place): readonly string[] {
     ...(run.phase.kind === "done" ? [`merge ${resultOf(run)}`] : []),
   ];
   const lines = commands.map((command) => `  git -C ${quoted(repo)} ${command}`);
-  return [["To fetch what was made:", ...lines].join("\n")];
+  return [["To fetch the changes:", ...lines].join("\n")];
 }
 
 /** The branch that holds the run's work once it is fetched. */

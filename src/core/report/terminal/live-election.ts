@@ -13,7 +13,7 @@ export function answeredLine(event: EventOf<"answered">, run: Run): string {
   const name = `${sampleNames[role]} ${n + 1}${round > 0 ? ` of round ${round + 1}` : ""}`;
   // Usable tests end no election, and may arrive after it has ended.
   const decides = role !== "tests" || answer.kind === "spoiled";
-  return line(event, run, `${name}: ${flat(answerWords(answer), 160)}`, decides);
+  return line(event, run, `${name}: ${flat(answerSummary(answer), 160)}`, decides);
 }
 
 /** `u1 ran version 3fa2c1d: 24 calls, 6 of 6 new tests pass`. */
@@ -37,7 +37,7 @@ function line({ unit, attempt }: ElectionRef, run: Run, words: string, decides =
 
 const noUnits = { answer: "an answer", holds: "holds already", question: "a question" } as const;
 
-function answerWords(answer: Answer): string {
+function answerSummary(answer: Answer): string {
   switch (answer.kind) {
     case "brief": {
       const { brief } = answer;

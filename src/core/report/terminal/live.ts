@@ -1,15 +1,15 @@
-// One line a fact for whoever watches a run in a terminal; outside text comes without controls.
+// One terminal line per event, with control characters removed from untrusted text.
 import { unreachable } from "../../kernel.ts";
 import type { ChildEvent } from "../../run/children/event.ts";
 import { isAboutChild } from "../../run/children/parent.ts";
-import type { Event, EventOf } from "../../run/event.ts";
+import type { CommandEvent, Event, EventOf } from "../../run/event.ts";
 import type { Run } from "../../run/state.ts";
 import { headline } from "../headline.ts";
 import { flat } from "../markdown.ts";
 import { many, short } from "../numbers.ts";
 import { answeredLine, observedLine } from "./live-election.ts";
-import { isOrder, type Order } from "../../run/control.ts";
-import { budgetWords } from "../budget.ts";
+import { isCommand } from "../../run/commands.ts";
+import { budgetText } from "../budget.ts";
 
 const lineMax = 300;
 
@@ -19,12 +19,12 @@ const lineMax = 300;
  * @returns a line without line break, or null when there is nothing to tell.
  */
 export function oneLine(event: Event, run: Run): string | null {
-  const words = wordsOf(event, run);
+  const words = messageOf(event, run);
   return words === null ? null : flat(words, lineMax);
 }
 
-function wordsOf(event: Event, run: Run): string | null {
-  if (isOrder(event)) return ordered(event);
+function messageOf(event: Event, run: Run): string | null {
+  if (isCommand(event)) return commanded(event);
   if (isAboutChild(event)) return `${idOf(run, event.unit)} ${ofChild(event)}`;
   switch (event.kind) {
     case "started":
@@ -32,11 +32,7 @@ function wordsOf(event: Event, run: Run): string | null {
     case "answered":
       return answeredLine(event, run);
     case "rehearsed":
-      return rehearsed(event);
-    case "budgetRaised":
-      return `the budget was raised to ${budgetWords(event)}`;
-    case "chosen":
-      return `${event.by.login} chose: ${event.text}`;
+      return baseTested(event);
     case "verified":
       return `${idOf(run, event.unit)} verification ${event.verdict}: ${event.because}`;
     case "measured":
@@ -45,19 +41,19 @@ function wordsOf(event: Event, run: Run): string | null {
     case "observed":
       return observedLine(event, run);
     case "lineOpened":
-      return `branch ${run.branch.name} stands at ${short(event.head)}`;
+      return `branch ${run.branch.name} is at ${short(event.head)}`;
     case "lineMoved":
-      return lineMoved(event, run);
+      return branchMoved(event, run);
     case "pushed":
       return `${idOf(run, event.unit)} pushed ${short(event.head)} onto ${short(event.onto)}`;
     case "displaced":
-      return `${idOf(run, event.unit)} displaced (${event.because}): ${event.detail}`;
+      return `${idOf(run, event.unit)} cannot continue (${event.because}): ${event.detail}`;
     case "takenOver":
       return `${idOf(run, event.unit)} resumes from ${event.head ? short(event.head) : "scratch"}`;
     case "opened":
       return `${idOf(run, event.unit)} pull request #${event.pull} opened`;
     case "looked":
-      return looked(event, run);
+      return pullPolled(event, run);
     case "gatePosted":
       return `${idOf(run, event.unit)} gate on ${short(event.head)}: ${event.conclusion}`;
     case "merged":
@@ -65,16 +61,15 @@ function wordsOf(event: Event, run: Run): string | null {
     case "finalOpened":
       return `${event.draft ? "draft" : "final"} pull request #${event.pull} opened`;
     case "lineLooked":
-      return `CI on the line at ${short(event.head)}: ${event.ci} (${event.because})`;
+      return `CI on the run branch at ${short(event.head)}: ${event.ci} (${event.because})`;
     case "faltered":
-      return faltered(event, run);
+      return actionFailed(event, run);
     case "failed":
       return `failed: ${event.because}`;
     case "upgraded":
       return "Quorum was updated: merged units stay, and a new brief covers what is left";
     case "resumed":
-      return `the run was taken up again: ${headline(run).doing}`;
-    case "commandRefused":
+      return `the run was resumed: ${headline(run).doing}`;
     case "called":
     case "tested":
     case "reserved":
@@ -85,8 +80,14 @@ function wordsOf(event: Event, run: Run): string | null {
   }
 }
 
-function ordered(event: EventOf<Order>): string {
+function commanded(event: CommandEvent): string | null {
   switch (event.kind) {
+    case "commandRefused":
+      return null;
+    case "budgetRaised":
+      return `the budget was raised to ${budgetText(event)}`;
+    case "chosen":
+      return `${event.by.login} chose: ${event.text}`;
     case "approved":
       return `the brief was approved by ${event.by.login}`;
     case "rejected":
@@ -94,7 +95,7 @@ function ordered(event: EventOf<Order>): string {
     case "stopped":
       return `stopped by ${event.by.login}${event.because ? `: ${event.because}` : ""}`;
     case "retried":
-      return `${event.by.login} asked for another try`;
+      return `${event.by.login} requested a retry`;
   }
 }
 
@@ -104,29 +105,29 @@ const started = ({ run, issue, base }: EventOf<"started">): string =>
 function ofChild(event: ChildEvent): string {
   switch (event.kind) {
     case "childNamed":
-      return `is left to a child run, on issue #${event.issue}`;
+      return `is delegated to a child run on issue #${event.issue}`;
     case "childStarted":
       return `child run ${event.run} started at ${short(event.base)}`;
     case "childSeen":
       return `child run ${event.view.standing}: ${event.view.because}`;
     case "childTold":
-      return `child run was told: ${event.order}`;
+      return `forwarded to the child run: ${event.order}`;
     case "childClosed":
-      return `pull request #${event.pull} of its child run was closed: nothing came of it`;
+      return `pull request #${event.pull} of its child run was closed without merging`;
     default:
       return unreachable(event);
   }
 }
 
-function rehearsed({ because, tests }: EventOf<"rehearsed">): string {
-  if (because !== null) return `given up before a sample was bought: ${because}`;
-  return `the test command names ${many(tests, "test")} on the base`;
+function baseTested({ because, tests }: EventOf<"rehearsed">): string {
+  if (because !== null) return `failed before the first model call: ${because}`;
+  return `the test command reports ${many(tests, "test")} on the base`;
 }
 
-function faltered({ key, because }: EventOf<"faltered">, run: Run): string {
-  const falter = run.retries.get(key);
-  if (falter?.lasting) return `${key} failed: ${because}`;
-  const times = falter && falter.times > 1 ? ` ${falter.times} times` : "";
+function actionFailed({ key, because }: EventOf<"faltered">, run: Run): string {
+  const retry = run.retries.get(key);
+  if (retry?.lasting) return `${key} failed: ${because}`;
+  const times = retry && retry.times > 1 ? ` ${retry.times} times` : "";
   return `${key} failed${times} and is tried again: ${because}`;
 }
 
@@ -135,10 +136,10 @@ function merged({ unit, commit }: EventOf<"merged">, run: Run): string {
   return `${idOf(run, unit)} merged as ${short(commit)} (${progress})`;
 }
 
-const lineMoved = ({ head }: EventOf<"lineMoved">, { branch: line }: Run): string =>
+const branchMoved = ({ head }: EventOf<"lineMoved">, { branch }: Run): string =>
   head === null
-    ? `branch ${line.name} is gone`
-    : `branch ${line.name} was moved to ${short(head)} by somebody else`;
+    ? `branch ${branch.name} is gone`
+    : `branch ${branch.name} was moved to ${short(head)} by somebody else`;
 
 const idOf = (run: Run, i: number): string => run.plan.units[i]?.id ?? `unit ${i}`;
 
@@ -148,11 +149,11 @@ function measured(event: EventOf<"measured" | "lineMeasured">, run: Run): string
     return `${requirement} ${metric} ${value ?? because}`;
   });
   const where =
-    event.kind === "measured" ? idOf(run, event.unit) : `the finished line at ${short(event.head)}`;
+    event.kind === "measured" ? idOf(run, event.unit) : `the run branch at ${short(event.head)}`;
   return `${where} measured: ${list.join(", ") || "nothing"}`;
 }
 
-function looked(event: EventOf<"looked">, run: Run): string {
+function pullPolled(event: EventOf<"looked">, run: Run): string {
   const people = [
     ...event.changesRequestedBy.map((login) => `${login} requested changes`),
     ...event.approvedBy.map((login) => `${login} approved`),

@@ -1,4 +1,4 @@
-// The doctor's words: findings in order, then one verdict for each thing that people want to do.
+// The output of `doctor`.
 import { describe, expect, it } from "vitest";
 import {
   readinessLines,
@@ -64,8 +64,8 @@ describe("what a machine is ready for", () => {
     `);
     expect(verdicts(found({ model: "bad" })).map((one) => one.words)).toMatchInlineSnapshot(`
       [
-        "npm run demo: ready, with the sample's answer book; no model is set that can be asked",
-        "npm run quorum -- run: ready with an answer book; no model is set that can be asked",
+        "npm run demo: ready, with the sample's answer book; no working model is configured",
+        "npm run quorum -- run: ready with an answer book; no working model is configured",
         "npm start: not ready: see model above",
       ]
     `);

@@ -35,17 +35,17 @@ describe("the end of a run at the terminal", () => {
 
       2 other calls that were tried give the same as today.
 
-      The change is verified and waits on the branch quorum/7-k3fa for you to merge.
+      The change is verified and ready to merge from the branch quorum/7-k3fa.
 
       Your checkout was not changed.
 
-      To fetch what was made:
+      To fetch the changes:
         git -C /src/tables fetch /tmp/q/t.git 'refs/heads/quorum/*:refs/heads/quorum/*'
         git -C /src/tables diff HEAD...quorum/7-k3fa
         git -C /src/tables merge quorum/7-k3fa
 
-      The whole story: npm run quorum -- replay --journal /tmp/q/journal.db
-      The same draws again: QUORUM_SEED=7 and the same command"
+      To replay the run: npm run quorum -- replay --journal /tmp/q/journal.db
+      To repeat it with the same seed: QUORUM_SEED=7 and the same command"
     `);
   });
 
@@ -58,23 +58,23 @@ describe("the end of a run at the terminal", () => {
 
       Best draft of u1: /tmp/q/draft-u1.diff
 
-      Quorum merged nothing. Clarify the issue or ask other models, then run the same command again: it starts anew from your last commit.
+      Quorum merged nothing. Clarify the issue or try other models, then run the same command again: it starts over from your last commit.
 
-      To retry in this run: the same command with --keep /tmp/q
+      To retry in this run: run the same command with --keep /tmp/q
 
       Your checkout was not changed.
 
-      The whole story: npm run quorum -- replay --journal /tmp/q/journal.db
-      The same draws again: QUORUM_SEED=7 and the same command"
+      To replay the run: npm run quorum -- replay --journal /tmp/q/journal.db
+      To repeat it with the same seed: QUORUM_SEED=7 and the same command"
     `);
   });
 
   it("in a folder that `--keep` named says that the same command tries again there", () => {
     const words = told([...story.planned, ...story.failing()], { ...place, kept: true });
     expect(words).toContain(
-      "or ask other models, then run the same command with a new folder for --keep",
+      "or try other models, then run the same command with a new folder for --keep",
     );
-    expect(words).toMatch(/^To retry in this run: the same command$/m);
+    expect(words).toMatch(/^To retry in this run: run the same command$/m);
     expect(told(story.finished, { ...place, kept: true })).not.toContain("retry");
   });
 
@@ -93,18 +93,18 @@ describe("the end of a run at the terminal", () => {
 
         1 other call that was tried gives the same as today.
 
-        u1 “Add keyOf” waits because an approving review is needed: large.
+        u1 “Add keyOf” is waiting because an approving review is needed: large.
         - \`large\`: The change is larger than a reviewer should be asked for, and was not split; please look at it whole.
-        Nobody can review it here: look at quorum/7-k3fa.u1-add-keyof and merge it yourself.
+        A local run cannot be approved: review quorum/7-k3fa.u1-add-keyof and merge it yourself.
 
         Your checkout was not changed.
 
-        To fetch what was made:
+        To fetch the changes:
           git -C /src/tables fetch /tmp/q/t.git 'refs/heads/quorum/*:refs/heads/quorum/*'
           git -C /src/tables diff HEAD...quorum/7-k3fa.u1-add-keyof
 
-        The whole story: npm run quorum -- replay --journal /tmp/q/journal.db
-        The same draws again: QUORUM_SEED=7 and the same command"
+        To replay the run: npm run quorum -- replay --journal /tmp/q/journal.db
+        To repeat it with the same seed: QUORUM_SEED=7 and the same command"
       `);
   });
 
@@ -127,18 +127,18 @@ describe("the end of a run at the terminal", () => {
 
       The run is blocked: the run's budget of $5.00 is used up ($4.99 spent).
 
-      Quorum kept the 1 unit merged before and stopped. Deal with the cause, then run the same command again: it starts anew from your last commit.
+      Quorum kept 1 merged unit and stopped. Fix the cause, then run the same command again: it starts over from your last commit.
 
-      To retry in this run: the same command with --keep /tmp/q
+      To retry in this run: run the same command with --keep /tmp/q
 
       Your checkout was not changed.
 
-      To fetch what was made:
+      To fetch the changes:
         git -C /src/tables fetch /tmp/q/t.git 'refs/heads/quorum/*:refs/heads/quorum/*'
         git -C /src/tables diff HEAD...quorum/7-k3fa
 
-      The whole story: npm run quorum -- replay --journal /tmp/q/journal.db
-      The same draws again: QUORUM_SEED=7 and the same command"
+      To replay the run: npm run quorum -- replay --journal /tmp/q/journal.db
+      To repeat it with the same seed: QUORUM_SEED=7 and the same command"
     `);
   });
 
@@ -149,17 +149,17 @@ describe("the end of a run at the terminal", () => {
       { kind: "rehearsed", at, because, tests: 0 },
     ];
     expect(told(events)).toMatchInlineSnapshot(`
-      "Quorum: failed · no plan yet · $0.00 of $5.00 · 1 s
+      "Quorum: failed · no brief yet · $0.00 of $5.00 · 1 s
       0 model calls · 0 input tokens · 0 full test runs
 
-      Quorum gave the run up: the output names no tests; set the test command to one like \`pytest -v\`.
+      The run failed: the output names no tests; set the test command to one like \`pytest -v\`.
 
-      Quorum asked no model for anything and merged nothing. Deal with the cause, then run the same command again: it starts anew from your last commit.
+      Quorum made no model calls and merged nothing. Fix the cause, then run the same command again: it starts over from your last commit.
 
       Your checkout was not changed.
 
-      The whole story: npm run quorum -- replay --journal /tmp/q/journal.db
-      The same draws again: QUORUM_SEED=7 and the same command"
+      To replay the run: npm run quorum -- replay --journal /tmp/q/journal.db
+      To repeat it with the same seed: QUORUM_SEED=7 and the same command"
     `);
   });
 
@@ -169,17 +169,17 @@ describe("the end of a run at the terminal", () => {
       { kind: "failed", at, because: "push/0: no such\u001b[2J thing." },
     ];
     expect(told(events)).toMatchInlineSnapshot(`
-      "Quorum: failed · no plan yet · $0.00 of $5.00 · 1 s
+      "Quorum: failed · no brief yet · $0.00 of $5.00 · 1 s
       0 model calls · 0 input tokens · 0 full test runs
 
-      Quorum gave the run up: push/0: no such[2J thing.
+      The run failed: push/0: no such[2J thing.
 
-      Quorum merged nothing. That is a mistake in Quorum: please report it with its whole story.
+      Quorum merged nothing. This is a bug in Quorum: please report it with the replay output.
 
       Your checkout was not changed.
 
-      The whole story: npm run quorum -- replay --journal /tmp/q/journal.db
-      The same draws again: QUORUM_SEED=7 and the same command"
+      To replay the run: npm run quorum -- replay --journal /tmp/q/journal.db
+      To repeat it with the same seed: QUORUM_SEED=7 and the same command"
     `);
   });
 
@@ -204,12 +204,12 @@ describe("the end of a run at the terminal", () => {
         A  "  " (2 of 2 agents)
         B  " " (as today; 0 of 2 agents)
 
-      To answer: the same command with --keep /tmp/q --choose A (or another letter), or --choose 'your own words'
+      To answer: run the same command with --keep /tmp/q --choose A (or another letter), or --choose 'your own words'
 
       Your checkout was not changed.
 
-      The whole story: npm run quorum -- replay --journal /tmp/q/journal.db
-      The same draws again: QUORUM_SEED=7 and the same command"
+      To replay the run: npm run quorum -- replay --journal /tmp/q/journal.db
+      To repeat it with the same seed: QUORUM_SEED=7 and the same command"
     `);
   });
 

@@ -13,7 +13,7 @@ it("tells a run from the trigger to the final pull request", () => {
     "run 42/7-k3fa: “Join two tables” on main at aaaaaaaaaaaa
     brief proposal 1: 2 units
     brief ballot 1: approves 1 of 1 → brief elected, 2 units: u1, u2 ← u1
-    branch quorum/7-k3fa stands at aaaaaaaaaaaa
+    branch quorum/7-k3fa is at aaaaaaaaaaaa
     u1 solution 1: version a, 1 changed line
     u1 solution 2: version a, 1 changed line
     u1 ran today's code: 2 calls

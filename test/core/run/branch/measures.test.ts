@@ -1,7 +1,7 @@
 // Numbers that a requirement demands are measured once more on the finished run branch.
 import { describe, expect, it } from "vitest";
 import type { Config } from "../../../../src/core/config/config.ts";
-import { asks } from "../../../../src/core/report/headline.ts";
+import { asks, headline } from "../../../../src/core/report/headline.ts";
 import { finalPull } from "../../../../src/core/report/pull.ts";
 import { whyInapplicable } from "../../../../src/core/report/inapplicable.ts";
 import type { Event, Started } from "../../../../src/core/run/event.ts";
@@ -108,7 +108,7 @@ describe("the finished run branch", () => {
 
   it("shows what it measured in the final pull request", () => {
     expect(finalPull(plus(closing(12), onLine(34))).body).toContain(
-      "p99\\_ms &lt;= 200: measured 34 on the finished line",
+      "p99\\_ms &lt;= 200: measured 34 on the run branch",
     );
   });
 });
@@ -124,9 +124,9 @@ describe("a threshold that the finished run branch misses", () => {
     });
     expect(due(run)).toEqual([]);
     const [ask] = asks(run);
-    expect(ask?.because).toContain(bar);
-    expect(ask?.ask).toContain("Comment `/quorum approve` to let it pass all the same");
-    expect(ask?.ask).toContain("`quorum/7-aaaa`, then `/quorum retry`");
+    expect(headline(run).doing).toContain(bar);
+    expect(ask?.ask).toContain("Comment `/quorum approve` to accept the result");
+    expect(ask?.ask).toContain("`quorum/7-aaaa` and comment `/quorum retry`");
   });
 
   it("is asked about once, and not for an older head", () => {
@@ -145,7 +145,7 @@ describe("a threshold that the finished run branch misses", () => {
     expect(whyInapplicable(run, "approved")).toBeNull();
     const passed = plus(run, approved);
     expect(due(passed)).toEqual(["openFinal/ready"]);
-    expect(finalPull(passed).body).toContain("on the finished line, maintainer let it pass");
+    expect(finalPull(passed).body).toContain("on the run branch, maintainer accepted it");
     expect(due(plus(passed, { kind: "lineMoved", at: 0, head: moved }))).toEqual([
       `measureLine/${moved}`,
     ]);

@@ -227,6 +227,6 @@ describe("a child run", () => {
     const { because } = stateOf(twice, 1).dropped[0] ?? { because: "" };
     const words = childClosing(twice, 1, { attempt: 1, pull: 20, because });
     expect(words.body.startsWith(words.marker)).toBe(true);
-    expect(words.body).toContain("u2 of #7 does not take it. CI was red on");
+    expect(words.body).toContain("u2 of #7 cannot use it. CI was red on");
   });
 });
