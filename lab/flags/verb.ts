@@ -1,12 +1,7 @@
 // `flags`: how often each red flag spoiled or marked a sample in a journal's runs.
 import { existsSync } from "node:fs";
-import {
-  noFlagging,
-  samplesIn,
-  withSample,
-  type Flagging,
-} from "../../src/core/run/history/flagging.ts";
-import { flagRows, flagTable } from "../../src/core/report/flags.ts";
+import { noFlagging, samplesIn, withSample, type Flagging } from "./count.ts";
+import { flagRows, flagTable } from "./table.ts";
 import { many } from "../../src/core/report/numbers.ts";
 import { fold, type Visitor } from "../../src/engine/journal/fold.ts";
 import { openReader } from "../../src/sqlite/reader.ts";

@@ -6,7 +6,7 @@ import {
   misusedReply,
   notPermittedReply,
   unknownReply,
-} from "../../core/command/words.ts";
+} from "../../core/command/replies.ts";
 import { unreachable } from "../../core/kernel.ts";
 import type { Outcome } from "../webhook/outcome.ts";
 import { atLeast } from "../api/permission.ts";

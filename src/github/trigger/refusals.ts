@@ -1,5 +1,5 @@
 // What Quorum says when a label or command starts no run, and what the person can do.
-import { quoted } from "../../core/command/words.ts";
+import { quoted } from "../../core/command/replies.ts";
 import { fenced, flat } from "../../core/report/markdown.ts";
 import { shortName, type RunId } from "../../core/run/names.ts";
 

@@ -1,6 +1,6 @@
 // Stops or ends a run when its issue is closed, deleted, transferred or unlabelled.
 import type { Event } from "../../core/run/event.ts";
-import { quoted } from "../../core/command/words.ts";
+import { quoted } from "../../core/command/replies.ts";
 import { unreachable } from "../../core/kernel.ts";
 import type { Outcome } from "../webhook/outcome.ts";
 import { atLeast } from "../api/permission.ts";

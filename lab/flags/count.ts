@@ -1,7 +1,7 @@
 // How often each red flag spoiled or marked a sample: a fold of events of either journal format.
-import type { Stored } from "../format1/event.ts";
-import { modelOf } from "../election/origin.ts";
-import type { Run } from "../state.ts";
+import type { Stored } from "../../src/core/run/format1/event.ts";
+import { modelOf } from "../../src/core/run/election/origin.ts";
+import type { Run } from "../../src/core/run/state.ts";
 
 /** The red flags of one sample. */
 interface Flagged {

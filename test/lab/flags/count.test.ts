@@ -1,8 +1,8 @@
 // Red flags are counted from the events of both journal formats.
 import { expect, it } from "vitest";
-import { noFlagging, samplesIn, withSample } from "../../../../src/core/run/history/flagging.ts";
-import { code, spoiled } from "../answers.ts";
-import { answered, fold, lineOpened, startedWith } from "../facts.ts";
+import { noFlagging, samplesIn, withSample } from "../../../lab/flags/count.ts";
+import { code, spoiled } from "../../core/run/answers.ts";
+import { answered, fold, lineOpened, startedWith } from "../../core/run/facts.ts";
 
 const models = ["big", "small"].map((name) => ({ name, weight: 1 }));
 const run = fold(startedWith({ models, strata: 2 }));
