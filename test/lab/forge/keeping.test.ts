@@ -119,7 +119,7 @@ describe("a forge that is kept", () => {
     expect(git(first.git, "rev-parse", "refs/heads/peas").trim()).toBe(beans);
   });
 
-  it("has no CI, whose jobs would not go on", async () => {
+  it("has no CI, whose jobs would not continue", async () => {
     const run = () => Promise.reject(new Error("asked"));
     const both = startForge({ dir: join(folder, "ci"), keep: true, ci: { run } });
     await expect(both).rejects.toThrow(/^A forge with a CI cannot be kept/);
