@@ -84,7 +84,7 @@ describe("the money of a run", () => {
     expect(books.uncovered).toBe(0);
     const { phase } = one.run();
     expect(phase.kind).toBe("blocked");
-    const cause = "the run's budget of $0.00 is used up ($0.00 spent)";
+    const cause = "the run's budget of $0.00 may not cover the next model call ($0.00 spent)";
     expect(phase).toMatchObject({ cause, budget: "runUsd" });
   });
 

@@ -97,7 +97,7 @@ export function overBudget(
 ): OutsideError {
   const because = inFlight
     ? `${name} is promised to calls in flight`
-    : `${name} is used up (${spent})`;
+    : `${name} may not cover the next model call (${spent})`;
   return new OutsideError(because, { outcome: "none", lasting: !inFlight, unit, budget });
 }
 

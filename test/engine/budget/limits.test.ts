@@ -51,7 +51,9 @@ describe("a unit's budget", () => {
     const [one, asked] = await played({ unitUsd: 9 / 1e6 });
     expect(asked).toBe(0);
     expect(one.run().phase.kind).toBe("units");
-    expect(causeOf(one, 0)).toBe("the unit's budget of $0.00 is used up ($0.00 spent)");
+    expect(causeOf(one, 0)).toBe(
+      "the unit's budget of $0.00 may not cover the next model call ($0.00 spent)",
+    );
   });
 
   it("lets calls wait for those in flight, which may come out cheaper", async () => {
@@ -76,7 +78,9 @@ describe("a unit's budget", () => {
   it("counts tokens as well", async () => {
     const [one, asked] = await played({ unitTokens: 78 + 10 });
     expect(asked).toBe(2);
-    expect(causeOf(one, 0)).toMatch(/^the unit's budget of 88 tokens is used up \(11 taken\)$/);
+    expect(causeOf(one, 0)).toMatch(
+      /^the unit's budget of 88 tokens may not cover the next model call \(11 taken\)$/,
+    );
     const [enough] = await played({ unitTokens: 78 + 11 });
     expect(enough.run().phase.kind).toBe("done");
   });
@@ -88,7 +92,7 @@ describe("a run's budget of tokens", () => {
     expect(asked).toBe(3);
     const { phase } = one.run();
     expect(phase.kind === "blocked" && phase.cause).toBe(
-      "the run's budget of 110 tokens is used up (33 taken)",
+      "the run's budget of 110 tokens may not cover the next model call (33 taken)",
     );
     const [enough] = await played({ runTokens: 3 * 11 + 78 });
     expect(enough.run().phase.kind).toBe("done");
@@ -142,7 +146,9 @@ describe("a call that brings no answer and may have been billed all the same", (
     const [one, asked] = await played({ unitUsd: 29 / 1e6, repositoryDayUsd: 1 }, days, lost);
     expect(asked).toBe(4);
     expect(stateOf(one.run(), 0)).toMatchObject({ spend: { microUsd: 20, tokens: 156 } });
-    expect(causeOf(one, 0)).toMatch(/^the unit's budget of \$0\.00 is used up/);
+    expect(causeOf(one, 0)).toMatch(
+      /^the unit's budget of \$0\.00 may not cover the next model call/,
+    );
     expect(one.run().spend).toMatchObject({ spent: 40, tokens: 312, calls: 4 });
     expect(days.read("2023-11-14 repository 1")).toBe(40);
     days.close();
