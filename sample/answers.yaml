@@ -83,10 +83,20 @@ brief:
     - why: quotes what the issue does not say
       change: [{ from: is aligned to the right, to: is aligned to the decimal point }]
 
+# Two ballots can err together and refuse a right result. The unit then needs its own `brief`.
 units:
   # Both test authors demand something that the issue does not.
   - unit: Give cells a key
     aliases: [Add keyOf]
+    brief:
+      right:
+        - text: |
+            kind: change
+            unit: Give cells a key
+            does: Add keyOf(cell) to src/value.js. Keys are equal for cells that differ in case or spaces alone.
+            lines: 7
+            files: src/value.js
+            tests: test/key.test.js
     code:
       right:
         - text: |
@@ -142,6 +152,16 @@ units:
   # One answer spans two files.
   - unit: Join two tables on a column
     aliases: [Add join]
+    brief:
+      right:
+        - text: |
+            kind: change
+            unit: Join two tables on a column
+            does: Add join(left, right, on, kind = "inner"), which matches cells by keyOf. Export both.
+            lines: 25
+            files: src/join.js, src/index.js
+            context: src/table.js
+            tests: test/join.test.js
     code:
       right:
         - text: |
@@ -230,6 +250,16 @@ units:
 
   # An existing test must change, and all agents misread "comes last" until a ballot tells them.
   - unit: Group rows by their key
+    brief:
+      right:
+        - text: |
+            kind: change
+            unit: Group rows by their key
+            does: groupBy groups by keyOf, and names a group by the trimmed cell of its first row.
+            lines: 12
+            files: src/group.js#groupBy
+            tests: test/spelling.test.js
+            outdated: every spelling is its own group
     code:
       odds: { right: 0, wrong: 84 }
       retry: { right: 1 }
@@ -304,6 +334,15 @@ units:
 
   # One row of the script differs from run to run.
   - unit: Join and save reports
+    brief:
+      right:
+        - text: |
+            kind: change
+            unit: Join and save reports
+            does: report(source, by, options) left-joins options.join before it counts, and awaits options.save(text).
+            lines: 12
+            files: src/report.js#report
+            tests: test/report.test.js
     code:
       right:
         - text: |
@@ -371,6 +410,15 @@ units:
 
   # All agents write the same regression, which passes every test: a number as a cell now throws.
   - unit: Align numbers to the right
+    brief:
+      right:
+        - text: |
+            kind: change
+            unit: Align numbers to the right
+            does: renderText pads a column at the start if it has cells that are not blank and all of them are numeric.
+            lines: 10
+            files: src/render.js#renderText
+            tests: test/render.test.js
     code:
       odds: { right: 0, wrong: 84 }
       retry: { right: 1 }
@@ -440,6 +488,15 @@ units:
   # One wrong answer fails existing tests, so its agent is told and tries again.
   - unit: Read no more rows than wanted
     aliases: [Add a limit to readTable]
+    brief:
+      right:
+        - text: |
+            kind: change
+            unit: Read no more rows than wanted
+            does: readTable takes options.limit, the most rows after the heading, and stops reading there.
+            lines: 6
+            files: src/read.js#readTable
+            tests: test/read.test.js
     code:
       right:
         - text: |

@@ -1,6 +1,8 @@
 // The sample: its answers are what the book calls them, and a run overcomes each planted fault.
 import { readdirSync } from "node:fs";
 import { beforeAll, describe, expect, it } from "vitest";
+import { syntax } from "./desk.ts";
+import { openBook } from "../../src/book/model.ts";
 import { differing, treeAfter } from "../../src/book/edits.ts";
 import { heldBackFailures, wrongUnits } from "../../lab/demo/heldback.ts";
 import { top } from "../tidy/source.ts";
@@ -109,4 +111,26 @@ describe("a run on the sample", () => {
       { unit: "u4", failed: ["b"] },
     ]);
   });
+});
+
+it("every unit recovers with a new brief after ballots refuse right code", async () => {
+  const voting = (right: number) =>
+    openBook({ book: { ...book, choice: { right, other: 0, none: 1 - right } }, seed: 1, syntax });
+  const rebriefed = new Set<string | undefined>();
+  const { run } = await play(book, {
+    ...sample,
+    ...unchecked,
+    model: {
+      costMax: () => 0,
+      sample(prompt, draw) {
+        const { task, unit } = prompt.about;
+        if (task.role === "brief") rebriefed.add(unit?.id);
+        const errs = task.role === "review" && !rebriefed.has(unit?.id);
+        return voting(errs ? 0 : 1).sample(prompt, draw);
+      },
+    },
+  });
+  expect(run.units).toMatchObject(
+    book.units.map(() => ({ rebriefed: true, phase: { kind: "merged" } })),
+  );
 });
