@@ -3,7 +3,7 @@ import { visible } from "../core/report/markdown.ts";
 import { errorMessage } from "../core/report/terminal/unexpected-error.ts";
 import type { Log } from "../engine/log.ts";
 import { asInvoked } from "./invocation.ts";
-import { troubleOf } from "./trouble.ts";
+import { troubleOf } from "./unexpected-error.ts";
 
 /**
  * refused: the run did not end well, or the machine, the repository or a setting refuses · misuse:

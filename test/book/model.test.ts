@@ -13,7 +13,7 @@ import type { Assignment } from "../../src/core/election/task.ts";
 import type { Result } from "../../src/core/kernel.ts";
 import { readEdits } from "../../src/core/patch/format.ts";
 import { treeOf } from "../sandbox/job.ts";
-import { syntax } from "./desk.ts";
+import { syntax } from "./prompts.ts";
 import { bookOf, documented } from "./stage.ts";
 
 function value<T>(result: Result<T, string>): T {

@@ -1,7 +1,7 @@
 // The sample: its answers are what the book calls them, and a run overcomes each planted fault.
 import { readdirSync } from "node:fs";
 import { beforeAll, describe, expect, it } from "vitest";
-import { syntax } from "./desk.ts";
+import { syntax } from "./prompts.ts";
 import { openBook } from "../../src/book/model.ts";
 import { differing, treeAfter } from "../../src/book/edits.ts";
 import { heldBackFailures, wrongUnits } from "../../lab/demo/heldback.ts";

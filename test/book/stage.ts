@@ -13,7 +13,7 @@ import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
 import { openPlain } from "../../lab/demo/no-sandbox.ts";
 import type { Setting } from "../../lab/simulate/whole-run.ts";
 import { top } from "../tidy/source.ts";
-import { syntax } from "./desk.ts";
+import { syntax } from "./prompts.ts";
 import { wholeRun } from "./whole-run.ts";
 
 export const read = (path: string): string => readFileSync(join(top, path), "utf8");

@@ -1,6 +1,6 @@
 // The whole run of the simulation at the desk that all tests share.
 import { wholeRun as atDesk, type Ended, type Setting } from "../../lab/simulate/whole-run.ts";
-import { desk } from "./desk.ts";
+import { desk } from "./prompts.ts";
 
 export type { Ended } from "../../lab/simulate/whole-run.ts";
 
