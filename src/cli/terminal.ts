@@ -3,7 +3,7 @@ import { visible } from "../core/report/markdown.ts";
 import { errorMessage } from "../core/report/terminal/unexpected-error.ts";
 import type { Log } from "../engine/log.ts";
 import { asInvoked } from "./invocation.ts";
-import { troubleOf } from "./unexpected-error.ts";
+import { causeOf } from "./unexpected-error.ts";
 
 /**
  * refused: the run did not end well, or the machine, the repository or a setting refuses · misuse:
@@ -31,12 +31,12 @@ export function openTerminal(argv: readonly string[]): Terminal {
       next = message;
     },
     unexpected(error) {
-      const trouble = troubleOf(error);
-      const message = errorMessage(trouble, { command: argv.join(" "), folder });
+      const cause = causeOf(error);
+      const message = errorMessage(cause, { command: argv.join(" "), folder });
       console.error(visible(asInvoked(message)));
       if (next !== "") console.error(visible(next));
       if (process.env["LOG_LEVEL"] === "debug") console.error(error);
-      return trouble.kind === "bug" ? exitCode.bug : exitCode.refused;
+      return cause.kind === "bug" ? exitCode.bug : exitCode.refused;
     },
   };
 }

@@ -1,5 +1,5 @@
 // Reads an error that nobody caught: what the machine refused, or a bug.
-import type { Trouble } from "../core/report/terminal/unexpected-error.ts";
+import type { Cause } from "../core/report/terminal/unexpected-error.ts";
 import { OutsideError } from "../engine/ports.ts";
 
 /** Error numbers of the machine (errno(3)); every other one is a bug until it has a name here. */
@@ -28,13 +28,13 @@ const noSpace = /No space left on device|Disk quota exceeded/;
 const depthMax = 5;
 
 /** The store's sentence says what to do while Quorum runs; a full disk has words of its own. */
-function outsideErrorOf(error: OutsideError): Trouble {
-  const inner = error.cause === undefined ? null : troubleOf(error.cause);
-  return inner?.kind === "disk full" ? inner : { kind: "faltered", said: error.message };
+function outsideErrorOf(error: OutsideError): Cause {
+  const inner = error.cause === undefined ? null : causeOf(error.cause);
+  return inner?.kind === "disk full" ? inner : { kind: "outside error", said: error.message };
 }
 
 /** @param error anything that was thrown; its causes count, too. */
-export function troubleOf(error: unknown): Trouble {
+export function causeOf(error: unknown): Cause {
   const said = error instanceof Error ? error.message : String(error);
   for (let at = error, depth = 0; at instanceof Error && depth < depthMax; depth += 1) {
     if (at instanceof OutsideError) return outsideErrorOf(at);

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
 import { describe, expect, it } from "vitest";
-import { troubleOf } from "../../src/cli/unexpected-error.ts";
+import { causeOf } from "../../src/cli/unexpected-error.ts";
 import { OutsideError } from "../../src/engine/ports.ts";
 
 function thrownBy(job: () => unknown): unknown {
@@ -42,17 +42,17 @@ describe("an uncaught error", () => {
   ])("from %s", (_what, job, kind) => {
     const error = thrownBy(job);
     const said = error instanceof Error ? error.message : "";
-    expect(troubleOf(error)).toEqual({ kind, said });
-    expect(troubleOf(new Error("outer", { cause: error }))).toEqual({ kind, said: "outer" });
+    expect(causeOf(error)).toEqual({ kind, said });
+    expect(causeOf(new Error("outer", { cause: error }))).toEqual({ kind, said: "outer" });
   });
 
   it("that faltered keeps its own sentence, and what is no error is a bug", () => {
     const faltered = new OutsideError("the journal is taken", { outcome: "none" });
-    expect(troubleOf(faltered)).toEqual({ kind: "faltered", said: "the journal is taken" });
+    expect(causeOf(faltered)).toEqual({ kind: "outside error", said: "the journal is taken" });
     const room = "the journal cannot be written. Free up space: Quorum resumes automatically";
     const cause = thrownBy(full);
     const held = new OutsideError(room, { outcome: "none", cause });
-    expect(troubleOf(held)).toEqual(troubleOf(cause));
-    expect(troubleOf("words")).toEqual({ kind: "bug", said: "words" });
+    expect(causeOf(held)).toEqual(causeOf(cause));
+    expect(causeOf("words")).toEqual({ kind: "bug", said: "words" });
   });
 });

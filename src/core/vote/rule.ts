@@ -58,11 +58,11 @@ export type Standing =
 export function standing(tally: Tally, rule: StopRule): Standing {
   const { counts, valid, spoiled } = tally;
   const [top, second] = topTwo(counts);
-  const torn = (rule.failuresDissent ?? false) && tally.struck > 0;
-  const first = torn ? rule.lead : rule.unanimous;
+  const dissent = (rule.failuresDissent ?? false) && tally.struck > 0;
+  const first = dissent ? rule.lead : rule.unanimous;
   let need = counts.length === 0 ? Math.max(first, rule.strataMin) : Infinity;
   for (const count of counts) {
-    const lacking = votesLacking(count, count.weight === top ? second : top, torn, rule);
+    const lacking = votesLacking(count, count.weight === top ? second : top, dissent, rule);
     if (lacking <= 0) {
       const { class: name, votes } = count;
       return { kind: "elected", class: name, votes, runnerUp: mostVotes(counts, name) };
@@ -119,9 +119,9 @@ function topTwo(counts: readonly Count[]): [number, number] {
 }
 
 /** Further weight that would elect the class if no other class got any; 0 or less: elected. */
-function votesLacking(count: Count, rival: number, torn: boolean, rule: StopRule): number {
+function votesLacking(count: Count, rival: number, dissent: boolean, rule: StopRule): number {
   const { weight, strata } = count;
-  const unanimous = rival === 0 && !torn;
+  const unanimous = rival === 0 && !dissent;
   const margin = unanimous ? rule.unanimous - weight : rule.lead - (weight - rival);
   return rule.strataMin <= 1 ? margin : Math.max(margin, rule.strataMin - ones(strata));
 }

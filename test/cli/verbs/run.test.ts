@@ -97,7 +97,7 @@ describe.skipIf(!isolates)(`a run on somebody's own repository${needsBubblewrap}
   });
 
   it.each(["torn", "flagged"])(
-    "that stands still (%s) is tried again by the same command, in the same run",
+    "that is blocked (%s) is retried by the same command, in the same run",
     async (name) => {
       const again = await quorum(line(`${name}.json`, name), { TMPDIR: folder });
       expect(again).toMatchObject({ code: 1, err: "" });

@@ -126,9 +126,9 @@ function baseTested({ because, tests }: EventOf<"rehearsed">): string {
 
 function actionFailed({ key, because }: EventOf<"faltered">, run: Run): string {
   const retry = run.retries.get(key);
-  if (retry?.lasting) return `${key} failed: ${because}`;
-  const times = retry && retry.times > 1 ? ` ${retry.times} times` : "";
-  return `${key} failed${times} and is tried again: ${because}`;
+  if (retry?.lasting) return `error: ${because}`;
+  const times = retry && retry.times > 1 ? ` (${retry.times} times)` : "";
+  return `error${times}, retrying: ${because}`;
 }
 
 function merged({ unit, commit }: EventOf<"merged">, run: Run): string {

@@ -3,14 +3,14 @@ import { unreachable } from "../../kernel.ts";
 import { flat } from "../markdown.ts";
 import { capital } from "../numbers.ts";
 
-export type Trouble =
+export type Cause =
   /** `said` is the machine's own sentence, the file's name in it where there is one. */
   | { readonly kind: "disk full"; readonly said: string }
   | { readonly kind: "not permitted"; readonly said: string }
   | { readonly kind: "no such path"; readonly said: string }
   | { readonly kind: "program missing"; readonly said: string }
   /** The message of an OutsideError. */
-  | { readonly kind: "faltered"; readonly said: string }
+  | { readonly kind: "outside error"; readonly said: string }
   | { readonly kind: "bug"; readonly said: string };
 
 interface Circumstances {
@@ -21,16 +21,16 @@ interface Circumstances {
 }
 
 /** What happened, what is kept, and what to do: lines without stack or control characters. */
-export function errorMessage(trouble: Trouble, { command, folder }: Circumstances): string {
-  const { happened, next } = messageOf(trouble, flat(command, 200));
+export function errorMessage(cause: Cause, { command, folder }: Circumstances): string {
+  const { happened, next } = messageOf(cause, flat(command, 200));
   const kept = folder === null ? null : `Progress so far is saved in ${flat(folder)}.`;
   return [happened, kept, next].filter((line) => line !== null).join("\n");
 }
 
-function messageOf(trouble: Trouble, command: string) {
-  const said = flat(trouble.said, 600).replace(/[.:]$/, "");
+function messageOf(cause: Cause, command: string) {
+  const said = flat(cause.said, 600).replace(/[.:]$/, "");
   const again = "then run the same command again.";
-  switch (trouble.kind) {
+  switch (cause.kind) {
     case "disk full":
       return { happened: `The disk is full (${said}).`, next: `Free up space, ${again}` };
     case "not permitted":
@@ -48,7 +48,7 @@ function messageOf(trouble: Trouble, command: string) {
         happened: `A required program is missing (${said}).`,
         next: "`npm run quorum -- doctor` says what is missing and how to install it.",
       };
-    case "faltered":
+    case "outside error":
       return { happened: `${capital(said)}.`, next: null };
     case "bug":
       return {
@@ -58,6 +58,6 @@ function messageOf(trouble: Trouble, command: string) {
           `  LOG_LEVEL=debug npm run quorum -- ${command}`,
       };
     default:
-      return unreachable(trouble);
+      return unreachable(cause);
   }
 }

@@ -69,8 +69,8 @@ it("says what a verification found, and how often a try failed", () => {
     story.told([...story.planned, ...Array.from({ length: times }, () => falter)]);
   expect([oneLine(verified, run), oneLine(falter, tried(1)), oneLine(falter, tried(3))]).toEqual([
     "u1 verification failed: failed: adds up",
-    "rehearse failed and is tried again: no slot",
-    "rehearse failed 3 times and is tried again: no slot",
+    "error, retrying: no slot",
+    "error (3 times), retrying: no slot",
   ]);
 });
 

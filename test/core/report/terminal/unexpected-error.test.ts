@@ -1,17 +1,14 @@
 // The words of a command that ended as nobody expected.
 import { describe, expect, it } from "vitest";
-import {
-  errorMessage,
-  type Trouble,
-} from "../../../../src/core/report/terminal/unexpected-error.ts";
+import { errorMessage, type Cause } from "../../../../src/core/report/terminal/unexpected-error.ts";
 
-const words = (trouble: Trouble, folder: string | null = null): string =>
-  errorMessage(trouble, { command: "run --repo .", folder });
+const words = (cause: Cause, folder: string | null = null): string =>
+  errorMessage(cause, { command: "run --repo .", folder });
 
-describe("the words of trouble", () => {
+describe("the words of cause", () => {
   it("say of a full disk what is kept and what to do", () => {
-    const trouble = { kind: "disk full", said: "ENOSPC: no space left on device, write" } as const;
-    expect(words(trouble, "/tmp/quorum-run-1")).toMatchInlineSnapshot(`
+    const cause = { kind: "disk full", said: "ENOSPC: no space left on device, write" } as const;
+    expect(words(cause, "/tmp/quorum-run-1")).toMatchInlineSnapshot(`
       "The disk is full (ENOSPC: no space left on device, write).
       Progress so far is saved in /tmp/quorum-run-1.
       Free up space, then run the same command again."
@@ -36,9 +33,9 @@ describe("the words of trouble", () => {
   });
 
   it("add nothing to a sentence of our own but where the data is", () => {
-    const trouble = { kind: "faltered", said: "the journal a.db is taken." } as const;
-    expect(words(trouble)).toBe("The journal a.db is taken.");
-    expect(words(trouble, "/tmp/x")).toMatch(/taken\.\nProgress so far .* \/tmp\/x\.$/);
+    const cause = { kind: "outside error", said: "the journal a.db is taken." } as const;
+    expect(words(cause)).toBe("The journal a.db is taken.");
+    expect(words(cause, "/tmp/x")).toMatch(/taken\.\nProgress so far .* \/tmp\/x\.$/);
   });
 
   it("ask to report a bug, in one line without control characters", () => {
