@@ -10,7 +10,7 @@ export function findingLine(finding: Ruled): string {
   const why = finding.why === "" ? "" : `: ${clipped(finding.why, 300)}`;
   switch (finding.kind) {
     case "result":
-      return `\`${finding.input}\` gives ${around(finding.result, [finding.today], 160)}${why}`;
+      return `\`${finding.input}\` gives \`${around(finding.result, [finding.today], 160)}\`${why}`;
     case "case":
       return `the new test "${finding.name}" fails${why}`;
     case "version":

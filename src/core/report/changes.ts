@@ -1,4 +1,5 @@
 // What changes for callers, as Markdown for pull requests and as plain text for a terminal.
+import { clipped } from "../clip.ts";
 import type { ChangedRow } from "../election/won.ts";
 import { cellsOf, headings, objectionTo, overviewOf, type Overview } from "./behaviour.ts";
 import { fit, flat, folded, neutral } from "./markdown.ts";
@@ -72,7 +73,7 @@ export function changesText(view: Overview | null, file: string): readonly strin
   const { disputed, objections, asked, also, rest, caught } = view;
   const titled = (title: string, lines: readonly string[]): readonly string[] =>
     lines.length === 0 ? [] : [[`${title}:`, ...lines].join("\n  ")];
-  const list = (lines: readonly string[]) => lines.map((line) => `- ${flat(line, 500)}`);
+  const list = (lines: readonly string[]) => lines.map((line) => `- ${exact(clipped(line, 500))}`);
   const notes = [...(rest.length > 0 ? [`${restSummary(rest)}: ${file}`] : []), ...view.notes];
   return [
     headings.all,

@@ -113,7 +113,7 @@ describe("a refused result", () => {
 describe("an election without a winner", () => {
   it.each([
     [["-a test fails"], "a test fails", null],
-    [["wrong#1", "wrong#2", "wrong#3"], "`f(0)` gives wrong: it misses", "+wrong#1"],
+    [["wrong#1", "wrong#2", "wrong#3"], "`f(0)` gives `wrong`: it misses", "+wrong#1"],
   ])("stops at the third sample with one cause: %j", (texts, why, draft) => {
     const cause = `3 of 3 answers failed because ${why}`;
     expect(play({ code: texts }).end).toEqual({ kind: "blocked", cause, draft, question: null });

@@ -162,3 +162,9 @@ it("fits a pull request however many calls change", () => {
   expect(markdown(run).length).toBeLessThan(25_000);
   expect(finalPull(run).body.length).toBeLessThan(60_000);
 });
+
+it("keeps the spaces of a result that was caught", () => {
+  const run = won({ changed: [row("f()", "1", "2")], caught: ['`f()` gives `"a  b"`'] });
+  expect(markdown(run)).toContain('`"a  b"`');
+  expect(text(run)).toContain('`"a  b"`');
+});
