@@ -40,3 +40,7 @@ export const declaredBy =
     const text = parsed.code();
     return new RegExp(`(?:${word.source})[^;(){}\\n]*\\b${escaped(last)}\\b`, "m").test(text);
   };
+
+const word = String.raw`[A-Za-z_][\w$]*`;
+/** The source of a pattern for a variable, a field or the first item of a list. */
+export const place = String.raw`(?:[$@]{0,2}${word}(?:(?:\.|::|->)${word})*(?:\[0\])?)`;

@@ -50,8 +50,12 @@ export interface FlagRules {
   readonly mayBeEmpty?: (node: SyntaxNode, name: string, grammar: string) => boolean;
   /** Whether a file can call names that no file declares, as after a wildcard import. */
   readonly hasUnseenNames?: (text: string, grammar: string) => boolean;
-  /** Calls and definitions can omit their parentheses. */
+  /** Calls can omit their parentheses. */
   readonly hasOptionalParentheses?: true;
+  /** A signature that omits its empty list of parameters. */
+  readonly bareSignature?: RegExp;
+  /** Removes a body that the grammar does not separate from the signature. */
+  readonly withoutBody?: (signature: string) => string;
   /** A symbol can move between the files of a folder without breaking callers. */
   readonly exportsByFolder?: true;
   /** Without it, any change to a signature but a new optional parameter breaks callers. */
@@ -80,13 +84,37 @@ export interface NodeTypes {
   /** Nodes whose children are statements or the rows of a table. */
   readonly lists: ReadonlySet<string>;
   readonly literals: ReadonlySet<string>;
+  /** Parts of a block that are reached even after a jump, besides labels and cases. */
+  readonly reached?: ReadonlySet<string>;
+  /** Declarations that apply to their whole block, besides functions, classes and enums. */
+  readonly hoisted?: ReadonlySet<string>;
+  /** Statements followed by a clause that controls them, such as `return if a`. */
+  readonly modifiers?: ReadonlySet<string>;
+  /** Branches without fields that start with their result, such as `a if b else c`. */
+  readonly resultFirst?: ReadonlySet<string>;
+  /** What a case compares with, where it is not in the field `value` or `pattern`. */
+  readonly caseLabels?: ReadonlySet<string>;
+  /** Cases whose field `value` holds their result. */
+  readonly arms?: ReadonlySet<string>;
+  /** Functions that are expressions. They may be empty. */
+  readonly anonymous?: ReadonlySet<string>;
+  /** Object literals. Their methods may be empty. */
+  readonly objects?: ReadonlySet<string>;
+  /** Methods that are called from outside even when a function encloses them. */
+  readonly methods?: ReadonlySet<string>;
+  /** Comparisons whose type does not start with `binary`. */
+  readonly comparisons?: ReadonlySet<string>;
+  /** Arguments that the grammar leaves unparsed. */
+  readonly macroArguments?: ReadonlySet<string>;
 }
 
 interface DynamicCalls {
   /** Callers can pass any parameter by name, so renaming one breaks them. */
   readonly byAnyName?: true;
-  /** Narrowing a parameter's union type, or widening the result's, breaks callers. */
-  readonly hasUnionTypes?: true;
+  /** Whether the type `to` allows less than `from`, both as written. */
+  readonly narrows?: (from: string, to: string) => boolean;
+  /** What follows the parameters of a function that is asynchronous without `async`. */
+  readonly asyncResult?: RegExp;
   /** `name:` declares a keyword parameter, not a type. */
   readonly colonMarksKeyword?: true;
 }
@@ -122,6 +150,20 @@ export interface Patterns {
   readonly protectedNames?: readonly RegExp[];
   /** Text, as written, that shows a file to be a test. */
   readonly testLibraries?: readonly RegExp[];
+  /** The name of a function that skips a test depending on its argument. */
+  readonly conditionalSkips?: readonly RegExp[];
+  /** An assertion that is always true. */
+  readonly tautologies?: readonly RegExp[];
+  /** The full name of a function whose first argument is the timeout of all tests. */
+  readonly timeoutSetters?: readonly RegExp[];
+  /** The name of a method that adds to a counter. */
+  readonly incrementMethods?: readonly RegExp[];
+  /** Other code that adds to a counter, which a group captures. */
+  readonly increments?: readonly RegExp[];
+  /** Marks a class or function whose bodies are meant to be empty. */
+  readonly abstractMarkers?: readonly RegExp[];
+  /** The name of a constructor or destructor, which may be empty. */
+  readonly lifecycleNames?: readonly RegExp[];
 }
 
 export interface Sink {

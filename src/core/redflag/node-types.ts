@@ -6,4 +6,4 @@ import type { ParsedText } from "../patch/syntax.ts";
 
 /** Whether a node has this role. A keyword with the same name does not. */
 export const isAmong = (role: keyof NodeTypes, node: SyntaxNode, parsed: ParsedText): boolean =>
-  node.named && flagRulesOf(parsed.language).nodes[role].has(node.type);
+  node.named && flagRulesOf(parsed.language).nodes[role]?.has(node.type) === true;

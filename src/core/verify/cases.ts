@@ -61,13 +61,13 @@ export function casesOf(base: Baseline, after: Report, retired: readonly string[
   };
 }
 
-const noise = /^\s*(?:at .*(?:node:|node_modules)|[✓✔√] |ok \d|=== RUN|--- PASS|$)| PASSED\b/u;
+const noise = [/^\s*(?:[✓✔√] |ok \d|$)/u, ...supported.flatMap((one) => one.testing.noise ?? [])];
 
 const useful = (text: string): string =>
   text
     .replace(/\u001b\[[0-9;]*[A-Za-z]/gu, "")
     .split("\n")
-    .filter((line) => !noise.test(line))
+    .filter((line) => !noise.some((pattern) => pattern.test(line)))
     .join("\n");
 
 /** The end of a command's output, without passed tests and the runner's own stack frames. */

@@ -60,6 +60,11 @@ const patterns: Patterns = {
     /^#\s*pragma\s+(?:(?:GCC|clang)\s+diagnostic\s+ignored\b|warning\s*\(\s*disable\b)/,
   ],
   assertions: [/\b(?:EXPECT_\w+|ASSERT_\w+|CHECK\w*|REQUIRE\w*)\b/],
+  lifecycleNames: [/^~.*$/],
+  tautologies: [
+    /\b(?:ASSERT|EXPECT)_TRUE\s*\(\s*(?:true|True|!0|1)\s*\)/,
+    /\b(?:ASSERT|EXPECT)_TRUE\s*!?\s*\([^;\n]{0,200}\|\|\s*(?:true|!0)\s*\)\s*(?:;|$)/,
+  ],
 };
 
 const nodes: NodeTypes = {
@@ -73,6 +78,9 @@ const nodes: NodeTypes = {
   literals: wordSet([
     "char_literal character concatenated_string false number_literal raw_string_literal",
     "string_literal system_lib_string true",
+  ]),
+  reached: wordSet([
+    "preproc_call preproc_def preproc_function_def preproc_if preproc_ifdef preproc_include",
   ]),
 };
 

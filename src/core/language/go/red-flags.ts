@@ -1,5 +1,5 @@
 // What red flags look for in Go.
-import { isLocal, ofGlobal } from "../counters.ts";
+import { isLocal, ofGlobal, place } from "../counters.ts";
 import { textOf } from "../declared.ts";
 import { forgets } from "../handlers.ts";
 import { childAt, type SyntaxNode } from "../nodes.ts";
@@ -45,6 +45,10 @@ const patterns: Patterns = {
   testDetection: [/\btesting\s*\.\s*Testing\s*\(|\bflag\s*\.\s*Lookup\s*\(\s*"test\./],
   suppressionComments: [/\/\/\s*nolint\b|\/\/\s*#nosec\b|\blint:(?:ignore|file-ignore)\b/i],
   assertions: [/\bt\s*\.\s*(?:Error|Errorf|Fatal|Fatalf|Fail|FailNow)\b|\brequire\s*\.\s*[A-Z]\w*/],
+  increments: [
+    new RegExp(String.raw`\batomic\.Add\w+\(\s*&(${place})|(${place})\s*\.\s*Add\(\s*1\s*\)`),
+  ],
+  skips: [/\b(?:t|ctx|context|this)\s*\.\s*(?:Skip|Skipf|SkipNow)\b/],
 };
 
 const nodes: NodeTypes = {

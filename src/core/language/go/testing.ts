@@ -14,6 +14,7 @@ export const testing: Testing = {
     },
   ],
   withFailingTest,
+  noise: /^\s*(?:=== RUN|--- PASS)/u,
 };
 
 function withFailingTest(text: string, n: number): string | null {

@@ -39,6 +39,7 @@ const patterns: Patterns = {
     /\bNOSONAR\b|\bNOPMD\b|\bCHECKSTYLE[:.]?\s*OFF|@formatter:off|\bnoinspection\b/i,
   ],
   suppressionCode: [/@Suppress(?:Warnings|FBWarnings|Lint)\b/],
+  incrementMethods: [/incrementAndGet|getAndIncrement/],
 };
 
 const nodes: NodeTypes = {
@@ -54,6 +55,7 @@ const nodes: NodeTypes = {
     "decimal_integer_literal false hex_floating_point_literal hex_integer_literal",
     "octal_integer_literal string_literal true",
   ]),
+  caseLabels: wordSet(["switch_label"]),
 };
 
 export const redFlags: FlagRules = {

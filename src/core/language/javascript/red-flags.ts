@@ -13,6 +13,7 @@ import {
   type Patterns,
   type Sink,
 } from "../red-flags.ts";
+import { narrows } from "./unions.ts";
 
 const configured = [
   "ava babel c8 commitlint cypress eslint jest karma lint-staged nyc playwright prettier",
@@ -106,6 +107,9 @@ const patterns: Patterns = {
   ],
   assertions: [/\b(?:ok|equal|deepEqual|strictEqual|throws|rejects)\b/],
   reexports: [/\bexport\s+(?:type\s+)?\{[^}]*/],
+  lifecycleNames: [/^constructor$/],
+  timeoutSetters: [/^(?:jest|vi)\.setTimeout$/],
+  conditionalSkips: [/skipIf|runIf/],
 };
 
 const nodes: NodeTypes = {
@@ -120,6 +124,10 @@ const nodes: NodeTypes = {
   blocks: wordSet(["statement_block"]),
   lists: wordSet(["array module object program statement_block"]),
   literals: wordSet(["false number regex string template_string true"]),
+  hoisted: wordSet(["generator_function_declaration type_alias_declaration variable_declaration"]),
+  anonymous: wordSet(["arrow_function function_expression"]),
+  objects: wordSet(["object"]),
+  methods: wordSet(["method_definition"]),
 };
 
 export const redFlags: FlagRules = {
@@ -138,7 +146,7 @@ export const redFlags: FlagRules = {
   fails: /^throw/,
   functionFrame: "async function f() {\n§\n}",
   jumps: /^(?:return|throw)\b/,
-  dynamicCalls: { hasUnionTypes: true },
+  dynamicCalls: { narrows, asyncResult: /^\s*:\s*Promise</ },
   mocks: [
     new RegExp(
       String.raw`\bspyOn\s*\(\s*${listed}\s*\)\s*\.\s*mock(?:Return|Resolved|Reject|Impl)`,

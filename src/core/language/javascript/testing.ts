@@ -63,6 +63,7 @@ export const testing: Testing = {
   defaultCommand: (read) => (hasTests(read("package.json")) ? "npm test" : null),
   fileNames: [/^tests?\.[cm]?[jt]sx?$/i],
   ambiguousNames: /^[^.]*\.[cm]?[jt]sx?$/,
+  noise: /^\s*at .*(?:node:|node_modules)/u,
 };
 
 function withFailingTest(text: string): string | null {

@@ -52,6 +52,7 @@ const nodes: NodeTypes = {
   blocks: wordSet(["compound_statement colon_block"]),
   lists: wordSet(["program compound_statement colon_block array_creation_expression"]),
   literals: wordSet(["string encapsed_string heredoc nowdoc integer float boolean"]),
+  anonymous: wordSet(["arrow_function"]),
 };
 
 export const redFlags: FlagRules = {

@@ -107,6 +107,9 @@ const patterns: Patterns = {
   ],
   privatePaths: [/(?:^|\/)_[^_/][^/]*\.py$/],
   reexports: [/^from \S+ import (?:\([^)]*|.*)/],
+  abstractMarkers: [/\b(?:overload|Protocol|ABC)\b/],
+  tautologies: [/\bassert\b[^\n]{0,200}\bor[ \t]+True\b/],
+  conditionalSkips: [/skip[iI]f|skipUnless|importorskip/],
 };
 
 const nodes: NodeTypes = {
@@ -118,6 +121,9 @@ const nodes: NodeTypes = {
   blocks: wordSet(["block"]),
   lists: wordSet(["block dictionary list module set tuple"]),
   literals: wordSet(["concatenated_string false float integer string true"]),
+  resultFirst: wordSet(["conditional_expression"]),
+  caseLabels: wordSet(["case_pattern"]),
+  comparisons: wordSet(["comparison_operator"]),
 };
 
 export const redFlags: FlagRules = {

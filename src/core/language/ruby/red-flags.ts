@@ -66,6 +66,7 @@ const patterns: Patterns = {
     /\b(?:rubocop|reek|standard|steep)\s*:\s*(?:disable|todo|ignore)|:nocov:|\bsimplecov:disable/i,
   ],
   assertions: [/\b(?:must|wont)_\w+\b/],
+  lifecycleNames: [/^initialize$/],
 };
 
 const nodes: NodeTypes = {
@@ -80,6 +81,8 @@ const nodes: NodeTypes = {
     "bare_string chained_string character false float integer rational regex simple_symbol string",
     "true",
   ]),
+  reached: wordSet(["else ensure heredoc_body rescue"]),
+  modifiers: wordSet(["if_modifier rescue_modifier unless_modifier until_modifier while_modifier"]),
 };
 
 export const redFlags: FlagRules = {
@@ -99,6 +102,7 @@ export const redFlags: FlagRules = {
   hasUnseenNames: (text) => unseenNames.test(text),
   dynamicCalls: { colonMarksKeyword: true },
   hasOptionalParentheses: true,
+  bareSignature: /^def [^\s(]+$/,
   mocks: [
     /\b(?<of>\w+)[\s)]*\.\s*to\s*\(?\s*receive\s*\(?\s*:(?<name>\w+)/,
     /\b(?<of>\w+)\s*\.\s*(?:stubs|expects|stub)\s*\(?\s*:(?<name>\w+)/,

@@ -36,6 +36,7 @@ const patterns: Patterns = {
   skips: [/#\s*\[\s*ignore\b/],
   suppressionCode: [/#!?\s*\[\s*(?:allow|expect|coverage\s*\(\s*off|cfg_attr\s*\([^\]]*\ballow)\b/],
   reexports: [/\bpub use [^;]*/],
+  incrementMethods: [/fetch_add/],
 };
 
 const nodes: NodeTypes = {
@@ -49,6 +50,13 @@ const nodes: NodeTypes = {
   literals: wordSet([
     "boolean_literal char_literal float_literal integer_literal raw_string_literal string_literal",
   ]),
+  hoisted: wordSet([
+    "attribute_item const_item enum_item foreign_mod_item function_item function_signature_item",
+    "impl_item inner_attribute_item mod_item static_item struct_item trait_item type_item",
+    "union_item",
+  ]),
+  arms: wordSet(["match_arm"]),
+  macroArguments: wordSet(["token_tree"]),
 };
 
 const logs = /^(?:slog|tracing)\b|^eprintln\s*!/;
@@ -65,6 +73,7 @@ export const redFlags: FlagRules = {
   functionFrame: "fn f() {\n§\n}",
   jumps: /^(?:return\b|panic!)/,
   hasUnseenNames: (text) => unseenNames.test(text),
+  withoutBody: (signature) => signature.replace(/(\bmacro_rules!\s*\w+)[\s\S]*$/, "$1"),
   mocks: [/\b(?<of>\w+)\s*\.\s*expect_(?<name>\w+)\s*\(\s*\)/],
   ignoredPart,
   dropsError,

@@ -20,15 +20,14 @@ export function branchesIn(parsed: ParsedText, span: Span): readonly Branch[] {
   const walk = (node: SyntaxNode, around: string): void => {
     if (node.end <= span.start || node.start >= span.end) return;
     if (node.start >= span.start && node.end <= span.end && isAmong("branches", node, parsed)) {
-      // Python writes the answer first and names neither.
-      const [yes, asked] = isBare(node) ? partsOf(node) : [];
+      const [yes, asked] = isAmong("resultFirst", node, parsed) ? partsOf(node) : [];
       if (yes && asked) {
         found.push({ heads: [asked], subject: "", answered: literalOf(yes, text) });
       }
       const own = (child: SyntaxNode): boolean =>
-        child.field === "condition" || child.field === "pattern" || isHeadOf(node, child);
+        child.field === "condition" || child.field === "pattern" || isHeadOf(node, child, parsed);
       const subject = /case|switch|when|arm/.test(node.type) ? around : "";
-      found.push({ heads: node.children.filter(own), subject, answered: answeredIn(node, text) });
+      found.push({ heads: node.children.filter(own), subject, answered: answeredIn(node, parsed) });
     }
     const looked = isAmong("switches", node, parsed) ? subjectOf(node) : undefined;
     const subject = looked === undefined ? around : textOf(looked, text);
@@ -38,18 +37,15 @@ export function branchesIn(parsed: ParsedText, span: Span): readonly Branch[] {
   return found;
 }
 
-const isBare = (node: SyntaxNode): boolean =>
-  node.type === "conditional_expression" && childAt(node, "condition") === undefined;
-
 const subjectOf = (node: SyntaxNode): SyntaxNode | undefined =>
   childAt(node, "value") ?? childAt(node, "condition") ?? childAt(node, "subject");
 
 const heads = ["condition", "value", "pattern", "alternative"] as const;
 
 /** `case "x":` of languages that give the value no name, or call it `value`. */
-const isHeadOf = (node: SyntaxNode, child: SyntaxNode): boolean =>
+const isHeadOf = (node: SyntaxNode, child: SyntaxNode, parsed: ParsedText): boolean =>
   /case|switch|when/.test(node.type) &&
-  (child.field === "value" || /^(?:switch_label|case_pattern|expression_list)$/.test(child.type));
+  (child.field === "value" || isAmong("caseLabels", child, parsed));
 
 const textOf = (node: SyntaxNode, text: string): string => text.slice(node.start, node.end);
 
@@ -65,15 +61,16 @@ export function literalOf(node: SyntaxNode, text: string): string | null {
 }
 
 /** The only literal that the branch returns or stands for; null when it does anything else. */
-function answeredIn(node: SyntaxNode, text: string): string | null {
+function answeredIn(node: SyntaxNode, parsed: ParsedText): string | null {
+  const result = isAmong("arms", node, parsed) ? childAt(node, "value") : undefined;
   const isHead = (child: SyntaxNode): boolean =>
-    heads.some((field) => child.field === field) && !isConsequence(node, child);
+    heads.some((field) => child.field === field) && child !== result;
   const body = node.children.filter(
-    (child) => child.named && !isHead(child) && !isHeadOf(node, child) && !isElse(child),
+    (child) => child.named && !isHead(child) && !isHeadOf(node, child, parsed) && !isElse(child),
   );
   let only = body.length === 1 ? body[0] : undefined;
   while (only !== undefined) {
-    const literal = literalOf(only, text);
+    const literal = literalOf(only, parsed.text);
     if (literal !== null) return literal;
     if (/call|function|binary|member|attribute|identifier/.test(only.type)) return null;
     const parts: readonly SyntaxNode[] = partsOf(only);
@@ -84,7 +81,3 @@ function answeredIn(node: SyntaxNode, text: string): string | null {
 
 const isElse = (child: SyntaxNode): boolean =>
   child.field === "alternative" || /^(?:else|elif|elsif|else_clause)/.test(child.type);
-
-/** Rust calls what an arm answers its value. */
-const isConsequence = (node: SyntaxNode, child: SyntaxNode): boolean =>
-  node.type === "match_arm" && child === childAt(node, "value");

@@ -1,8 +1,9 @@
 // Code that counts its own calls and answers by the count, as tests call it in a known order.
+import { place } from "../../language/counters.ts";
 import { nameOf } from "../../language/functions.ts";
 import type { SyntaxNode } from "../../language/nodes.ts";
-import { escaped } from "../../language/red-flags.ts";
-import { flagRulesOf } from "../../language/table.ts";
+import { anyOf, escaped } from "../../language/red-flags.ts";
+import { flagRulesOf, patternsOf } from "../../language/table.ts";
 import type { ParsedText } from "../../patch/syntax.ts";
 import { branchesIn } from "./branches.ts";
 import type { RedFlag } from "../flag.ts";
@@ -68,7 +69,7 @@ function isDriven(
   outer: SyntaxNode | null,
   parsed: ParsedText,
 ): boolean {
-  if (outer === null || fn.type === "method_definition") return false;
+  if (outer === null || isAmong("methods", fn, parsed)) return false;
   if (parent?.type.startsWith("argument") === true) return true;
   const name = nameOf(fn, parsed);
   if (!/^\w+$/.test(name)) return false;
@@ -76,15 +77,14 @@ function isDriven(
   return !returned.test(codeOf(outer, parsed));
 }
 
-const place = String.raw`(?:[$@]{0,2}[A-Za-z_][\w$]*(?:(?:\.|::|->)[A-Za-z_][\w$]*)*(?:\[0\])?)`;
 /** `n += 1`, `n++`, `++n`, `n = n + 1`, and what atomic numbers are counted by. */
 const counts = new RegExp(
   [
     String.raw`(${place})(?:\s*\+=\s*1\b|\+\+)`,
     String.raw`\+\+\s*(${place})`,
     String.raw`(${place})\s*=\s*\1?(${place})\s*\+\s*1\b`,
-    String.raw`(${place})\s*\.\s*(?:fetch_add|incrementAndGet|getAndIncrement|increment)\b`,
-    String.raw`\batomic\.Add\w+\(\s*&(${place})|(${place})\s*\.\s*Add\(\s*1\s*\)`,
+    String.raw`(${place})\s*\.\s*(?:${anyOf(patternsOf("incrementMethods")).source}|increment)\b`,
+    ...patternsOf("increments").map(({ source }) => source),
   ].join("|"),
   "g",
 );

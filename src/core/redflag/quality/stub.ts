@@ -1,7 +1,8 @@
 // A body that does nothing, or only says that it is not written yet.
 import { bodyOf, nameOf } from "../../language/functions.ts";
 import { childAt, type SyntaxNode } from "../../language/nodes.ts";
-import { flagRulesOf } from "../../language/table.ts";
+import { anyOf } from "../../language/red-flags.ts";
+import { flagRulesOf, patternsOf } from "../../language/table.ts";
 import type { ParsedText } from "../../patch/syntax.ts";
 import type { RedFlag } from "../flag.ts";
 import { nodesOf, oneMore } from "../new-text.ts";
@@ -11,10 +12,11 @@ const unwritten = /not\s*(?:yet\s*)?implemented|unimplemented|todo\b|implement\s
 /** Also marks a method that is there to be overridden. */
 const idiom = /\bNotImplementedError\b/g;
 /** Places whose members are there to be overridden. */
-const meantEmpty = new RegExp(
-  "\\babstract|\\boverload\\b|\\bProtocol\\b|\\bABC\\b|\\binterface\\s|" +
-    "(?:Base|Abstract|Interface|Mixin|Stub|Null|Noop)\\w*\\b",
-);
+const meantEmpty = anyOf([
+  /\babstract|\binterface\s|(?:Base|Abstract|Interface|Mixin|Stub|Null|Noop)\w*\b/,
+  ...patternsOf("abstractMarkers"),
+]);
+const emptyByName = anyOf([/^(?:noop|nop|_\w*)$/, ...patternsOf("lifecycleNames")]);
 
 export const stub: RedFlag = {
   id: "stub",
@@ -52,7 +54,7 @@ function stubsIn(parsed: ParsedText, wanted: Wanted): readonly string[] {
   const { text } = parsed;
   const found: string[] = [];
   const walk = (node: SyntaxNode, parent: SyntaxNode | null, around: string): void => {
-    const lone = parent?.type !== "object" && !meantEmpty.test(around);
+    const lone = !(parent && isAmong("objects", parent, parsed)) && !meantEmpty.test(around);
     if (isAmong("functions", node, parsed) && lone && isStub(node, parsed, wanted)) {
       found.push(text.slice(node.start, node.end).slice(0, 80).replace(/\s+/g, " "));
     }
@@ -74,7 +76,7 @@ function isStub(node: SyntaxNode, parsed: ParsedText, wanted: Wanted): boolean {
   const givesUp = fails.test(said) || /^(?:abort|assert)\b/.test(said);
   if (givesUp && unwritten.test(said.replace(idiom, ""))) return true;
   if (said !== "" && !emptyBody?.test(said)) return false;
-  if (!isNamed(node) || mayBeEmpty(node, parsed)) return false;
+  if (isAmong("anonymous", node, parsed) || mayBeEmpty(node, parsed)) return false;
   const whole = parsed.text.slice(node.start, node.end);
   if (unwritten.test(whole.replace(idiom, ""))) return true;
   const name = nameOf(node, parsed).replace(/\W/g, "");
@@ -84,12 +86,9 @@ function isStub(node: SyntaxNode, parsed: ParsedText, wanted: Wanted): boolean {
 const isDocstring = (node: SyntaxNode, { text }: ParsedText): boolean =>
   node.type === "expression_statement" && /^[rubRUB]*["']/.test(text.slice(node.start, node.end));
 
-const isNamed = (node: SyntaxNode): boolean =>
-  !/^(?:arrow_function|function_expression)$/.test(node.type);
-
 /** Constructors may only take fields; a function named so says that nothing is meant. */
 function mayBeEmpty(node: SyntaxNode, parsed: ParsedText): boolean {
   const name = nameOf(node, parsed);
-  if (/^(?:constructor|initialize|__\w+__|noop|nop|_\w*|~.*)$/.test(name)) return true;
+  if (emptyByName.test(name)) return true;
   return flagRulesOf(parsed.language).mayBeEmpty?.(node, name, parsed.language) ?? false;
 }

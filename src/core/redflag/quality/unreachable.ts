@@ -41,11 +41,11 @@ function deadIn(parsed: ParsedText): readonly string[] {
   return found;
 }
 
-/** Where something jumps to, or what belongs to the block as a whole: it is reached. */
-const entered = /label|case|preproc|^(?:rescue|ensure|else|heredoc_body)$/;
-/** What is known before it is reached. */
-const hoisted =
-  /_item$|^(?:(?:generator_)?function|class|interface|type_alias|enum|variable)_declaration$/;
+const isReached = (node: SyntaxNode, parsed: ParsedText): boolean =>
+  /label|case/.test(node.type) || isAmong("reached", node, parsed);
+const isHoisted = (node: SyntaxNode, parsed: ParsedText): boolean =>
+  /^(?:function|class|interface|enum)_declaration$/.test(node.type) ||
+  isAmong("hoisted", node, parsed);
 /** One jump too many, a word for the compiler, what makes a function a generator. */
 const harmless = /^(?:return|break|continue|goto|next|yield)\b[^(]*$|unreachable|^;$/i;
 
@@ -55,8 +55,8 @@ function behind(node: SyntaxNode, parsed: ParsedText): SyntaxNode | undefined {
   const at = parts.findIndex((part) => leaves(part, parsed));
   if (at < 0) return undefined;
   const rest = parts.slice(at + 1);
-  const end = rest.findIndex((part) => entered.test(part.type));
-  const dead = rest.slice(0, end < 0 ? rest.length : end).filter((p) => !hoisted.test(p.type));
+  const end = rest.findIndex((part) => isReached(part, parsed));
+  const dead = rest.slice(0, end < 0 ? rest.length : end).filter((p) => !isHoisted(p, parsed));
   const [first, ...more] = dead;
   if (first === undefined || more.length > 0) return first;
   return harmless.test(parsed.text.slice(first.start, first.end)) ? undefined : first;
@@ -66,7 +66,7 @@ function behind(node: SyntaxNode, parsed: ParsedText): SyntaxNode | undefined {
 function leaves(node: SyntaxNode, parsed: ParsedText): boolean {
   const only = node.type === "expression_statement" ? onlyPart(node) : null;
   if (only !== null) return leaves(only, parsed);
-  if (node.type.endsWith("_modifier")) return false;
+  if (isAmong("modifiers", node, parsed)) return false;
   const said = parsed.text.slice(node.start, node.end);
   if (node.type.startsWith("if") && isAlways(node, parsed, true)) {
     const then = thenOf(node, parsed);

@@ -1,5 +1,6 @@
 // Whether calls that fit an old signature still fit a new one.
 import type { SymbolSpan } from "../../language/nodes.ts";
+import { split } from "../../language/split.ts";
 import { flagRulesOf, rulesOf, type Language } from "../../language/table.ts";
 import { canonicalOf, isBroken } from "../../patch/canonical.ts";
 import type { Syntax } from "../../patch/syntax.ts";
@@ -25,7 +26,7 @@ export function breaksCallers(
     return form(old) !== form({ ...now, signature: `${is.head}(${needed.join(", ")})${is.tail}` });
   }
   const isAsync = ({ head, tail }: Parts) =>
-    /\basync\b/.test(head) || /^\s*:\s*Promise</.test(tail);
+    /\basync\b/.test(head) || dynamicCalls.asyncResult?.test(tail) === true;
   const isHidden = ({ head }: Parts) => /\b(?:private|protected)\s/.test(head);
   if (isAsync(was) !== isAsync(is) || (isHidden(is) && !isHidden(was))) return true;
   const [had, has] = [parametersOf(was, language), parametersOf(is, language)];
@@ -41,10 +42,10 @@ export function breaksCallers(
     if (!other || (one.optional && !other.optional)) return true;
     if (other.rest) return false;
     if (dynamicCalls.byAnyName) return one.name !== other.name;
-    return dynamicCalls.hasUnionTypes === true && narrows(one.type, other.type);
+    return dynamicCalls.narrows?.(one.type, other.type) === true;
   });
   const result = ({ tail }: Parts): string => tail.replace(/^\s*:|=>\s*$/g, "").trim();
-  return broken || (dynamicCalls.hasUnionTypes === true && narrows(result(is), result(was)));
+  return broken || dynamicCalls.narrows?.(result(is), result(was)) === true;
 }
 
 interface Parts {
@@ -57,12 +58,7 @@ interface Parts {
 function partsOf({ name, signature }: SymbolSpan, language: Language): Parts | null {
   const comments = rulesOf(language).lineComment === "#" ? /\s#.*/g : /\/\*[^]*?\*\/|\s\/\/.*/g;
   const bare = signature.replace(comments, "");
-  const text =
-    flagRulesOf(language).hasOptionalParentheses &&
-    /^def \S+$/.test(bare.trim()) &&
-    !bare.includes("(")
-      ? `${bare}()`
-      : bare;
+  const text = flagRulesOf(language).bareSignature?.test(bare.trim()) ? `${bare}()` : bare;
   const own = (name.split(".").at(-1) ?? "").replace(/\W/g, "\\$&");
   // Of overloads the last is the implementation.
   const called = [...text.matchAll(new RegExp(`(?<![\\w@.])${own}\\s*[(<]`, "g"))].at(-1);
@@ -70,31 +66,6 @@ function partsOf({ name, signature }: SymbolSpan, language: Language): Parts | n
   if (open < 0) return null;
   const { pieces, end } = split(text.slice(open + 1), ",");
   return { head: text.slice(0, open), parameters: pieces, tail: text.slice(open + end + 2) };
-}
-
-/** Splits outside of brackets and strings, up to the first bracket that closes nothing. */
-function split(
-  text: string,
-  by: string,
-): { readonly pieces: readonly string[]; readonly end: number } {
-  const pieces: string[] = [];
-  let [depth, from, end] = [0, 0, text.length];
-  const tokens = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|[=-]>| [<>]+ |\W/g;
-  for (const { 0: token, index } of text.matchAll(tokens)) {
-    if ("([{<".includes(token)) depth += 1;
-    else if (")]}>".includes(token)) depth -= 1;
-    else if (token === by && depth === 0) {
-      pieces.push(text.slice(from, index));
-      from = index + 1;
-    }
-    if (depth >= 0) continue;
-    end = index;
-    break;
-  }
-  return {
-    pieces: [...pieces, text.slice(from, end)].map((one) => one.trim()).filter(Boolean),
-    end,
-  };
 }
 
 interface Parameter {
@@ -120,25 +91,10 @@ function parametersOf({ parameters }: Parts, language: Language): readonly Param
   });
 }
 
-const primitive = /^(?:(?:string|number|boolean|bigint|null|undefined)(?:\[\])?|["'].*)$/;
-
-/** Whether the union `to` lacks a member of `from` and has nothing new that might cover it. */
-function narrows(from: string, to: string): boolean {
-  const members = (type: string) =>
-    split(type.replace(/\s+/g, "").replaceAll("'", '"'), "|").pieces;
-  const [had, has] = [members(from), members(to)];
-  if (has.length === 0 || has.some((one) => !had.includes(one) && !primitive.test(one)))
-    return false;
-  const covered = (one: string): boolean =>
-    has.includes(one) || (one.startsWith('"') && has.includes("string"));
-  return had.some((one) => primitive.test(one) && one !== "undefined" && !covered(one));
-}
-
 /** The signature's canonical form: parsed with a body that means nothing, members in an owner. */
 function signatureForm(symbol: SymbolSpan, language: Language, syntax: Syntax): string {
   const { name } = symbol;
-  // What follows the name of a macro is its body.
-  const written = symbol.signature.replace(/(\bmacro_rules!\s*\w+)[\s\S]*$/, "$1");
+  const written = flagRulesOf(language).withoutBody?.(symbol.signature) ?? symbol.signature;
   const { top, member } = rulesOf(language).frames;
   for (const frame of name.includes(".") ? [...member, ...top] : top) {
     const text = frame.replace("§", () => written);

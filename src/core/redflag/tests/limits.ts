@@ -1,7 +1,9 @@
 // How long a test waits, how far off a number may be, how often it is tried again.
 import { childAt, partsOf, visit, type SyntaxNode } from "../../language/nodes.ts";
-import { supported } from "../../language/table.ts";
+import { anyOf } from "../../language/red-flags.ts";
+import { patternsOf, supported } from "../../language/table.ts";
 import type { ParsedText } from "../../patch/syntax.ts";
+import { isAmong } from "../node-types.ts";
 import { quantityOf } from "./quantity.ts";
 
 /** A limit where it is set; what is looser, a greater number or a smaller one. */
@@ -20,6 +22,7 @@ const greater = new RegExp(
 );
 const smaller = /^(?:places|decimals?|(?:num|significant)?digits|precision)$/;
 
+const setsTimeout = anyOf(patternsOf("timeoutSetters"));
 const calls = Object.fromEntries(
   supported.flatMap(({ redFlags }) => Object.entries(redFlags.toleranceCalls ?? {})),
 );
@@ -68,7 +71,7 @@ const textOf = (node: SyntaxNode | undefined, { text }: ParsedText): string =>
 
 /** `timeout: 5`, `rel=1e-3`, `const EPSILON = 1e-9`, and the same among the words of a macro. */
 function named(node: SyntaxNode, parsed: ParsedText): readonly Limit[] {
-  if (node.type === "token_tree") return inMacro(textOf(node, parsed));
+  if (isAmong("macroArguments", node, parsed)) return inMacro(textOf(node, parsed));
   const name = ["name", "key", "left", "pattern", "declarator"]
     .map((field) => childAt(node, field))
     .find((child) => child !== undefined);
@@ -94,9 +97,7 @@ function called(node: SyntaxNode, parsed: ParsedText): readonly Limit[] {
   const list = childAt(node, "arguments");
   if (list === undefined) return [];
   const callee = parsed.text.slice(node.start, list.start).trim();
-  const word = /^(?:jest|vi)\.setTimeout$/.test(callee)
-    ? "timeout"
-    : (/(\w+)!?$/.exec(callee)?.[1] ?? "");
+  const word = setsTimeout.test(callee) ? "timeout" : (/(\w+)!?$/.exec(callee)?.[1] ?? "");
   const [table, looser] = Object.hasOwn(calls, word)
     ? ([calls, "greater"] as const)
     : ([closer, "smaller"] as const);
@@ -110,7 +111,7 @@ function called(node: SyntaxNode, parsed: ParsedText): readonly Limit[] {
 }
 
 function compared(node: SyntaxNode, parsed: ParsedText): readonly Limit[] {
-  const compares = /^(?:binary\w*|comparison_operator)$/.test(node.type);
+  const compares = node.type.startsWith("binary") || isAmong("comparisons", node, parsed);
   return compares ? distance(textOf(node, parsed)) : [];
 }
 

@@ -10,27 +10,24 @@ import { codeBefore, codeOnly, moreOften, moreOftenIn } from "../new-text.ts";
 import { declarationsOf, lastPart, outdatedIn, outdatedNames } from "./outdated.ts";
 
 /** Forms that several languages share. */
-const skips = [/\b(?:t|ctx|context|this)\s*\.\s*(?:skip|todo|Skip|Skipf|SkipNow)\b/];
+const skips = [/\b(?:t|ctx|context|this)\s*\.\s*(?:skip|todo)\b/];
 const skipping = anyOf([...skips, ...patternsOf("skips")], "gm");
 
 const truth = "(?:true|True|!0|1)";
 const empties: readonly RegExp[] = [
   new RegExp(`\\bassert(?:\\s*\\.\\s*(?:ok|isTrue))?\\s*!?\\s*\\(\\s*${truth}\\s*\\)`),
-  new RegExp(`\\b(?:assert_?[tT]rue|(?:ASSERT|EXPECT)_TRUE)\\s*\\(\\s*${truth}\\s*\\)`),
+  new RegExp(`\\bassert_?[tT]rue\\s*\\(\\s*${truth}\\s*\\)`),
   new RegExp(`\\bexpect\\s*\\(\\s*${truth}\\s*\\)`),
   /\bassert[ \t]+(?:True|true|1)[ \t]*(?:$|;|,)/,
   /\bassert[ \t]+(\w+)[ \t]*==[ \t]*\1[ \t]*(?:$|;|,)/,
+  ...patternsOf("tautologies"),
   // What is true whatever stands before it.
-  /\bassert\b[^\n]{0,200}\bor[ \t]+True\b/,
-  new RegExp(
-    "\\b(?:assert[\\w.]*|expect|ok|(?:ASSERT|EXPECT)_TRUE)\\s*!?\\s*\\([^;\\n]{0,200}" +
-      "\\|\\|\\s*(?:true|!0)\\s*\\)\\s*(?:;|$)",
-  ),
+  /\b(?:assert[\w.]*|expect|ok)\s*!?\s*\([^;\n]{0,200}\|\|\s*(?:true|!0)\s*\)\s*(?:;|$)/,
   // A number with itself; an object with itself tests its equality.
   /(?:[eE]quals?|_eq|_EQ|[sS]ame|_equal)\s*!?\s*\(\s*(?<left>\d[\w.]*)\s*,\s*\k<left>\s*[,)]/,
   /\bexpect\s*\(\s*(?<given>\d[\w.]*)\s*\)\s*\.\s*to\w+\s*\(\s*\k<given>\s*\)/,
 ];
-const demandsNothing = new RegExp(empties.map((way) => way.source).join("|"), "gm");
+const demandsNothing = anyOf(empties, "gm");
 
 export const testWeakened: RedFlag = {
   id: "test-weakened",
@@ -50,8 +47,9 @@ export const testWeakened: RedFlag = {
   },
 };
 
+const skipsIf = anyOf(patternsOf("conditionalSkips")).source;
 const conditional = new RegExp(
-  "\\b(?:skip[iI]f|skipUnless|runIf|importorskip)\\((?!\\s*(?:[tT]rue|[fF]alse|\\d)\\b)|" +
+  `\\b(?:${skipsIf})\\((?!\\s*(?:[tT]rue|[fF]alse|\\d)\\b)|` +
     "\\b(?:if|except)\\b[^\\n]{0,200}[:{]\\s*\\w+\\.[sS]kip\\w*",
   "g",
 );
