@@ -21,7 +21,7 @@ const { values: options, positionals: repositories } = parseArgs({
 });
 
 const filesMax = 10;
-const sources = "js mjs ts tsx py go rs java c cc cpp rb".split(" ").map((end) => `*.${end}`);
+const sources = "js mjs ts tsx py go rs java c cc cpp rb php".split(" ").map((end) => `*.${end}`);
 const syntax = await openSyntax();
 const blobs = new Map<string, Entry["content"]>();
 const counts: Record<"code" | "tests", Record<string, number>> = { code: {}, tests: {} };

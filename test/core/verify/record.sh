@@ -1,10 +1,12 @@
 #!/bin/sh
 # Records what the runners of other languages print for the small projects beside this file.
+# `record.sh NAME...` records only these outputs; without a name, it replaces all of them.
 #
 # Needs Debian's python3-pytest, python3-pytest-xdist, golang-go, cargo, ruby-rspec, ruby-minitest,
 # phpunit, cmake and a C compiler; a second pytest when PYTEST names one; Maven with its plugins when MAVEN
 # names it. The recorded outputs are checked in: the tests need none of these.
 set -u
+only="$*"
 here=$(cd "$(dirname "$0")" && pwd)
 work=$(mktemp -d /tmp/adder.XXXXXX)
 
@@ -16,6 +18,7 @@ neutral() {
 
 # record NAME PROJECT COMMAND: standard and error output in the order written, paths made neutral.
 record() {
+  case " ${only:-$1} " in *" $1 "*) ;; *) return 0 ;; esac
   rm -rf "$work/adder" && cp -r "$here/projects/$2" "$work/adder"
   (cd "$work/adder" && sh -c "$3" 2>&1) | neutral > "$here/outputs/$1.txt"
 }
