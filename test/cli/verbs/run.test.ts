@@ -93,7 +93,7 @@ describe.skipIf(!isolates)(`a run on somebody's own repository${needsBubblewrap}
   it("that only a person may pass ends and names the branch, as nobody can review here", () => {
     expect(flagged).toMatchObject({ code: 1, err: "" });
     expect(flagged.out).toMatch(/an approving review is needed: suppression\.\n/);
-    expect(flagged.out).toMatch(/look at quorum\/1-\w+\.u1-round-halves\S+ and merge it yourself/);
+    expect(flagged.out).toMatch(/review quorum\/1-\w+\.u1-round-halves\S+ and merge it yourself/);
   });
 
   it.each(["torn", "flagged"])(
@@ -122,7 +122,7 @@ describe.skipIf(!isolates)(`a run on somebody's own repository${needsBubblewrap}
     [
       "a folder that cannot be made",
       line("good.json", "issue.md/x"),
-      /^--keep .+ cannot be used \(ENOTDIR: .+mkdir .+\)\. Name a folder .+ nothing was started\.$/,
+      /^--keep .+ cannot be used \(ENOTDIR: .+mkdir .+\)\. Name a writable folder; nothing was started\.$/,
     ],
     ["no such issue", ["run", "--repo", repo, "--issue", path("no.md")], /^The issue .+ cannot be/],
     ["an issue of one line", ["run", "--repo", repo, "--issue", path("one.md")], /a text below it/],

@@ -36,7 +36,7 @@ describe("votes", () => {
   it("do not count where a sample is spoiled or misses, however many agree", () => {
     expect(winner({ code: ["-a", "new"] })).toMatchObject({ votes: 3, samples: 6 });
     const won = winner({ code: ["wrong", "wrong", "new", "new", "new"] });
-    expect(won).toMatchObject({ key: "new", votes: 3, caught: [containing("gives wrong")] });
+    expect(won).toMatchObject({ key: "new", votes: 3, caught: [containing("gives `wrong`")] });
   });
 
   it("elect the smallest text that changes every file which most change", () => {
