@@ -21,7 +21,7 @@ describe("a missed result", () => {
   it.each<World>([{ code: ["new wrong"] }, { code: ["new new wrong"], script: 0 }])(
     "puts the version out beside fewer, or in an example: %j",
     (world) => {
-      expect(play(world).end).toMatchObject({ cause: containing("gives wrong") });
+      expect(play(world).end).toMatchObject({ cause: containing("gives `wrong`") });
     },
   );
 
@@ -38,7 +38,7 @@ describe("a missed result", () => {
 
   it("of the best draft is named beside the common cause", () => {
     const { end } = play({ code: ["wrong", "-no build", "-no build"] });
-    expect(end).toMatchObject({ cause: expect.stringMatching(/no build.*gives wrong/u) });
+    expect(end).toMatchObject({ cause: expect.stringMatching(/no build.*gives `wrong`/u) });
   });
 });
 
