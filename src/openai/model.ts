@@ -16,7 +16,7 @@ import type { Outcome, Server } from "./server.ts";
 import type { OpenaiSettings } from "./settings.ts";
 
 const answerBytesMax = 1_048_576;
-/** The client's own limit only stands behind ours. */
+/** The client's own limit is only a fallback for ours. */
 const clientTimeoutMs = 86_400_000;
 
 interface Asked {

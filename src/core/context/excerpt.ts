@@ -19,7 +19,7 @@ const gapChars = 34;
 const quotedCharsMax = 1000;
 
 /**
- * The lines of a long text that a task speaks of: its head and tail, and as many lines around
+ * The lines of a long text that a task mentions: its head and tail, and as many lines around
  * words of the task as fit, those with the most words first. Lines stand as they are, so that they
  * can be quoted; a gap says how many are missing.
  */

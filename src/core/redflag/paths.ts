@@ -127,7 +127,7 @@ const shapes: readonly RegExp[] = [
   ...patternsOf("protectedNames"),
 ];
 
-/** True for what steers CI, dependencies, tools, ownership or agents; case does not matter. */
+/** True for what controls CI, dependencies, tools, ownership or agents; case does not matter. */
 export function protectedPath(path: string): boolean {
   const parts = path.toLowerCase().split("/");
   const name = parts.pop() ?? "";

@@ -84,7 +84,7 @@ export interface Started {
   /** `plan`: wait for an approval; `auto`: go. */
   readonly mode: "plan" | "auto";
   readonly ciRoute: CiRoute;
-  /** Where a sandbox stands behind the run. */
+  /** Whether the run has a sandbox. */
   readonly sandboxed: boolean;
   /**
    * False: the operator lets no code be pushed that no sandbox verified. Absent in runs that the

@@ -148,7 +148,7 @@ function ofYaml(own: readonly string[]): readonly string[] {
   return [type === "" ? first : `${type}: ${first}`, ...rest, ...valueOf(own, "stack")];
 }
 
-/** The lines of a key's value, whether it stands behind the key or below it. */
+/** The lines of a key's value, whether it follows the key or below it. */
 function valueOf(own: readonly string[], key: string): readonly string[] {
   const at = own.findIndex((text) => text.startsWith(`${key}: `));
   if (at < 0) return [];

@@ -11,7 +11,7 @@ interface Protected {
 /**
  * Takes tests, fixtures, test and build configuration, CI and lock files back to the base's copy:
  * changed ones are put back, deleted ones return, added ones vanish. The tests of the unit's own
- * test authors stay, unless their path steers tools or CI.
+ * test authors stay, unless their path controls tools or CI.
  * @param elected paths that the unit's test authors write.
  */
 export function protect(base: Tree, candidate: Tree, elected: readonly Path[]): Protected {

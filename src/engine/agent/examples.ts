@@ -57,7 +57,7 @@ export async function tryBrief(brief: Change, place: Workplace) {
   return { brief: { ...brief, requirements }, doubts };
 }
 
-/** Whether a result lacks a name or a module that the unit neither speaks of nor creates. */
+/** Whether a result lacks a name or a module that the unit neither mentions nor creates. */
 function staysMissing(result: string, unit: Unit, tree: Tree): boolean {
   const [, name, module] =
     /(\w+)'? is not defined|(?:find module|module named) '(.*?)'/u.exec(result) ?? [];

@@ -77,7 +77,7 @@ async function tryNew(patch: Patch, context: Running): Promise<Checked> {
   return failed(answer, problem, "If they fail only because the unit is not built yet");
 }
 
-/** Whether an error is about a name or a file that the unit speaks of and has yet to add. */
+/** Whether an error is about a name or a file that the unit mentions and has yet to add. */
 function lacksNewName(error: string, { unit, tree }: UnitContext): boolean {
   const paths = pathsOf({ ...unit, tests: [] });
   const today = [...tree].flatMap(([path, { content }]) =>

@@ -30,7 +30,7 @@ function guardOf(root: SyntaxNode, text: string): SyntaxNode | null {
   return same ? guard : null;
 }
 
-/** Includes of the file itself, and of what stands behind the guard of a header. */
+/** Includes of the file itself, and of what follows the guard of a header. */
 function imports(root: SyntaxNode, text: string): readonly ImportPlace[] {
   const inside = guardOf(root, text) === null ? [] : (partsOf(root)[0]?.children ?? []);
   return [...root.children, ...inside].map((node) => ({ node, statement: node }));

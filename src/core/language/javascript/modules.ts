@@ -105,7 +105,7 @@ function beside(name: string, place: ImportPlace): Found {
   return [...tried, ...indexes].some((path) => has(place, path));
 }
 
-/** Without `node:`; what stands behind a slash is left out. */
+/** Without `node:`; what follows a slash is left out. */
 const standardLibrary = wordSet([
   "assert async_hooks buffer child_process cluster console constants crypto dgram",
   "diagnostics_channel dns domain events fs http http2 https inspector module net os path",

@@ -13,7 +13,7 @@ export const licence: RedFlag = {
   id: "licence",
   severity: "person",
   rule:
-    "the comment that opens a file speaks of a licence or copyright and is changed or gone, " +
+    "the comment that opens a file mentions a licence or copyright and is changed or gone, " +
     "or a licence file is deleted",
   explain: "The change touches a license or copyright notice; a person must approve that.",
   raised({ path, after, oldParsed, newParsed }) {

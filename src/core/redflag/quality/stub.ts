@@ -24,7 +24,7 @@ export const stub: RedFlag = {
   minimum: "off",
   rule:
     "a new function says that it is not implemented, or is empty though it had a body, is a " +
-    "test, or the issue, the brief or its own comment speaks of it",
+    "test, or the issue, the brief or its own comment mentions it",
   explain: "The answer left a function unwritten; another one was drawn.",
   fix: "Write its body.",
   raised(reading) {

@@ -10,7 +10,7 @@ export const loosened: RedFlag = {
   severity: "spoil",
   rule:
     "a test author raises an existing timeout, tolerance or number of tries, and its task " +
-    "speaks of none",
+    "mentions none",
   explain: "The answer made the tests easier to pass; another one was drawn.",
   fix: "Restore the old value.",
   raised({ role, task, oldParsed, newParsed }) {
