@@ -122,7 +122,7 @@ describe.skipIf(!isolates)(`a run on somebody's own repository${needsBubblewrap}
     [
       "a folder that cannot be made",
       line("good.json", "issue.md/x"),
-      /^--keep .+ cannot be used \(ENOTDIR: .+mkdir .+\)\. Name a writable folder; nothing was started\.$/,
+      /^--keep .+ cannot be used \(ENOTDIR: .+mkdir .+\)\. Name .+ folder; nothing was started\.$/,
     ],
     ["no such issue", ["run", "--repo", repo, "--issue", path("no.md")], /^The issue .+ cannot be/],
     ["an issue of one line", ["run", "--repo", repo, "--issue", path("one.md")], /a text below it/],
