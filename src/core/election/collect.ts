@@ -5,7 +5,7 @@ import type { Assignment, Task } from "./task.ts";
 /** Samples that fail before no more are drawn for the same question. */
 export const failuresMax = 3;
 
-interface Collected<K extends Answer["kind"]> {
+export interface Collected<K extends Answer["kind"]> {
   readonly answers: readonly AnswerOf<K>[];
   /** What is still to arrive; while there is any, `answers` decides nothing. */
   readonly tasks: readonly Task[];

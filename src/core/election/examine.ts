@@ -1,6 +1,6 @@
 // From texts to judged behaviour: scripts are written once, every text is observed once, and every
 // finding is put to ballots once.
-import { collect } from "./collect.ts";
+import { collect, type Collected } from "./collect.ts";
 import { observationOf, today, type AnswerOf, type Election, type Patch } from "./election.ts";
 import { findingsOf, type Finding } from "./findings.ts";
 import { review, type Ruled, type Ruling } from "./rulings.ts";
@@ -38,7 +38,7 @@ export const unexamined: Examined = {
 };
 
 /** The samples of the unit's test authors. */
-export const suitesOf = (election: Election, { testAuthors }: Panels) =>
+export const suitesOf = (election: Election, { testAuthors }: Panels): Collected<"tests"> =>
   collect(election, "tests", { role: "tests" }, 0, testAuthors);
 
 /** @param versions distinct texts: those that were examined `before`, and new ones. */

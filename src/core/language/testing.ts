@@ -37,7 +37,7 @@ interface TypeCheck {
   readonly errorIn: (line: string) => string | null;
 }
 
-interface Runner {
+export interface Runner {
   /** Unique among all languages; `read` puts it in its reports. */
   readonly id: string;
   /** What people call it. */

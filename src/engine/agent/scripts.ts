@@ -19,7 +19,8 @@ export const runScript = async (
   tree: Tree,
   script: string,
   time = 1,
-) => readRows(ran(await sandbox.command(harness.job(tree, script), time)).output);
+): Promise<ReturnType<typeof readRows>> =>
+  readRows(ran(await sandbox.command(harness.job(tree, script), time)).output);
 
 /** A script with one row for each example, in order; empty where there is none. */
 export function examplesScript(harness: Harness, requirements: readonly Requirement[]): string {
