@@ -21,6 +21,7 @@ import { makeRepository } from "./repository/repository.ts";
 import type { GithubSettings } from "./settings.ts";
 import { makeSweep } from "./webhook/sweep.ts";
 import { makeTokens } from "./api/tokens.ts";
+import { makeReplyLimit } from "./trigger/reply-limit.ts";
 import type { TriggerContext } from "./trigger/start.ts";
 import { makeTurns } from "./webhook/serial.ts";
 
@@ -52,6 +53,7 @@ export function githubEdge(
     runs,
     clock,
     turns: makeTurns(),
+    replyLimit: makeReplyLimit(clock),
     labels,
     repository: outside.repository,
     permission: (ref, actor) => permissionOf(outside.api(ref), actor),

@@ -1,6 +1,7 @@
 // The handler of webhooks before a repository and runs in memory.
 import type { Level } from "../../src/core/command/command.ts";
 import { OutsideError, type Repository } from "../../src/engine/ports.ts";
+import { makeReplyLimit } from "../../src/github/trigger/reply-limit.ts";
 import { defaultLabels, type IssueNow } from "../../src/github/webhook/outcome.ts";
 import { makeWebhookHandler } from "../../src/github/webhook/handle.ts";
 import { makeTurns } from "../../src/github/webhook/serial.ts";
@@ -26,6 +27,7 @@ export function reactor({ level = "write", repository: more = {}, issue = null }
       runs,
       clock,
       turns: makeTurns(),
+      replyLimit: makeReplyLimit(clock),
       labels: defaultLabels,
       repository: () => repository,
       permission: (_ref, { login }) =>

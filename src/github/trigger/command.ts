@@ -36,9 +36,9 @@ export async function answer(
   unsent.set(id, done.words);
   const [oldest = id] = unsent.keys();
   if (unsent.size > unsentMax) unsent.delete(oldest);
-  await reply(context, comment, `<!-- quorum:answer ${id} -->`, done.words);
+  const replied = await reply(context, comment, `<!-- quorum:answer ${id} -->`, done.words);
   unsent.delete(id);
-  return "answered";
+  return replied ? "answered" : "reply limit reached";
 }
 
 async function execute(context: TriggerContext, comment: Commented): Promise<Done> {

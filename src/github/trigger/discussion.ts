@@ -11,6 +11,7 @@ export type Discussion = NonNullable<IssueSnapshot["comments"]>;
 const comment = z.object({
   body: z.string().nullish(),
   user: z.object({ id: z.number(), login: z.string(), type: z.string() }).nullable(),
+  created_at: z.string(),
   updated_at: z.string(),
 });
 
@@ -41,9 +42,12 @@ export async function discussionOf(
     return does;
   };
   const kept: Discussion[number][] = [];
-  for (const { user, body, updated_at: updated } of all) {
+  for (const { user, body, created_at: created, updated_at: updated } of all) {
     if (user === null || user.type === "Bot" || !body || bareCommand.test(body.trim())) continue;
-    if (Date.parse(updated) <= until && (await counts(user))) kept.push({ by: user.login, body });
+    // GitHub's times are whole seconds, so an edit in the trigger's second may have followed it.
+    const wasSeen =
+      updated === created ? Date.parse(updated) <= until : Date.parse(updated) < until;
+    if (wasSeen && (await counts(user))) kept.push({ by: user.login, body });
   }
   return kept;
 }

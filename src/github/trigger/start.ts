@@ -15,6 +15,7 @@ import type { Runs } from "../runs.ts";
 import type { IssueNow, IssueSeen, Labels, Place } from "../webhook/outcome.ts";
 import { atLeast } from "../api/permission.ts";
 import * as refusals from "./refusals.ts";
+import type { ReplyLimit } from "./reply-limit.ts";
 import type { Turns } from "../webhook/serial.ts";
 import { ciRoute } from "./workflows.ts";
 
@@ -23,6 +24,7 @@ export interface TriggerContext {
   readonly clock: Clock;
   readonly turns: Turns;
   readonly labels: Labels;
+  readonly replyLimit: ReplyLimit;
   repository(ref: RepositoryRef): Repository;
   permission(ref: RepositoryRef, actor: Actor): Promise<Level>;
   /** The comments that belong to an issue, up to an instant. */
@@ -60,20 +62,26 @@ export async function trigger(context: TriggerContext, wish: RunRequest): Promis
   const key = `${place.repository.id}/${issue.number}`;
   const result = await context.turns(key, () => attempt(context, wish, run));
   if (result.ok) return result.value;
-  await reply(context, wish, `<!-- quorum:trigger ${run} -->`, result.error);
-  return "refused";
+  const replied = await reply(context, wish, `<!-- quorum:trigger ${run} -->`, result.error);
+  return replied ? "refused" : "refused; reply limit reached";
 }
 
-/** Writes one comment per marker. Call it outside the issue's turn, which a stop needs. */
+/**
+ * Writes one comment per marker. Call it outside the issue's turn, which a stop needs.
+ * @returns false when the reply limit is reached and nothing was written.
+ */
 export async function reply(
   context: TriggerContext,
   { place, issue }: Pick<RunRequest, "place" | "issue">,
   marker: string,
   words: string,
-): Promise<void> {
+): Promise<boolean> {
+  const text = context.replyLimit(place.repository, issue.number, marker, words);
+  if (text === null) return false;
   context.replying?.();
   const repository = context.repository(place.repository);
-  await context.turns(marker, () => repository.comment(issue.number, marker, words));
+  await context.turns(marker, () => repository.comment(issue.number, marker, text));
+  return true;
 }
 
 /** `value` is for the log, `error` is what to tell the person. */

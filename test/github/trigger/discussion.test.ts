@@ -9,9 +9,10 @@ afterEach(() => nock.cleanAll());
 const at = "2026-11-24T12:00:00Z";
 const person = (id: number, login: string) => ({ id, login, type: "User" });
 const [eve, ann, tom] = [person(1, "eve"), person(2, "ann"), person(3, "tom")];
-const said = (user: object | null, body: string, updated = at) => ({
+const said = (user: object | null, body: string, updated = at, created = updated) => ({
   user,
   body,
+  created_at: created,
   updated_at: updated,
   author_association: "MEMBER",
 });
@@ -28,7 +29,10 @@ it("keeps what the author and people with write access said up to the trigger", 
       said(null, "Gone."),
       said(ann, "/quorum run auto\r\n"),
       said(ann, "Yes."),
-      said(eve, "Edited later.", "2026-11-24T12:00:01Z"),
+      said(eve, "Written later.", "2026-11-24T12:00:01Z"),
+      said(eve, "Edited later.", "2026-11-24T12:00:01Z", "2026-11-24T11:00:00Z"),
+      said(eve, "Edited in the same second.", at, "2026-11-24T11:00:00Z"),
+      said(eve, "Edited before.", "2026-11-24T11:59:59Z", "2026-11-24T11:00:00Z"),
       said(ann, "/quorum run\nKeep the name."),
     ])
     .get(`${R}/collaborators/ann/permission`)
@@ -38,6 +42,7 @@ it("keeps what the author and people with write access said up to the trigger", 
   expect(await discussionOf(bench().api, { number: 7, author: eve }, Date.parse(at))).toEqual([
     { by: "eve", body: "Negative ones too." },
     { by: "ann", body: "Yes." },
+    { by: "eve", body: "Edited before." },
     { by: "ann", body: "/quorum run\nKeep the name." },
   ]);
 });
