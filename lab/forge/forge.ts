@@ -15,6 +15,7 @@ import { notFound } from "./refusal.ts";
 import { routes } from "./routes/all.ts";
 import { makeServer, type ApiRecord } from "./server.ts";
 import { makeStore, type User } from "./store.ts";
+import type { ApiVersion } from "./versions.ts";
 import { id, type World } from "./world.ts";
 
 export type { CiJob, CiResult, FaultPlan };
@@ -37,6 +38,8 @@ export interface ForgeOptions {
   readonly faults?: FaultPlan;
   /** GitHub's own by default. */
   readonly rateLimit?: RateLimit;
+  /** Serves this version of the API, whatever a request names. */
+  readonly apiVersion?: ApiVersion | undefined;
 }
 
 export interface Forge {
@@ -59,7 +62,7 @@ export async function startForge(options: ForgeOptions): Promise<Forge> {
   }
   const root = resolve(options.dir);
   mkdirSync(root, { recursive: true });
-  const { faults = {}, now = Date.now } = options;
+  const { faults = {}, apiVersion, now = Date.now } = options;
   const background = makeBackground();
   const made: { world: World | null } = { world: null };
   const world = (): World => {
@@ -71,7 +74,7 @@ export async function startForge(options: ForgeOptions): Promise<Forge> {
   const store = options.keep ? await readStore(root) : makeStore();
   const kept = options.keep ? makeKeeper(root, store) : async (): Promise<void> => undefined;
   const rates = makeRates(now, options.rateLimit);
-  const server = makeServer({ world, outbox, rates, routes, faults, log, kept });
+  const server = makeServer({ world, outbox, rates, routes, faults, apiVersion, log, kept });
   const url = await listen(server, options.port ?? 0);
   const bare: World = {
     url,

@@ -16,6 +16,8 @@ export interface Rate {
 export interface Rates {
   /** Counts one request. @returns the figures after it; `used` over `limit` is too many. */
   spend(caller: Caller): Rate;
+  /** Takes back the count of a request that was answered with 304. */
+  refund(caller: Caller): Rate;
   look(caller: Caller): Rate;
 }
 
@@ -58,6 +60,11 @@ export function makeRates(now: () => number, limit?: RateLimit): Rates {
   };
   return {
     look,
+    refund(caller) {
+      const window = windowOf(caller);
+      window.used = Math.max(window.used - 1, 0);
+      return look(caller);
+    },
     spend(caller) {
       windowOf(caller).used += 1;
       return look(caller);

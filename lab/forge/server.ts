@@ -1,15 +1,15 @@
 // The HTTP side of the forge: one request from headers to answer, with faults where wanted.
-import { randomBytes } from "node:crypto";
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import { wordsOf, type Demand } from "./access.ts";
 import { callerOf, type Caller } from "./auth.ts";
 import type { Outbox } from "./deliveries.ts";
 import type { ApiFault, FaultPlan } from "./faults.ts";
-import { rateHeaders, type Rate, type Rates } from "./rates.ts";
-import { stringify } from "./json.ts";
+import type { Rates } from "./rates.ts";
 import { Moved, Refusal, notFound, refusalBody } from "./refusal.ts";
+import { spoil, tagged, write } from "./respond.ts";
 import type { Answer, Route } from "./route.ts";
 import type { Permissions } from "./store.ts";
+import { inVersion, versionOf, type ApiVersion } from "./versions.ts";
 import type { World } from "./world.ts";
 
 export interface ApiRecord {
@@ -23,6 +23,8 @@ export interface ApiRecord {
   readonly accepts: string | null;
   /** What the installation token grants that it was asked with; null for other callers. */
   readonly granted: Permissions | null;
+  /** The API version that it named. */
+  readonly version: string | null;
   readonly at: number;
 }
 
@@ -32,6 +34,8 @@ interface ServerParts {
   readonly rates: Rates;
   readonly routes: readonly Route[];
   readonly faults: FaultPlan;
+  /** Served whatever a request names. */
+  readonly apiVersion: ApiVersion | undefined;
   /** Everything that was asked, oldest first. */
   readonly log: ApiRecord[];
   /** Resolves when what is known now is kept, where the forge is kept. */
@@ -72,13 +76,18 @@ async function serve(
   const demanding = (demand: Demand): void => {
     accepts = wordsOf(demand);
   };
+  const named = request.headers["x-github-api-version"]?.toString();
   try {
+    const version = parts.apiVersion ?? versionOf(named);
     caller = callerOf(store, request.headers.authorization, now());
     rate = path === "/rate_limit" ? parts.rates.look(caller) : parts.rates.spend(caller);
     if (rate.used > rate.limit) throw new Refusal(403, "API rate limit exceeded");
     if (fault !== null && !carriedOut(fault)) answer = { status: 500, body: null };
     else answer = await run(parts, { method, path, url, body, caller, demanding });
-    if (method !== "GET") await parts.kept();
+    if ("body" in answer) answer = { ...answer, body: inVersion(version, answer.body) };
+    if (method === "GET") answer = tagged(answer, request.headers);
+    else await parts.kept();
+    if (answer.status === 304 && caller.kind !== "nobody") rate = parts.rates.refund(caller);
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
     const headers = error instanceof Moved ? { location: error.location } : {};
@@ -88,7 +97,8 @@ async function serve(
   const query = url.search;
   const granted = caller.kind === "installation" ? caller.token.permissions : null;
   const by = nameOf(caller);
-  parts.log.push({ method, path, query, status, by, accepts, granted, at: now() });
+  const version = named ?? null;
+  parts.log.push({ method, path, query, status, by, accepts, granted, version, at: now() });
   if (fault !== null) return spoil(response, fault, rate);
   const header = accepts === null ? {} : { "x-accepted-github-permissions": accepts };
   write(response, { ...answer, headers: { ...header, ...answer.headers } }, rate, now());
@@ -162,53 +172,5 @@ function parseJson(bytes: Buffer): unknown {
     return JSON.parse(bytes.toString("utf8"));
   } catch {
     throw new Refusal(400, "Problems parsing JSON");
-  }
-}
-
-const requestId = (): string =>
-  randomBytes(14)
-    .toString("hex")
-    .toUpperCase()
-    .replace(/^(.{4})(.{7})(.{7})(.*)$/, "$1:$2:$3:$4");
-
-function write(response: ServerResponse, answer: Answer, rate: Rate, now: number): void {
-  const headers = {
-    date: new Date(now).toUTCString(),
-    "x-github-request-id": requestId(),
-    "x-github-media-type": "github.v3; format=json",
-    ...rateHeaders(rate),
-    ...answer.headers,
-  };
-  if ("bytes" in answer) {
-    response.writeHead(answer.status, headers).end(answer.bytes);
-    return;
-  }
-  if (answer.status === 204) {
-    response.writeHead(204, headers).end();
-    return;
-  }
-  const type = { "content-type": "application/json; charset=utf-8" };
-  response.writeHead(answer.status, { ...type, ...headers }).end(stringify(answer.body));
-}
-
-function spoil(response: ServerResponse, fault: ApiFault, rate: Rate): void {
-  switch (fault.kind) {
-    case "broken":
-      response.destroy();
-      return;
-    case "error":
-      response.writeHead(fault.status, {
-        "content-type": "application/json",
-        ...rateHeaders(rate),
-      });
-      response.end(JSON.stringify({ message: "Server Error" }));
-      return;
-    case "limited": {
-      const wait = { "retry-after": String(fault.retryAfterSeconds) };
-      const type = { "content-type": "application/json" };
-      response.writeHead(fault.status, { ...type, ...rateHeaders(rate), ...wait });
-      const message = "You have exceeded a secondary rate limit. Please wait before you try again.";
-      response.end(JSON.stringify({ message, documentation_url: "https://docs.github.com/rest" }));
-    }
   }
 }

@@ -6,6 +6,8 @@ import type { RepositoryRef } from "../../core/run/names.ts";
 import { OutsideError, type Clock } from "../../engine/ports.ts";
 import type { RateLimit } from "./rate-limit.ts";
 import { outsideError, rateLimitMs, readFailure, resetMs, type Failure } from "./errors.ts";
+import { conditional } from "./conditional.ts";
+import { makeShare } from "./sharing.ts";
 import type { Phase, Tokens } from "./tokens.ts";
 import { wait } from "../waiting.ts";
 
@@ -51,15 +53,22 @@ const triesMax = 3;
 export const timeoutMs = 20_000;
 const rawTimeoutMs = 180_000;
 
+/** The version of the REST API that the parsers were written for; Enterprise Server has it too. */
+const apiVersion = "2022-11-28";
+
 /** The client under everything: no authentication, no retries, no throttling of its own. */
 export function makeOctokit(baseUrl: string, fetcher: typeof fetch): Octokit {
   const silent = (): void => undefined;
-  return new Octokit({
+  const octokit = new Octokit({
     baseUrl,
     userAgent: "quorum",
-    request: { fetch: fetcher },
+    request: { fetch: conditional(fetcher) },
     log: { debug: silent, info: silent, warn: silent, error: silent },
   });
+  octokit.hook.before("request", (options) => {
+    options.headers["x-github-api-version"] = apiVersion;
+  });
+  return octokit;
 }
 
 interface Parts {
@@ -69,13 +78,14 @@ interface Parts {
   readonly clock: Clock;
 }
 
-type Send = <T>(call: Call<T>, write: boolean) => Promise<Result<T, Refusal>>;
+/** The body of a response, not parsed yet. */
+type Sent = Result<unknown, Failure>;
 
 /** One request and no more, but for a token that GitHub no longer takes. */
-function makeSend(parts: Parts, repository: RepositoryRef): Send {
+function makeSend(parts: Parts, repository: RepositoryRef): (call: Call<unknown>) => Promise<Sent> {
   const { octokit, tokens, rateLimit, clock } = parts;
 
-  const send = async <T>(call: Call<T>, write: boolean): Promise<Result<T, Failure>> => {
+  const send = async (call: Call<unknown>): Promise<Sent> => {
     const token = await tokens.token(repository, call.phase);
     const { owner, name: repo } = repository;
     const place = call.route.includes("{owner}") ? { owner, repo } : {};
@@ -91,40 +101,51 @@ function makeSend(parts: Parts, repository: RepositoryRef): Send {
       });
       const pauseMs = resetMs(plain(answer.headers), clock.now());
       if (pauseMs !== null) rateLimit.pause(clock.now() + pauseMs);
-      const read = call.shape.safeParse(answer.data);
-      if (read.success) return ok(read.data);
-      throw malformed(call.doing, write);
+      return ok(answer.data);
     } catch (error) {
-      if (error instanceof OutsideError) throw error;
-      return no(readFailure(error));
+      const failure = readFailure(error);
+      const limited = rateLimitMs(failure, clock.now());
+      if (limited !== null) rateLimit.pause(clock.now() + limited);
+      return no(failure);
     }
   };
 
-  return async (call, write) => {
-    let read = await send(call, write);
-    if (!read.ok && read.error.status === 401) {
-      tokens.drop(repository.installation);
-      read = await send(call, write);
-    }
-    if (read.ok) return read;
-    const failure = read.error;
-    const limited = rateLimitMs(failure, clock.now());
-    if (limited !== null) rateLimit.pause(clock.now() + limited);
-    else if (failure.status !== null && call.expected?.includes(failure.status)) {
-      return no({ status: failure.status, message: failure.message });
-    }
-    throw outsideError(failure, call.doing, write, clock.now());
+  return async (call) => {
+    const sent = await send(call);
+    if (sent.ok || sent.error.status !== 401) return sent;
+    tokens.drop(repository.installation);
+    return await send(call);
   };
+}
+
+/** What a response means to one caller. Throws OutsideError for what the caller does not expect. */
+function interpret<T>(call: Call<T>, sent: Sent, write: boolean, now: number): Result<T, Refusal> {
+  if (sent.ok) {
+    const read = call.shape.safeParse(sent.value);
+    if (read.success) return ok(read.data);
+    throw malformed(call.doing, write);
+  }
+  const { status, message } = sent.error;
+  const isExpected = status !== null && call.expected?.includes(status) === true;
+  if (isExpected && rateLimitMs(sent.error, now) === null) return no({ status, message });
+  throw outsideError(sent.error, call.doing, write, now);
 }
 
 export function makeApi(parts: Parts, repository: RepositoryRef): Api {
   const { rateLimit, clock } = parts;
-  const once = makeSend(parts, repository);
+  const send = makeSend(parts, repository);
+  const share = makeShare<Sent>();
+
+  const read = (one: Call<unknown>): Promise<Sent> => {
+    const job = () => rateLimit.read(() => send(one));
+    // A stream can be read only once.
+    return one.raw ? job() : share(JSON.stringify([one.route, one.phase, one.parameters]), job);
+  };
 
   const reread = async <T>(call: Call<T>): Promise<Result<T, Refusal>> => {
     for (let tries = 1; ; tries += 1) {
       try {
-        return await rateLimit.read(() => once(call, false));
+        return interpret(call, await read(call), false, clock.now());
       } catch (error) {
         const passing =
           error instanceof OutsideError && !error.lasting && error.retryAfterMs === null;
@@ -134,10 +155,10 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
     }
   };
 
-  const call = <T>(one: Call<T>): Promise<Result<T, Refusal>> =>
+  const call = async <T>(one: Call<T>): Promise<Result<T, Refusal>> =>
     one.readOnly || one.route.startsWith("GET ")
-      ? reread(one)
-      : rateLimit.write(() => once(one, true));
+      ? await reread(one)
+      : interpret(one, await rateLimit.write(() => send(one)), true, clock.now());
 
   const want = async <T>(one: Call<T>): Promise<T> => {
     const answer = await call(one);
