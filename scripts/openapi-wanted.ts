@@ -35,6 +35,7 @@ export const operations: readonly string[] = [
   `GET ${R}/check-runs/{check_run_id}`,
   `PATCH ${R}/check-runs/{check_run_id}`,
   `GET ${R}/check-suites/{check_suite_id}`,
+  `PATCH ${R}/check-suites/preferences`,
   `GET ${R}/actions/runs`,
   `GET ${R}/git/ref/{ref}`,
   `GET ${R}/git/matching-refs/{ref}`,
@@ -119,6 +120,10 @@ export const events: readonly string[] = [
   "pull-request-review-dismissed",
   "check-run-created",
   "check-run-completed",
+  "check-run-rerequested",
+  "check-run-requested-action",
   "check-suite-requested",
+  "check-suite-rerequested",
   "check-suite-completed",
+  "merge-group-checks-requested",
 ];

@@ -2,7 +2,7 @@
 import { checkRunEvent, suiteEvent, type Scene } from "./events.ts";
 import { runsOf } from "./present/check.ts";
 import { Refusal, unprocessable } from "./refusal.ts";
-import type { App, CheckOutput, CheckRun, Conclusion, Suite } from "./store.ts";
+import type { App, Button, CheckOutput, CheckRun, Conclusion, Suite } from "./store.ts";
 import { id } from "./world.ts";
 
 export interface CheckEdit {
@@ -14,6 +14,7 @@ export interface CheckEdit {
   readonly startedAt?: number | undefined;
   readonly completedAt?: number | undefined;
   readonly output?: Partial<CheckOutput> | undefined;
+  readonly buttons?: readonly Button[] | undefined;
 }
 
 const emptyOutput: CheckOutput = { title: null, summary: null, text: null, annotations: 0 };
@@ -103,6 +104,7 @@ function apply(scene: Scene, run: CheckRun, edit: CheckEdit): void {
   run.completedAt =
     status === "completed" ? (edit.completedAt ?? run.completedAt ?? scene.world.now()) : null;
   run.status = status;
+  run.buttons = edit.buttons ?? run.buttons ?? [];
   const annotations = run.output.annotations + (edit.output?.annotations ?? 0);
   run.output = { ...run.output, ...edit.output, annotations };
 }

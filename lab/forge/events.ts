@@ -91,8 +91,14 @@ export function reviewEvent(
   });
 }
 
-export function checkRunEvent(scene: Scene, run: CheckRun, action: "created" | "completed"): void {
-  const { world, repository } = scene;
+/** A re-run and a button go to the run's own app only. */
+export function checkRunEvent(
+  scene: Scene,
+  run: CheckRun,
+  action: "created" | "completed" | "rerequested" | "requested_action",
+  more: JsonObject = {},
+): void {
+  const { world, repository, actor } = scene;
   const suite = run.suite;
   const shown = presentCheckRun(world, repository, run);
   const within: JsonObject = {
@@ -104,14 +110,16 @@ export function checkRunEvent(scene: Scene, run: CheckRun, action: "created" | "
     before: suite.before,
     after: suite.headSha,
   };
-  send(scene, "check_run", action, { check_run: { ...shown, check_suite: within } });
+  const payload = { check_run: { ...shown, check_suite: within }, ...more };
+  const only = action === "created" || action === "completed" ? null : suite.app;
+  world.emit({ name: "check_run", action, repository, actor, payload, only });
 }
 
 /** A request for a suite goes to its own app only. */
 export async function suiteEvent(
   scene: Scene,
   suite: Suite,
-  action: "requested" | "completed",
+  action: "requested" | "rerequested" | "completed",
 ): Promise<void> {
   const { world, repository, actor } = scene;
   const head = await readCommit(repository.dir, suite.headSha);
@@ -125,6 +133,6 @@ export async function suiteEvent(
     payload: {
       check_suite: { ...shown, latest_check_runs_count: runsOf(repository, suite).length },
     },
-    only: action === "requested" ? suite.app : null,
+    only: action === "completed" ? null : suite.app,
   });
 }

@@ -5,6 +5,7 @@ import { resolve } from "node:path";
 import { registerApp } from "./accounts.ts";
 import { findRepository, makeAdmin, type Admin } from "./admin.ts";
 import { makeBackground, type Background } from "./background.ts";
+import { makeChecksTab, type ChecksTab } from "./checks-tab.ts";
 import { makeCi, type CiJob, type CiOptions, type CiResult } from "./ci/ci.ts";
 import { makeOutbox } from "./deliveries.ts";
 import type { FaultPlan } from "./faults.ts";
@@ -46,14 +47,15 @@ export interface Forge {
   /** Root of the API. */
   readonly url: string;
   readonly admin: Admin;
+  readonly checksTab: ChecksTab;
   /** The bare repository on disk. Throws 404 for an unknown `owner/name`. */
   repositoryDir(repository: string): string;
   /** Stops listening; what is in progress is cut off. */
   close(): Promise<void>;
 }
 
-/** Slug of the app that posts the local CI's check runs. */
-const ciSlug = "local-ci";
+/** The local CI runs workflows, so its check runs have the slug of GitHub Actions. */
+const ciSlug = "github-actions";
 
 /** Starts a forge on the loopback interface. Rejects when the port is taken, or for a kept CI. */
 export async function startForge(options: ForgeOptions): Promise<Forge> {
@@ -90,6 +92,7 @@ export async function startForge(options: ForgeOptions): Promise<Forge> {
   return {
     url: bare.url,
     admin: makeAdmin({ world: made.world, outbox, root, log, settled, kept }),
+    checksTab: makeChecksTab(made.world),
     repositoryDir(name) {
       const found = findRepository(bare, name);
       if (found === null) throw notFound();

@@ -106,7 +106,7 @@ async function requestSuites(
   const { world, repository } = scene;
   for (const one of world.store.installations.values()) {
     if (!one.repositories.has(repository) || one.permissions["checks"] !== "write") continue;
-    if (one.app.webhookUrl === null) continue;
+    if (one.app.webhookUrl === null || repository.autoSuites?.get(one.app.id) === false) continue;
     const known = [...repository.suites.values()];
     if (known.some((suite) => suite.app === one.app && suite.headSha === sha)) continue;
     const suite = addSuite(scene, one.app, { sha, branch, before });

@@ -158,6 +158,12 @@ export interface CheckOutput {
   readonly annotations: number;
 }
 
+export interface Button {
+  readonly label: string;
+  readonly description: string;
+  readonly identifier: string;
+}
+
 export interface CheckRun {
   readonly id: number;
   readonly suite: Suite;
@@ -169,6 +175,7 @@ export interface CheckRun {
   startedAt: number;
   completedAt: number | null;
   output: CheckOutput;
+  buttons?: readonly Button[];
   readonly createdAt: number;
 }
 
@@ -200,6 +207,8 @@ export interface Repository {
   readonly comments: Map<number, Comment>;
   readonly suites: Map<number, Suite>;
   readonly runs: Map<number, CheckRun>;
+  /** By app id: whether a push creates a suite. It does for apps that are not listed. */
+  autoSuites?: ReadonlyMap<number, boolean>;
   readonly statuses: Status[];
   readonly levels: Map<number, Level>;
   /** Where each ref stood before its last move, for reads that lag. */

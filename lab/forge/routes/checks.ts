@@ -29,6 +29,11 @@ const output = z
     ...(one.text === undefined ? {} : { text: one.text }),
     annotations: one.annotations?.length ?? 0,
   }));
+const button = z.object({
+  label: z.string().max(20),
+  description: z.string().max(40),
+  identifier: z.string().max(20),
+});
 const fields = {
   details_url: z.string().optional(),
   external_id: z.string().optional(),
@@ -39,7 +44,7 @@ const fields = {
   started_at: at.optional(),
   completed_at: at.optional(),
   output: output.optional(),
-  actions: z.array(z.unknown()).max(3).optional(),
+  actions: z.array(button).max(3).optional(),
 };
 const created = z.object({ name: z.string().min(1), head_sha: z.string(), ...fields });
 const edited = z.object({ name: z.string().min(1).optional(), ...fields });
@@ -53,6 +58,7 @@ const editOf = (input: z.output<typeof edited>): CheckEdit => ({
   startedAt: input.started_at,
   completedAt: input.completed_at,
   output: input.output,
+  buttons: input.actions,
 });
 
 function runIn(repository: Repository, params: Readonly<Record<string, string>>): CheckRun {
@@ -121,7 +127,25 @@ const runRoutes: readonly Route[] = [
   }),
 ];
 
+const preferences = z.object({
+  auto_trigger_checks: z.array(z.object({ app_id: z.int(), setting: z.boolean() })).default([]),
+});
+
 const suiteRoutes: readonly Route[] = [
+  writing(
+    "PATCH /repos/{owner}/{repo}/check-suites/preferences",
+    writes("checks"),
+    preferences,
+    ({ world, repository, input }) => {
+      const given = input.auto_trigger_checks.map((one) => [one.app_id, one.setting] as const);
+      repository.autoSuites = new Map([...(repository.autoSuites ?? []), ...given]);
+      const all = [...repository.autoSuites].map(([app, setting]) => ({ app_id: app, setting }));
+      return answer({
+        preferences: { auto_trigger_checks: all },
+        repository: presentRepository(world, repository),
+      });
+    },
+  ),
   reading(
     "/repos/{owner}/{repo}/check-suites/{check_suite_id}",
     reads("checks"),

@@ -50,8 +50,8 @@ it("carries an issue from its label to the merged pull request that closes it", 
 
   const runs = await app("GET", `${root}/commits/${sha}/check-runs`);
   expect(at(runs.body, "check_runs")).toMatchObject([
-    { name: "test", status: "completed", conclusion: "success", app: { slug: "local-ci" } },
-    { name: "test", status: "completed", conclusion: "success", app: { slug: "local-ci" } },
+    { name: "test", status: "completed", conclusion: "success", app: { slug: "github-actions" } },
+    { name: "test", status: "completed", conclusion: "success", app: { slug: "github-actions" } },
   ]);
   expect(ran.slice(-2)).toEqual(["test: npm test", "test: npm test"]);
   const merged = await app("PUT", `${root}/pulls/${pull}/merge`, { sha, merge_method: "merge" });
