@@ -1,4 +1,5 @@
 // A route: method and path, who may, what the body must be, and what it answers.
+import type { IncomingHttpHeaders } from "node:http";
 import type { z } from "zod";
 import type { Demand } from "./access.ts";
 import { actorOf, checkAccess } from "./access.ts";
@@ -39,6 +40,7 @@ export interface Request {
   readonly path: string;
   readonly params: Readonly<Record<string, string>>;
   readonly query: URLSearchParams;
+  readonly headers: IncomingHttpHeaders;
   readonly body: unknown;
   /** Hears what the route demands of its caller, before that is checked. */
   readonly demanding: (demand: Demand) => void;

@@ -8,6 +8,7 @@ import type { Rates } from "./rates.ts";
 import { Moved, Refusal, notFound, refusalBody } from "./refusal.ts";
 import { spoil, tagged, write } from "./respond.ts";
 import type { Answer, Route } from "./route.ts";
+import { asApiCredentials, isUploadPack } from "./routes/upload-pack.ts";
 import type { Permissions } from "./store.ts";
 import { inVersion, versionOf, type ApiVersion } from "./versions.ts";
 import type { World } from "./world.ts";
@@ -79,11 +80,15 @@ async function serve(
   const named = request.headers["x-github-api-version"]?.toString();
   try {
     const version = parts.apiVersion ?? versionOf(named);
-    caller = callerOf(store, request.headers.authorization, now());
-    rate = path === "/rate_limit" ? parts.rates.look(caller) : parts.rates.spend(caller);
+    const { headers } = request;
+    const isGit = isUploadPack(path);
+    const credentials = isGit ? asApiCredentials(headers.authorization) : headers.authorization;
+    caller = callerOf(store, credentials, now());
+    if (!isGit)
+      rate = path === "/rate_limit" ? parts.rates.look(caller) : parts.rates.spend(caller);
     if (rate.used > rate.limit) throw new Refusal(403, "API rate limit exceeded");
     if (fault !== null && !carriedOut(fault)) answer = { status: 500, body: null };
-    else answer = await run(parts, { method, path, url, body, caller, demanding });
+    else answer = await run(parts, { method, path, url, headers, body, caller, demanding });
     if ("body" in answer) answer = { ...answer, body: inVersion(version, answer.body) };
     if (method === "GET") answer = tagged(answer, request.headers);
     else await parts.kept();
@@ -135,6 +140,7 @@ interface Asked {
   readonly method: string;
   readonly path: string;
   readonly url: URL;
+  readonly headers: IncomingMessage["headers"];
   readonly body: Buffer;
   readonly caller: Caller;
   readonly demanding: (demand: Demand) => void;
@@ -149,10 +155,10 @@ async function run(parts: ServerParts, asked: Asked): Promise<Answer> {
     const params = Object.fromEntries(
       route.names.map((name, index) => [name, decode(found[index + 1] ?? "")]),
     );
-    const body = parseJson(asked.body);
+    const body = isUploadPack(path) ? asked.body : parseJson(asked.body);
     const { world, outbox, rates } = parts;
     const query = url.searchParams;
-    const from = { caller, path, params, query, body, demanding };
+    const from = { caller, path, params, query, headers: asked.headers, body, demanding };
     return await route.handle({ world: world(), outbox, rates, ...from });
   }
   throw notFound();

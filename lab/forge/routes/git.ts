@@ -10,6 +10,7 @@ import { answer, reading, writing, type Route } from "../route.ts";
 import type { Repository } from "../store.ts";
 import { listTree, type TreeChange } from "../trees.ts";
 import { nodeId, repositoryUrl, type World } from "../world.ts";
+import { uploadPackRoutes } from "./upload-pack.ts";
 
 const encoding = z.enum(["utf-8", "base64"]).default("utf-8");
 const modes = z.enum(["100644", "100755", "040000", "160000", "120000"]);
@@ -60,19 +61,26 @@ async function presentTree(
   const entries = sha === null ? null : await listTree(dir, sha, recursive);
   if (sha === null || entries === null) throw notFound();
   const url = repositoryUrl(world, repository);
-  return {
-    sha,
-    url: `${url}/git/trees/${sha}`,
-    truncated: false,
-    tree: entries.map((one) => ({
-      path: one.path,
-      mode: one.mode,
-      type: one.type,
-      sha: one.sha,
-      ...(one.size === null ? {} : { size: one.size }),
-      url: `${url}/git/${one.type}s/${one.sha}`,
-    })),
-  };
+  const all = entries.map((one) => ({
+    path: one.path,
+    mode: one.mode,
+    type: one.type,
+    sha: one.sha,
+    ...(one.size === null ? {} : { size: one.size }),
+    url: `${url}/git/${one.type}s/${one.sha}`,
+  }));
+  const tree = recursive ? withinListing(all) : all;
+  return { sha, url: `${url}/git/trees/${sha}`, truncated: tree.length < all.length, tree };
+}
+
+/** Source: GitHub docs, "Get a tree": a recursive listing ends at 100,000 entries or 7 MB. */
+function withinListing<T>(entries: readonly T[]): readonly T[] {
+  let bytes = 0;
+  const end = entries.findIndex((one, index) => {
+    bytes += Buffer.byteLength(JSON.stringify(one)) + 1;
+    return index >= 100_000 || bytes > 7_000_000;
+  });
+  return end === -1 ? entries : entries.slice(0, end);
 }
 
 const treeRoutes: readonly Route[] = [
@@ -149,4 +157,9 @@ const commitRoutes: readonly Route[] = [
   }),
 ];
 
-export const gitRoutes: readonly Route[] = [...blobRoutes, ...treeRoutes, ...commitRoutes];
+export const gitRoutes: readonly Route[] = [
+  ...blobRoutes,
+  ...treeRoutes,
+  ...commitRoutes,
+  ...uploadPackRoutes,
+];

@@ -1,5 +1,6 @@
 // Everything that passes between a client and a forge, held against GitHub's own description.
 import type { Forge } from "../../../lab/forge/forge.ts";
+import { isUploadPack } from "../../../lab/forge/routes/upload-pack.ts";
 import { validateWebhook, validatingFetch } from "./validate.ts";
 
 export interface Contract {
@@ -11,11 +12,16 @@ export interface Contract {
 
 export function makeContract(): Contract {
   const problems: string[] = [];
+  const validating = validatingFetch(
+    (input, init) => globalThis.fetch(input, init),
+    (problem) => problems.push(problem),
+  );
   return {
-    fetch: validatingFetch(
-      (input, init) => globalThis.fetch(input, init),
-      (problem) => problems.push(problem),
-    ),
+    // Git's protocol is not in the description; on the forge, git itself answers it.
+    fetch: (input, init) =>
+      isUploadPack(new URL(input instanceof Request ? input.url : input).pathname)
+        ? globalThis.fetch(input, init)
+        : validating(input, init),
     problems(forge) {
       const webhooks = forge.admin.deliveries().flatMap(({ event, action, body }) => {
         const payload: unknown = JSON.parse(body);
