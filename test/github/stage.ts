@@ -135,7 +135,7 @@ export async function stage(faults: FaultPlan = {}, log: Log = silence): Promise
     writes: () =>
       forge.admin
         .requests()
-        .filter((one) => one.method !== "GET" && !one.path.includes("access_tokens"))
+        .filter((one) => one.method !== "GET" && !/access_tokens|git-upload-pack/.test(one.path))
         .map((one) => `${one.method} ${one.path} ${one.status}`),
   };
 }

@@ -33,7 +33,10 @@ afterAll(() => server.close());
 /** Everything that is not only read: how, what, with which rights and with what success. */
 function writes(s: Stage, from: number): readonly string[] {
   const all = s.forge.admin.requests().slice(from);
-  const own = all.filter(({ by, method }) => by === "quorum" && method !== "GET");
+  const own = all.filter(
+    ({ by, method, path }) =>
+      by === "quorum" && method !== "GET" && !path.endsWith("/git-upload-pack"),
+  );
   return own.map(({ method, path, status, granted }) => {
     const place = path
       .replace(/[0-9a-f]{40}/g, "<sha>")

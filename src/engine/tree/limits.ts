@@ -16,6 +16,9 @@ export const treeLimits: TreeLimits = {
   textBytesMax: 512 * 1024,
 };
 
+/** Smaller, because a server holds the trees of many repositories in memory. */
+export const appTreeLimits: TreeLimits = { ...treeLimits, bytesMax: 512 * 1024 * 1024 };
+
 const utf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
 export function decode(bytes: Uint8Array, limits: TreeLimits): Entry["content"] {
@@ -35,16 +38,22 @@ export function parseMode(text: string): Mode | null {
 
 const mebibytes = (bytes: number): string => `${Math.ceil(bytes / 1024 / 1024)} MiB`;
 
+type Sizes = readonly { readonly path: string; readonly size: number }[];
+
 /** Throws a lasting OutsideError that names the largest file. */
-export function requireWithin(
-  files: readonly { readonly path: string; readonly size: number }[],
-  limits: TreeLimits,
-): void {
+export function requireWithin(files: Sizes, limits: TreeLimits): void {
   if (files.length > limits.entriesMax) throw tooLarge(`${files.length} files`, limits);
   const bytes = files.reduce((sum, { size }) => sum + size, 0);
-  if (bytes <= limits.bytesMax) return;
-  const { path, size } = files.reduce((a, b) => (b.size > a.size ? b : a));
-  throw tooLarge(`${mebibytes(bytes)}, of which \`${plain(path)}\` has ${mebibytes(size)}`, limits);
+  if (bytes > limits.bytesMax) throw tooLarge(mebibytes(bytes) + largestOf(files), limits);
+}
+
+/** For a download that was stopped at the limit. @param files those that it had reached. */
+export const overBytes = (files: Sizes, limits: TreeLimits): OutsideError =>
+  tooLarge(`more than ${mebibytes(limits.bytesMax)}${largestOf(files)}`, limits);
+
+function largestOf(files: Sizes): string {
+  const { path, size } = files.reduce((a, b) => (b.size > a.size ? b : a), { path: "", size: 0 });
+  return size === 0 ? "" : `, of which \`${plain(path)}\` has ${mebibytes(size)}`;
 }
 
 export function tooLarge(what: string, limits: TreeLimits): OutsideError {

@@ -31,6 +31,8 @@ interface Call<T> {
   readonly raw?: boolean;
   /** A POST that changes nothing, such as a GraphQL query. */
   readonly readOnly?: boolean;
+  /** A request in Git's own protocol instead of the API. */
+  readonly git?: boolean;
 }
 
 export interface Api {
@@ -78,6 +80,14 @@ interface Parts {
   readonly clock: Clock;
 }
 
+/** Source: GitHub docs, "Authenticating as a GitHub App installation"; gitprotocol-http(5). */
+const gitHeaders = (token: string) => ({
+  authorization: `Basic ${btoa(`x-access-token:${token}`)}`,
+  accept: "application/x-git-upload-pack-result",
+  "content-type": "application/x-git-upload-pack-request",
+  "git-protocol": "version=2",
+});
+
 /** The body of a response, not parsed yet. */
 type Sent = Result<unknown, Failure>;
 
@@ -93,7 +103,7 @@ function makeSend(parts: Parts, repository: RepositoryRef): (call: Call<unknown>
       const answer = await octokit.request(call.route, {
         ...place,
         ...call.parameters,
-        headers: { authorization: `token ${token}` },
+        headers: call.git ? gitHeaders(token) : { authorization: `token ${token}` },
         request: {
           signal: AbortSignal.timeout(call.raw ? rawTimeoutMs : timeoutMs),
           parseSuccessResponseBody: call.raw !== true,

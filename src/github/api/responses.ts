@@ -28,22 +28,6 @@ export const commit = z.object({
 
 export const object = z.object({ sha: shaText });
 
-export const listing = z.object({
-  sha: shaText,
-  truncated: z.boolean(),
-  tree: z.array(
-    z.object({
-      path: z.string(),
-      mode: z.string(),
-      type: z.string(),
-      sha: shaText,
-      size: z.number().optional(),
-    }),
-  ),
-});
-
-export const blob = z.object({ content: z.string(), encoding: z.enum(["base64", "utf-8"]) });
-
 const side = z.object({
   ref: z.string(),
   sha: shaText,

@@ -4,12 +4,13 @@ import type { Api } from "../api/request.ts";
 import { makeChecks } from "./checks.ts";
 import { makeCommenter, type Identity } from "./comments.ts";
 import { makeCompare } from "./compare.ts";
+import { gitUrl } from "./git-fetch.ts";
 import { makeIssues } from "./issues.ts";
 import { makePulls } from "./pulls.ts";
 import { makeRefs } from "./refs.ts";
 import { makeReviews } from "./reviews.ts";
 import { makeTreeReader } from "./tree.ts";
-import { treeLimits } from "../../engine/tree/limits.ts";
+import { appTreeLimits } from "../../engine/tree/limits.ts";
 import { readUpcoming } from "./upcoming.ts";
 
 interface RepositoryParts {
@@ -23,12 +24,7 @@ interface RepositoryParts {
 /** Every method throws OutsideError when GitHub fails; only refs under `quorum/` are written. */
 export function makeRepository({ api, appId, identity, apiUrl }: RepositoryParts): Repository {
   return {
-    // A server holds the trees of many repositories in memory.
-    tree: makeTreeReader(
-      api,
-      { ...treeLimits, bytesMax: treeLimits.bytesMax / 2 },
-      graphqlUrl(apiUrl),
-    ),
+    tree: makeTreeReader(api, appTreeLimits, gitUrl(apiUrl)),
     compare: makeCompare(api, identity),
     comment: makeCommenter(api, identity),
     ...makeIssues(api, identity),

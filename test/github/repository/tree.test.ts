@@ -1,206 +1,207 @@
-// Trees of commits: archive and listing agree by hash, limits hold.
+// Trees from git's own upload-pack: what is fetched, the limits, and responses that break.
+import { execFileSync } from "node:child_process";
+import { createHash, randomBytes } from "node:crypto";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { ReadableStream } from "node:stream/web";
-import { gzipSync } from "node:zlib";
-import nock from "nock";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { unpack } from "../../../src/github/repository/tarball.ts";
-import { blobSha, makeTreeReader } from "../../../src/github/repository/tree.ts";
-import { treeLimits } from "../../../src/engine/tree/limits.ts";
-import { bench, host, R, shaOf, tokensFor } from "../world.ts";
+import { deflateSync } from "node:zlib";
+import { afterAll, describe, expect, it } from "vitest";
+import { sha } from "../../../src/core/kernel.ts";
+import { appTreeLimits, treeLimits, type TreeLimits } from "../../../src/engine/tree/limits.ts";
+import type { Api } from "../../../src/github/api/request.ts";
+import { gitUrl } from "../../../src/github/repository/git-fetch.ts";
+import { readPack } from "../../../src/github/repository/pack.ts";
+import { makeTreeReader } from "../../../src/github/repository/tree.ts";
+import { bench } from "../world.ts";
 
-beforeEach(() => {
-  tokensFor(9);
-});
-afterEach(() => nock.cleanAll());
+const dir = mkdtempSync(join(tmpdir(), "quorum-tree-"));
+afterAll(() => rmSync(dir, { recursive: true }));
+const env = { PATH: process.env["PATH"], GIT_DIR: dir, GIT_PROTOCOL: "version=2" };
+const git = (args: readonly string[], input: string | Buffer = ""): Buffer =>
+  execFileSync("git", args, { env, input, maxBuffer: 1e8 });
+git(["init", "--quiet", "--bare"]);
 
-const at = shaOf("a");
+const store = (type: string, bytes: string | Buffer): string =>
+  git(["hash-object", "-w", "--literally", "--stdin", "-t", type], bytes).toString().trim();
+/** @param entries each `MODE NAME` with the id of its object. */
+const folder = (entries: Readonly<Record<string, string>>): string =>
+  store(
+    "tree",
+    Buffer.from(
+      Object.entries(entries)
+        .map(([name, id]) => `${name}\0${Buffer.from(id, "hex").toString("latin1")}`)
+        .join(""),
+      "latin1",
+    ),
+  );
+const person = "Ann <ann@example.com> 0 +0000";
+const commit = (tree: string) =>
+  sha(store("commit", `tree ${tree}\nauthor ${person}\ncommitter ${person}\n\nOne\n`));
+const commitOf = (files: Readonly<Record<string, string | Buffer>>) =>
+  commit(
+    folder(
+      Object.fromEntries(
+        Object.entries(files).map(([name, bytes]) => [`100644 ${name}`, store("blob", bytes)]),
+      ),
+    ),
+  );
 
-interface File {
-  readonly path: string;
-  readonly bytes: Buffer;
-  readonly mode?: string;
-  readonly hidden?: boolean;
+const inPieces = (bytes: Buffer, size: number): ReadableStream<Buffer> =>
+  ReadableStream.from(
+    Array.from({ length: Math.ceil(bytes.length / size) }, (_, n) =>
+      bytes.subarray(n * size, (n + 1) * size),
+    ),
+  );
+
+function reader(limits: Partial<TreeLimits> = {}, spoil = (bytes: Buffer) => bytes) {
+  const asked: string[] = [];
+  const want: Api["want"] = async ({ parameters, shape }) => {
+    const data = String(parameters?.["data"]);
+    asked.push(data);
+    const args = ["-c", "uploadpack.allowFilter=true", "upload-pack", "--stateless-rpc", dir];
+    return shape.parse(inPieces(spoil(git(args, data)), 997));
+  };
+  return {
+    asked,
+    read: makeTreeReader({ ...bench().api, want }, { ...treeLimits, ...limits }, ""),
+  };
 }
-const file = (path: string, text: string | Buffer, more: Partial<File> = {}): File => ({
-  path,
-  bytes: Buffer.from(text),
-  ...more,
-});
-
-function tarOf(files: readonly File[]): Buffer {
-  const blocks = files.flatMap(({ bytes, mode }) => {
-    const header = Buffer.alloc(512);
-    header.write("top/name", 0);
-    const link = mode === "120000";
-    header.write((link ? 0 : bytes.length).toString(8).padStart(11, "0"), 124);
-    header.write(link ? "2" : "0", 156);
-    if (link) bytes.copy(header, 157);
-    const padding = Buffer.alloc((512 - (bytes.length % 512)) % 512);
-    return link ? [header] : [header, bytes, padding];
-  });
-  return Buffer.concat([...blocks, Buffer.alloc(1024)]);
-}
-
-function lists(files: readonly File[], more: object = {}): void {
-  const tree = files.map(({ path, bytes, mode = "100644" }) => ({
-    path,
-    mode,
-    type: mode === "160000" ? "commit" : "blob",
-    sha: mode === "160000" ? shaOf("d") : blobSha(bytes),
-    size: bytes.length,
-  }));
-  nock(host)
-    .get(`${R}/git/trees/${at}`)
-    .query({ recursive: "1" })
-    .reply(200, { sha: at, truncated: false, tree, ...more });
-}
-
-function archives(files: readonly File[]): void {
-  nock(host)
-    .get(`${R}/tarball/${at}`)
-    .reply(302, "", { location: `${host}/codeload` });
-  nock(host)
-    .get("/codeload")
-    .reply(200, gzipSync(tarOf(files.filter((one) => one.hidden !== true))), {
-      "content-type": "application/x-gzip",
-    });
-}
-
-function blobs(file: File): void {
-  nock(host)
-    .get(`${R}/git/blobs/${blobSha(file.bytes)}`)
-    .reply(200, { content: file.bytes.toString("base64"), encoding: "base64" });
-}
-
-const many = Array.from({ length: 20 }, (_, n) => file(`src/f${n}.ts`, `export const f = ${n};\n`));
 
 describe("the tree of a commit", () => {
-  it("comes from one archive, with modes, links and bytes as git has them", async () => {
-    const files = [
-      ...many,
-      file("run.sh", "#!/bin/sh\n", { mode: "100755" }),
-      file("link", "src/f1.ts", { mode: "120000" }),
-      file("image.bin", Buffer.from([0xff, 0xfe, 0])),
-      file("bom.txt", "\ufeffhello"),
-    ];
-    lists([...files, file("module", "", { mode: "160000" })]);
-    archives(files);
-    const tree = await makeTreeReader(bench().api, treeLimits)(at);
-    const seen = Object.fromEntries([...tree].map(([path, entry]) => [path, entry]));
-    expect(tree.size).toBe(25);
-    expect(seen["src/f7.ts"]).toEqual({ mode: "100644", content: "export const f = 7;\n" });
-    expect(seen["run.sh"]?.mode).toBe("100755");
-    expect(seen["link"]).toEqual({ mode: "120000", content: "src/f1.ts" });
-    expect(seen["image.bin"]?.content).toEqual(new Uint8Array([0xff, 0xfe, 0]));
-    expect(seen["bom.txt"]?.content).toBe("\ufeffhello");
-    expect(seen["module"]).toEqual({ mode: "160000", content: shaOf("d") });
-  });
-
-  it("fetches what export-ignore hides from the archive", async () => {
-    const hidden = file("test/a.test.ts", "it();\n", { hidden: true });
-    lists([...many, hidden]);
-    archives([...many, hidden]);
-    blobs(hidden);
-    const tree = await makeTreeReader(bench().api, treeLimits)(at);
-    expect([...tree.values()].at(-1)?.content).toBe("it();\n");
-  });
-
-  it("does not believe an archive whose file differs from git's hash", async () => {
-    const right = file("version.txt", "$Format:%H$\n");
-    lists([...many, right]);
-    archives([...many, file("version.txt", "substituted\n")]);
-    blobs(right);
-    const tree = await makeTreeReader(bench().api, treeLimits)(at);
-    expect([...tree.values()].at(-1)?.content).toBe("$Format:%H$\n");
-  });
-
-  it("of a few files needs no archive, and is read once", async () => {
-    lists(many.slice(0, 2));
-    for (const one of many.slice(0, 2)) blobs(one);
-    const read = makeTreeReader(bench().api, treeLimits);
-    expect((await read(at)).size).toBe(2);
-    expect((await read(at)).size).toBe(2);
-  });
-
-  it("takes known files from the trees read before", async () => {
-    lists(many);
-    archives(many);
-    const read = makeTreeReader(bench().api, treeLimits);
-    await read(at);
-    const changed = file("src/f0.ts", "changed\n");
-    const next = shaOf("b");
-    const tree = [changed, ...many.slice(1)].map(({ path, bytes }) => ({
-      path,
-      mode: "100644",
-      type: "blob",
-      sha: blobSha(bytes),
-      size: bytes.length,
-    }));
-    nock(host)
-      .get(`${R}/git/trees/${next}`)
-      .query({ recursive: "1" })
-      .reply(200, { sha: next, truncated: false, tree });
-    blobs(changed);
-    expect([...(await read(next)).values()][0]?.content).toBe("changed\n");
-  });
-
-  it("leaves out paths that git would not check out", async () => {
-    const files = [file("ok.ts", "a"), file("a\u200cb/.g\u200cit", "b"), file("-rf", "c")];
-    lists(files);
-    for (const one of files) blobs(one);
-    expect([...(await makeTreeReader(bench().api, treeLimits)(at)).keys()]).toEqual([
-      "ok.ts",
-      "-rf",
+  it("has text as text, and other or large files as bytes", async () => {
+    const at = commitOf({ big: "x".repeat(20), bom: "\ufeffhello", image: Buffer.from([255, 0]) });
+    const tree = await reader({ textBytesMax: 10 }).read(at);
+    expect([...tree.values()].map((one) => one.content)).toEqual([
+      new Uint8Array(Buffer.from("x".repeat(20))),
+      "\ufeffhello",
+      new Uint8Array([255, 0]),
     ]);
   });
 
-  it("keeps a text file beyond the limit as bytes", async () => {
-    const big = file("big.txt", "x".repeat(20));
-    lists([big]);
-    blobs(big);
-    const tree = await makeTreeReader(bench().api, { ...treeLimits, textBytesMax: 10 })(at);
-    expect([...tree.values()][0]?.content).toBeInstanceOf(Uint8Array);
+  it("has large files that git sends as deltas of each other", async () => {
+    const [start, end] = [randomBytes(200_000), randomBytes(200_000)];
+    const files = {
+      a: Buffer.concat([start, end]),
+      b: Buffer.concat([end, Buffer.from("b"), start]),
+    };
+    let sent = 0;
+    const { read } = reader({}, (bytes) => ((sent += bytes.length), bytes));
+    const [a, b] = [...(await read(commitOf(files))).values()].map((one) =>
+      Buffer.from(one.content),
+    );
+    expect([a?.equals(files.a), b?.equals(files.b)]).toEqual([true, true]);
+    expect(sent).toBeLessThan(500_000);
+  });
+
+  it("is read once, and later trees fetch only their new files", async () => {
+    const { read, asked } = reader();
+    const at = commitOf({ a: "a", b: "b" });
+    await read(at);
+    await read(at);
+    expect(asked).toHaveLength(2);
+    const next = await read(commitOf({ a: "a", b: "changed" }));
+    expect([...next.values()].map((one) => one.content)).toEqual(["a", "changed"]);
+    expect(asked[3]?.match(/want \w+/g)).toEqual([`want ${store("blob", "changed")}`]);
+  });
+
+  it("reads old modes as git does, and leaves out paths that git would not check out", async () => {
+    const blob = store("blob", "a");
+    const inner = folder({ "100644 config": blob });
+    const entries = {
+      "100664 -rf": blob,
+      "40000 ..": inner,
+      "40000 .GIT": inner,
+      "100744 x": blob,
+    };
+    const tree = await reader().read(commit(folder(entries)));
+    expect([...tree].map(([path, { mode }]) => `${mode} ${path}`)).toEqual([
+      "100644 -rf",
+      "100755 x",
+    ]);
   });
 
   it.each([
-    ["too many files", { entriesMax: 19 }, {}],
-    ["too many bytes", { bytesMax: 99 }, {}],
-    ["a listing that GitHub cut", {}, { truncated: true }],
-  ])("is refused before it is read: %s", async (_name, limits, more) => {
-    lists(many, more);
-    const read = makeTreeReader(bench().api, { ...treeLimits, ...limits })(at);
+    ["too many files", { entriesMax: 2 }, 1, "more than 2 files"],
+    ["too many bytes", { bytesMax: 99 }, 99, "`c` has"],
+    ["a download that is stopped", { bytesMax: 99, entriesMax: 3 }, 1e6, "more than 1 MiB"],
+  ])("is refused for %s", async (_name, limits, size, words) => {
+    const read = reader(limits).read(commitOf({ a: "a", b: "b", c: Buffer.alloc(size) }));
     await expect(read).rejects.toMatchObject({ lasting: true, outcome: "none" });
+    await expect(read).rejects.toThrow(words);
   });
 
-  it("that is too large is refused with the name of its largest file", async () => {
-    lists([...many, file("data/model.bin", "x".repeat(99))]);
-    const read = makeTreeReader(bench().api, { ...treeLimits, bytesMax: 99 })(at);
-    await expect(read).rejects.toThrow("`data/model.bin`");
+  it("is refused when a few objects describe a billion empty folders", async () => {
+    let tree = folder({});
+    for (let depth = 0; depth < 9; depth += 1) {
+      tree = folder(
+        Object.fromEntries("abcdefghij".split("").map((name) => [`40000 ${name}`, tree])),
+      );
+    }
+    await expect(reader({ entriesMax: 99 }).read(commit(tree))).rejects.toThrow("too many folders");
   });
 
-  it("whose archive is a bomb is refused while it is unpacked", async () => {
-    lists(many);
-    archives([file("bomb", Buffer.alloc(3 * 1024 * 1024))]);
-    const limits = { ...treeLimits, entriesMax: 100, bytesMax: 1024 * 1024 };
-    await expect(makeTreeReader(bench().api, limits)(at)).rejects.toMatchObject({ lasting: true });
-  });
-
-  it("whose archive breaks off is read again later", async () => {
-    lists(many);
-    nock(host)
-      .get(`${R}/tarball/${at}`)
-      .reply(200, gzipSync(tarOf(many)).subarray(0, 60));
-    const read = makeTreeReader(bench().api, treeLimits)(at);
-    await expect(read).rejects.toMatchObject({ lasting: false });
+  it.each<[string, (bytes: Buffer) => Buffer]>([
+    ["breaks off", (bytes) => bytes.subarray(0, bytes.length / 2)],
+    ["is empty", () => Buffer.alloc(0)],
+    ["is a proxy's page", () => Buffer.from("<html>Sign in</html>")],
+    ["is damaged", (bytes) => bytes.fill(7, bytes.length - 50, bytes.length - 40)],
+  ])("is read again later if the response %s", async (_name, spoil) => {
+    const read = reader({}, spoil).read(commitOf({ a: "a" }));
+    await expect(read).rejects.toMatchObject({ lasting: false, outcome: "none" });
   });
 });
 
-describe("an archive", () => {
-  it.each([
-    ["without a size", Buffer.concat([Buffer.from("name"), Buffer.alloc(508)])],
-    ["cut off in a file", tarOf([file("a", "x".repeat(2000))]).subarray(0, 1024)],
-  ])("%s is refused", async (_name, bytes) => {
-    const read = unpack(ReadableStream.from([gzipSync(bytes)]), 9999, () => undefined);
-    await expect(read).rejects.toThrow(/size|cut off/);
+describe("a pack", () => {
+  const idOf = (text: string) => createHash("sha1").update(`blob ${text.length}\0${text}`).digest();
+  const pack = (count: number, ...parts: readonly Buffer[]) =>
+    inPieces(
+      Buffer.concat([Buffer.from("PACK\0\0\0\u0002\0\0\0"), Buffer.from([count]), ...parts]),
+      1,
+    );
+  const delta = (...bytes: readonly number[]) =>
+    Buffer.concat([
+      Buffer.from([0x70 + bytes.length]),
+      idOf("abc"),
+      deflateSync(Buffer.from(bytes)),
+    ]);
+  const base = Buffer.concat([Buffer.from([0x33]), deflateSync("abc")]);
+
+  it("may have a delta before its base", async () => {
+    const { objects } = await readPack(pack(2, delta(3, 3, 0x91, 1, 2, 1, 0x21), base), 99);
+    expect([...objects.values()].map((one) => String(one.bytes))).toEqual(["abc", "bc!"]);
   });
+
+  it("may have an object that is compressed badly", async () => {
+    const emptyBlocks = Buffer.from("000000ffff".repeat(50), "hex");
+    const padded = Buffer.concat([base.subarray(0, 3), emptyBlocks, base.subarray(3)]);
+    const { objects } = await readPack(pack(1, padded), 99);
+    expect([...objects.keys()]).toEqual([idOf("abc").toString("hex")]);
+  });
+
+  it("is not read beyond a small delta that describes a huge file", async () => {
+    const huge = delta(3, 0xff, 0xff, 0xff, 0xff, 0x7f);
+    expect(await readPack(pack(2, base, huge), 99)).toMatchObject({ isComplete: false });
+  });
+});
+
+it.each([
+  ["https://api.github.com", "https://github.com"],
+  ["https://api.octo.ghe.com", "https://octo.ghe.com"],
+  ["https://api.example.com/api/v3", "https://api.example.com"],
+])("beside the API at %s, Git is at %s", (api, expected) => {
+  expect(gitUrl(api)).toBe(expected);
+});
+
+it("the README and the docs state the limits of the code", () => {
+  const [local, app] = [treeLimits, appTreeLimits].map(({ entriesMax, bytesMax }) => ({
+    files: entriesMax.toLocaleString("en-US"),
+    size: bytesMax % 2 ** 30 === 0 ? `${bytesMax / 2 ** 30} GiB` : `${bytesMax / 2 ** 20} MiB`,
+  }));
+  expect(readFileSync("README.md", "utf8").replaceAll(/\s+/g, " ")).toContain(
+    `${app?.files} files and ${local?.size} (${app?.size} in the App)`,
+  );
+  expect(readFileSync("docs/files.md", "utf8")).toContain(
+    `| Files | ${local?.files} | ${app?.files} |\n| Total size | ${local?.size} | ${app?.size} |\n\n`,
+  );
 });
