@@ -4,6 +4,7 @@ import { nearest } from "./core/config/config.ts";
 import { Interrupted } from "./cli/interrupt.ts";
 import { asInvoked, helpAsInvoked } from "./cli/invocation.ts";
 import { visible } from "./core/report/markdown.ts";
+import { guardSecrets } from "./cli/secrets.ts";
 import { exitCode, openTerminal, type Terminal } from "./cli/terminal.ts";
 import { Misuse, Refusal, type Values, type Verb } from "./cli/verb.ts";
 
@@ -68,6 +69,7 @@ const isName = (text: string): text is Name => Object.hasOwn(verbs, text);
 
 /** Runs one verb and ends the process with its code: 0, or as `exitCode` says. */
 export async function main(argv: readonly string[]): Promise<void> {
+  guardSecrets();
   const terminal = openTerminal(argv);
   const giveUp = (error: unknown): never => process.exit(terminal.unexpected(error));
   process.on("uncaughtException", giveUp);

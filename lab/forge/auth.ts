@@ -32,7 +32,8 @@ export function callerOf(store: Store, authorization: string | undefined, now: n
   if (authorization === undefined) return { kind: "nobody" };
   const text = /^(?:bearer|token)\s+(\S+)$/i.exec(authorization)?.[1];
   if (text === undefined) throw badCredentials();
-  if (text.split(".").length === 3) return { kind: "app", app: appOf(store, text, now) };
+  if (!text.startsWith("ghs_") && text.split(".").length === 3)
+    return { kind: "app", app: appOf(store, text, now) };
   const token = store.tokens.get(text);
   if (token !== undefined) {
     if (token.expiresAt <= now) throw badCredentials();
@@ -108,7 +109,7 @@ export function makeToken(
     throw unprocessable("The permissions requested are not granted to this installation.");
   }
   const token: Token = {
-    text: `ghs_${randomBytes(27).toString("base64url").replace(/[-_]/g, "0")}`,
+    text: tokenText(installation.app),
     installation,
     permissions: { metadata: "read", ...(asked.permissions ?? installation.permissions) },
     repositories,
@@ -116,6 +117,16 @@ export function makeToken(
   };
   store.tokens.set(token.text, token);
   return token;
+}
+
+/**
+ * `ghs_APPID_JWT`, of more than 520 characters; what the JWT holds is not for clients to read.
+ * Source: GitHub docs, "Generating an installation access token for a GitHub App".
+ */
+function tokenText(app: App): string {
+  const parts = [{ alg: "ES256", typ: "JWT" }, { jti: randomBytes(150).toString("hex") }];
+  const jwt = [...parts.map((part) => Buffer.from(JSON.stringify(part))), randomBytes(64)];
+  return `ghs_${app.id}_${jwt.map((part) => part.toString("base64url")).join(".")}`;
 }
 
 function narrowed(installation: Installation, asked: Narrowing): Set<Repository> | null {

@@ -12,6 +12,7 @@ import { openSyntax } from "../syntax/open.ts";
 import { packageFile } from "../package.ts";
 import { openAccount } from "./account.ts";
 import { textOf } from "./numbers.ts";
+import { environment } from "./secrets.ts";
 import { Misuse, Refusal, type Values } from "./verb.ts";
 
 export interface ChosenModel {
@@ -45,7 +46,7 @@ export async function chooseModel(
 ): Promise<ChosenModel> {
   const answers = textOf(values, "answers");
   const file = answers ?? bundled;
-  const served = file === null && namesServer(process.env);
+  const served = file === null && namesServer(environment());
   const kind = textOf(values, "model") ?? (served ? "openai" : "book");
   if (kind !== "openai" && kind !== "book")
     throw new Misuse(`--model is "book" or "openai", not "${kind}".`);
@@ -86,7 +87,7 @@ async function openServer(
   resumes: boolean,
   beforeCheck?: () => Promise<void>,
 ): Promise<ChosenModel> {
-  const settings = parseSettings(process.env);
+  const settings = parseSettings(environment());
   if (!settings.ok) throw new Refusal(settings.error.join("\n"));
   if (!resumes) await beforeCheck?.();
   const account = openAccount(settings.value, process.env);

@@ -1,6 +1,7 @@
 // Who listens to the engine: the log, one line per event and action, and whoever watches a run.
 import type { Event } from "../core/run/event.ts";
 import type { Run } from "../core/run/state.ts";
+import { redact } from "./secrets.ts";
 
 /** A fixed message with its data in fields; never prompts, patches or secrets. */
 export interface Log {
@@ -14,8 +15,8 @@ export interface Watcher {
   (event: Event, run: Run): void;
 }
 
-/** What an error says, in one line of at most 500 characters. */
+/** What an error says, in one line of at most 500 characters and without secrets. */
 export function causeOf(error: unknown): string {
   const text = error instanceof Error ? error.message : String(error);
-  return (text.split("\n")[0] ?? "").slice(0, 500);
+  return (redact(text).split("\n")[0] ?? "").slice(0, 500);
 }

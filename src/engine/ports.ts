@@ -9,6 +9,7 @@ import type { ManualCommit } from "../core/run/unit/manual.ts";
 import type { RepositoryRef, RunId } from "../core/run/names.ts";
 import type { Sum, BudgetLimit } from "../core/run/budget/spend.ts";
 import type { DayStore } from "./day-store.ts";
+import { redact } from "./secrets.ts";
 import type { Sandbox } from "../core/verify/sandboxing.ts";
 
 export interface Clock {
@@ -216,7 +217,7 @@ export class OutsideError extends Error {
       readonly cause?: unknown;
     },
   ) {
-    super(message, { cause: more.cause });
+    super(redact(message), { cause: more.cause });
     this.outcome = more.outcome;
     this.retryAfterMs = more.retryAfterMs ?? null;
     this.lasting = more.lasting ?? false;

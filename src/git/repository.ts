@@ -14,6 +14,7 @@ import {
   type PullState,
   type Repository,
 } from "../engine/ports.ts";
+import { redact } from "../engine/secrets.ts";
 import { author, fields, git } from "./git.ts";
 import { nextNumber, readRecords, savePull, writeRecords, type Pull } from "./records.ts";
 import { readTree, writeTree } from "./trees.ts";
@@ -103,7 +104,8 @@ async function createBranch(
 }
 
 async function commit(dir: string, draft: CommitDraft): ReturnType<Repository["commit"]> {
-  const { branch, parents, message, expected } = draft;
+  const { branch, parents, expected } = draft;
+  const message = redact(draft.message);
   assert(expected === null || parents.includes(expected), "a commit that drops its branch");
   const head = await headOf(dir, ownBranch(branch));
   const tree = await writeTree(dir, draft);

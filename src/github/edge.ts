@@ -1,7 +1,6 @@
 // The GitHub edge put together: what comes in through the inbox, and each repository as a port.
 import type { RepositoryRef } from "../core/run/names.ts";
 import type { Clock, Repository } from "../engine/ports.ts";
-import { httpFetch } from "../http.ts";
 import type { Inbox } from "../engine/inbox.ts";
 import { makeApi, makeOctokit, type Api } from "./api/request.ts";
 import { makeAsApp } from "./api/app.ts";
@@ -12,6 +11,7 @@ import { makeDispatcher } from "./webhook/dispatch.ts";
 import type { Runs } from "./runs.ts";
 import { makeIngress, type Handler } from "./ingress.ts";
 import { causeOf, type Log } from "../engine/log.ts";
+import { openOutbound } from "./outbound.ts";
 import { issueNow } from "./api/issue.ts";
 import { permissionOf } from "./api/permission.ts";
 import { makePlaces } from "./api/locations.ts";
@@ -32,6 +32,8 @@ export interface GithubEdge {
   start(): void;
   /** Takes nothing new; resolves when the deliveries in progress are finished. */
   drain(): Promise<void>;
+  /** For the end of the process: revokes its installation tokens. Never rejects. */
+  revokeTokens(): Promise<void>;
   repository(ref: RepositoryRef): Repository;
   /** One look for lost webhooks. Never throws. */
   sweep(): Promise<void>;
@@ -46,7 +48,7 @@ export function githubEdge(
   clock: Clock,
   log: Log,
 ): GithubEdge {
-  const outside = makeOutside(settings, clock);
+  const outside = makeOutside(settings, clock, log);
   const { labels } = settings;
   const { places } = outside;
   const context: TriggerContext = {
@@ -104,6 +106,7 @@ export function githubEdge(
       state = "draining";
       await Promise.all([stopSweeping(), dispatcher.drain()]);
     },
+    revokeTokens: outside.revokeTokens,
     repository: outside.repository,
     sweep,
     figures: () => figuresOf(outside.rateLimits()),
@@ -133,8 +136,9 @@ function repeat(clock: Clock, pauseMs: number, job: () => Promise<void>): () => 
 }
 
 /** Everything that goes out: one rate limit per installation, one client per repository. */
-function makeOutside(settings: GithubSettings, clock: Clock) {
-  const octokit = makeOctokit(settings.apiUrl, settings.fetch ?? httpFetch);
+function makeOutside(settings: GithubSettings, clock: Clock, log: Log) {
+  const { fetch, revokeTokens } = openOutbound(settings, log);
+  const octokit = makeOctokit(settings.apiUrl, fetch);
   const tokens = makeTokens(settings, octokit, clock);
   const asApp = makeAsApp(octokit, tokens, clock, settings.appId);
   const rateLimits = new Map<number, RateLimit>();
@@ -164,6 +168,7 @@ function makeOutside(settings: GithubSettings, clock: Clock) {
 
   return {
     tokens,
+    revokeTokens,
     places,
     asApp,
     identity,

@@ -2,6 +2,8 @@
 import { createPrivateKey } from "node:crypto";
 import { complaintsOn, type Complain } from "../core/config/variables.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
+import { registerSecrets } from "../engine/secrets.ts";
+import type { Paused } from "./paused.ts";
 import { defaultPacing, type Pacing } from "./api/rate-limit.ts";
 import { defaultLabels, type Labels } from "./webhook/outcome.ts";
 import { isWeak, secretLengthMin } from "./secret.ts";
@@ -9,6 +11,9 @@ import { isWeak, secretLengthMin } from "./secret.ts";
 export interface GithubSettings {
   readonly appId: number;
   readonly privateKey: string;
+  /** Used during a rotation, whenever GitHub rejects the other key. */
+  readonly previousKey?: string;
+  readonly paused?: Paused;
   /** The webhook secret first, then the one before it while it is rotated. */
   readonly secrets: readonly string[];
   /** Without a slash at its end. */
@@ -31,6 +36,8 @@ export const variables = {
   APP_ID: "the number on the app's page on GitHub",
   PRIVATE_KEY_PATH: "the `.pem` file of the app's private key, readable by the service's user only",
   PRIVATE_KEY: "the text of that file, in its place",
+  PRIVATE_KEY_PREVIOUS_PATH:
+    "the `.pem` file of the previous key, used while you rotate if GitHub rejects the new one",
   WEBHOOK_SECRET:
     `the webhook's secret on the app's page: at least ${secretLengthMin} random characters, ` +
     "for example from `openssl rand -hex 32`",
@@ -41,6 +48,9 @@ export const variables = {
   QUORUM_WRITE_SPACING_MS:
     "milliseconds between two writes to GitHub in one installation, 0 to 60000; " +
     `default ${defaultPacing.spacingMs}, as GitHub recommends`,
+  QUORUM_PAUSED:
+    "`all`, or installation ids separated by commas: their runs and webhooks wait until a start " +
+    "without this variable",
 } as const;
 
 type Wrong = Complain<typeof variables>;
@@ -56,13 +66,17 @@ export function readSettings(
   const { mistakes, complain } = complaintsOn(variables);
   const appId = readAppId(env["APP_ID"], complain);
   const privateKey = readKey(env, readFile, complain);
+  const previousKey = readPreviousKey(env["PRIVATE_KEY_PREVIOUS_PATH"], readFile, complain);
   const secrets = readSecrets(env, complain);
+  registerSecrets([privateKey, previousKey, ...secrets.filter((one) => !isWeak(one))]);
+  const paused = readPaused(env["QUORUM_PAUSED"]?.trim(), complain);
   const apiUrl = readUrl(env["GITHUB_API_URL"], complain);
   const labels = readLabels(env, complain);
   const spacingMs = readSpacing(env["QUORUM_WRITE_SPACING_MS"], complain);
   if (mistakes.length > 0) return no(mistakes);
   const pacing = { ...defaultPacing, spacingMs };
-  return ok({ appId, privateKey, secrets, apiUrl, labels, pacing, sweepMs: 300_000 });
+  const optional = { ...(previousKey && { previousKey }), ...(paused && { paused }) };
+  return ok({ appId, privateKey, secrets, apiUrl, labels, pacing, sweepMs: 300_000, ...optional });
 }
 
 function readAppId(text: string | undefined, complain: Wrong): number {
@@ -89,6 +103,25 @@ function readKey(env: Environment, readFile: (path: string) => string, complain:
     if (wrong !== null) complain(name, wrong);
   }
   return key;
+}
+
+function readPreviousKey(
+  path: string | undefined,
+  readFile: (path: string) => string,
+  complain: Wrong,
+): string {
+  if (!path) return "";
+  return readKey({ PRIVATE_KEY_PATH: path }, readFile, (_, because) =>
+    complain("PRIVATE_KEY_PREVIOUS_PATH", because),
+  );
+}
+
+function readPaused(text: string | undefined, complain: Wrong): Paused | null {
+  if (!text) return null;
+  if (text === "all") return text;
+  const ids = text.split(",").map((id) => id.trim());
+  if (!ids.every((id) => /^[1-9]\d{0,14}$/.test(id))) complain("QUORUM_PAUSED", "is not valid");
+  return ids.map(Number);
 }
 
 /** @returns what is wrong with a private key, or null; the key itself is in no answer. */

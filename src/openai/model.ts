@@ -9,6 +9,7 @@ import { OutsideError, type Clock, type Model } from "../engine/ports.ts";
 import { sumOf } from "../engine/budget/tokens.ts";
 import { readCompletion } from "./answer.ts";
 import { recordUsage, tokensGuess, usageGuess, usageMax } from "./cost.ts";
+import { disguise } from "./disguise.ts";
 import { failureIn, failureOf, callFailure, type Field, type Retry } from "./failure.ts";
 import { cappedFetch } from "./fetch.ts";
 import { blockOf, failed, requestOf, sampleOf, serverOf } from "./server.ts";
@@ -70,9 +71,11 @@ export function openModel(settings: OpenaiSettings, clock: Clock, ledger: DayLed
   return {
     costMax: (prompt, draw) => usageMax(capped(prompt, serverFor(draw)), serverFor(draw)).microUsd,
     thinking: (draw) => serverFor(draw).thinking.estimate(),
-    sample(prompt, draw, ended) {
+    async sample(given, draw, ended) {
       const server = serverFor(draw);
-      return drawOne({ server, prompt: capped(prompt, server), draw, ended }, clock, day, call);
+      const { prompt, restore } = disguise(capped(given, server));
+      const sample = await drawOne({ server, prompt, draw, ended }, clock, day, call);
+      return sample.kind === "faltered" ? sample : { ...sample, text: restore(sample.text) };
     },
   };
 }

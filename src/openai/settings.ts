@@ -3,6 +3,7 @@ import { z } from "zod";
 import { complaintsOn, type Complain } from "../core/config/variables.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import type { DayLimits } from "../engine/budget/ledger.ts";
+import { registerSecrets } from "../engine/secrets.ts";
 import { isLocal } from "../http.ts";
 
 export interface ModelSetting {
@@ -72,6 +73,7 @@ export function parseSettings(env: Env): Result<OpenaiSettings, readonly string[
   const baseUrl = readUrl(env, complain);
   const local = baseUrl !== null && isLocal(baseUrl);
   const apiKey = env["OPENAI_API_KEY"]?.trim() ?? "";
+  registerSecrets([apiKey]);
   if (apiKey === "" && !local) complain("OPENAI_API_KEY", "is missing");
   else if (/[^\x21-\x7e]/.test(apiKey)) complain("OPENAI_API_KEY", "contains an invalid character");
   const names = readNames(env, complain);

@@ -2,6 +2,7 @@
 import { DatabaseSync } from "node:sqlite";
 import type { Instant } from "../core/kernel.ts";
 import type { Delivery, Inbox, Incoming } from "../engine/inbox.ts";
+import { redact } from "../engine/secrets.ts";
 import { openDisk, type Disk } from "./disk.ts";
 
 const schema = `
@@ -68,7 +69,7 @@ export function openInbox(file: string, diskOf = openDisk): SqliteInbox {
       mark(delivery, Infinity, () => statements.done.run(delivery));
     },
     failed(delivery, because, again) {
-      const reason = because.slice(0, 1000);
+      const reason = redact(because).slice(0, 1000);
       mark(delivery, again ?? Infinity, () =>
         again === null
           ? statements.dead.run(reason, delivery)

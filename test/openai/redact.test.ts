@@ -4,10 +4,10 @@ import { redacted } from "../../src/openai/redact.ts";
 
 describe("redacted", () => {
   it.each([
-    ["our key", "no access for 0f9e8d7c6b5a4321 here", "no access for [key] here"],
-    ["another key", "Incorrect API key: sk-proj-abc_DEF-123.", "Incorrect API key: [key]"],
-    ["a masked key", "Incorrect API key: sk-ab*****yz", "Incorrect API key: [key]"],
-    ["a header", "sent Authorization: Bearer abc.def", "sent Authorization: Bearer [key]"],
+    ["our key", "no access for 0f9e8d7c6b5a4321 here", "no access for [redacted] here"],
+    ["another key", "Incorrect API key: sk-proj-abc_DEF-123", "Incorrect API key: [redacted]"],
+    ["a masked key", "Incorrect API key: sk-ab*****yz", "Incorrect API key: [redacted]"],
+    ["a header", "sent Authorization: Bearer abc.def", "sent Authorization: Bearer [redacted]"],
     ["several lines", "a\n\tb\u0000c", "a b c"],
   ])("takes out %s", (_, message, expected) => {
     expect(redacted(message, "0f9e8d7c6b5a4321")).toBe(expected);
@@ -15,6 +15,6 @@ describe("redacted", () => {
 
   it("keeps at most 300 characters, and cuts no key in half", () => {
     const message = `${"x".repeat(295)} 0f9e8d7c6b5a4321`;
-    expect(redacted(message, "0f9e8d7c6b5a4321")).toBe(`${"x".repeat(295)} [key`);
+    expect(redacted(message, "0f9e8d7c6b5a4321")).toBe(`${"x".repeat(295)} [red`);
   });
 });

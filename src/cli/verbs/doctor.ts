@@ -20,6 +20,7 @@ import { helpAsInvoked } from "../invocation.ts";
 import { openAccount } from "../account.ts";
 import { namesServer } from "../model.ts";
 import { textOf } from "../numbers.ts";
+import { environment } from "../secrets.ts";
 import { versions } from "../versions.ts";
 import { Misuse, type Values, type Verb } from "../verb.ts";
 import { doctorRepo } from "./doctor-repo.ts";
@@ -57,7 +58,7 @@ export const verb: Verb = {
       throw new Misuse(`--${stray} ${repo === null ? "needs" : "does not go with"} --repo PATH.`);
     if (repo !== null) return doctorRepo(repo, values);
     const wanted = purposesOf(values);
-    const { env } = process;
+    const env = environment();
     const caged = await sandbox();
     const findings = [
       ...versions(),

@@ -1,6 +1,7 @@
 // `start`: the GitHub App; SIGTERM and SIGINT drain it.
 import { openApp } from "../../app.ts";
 import { deadline, onSignals } from "../interrupt.ts";
+import { environment } from "../secrets.ts";
 import { Refusal, type Verb } from "../verb.ts";
 import { readProcess } from "../../settings.ts";
 
@@ -15,7 +16,7 @@ export const verb: Verb = {
     // Before the sandbox is tried, which takes seconds: a signal in between is not lost.
     const stopListening = onSignals(["SIGTERM", "SIGINT"], () => told.resolve());
     try {
-      const app = await openApp(process.env);
+      const app = await openApp(environment());
       if (!app.ok) {
         const lines = app.error.map((line) => `- ${line}`).join("\n");
         throw new Refusal(`Quorum was not started:\n${lines}`);

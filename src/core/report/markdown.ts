@@ -1,4 +1,5 @@
 // Makes text that models, people or repositories wrote harmless where GitHub renders or reads it.
+import { redactShapes } from "../redact.ts";
 
 /** Code points that a reader does not see: controls, format characters, fillers, selectors. */
 const unseen = /[\p{Cc}\p{Cf}\p{Co}\p{Cs}\p{Default_Ignorable_Code_Point}\u2800]/gu;
@@ -9,10 +10,11 @@ const gap = "&#8203;";
 const entities: Readonly<Record<string, string>> = { "&": "&amp;", "<": "&lt;", ">": "&gt;" };
 
 /**
- * One line of visible text: no control or invisible characters, no line breaks.
+ * One line of visible text: no secrets, control or invisible characters, or line breaks.
  * @param max characters kept; a longer text ends with `…`.
  */
-export function flat(text: string, max = 300): string {
+export function flat(given: string, max = 300): string {
+  const text = redactShapes(given);
   const near = text.slice(0, max * 4).toWellFormed();
   const line = near.replace(/\s+/gu, " ").replace(unseen, "");
   const trimmed = line.replace(/ {2,}/g, " ").trim();
@@ -76,7 +78,8 @@ export function neutral(text: string, max = 300): string {
  * @param max characters of the text that are kept.
  * @param info the word behind the opening fence, such as `json`.
  */
-export function fenced(text: string, max = 1200, info = ""): string {
+export function fenced(given: string, max = 1200, info = ""): string {
+  const text = redactShapes(given);
   const cut = text.length > max ? `${text.slice(0, max)}\n…` : text;
   const shown = cut
     .toWellFormed()

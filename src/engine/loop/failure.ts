@@ -4,6 +4,7 @@ import type { Event } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Log } from "../log.ts";
 import { OutsideError } from "../ports.ts";
+import { redact } from "../secrets.ts";
 
 /** The event to record for an action that threw; logged as what it is. */
 export function failure(run: Run, key: string, error: unknown, at: Instant, log: Log): Event {
@@ -19,7 +20,7 @@ export function failure(run: Run, key: string, error: unknown, at: Instant, log:
       ...(budget === null ? {} : { budget }),
     };
   }
-  const because = error instanceof Error ? error.message : String(error);
+  const because = redact(error instanceof Error ? error.message : String(error));
   log.error({ run: id, key, because, stack: error instanceof Error ? error.stack : "" }, "a bug");
   return { kind: "failed", at, because: `${key}: ${because}` };
 }

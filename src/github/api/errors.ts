@@ -1,6 +1,7 @@
 // Turns a failed GitHub request into an OutsideError that says what to do.
 import { z } from "zod";
 import { OutsideError } from "../../engine/ports.ts";
+import { redact } from "../../engine/secrets.ts";
 
 /** What is known about a failed request; `status` is null when no answer came. */
 export interface Failure {
@@ -21,7 +22,7 @@ const answered = z.object({
 /** Reads whatever octokit threw: an answer with a status, or a connection that broke. */
 export function readFailure(error: unknown): Failure {
   const read = answered.safeParse(error);
-  const message = error instanceof Error ? error.message : String(error);
+  const message = redact(error instanceof Error ? error.message : String(error));
   if (!read.success || read.data.response === undefined) {
     return { status: null, message, headers: {}, code: codeOf(error) };
   }
@@ -29,7 +30,7 @@ export function readFailure(error: unknown): Failure {
   for (const [name, value] of Object.entries(read.data.response.headers)) {
     headers[name.toLowerCase()] = String(value);
   }
-  return { status: read.data.status, message: read.data.message, headers, code: null };
+  return { status: read.data.status, message, headers, code: null };
 }
 
 function codeOf(error: unknown): string | null {

@@ -2,6 +2,7 @@
 import { assert, no, ok, sha, type Result, type Sha } from "../../core/kernel.ts";
 import type { Change, Entry } from "../../core/tree.ts";
 import { OutsideError, type CommitDraft, type Repository } from "../../engine/ports.ts";
+import { redact } from "../../engine/secrets.ts";
 import { ownBranch } from "../../core/run/names.ts";
 import * as answers from "../api/responses.ts";
 import type { Api } from "../api/request.ts";
@@ -109,7 +110,8 @@ async function putBranch(
 async function adopt(api: Api, draft: CommitDraft, stands: Sha): Promise<Result<Sha, "moved">> {
   const found = await readCommit(api, stands);
   const parents = found.parents.map((one) => one.sha).join(" ");
-  const same = parents === draft.parents.join(" ") && found.message.trim() === draft.message.trim();
+  const message = redact(draft.message).trim();
+  const same = parents === draft.parents.join(" ") && found.message.trim() === message;
   if (!same) return no("moved");
   return found.tree.sha === (await writeTree(api, draft)) ? ok(stands) : no("moved");
 }

@@ -2,6 +2,7 @@
 import { parse } from "yaml";
 import { z } from "zod";
 import { no, ok, type Result } from "../../core/kernel.ts";
+import { registerSecrets } from "../../engine/secrets.ts";
 
 /** Requests below `url` are sent to the same place below `upstream`. Both end with a slash. */
 export interface Route {
@@ -81,6 +82,7 @@ export function parseRegistries(
     return mistake === null ? [] : [`entry ${index + 1} ${mistake}`];
   });
   if (mistakes.length > 0) return no(mistakes);
+  registerSecrets(read.data.flatMap(secretsOf));
   return ok(
     read.data.map((entry) => ({
       url: entry.url,
@@ -95,6 +97,12 @@ const authorizationsOf = ({ token, username, password, authorization }: Entry): 
   ...(token ? [`Bearer ${token}`] : []),
   ...(username && password ? [`Basic ${btoa(`${username}:${password}`)}`] : []),
   ...(authorization ? [authorization] : []),
+];
+
+/** The password, and each header's value without its scheme. */
+const secretsOf = (entry: Entry): string[] => [
+  entry.password ?? "",
+  ...authorizationsOf(entry).map((value) => value.replace(/^\w+ /u, "")),
 ];
 
 function mistakeOf(entry: Entry): string | null {

@@ -2,8 +2,10 @@
 import { readFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { isAbsolute, join, resolve } from "node:path";
+import { unescape } from "node:querystring";
 import { complaintsOn } from "../../core/config/variables.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
+import { registerSecrets } from "../../engine/secrets.ts";
 import { proxiesIn } from "../../http.ts";
 import { parseRegistries, type Registry } from "./registries.ts";
 
@@ -73,7 +75,14 @@ export function readInstallSettings(
     installBytesMax: count("QUORUM_INSTALL_MB", 5000) * mebibyte,
     cacheBytesMax: count("QUORUM_CACHE_MB", 20_000) * mebibyte,
   };
+  const { httpProxy, httpsProxy } = settings.outbound;
+  registerSecrets([httpProxy, httpsProxy].flatMap(passwordsIn));
   return mistakes.length > 0 ? no(mistakes) : ok(settings);
+}
+
+function passwordsIn(url: string): readonly string[] {
+  const password = URL.parse(url)?.password ?? "";
+  return [password, unescape(password)];
 }
 
 function readRegistries(path: string, env: Environment): ReturnType<typeof parseRegistries> {

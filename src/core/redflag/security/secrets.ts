@@ -7,6 +7,7 @@ const shapes: readonly (readonly [name: string, shape: RegExp])[] = [
   ["an AWS access key id", /\b(?:AKIA|ASIA|ABIA|ACCA)[A-Z0-9]{16}\b/],
   ["a private key", /-----BEGIN (?:[A-Z0-9]+ )*PRIVATE KEY(?: BLOCK)?-----/],
   ["a GitHub token", /\bgh[pousr]_[A-Za-z0-9]{36,255}\b|\bgithub_pat_[A-Za-z0-9_]{50,255}\b/],
+  ["a GitHub token", /\bghs_\d{1,20}_[\w-]{10,2000}\.[\w-]{10,2000}\.[\w-]{10,2000}/],
   ["a GitLab token", /\bglpat-[A-Za-z0-9_-]{20,64}\b/],
   ["a Slack token", /\bxox[abeoprs]-[A-Za-z0-9-]{10,250}\b/],
   ["a Slack webhook", /hooks\.slack\.com\/services\/T\w{6,12}\/B\w{6,12}\/\w{20,30}/],

@@ -1,10 +1,12 @@
 // Keys and passwords by their shape.
+import { statelessToken } from "../../../secrets.ts";
 import { body, examples, file, key } from "../examples.ts";
 
 examples("secret", {
   raised: [
     body(`g("${key("AKIA", "ABCDEFGHIJKLMNOP")}");`),
     body(`g("${key("ghp_", "a".repeat(36))}");`),
+    body(`g("${statelessToken}");`),
     body(`g("${key("sk_live_", "a1".repeat(12))}");`),
     body(`g("${key("sk-ant-", "a1".repeat(20))}");`),
     body(`g("${key("AIza", "b".repeat(35))}");`),

@@ -1,0 +1,30 @@
+// Keeps secrets out of the terminal, and out of the environment that child processes inherit.
+import { redact, registerSecrets } from "../engine/secrets.ts";
+import type { Environment } from "../settings.ts";
+
+const secretVariables = [
+  "PRIVATE_KEY",
+  "WEBHOOK_SECRET",
+  "WEBHOOK_SECRET_PREVIOUS",
+  "OPENAI_API_KEY",
+] as const;
+
+const taken: Record<string, string> = {};
+
+/** The variables that the process was started with, including the secret ones. */
+export const environment = (): Environment => ({ ...taken, ...process.env });
+
+/** Call it first: afterwards only `environment` has the secrets, and no output shows one. */
+export function guardSecrets(): void {
+  for (const name of secretVariables) {
+    const value = process.env[name];
+    if (value !== undefined) taken[name] = value;
+    delete process.env[name];
+  }
+  registerSecrets(Object.values(taken).map((value) => value.trim()));
+  for (const stream of [process.stdout, process.stderr]) {
+    const write = stream.write.bind(stream);
+    stream.write = (chunk: string | Uint8Array, ...rest: unknown[]): boolean =>
+      Reflect.apply(write, stream, [typeof chunk === "string" ? redact(chunk) : chunk, ...rest]);
+  }
+}

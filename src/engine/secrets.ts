@@ -1,0 +1,42 @@
+// The secrets that this process has loaded, and their removal from every text that leaves it.
+import { redactWith, replaceSecrets, secretCharsMin, withValues } from "../core/redact.ts";
+import type { Known } from "../core/redact.ts";
+
+/** One for the process, like its output: no sink can be opened without it. */
+let known: Known = new Map();
+
+/** From now on these values are redacted, also in base64, in a URL and in JSON. */
+export function registerSecrets(values: readonly string[]): void {
+  const secrets = values.filter((value) => value.length >= secretCharsMin);
+  known = withValues(known, secrets.flatMap(formsOf));
+}
+
+/** The text with `[redacted]` in place of each secret. Apply it before a text is cut. */
+export const redact = (text: string): string => redactWith(text, known);
+
+/** The text with each secret replaced by what the function makes of it. */
+export const mapSecrets = (text: string, replacement: (secret: string) => string): string =>
+  replaceSecrets(text, known, replacement);
+
+/** As JSON, with every text in it redacted, except the values of the fields in `kept`. */
+export const redactedJson = (value: unknown, kept: readonly string[] = []): string =>
+  JSON.stringify(value, (key, inner: unknown) => {
+    if (typeof inner === "bigint") return String(inner);
+    return typeof inner === "string" && !kept.includes(key) ? redact(inner) : inner;
+  });
+
+function formsOf(value: string): readonly string[] {
+  // The first and last line of a PEM file are no secret, and messages name them.
+  const text = value.includes("-----BEGIN") ? value.replace(/-----[^-]+-----|\\n|\s/g, "") : value;
+  const encoded = [0, 1, 2].flatMap((offset) => base64Of(value, offset));
+  const inUrl = [text, ...encoded].map((one) => encodeURIComponent(one.toWellFormed()));
+  const inForm = new URLSearchParams({ "": text }).toString().slice(1);
+  return [text, JSON.stringify(text).slice(1, -1), inForm, ...encoded, ...inUrl];
+}
+
+/** The characters that the value alone decides when `offset` bytes precede it in a group of 3. */
+function base64Of(value: string, offset: number): readonly string[] {
+  const bytes = Buffer.from(" ".repeat(offset) + value);
+  const [from, to] = [Math.ceil((offset * 4) / 3), Math.floor((bytes.length * 4) / 3)];
+  return [bytes.toString("base64"), bytes.toString("base64url")].map((one) => one.slice(from, to));
+}

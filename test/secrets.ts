@@ -1,0 +1,43 @@
+// Made-up secrets of every kind. They are generated, so that no scanner finds one in the source.
+import { createHash } from "node:crypto";
+import { keys } from "./keys.ts";
+
+/** Letters and digits, the same for the same seed, with a digit first. */
+export function random(seed: string, length: number): string {
+  const bytes = createHash("shake256", { outputLength: 2 * length }).update(seed);
+  return `7${bytes.digest("base64").replace(/\W/g, "")}`.slice(0, length);
+}
+
+const signature = `${random("signature", 40)}-_${random("rest", 44)}`;
+const jwt = `eyJ${random("header", 33)}.eyJ${random("claims", 390)}.${signature}`;
+
+export const statelessToken = `ghs_123456_${jwt}`;
+export const personalToken = `ghp_${random("ghp", 36)}`;
+
+/** Secrets that their shape gives away: name, text, and the part that must never be seen. */
+export const shaped: readonly (readonly [name: string, text: string, secret: string])[] = [
+  ...["ghp_", "gho_", "ghu_", "ghs_", "ghr_"].map((prefix) => after(prefix, random(prefix, 36))),
+  after("ghs_123456_", jwt),
+  after("github_pat_", `${random("a", 22)}_${random("b", 59)}`),
+  after("sk-", random("sk", 48)),
+  after("sk-proj-", `${random("c", 70)}_${random("d", 80)}`),
+  after("sk-ant-", `api03-${random("e", 90)}`),
+  after("AIza", random("f", 35)),
+  after("npm_", random("g", 36)),
+  after("Authorization: Bearer ", random("h", 30)),
+  after('"authorization":"token ', random("i", 40)),
+  after("Authorization: Basic ", btoa("someone:their password")),
+  ["a URL", `https://me:${random("j", 20)}@host.test/`, random("j", 20)],
+  ["a PEM key", keys.privateKey, keys.privateKey.split("\n").slice(1, -3).join("\n")],
+];
+
+function after(prefix: string, secret: string) {
+  return [prefix, prefix + secret, secret] as const;
+}
+
+/** The parts of 16 characters of a secret that a text shows, with or without escapes in it. */
+export function leaked(text: string, secret: string): readonly string[] {
+  const bare = text.replaceAll("\\", "");
+  const parts = Array.from({ length: secret.length - 15 }, (_, at) => secret.slice(at, at + 16));
+  return parts.filter((part) => text.includes(part) || bare.includes(part));
+}
