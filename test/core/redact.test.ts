@@ -1,5 +1,5 @@
 // Secrets are found in every form and place, and text that only resembles one stays.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { redactShapes, redactWith, withValues } from "../../src/core/redact.ts";
 import { fenced, neutral, plain, visible } from "../../src/core/report/markdown.ts";
