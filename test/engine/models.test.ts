@@ -98,6 +98,11 @@ describe("a draw", () => {
     expect(() => drawOf(run, 1, ["other"])).toThrow("none of the run's models (big, small)");
   });
 
+  it("has a seed of its own for each sample", () => {
+    const seeds = Array.from({ length: 32 }, (_, n) => drawOf(run, n, names).seed);
+    expect(new Set(seeds).size).toBe(32);
+  });
+
   it("lets each model and each prompt variant meet every temperature", () => {
     const drawn = Array.from({ length: 32 }, (_, n) => drawOf(run, n, names));
     const ladder = [0.2, 0.4, 0.6, 0.8];

@@ -1,5 +1,5 @@
 // A repository's settings, `.github/quorum.yml` on the base branch: small, strict, with limits.
-import { parseDocument } from "yaml";
+import { CST, Lexer, parseDocument, Parser } from "yaml";
 import { z } from "zod";
 import { no, ok, type Result } from "../kernel.ts";
 import { redFlags } from "../redflag/table.ts";
@@ -227,16 +227,12 @@ export function parseConfig(text: string): Result<Config, readonly string[]> {
   return lenient.length > 0 ? no(lenient) : ok(read.data);
 }
 
+/** Asks the parser token by token: building the document recurses, and quotes can hide brackets. */
 function tooDeep(text: string): boolean {
-  let flow = 0;
-  for (const line of text.split("\n")) {
-    const indent = /^(?:\s|[-?:](?=\s))*/.exec(line)?.[0] ?? "";
-    if (indent.length > depthMax * 8) return true;
-    for (const char of line) {
-      if (char === "[" || char === "{") flow += 1;
-      if (char === "]" || char === "}") flow = Math.max(0, flow - 1);
-      if (flow > depthMax) return true;
-    }
+  const parser = new Parser();
+  for (const lexeme of new Lexer().lex(text)) {
+    Array.from(parser.next(lexeme));
+    if (parser.stack.filter(CST.isCollection).length > depthMax) return true;
   }
   return false;
 }

@@ -86,6 +86,22 @@ describe("settings", () => {
     const deep = Array.from({ length: 200 }, (_, i) => `${" ".repeat(i)}a:`).join("\n");
     expect(mistakes(deep)).toEqual(["the file is nested deeper than 20 levels"]);
   });
+
+  it.each<[string, (levels: number) => string]>([
+    ["brackets", (levels) => "[".repeat(levels) + "]".repeat(levels)],
+    ["brackets beside quoted ones", (levels) => '["]",'.repeat(levels) + "]".repeat(levels)],
+    ["dashes", (levels) => `${"- ".repeat(levels)}a`],
+    ["indents", (length) => Array.from({ length }, (_, n) => `${" ".repeat(n)}a:`).join("\n")],
+  ])("may be nested 20 levels deep and no more, with %s", (_name, nested) => {
+    const tooDeep = "the file is nested deeper than 20 levels";
+    expect(mistakes(nested(20))).not.toContain(tooDeep);
+    expect(mistakes(nested(21))).toEqual([tooDeep]);
+  });
+
+  it("do not count brackets in comments and commands as nesting", () => {
+    const brackets = "[".repeat(21);
+    expect(settings(`# ${brackets}\ntest: grep '${brackets}'`).test).toContain(brackets);
+  });
 });
 
 describe("the nearest word", () => {

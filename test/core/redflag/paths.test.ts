@@ -1,6 +1,14 @@
 // Tests and protected files by path.
 import { describe, expect, it } from "vitest";
+import { flagChange } from "../../../src/core/redflag/judge.ts";
 import { isTestPath, protectedPath } from "../../../src/core/redflag/paths.ts";
+import type { Tree } from "../../../src/core/tree.ts";
+import { changesOf, treeOf } from "../patch/trees.ts";
+import { proposed } from "./reading.ts";
+
+const usual = proposed({ place: "notes.txt", text: "a" });
+const flagsOf = (before: Tree, files: Readonly<Record<string, string | null>>) =>
+  flagChange({ ...usual, before, changes: changesOf(files) }).map(({ id }) => id);
 
 const words = (text: string): readonly string[] => text.trim().split(/\s+/);
 
@@ -33,6 +41,11 @@ const guarded = words(`
   .env.production tox.ini pytest.ini .coveragerc biome.json build.rs .cargo/config.toml
   jest.setup.ts server.pem OWNERS .mergify.yml .kodiak.toml .bulldozer.yml .policy.yml bors.toml
   .pullapprove.yml .coderabbit.yaml setupTests.ts vitest-setup.js spec_helper.rb test_helper.rb
+  .github/actions/a/action.yml .github/dependabot.yml .github/quorum.yml .gemini/settings.json
+  GEMINI.md .githooks/pre-push .pre-commit-config.yaml .idea/runConfigurations/a.xml .envrc
+  .buildkite/pipeline.yml bitbucket-pipelines.yml .drone.yml cloudbuild.yaml justfile flake.nix
+  .mvn/extensions.xml .yarn/plugins/a.cjs .tool-versions codecov.yml .gitignore uv.lock Pipfile
+  setup.cfg usercustomize.py .pnpmfile.cjs Rakefile .rspec composer.lock go.work gradlew
 `);
 
 const free = words(`
@@ -48,6 +61,13 @@ describe("paths", () => {
     expect(protectedPath(path)).toBe(true);
     expect(protectedPath(path.toUpperCase())).toBe(true);
     expect(protectedPath(`a/b/${path}`)).toBe(true);
+  });
+  it.each(guarded)("%s cannot be edited, deleted or renamed", (path) => {
+    const [before, empty] = [treeOf({ [path]: "a\n" }), treeOf({ "notes.txt": "a\n" })];
+    expect(flagsOf(before, { [path]: "b\n" })).toContain("protected");
+    expect(flagsOf(before, { [path]: null })).toContain("protected");
+    expect(flagsOf(before, { [path]: null, "notes.txt": "a\n" })).toContain("protected");
+    expect(flagsOf(empty, { "notes.txt": null, [path]: "a\n" })).toContain("protected");
   });
   it.each(free)("%s is not protected", (path) => expect(protectedPath(path)).toBe(false));
 });

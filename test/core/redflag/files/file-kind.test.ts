@@ -1,5 +1,23 @@
 // Kinds of files that a text change must not make.
+import { expect, it } from "vitest";
+import { flagChange } from "../../../../src/core/redflag/judge.ts";
+import type { Mode } from "../../../../src/core/tree.ts";
+import { pathAt } from "../../patch/trees.ts";
 import { examples, f, file } from "../examples.ts";
+import { proposed } from "../reading.ts";
+
+it.each<[string, string, Mode]>([
+  ["is a symbolic link", "b.txt", "120000"],
+  ["is a submodule", "b.txt", "160000"],
+  ["is a new executable", "b.txt", "100755"],
+  ["changes its mode", "a.txt", "100755"],
+])("spoils an answer with a file that %s", (because, name, mode) => {
+  const changes = [{ path: pathAt(name), entry: { mode, content: "b" } }];
+  const answer = proposed(file("a.txt", "b", { files: { "a.txt": "a" } }));
+  expect(flagChange({ ...answer, changes })).toMatchObject([
+    { id: "file-kind", severity: "spoil", detail: expect.stringContaining(because) },
+  ]);
+});
 
 examples("file-kind", {
   raised: [
