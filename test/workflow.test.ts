@@ -1,47 +1,95 @@
-// The project's own CI: reads only, runs what a newcomer runs, and only actions pinned by hash.
-import { readFileSync } from "node:fs";
-import { expect, it } from "vitest";
+// The project's own CI and dependencies: read-only workflows, and everything pinned by hash.
+import { readdirSync, readFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { z } from "zod";
 
-const workflow = z
-  .strictObject({
-    name: z.string(),
-    on: z.record(z.string(), z.unknown()),
-    permissions: z.record(z.string(), z.string()),
-    concurrency: z.unknown(),
-    jobs: z.record(
-      z.string(),
-      z.strictObject({
-        "runs-on": z.string(),
-        "timeout-minutes": z.number(),
-        steps: z.array(
-          z.strictObject({
-            uses: z.string().optional(),
-            run: z.string().optional(),
-            with: z.record(z.string(), z.unknown()).optional(),
-          }),
-        ),
-      }),
-    ),
-  })
-  .parse(parse(readFileSync(".github/workflows/test.yml", "utf8")));
+const read = (path: string): string => readFileSync(path, "utf8");
+const mapping = z.record(z.string(), z.unknown());
 
-const steps = Object.values(workflow.jobs).flatMap((job) => job.steps);
-
-it("may read the repository and nothing else, and keeps no credential beside the code", () => {
-  expect(workflow.permissions).toEqual({ contents: "read" });
-  const checkouts = steps.filter((step) => step.uses?.startsWith("actions/checkout@"));
-  expect(checkouts.map((step) => step.with?.["persist-credentials"])).toEqual([false]);
+const shape = z.strictObject({
+  name: z.string(),
+  on: mapping,
+  permissions: mapping,
+  concurrency: z.unknown(),
+  jobs: z.record(
+    z.string(),
+    z.strictObject({
+      name: z.string(),
+      permissions: mapping,
+      "runs-on": z.string(),
+      "timeout-minutes": z.number(),
+      steps: z.array(
+        z.strictObject({
+          uses: z.string().optional(),
+          run: z.string().optional(),
+          with: mapping.optional(),
+        }),
+      ),
+    }),
+  ),
 });
 
-it("starts for pushes and pull requests, never with the rights of the target", () => {
-  expect(Object.keys(workflow.on).toSorted()).toEqual(["pull_request", "push"]);
+function workflow(name: string) {
+  const text = read(`.github/workflows/${name}`);
+  const { on, permissions, jobs } = shape.parse(parse(text));
+  const steps = Object.values(jobs).flatMap((job) => job.steps);
+  return { text, on, permissions, jobs: Object.values(jobs), steps };
+}
+
+describe.each(readdirSync(".github/workflows"))("%s", (name) => {
+  const { text, on, permissions, jobs, steps } = workflow(name);
+
+  it("may read the repository and nothing else, and keeps no credential beside the code", () => {
+    expect(permissions).toEqual({});
+    for (const job of jobs) expect(job.permissions).toEqual({ contents: "read" });
+    const checkouts = steps.filter((step) => step.uses?.startsWith("actions/checkout@"));
+    expect(checkouts.map((step) => step.with?.["persist-credentials"])).toEqual([false]);
+    expect(text).not.toMatch(/\bsecrets\b/);
+  });
+
+  it("starts for pushes and pull requests, never with the rights of the target", () => {
+    const events = Object.keys(on).filter((event) => event !== "schedule");
+    expect(events.toSorted()).toEqual(["pull_request", "push"]);
+  });
+
+  it("uses actions by their hash", () => {
+    const used = steps.flatMap((step) => step.uses ?? []);
+    expect(used.filter((one) => !/@[0-9a-f]{40}$/.test(one))).toEqual([]);
+  });
 });
 
-it("uses actions by their hash and ends with what everybody runs", () => {
-  const used = steps.flatMap((step) => step.uses ?? []);
-  expect(used.filter((one) => !/@[0-9a-f]{40}$/.test(one))).toEqual([]);
-  expect(steps.at(-1)?.run).toBe(".ci/run");
-  expect(readFileSync(".ci/run", "utf8")).toMatch(/^npm ci\nnpm test$/m);
+it("ends with what everybody runs", () => {
+  expect(workflow("test.yml").steps.at(-1)?.run).toBe(".ci/run");
+  expect(read(".ci/run")).toMatch(/^npm ci\nnpm test$/m);
+});
+
+it("lints workflows with a pinned linter, and audits dependencies", () => {
+  const commands = workflow("audit.yml").steps.flatMap((step) => step.run ?? []);
+  expect(commands.join("\n")).toMatch(/--require-hashes[^]*zizmor[^]*npm audit/);
+  expect(read(".github/requirements.txt")).toMatch(/^zizmor==[\d.]+[\s\\]+--hash=sha256:/m);
+});
+
+describe("dependencies", () => {
+  it("are pinned by hash, and bring no install script that was not reviewed", () => {
+    const lock = z.object({ packages: z.record(z.string(), mapping) });
+    const { "": _own, ...packages } = lock.parse(JSON.parse(read("package-lock.json"))).packages;
+    const named = (wanted: (entry: Record<string, unknown>) => unknown) =>
+      Object.entries(packages).flatMap(([path, entry]) =>
+        wanted(entry) ? path.replace("node_modules/", "") : [],
+      );
+    const manifest = z.object({ allowScripts: z.record(z.string(), z.boolean()) });
+    const { allowScripts } = manifest.parse(JSON.parse(read("package.json")));
+    expect(named((entry) => !String(entry["integrity"]).startsWith("sha512-"))).toEqual([]);
+    expect(named((entry) => entry["hasInstallScript"])).toEqual(Object.keys(allowScripts));
+    expect(Object.keys(allowScripts).filter((name) => allowScripts[name])).toEqual(["node"]);
+  });
+
+  it("are proposed for an update only after seven days", () => {
+    const updates = ["npm", "github-actions", "pip"].map((ecosystem) => ({
+      "package-ecosystem": ecosystem,
+      cooldown: { "default-days": 7 },
+    }));
+    expect(parse(read(".github/dependabot.yml"))).toMatchObject({ updates });
+  });
 });
