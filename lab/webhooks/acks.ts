@@ -1,10 +1,8 @@
 // Measures how fast webhooks are acknowledged, in a process that votes at the same time.
-import { spawn } from "node:child_process";
 import { generateKeyPairSync, randomBytes } from "node:crypto";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { text } from "node:stream/consumers";
 import { machineClock } from "../../src/clock.ts";
 import { openServer } from "../../src/server.ts";
 import { defaultPacing } from "../../src/github/api/rate-limit.ts";
@@ -20,55 +18,93 @@ import { runsAtOnce, votingAgents, votingModel, votingRuns } from "./voting.ts";
 import { openDays } from "../../src/sqlite/days.ts";
 import { openInbox } from "../../src/sqlite/inbox.ts";
 import { openJournal } from "../../src/sqlite/journal.ts";
-import { packageFile } from "../../src/package.ts";
-import { deliveredShape, type Ack, type Delivered, type Order } from "./deliver.ts";
-import { Refusal } from "../../src/cli/verb.ts";
+import type { Ack, Order } from "./deliver.ts";
+import { openReceiver, send, sendAndProbe } from "./processes.ts";
 
 interface AckOptions {
   readonly seconds: number;
   /** Deliveries a second, at random moments. */
   readonly rate: number;
-  /** What the simulated model's latency lets through. */
+  /** What the simulated model's latency lets through; 0 for an engine without runs. */
   readonly votes: number;
 }
 
-interface AckReport {
-  readonly deliveries: number;
-  readonly ratePerSecond: number;
-  /** From the request to the end of its answer, as the sender sees it. */
-  readonly p50Ms: number;
-  readonly p99Ms: number;
-  readonly maxMs: number;
-  /** Deliveries that were answered 202. */
-  readonly acknowledged: number;
-  /** One synced write to the same disk meanwhile: no durable answer can be faster. */
-  readonly diskP50Ms: number;
-  readonly diskP99Ms: number;
-  readonly votesPerSecond: number;
-  /** Deliveries that the inbox holds after it was closed and opened again. */
-  readonly kept: number;
-}
-
-/** All as `npm start` has it but the answers of GitHub and the model; in a folder of its own. */
-export async function measureAcks(o: AckOptions): Promise<AckReport> {
+/**
+ * Three measurements in one folder: the App as `npm start` has it but for the answers of GitHub and
+ * the model; a server that only appends and syncs; and the App's endpoint under `kill -9`.
+ * Times are milliseconds from a request to the end of its answer, as the sender sees them.
+ */
+export async function measureAcks(o: AckOptions) {
   const folder = mkdtempSync(join(tmpdir(), "quorum-webhooks-"));
   try {
     const { acks, syncsMs, votesPerSecond } = await loaded(o, folder);
-    const inbox = openInbox(join(folder, "inbox.db"));
-    const kept = acks.filter((ack) => inbox.holds(ack.delivery)).length;
-    inbox.close();
-    return { ...figuresOf(acks, syncsMs), votesPerSecond, kept };
+    const lost = missingFrom(join(folder, "inbox.db"), acks);
+    const figures = figuresOf(acks, syncsMs);
+    const floor = await measureFloor(o, folder);
+    return {
+      ...figures,
+      votesPerSecond,
+      kept: acks.length - lost,
+      lost,
+      p99ToDisk: figures.p99Ms / figures.diskP99Ms,
+      senderLagP99Ms: quantile(
+        acks.map((ack) => ack.lagMs),
+        0.99,
+      ),
+      floorP50Ms: floor.p50Ms,
+      floorP99Ms: floor.p99Ms,
+      floorDiskP99Ms: floor.diskP99Ms,
+      floorP99ToDisk: floor.p99Ms / floor.diskP99Ms,
+      ...(await measureKill(o, folder)),
+    };
   } finally {
     rmSync(folder, { recursive: true });
   }
 }
 
+const orderOf = (o: AckOptions, url: string, secret: string): Order => ({
+  url,
+  secret,
+  deliveries: Math.max(1, Math.round(o.seconds * o.rate)),
+  ratePerSecond: o.rate,
+  stopsAtFailure: false,
+});
+
+/** Opens the inbox again. @returns how many of the deliveries it does not hold. */
+function missingFrom(file: string, acks: readonly Ack[]): number {
+  const inbox = openInbox(file);
+  const missing = acks.filter((ack) => !inbox.holds(ack.delivery));
+  inbox.close();
+  return missing.length;
+}
+
+async function measureFloor(o: AckOptions, folder: string) {
+  const receiver = await openReceiver("floor", join(folder, "floor"), "");
+  try {
+    const { acks, syncsMs } = await sendAndProbe(orderOf(o, receiver.url, "unchecked"), folder);
+    return figuresOf(acks, syncsMs);
+  } finally {
+    await receiver.kill();
+  }
+}
+
+/** Kills the endpoint halfway through the deliveries, or after about two seconds. */
+async function measureKill(o: AckOptions, folder: string) {
+  const [file, secret] = [join(folder, "killed.db"), randomBytes(16).toString("hex")];
+  const receiver = await openReceiver("inbox", file, secret);
+  const order = { ...orderOf(o, receiver.url, secret), stopsAtFailure: true };
+  const sending = send(order);
+  const half = receiver.stored(Math.min(order.deliveries / 2, 2 * o.rate));
+  await Promise.race([half, sending]).finally(() => receiver.kill());
+  const acknowledged = (await sending).filter((ack) => ack.status === 202);
+  return { ackedBeforeKill: acknowledged.length, lostAfterKill: missingFrom(file, acknowledged) };
+}
+
 function figuresOf(acks: readonly Ack[], syncsMs: readonly number[]) {
   const times = acks.map((ack) => ack.ms);
-  const lastMs = Math.max(...acks.map((ack) => ack.sentAt));
   return {
     deliveries: acks.length,
-    ratePerSecond: (acks.length * 1000) / lastMs,
+    ratePerSecond: (acks.length * 1000) / (acks.at(-1)?.sentAt ?? 1),
     p50Ms: quantile(times, 0.5),
     p99Ms: quantile(times, 0.99),
     maxMs: quantile(times, 1),
@@ -116,17 +152,10 @@ async function loaded(o: AckOptions, folder: string) {
   const woken = { ...runs, wake: () => engine.wake(() => true) };
   const edge = githubEdge(settings, woken, inbox, machineClock, log);
   const server = await openServer(edge.handler, "127.0.0.1", 0);
-  const starting = Array.from({ length: runsAtOnce }, () => engine.start(next()));
-  await warm.promise;
+  const starting = Array.from({ length: o.votes > 0 ? runsAtOnce : 0 }, () => engine.start(next()));
+  if (o.votes > 0) await warm.promise;
   const before = { votes, at: performance.now() };
-  const { secret } = settings;
-  const sent = await delivered({
-    file: join(folder, "synced"),
-    url: `${server.url}${webhookPath}`,
-    secret,
-    deliveries: Math.max(1, Math.round(o.seconds * o.rate)),
-    ratePerSecond: o.rate,
-  });
+  const sent = await sendAndProbe(orderOf(o, server.url + webhookPath, settings.secret), folder);
   const votesPerSecond = ((votes - before.votes) * 1000) / (performance.now() - before.at);
   await server.close();
   await edge.drain();
@@ -169,15 +198,4 @@ function settingsWith(
     pacing: defaultPacing,
     sweepMs: 300_000,
   };
-}
-
-/** Another process sends, so that its work does not hold up the loop that answers. */
-async function delivered(order: Order): Promise<Delivered> {
-  const script = packageFile("lab/webhooks/deliver.ts");
-  const child = spawn(process.execPath, [script, JSON.stringify(order)], {
-    stdio: ["ignore", "pipe", "inherit"],
-  });
-  const said = await text(child.stdout);
-  if (said === "") throw new Refusal("The process that sends the deliveries ended too early.");
-  return deliveredShape.parse(JSON.parse(said));
 }

@@ -1,19 +1,17 @@
 // A process of its own that delivers signed webhooks at a rate and says how each was acknowledged.
 import { randomUUID } from "node:crypto";
-import { open } from "node:fs/promises";
 import { Agent, request } from "node:http";
-import { setTimeout as pause } from "node:timers/promises";
 import { z } from "zod";
 import { sign } from "../../src/github/webhook/signature.ts";
 import { random } from "../simulate/random.ts";
 
 const orderShape = z.object({
   url: z.string(),
-  /** A file on the inbox's disk, to measure what the disk alone takes. */
-  file: z.string(),
   secret: z.string(),
   deliveries: z.number(),
   ratePerSecond: z.number(),
+  /** Sends nothing more after a delivery that got no answer. */
+  stopsAtFailure: z.boolean(),
 });
 
 export type Order = z.output<typeof orderShape>;
@@ -26,18 +24,14 @@ const ackShape = z.object({
   sentAt: z.number(),
   /** From the request to the end of its answer. */
   ms: z.number(),
+  /** How long after its planned moment the request was sent. */
+  lagMs: z.number(),
 });
 
 export type Ack = z.output<typeof ackShape>;
 
 /** What this program writes to its standard output when every delivery was answered. */
-export const deliveredShape = z.object({
-  acks: z.array(ackShape),
-  /** What each of many synced writes to the file took meanwhile, in milliseconds. */
-  syncsMs: z.array(z.number()),
-});
-
-export type Delivered = z.output<typeof deliveredShape>;
+export const acksShape = z.array(ackShape);
 
 /** GitHub waits no longer. Source: GitHub docs, "Best practices for using webhooks". */
 const answerMsMax = 10_000;
@@ -52,12 +46,17 @@ async function deliver(order: Order): Promise<readonly Ack[]> {
   const began = performance.now();
   const acks: Promise<Ack>[] = [];
   let due = began;
+  let count = order.deliveries;
+  const noted = (ack: Ack): Ack => {
+    if (ack.status === 0 && order.stopsAtFailure) count = 0;
+    return ack;
+  };
   await new Promise<void>((resolve) => {
     const sendDue = (): void => {
-      for (; acks.length < order.deliveries && due <= performance.now(); due += gap()) {
-        acks.push(post(order, agent, acks.length, began));
+      for (; acks.length < count && due <= performance.now(); due += gap()) {
+        acks.push(post(order, agent, acks.length, { began, due }).then(noted));
       }
-      if (acks.length < order.deliveries) setTimeout(sendDue, Math.max(0, due - performance.now()));
+      if (acks.length < count) setTimeout(sendDue, Math.max(0, due - performance.now()));
       else resolve();
     };
     const gap = (): number => (-Math.log(1 - chance()) * 1000) / order.ratePerSecond;
@@ -68,7 +67,12 @@ async function deliver(order: Order): Promise<readonly Ack[]> {
   return answered;
 }
 
-function post(order: Order, agent: Agent, n: number, began: number): Promise<Ack> {
+function post(
+  order: Order,
+  agent: Agent,
+  n: number,
+  { began, due }: { began: number; due: number },
+): Promise<Ack> {
   const { event, body } = webhook(n);
   const delivery = randomUUID();
   const headers = {
@@ -82,7 +86,13 @@ function post(order: Order, agent: Agent, n: number, began: number): Promise<Ack
   return new Promise((resolve) => {
     const sent = performance.now();
     const told = (status: number): void =>
-      resolve({ delivery, status, sentAt: sent - began, ms: performance.now() - sent });
+      resolve({
+        delivery,
+        status,
+        sentAt: sent - began,
+        ms: performance.now() - sent,
+        lagMs: sent - due,
+      });
     const call = request(order.url, options, (answer) => {
       answer.resume();
       answer.on("end", () => told(answer.statusCode ?? 0));
@@ -125,28 +135,7 @@ function webhook(n: number): { readonly event: string; readonly body: Buffer } {
   return { event, body: Buffer.from(JSON.stringify({ ...about, ...place })) };
 }
 
-/** Writes and syncs a page some ten times a second until it is told to end. */
-async function syncsUntil(end: AbortSignal, file: string): Promise<number[]> {
-  const handle = await open(file, "w");
-  const page = Buffer.alloc(4096);
-  const took: number[] = [];
-  while (!end.aborted) {
-    const began = performance.now();
-    await handle.write(page);
-    await handle.datasync();
-    took.push(performance.now() - began);
-    await pause(100);
-  }
-  await handle.close();
-  return took;
-}
-
 if (import.meta.main) {
   const order = orderShape.parse(JSON.parse(process.argv[2] ?? ""));
-  const end = new AbortController();
-  const syncing = syncsUntil(end.signal, order.file);
-  const acks = await deliver(order);
-  end.abort();
-  const delivered: Delivered = { acks: [...acks], syncsMs: await syncing };
-  process.stdout.write(JSON.stringify(delivered));
+  process.stdout.write(JSON.stringify(await deliver(order)));
 }

@@ -7,7 +7,9 @@ import { print } from "../print.ts";
 export const verb: Verb = {
   usage:
     "npm run quorum -- webhooks [--seconds 30] [--rate 200] [--votes 1000] [--json]\n\n" +
-    "diskP50Ms and diskP99Ms are one synced write to the same disk at the same time.",
+    "disk*: one write and fsync in the same folder at the same time; p99ToDisk is the ratio.\n" +
+    "floor*: the same deliveries afterwards, to a server that only appends and syncs.\n" +
+    "lostAfterKill: acknowledged deliveries that the inbox lacks after kill -9.",
   options: {
     seconds: { type: "string", value: "S", help: "how long deliveries are sent; 30" },
     rate: {
@@ -18,7 +20,7 @@ export const verb: Verb = {
     votes: {
       type: "string",
       value: "N",
-      help: "votes a second of the run beside them, by a simulated model's latency; 1000",
+      help: "votes a second of the run beside them, from a simulated model, or 0; 1000",
     },
     json: { type: "boolean", help: "print the result as JSON" },
   },
@@ -26,10 +28,10 @@ export const verb: Verb = {
     const report = await measureAcks({
       seconds: numberOf(values, "seconds", { min: 0.1, max: 300 }, 30),
       rate: numberOf(values, "rate", { min: 1, max: 5000 }, 200),
-      votes: numberOf(values, "votes", { min: 1, max: 20_000 }, 1000),
+      votes: numberOf(values, "votes", { min: 0, max: 20_000 }, 1000),
     });
     print(report, values["json"] === true);
-    const { deliveries, acknowledged, kept } = report;
-    return acknowledged === deliveries && kept === deliveries ? 0 : 1;
+    const { deliveries, acknowledged, lost, lostAfterKill } = report;
+    return acknowledged === deliveries && lost + lostAfterKill === 0 ? 0 : 1;
   },
 };

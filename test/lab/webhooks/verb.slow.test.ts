@@ -7,7 +7,7 @@ it("acknowledges and keeps every delivery while a run votes beside it", async ()
   const { code, out, err } = await quorum(["webhooks", ...args]);
   expect(err).toBe("");
   const report = JSON.parse(out);
-  expect(report).toMatchObject({ deliveries: 30, acknowledged: 30, kept: 30 });
+  expect(report).toMatchObject({ deliveries: 30, acknowledged: 30, kept: 30, lost: 0 });
   expect(Object.keys(report)).toEqual([
     "deliveries",
     "ratePerSecond",
@@ -19,11 +19,24 @@ it("acknowledges and keeps every delivery while a run votes beside it", async ()
     "diskP99Ms",
     "votesPerSecond",
     "kept",
+    "lost",
+    "p99ToDisk",
+    "senderLagP99Ms",
+    "floorP50Ms",
+    "floorP99Ms",
+    "floorDiskP99Ms",
+    "floorP99ToDisk",
+    "ackedBeforeKill",
+    "lostAfterKill",
   ]);
   const { p50Ms, p99Ms, maxMs } = report;
   expect([p50Ms, p99Ms, maxMs]).toEqual([p50Ms, p99Ms, maxMs].toSorted((a, b) => a - b));
   expect(p50Ms).toBeGreaterThan(0);
   expect(report.votesPerSecond).toBeGreaterThan(0);
+  expect(report.p99ToDisk).toBe(p99Ms / report.diskP99Ms);
+  expect(report.floorP50Ms).toBeGreaterThan(0);
+  expect(report.ackedBeforeKill).toBeGreaterThanOrEqual(14);
+  expect(report.lostAfterKill).toBe(0);
   expect(code).toBe(0);
 });
 
