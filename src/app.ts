@@ -1,5 +1,6 @@
 // Starts the GitHub App: validates its settings, connects the engine to its ports, and listens.
-import { readFileSync } from "node:fs";
+import { createPublicKey, hash } from "node:crypto";
+import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { machineClock, machineTurns } from "./clock.ts";
 import { no, ok, type Result } from "./core/kernel.ts";
@@ -7,6 +8,7 @@ import { openServer } from "./server.ts";
 import { openAgents } from "./engine/agent/microagents.ts";
 import type { Log } from "./engine/log.ts";
 import { githubEdge, type GithubEdge } from "./github/edge.ts";
+import { pausedInbox, pausedJournal } from "./github/paused.ts";
 import type { Runs } from "./github/runs.ts";
 import { readSettings, type GithubSettings } from "./github/settings.ts";
 import { githubPace, openRuns } from "./runs.ts";
@@ -32,7 +34,7 @@ import { openSyntax } from "./syntax/open.ts";
 
 export interface App {
   readonly url: string;
-  /** Takes nothing new, aborts model calls and sandbox jobs, closes the files. */
+  /** Takes nothing new, aborts model calls and sandbox jobs, revokes tokens, closes the files. */
   stop(): Promise<void>;
 }
 
@@ -54,12 +56,15 @@ export async function openApp(env: Environment): Promise<Result<App, readonly st
   }
   const log = openLog(own.value.level, null);
   const files = openFiles(own.value.data);
-  const sandbox = await openSandbox({ install: install.value });
+  const failed = ({ because }: { because: string }): void =>
+    log.error({ because }, "the sandbox runs no jobs until its self-test passes again");
+  const sandbox = await openSandbox({ install: install.value, retest: { failed } });
   if (!sandbox.ok) {
     const { because, remedy } = sandbox.error;
     log.warn({ because }, `no sandbox: ${withoutSandbox(own.value)}. ${remedy}`);
   }
   for (const note of models.value.notes) log.warn({}, note);
+  logCredentials(github.value, env, log);
   const settings = { github: github.value, models: models.value, own: own.value };
   const { engine, edge, account } = await build(settings, files, sandbox, log);
   const stopWork = async (): Promise<void> => {
@@ -83,9 +88,21 @@ export async function openApp(env: Environment): Promise<Result<App, readonly st
       log.info({}, "draining");
       await Promise.all([stopWork(), server.value.close().then(() => edge.drain())]);
       files.close();
+      await edge.revokeTokens();
       log.info({}, "stopped");
     },
   });
+}
+
+/** Says which key is in use, whether others can read it, and what is paused. */
+function logCredentials({ privateKey, paused }: GithubSettings, env: Environment, log: Log): void {
+  const publicKey = createPublicKey(privateKey).export({ type: "spki", format: "der" });
+  log.info({ fingerprint: `SHA256:${hash("sha256", publicKey, "base64")}` }, "private key");
+  for (const path of [env["PRIVATE_KEY_PATH"], env["PRIVATE_KEY_PREVIOUS_PATH"]]) {
+    const mode = path ? statSync(path, { throwIfNoEntry: false })?.mode : 0;
+    if ((mode ?? 0) & 0o004) log.warn({ path }, "every user can read the private key: chmod 400");
+  }
+  if (paused) log.warn({ paused }, "paused by QUORUM_PAUSED: runs and webhooks wait");
 }
 
 function openFiles(folder: string) {
@@ -115,7 +132,7 @@ async function build(
   const edges: { github: GithubEdge | null } = { github: null };
   const ports = {
     clock: machineClock,
-    journal,
+    journal: pausedJournal(journal, github.paused),
     model: openModel(models, machineClock, account),
     sandbox: sandbox.ok ? sandbox.value : null,
     days,
@@ -134,7 +151,7 @@ async function build(
     ...runs,
     start: (started) => runs.start({ ...started, pushUnverified }),
   };
-  const edge = githubEdge(github, bound, inbox, machineClock, log);
+  const edge = githubEdge(github, bound, pausedInbox(inbox, github.paused), machineClock, log);
   edges.github = edge;
   return { engine, edge, account };
 }

@@ -57,6 +57,10 @@ const verbs = {
     help: "Print a journal event by event, with the result of each election",
     load: () => import("./cli/verbs/replay.ts"),
   },
+  forget: {
+    help: "Delete one repository's runs and webhooks from the app's data",
+    load: () => import("./cli/verbs/forget.ts"),
+  },
   doctor: {
     help: "Check this machine, or with --repo a repository; suggest a fix for each problem",
     load: () => import("./cli/verbs/doctor.ts"),

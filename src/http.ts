@@ -3,7 +3,10 @@ import { Agent, EnvHttpProxyAgent } from "undici";
 
 /** Callers set their own deadlines. The default would end every request after 300 seconds. */
 const noTimeouts = { headersTimeout: 0, bodyTimeout: 0 };
-const direct = new Agent(noTimeouts);
+const verified = { rejectUnauthorized: true };
+/** For agents that send credentials: NODE_TLS_REJECT_UNAUTHORIZED=0 does not apply to them. */
+export const verifiedTls = { connect: verified, requestTls: verified, proxyTls: verified };
+const direct = new Agent({ ...noTimeouts, connect: verified });
 let proxied: EnvHttpProxyAgent | undefined;
 
 /** `fetch` without a time limit. Also rejects if a proxy is needed and its address is invalid. */
@@ -16,7 +19,7 @@ export const httpFetch: typeof fetch = async (input, init) => {
 
 function proxyAgent(): EnvHttpProxyAgent {
   try {
-    return new EnvHttpProxyAgent({ ...noTimeouts, ...proxiesIn(process.env) });
+    return new EnvHttpProxyAgent({ ...noTimeouts, ...verifiedTls, ...proxiesIn(process.env) });
   } catch {
     // The original error can contain the proxy's password.
     throw new Error("HTTPS_PROXY or HTTP_PROXY is not a valid proxy address");

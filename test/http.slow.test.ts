@@ -65,6 +65,13 @@ it.each([
   expect([...logins]).toEqual([`Basic ${btoa("me:secret")}`]);
 });
 
+it("an unknown certificate is refused, also with NODE_TLS_REJECT_UNAUTHORIZED=0", async () => {
+  const insecure = { NODE_EXTRA_CA_CERTS: "", NODE_TLS_REJECT_UNAUTHORIZED: "0" };
+  const { stdout } = await calledWith((proxy) => ({ HTTPS_PROXY: proxy, ...insecure }));
+  const refused: unknown = expect.stringContaining("UNABLE_TO_VERIFY");
+  expect(JSON.parse(stdout)).toEqual([refused, refused, refused, refused, "local", "local"]);
+});
+
 it("an invalid proxy is named without its password, and is not bypassed", async () => {
   const { stdout } = await calledWith((proxy) => ({ HTTPS_PROXY: `${proxy}x` }));
   const named: unknown = expect.stringContaining("HTTPS_PROXY");

@@ -101,8 +101,11 @@ export function addApp(
 }
 
 /** A new key and another address for an app; what it had before is of no use any more. */
-export function renewApp(app: App, hook: Pick<AppDraft, "webhookUrl" | "webhookSecret">): string {
-  const { publicKey, privateKey } = newKeys();
+export function renewApp(
+  app: App,
+  { keys, ...hook }: Pick<AppDraft, "webhookUrl" | "webhookSecret" | "keys">,
+): string {
+  const { publicKey, privateKey } = keys ?? newKeys();
   Object.assign(app, { ...hook, publicKey });
   return privateKey;
 }

@@ -1,6 +1,9 @@
 // The durable inbox of webhook deliveries: a delivery is acknowledged once it is in here.
 import type { Instant } from "../core/kernel.ts";
 
+/** As the time of the next try: the delivery waits until the inbox is opened again. */
+export const parkedUntil: Instant = Number.MAX_SAFE_INTEGER;
+
 export interface Incoming {
   /** GitHub's delivery GUID; unsigned, so it alone does not make a delivery new. */
   readonly delivery: string;

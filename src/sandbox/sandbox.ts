@@ -15,6 +15,7 @@ import { canReadChildren } from "./memory.ts";
 import { openProjects } from "./projects.ts";
 import type { Workshop } from "./provision.ts";
 import { missingTool, noChildren, noFolder, notLinux, type SandboxRefusal } from "./refusal.ts";
+import { type Retest, retested } from "./retest.ts";
 import { openRunner } from "./runner.ts";
 import { seccompProgram } from "./seccomp.ts";
 import { selfTest } from "./self-test.ts";
@@ -37,6 +38,7 @@ export interface SandboxOptions extends Partial<Limits> {
   readonly node?: string;
   /** Where bwrap, setpriv, prlimit and timeout are looked for; the system's folders by default. */
   readonly toolFolders?: readonly string[];
+  readonly retest?: Retest;
 }
 
 export interface OpenSandbox extends Sandbox {
@@ -49,7 +51,7 @@ export interface OpenSandbox extends Sandbox {
 }
 
 /**
- * Builds the sandbox, attacks it once from inside, and opens it only when nothing got out.
+ * Builds the sandbox, attacks it from inside, and opens it only when nothing got out.
  * @returns the sandbox, or why nothing may be executed here and what to do. There is no way to run
  * unsandboxed from here.
  */
@@ -79,7 +81,8 @@ export async function openSandbox(
     const staged = await stageAll(stage, wanted, arch);
     const generated = wanted.generated ?? new Map();
     const machine = { ...staged, tools: tools.value, limits, generated };
-    const sandbox = assemble(machine, stage, identities, { ...wanted, install: install.value });
+    const options = { ...wanted, install: install.value, arch };
+    const sandbox = assemble(machine, stage, identities, options);
     const refusal = await selfTest(sandbox, arch, stage.folder);
     if (refusal === null) return ok(sandbox);
     await sandbox.close();
@@ -105,7 +108,7 @@ function assemble(
   machine: Omit<Machine, "end">,
   stage: Stage,
   identities: Identities,
-  wanted: SandboxOptions & { readonly install: InstallSettings },
+  wanted: SandboxOptions & { readonly install: InstallSettings; readonly arch: Arch },
 ): OpenSandbox {
   const slots = openSlots(
     Math.min(slotsMax, Math.max(1, Math.trunc(wanted.slots ?? availableParallelism()))),
@@ -116,7 +119,9 @@ function assemble(
   const { node = process.execPath, env = process.env, local = null } = wanted;
   const host = openHost(stage, { run, owner }, { node: realpathSync(node), env, local });
   const workshop: Workshop = { run, host, owner, folder: stage.folder };
-  const work = openProjects(workshop, wanted.install, local?.path);
+  const projects = openProjects(workshop, wanted.install, local?.path);
+  const test = () => selfTest(projects, wanted.arch, stage.folder);
+  const work = retested(projects, test, wanted.retest ?? {}, end.signal);
   const running = new Set<Promise<unknown>>();
   let closed = false;
 

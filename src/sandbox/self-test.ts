@@ -1,4 +1,4 @@
-// Tests the isolation at startup: the sandbox is refused if a probe reaches anything outside it.
+// Tests the isolation: the sandbox is refused if a probe reaches anything outside it.
 import { randomBytes } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { createServer, type Server } from "node:net";

@@ -1,7 +1,7 @@
 // The inbox on node:sqlite: deliveries are committed by the turn, and synced off the event loop.
 import { DatabaseSync } from "node:sqlite";
 import type { Instant } from "../core/kernel.ts";
-import type { Delivery, Inbox, Incoming } from "../engine/inbox.ts";
+import { parkedUntil, type Delivery, type Inbox, type Incoming } from "../engine/inbox.ts";
 import { redact } from "../engine/secrets.ts";
 import { openDisk, type Disk } from "./disk.ts";
 
@@ -37,6 +37,7 @@ export function openInbox(file: string, diskOf = openDisk): SqliteInbox {
   db.exec("pragma journal_mode = wal; pragma synchronous = normal; pragma busy_timeout = 2000");
   db.exec(`pragma wal_autocheckpoint = ${checkpointPages}`);
   db.exec(schema);
+  db.exec(`update inbox set due = at, tries = 0 where state = 'new' and due = ${parkedUntil}`);
   const statements = prepare(db);
   /** What the file does not know yet: until when a delivery is not to be claimed. */
   const held = new Map<string, { readonly until: Instant }>();

@@ -33,7 +33,7 @@ export interface SqliteJournal extends Journal {
  * moment later.
  */
 export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
-  const db = open(file);
+  const db = lockJournal(file);
   const disk = diskOf(file);
   const insert = db.prepare("insert into event values (?, ?, ?)");
   const bump = db.prepare("update run set version = ? where id = ?");
@@ -231,7 +231,8 @@ const damaged = (file: string, what: string): OutsideError =>
     lasting: true,
   });
 
-function open(file: string): DatabaseSync {
+/** The database, for this process alone. Throws OutsideError when another one has it. */
+export function lockJournal(file: string): DatabaseSync {
   let db: DatabaseSync | null = null;
   try {
     db = new DatabaseSync(file);

@@ -2,7 +2,7 @@
 import { chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { assert } from "../../src/core/kernel.ts";
 import { openSandbox } from "../../src/sandbox/sandbox.ts";
 import { findTools, systemFolders } from "../../src/sandbox/tools.ts";
@@ -107,6 +107,32 @@ describe.skipIf(!isolates)(`a wall taken away is seen${needsBubblewrap}`, () => 
   ])("%s", async (_, edit, found) => {
     const { because } = await refusalWith(toolsWith({ bwrap: weakened(edit) }));
     expect(because).toContain(found);
+  });
+
+  it("also during operation, and no job runs until the wall is back", async () => {
+    const [hole, failures] = [join(folder, "hole"), [] as string[]];
+    const leak = weakened("s/^--clearenv$/--setenv\\nLEAK\\nx/");
+    const real = leak.split("\n").at(-1);
+    const toolFolders = toolsWith({ bwrap: `[ -e ${hole} ] || ${real}\n${leak}` });
+    const failed = ({ because }: { because: string }): void => void failures.push(because);
+    const sandbox = await openSandbox({ toolFolders, retest: { jobsMax: 2, failed } });
+    assert(sandbox.ok, "the sandbox did not open");
+    onTestFinished(() => sandbox.value.close());
+    const run = () => sandbox.value.run({ tree: new Map(), command: "true", limitMs: 60_000 });
+    expect(await run()).toMatchObject({ kind: "finished", code: 0 });
+
+    writeFileSync(hole, "");
+    const because: unknown = expect.stringContaining("LEAK");
+    const refused = { kind: "unavailable", because };
+    expect([...(await Promise.all([run(), run()])), await run()]).toEqual([
+      refused,
+      refused,
+      refused,
+    ]);
+    expect(failures).toEqual([because, because]);
+
+    rmSync(hole);
+    expect(await run()).toMatchObject({ kind: "finished", code: 0 });
   });
 
   it.skipIf(process.getuid?.() !== 0)("the real uid that is not 0", async () => {

@@ -4,6 +4,7 @@ import { createServer } from "node:http";
 import type { Duplex } from "node:stream";
 import { TLSSocket, type SecureContext } from "node:tls";
 import { EnvHttpProxyAgent } from "undici";
+import { verifiedTls } from "../../../http.ts";
 import type { Route } from "../registries.ts";
 import type { InstallSettings } from "../settings.ts";
 import { newAuthority } from "./authority.ts";
@@ -28,7 +29,7 @@ export async function openProxy(
   outbound: InstallSettings["outbound"],
 ): Promise<RegistryProxy> {
   const authority = await newAuthority();
-  const dispatcher = new EnvHttpProxyAgent(outbound);
+  const dispatcher = new EnvHttpProxyAgent({ ...outbound, ...verifiedTls });
   const problems = new Map<string, Problem>();
   const contexts = new Map<string, Promise<SecureContext>>();
   const tunnels = new WeakMap<Duplex, string>();
