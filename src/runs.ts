@@ -15,7 +15,7 @@ import { openHistory } from "./engine/journal/history.ts";
 import type { Log, Watcher } from "./engine/log.ts";
 import { strataOf } from "./engine/agent/draws.ts";
 import type { Ports } from "./engine/ports.ts";
-import type { Runs, RunSeen, Where } from "./github/runs.ts";
+import type { LiveRun, Runs, RunSeen, Where } from "./github/runs.ts";
 
 interface Frame {
   readonly ports: Ports;
@@ -68,6 +68,7 @@ export function openRuns(frame: Frame): { readonly engine: Engine; readonly runs
       return earlier.refusal === null ? ok(undefined) : no(earlier.refusal);
     },
     wake: (where) => engine.wake((run) => concerns(run, where)),
+    live: () => engine.live().flatMap(liveRun),
     runsOf: (repositoryId, issue) =>
       ports.journal.ofIssue(repositoryId, issue).map(({ run: id, ended }) => {
         const run = ended ? null : engine.read(id);
@@ -105,6 +106,14 @@ async function execute(engine: Engine, run: Run, event: CommandEvent) {
   const { at, by, key } = event;
   if (key !== undefined) await record(engine, run, { kind: "commandRefused", at, by, key, reply });
   return no(reply);
+}
+
+function liveRun({ started, phase, retries }: Run): LiveRun[] {
+  const { run: id, repository, issue, base } = started;
+  if (repository === null) return [];
+  const isWorking = ["briefing", "units", "closing"].includes(phase.kind);
+  const isUnpublished = retries.get("publish")?.lasting === true;
+  return [{ id, repository, issue: issue.number, base: base.branch, isWorking, isUnpublished }];
 }
 
 function standingOf(run: Run): RunSeen["standing"] {

@@ -1,6 +1,6 @@
 // Who may do what: one demand per route, checked before its handler runs.
 import type { Caller } from "./auth.ts";
-import { covers } from "./auth.ts";
+import { checkRestriction, covers } from "./auth.ts";
 import { Refusal, forbidden, invalid, notFound } from "./refusal.ts";
 import { allows, levelOf, type Actor, type Level, type Repository } from "./store.ts";
 
@@ -45,6 +45,14 @@ export const wordsOf = ({ permissions, level, also }: Demand): string =>
  * use so. Nobody may read what is public.
  */
 export function checkAccess(caller: Caller, repository: Repository, demand: Demand): void {
+  if (caller.kind === "installation") checkRestriction(repository.owner);
+  checkCaller(caller, repository, demand);
+  if (repository.archived === true && demand.level === "write") {
+    throw new Refusal(403, "Repository was archived so is read-only.");
+  }
+}
+
+function checkCaller(caller: Caller, repository: Repository, demand: Demand): void {
   switch (caller.kind) {
     case "app":
       throw new Refusal(401, "A JSON web token could not be decoded");

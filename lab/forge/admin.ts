@@ -18,14 +18,8 @@ import {
 } from "./content.ts";
 import type { Delivery, Outbox } from "./deliveries.ts";
 import type { Scene } from "./events.ts";
-import {
-  accept,
-  addInstallation,
-  suspend,
-  takeFrom,
-  uninstall,
-  unsuspend,
-} from "./installations.ts";
+import { addInstallation } from "./installations.ts";
+import { lifecycleOf } from "./lifecycle-admin.ts";
 import {
   addComment,
   addLabels,
@@ -38,7 +32,7 @@ import {
   type IssueEdit,
 } from "./issues.ts";
 import { mergePull, type Method } from "./merging.ts";
-import { deleteIssue, rename, transferIssue } from "./moving.ts";
+import { deleteIssue, transferIssue } from "./moving.ts";
 import { addReview, dismissReview, openPull, type PullDraft, type ReviewEvent } from "./pulls.ts";
 import { notFound } from "./refusal.ts";
 import type { ApiRecord } from "./server.ts";
@@ -46,10 +40,8 @@ import {
   repositoryByName,
   userByLogin,
   type App,
-  type Installation,
   type Issue,
   type Level,
-  type Permissions,
   type Pull,
   type Repository,
   type User,
@@ -110,15 +102,13 @@ export function makeAdmin(parts: AdminParts) {
     },
     install: async (slug: string, repositories: readonly string[]): Promise<number> =>
       addInstallation(parts, appOf(slug), repositories.map(repositoryOf)).id,
-    ...installationsOf(parts, repositoryOf),
+    ...lifecycleOf(parts, { act, repositoryOf, userOf }),
     async setPermission(name: string, login: string, level: Level): Promise<void> {
       repositoryOf(name).levels.set(userOf(login).id, level);
     },
     async addCollaborator(name: string, login: string, level: Level): Promise<void> {
       repositoryOf(name).levels.set(userOf(login).id, level);
     },
-    renameRepository: (name: string, as: string, to: string): Promise<void> =>
-      act(name, as, (scene) => rename(scene, to)),
     ...contentOf(act),
     ...issuesOf(act),
     ...pullsOf(act),
@@ -133,29 +123,6 @@ export function makeAdmin(parts: AdminParts) {
     requests: (): readonly ApiRecord[] => parts.log,
     /** Resolves when every delivery was sent and every CI job has ended. */
     settled: () => parts.settled(),
-  };
-}
-
-/** What happens to an installation, at the hands of its account. */
-function installationsOf(parts: AdminParts, repositoryOf: (name: string) => Repository) {
-  const installed = (id: number): Installation =>
-    known(parts.world.store.installations.get(id) ?? null);
-  return {
-    async setPermissions(id: number, permissions: Permissions): Promise<void> {
-      accept(parts, installed(id), permissions, installed(id).account);
-    },
-    async suspend(id: number): Promise<void> {
-      suspend(parts, installed(id), installed(id).account);
-    },
-    async unsuspend(id: number): Promise<void> {
-      unsuspend(parts, installed(id), installed(id).account);
-    },
-    async uninstall(id: number): Promise<void> {
-      uninstall(parts, installed(id), installed(id).account);
-    },
-    async takeFrom(id: number, name: string): Promise<void> {
-      takeFrom(parts, installed(id), repositoryOf(name), installed(id).account);
-    },
   };
 }
 

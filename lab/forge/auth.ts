@@ -50,6 +50,18 @@ function checkSuspended(installation: Installation): void {
   throw new Refusal(403, "This installation has been suspended");
 }
 
+/** Throws 403 where an organization keeps the app out. */
+export function checkRestriction({ login, restriction }: User): void {
+  if (restriction === "ip allow list") {
+    const cause = `The \`${login}\` organization has an IP allow list enabled`;
+    throw new Refusal(403, `${cause}, and your IP address is not permitted.`);
+  }
+  if (restriction !== "sso") return;
+  const refusal = new Refusal(403, "Resource protected by organization SAML enforcement.");
+  refusal.headers["x-github-sso"] = `required; url=https://github.com/orgs/${login}/sso`;
+  throw refusal;
+}
+
 function appOf(store: Store, jwt: string, now: number): App {
   const [head = "", body = "", signature = ""] = jwt.split(".");
   if (header.safeParse(decode(head)).data?.alg !== "RS256") throw undecodable();
@@ -102,6 +114,7 @@ export function makeToken(
   now: number,
 ): Token {
   checkSuspended(installation);
+  checkRestriction(installation.account);
   const repositories = narrowed(installation, asked);
   for (const [permission, level] of Object.entries(asked.permissions ?? {})) {
     const free = permission === "metadata" && level === "read";

@@ -1,10 +1,12 @@
-// Repositories under another name, and issues that leave: what is told, what the old address says.
+// Repositories, branches and issues that move: what is told, and what the old address says.
 import { issueEvent, type Scene } from "./events.ts";
 import { addIssue } from "./issues.ts";
 import { presentIssue } from "./present/issue.ts";
 import { presentRepository } from "./present/repository.ts";
+import { presentUser } from "./present/account.ts";
+import { git } from "./git.ts";
 import { Refusal } from "./refusal.ts";
-import { repositoryByName, type Issue, type Repository, type Store } from "./store.ts";
+import { repositoryByName, type Issue, type Repository, type Store, type User } from "./store.ts";
 import { repositoryUrl } from "./world.ts";
 
 const key = (owner: string, name: string): string => `${owner}/${name}`.toLowerCase();
@@ -23,6 +25,39 @@ export function rename({ world, repository, actor }: Scene, to: string): void {
   repository.name = to;
   const payload = { changes: { repository: { name: { from } } } };
   world.emit({ name: "repository", action: "renamed", repository, actor, payload, only: null });
+}
+
+/**
+ * The old name redirects, and only installations of the new owner hear of it.
+ * Source: GitHub docs, "Transferring a repository"; webhook `repository`, action `transferred`.
+ */
+export function transfer({ world, repository, actor }: Scene, to: User): void {
+  const { owner: from, name } = repository;
+  world.store.formerNames.set(key(from.login, name), repository);
+  repository.owner = to;
+  repository.levels.set(from.id, "write");
+  const payload = { changes: { owner: { from: { user: presentUser(world, from) } } } };
+  world.emit({ name: "repository", action: "transferred", repository, actor, payload, only: null });
+}
+
+export function setArchived({ world, repository, actor }: Scene, archived: boolean): void {
+  repository.archived = archived;
+  const action = archived ? "archived" : "unarchived";
+  world.emit({ name: "repository", action, repository, actor, payload: {}, only: null });
+}
+
+/** Open pull requests get the new name as their base. Source: GitHub docs, "Renaming a branch". */
+export async function renameDefaultBranch(scene: Scene, to: string): Promise<void> {
+  const { world, repository, actor } = scene;
+  const from = repository.defaultBranch;
+  await git(repository.dir, ["branch", "--move", from, to]);
+  repository.defaultBranch = to;
+  (repository.renamedBranches ??= new Map()).set(from, to);
+  for (const { pull, state } of repository.issues.values()) {
+    if (pull?.baseRef === from && state === "open") pull.baseRef = to;
+  }
+  const payload = { changes: { default_branch: { from } } };
+  world.emit({ name: "repository", action: "edited", repository, actor, payload, only: null });
 }
 
 /** Its number answers 410 from then on, its comments 404. */

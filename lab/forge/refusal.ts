@@ -5,6 +5,7 @@ export class Refusal extends Error {
   override readonly name = "Refusal";
   readonly status: number;
   readonly errors: readonly JsonObject[];
+  readonly headers: Record<string, string> = {};
 
   constructor(status: number, message: string, errors: readonly JsonObject[] = []) {
     super(message);
@@ -21,12 +22,10 @@ export const forbidden = (): Refusal => new Refusal(403, "Resource not accessibl
 
 /** The address where it is now, as an answer to be followed. */
 export class Moved extends Refusal {
-  readonly location: string;
-
   /** @param status 301 for what is read, 307 for what is written: the request is sent again. */
   constructor(status: 301 | 307, location: string) {
     super(status, "Moved Permanently");
-    this.location = location;
+    this.headers["location"] = location;
   }
 }
 

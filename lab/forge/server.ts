@@ -5,7 +5,7 @@ import { callerOf, type Caller } from "./auth.ts";
 import type { Outbox } from "./deliveries.ts";
 import type { ApiFault, FaultPlan } from "./faults.ts";
 import type { Rates } from "./rates.ts";
-import { Moved, Refusal, notFound, refusalBody } from "./refusal.ts";
+import { Refusal, notFound, refusalBody } from "./refusal.ts";
 import { spoil, tagged, write } from "./respond.ts";
 import type { Answer, Route } from "./route.ts";
 import { asApiCredentials, isUploadPack } from "./routes/upload-pack.ts";
@@ -95,8 +95,7 @@ async function serve(
     if (answer.status === 304 && caller.kind !== "nobody") rate = parts.rates.refund(caller);
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
-    const headers = error instanceof Moved ? { location: error.location } : {};
-    answer = { status: error.status, body: refusalBody(error), headers };
+    answer = { status: error.status, body: refusalBody(error), headers: error.headers };
   }
   const status = fault === null || fault.kind === "broken" ? answer.status : fault.status;
   const query = url.search;

@@ -12,6 +12,8 @@ export interface User {
   readonly id: number;
   readonly login: string;
   readonly type: "User" | "Bot" | "Organization";
+  /** What keeps apps out of this account's repositories. */
+  restriction?: "ip allow list" | "sso" | null;
   readonly createdAt: number;
 }
 
@@ -192,10 +194,13 @@ export interface Status {
 
 export interface Repository {
   readonly id: number;
-  readonly owner: User;
+  owner: User;
   name: string;
   readonly private: boolean;
-  readonly defaultBranch: string;
+  defaultBranch: string;
+  archived?: boolean;
+  /** Former names of branches, each with the name that followed. */
+  renamedBranches?: Map<string, string>;
   /** The bare repository on disk. */
   dir: string;
   readonly createdAt: number;

@@ -10,6 +10,7 @@ import { discussionOf } from "./trigger/discussion.ts";
 import { makeDispatcher } from "./webhook/dispatch.ts";
 import type { Runs } from "./runs.ts";
 import { makeIngress, type Handler } from "./ingress.ts";
+import { makeLifecycle, type Lifecycle } from "./lifecycle.ts";
 import { causeOf, type Log } from "../engine/log.ts";
 import { openOutbound } from "./outbound.ts";
 import { issueNow } from "./api/issue.ts";
@@ -35,7 +36,7 @@ export interface GithubEdge {
   /** For the end of the process: revokes its installation tokens. Never rejects. */
   revokeTokens(): Promise<void>;
   repository(ref: RepositoryRef): Repository;
-  /** One look for lost webhooks. Never throws. */
+  /** One look for lost webhooks and for changes to the repositories of live runs. Never throws. */
   sweep(): Promise<void>;
   /** Writes sent so far and the least time between two of one installation, in milliseconds. */
   figures(): { readonly writes: number; readonly spacingMsLeast: number | null };
@@ -48,33 +49,24 @@ export function githubEdge(
   clock: Clock,
   log: Log,
 ): GithubEdge {
-  const outside = makeOutside(settings, clock, log);
+  const outside = makeOutside(settings, runs, clock, log);
   const { labels } = settings;
-  const { places } = outside;
-  const context: TriggerContext = {
-    runs,
-    clock,
-    turns: makeTurns(),
-    replyLimit: makeReplyLimit(clock),
-    labels,
-    repository: outside.repository,
-    permission: (ref, actor) => permissionOf(outside.api(ref), actor),
-    discussion: (ref, issue, until) => discussionOf(outside.api(ref), issue, until),
-    issue: (ref, number) => issueNow(outside.api(ref), number),
-  };
+  const { places, lifecycle } = outside;
   const handle = makeWebhookHandler({
-    context,
+    context: contextOf(outside, { runs, clock, labels }),
     log,
     own: () => ({ appId: settings.appId, login: outside.login() }),
     learn: places.learn,
     replying: (delivery): void => dispatcher.release(delivery),
     installation(id, gone) {
       outside.tokens.drop(id);
-      if (!gone) void resume(id);
+      void (gone ? lifecycle.check((ref) => ref.installation === id) : resume(id));
     },
+    changed: (id) => lifecycle.check((ref) => ref.id === id),
   });
   /** What was refused in an installation may succeed now, for instance to say so. */
   const resume = async (installation: number): Promise<void> => {
+    await lifecycle.check((ref) => ref.installation === installation);
     await sweep();
     for (const repositoryId of places.under(installation)) runs.wake({ repositoryId });
   };
@@ -82,7 +74,8 @@ export function githubEdge(
   const arrived = (): void => dispatcher.wake();
   let state: "new" | "started" | "draining" = "new";
   const { learn } = places;
-  const sweep = makeSweep({ ...outside, learn, inbox, runs, clock, log, labels, arrived });
+  const findLost = makeSweep({ ...outside, learn, inbox, runs, clock, log, labels, arrived });
+  const sweep = () => findLost().then(() => lifecycle.check(() => true));
   let stopSweeping = (): Promise<void> => Promise.resolve();
 
   return {
@@ -107,11 +100,24 @@ export function githubEdge(
       await Promise.all([stopSweeping(), dispatcher.drain()]);
     },
     revokeTokens: outside.revokeTokens,
-    repository: outside.repository,
+    repository: (ref) => lifecycle.following(ref, outside.repository(ref)),
     sweep,
     figures: () => figuresOf(outside.rateLimits()),
   };
 }
+
+const contextOf = (
+  outside: ReturnType<typeof makeOutside>,
+  given: Pick<TriggerContext, "runs" | "clock" | "labels">,
+): TriggerContext => ({
+  ...given,
+  turns: makeTurns(),
+  replyLimit: makeReplyLimit(given.clock),
+  repository: outside.repository,
+  permission: (ref, actor) => permissionOf(outside.api(ref), actor),
+  discussion: (ref, issue, until) => discussionOf(outside.api(ref), issue, until),
+  issue: (ref, number) => issueNow(outside.api(ref), number),
+});
 
 /**
  * Does a job that never rejects now and again after each pause.
@@ -136,11 +142,11 @@ function repeat(clock: Clock, pauseMs: number, job: () => Promise<void>): () => 
 }
 
 /** Everything that goes out: one rate limit per installation, one client per repository. */
-function makeOutside(settings: GithubSettings, clock: Clock, log: Log) {
+function makeOutside(settings: GithubSettings, runs: Runs, clock: Clock, log: Log) {
   const { fetch, revokeTokens } = openOutbound(settings, log);
   const octokit = makeOctokit(settings.apiUrl, fetch);
   const tokens = makeTokens(settings, octokit, clock);
-  const asApp = makeAsApp(octokit, tokens, clock, settings.appId);
+  const asApp = makeAsApp({ octokit, tokens, clock, log }, settings.appId);
   const rateLimits = new Map<number, RateLimit>();
   const places = makePlaces();
   const apis = new Map<string, { readonly api: Api; readonly repository: Repository }>();
@@ -159,21 +165,26 @@ function makeOutside(settings: GithubSettings, clock: Clock, log: Log) {
     const key = JSON.stringify([ref.installation, ref.id, ref.owner, ref.name]);
     const found = apis.get(key);
     if (found) return found;
-    const api = makeApi({ octokit, tokens, rateLimit: rateLimitOf(ref.installation), clock }, ref);
+    const rateLimit = rateLimitOf(ref.installation);
+    const api = makeApi({ octokit, tokens, rateLimit, clock, explain: lifecycle.explain }, ref);
     const { appId, apiUrl } = settings;
     const client = { api, repository: makeRepository({ api, appId, identity, apiUrl }) };
     apis.set(key, client);
     return client;
   };
 
+  const api = (ref: RepositoryRef): Api => clientOf(ref).api;
+  const lifecycle: Lifecycle = makeLifecycle({ asApp, places, runs, clock, log, api });
+
   return {
+    lifecycle,
     tokens,
     revokeTokens,
     places,
     asApp,
     identity,
     login: () => known?.login ?? null,
-    api: (ref: RepositoryRef) => clientOf(ref).api,
+    api,
     repository: (ref: RepositoryRef) => clientOf(ref).repository,
     rateLimits: () => [...rateLimits.values()],
   };

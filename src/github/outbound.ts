@@ -5,6 +5,7 @@ import { z } from "zod";
 import type { Log } from "../engine/log.ts";
 import { redactedJson } from "../engine/secrets.ts";
 import { httpFetch } from "../http.ts";
+import { apiVersion } from "./api/request.ts";
 import { isPaused } from "./paused.ts";
 import type { GithubSettings } from "./settings.ts";
 
@@ -86,14 +87,20 @@ export function openOutbound(settings: GithubSettings, log: Log): Outbound {
 }
 
 const isWrite = (method: string, path: string, body: string): boolean =>
-  method !== "GET" && !(path.endsWith("/graphql") && !/"query":"(?:\s|\\n)*mutation\b/.test(body));
+  method !== "GET" &&
+  !path.endsWith("/git-upload-pack") &&
+  !(path.endsWith("/graphql") && !/"query":"(?:\s|\\n)*mutation\b/.test(body));
 
 const credentialOf = (init: RequestInit | undefined): string =>
   new Headers(init?.headers).get("authorization")?.split(" ")[1] ?? "";
 
 /** Source: GitHub docs, "REST API endpoints for GitHub App installations", revoke a token. */
 async function revoke(send: typeof fetch, apiUrl: string, token: string, signal: AbortSignal) {
-  const headers = { authorization: `token ${token}`, "user-agent": "quorum" };
+  const headers = {
+    authorization: `token ${token}`,
+    "user-agent": "quorum",
+    "x-github-api-version": apiVersion,
+  };
   try {
     const answer = await send(`${apiUrl}/installation/token`, {
       method: "DELETE",

@@ -3,7 +3,7 @@ import type { Result } from "../core/kernel.ts";
 import type { Config } from "../core/config/config.ts";
 import type { Event, Pace, Started, ModelTerm } from "../core/run/event.ts";
 import type { UnitCost } from "../core/run/budget/spend.ts";
-import type { RunId } from "../core/run/names.ts";
+import type { RepositoryRef, RunId } from "../core/run/names.ts";
 
 /** Where something happened; whatever is given narrows the runs that wake. */
 export interface Where {
@@ -31,6 +31,18 @@ export interface RunSeen {
   readonly standing: "live" | "stopped" | "over";
 }
 
+export interface LiveRun {
+  readonly id: RunId;
+  readonly repository: RepositoryRef;
+  readonly issue: number;
+  /** The name of its base branch. */
+  readonly base: string;
+  /** It waits for no person, so it may call models. */
+  readonly isWorking: boolean;
+  /** GitHub refused its status comment, which is not written again before a wake. */
+  readonly isUnpublished: boolean;
+}
+
 export interface Runs {
   terms(config: Config): Terms;
   /** Durable when it resolves. Throws OutsideError when the store cannot take it. */
@@ -38,6 +50,8 @@ export interface Runs {
   /** `error` is a sentence for the person who asked. The `unit` of `chosen` is filled in here. */
   tell(run: RunId, event: Event): Promise<Result<void, string>>;
   wake(where: Where): void;
+  /** The runs in GitHub repositories that are not over. */
+  live(): readonly LiveRun[];
   /** Newest first. */
   runsOf(repositoryId: number, issue: number): readonly RunSeen[];
   /** Rendered Markdown. */

@@ -141,6 +141,7 @@ export function fakeRuns(): FakeRuns {
       return Promise.resolve({ ok: true, value: undefined });
     },
     wake: (where) => woken.push(where),
+    live: () => [],
     runsOf: (repositoryId, issue) =>
       started
         .filter((one) => one.repository?.id === repositoryId && one.issue.number === issue)

@@ -50,6 +50,7 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
   retried: true,
   budgetRaised: true,
   commandRefused: true,
+  baseRenamed: true,
   lineOpened: true,
   lineMoved: true,
   pushed: true,

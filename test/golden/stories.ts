@@ -85,6 +85,17 @@ export const stories: Readonly<Record<string, Story>> = {
       },
       5 * minute,
     ),
+  async "base-renamed"() {
+    const one = await played(
+      { plan: diamond, config: { merge: { ...usual.merge, into: "base" } } },
+      22_000,
+    );
+    void one
+      .engine()
+      .tell(one.started.run, { kind: "baseRenamed", at: one.time.now(), to: "trunk" });
+    await one.play(1000);
+    return one;
+  },
   plain: () => played({}),
   "under-way": () => played({ plan: diamond }, 22_000),
   "much-trouble": () => played(eventful()),

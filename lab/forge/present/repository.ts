@@ -75,7 +75,7 @@ export function presentRepository(world: World, one: Repository): JsonObject {
     has_wiki: false,
     has_pages: false,
     has_discussions: false,
-    archived: false,
+    archived: one.archived === true,
     disabled: false,
     license: null,
     allow_forking: false,

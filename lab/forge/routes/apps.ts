@@ -11,7 +11,8 @@ import {
   presentUser,
 } from "../present/account.ts";
 import { presentRepository } from "../present/repository.ts";
-import { notFound, Refusal } from "../refusal.ts";
+import { repositoryOnceNamed } from "../moving.ts";
+import { Moved, notFound, Refusal } from "../refusal.ts";
 import {
   answer,
   asApp,
@@ -23,7 +24,7 @@ import {
   type Route,
 } from "../route.ts";
 import { repositoryByName, userByLogin } from "../store.ts";
-import { iso } from "../world.ts";
+import { iso, repositoryUrl } from "../world.ts";
 
 const narrowing = z.object({
   repositories: z.array(z.string()).max(500).nullable().default(null),
@@ -115,7 +116,12 @@ export const appRoutes: readonly Route[] = [
     },
   ),
   asApp("GET /repos/{owner}/{repo}/installation", none, ({ world, params }, app) => {
-    const repository = repositoryByName(world.store, params["owner"] ?? "", params["repo"] ?? "");
+    const { owner = "", repo = "" } = params;
+    const former = repositoryOnceNamed(world.store, owner, repo);
+    const repository = repositoryByName(world.store, owner, repo);
+    if (repository === null && former !== null) {
+      throw new Moved(301, `${repositoryUrl(world, former)}/installation`);
+    }
     const found = [...world.store.installations.values()].find(
       (one) => one.app === app && repository !== null && one.repositories.has(repository),
     );

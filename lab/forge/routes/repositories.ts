@@ -8,7 +8,7 @@ import { presentUser } from "../present/account.ts";
 import { presentCommit, presentFile } from "../present/commit.ts";
 import { presentRepository } from "../present/repository.ts";
 import { listRefs, readBranch, resolveCommit } from "../refs.ts";
-import { Refusal, notFound, unprocessable } from "../refusal.ts";
+import { Moved, Refusal, notFound, unprocessable } from "../refusal.ts";
 import { answer, page, reading, type Route, type Seen } from "../route.ts";
 import { levelOf, userByLogin, type Level, type Repository } from "../store.ts";
 import { listTree, type TreeEntry } from "../trees.ts";
@@ -41,6 +41,8 @@ const branchRoutes: readonly Route[] = [
     const { world, repository, params } = request;
     const name = params["branch"] ?? "";
     const sha = await readBranch(repository.dir, name);
+    const renamed = sha === null ? repository.renamedBranches?.get(name) : undefined;
+    if (renamed) throw new Moved(301, `${repositoryUrl(world, repository)}/branches/${renamed}`);
     if (sha === null) throw new Refusal(404, "Branch not found");
     const self = `${repositoryUrl(world, repository)}/branches/${encodeURIComponent(name)}`;
     return answer({

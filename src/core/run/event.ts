@@ -155,6 +155,8 @@ export type Event =
     }
   | CommandEvent
   | SandboxEvent
+  /** The base branch has another name now. */
+  | { readonly kind: "baseRenamed"; readonly at: Instant; readonly to: string }
   | { readonly kind: "lineOpened"; readonly at: Instant; readonly head: Sha }
   | { readonly kind: "lineMoved"; readonly at: Instant; readonly head: Sha | null }
   | {

@@ -3,6 +3,7 @@ import { assert, unreachable } from "../kernel.ts";
 import { baseTested } from "./tests.ts";
 import { begin } from "./begin.ts";
 import {
+  baseRenamed,
   finalOpened,
   branchPolled,
   branchMeasured,
@@ -101,6 +102,8 @@ function step(run: Run, event: Event): Run {
       return actionFailed(run, event);
     case "published":
       return published(run, event);
+    case "baseRenamed":
+      return baseRenamed(run, event);
     case "lineOpened":
       return branchOpened(run, event);
     case "lineMoved":

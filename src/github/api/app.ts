@@ -4,10 +4,11 @@ import { z } from "zod";
 import { OutsideError, type Clock } from "../../engine/ports.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
 import * as answers from "./responses.ts";
-import { timeoutMs } from "./request.ts";
+import { causeOf, type Log } from "../../engine/log.ts";
+import { archived, Denied, lacking } from "./denials.ts";
 import type { Identity } from "../repository/comments.ts";
-import { outsideError, readFailure } from "./errors.ts";
-import type { Tokens } from "./tokens.ts";
+import { NotFound, outsideError, readFailure, timeoutMs } from "./errors.ts";
+import { permissions, repositoryShape, type Tokens } from "./tokens.ts";
 
 export interface Attempt {
   /** Decimal digits: delivery ids exceed 2^53. */
@@ -18,13 +19,17 @@ export interface Attempt {
   readonly event: string;
 }
 
+export type Installed = RepositoryRef & { readonly defaultBranch: string };
+
 export interface AsApp {
   identity(): Promise<Identity>;
   /** One page of deliveries, newest first, and the next page's cursor. Null reads the first. */
   attempts(cursor: string | null): Promise<{ attempts: readonly Attempt[]; next: string | null }>;
   redeliver(id: string): Promise<void>;
-  /** Everything the app is installed on and not suspended. */
-  repositories(): Promise<readonly (RepositoryRef & { readonly defaultBranch: string })[]>;
+  /** Everything that the app can work on. An installation that fails is logged and left out. */
+  repositories(): Promise<readonly Installed[]>;
+  /** Where a repository is now. Throws Denied when the app cannot work on it. */
+  locate(ref: RepositoryRef): Promise<Installed>;
 }
 
 const attemptShape = z.object({
@@ -38,19 +43,29 @@ const attemptShape = z.object({
 
 const installations = z.array(z.object({ id: z.number(), suspended_at: z.string().nullish() }));
 
+const installationShape = z.object({
+  id: z.number(),
+  permissions: z.record(z.string(), z.string()),
+});
+
 const repositoriesShape = z
-  .object({
-    repositories: z.array(
-      z.object({
-        id: z.number(),
-        name: z.string(),
-        owner: z.object({ login: z.string() }),
-        default_branch: z.string(),
-        archived: z.boolean().optional(),
-      }),
-    ),
-  })
+  .object({ repositories: z.array(repositoryShape) })
   .transform((answer) => answer.repositories);
+
+const installedIn = (installation: number, one: z.output<typeof repositoryShape>): Installed => ({
+  installation,
+  id: one.id,
+  owner: one.owner.login,
+  name: one.name,
+  defaultBranch: one.default_branch,
+});
+
+/** The permissions that every run needs and the installation has not accepted. */
+function missingFrom(granted: Readonly<Record<string, string>>): string {
+  const needed = Object.entries({ ...permissions.read, ...permissions.talk, ...permissions.refs });
+  const missing = needed.filter(([name, level]) => ![level, "write"].includes(granted[name] ?? ""));
+  return missing.map((one) => one.join("=")).join(", ");
+}
 
 const perPage = 100;
 const pagesMax = 30;
@@ -98,8 +113,15 @@ function nextCursor(link: string): string | null {
   return URL.parse(url)?.searchParams.get("cursor") ?? null;
 }
 
+interface Parts {
+  readonly octokit: Octokit;
+  readonly tokens: Tokens;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
 /** Every method throws OutsideError; all but redeliver only look. */
-export function makeAsApp(octokit: Octokit, tokens: Tokens, clock: Clock, appId: number): AsApp {
+export function makeAsApp({ octokit, tokens, clock, log }: Parts, appId: number): AsApp {
   const send = makeSend(octokit, clock);
 
   const asApp = async <T>(route: string, parameters: object, shape: z.ZodType<T>): Promise<T> =>
@@ -114,13 +136,7 @@ export function makeAsApp(octokit: Octokit, tokens: Tokens, clock: Clock, appId:
     });
     return found
       .filter((one) => one.archived !== true)
-      .map((one) => ({
-        installation,
-        id: one.id,
-        owner: one.owner.login,
-        name: one.name,
-        defaultBranch: one.default_branch,
-      }));
+      .map((one) => installedIn(installation, one));
   };
 
   return {
@@ -147,8 +163,36 @@ export function makeAsApp(octokit: Octokit, tokens: Tokens, clock: Clock, appId:
       );
       const active = all.filter((one) => (one.suspended_at ?? null) === null);
       const lists = [];
-      for (const { id } of active) lists.push(await installed(id));
+      for (const { id } of active) {
+        try {
+          lists.push(await installed(id));
+        } catch (error) {
+          if (!(error instanceof OutsideError)) throw error;
+          log.warn({ installation: id, because: causeOf(error) }, "installation skipped");
+        }
+      }
       return lists.flat();
     },
+    locate: (ref) => locate(send, tokens, ref),
   };
+}
+
+/** The name only suggests an installation; the id decides, since a name can be used again. */
+async function locate(send: Send, tokens: Tokens, ref: RepositoryRef): Promise<Installed> {
+  const suggested = await send(
+    "GET /repos/{owner}/{repo}/installation",
+    `bearer ${await tokens.app()}`,
+    { owner: ref.owner, repo: ref.name },
+    installationShape,
+  ).catch((error: unknown) => {
+    // Where GitHub knows no installation, the refusal of a token says why.
+    if (error instanceof NotFound || (error instanceof OutsideError && error.lasting)) return null;
+    throw error;
+  });
+  const installation = suggested?.data.id ?? ref.installation;
+  const found = await tokens.describe({ ...ref, installation });
+  if (found.archived === true) throw new Denied(archived);
+  const missing = suggested ? missingFrom(suggested.data.permissions) : "";
+  if (missing !== "") throw new Denied(lacking(missing));
+  return installedIn(installation, found);
 }

@@ -3,8 +3,8 @@ import { no, ok, type Result } from "../../core/kernel.ts";
 import type { Clock } from "../../engine/ports.ts";
 import { httpFetch } from "../../http.ts";
 import * as answers from "./responses.ts";
-import { makeOctokit, timeoutMs } from "./request.ts";
-import { readFailure } from "./errors.ts";
+import { makeOctokit } from "./request.ts";
+import { readFailure, timeoutMs } from "./errors.ts";
 import type { GithubSettings } from "../settings.ts";
 import { makeTokens } from "./tokens.ts";
 

@@ -2,13 +2,19 @@
 import { z } from "zod";
 import { OutsideError } from "../../engine/ports.ts";
 import { redact } from "../../engine/secrets.ts";
+import { denialOf, Denied, lacking } from "./denials.ts";
+
+export const timeoutMs = 20_000;
+
+/** A 404, which may be a read that lags. */
+export class NotFound extends OutsideError {}
 
 /** What is known about a failed request; `status` is null when no answer came. */
 export interface Failure {
   readonly status: number | null;
   readonly message: string;
   readonly headers: Readonly<Record<string, string>>;
-  /** The error code of the connection, such as ECONNREFUSED; null when there was none. */
+  /** The error code of the connection, such as ECONNREFUSED, or "GraphQL"; otherwise null. */
   readonly code: string | null;
 }
 
@@ -49,7 +55,7 @@ function codeOf(error: unknown): string | null {
  * Source: GitHub docs, "Rate limits for the REST API", exceeding the rate limit.
  */
 export function rateLimitMs(failure: Failure, now: number): number | null {
-  if (failure.status !== 403 && failure.status !== 429) return null;
+  if ((failure.status !== 403 && failure.status !== 429) || denialOf(failure)) return null;
   const { headers } = failure;
   const after = Number(headers["retry-after"]);
   if (headers["retry-after"] !== undefined && Number.isFinite(after)) {
@@ -89,13 +95,17 @@ export function outsideError(
     const what = `GitHub did not respond (${failure.code ?? short(failure.message)})`;
     return new OutsideError(say(what, "Quorum retries automatically."), { outcome });
   }
+  const how = failure.code === "GraphQL" ? "with a GraphQL error" : String(status);
   const limited = rateLimitMs(failure, now);
   if (limited !== null) {
-    const what = `GitHub asked for a pause of ${Math.ceil(limited / 1000)} s (${status})`;
+    const seconds = Math.ceil(limited / 1000);
+    const what = `GitHub asked for a pause of ${seconds} s (${failure.code ?? status})`;
     const then = "Quorum waits for this installation and resumes automatically.";
     return new OutsideError(say(what, then), { outcome: "none", retryAfterMs: limited });
   }
-  const what = `GitHub answered ${status} (${short(failure.message)})`;
+  const what = `GitHub answered ${how} (${short(failure.message)})`;
+  const denial = denialOf(failure);
+  if (denial !== null) return new Denied(say(what, denial));
   if (status >= 500) {
     return new OutsideError(say(what, "Quorum retries automatically."), {
       outcome: open,
@@ -103,11 +113,9 @@ export function outsideError(
   }
   const then = advice(failure);
   if (then !== null) return new OutsideError(say(what, then), { outcome: "none", lasting: true });
-  const retryAfterMs = status === 404 ? 15_000 : 1000;
-  return new OutsideError(say(what, "Quorum retries automatically."), {
-    outcome: "none",
-    retryAfterMs,
-  });
+  const message = say(what, "Quorum retries automatically.");
+  if (status === 404) return new NotFound(message, { outcome: "none", retryAfterMs: 15_000 });
+  return new OutsideError(message, { outcome: "none", retryAfterMs: 1000 });
 }
 
 /** What a person can do where trying again cannot help; null where it can. */
@@ -130,25 +138,24 @@ function advice(failure: Failure): string | null {
     case 409:
       return null;
     default:
-      return "GitHub rejected the request; its reason is in the parentheses.";
+      return rejected;
   }
 }
 
-const suspended =
-  "The installation is suspended: unsuspend it in its settings, then comment `/quorum retry`.";
-
-function forbidden(failure: Failure): string {
-  if (/suspended/i.test(failure.message)) return suspended;
-  if (/archived/i.test(failure.message)) {
-    return "The repository is archived: unarchive it, then comment `/quorum retry`.";
-  }
-  const needed = failure.headers["x-accepted-github-permissions"];
-  const which = needed ? ` (it needs ${short(needed)})` : "";
-  return (
-    `The app lacks a permission here${which}: accept the app's permissions in the ` +
-    "installation's settings, then comment `/quorum retry`."
-  );
+function forbidden({ message, headers }: Failure): string {
+  // The header also comes with refusals that have another cause.
+  if (!/not accessible by/i.test(message)) return rejected;
+  return lacking(short(headers["x-accepted-github-permissions"] ?? ""));
 }
+
+const rejected = "GitHub rejected the request: fix the cause, then comment `/quorum retry`.";
 
 /** GitHub's words without the link behind them, at most 300 characters. */
 export const short = (text: string): string => (text.split(" - https://")[0] ?? text).slice(0, 300);
+
+export function malformed(doing: string, write: boolean): OutsideError {
+  return new OutsideError(
+    `While ${doing}, GitHub's response could not be read. Quorum retries automatically.`,
+    { outcome: write ? "unknown" : "none" },
+  );
+}

@@ -5,7 +5,17 @@ import { no, ok, type Result } from "../../core/kernel.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
 import { OutsideError, type Clock } from "../../engine/ports.ts";
 import type { RateLimit } from "./rate-limit.ts";
-import { outsideError, rateLimitMs, readFailure, resetMs, type Failure } from "./errors.ts";
+import { Denied, denialOf } from "./denials.ts";
+import {
+  malformed,
+  outsideError,
+  rateLimitMs,
+  readFailure,
+  resetMs,
+  timeoutMs,
+  type Failure,
+} from "./errors.ts";
+import { graphqlFailure } from "./graphql.ts";
 import { conditional } from "./conditional.ts";
 import { makeShare } from "./sharing.ts";
 import type { Phase, Tokens } from "./tokens.ts";
@@ -52,11 +62,12 @@ export interface Api {
 const perPage = 100;
 const pagesMax = 30;
 const triesMax = 3;
-export const timeoutMs = 20_000;
+/** How long GitHub may take to accept a new token everywhere. */
+const tokenLagMs = 5000;
 const rawTimeoutMs = 180_000;
 
 /** The version of the REST API that the parsers were written for; Enterprise Server has it too. */
-const apiVersion = "2022-11-28";
+export const apiVersion = "2022-11-28";
 
 /** The client under everything: no authentication, no retries, no throttling of its own. */
 export function makeOctokit(baseUrl: string, fetcher: typeof fetch): Octokit {
@@ -78,6 +89,8 @@ interface Parts {
   readonly tokens: Tokens;
   readonly rateLimit: RateLimit;
   readonly clock: Clock;
+  /** What became of the repository, if that explains a refusal. */
+  readonly explain?: (repository: RepositoryRef) => Promise<OutsideError | null>;
 }
 
 /** Source: GitHub docs, "Authenticating as a GitHub App installation"; gitprotocol-http(5). */
@@ -111,21 +124,65 @@ function makeSend(parts: Parts, repository: RepositoryRef): (call: Call<unknown>
       });
       const pauseMs = resetMs(plain(answer.headers), clock.now());
       if (pauseMs !== null) rateLimit.pause(clock.now() + pauseMs);
-      return ok(answer.data);
+      const isGraphql = call.route.endsWith("/graphql");
+      const failure = isGraphql ? graphqlFailure(answer.data, plain(answer.headers)) : null;
+      return failure === null ? ok(answer.data) : no(failure);
     } catch (error) {
-      const failure = readFailure(error);
-      const limited = rateLimitMs(failure, clock.now());
-      if (limited !== null) rateLimit.pause(clock.now() + limited);
-      return no(failure);
+      return no(readFailure(error));
     }
   };
 
-  return async (call) => {
-    const sent = await send(call);
-    if (sent.ok || sent.error.status !== 401) return sent;
+  const authenticated = async (call: Call<unknown>): Promise<Sent> => {
+    const first = await send(call);
+    if (!isUnauthorized(first)) return first;
     tokens.drop(repository.installation);
+    const second = await send(call);
+    if (!isUnauthorized(second)) return second;
+    await wait(clock, tokenLagMs);
     return await send(call);
   };
+
+  const pause = (ms: number | null): void => {
+    if (ms !== null) rateLimit.pause(clock.now() + ms);
+  };
+
+  return async (call) => {
+    const sent = await authenticated(call).catch((error: unknown) => {
+      // No token came, which a rate limit can also cause.
+      if (error instanceof OutsideError) pause(error.retryAfterMs);
+      throw error;
+    });
+    if (!sent.ok) pause(rateLimitMs(sent.error, clock.now()));
+    return sent;
+  };
+}
+
+const isUnauthorized = (sent: Sent): boolean => !sent.ok && sent.error.status === 401;
+
+/** Whether the repository may have moved or left the installation, which GitHub does not say. */
+function isSuspect(call: Call<unknown>, failure: Failure, write: boolean, now: number): boolean {
+  const { status } = failure;
+  if (status !== 403 && status !== 404) return false;
+  if (rateLimitMs(failure, now) !== null) return false;
+  if (call.expected?.includes(status) !== true) return true;
+  return status === 403 ? write : call.route === "GET /repos/{owner}/{repo}";
+}
+
+/** Sends a call, but throws what became of the repository where that is why it was refused. */
+async function explained(
+  { explain, clock }: Parts,
+  repository: RepositoryRef,
+  { call, write }: { readonly call: Call<unknown>; readonly write: boolean },
+  sending: Promise<Sent>,
+): Promise<Sent> {
+  // If GitHub cannot say, the original refusal stands.
+  const cause = async () => (await explain?.(repository).catch(() => null)) ?? null;
+  const sent = await sending.catch(async (error: unknown) => {
+    throw (error instanceof Denied && (await cause())) || error;
+  });
+  const error = !sent.ok && isSuspect(call, sent.error, write, clock.now()) && (await cause());
+  if (error) throw error;
+  return sent;
 }
 
 /** What a response means to one caller. Throws OutsideError for what the caller does not expect. */
@@ -137,7 +194,8 @@ function interpret<T>(call: Call<T>, sent: Sent, write: boolean, now: number): R
   }
   const { status, message } = sent.error;
   const isExpected = status !== null && call.expected?.includes(status) === true;
-  if (isExpected && rateLimitMs(sent.error, now) === null) return no({ status, message });
+  const isGeneral = rateLimitMs(sent.error, now) !== null || denialOf(sent.error) !== null;
+  if (isExpected && !isGeneral) return no({ status, message });
   throw outsideError(sent.error, call.doing, write, now);
 }
 
@@ -152,10 +210,16 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
     return one.raw ? job() : share(JSON.stringify([one.route, one.phase, one.parameters]), job);
   };
 
+  const once = async <T>(one: Call<T>, write: boolean): Promise<Result<T, Refusal>> => {
+    const sending = write ? rateLimit.write(() => send(one)) : read(one);
+    const sent = await explained(parts, repository, { call: one, write }, sending);
+    return interpret(one, sent, write, clock.now());
+  };
+
   const reread = async <T>(call: Call<T>): Promise<Result<T, Refusal>> => {
     for (let tries = 1; ; tries += 1) {
       try {
-        return interpret(call, await read(call), false, clock.now());
+        return await once(call, false);
       } catch (error) {
         const passing =
           error instanceof OutsideError && !error.lasting && error.retryAfterMs === null;
@@ -165,10 +229,8 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
     }
   };
 
-  const call = async <T>(one: Call<T>): Promise<Result<T, Refusal>> =>
-    one.readOnly || one.route.startsWith("GET ")
-      ? await reread(one)
-      : interpret(one, await rateLimit.write(() => send(one)), true, clock.now());
+  const call = <T>(one: Call<T>): Promise<Result<T, Refusal>> =>
+    one.readOnly || one.route.startsWith("GET ") ? reread(one) : once(one, true);
 
   const want = async <T>(one: Call<T>): Promise<T> => {
     const answer = await call(one);
@@ -176,34 +238,32 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
     throw malformed(one.doing, !one.route.startsWith("GET "));
   };
 
-  const list = async <T>(one: Call<readonly T[]>): Promise<readonly T[]> => {
-    const all: T[] = [];
-    for (let page = 1; page <= pagesMax; page += 1) {
-      const parameters = { ...one.parameters, per_page: perPage, page };
-      const items = await call({ ...one, parameters });
-      if (!items.ok) return [];
-      all.push(...items.value);
-      if (items.value.length < perPage) return all;
-    }
-    throw new OutsideError(
-      `While ${one.doing}, GitHub listed more than ${pagesMax * perPage} entries. ` +
-        "Quorum needs the complete list: remove some entries, then comment `/quorum retry`.",
-      { outcome: "none", lasting: true },
-    );
-  };
+  const list: Api["list"] = (one) => everyPage(call, one);
 
   const listIfPermitted = async <T>(one: Call<readonly T[]>): Promise<readonly T[]> => {
-    const granted = await rateLimit.read(() => parts.tokens.grants(repository, one.phase));
-    return granted ? await list({ ...one, expected: [403, 404] }) : [];
+    const granted = await rateLimit
+      .read(() => parts.tokens.grants(repository, one.phase))
+      // The request itself reports any other refusal, with its cause.
+      .catch((error: unknown) => error instanceof Denied || Promise.reject(error));
+    return granted ? await everyPage(call, { ...one, expected: [403, 404] }) : [];
   };
 
   return { repository, call, want, list, listIfPermitted };
 }
 
-function malformed(doing: string, write: boolean): OutsideError {
-  return new OutsideError(
-    `While ${doing}, GitHub's response could not be read. Quorum retries automatically.`,
-    { outcome: write ? "unknown" : "none" },
+async function everyPage<T>(call: Api["call"], one: Call<readonly T[]>): Promise<readonly T[]> {
+  const all: T[] = [];
+  for (let page = 1; page <= pagesMax; page += 1) {
+    const parameters = { ...one.parameters, per_page: perPage, page };
+    const items = await call({ ...one, parameters });
+    if (!items.ok) return [];
+    all.push(...items.value);
+    if (items.value.length < perPage) return all;
+  }
+  throw new OutsideError(
+    `While ${one.doing}, GitHub listed more than ${pagesMax * perPage} entries. ` +
+      "Quorum needs the complete list: remove some entries, then comment `/quorum retry`.",
+    { outcome: "none", lasting: true },
   );
 }
 

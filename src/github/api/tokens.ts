@@ -1,9 +1,11 @@
 // Installation tokens, each for one repository and one phase's permissions, kept under 50 minutes.
 import { createAppAuth } from "@octokit/auth-app";
 import type { Octokit } from "@octokit/rest";
+import { z } from "zod";
 import { OutsideError, type Clock } from "../../engine/ports.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
-import { outsideError, rateLimitMs, readFailure, short, type Failure } from "./errors.ts";
+import { Denied, lacking } from "./denials.ts";
+import { malformed, outsideError, readFailure, short, timeoutMs, type Failure } from "./errors.ts";
 
 /** read: look · refs: objects and branches · talk: comments, pull requests, checks · merge. */
 export type Phase = "read" | "refs" | "talk" | "merge" | "actions";
@@ -33,6 +35,20 @@ export const permissions = {
   list: { metadata: "read" },
 } as const;
 
+export const repositoryShape = z.object({
+  id: z.number(),
+  name: z.string(),
+  owner: z.object({ login: z.string() }),
+  default_branch: z.string(),
+  archived: z.boolean().optional(),
+});
+type Described = z.output<typeof repositoryShape>;
+
+const tokenShape = z.object({
+  token: z.string(),
+  repositories: z.array(repositoryShape).catch([]),
+});
+
 export interface Tokens {
   /** A token for exactly this repository. Throws OutsideError when GitHub gives none. */
   token(repository: RepositoryRef, phase: Phase): Promise<string>;
@@ -40,6 +56,8 @@ export interface Tokens {
   grants(repository: RepositoryRef, phase: Phase): Promise<boolean>;
   /** A token that can list an installation's repositories and nothing else. */
   listing(installation: number): Promise<string>;
+  /** The repository with this id as GitHub shows it now. Throws like token(). */
+  describe(repository: RepositoryRef): Promise<Described>;
   /** The app's own short-lived JWT, for /app routes. */
   app(): Promise<string>;
   /** Forgets every token of an installation. */
@@ -47,28 +65,29 @@ export interface Tokens {
 }
 
 /** A token was asked for with more than the installation accepted. */
-class NotGranted extends OutsideError {}
+class NotGranted extends Denied {}
+
+const doing = "asking for an installation token";
 
 /** Why GitHub gives no token, in words about the installation rather than about the request. */
-function untold(failure: Failure, now: number): OutsideError {
-  const doing = "asking for an installation token";
-  const remedy = remedies[failure.status ?? 0];
-  const limited = rateLimitMs(failure, now) !== null;
-  if (remedy === undefined || limited) return outsideError(failure, doing, false, now);
+function untold(failure: Failure, phase: Phase | "list", now: number): OutsideError {
   const what = `While ${doing}, GitHub answered ${failure.status} (${short(failure.message)}).`;
-  const Refused = failure.status === 422 ? NotGranted : OutsideError;
-  return new Refused(`${what} ${remedy}`, { outcome: "none", lasting: true });
+  if (failure.status === 422 && /permission/i.test(failure.message)) {
+    const needed = Object.entries(permissions[phase]).map((one) => one.join("="));
+    return new NotGranted(`${what} ${lacking(needed.join(", "))}`);
+  }
+  const remedy = remedies[failure.status ?? 0];
+  return remedy ? new Denied(`${what} ${remedy}`) : outsideError(failure, doing, false, now);
 }
 
 const remedies: Readonly<Record<number, string>> = {
-  401: "It rejected the app's key: check APP_ID, the private key and this machine's clock.",
-  403:
-    "The installation is suspended: unsuspend it in its settings, " +
+  401:
+    "It rejected the app's key: check APP_ID, the private key and this machine's clock, " +
     "then comment `/quorum retry`.",
   404: "The app is not installed there any more: install it again, then comment `/quorum retry`.",
   422:
-    "The app was removed from this repository or lacks a permission: check both in the " +
-    "installation's settings, then comment `/quorum retry`.",
+    "The app was removed from this repository, or the repository was transferred or deleted: " +
+    "install the app on it, then comment `/quorum retry`.",
 };
 
 async function isGranted(token: Promise<string>): Promise<boolean> {
@@ -81,6 +100,10 @@ async function isGranted(token: Promise<string>): Promise<boolean> {
   }
 }
 
+function unreadable(): never {
+  throw malformed(doing, false);
+}
+
 const keepMs = 49 * 60_000;
 
 export function makeTokens(
@@ -91,26 +114,34 @@ export function makeTokens(
   const auth = createAppAuth({ ...app, request: octokit.request });
   const kept = new Map<string, { readonly token: Promise<string>; readonly until: number }>();
 
-  const mint = async (installationId: number, repository: number | null, phase: Phase | "list") => {
+  const sign = async (): Promise<string> => {
     try {
-      const made = await auth({
-        type: "installation",
-        installationId,
-        ...(repository === null ? {} : { repositoryIds: [repository] }),
-        permissions: permissions[phase],
-        refresh: true,
-      });
-      return made.token;
+      return (await auth({ type: "app" })).token;
     } catch (error) {
-      throw untold(readFailure(error), clock.now());
+      throw outsideError(readFailure(error), "signing as the app", false, clock.now());
     }
+  };
+
+  const mint = async (installation: number, repository: number | null, phase: Phase | "list") => {
+    const answer = await octokit
+      .request("POST /app/installations/{installation_id}/access_tokens", {
+        installation_id: installation,
+        ...(repository === null ? {} : { repository_ids: [repository] }),
+        permissions: permissions[phase],
+        headers: { authorization: `bearer ${await sign()}` },
+        request: { signal: AbortSignal.timeout(timeoutMs) },
+      })
+      .catch((error: unknown) => {
+        throw untold(readFailure(error), phase, clock.now());
+      });
+    return tokenShape.safeParse(answer.data).data ?? unreadable();
   };
 
   const keep = (installation: number, repository: number | null, phase: Phase | "list") => {
     const key = `${installation}/${repository ?? "*"}/${phase}`;
     const found = kept.get(key);
     if (found && found.until > clock.now()) return found.token;
-    const token = mint(installation, repository, phase);
+    const token = mint(installation, repository, phase).then((made) => made.token);
     kept.set(key, { token, until: clock.now() + keepMs });
     // Only the optional permission stays refused; for the others, a retry must ask again.
     token.catch((error: unknown) => {
@@ -123,13 +154,9 @@ export function makeTokens(
     token: (repository, phase) => keep(repository.installation, repository.id, phase),
     grants: (repository, phase) => isGranted(keep(repository.installation, repository.id, phase)),
     listing: (installation) => keep(installation, null, "list"),
-    async app() {
-      try {
-        return (await auth({ type: "app" })).token;
-      } catch (error) {
-        throw outsideError(readFailure(error), "signing as the app", false, clock.now());
-      }
-    },
+    describe: async ({ installation, id }) =>
+      (await mint(installation, id, "list")).repositories[0] ?? unreadable(),
+    app: sign,
     drop(installation) {
       for (const key of kept.keys()) if (key.startsWith(`${installation}/`)) kept.delete(key);
     },

@@ -20,6 +20,8 @@ interface HandlerParts {
   replying?(delivery: string): void;
   /** The app was installed, removed, suspended or unsuspended. */
   installation(id: number, gone: boolean): void;
+  /** A repository was renamed, transferred, archived or edited. */
+  changed?(repositoryId: number): Promise<void>;
 }
 
 /** @returns the handler; it rejects with OutsideError when the delivery has to be handled again. */
@@ -29,6 +31,7 @@ export function makeWebhookHandler(parts: HandlerParts): (event: Event) => Promi
     const payload = parsePayload(event.payload);
     const repository = repositoryOf(payload);
     if (repository) parts.learn(repository);
+    if (repository && event.name === "repository") await parts.changed?.(repository.id);
     const outcome = readWebhook(event.name, payload, parts.own(), parts.context.labels);
     const context = { ...parts.context, replying: () => parts.replying?.(event.delivery) };
     const result = await act({ ...parts, context }, outcome, unsent);

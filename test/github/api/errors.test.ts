@@ -124,7 +124,11 @@ describe("what a failed write says", () => {
   it("names the permission that is missing", async () => {
     nock(host)
       .post(`${R}/git/refs`)
-      .reply(403, words, { "X-Accepted-GitHub-Permissions": "contents=write" });
+      .reply(
+        403,
+        { message: "Resource not accessible by integration" },
+        { "X-Accepted-GitHub-Permissions": "contents=write" },
+      );
     expect((await retryOf(bench().api.call(write))).message).toContain("contents=write");
   });
 
@@ -173,8 +177,14 @@ describe("what is tried again", () => {
     expect((await bench().api.call(write)).ok).toBe(true);
   });
 
-  it("a second refusal of the token needs a person", async () => {
+  it("a new token is given time to become valid", async () => {
     nock(host).post(`${R}/git/refs`).times(2).reply(401, words);
+    nock(host).post(`${R}/git/refs`).matchHeader("authorization", "token t2").reply(201, {});
+    expect((await bench().api.call(write)).ok).toBe(true);
+  });
+
+  it("a token that stays invalid needs a person", async () => {
+    nock(host).post(`${R}/git/refs`).times(3).reply(401, words);
     const falter = await retryOf(bench().api.call(write));
     expect(falter.lasting).toBe(true);
     expect(falter.message).toContain("its key was revoked");

@@ -46,10 +46,11 @@ function messageOf(event: Event, run: Run): string | null {
       return measured(event, run);
     case "observed":
       return observedLine(event, run);
+    case "baseRenamed":
     case "lineOpened":
-      return `branch ${run.branch.name} is at ${short(event.head)}`;
     case "lineMoved":
-      return branchMoved(event, run);
+    case "lineLooked":
+      return ofBranch(event, run);
     case "pushed":
       return `${idOf(run, event.unit)} pushed ${short(event.head)} onto ${short(event.onto)}`;
     case "displaced":
@@ -66,8 +67,6 @@ function messageOf(event: Event, run: Run): string | null {
       return merged(event, run);
     case "finalOpened":
       return `${event.draft ? "draft" : "final"} pull request #${event.pull} opened`;
-    case "lineLooked":
-      return `CI on the run branch at ${short(event.head)}: ${event.ci} (${event.because})`;
     case "faltered":
       return actionFailed(event, run);
     case "failed":
@@ -83,6 +82,22 @@ function messageOf(event: Event, run: Run): string | null {
       return null;
     default:
       return unreachable(event);
+  }
+}
+
+function ofBranch(
+  event: EventOf<"baseRenamed" | "lineOpened" | "lineMoved" | "lineLooked">,
+  run: Run,
+): string {
+  switch (event.kind) {
+    case "baseRenamed":
+      return `the base branch was renamed to ${event.to}`;
+    case "lineOpened":
+      return `branch ${run.branch.name} is at ${short(event.head)}`;
+    case "lineMoved":
+      return branchMoved(event, run);
+    case "lineLooked":
+      return `CI on the run branch at ${short(event.head)}: ${event.ci} (${event.because})`;
   }
 }
 

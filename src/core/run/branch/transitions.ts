@@ -12,6 +12,14 @@ export function branchOpened(run: Run, { at: openedAt, head }: EventOf<"lineOpen
   return openUnits(revised({ ...run, branch: { ...movedTo(run.branch, head), openedAt } }));
 }
 
+/** GitHub retargets the open pull requests itself. */
+export function baseRenamed(run: Run, { to }: EventOf<"baseRenamed">): Run {
+  const { started, branch } = run;
+  const name = branch.name === started.base.branch ? to : branch.name;
+  const base = { ...started.base, branch: to };
+  return revised({ ...run, started: { ...started, base }, branch: { ...branch, name } });
+}
+
 export function branchMoved(run: Run, head: Sha | null): Run {
   if (head === null) {
     const lost = { ...run, branch: { ...run.branch, lost: true } };
