@@ -98,8 +98,12 @@ async function receive(
   const event = signed.event ?? headers.data["x-github-event"];
   const at = parts.clock.now();
   const kept = await parts.inbox.put({ delivery, event, semanticKey: signed.key, payload, at });
-  parts.log.info({ delivery, event, kept, ms: parts.clock.now() - at }, "webhook");
-  if (kept === "new") parts.arrived();
+  const ms = parts.clock.now() - at;
+  // Logging and handling come after the responses to all deliveries that shared this sync.
+  setImmediate(() => {
+    parts.log.info({ delivery, event, kept, ms }, "webhook");
+    if (kept === "new") parts.arrived();
+  });
   return 202;
 }
 

@@ -45,8 +45,8 @@ export function openInbox(file: string, diskOf = openDisk): SqliteInbox {
   const group = makeGroup(db, disk, (one) => keep(statements, one));
   const waiting = (now: Instant) =>
     statements.due.all(now, held.size + 1).map((row) => {
-      const delivery = readDelivery(row);
-      return { delivery, due: held.get(delivery.delivery)?.until ?? Number(row["due"]) };
+      const id = String(row["delivery"]);
+      return { id, due: held.get(id)?.until ?? Number(row["due"]) };
     });
   const mark = (delivery: string, until: Instant, write: () => void): void => {
     const hold = { until };
@@ -60,8 +60,10 @@ export function openInbox(file: string, diskOf = openDisk): SqliteInbox {
   return {
     put: group.put,
     claim(now) {
-      const delivery = waiting(now).find(({ due }) => due <= now)?.delivery;
-      if (delivery === undefined) return null;
+      const id = waiting(now).find(({ due }) => due <= now)?.id;
+      const row = id === undefined ? undefined : statements.read.get(id);
+      if (row === undefined) return null;
+      const delivery = readDelivery(row);
       held.set(delivery.delivery, { until: Infinity });
       group.mark({ write: () => statements.tried.run(delivery.delivery) });
       return delivery;
@@ -116,6 +118,8 @@ interface Group {
 }
 
 const marksMs = 50;
+/** Every claim passes over the deliveries whose marks are not written yet. */
+const marksMax = 16;
 /** Between tries to write marks on a disk that is full. */
 const againMs = 1000;
 
@@ -169,8 +173,8 @@ function makeGroup(
         scheduled ??= setImmediate(commit);
       }),
     mark(mark) {
-      marks.push(mark);
-      later ??= setTimeout(commit, marksMs);
+      if (marks.push(mark) === marksMax) commit();
+      else later ??= setTimeout(commit, marksMs);
     },
     flush: commit,
     close() {
@@ -193,9 +197,9 @@ function prepare(db: DatabaseSync) {
         "where semantic = ? and state = 'dead'",
     ),
     due: db.prepare(
-      "select delivery, event, payload, at, tries, due from inbox " +
-        "where state = 'new' and due <= ? order by due limit ?",
+      "select delivery, due from inbox where state = 'new' and due <= ? order by due limit ?",
     ),
+    read: db.prepare("select delivery, event, payload, at, tries from inbox where delivery = ?"),
     tried: db.prepare("update inbox set tries = tries + 1 where delivery = ?"),
     done: db.prepare("update inbox set state = 'done', payload = '' where delivery = ?"),
     again: db.prepare("update inbox set due = ?, because = ? where delivery = ?"),

@@ -10,6 +10,7 @@ import type { Incoming } from "../../src/engine/inbox.ts";
 import { bodyBytesMax, makeIngress, webhookPath } from "../../src/github/ingress.ts";
 import { sign } from "../../src/github/webhook/signature.ts";
 import { openInbox } from "../../src/sqlite/inbox.ts";
+import { until } from "../until.ts";
 import { silence, standingClock } from "./world.ts";
 
 const secrets = ["the newest secret of all", "the secret before it"];
@@ -78,7 +79,7 @@ describe("the webhook endpoint", () => {
     const answer = await post(labelled);
     expect([answer.status, await answer.text()]).toEqual([202, "accepted\n"]);
     expect(kept).toMatchObject([{ event: "issues", payload: labelled }]);
-    expect(arrived()).toBe(1);
+    await until("it is announced", () => arrived() === 1);
   });
 
   it("takes the secret before the newest during a rotation", async () => {

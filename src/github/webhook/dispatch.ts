@@ -24,12 +24,15 @@ const atOnceMax = 4;
 /** Released deliveries included, which stay in memory until their reply is written. */
 const activeMax = 256;
 const triesMax = 10;
+/** Most deliveries need no I/O, so without a pause a backlog would block new webhooks. */
+const betweenPauses = 8;
 
 export function makeDispatcher({ inbox, clock, log, handle }: Parts): Dispatcher {
   const active = new Set<Promise<void>>();
   const slots = new Set<string>();
   const hasRoom = (): boolean => slots.size < atOnceMax && active.size < activeMax;
   let draining = false;
+  let handled = 0;
   let cancel = (): void => undefined;
 
   const work = async (delivery: Delivery): Promise<void> => {
@@ -37,6 +40,7 @@ export function makeDispatcher({ inbox, clock, log, handle }: Parts): Dispatcher
     try {
       await handle(delivery);
       inbox.done(delivery.delivery);
+      if ((handled += 1) % betweenPauses === 0) await new Promise(setImmediate);
     } catch (error) {
       const cause = rootOf(error);
       const again = againAt(delivery.tries, cause, clock.now());

@@ -43,6 +43,18 @@ describe("the dispatcher", () => {
     expect(inbox.figures()).toEqual({ waiting: 0, dead: 0 });
   });
 
+  it("lets the event loop run while it works off a backlog", async () => {
+    const clock = standingClock();
+    const inbox = await filled(200, clock.now());
+    let handled = 0;
+    const handle = async () => void (handled += 1);
+    makeDispatcher({ inbox, clock, log: silence, handle }).wake();
+    await turn();
+    expect(handled).toBeLessThan(100);
+    await settled();
+    expect(handled).toBe(200);
+  });
+
   it("tries again what failed, by itself, until it succeeds", async () => {
     const clock = jumpingClock();
     const inbox = await filled(1, clock.now());
