@@ -6,6 +6,9 @@ url: https://quorum.example.com
 hook_attributes:
   url: https://quorum.example.com/api/github/webhooks
   active: true
+# A private app can only be installed on the account that owns it, so register it under the
+# organization that owns the repositories. Anybody can install a public app and spend your model
+# budget: before you make it public, list the allowed accounts in QUORUM_ACCOUNTS.
 public: false
 default_permissions:
   # mandatory; also collaborators' permissions

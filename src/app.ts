@@ -7,6 +7,7 @@ import { no, ok, type Result } from "./core/kernel.ts";
 import { openServer } from "./server.ts";
 import { openAgents } from "./engine/agent/microagents.ts";
 import type { Log } from "./engine/log.ts";
+import { readRegistration } from "./github/api/credentials.ts";
 import { githubEdge, type GithubEdge } from "./github/edge.ts";
 import { pausedInbox, pausedJournal } from "./github/paused.ts";
 import type { Runs } from "./github/runs.ts";
@@ -80,6 +81,7 @@ export async function openApp(env: Environment): Promise<Result<App, readonly st
   }
   engine.resume();
   edge.start();
+  void logRegistration(github.value, log);
   const { url } = server.value;
   log.info({ url, folder: own.value.data, sandbox: sandbox.ok }, "Quorum listens");
   return ok({
@@ -92,6 +94,15 @@ export async function openApp(env: Environment): Promise<Result<App, readonly st
       log.info({}, "stopped");
     },
   });
+}
+
+/** Says who owns the app, where it is installed and what it lacks. Never rejects. */
+async function logRegistration(settings: GithubSettings, log: Log): Promise<void> {
+  const read = await readRegistration(settings, machineClock);
+  if (!read.ok) return log.warn({ because: read.error }, "the app's registration was not checked");
+  const { warnings, name, owner, installedOn } = read.value;
+  log.info({ app: name, owner, installedOn }, "app registration");
+  for (const because of warnings) log.warn({ because }, "the app's setup needs attention");
 }
 
 /** Says which key is in use, whether others can read it, and what is paused. */

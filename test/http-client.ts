@@ -2,7 +2,7 @@
 import { generateKeyPairSync } from "node:crypto";
 import dns from "node:dns";
 import { machineClock } from "../src/clock.ts";
-import { knownAs } from "../src/github/api/credentials.ts";
+import { readRegistration } from "../src/github/api/credentials.ts";
 import type { GithubSettings } from "../src/github/settings.ts";
 import { openModel } from "../src/openai/model.ts";
 import { draw, prompt, settings } from "./openai/questions.ts";
@@ -19,10 +19,13 @@ const results: string[] = [];
 for (const apiUrl of process.argv.slice(2)) {
   const model = openModel(settings({ OPENAI_BASE_URL: apiUrl }), machineClock, null);
   const sample = await model.sample(prompt, draw);
-  const app = await knownAs({ apiUrl, appId: 1, privateKey } as GithubSettings, machineClock);
+  const app = await readRegistration(
+    { apiUrl, appId: 1, privateKey } as GithubSettings,
+    machineClock,
+  );
   results.push(
     sample.kind === "faltered" ? sample.because : sample.text,
-    app.ok ? app.value : app.error,
+    app.ok ? app.value.name : app.error,
   );
 }
 process.stdout.write(JSON.stringify(results));

@@ -18,13 +18,14 @@ async function listen(server: Server): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
-/** One body that is both a chat completion and a GitHub App. */
+/** One body that is both a chat completion and a GitHub App, which has no installations. */
 const answering =
   (text: string): RequestListener =>
   (request, response) => {
     response.setHeader("content-type", "application/json");
     const body = JSON.stringify(completion(saying(text), { id: 1, slug: text }));
-    request.resume().on("end", () => response.end(body));
+    const isList = request.url?.includes("/installations") === true;
+    request.resume().on("end", () => response.end(isList ? "[]" : body));
   };
 
 /** What both clients get from a remote host, from one in NO_PROXY, and from this machine. */

@@ -2,6 +2,7 @@
 import type { RepositoryRef } from "../core/run/names.ts";
 import type { Clock, Repository } from "../engine/ports.ts";
 import type { Inbox } from "../engine/inbox.ts";
+import { onlyAllowed } from "./accounts.ts";
 import { makeApi, makeOctokit, type Api } from "./api/request.ts";
 import { makeAsApp } from "./api/app.ts";
 import { makeRateLimit, type RateLimit } from "./api/rate-limit.ts";
@@ -70,7 +71,8 @@ export function githubEdge(
     await sweep();
     for (const repositoryId of places.under(installation)) runs.wake({ repositoryId });
   };
-  const dispatcher = makeDispatcher({ inbox, clock, log, handle: makeReceiver(settings, handle) });
+  const receive = makeReceiver(settings, onlyAllowed(settings.accounts, log, handle));
+  const dispatcher = makeDispatcher({ inbox, clock, log, handle: receive });
   const arrived = (): void => dispatcher.wake();
   let state: "new" | "started" | "draining" = "new";
   const { learn } = places;
@@ -146,7 +148,10 @@ function makeOutside(settings: GithubSettings, runs: Runs, clock: Clock, log: Lo
   const { fetch, revokeTokens } = openOutbound(settings, log);
   const octokit = makeOctokit(settings.apiUrl, fetch);
   const tokens = makeTokens(settings, octokit, clock);
-  const asApp = makeAsApp({ octokit, tokens, clock, log }, settings.appId);
+  const asApp = makeAsApp(
+    { octokit, tokens, clock, log, accounts: settings.accounts },
+    settings.appId,
+  );
   const rateLimits = new Map<number, RateLimit>();
   const places = makePlaces();
   const apis = new Map<string, { readonly api: Api; readonly repository: Repository }>();

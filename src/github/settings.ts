@@ -3,6 +3,7 @@ import { createPrivateKey } from "node:crypto";
 import { complaintsOn, type Complain } from "../core/config/variables.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import { registerSecrets } from "../engine/secrets.ts";
+import type { Accounts } from "./accounts.ts";
 import type { Paused } from "./paused.ts";
 import { defaultPacing, type Pacing } from "./api/rate-limit.ts";
 import { defaultLabels, type Labels } from "./webhook/outcome.ts";
@@ -14,6 +15,7 @@ export interface GithubSettings {
   /** Used during a rotation, whenever GitHub rejects the other key. */
   readonly previousKey?: string;
   readonly paused?: Paused;
+  readonly accounts?: Accounts;
   /** The webhook secret first, then the one before it while it is rotated. */
   readonly secrets: readonly string[];
   /** Without a slash at its end. */
@@ -43,6 +45,9 @@ export const variables = {
     "for example from `openssl rand -hex 32`",
   WEBHOOK_SECRET_PREVIOUS: "the previous secret, also accepted while you rotate",
   GITHUB_API_URL: "only for GitHub Enterprise Server: `https://HOST/api/v3`",
+  QUORUM_ACCOUNTS:
+    "logins of the users and organizations that may use the app, separated by commas; " +
+    "by default every account that has installed it",
   QUORUM_LABEL: `label that starts a run whose brief needs approval; default ${defaultLabels.plan}`,
   QUORUM_LABEL_AUTO: `label that starts a run without approval; default ${defaultLabels.auto}`,
   QUORUM_WRITE_SPACING_MS:
@@ -70,12 +75,17 @@ export function readSettings(
   const secrets = readSecrets(env, complain);
   registerSecrets([privateKey, previousKey, ...secrets.filter((one) => !isWeak(one))]);
   const paused = readPaused(env["QUORUM_PAUSED"]?.trim(), complain);
+  const accounts = readAccounts(env["QUORUM_ACCOUNTS"]?.trim(), complain);
   const apiUrl = readUrl(env["GITHUB_API_URL"], complain);
   const labels = readLabels(env, complain);
   const spacingMs = readSpacing(env["QUORUM_WRITE_SPACING_MS"], complain);
   if (mistakes.length > 0) return no(mistakes);
   const pacing = { ...defaultPacing, spacingMs };
-  const optional = { ...(previousKey && { previousKey }), ...(paused && { paused }) };
+  const optional = {
+    ...(previousKey && { previousKey }),
+    ...(paused && { paused }),
+    ...(accounts && { accounts }),
+  };
   return ok({ appId, privateKey, secrets, apiUrl, labels, pacing, sweepMs: 300_000, ...optional });
 }
 
@@ -122,6 +132,13 @@ function readPaused(text: string | undefined, complain: Wrong): Paused | null {
   const ids = text.split(",").map((id) => id.trim());
   if (!ids.every((id) => /^[1-9]\d{0,14}$/.test(id))) complain("QUORUM_PAUSED", "is not valid");
   return ids.map(Number);
+}
+
+function readAccounts(text: string | undefined, complain: Wrong): Accounts {
+  if (!text) return undefined;
+  const logins = text.split(",").map((login) => login.trim().toLowerCase());
+  if (!logins.every((login) => /^[\w-]+$/.test(login))) complain("QUORUM_ACCOUNTS", "is not valid");
+  return logins;
 }
 
 /** @returns what is wrong with a private key, or null; the key itself is in no answer. */

@@ -70,6 +70,8 @@ describe("settings", () => {
     [{ WEBHOOK_SECRET_PREVIOUS: "short" }, /^WEBHOOK_SECRET_PREVIOUS is weak/],
     [{ GITHUB_API_URL: "http://git.example.com" }, /^GITHUB_API_URL is not an https address/],
     [{ GITHUB_API_URL: "nonsense" }, /^GITHUB_API_URL is not an https address/],
+    [{ QUORUM_ACCOUNTS: "octo/hello" }, /^QUORUM_ACCOUNTS is not valid/],
+    [{ QUORUM_ACCOUNTS: "," }, /^QUORUM_ACCOUNTS is not valid/],
     [{ QUORUM_WRITE_SPACING_MS: "fast" }, /^QUORUM_WRITE_SPACING_MS/],
   ])("%j is refused in one line", (more, words) => {
     const settings = read(more);

@@ -9,7 +9,8 @@ import {
   type Finding,
   type Purpose,
 } from "../../core/report/terminal/doctor.ts";
-import { knownAs } from "../../github/api/credentials.ts";
+import { readRegistration } from "../../github/api/credentials.ts";
+import { someOf } from "../../github/api/registration.ts";
 import { readSettings, variables as appVariables } from "../../github/settings.ts";
 import { openModel } from "../../openai/model.ts";
 import { selfCheck } from "../../openai/self-check.ts";
@@ -131,14 +132,20 @@ async function model(env: Environment): Promise<readonly Finding[]> {
   ];
 }
 
-/** Settings that are complete are tried: GitHub is asked who the app is. */
+/** Complete settings are tried: GitHub is asked who the app is and where it is installed. */
 async function app(env: Environment): Promise<Finding> {
   const settings = readSettings(env, (path) => readFileSync(path, "utf8"));
   if (settings.ok) {
     const { appId, apiUrl } = settings.value;
-    const known = await knownAs(settings.value, machineClock);
-    const lines = [known.ok ? `app ${appId} at ${apiUrl} is ${known.value}` : known.error];
-    return { name: "GitHub App", state: known.ok ? "good" : "bad", lines };
+    const read = await readRegistration(settings.value, machineClock);
+    if (!read.ok) return { name: "GitHub App", state: "bad", lines: [read.error] };
+    const { name, owner, installedOn, warnings } = read.value;
+    const lines = [
+      `app ${appId} at ${apiUrl} is ${name}`,
+      `owned by ${owner}; installed on ${someOf(installedOn) || "no account"}`,
+      ...warnings.map((warning) => `warning: ${warning}`),
+    ];
+    return { name: "GitHub App", state: "good", lines };
   }
   const begun = Object.keys(appVariables).some((name) => env[name]?.trim());
   const lines = [...settings.error, "only `npm start` needs them"];

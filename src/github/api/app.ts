@@ -3,6 +3,7 @@ import type { Octokit } from "@octokit/rest";
 import { z } from "zod";
 import { OutsideError, type Clock } from "../../engine/ports.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
+import { accountName, isAllowed, type Accounts } from "../accounts.ts";
 import * as answers from "./responses.ts";
 import { causeOf, type Log } from "../../engine/log.ts";
 import { archived, Denied, lacking } from "./denials.ts";
@@ -41,7 +42,9 @@ const attemptShape = z.object({
   event: z.string(),
 });
 
-const installations = z.array(z.object({ id: z.number(), suspended_at: z.string().nullish() }));
+const installations = z.array(
+  z.object({ id: z.number(), account: accountName, suspended_at: z.string().nullish() }),
+);
 
 const installationShape = z.object({
   id: z.number(),
@@ -118,10 +121,11 @@ interface Parts {
   readonly tokens: Tokens;
   readonly clock: Clock;
   readonly log: Log;
+  readonly accounts?: Accounts;
 }
 
 /** Every method throws OutsideError; all but redeliver only look. */
-export function makeAsApp({ octokit, tokens, clock, log }: Parts, appId: number): AsApp {
+export function makeAsApp({ octokit, tokens, clock, log, accounts }: Parts, appId: number): AsApp {
   const send = makeSend(octokit, clock);
 
   const asApp = async <T>(route: string, parameters: object, shape: z.ZodType<T>): Promise<T> =>
@@ -161,7 +165,7 @@ export function makeAsApp({ octokit, tokens, clock, log }: Parts, appId: number)
       const all = await pages((page) =>
         asApp("GET /app/installations", { per_page: perPage, page }, installations),
       );
-      const active = all.filter((one) => (one.suspended_at ?? null) === null);
+      const active = all.filter((one) => !one.suspended_at && isAllowed(accounts, one.account));
       const lists = [];
       for (const { id } of active) {
         try {
@@ -173,12 +177,17 @@ export function makeAsApp({ octokit, tokens, clock, log }: Parts, appId: number)
       }
       return lists.flat();
     },
-    locate: (ref) => locate(send, tokens, ref),
+    locate: (ref) => locate(send, tokens, accounts, ref),
   };
 }
 
 /** The name only suggests an installation; the id decides, since a name can be used again. */
-async function locate(send: Send, tokens: Tokens, ref: RepositoryRef): Promise<Installed> {
+async function locate(
+  send: Send,
+  tokens: Tokens,
+  accounts: Accounts,
+  ref: RepositoryRef,
+): Promise<Installed> {
   const suggested = await send(
     "GET /repos/{owner}/{repo}/installation",
     `bearer ${await tokens.app()}`,
@@ -191,6 +200,12 @@ async function locate(send: Send, tokens: Tokens, ref: RepositoryRef): Promise<I
   });
   const installation = suggested?.data.id ?? ref.installation;
   const found = await tokens.describe({ ...ref, installation });
+  if (!isAllowed(accounts, found.owner.login)) {
+    throw new Denied(
+      `The account ${found.owner.login} may not use this app: ask its operator to add the ` +
+        "account to QUORUM_ACCOUNTS, then comment `/quorum retry`.",
+    );
+  }
   if (found.archived === true) throw new Denied(archived);
   const missing = suggested ? missingFrom(suggested.data.permissions) : "";
   if (missing !== "") throw new Denied(lacking(missing));

@@ -1,33 +1,48 @@
-// Asks GitHub whether it knows the app by its number and its key: one request that changes nothing.
+// Asks GitHub who the app is and where it is installed, with requests that change nothing.
+import { z } from "zod";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import type { Clock } from "../../engine/ports.ts";
 import { httpFetch } from "../../http.ts";
-import * as answers from "./responses.ts";
 import { makeOctokit } from "./request.ts";
 import { readFailure, timeoutMs } from "./errors.ts";
+import { appShape, installationShape, registrationOf, type Registration } from "./registration.ts";
 import type { GithubSettings } from "../settings.ts";
 import { makeTokens } from "./tokens.ts";
 
+const perPage = 100;
+const pagesMax = 30;
+
 /**
- * Source: GitHub docs, "REST API endpoints for GitHub Apps", get the authenticated app.
- * @returns what GitHub calls the app, or a sentence about why it does not know it and what to do.
+ * Source: GitHub docs, "REST API endpoints for GitHub Apps", get the authenticated app and list
+ * its installations.
+ * @returns the registration, or a sentence about why GitHub does not show it and what to do.
  */
-export async function knownAs(
+export async function readRegistration(
   settings: GithubSettings,
   clock: Clock,
-): Promise<Result<string, string>> {
-  const { apiUrl, appId } = settings;
+): Promise<Result<Registration, string>> {
+  const { apiUrl, appId, accounts } = settings;
   const octokit = makeOctokit(apiUrl, settings.fetch ?? httpFetch);
-  const token = await makeTokens(settings, octokit, clock).app();
-  try {
-    const answer = await octokit.request("GET /app", {
-      headers: { authorization: `bearer ${token}` },
+  const tokens = makeTokens(settings, octokit, clock);
+  const get = async <T>(path: string, shape: z.ZodType<T>): Promise<T> => {
+    const answer = await octokit.request(`GET ${path}`, {
+      headers: { authorization: `bearer ${await tokens.app()}` },
       request: { signal: AbortSignal.timeout(timeoutMs) },
     });
-    const read = answers.self.safeParse(answer.data);
-    if (!read.success) return no(`${apiUrl} is not a GitHub API: check GITHUB_API_URL`);
-    return ok(read.data.slug ?? `app ${read.data.id}`);
+    return shape.parse(answer.data);
+  };
+  try {
+    const app = await get("/app", appShape);
+    const installations = [];
+    for (let page = 1; page <= pagesMax; page += 1) {
+      const path = `/app/installations?per_page=${perPage}&page=${page}`;
+      installations.push(...(await get(path, z.array(installationShape))));
+      if (installations.length < page * perPage) break;
+    }
+    return ok(registrationOf(app, installations, accounts));
   } catch (error) {
+    if (error instanceof z.ZodError)
+      return no(`${apiUrl} is not a GitHub API: check GITHUB_API_URL`);
     return no(because(readFailure(error), appId, apiUrl));
   }
 }

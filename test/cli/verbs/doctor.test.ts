@@ -94,7 +94,14 @@ describe("the doctor", () => {
     await forge.close();
     rmSync(dir, { recursive: true });
     const silent = await find({});
-    expect(good).toMatchObject({ state: "good", lines: [expect.stringMatching(/is our-quorum$/)] });
+    expect(good).toMatchObject({
+      state: "good",
+      lines: [
+        expect.stringMatching(/is our-quorum$/),
+        "owned by octo; installed on no account",
+        expect.stringMatching(/^warning: the app is not installed anywhere/),
+      ],
+    });
     const fits = /^GitHub rejected the key for app \d+: check that APP_ID/;
     expect(other).toMatchObject({ state: "bad", lines: [expect.stringMatching(fits)] });
     const none = /is unreachable \(ECONNREFUSED\): check GITHUB_API_URL/;
