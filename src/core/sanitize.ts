@@ -36,7 +36,7 @@ const value = "(?:\"[^\"]{0,2000}\"|'[^']{0,2000}'|[^\\s\"'<>=`]{1,300})";
 const attribute = String.raw`\s+[^\s"'<>/=]{1,60}(?:\s*=\s*${value})?`;
 const tag = String.raw`(?<tag><[a-zA-Z][\w-]{0,40}(?:${attribute}){1,30}\s*/?>)`;
 const unseenAttributes = new RegExp(
-  "\\s+(?:alt|title|style|hidden|placeholder|value|content|label|summary|aria-[\\w-]+|" +
+  "(?<!\\s)\\s+(?:alt|title|style|hidden|placeholder|value|content|label|summary|aria-[\\w-]+|" +
     `data-[\\w-]+|on[a-z]+)(?:\\s*=\\s*${value}|(?=[\\s/>]))`,
   "gi",
 );

@@ -21,7 +21,7 @@ export function symbolsIn(
     const ordinal = counts.get(name) ?? 0;
     counts.set(name, ordinal + 1);
     const span = spanWith(declarations, d, d.among ?? siblings, text);
-    const signature = text.slice(d.first.start, d.bodyStart).replace(/[\s=]+$/, "");
+    const signature = text.slice(d.first.start, d.bodyStart).replace(/(?<![\s=])[\s=]+$/, "");
     symbols.push({ name, ordinal, kind: d.kind, ...span, exported: d.exported, signature });
     for (const member of d.body === null ? [] : declarations.members(d, text)) {
       add(member, `${name}.`, d.body?.children ?? []);

@@ -54,7 +54,7 @@ export function issueRefusal(issue: IssueWords): string | null {
 export function isQuoted(quote: string, text: string): boolean {
   const parts = comparable(quote)
     .split(/\[\.{3}\]|\.{3,}/)
-    .map((part) => part.replace(/^[ .,;:。、]+|[ .,;:。、]+$/g, ""))
+    .map((part) => part.replace(/^[ .,;:。、]+|(?<![ .,;:。、])[ .,;:。、]+$/g, ""))
     .filter((part) => part !== "");
   if (!parts.some((part) => /[\p{L}\p{N}].*[\p{L}\p{N}]/u.test(part))) return false;
   const whole = comparable(text);

@@ -19,7 +19,7 @@ export function docLine(seen: Seen, symbol: SymbolSpan): string {
   const text = seen.text.slice(symbol.start, symbol.end);
   const at = Math.max(0, text.indexOf(symbol.signature));
   const above = text.slice(0, at).split("\n");
-  const lines = above.map((line) => line.replace(/^[\s/*#!-]+|[\s*/]+$/g, ""));
+  const lines = above.map((line) => line.replace(/^[\s/*#!-]+|(?<![\s*/])[\s*/]+$/g, ""));
   const said = lines.find((line) => /\p{L}/u.test(line) && !/^[@[]/.test(line));
   const body = text.slice(at + symbol.signature.length);
   return oneLine(said ?? docstring.exec(body)?.[1] ?? "");

@@ -42,5 +42,6 @@ export const declaredBy =
   };
 
 const word = String.raw`[A-Za-z_][\w$]*`;
+const fields = String.raw`(?:(?:\.|::|->)${word}){0,20}`;
 /** The source of a pattern for a variable, a field or the first item of a list. */
-export const place = String.raw`(?:[$@]{0,2}${word}(?:(?:\.|::|->)${word})*(?:\[0\])?)`;
+export const place = String.raw`(?:(?<![\w$])[$@]{0,2}${word}${fields}(?:\[0\])?)`;

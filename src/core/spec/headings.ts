@@ -14,7 +14,7 @@ const numbering =
   /^(?:(?:Appendix|Annex) ([A-Z])|(?:Section |§ ?)?((?:\d{1,4}|[A-Z]\.\d+)(?:\.\d+)*))[.:)]? +/u;
 
 function headingOf(at: number, level: number, text: string): Heading {
-  const words = text.trim().replace(/ +(?:#+|\{[#:][^{}]*\})$/u, "");
+  const words = text.trim().replace(/(?<! ) +(?:#+|\{[#:][^{}]*\})$/u, "");
   const [lead = "", letter, digits] = numbering.exec(words) ?? [];
   return { at, level, number: letter ?? digits ?? null, title: words.slice(lead.length) };
 }

@@ -94,7 +94,8 @@ function labelledIn(lines: readonly string[]): readonly Pointer[] | null {
 const isPointed = (path: string): boolean =>
   isDocument(path) || /\w\/$|\.(?:pdf|docx?)$/iu.test(path);
 
-const name = /\[[^\][]*\]\(<?([^()<>]+)>?\)|`([^`\n]+)`|["“]([^"”\n]+)["”]|[^\s,;()<>[\]*'"`“”]+/gu;
+const name =
+  /\[[^\][]*\]\(<?([^()<>]+)>?\)|`([^`\n]+)`|["“]([^"“”\n]+)["”]|[^\s,;()<>[\]*'"`“”]+/gu;
 const gitHubLink = /^https?:\/\/[^/]+\/[^/]+\/([^/]+)\/(blob|tree|raw)\/(.+)/u;
 
 /** Every word, link target and quoted name, read as a path. Links to other sites are left out. */

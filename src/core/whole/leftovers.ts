@@ -61,7 +61,7 @@ function keyOf({ seen, symbol }: Place, { tree, syntax }: Sources): string | nul
 function unused(place: Place, sources: Sources): readonly Leftover[] {
   const { seen, symbol } = place;
   // A decorator may register what it decorates.
-  const isDecorated = /^\s*@/mu.test(seen.text.slice(symbol.start, symbol.end));
+  const isDecorated = /^[ \t]*@/mu.test(seen.text.slice(symbol.start, symbol.end));
   if (implicit.test(symbol.name) || isDecorated || /\bdefault\b/u.test(symbol.signature)) return [];
   const rest = seen.text.slice(0, symbol.start) + seen.text.slice(symbol.end);
   if (rest.split(/[^\w$]+/u).includes(symbol.name)) return [];

@@ -60,7 +60,7 @@ export async function tryBrief(brief: Change, place: Workplace) {
 /** Whether a result lacks a name or a module that the unit neither mentions nor creates. */
 function staysMissing(result: string, unit: Unit, tree: Tree): boolean {
   const [, name, module] =
-    /(\w+)'? is not defined|(?:find module|module named) '(.*?)'/u.exec(result) ?? [];
+    /\b(\w+)'? is not defined|(?:find module|module named) '(.*?)'/u.exec(result) ?? [];
   const missing = name ?? module;
   if (missing === undefined || unitText(unit).includes(missing)) return false;
   const known = new Set<string>(tree.keys());

@@ -111,7 +111,7 @@ function lacksNewName(error: string, { unit, tree }: UnitContext): boolean {
     names(today.join(" ")),
     names([unit.does, unit.interface, ...unit.files].join(" ")),
   ];
-  const missing = /(?:named|import name|find module|undefined:) +\S+|\S+ undefined \(/gu;
+  const missing = /(?:named|import name|find module|undefined:) +\S+|(?<!\S)\S+ undefined \(/gu;
   const named = (error.match(missing) ?? [])
     .join(" ")
     .replace(/named|import name|find module|undefined/gu, "");

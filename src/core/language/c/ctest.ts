@@ -2,7 +2,7 @@
 import { failure, type FailureReader } from "../../runner/failure.ts";
 import { collect, numberIn, type Reader, type Status } from "../../runner/reader.ts";
 
-const line = /^ *(\d+)\/(\d+) Test +#\d+: (.+?) \.{3,}(.*?) +\d+\.\d+ sec\b/u;
+const line = /^ *(\d+)\/(\d+) Test +#\d+: (.+?) \.{3,}( *[^ .](?:.*?[^ ])??) +\d+\.\d+ sec\b/u;
 const summary = /^\d+% tests passed(?:, (\d+) tests? failed)? out of (\d+)$/u;
 
 /** Lines are numbered 1 … n in the order in which they end; disabled tests are not in the sum. */

@@ -28,7 +28,7 @@ export const modules: Modules = {
 
 /** `#ifndef A_H` above `#define A_H`: a header that is read once. */
 const guards = (node: SyntaxNode, text: string): boolean =>
-  /^#\s*(?:ifndef|if\s+!\s*defined)\s*\(?\s*(\w+)\)?\s*\n\s*#\s*define\s+\1\b/.test(
+  /^#\s*(?:ifndef|if\s+!\s*defined)[\s(]*(\w+)\)?[^\S\n]*\n\s*#\s*define\s+\1\b/.test(
     text.slice(node.start, node.end),
   );
 

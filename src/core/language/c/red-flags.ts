@@ -100,7 +100,7 @@ export const redFlags: FlagRules = {
   hasUnseenNames: (text, grammar) => grammar === "c" || systemHeader.test(text),
   mocks: [
     /\bwill_return\s*\(\s*(?:__wrap_)?(?<name>\w+)\s*,/,
-    /\b(?:EXPECT|ON)_CALL\s*\(\s*[^,;]*?(?<of>\w+)[\s)]*,\s*(?<name>\w+)\b/,
+    /\b(?:EXPECT|ON)_CALL\s*\([^,;]*?\b(?<of>\w+)[\s)]*,\s*(?<name>\w+)\b/,
   ],
   assertionErrors: /\(\s*\.\.\.\s*\)|Assert|Fail/,
   outlivesCall: declaredBy(

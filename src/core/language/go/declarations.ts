@@ -16,7 +16,7 @@ function fromStatement(node: SyntaxNode, text: string): readonly Declared[] {
   const function_ = node.type === "function_declaration";
   if (!function_ && node.type !== "method_declaration") return [];
   const name = textOf(childAt(node, "name"), text);
-  const owner = /([\p{L}_]\w*)\s*(?:\[[^\]]*\])?\s*\)$/u.exec(
+  const owner = /([\p{L}_]\w*)\s*(?:\[[^\][]*\]\s*)?\)$/u.exec(
     textOf(childAt(node, "receiver"), text),
   );
   const exported = isExported(name);

@@ -2,7 +2,8 @@
 import { asserted, failure, parts, type FailureReader } from "../../runner/failure.ts";
 import { collect, nested, numberIn, type Reader, type Status } from "../../runner/reader.ts";
 
-const line = /^\[\w+\] (\S+)\.(\S.*?) +(?:-- )?Time elapsed: [\d.,]+ s(?: <<< (FAILURE|ERROR)!)?$/u;
+const line =
+  /^\[\w+\] (\S+)\.(\S(?:.*?[^ ])??) +(?:-- )?Time elapsed: [\d.,]+ s(?: <<< (FAILURE|ERROR)!)?$/u;
 const sums =
   /^\[\w+\] Tests run: (\d+), Failures: (\d+), Errors: (\d+), Skipped: (\d+)(?:, Flakes: \d+)?$/u;
 const rerun = /^\[\w+\] +Run 2: /u;

@@ -13,8 +13,9 @@ import { eachRun } from "../../runner/in-turn.ts";
 import { readPytestXml, tracebacksInXml } from "./pytest-xml.ts";
 
 const words = "PASSED|FAILED|ERROR|SKIPPED|XFAIL|XPASS|RERUN";
-const verbose = new RegExp(`^(\\S.*?::.+?) (${words})(?: \\(.*\\))?(?: +\\[.*\\])?$`, "u");
-const spread = new RegExp(`^\\[gw\\d+\\] \\[ *\\d+%\\] (${words}) (\\S.*?::.+?) ?$`, "u");
+const nodeId = String.raw`\S(?:[^:]|:[^:])*::.+?`;
+const verbose = new RegExp(`^(${nodeId}) (${words})(?: \\(.*\\))?(?: +\\[.*\\])?$`, "u");
+const spread = new RegExp(`^\\[gw\\d+\\] \\[ *\\d+%\\] (${words}) (${nodeId}) ?$`, "u");
 /** A result interrupted by test output: another line could pass for it. */
 const broken = new RegExp(`(?:${words})(?: \\(.*\\))? +\\[ *\\d+%\\]$`, "u");
 /** With -s or `log_cli`, what a test prints comes between its name and its result. */

@@ -10,7 +10,7 @@ import {
 } from "../../runner/reader.ts";
 import { eachRun } from "../../runner/in-turn.ts";
 
-const begun = /^(\S.*?)#(\S.*?) = (.*)$/u;
+const begun = /^(\S(?:[^#\r]|# )*)#(\S.*?) = (.*)$/u;
 const ended = /\d\.\d\d s = ([.FES])$/u;
 const summary = /^(\d+) runs, \d+ assertions, (\d+) failures, (\d+) errors, (\d+) skips$/u;
 
@@ -57,7 +57,7 @@ function statusOf(letter: string): Status {
   return letter === "S" ? "skipped" : "failed";
 }
 
-const named = /^(\S.*?)#(\S.*?)(?: \[.*\])?:$/u;
+const named = /^(\S(?:[^#\r]|# )*)#(\S.*?)(?: \[.*\])?:$/u;
 
 /** Each is a Failure, which asserts, or an Error, which does not. */
 export const whyMinitest: FailureReader = (lines) =>

@@ -104,7 +104,7 @@ export const redFlags: FlagRules = {
   hasOptionalParentheses: true,
   bareSignature: /^def [^\s(]+$/,
   mocks: [
-    /\b(?<of>\w+)[\s)]*\.\s*to\s*\(?\s*receive\s*\(?\s*:(?<name>\w+)/,
+    /\b(?<of>\w+)[\s)]*\.\s*to[\s(]*receive[\s(]*:(?<name>\w+)/,
     /\b(?<of>\w+)\s*\.\s*(?:stubs|expects|stub)\s*\(?\s*:(?<name>\w+)/,
     /(?:\b(?<of>\w+)\s*\.\s*)?\bdefine_(?:singleton_)?method\s*\(?\s*:(?<name>\w+)/,
   ],

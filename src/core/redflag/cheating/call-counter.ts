@@ -82,7 +82,7 @@ const counts = new RegExp(
   [
     String.raw`(${place})(?:\s*\+=\s*1\b|\+\+)`,
     String.raw`\+\+\s*(${place})`,
-    String.raw`(${place})\s*=\s*\1?(${place})\s*\+\s*1\b`,
+    String.raw`(${place})\s*=\s*(${place})\s*\+\s*1\b`,
     String.raw`(${place})\s*\.\s*(?:${anyOf(patternsOf("incrementMethods")).source}|increment)\b`,
     ...patternsOf("increments").map(({ source }) => source),
   ].join("|"),

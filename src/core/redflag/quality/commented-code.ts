@@ -15,7 +15,7 @@ const statementsMin = 2;
 const shapes: readonly RegExp[] = [
   /[;{}]\s*$/,
   /^\s*(?:(?:const|let|var|auto|int|val)\s+)?[\w.$[\]]+\s*(?:[-+*/|&:]?=|:=)\s*\S/,
-  /^\s*[\w.$!]+\([^()]*(?:\([^()]*\))?[^()]*\)\s*;?\s*$/,
+  /^\s*[\w.$!]+\([^()]*(?:\([^()]*\)[^()]*)?\)\s*(?:;\s*)?$/,
   /^\s*(?:return|raise|throw|await|yield)\s+[\w.$]+[[(.]/,
   /^\s*(?:if|for|while|elif|def|class)\b.*:\s*$/,
 ];

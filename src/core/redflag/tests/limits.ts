@@ -117,7 +117,7 @@ function compared(node: SyntaxNode, parsed: ParsedText): readonly Limit[] {
 
 /** `abs(a - b) < 1e-9`. */
 function distance(text: string): readonly Limit[] {
-  const shape = /\bf?abs\b[^<>]*[<>]=?\s*([\d._]+(?:e-?\d+)?\w*)\)?$/i;
+  const shape = /\bf?abs\b[^<>]*[<>]=?\s*([\d._][\w.]*(?:e-\d\w*)?)\)?$/i;
   const value = quantityOf(shape.exec(text)?.[1] ?? "");
   return value === null ? [] : [{ by: "abs", value, looser: "greater" }];
 }

@@ -11,7 +11,7 @@ import {
 import { inTurn, rangesOf } from "../../../runner/in-turn.ts";
 import { failuresIn, jestDocuments, reportOf } from "./json.ts";
 
-const header = /^(?: *|\S.*?)(?:PASS|FAIL) {1,2}(\S.*?)(?: \(\d[^)]*\))?$/u;
+const header = /^(?: *|\S.*?)(?:PASS|FAIL) {1,2}(\S.*?)(?: \(\d[^()]*\))?$/u;
 const test = /^( {2,})([✓✔√✕×○✎]) (?:(?:skipped|todo) )?(.*?)(?: \(\d+(?:\.\d+)? m?s\))?$/u;
 const summary = /^Tests: +(.+), (\d+) total$/u;
 

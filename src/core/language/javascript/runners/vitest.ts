@@ -14,7 +14,7 @@ import { failuresIn, jestDocuments, nameMax, reportOf } from "./json.ts";
 
 const test = /^(?:\S.*?)? ([✓✔×↓□]) (.+)$/su;
 /** Duration, retries, repeats and memory use, which differ between runs. */
-const measured = /(?: \(re\w+ x\d+\))*(?: \d+ ?ms)?(?: \(re\w+ x\d+\))*(?: \d+ MB heap used)?$/u;
+const measured = /(?: \(re\w+ x\d+\))*(?: \d+ ?ms(?: \(re\w+ x\d+\))*)?(?: \d+ MB heap used)?$/u;
 const summary = /^ +Tests {2}(.+) \((\d+)\)$/u;
 
 /** Lines are `file > suite > name`; blocks that a test printed are skipped; counts must agree. */
@@ -52,7 +52,7 @@ const whyText: FailureReader = (lines) => {
   const start = lines.findIndex((line) => /^⎯+ Failed (?:Tests|Suites) \d+ ⎯+$/u.test(line));
   if (start < 0) return [];
   const named = (line: string): string | null =>
-    / ?FAIL {2}(?:\|.*?\| )?(.+)$/u.exec(line)?.[1] ?? null;
+    / ?FAIL {2}(?:\|[^|]*\| )?(.+)$/u.exec(line)?.[1] ?? null;
   const found = parts(lines.slice(start), named, (line) => /^⎯+\[\d+\/\d+\]⎯$/u.test(line));
   let shared: readonly string[] = [];
   const fromLast = found.toReversed().map(({ head, lines: own }) => {

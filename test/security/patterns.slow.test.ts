@@ -1,0 +1,68 @@
+// Checks Quorum's own regular expressions for catastrophic backtracking, with recheck.
+import { execFileSync } from "node:child_process";
+import { createRequire } from "node:module";
+import { expect, it } from "vitest";
+import { z } from "zod";
+import { top } from "../tidy/source.ts";
+
+const recheck: { check(source: string, flags: string, limits: object): Promise<unknown> } =
+  createRequire(import.meta.url)("recheck");
+
+/** Any other verdict, such as `unknown`, fails the test. */
+const verdicts = z.discriminatedUnion("status", [
+  z.object({ status: z.literal("safe") }),
+  z.object({
+    status: z.literal("vulnerable"),
+    complexity: z.object({ degree: z.number().default(Infinity) }),
+    attack: z.object({ pattern: z.string() }),
+  }),
+]);
+
+/** Limits in steps, not in time, so that the verdicts are the same on any machine. */
+const limits = {
+  maxAttackStringSize: 1500,
+  attackLimit: 20_000_000,
+  maxNFASize: 5000,
+  maxPatternSize: 300,
+  maxIteration: 1,
+  maxInitialGenerationSize: 50,
+  maxGenerationSize: 10,
+  mutationSize: 10,
+  crossoverSize: 5,
+  timeout: null,
+  seedingTimeout: null,
+  incubationTimeout: null,
+  attackTimeout: null,
+};
+
+/** Worse than quadratic time takes two unbounded repetitions, or a repeated group. */
+function isSuspect(source: string): boolean {
+  const operators = source.replace(/\\[^]|\[(?:\\[^]|[^\]\\])*\]/g, "x");
+  return /\)[*+{]/.test(operators) || operators.split(/[*+]|,\}/).length > 2;
+}
+
+/** @returns an input that takes worse than quadratic time, or null if none is found. */
+async function attackOn(source: string, flags: string): Promise<string | null> {
+  if (!isSuspect(source)) return null;
+  const verdict = verdicts.parse(await recheck.check(source, flags, limits));
+  return verdict.status === "safe" || verdict.complexity.degree < 3 ? null : verdict.attack.pattern;
+}
+
+it.each(["^(a+)+$", "^(a|a)*$", "a*b?a*$", String.raw`^(?=a)(\w+\s?)*$`, "(?<!b)a*b?a*$"])(
+  "finds the slow input for %s",
+  async (source) => expect(await attackOn(source, "")).not.toBeNull(),
+);
+
+it("finds no pattern that takes cubic or exponential time", async () => {
+  const printed = execFileSync(process.execPath, ["test/security/patterns.ts"], { cwd: top });
+  const patterns = z
+    .array(z.object({ source: z.string(), flags: z.string(), at: z.string() }))
+    .parse(JSON.parse(printed.toString()));
+  expect(patterns.length).toBeGreaterThan(1000);
+  const slow: string[] = [];
+  for (const { source, flags, at } of patterns) {
+    const attack = await attackOn(source, flags);
+    if (attack !== null) slow.push(`${at} is slow for ${attack}`);
+  }
+  expect(slow).toEqual([]);
+});
