@@ -196,8 +196,9 @@ function prepare(db: DatabaseSync) {
       "update inbox set state = 'new', tries = 0, due = ?, payload = ? " +
         "where semantic = ? and state = 'dead'",
     ),
+    // SQLite compiles a statement again whenever a bare `limit ?` is bound.
     due: db.prepare(
-      "select delivery, due from inbox where state = 'new' and due <= ? order by due limit ?",
+      "select delivery, due from inbox where state = 'new' and due <= ? order by due limit ? + 0",
     ),
     read: db.prepare("select delivery, event, payload, at, tries from inbox where delivery = ?"),
     tried: db.prepare("update inbox set tries = tries + 1 where delivery = ?"),
