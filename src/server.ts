@@ -2,7 +2,7 @@
 import { createServer } from "node:http";
 import type { Handler } from "./github/ingress.ts";
 
-interface HttpServer {
+export interface HttpServer {
   readonly url: string;
   /** Takes nothing new, lets the answers in progress out, and hangs up on who stays connected. */
   close(): Promise<void>;

@@ -1,10 +1,9 @@
 // A process that only receives deliveries. It prints its address, then a line for each new one.
 import { fdatasyncSync, openSync, writeSync } from "node:fs";
-import { machineClock } from "../../src/clock.ts";
-import { makeIngress, type Handler } from "../../src/github/ingress.ts";
+import { openEndpoint } from "../../src/endpoint.ts";
+import type { Handler } from "../../src/github/ingress.ts";
 import { openLog } from "../../src/log.ts";
 import { openServer } from "../../src/server.ts";
-import { openInbox } from "../../src/sqlite/inbox.ts";
 
 /** The least that a durable answer takes: no signature, no parsing, no database, no log. */
 function appending(path: string): Handler {
@@ -23,20 +22,13 @@ function appending(path: string): Handler {
   };
 }
 
-const storing = (path: string, secret: string): Handler =>
-  makeIngress({
-    secrets: [secret],
-    inbox: openInbox(path),
-    clock: machineClock,
-    log: openLog("silent", null),
-    arrived: () => console.log("stored"),
-    unready: () => null,
-  });
-
 if (import.meta.main) {
-  const [kind, path = "", secret = ""] = process.argv.slice(2);
-  const handler = kind === "floor" ? appending(path) : storing(path, secret);
-  console.log((await openServer(handler, "127.0.0.1", 0)).url);
+  const [kind, file = "", secret = ""] = process.argv.slice(2);
+  const settings = { host: "127.0.0.1", port: 0, secrets: [secret], inboxFile: file };
+  const server = await (kind === "floor"
+    ? openServer(appending(file), settings.host, 0)
+    : openEndpoint(settings, openLog("silent", null), () => console.log("stored")));
+  console.log(server.url);
   // Never outlives the process that started it.
   process.stdin.resume().on("end", () => process.exit());
 }
