@@ -20,6 +20,7 @@ export const operations: readonly string[] = [
   `GET ${R}/branches`,
   `GET ${R}/branches/{branch}`,
   `GET ${R}/rules/branches/{branch}`,
+  `GET ${R}/rulesets/{ruleset_id}`,
   `GET ${R}/collaborators/{username}/permission`,
   `GET ${R}/contents/{path}`,
   `GET ${R}/compare/{basehead}`,
@@ -80,9 +81,6 @@ export const operations: readonly string[] = [
   `PUT ${R}/pulls/{pull_number}/reviews/{review_id}/dismissals`,
 ];
 
-/** What REST has no operation for. */
-export const mutations: readonly string[] = ["markPullRequestReadyForReview"];
-
 export const events: readonly string[] = [
   "ping",
   "push",
@@ -116,6 +114,9 @@ export const events: readonly string[] = [
   "pull-request-labeled",
   "pull-request-unlabeled",
   "pull-request-ready-for-review",
+  "pull-request-enqueued",
+  "pull-request-dequeued",
+  "merge-group-checks-requested",
   "pull-request-review-submitted",
   "pull-request-review-dismissed",
   "check-run-created",

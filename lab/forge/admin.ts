@@ -33,6 +33,10 @@ import {
 } from "./issues.ts";
 import { mergePull, type Method } from "./merging.ts";
 import { deleteIssue, transferIssue } from "./moving.ts";
+import { mergePull } from "./merging.ts";
+import type { Method } from "./policy.ts";
+import { policyOf } from "./policy-admin.ts";
+import { deleteIssue, rename, transferIssue } from "./moving.ts";
 import { addReview, dismissReview, openPull, type PullDraft, type ReviewEvent } from "./pulls.ts";
 import { notFound } from "./refusal.ts";
 import type { ApiRecord } from "./server.ts";
@@ -112,6 +116,7 @@ export function makeAdmin(parts: AdminParts) {
     ...contentOf(act),
     ...issuesOf(act),
     ...pullsOf(act),
+    ...policyOf(act, pullOf),
     /** Every delivery, newest first. */
     deliveries: (): readonly Delivery[] => outbox.log(),
     /** Sends a delivery again under its old GUID. Throws 404 for an unknown one. */

@@ -65,7 +65,7 @@ export function note(
   scene: Scene,
   issue: Issue,
   event: IssueEvent["event"],
-  more: Partial<Pick<IssueEvent, "label" | "rename">> = {},
+  more: Partial<Pick<IssueEvent, "label" | "rename" | "commit">> = {},
 ): void {
   const { world, actor } = scene;
   const what = { label: null, rename: null, ...more };

@@ -4,13 +4,13 @@ import { commitsBetween, mergeTrees } from "./diffs.ts";
 import { pullEvent, type Scene } from "./events.ts";
 import { closeNamed } from "./issues.ts";
 import { readCommit, writeCommit, type Commit, type Person } from "./objects.ts";
+import type { Method } from "./policy.ts";
 import { noreply } from "./present/commit.ts";
 import { branchMoved, markMerged } from "./pushes.ts";
 import { moveRef, readBranch } from "./refs.ts";
 import { Refusal, notFound, unprocessable } from "./refusal.ts";
+import { checkMerge } from "./rules.ts";
 import type { Pull, User } from "./store.ts";
-
-export type Method = "merge" | "squash" | "rebase";
 
 interface MergeOrder {
   readonly method: Method;
@@ -42,12 +42,19 @@ export async function mergePull(scene: Scene, pull: Pull, order: MergeOrder): Pr
   if (order.sha !== null && order.sha !== pull.headSha) {
     throw new Refusal(409, "Head branch was modified. Review and try the merge again.");
   }
+  await checkMerge(scene.repository, scene.actor.app, pull, order.method);
   const base = await readBranch(dir, pull.baseRef);
   if (base === null) throw notMergeable();
   const commit = await landing(scene, pull, base, order);
   if (!(await moveRef(dir, `refs/heads/${pull.baseRef}`, commit, base))) {
     throw new Refusal(409, "Base branch was modified. Review and try the merge again.");
   }
+  await landed(scene, pull, base, commit);
+  return commit;
+}
+
+/** What follows when the base branch has moved from `base` to the pull request's merge. */
+export async function landed(scene: Scene, pull: Pull, base: string, commit: string) {
   pull.baseSha = base;
   markMerged(scene, pull, commit);
   await branchMoved(scene, { branch: pull.baseRef, before: base, after: commit });
@@ -55,7 +62,6 @@ export async function mergePull(scene: Scene, pull: Pull, order: MergeOrder): Pr
   if (pull.baseRef === scene.repository.defaultBranch) {
     await closeNamed(scene, [pull.issue.body ?? ""]);
   }
-  return commit;
 }
 
 async function landing(scene: Scene, pull: Pull, base: string, order: MergeOrder): Promise<string> {

@@ -3,7 +3,8 @@ import { isAncestor } from "./ancestry.ts";
 import { mergeBase } from "./diffs.ts";
 import { pullEvent, reviewEvent, type Scene } from "./events.ts";
 import { addIssue, checkBody, closeIssue, reopenIssue } from "./issues.ts";
-import { readBranch } from "./refs.ts";
+import { ownersOf } from "./owners.ts";
+import { readBranch, seenRef } from "./refs.ts";
 import { invalid, unprocessable } from "./refusal.ts";
 import { same, type Pull, type Repository, type Review } from "./store.ts";
 import { id } from "./world.ts";
@@ -40,7 +41,10 @@ export async function openPull(scene: Scene, draft: PullDraft): Promise<Pull> {
   const { world, repository } = scene;
   if (draft.title.trim() === "") throw invalid("PullRequest", "title", "missing_field");
   checkBody("PullRequest", draft.body);
-  const { branch, head, base } = await ends(repository, draft);
+  if (draft.draft && repository.policy?.withoutDrafts) {
+    throw unprocessable("Draft pull requests are not supported in this repository.");
+  }
+  const { branch, head, base } = await ends(scene, draft);
   if (openPulls(repository).some((one) => one.headRef === branch && one.baseRef === draft.base)) {
     const label = `${repository.owner.login}:${branch}`;
     const message = `A pull request already exists for ${label}.`;
@@ -61,18 +65,22 @@ export async function openPull(scene: Scene, draft: PullDraft): Promise<Pull> {
     reviews: [],
   };
   issue.pull = pull;
+  if (!pull.draft) pull.requested = await ownersOf(repository, pull);
   await pullEvent(scene, pull, "opened");
   return pull;
 }
 
+/** A branch that was created moments ago is not known here yet. */
 async function ends(
-  repository: Repository,
+  { world, repository }: Scene,
   draft: { readonly head: string; readonly base: string },
 ): Promise<{ branch: string; head: string; base: string }> {
   const branch = headBranch(repository, draft.head);
-  const head = branch === null ? null : await readBranch(repository.dir, branch);
+  const read = async (name: string) =>
+    (await seenRef(world, repository, `refs/heads/${name}`)) && readBranch(repository.dir, name);
+  const head = branch === null ? null : await read(branch);
   if (branch === null || head === null) throw invalid("PullRequest", "head", "invalid");
-  const base = await readBranch(repository.dir, draft.base);
+  const base = await read(draft.base);
   if (base === null) throw invalid("PullRequest", "base", "invalid");
   if (await isAncestor(repository.dir, head, base)) {
     const message = `No commits between ${draft.base} and ${branch}`;
@@ -92,8 +100,7 @@ export async function editPull(scene: Scene, pull: Pull, edit: PullEdit): Promis
   }
   checkBody("PullRequest", edit.body);
   const rebased = edit.base !== undefined && edit.base !== pull.baseRef ? edit.base : null;
-  const base =
-    rebased === null ? null : await ends(scene.repository, { head: pull.headRef, base: rebased });
+  const base = rebased === null ? null : await ends(scene, { head: pull.headRef, base: rebased });
   const title = edit.title ?? issue.title;
   const body = edit.body === undefined ? issue.body : edit.body;
   const changes = {
@@ -132,6 +139,7 @@ async function reopenPull(scene: Scene, pull: Pull): Promise<void> {
 export async function markReady(scene: Scene, pull: Pull): Promise<void> {
   if (!pull.draft) return;
   pull.draft = false;
+  pull.requested = await ownersOf(scene.repository, pull);
   pull.issue.updatedAt = scene.world.now();
   await pullEvent(scene, pull, "ready_for_review");
 }

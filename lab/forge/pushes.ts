@@ -127,10 +127,15 @@ async function followHead(
   await pullEvent(scene, pull, "synchronize", { before: before ?? zero, after });
 }
 
-/** A head that arrived in its base by another way counts as merged; a base that went closes. */
+/**
+ * A head that arrived in its base by another way counts as merged; a base that went closes.
+ * Source: GitHub docs, "About pull request merges", indirect merges.
+ */
 async function followBase(scene: Scene, pull: Pull, after: string | null): Promise<void> {
   if (after === null) return await closeIssue(scene, pull.issue, null);
-  if (!(await isAncestor(scene.repository.dir, pull.headSha, after))) return;
+  const { dir, policy, defaultBranch } = scene.repository;
+  if (policy?.indirectMerges === "default branch" && pull.baseRef !== defaultBranch) return;
+  if (!(await isAncestor(dir, pull.headSha, after))) return;
   markMerged(scene, pull, after);
   await pullEvent(scene, pull, "closed");
 }
@@ -139,6 +144,6 @@ export function markMerged(scene: Scene, pull: Pull, commit: string): void {
   pull.mergedAt = scene.world.now();
   pull.mergedBy = scene.actor.user;
   pull.mergeCommit = commit;
-  note(scene, pull.issue, "merged");
+  note(scene, pull.issue, "merged", { commit });
   markClosed(scene, pull.issue, null);
 }

@@ -1,6 +1,8 @@
 // Names in a repository: looked up, listed, and moved only by compare-and-swap.
 import { gitRun, git } from "./git.ts";
 import { findObject } from "./object-reader.ts";
+import type { Repository } from "./store.ts";
+import { visible, type World } from "./world.ts";
 
 interface Ref {
   readonly name: string;
@@ -13,6 +15,17 @@ const zero = "0".repeat(40);
 /** @returns where a full ref name stands, or null. */
 export const readRef = async (dir: string, name: string): Promise<string | null> =>
   (await findObject(dir, name))?.sha ?? null;
+
+/** Where a ref stands as a lagging read sees it. */
+export async function seenRef(
+  world: World,
+  repository: Repository,
+  name: string,
+): Promise<string | null> {
+  const move = repository.moves.get(name);
+  if (move !== undefined && !visible(world, move.at)) return move.before;
+  return await readRef(repository.dir, name);
+}
 
 export const readBranch = (dir: string, branch: string): Promise<string | null> =>
   readRef(dir, `refs/heads/${branch}`);

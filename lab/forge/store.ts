@@ -1,5 +1,6 @@
 // What the forge knows besides git's objects and refs: accounts, apps, issues, pulls, checks. Plain
 // data throughout, so that it can be kept.
+import type { Policy, QueueEntry } from "./policy.ts";
 
 /** What somebody may do in a repository, ascending. */
 const levels = ["none", "read", "triage", "write", "maintain", "admin"] as const;
@@ -73,6 +74,8 @@ export interface IssueEvent {
   readonly at: number;
   readonly label: Label | null;
   readonly rename: { readonly from: string; readonly to: string } | null;
+  /** Of a merge. */
+  readonly commit?: string;
 }
 
 export interface Issue {
@@ -116,6 +119,13 @@ export interface Pull {
   mergedBy: User | null;
   mergeCommit: string | null;
   readonly reviews: Review[];
+  /** Logins of the code owners who were asked to review. */
+  requested?: readonly string[];
+  /** It has a review conversation that is not resolved. */
+  unresolved?: boolean;
+  /** The environments that its head was deployed to. */
+  deployed?: readonly string[];
+  queued?: QueueEntry;
 }
 
 export interface Review {
@@ -205,6 +215,7 @@ export interface Repository {
   dir: string;
   readonly createdAt: number;
   pushedAt: number;
+  policy?: Policy;
   readonly labels: Label[];
   readonly issues: Map<number, Issue>;
   /** Numbers whose issues are gone: where each is now, or null when it was deleted. */

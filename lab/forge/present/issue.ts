@@ -122,7 +122,7 @@ export function presentIssueEvent(
     url: `${repositoryUrl(world, repository)}/issues/events/${one.id}`,
     actor: presentUser(world, one.actor.user),
     event: one.event,
-    commit_id: null,
+    commit_id: one.commit ?? null,
     commit_url: null,
     created_at: iso(one.at),
     performed_via_github_app: via(world, one.actor),

@@ -10,6 +10,7 @@ import { pullsRoutes } from "./pulls.ts";
 import { rateRoutes } from "./rate.ts";
 import { refRoutes } from "./refs.ts";
 import { repositoryRoutes } from "./repositories.ts";
+import { rulesRoutes } from "./rules.ts";
 import { subIssuesRoutes } from "./sub-issues.ts";
 
 const literals = (route: Route): number =>
@@ -19,6 +20,7 @@ export const routes: readonly Route[] = [
   ...appRoutes,
   ...rateRoutes,
   ...repositoryRoutes,
+  ...rulesRoutes,
   ...gitRoutes,
   ...refRoutes,
   ...issuesRoutes,

@@ -1,63 +1,135 @@
-// The GraphQL that has no REST counterpart: ending a draft, and reading many blobs at once.
+// The GraphQL that has no REST counterpart. Each operation is recognized by a field that it names.
 import { z } from "zod";
-import { actorOf, checkAccess, reads, writes } from "../access.ts";
+import { actorOf, checkAccess, reads, writes, type Demand } from "../access.ts";
+import type { Scene } from "../events.ts";
+import type { JsonObject } from "../json.ts";
 import { readBlob } from "../objects.ts";
 import { markReady } from "../pulls.ts";
+import { dequeue, enqueue } from "../queue.ts";
+import { readBranch } from "../refs.ts";
 import { Refusal } from "../refusal.ts";
 import { answer, open, type Answer, type Request, type Route } from "../route.ts";
+import { methodsOf, rulesOn, unmet } from "../rules.ts";
+import { repositoryOnceNamed } from "../moving.ts";
+import { repositoryByName, type Pull, type Repository } from "../store.ts";
 import { inTurn, nodeId } from "../world.ts";
 
 const shape = z.object({
   query: z.string(),
   variables: z.record(z.string(), z.unknown()).default({}),
 });
+type Asked = z.output<typeof shape>;
+type Operation = (request: Request, asked: Asked) => Promise<JsonObject>;
 
-const failed = (message: string, type: string): Answer =>
-  answer({ data: null, errors: [{ type, message }] });
-
-async function blobs(request: Request, { query, variables }: z.output<typeof shape>) {
-  const found = [...request.world.store.repositories.values()].find(
-    ({ owner, name }) => owner.login === variables["owner"] && name === variables["name"],
-  );
-  if (!found) return failed("Could not resolve to a Repository.", "NOT_FOUND");
-  request.demanding(reads("contents"));
-  checkAccess(request.caller, found, reads("contents"));
-  const repository: Record<string, { text: string | null } | null> = {};
-  for (const [, alias = "", id = ""] of query.matchAll(/(\w+): object\(oid: "(\w+)"\)/g)) {
-    const bytes = await readBlob(found.dir, id);
-    repository[alias] = bytes && { text: bytes.includes(0) ? null : bytes.toString() };
+function demand(request: Request, repository: Repository, demands: readonly Demand[]): void {
+  for (const one of demands) {
+    request.demanding(one);
+    checkAccess(request.caller, repository, one);
   }
-  return answer({ data: { repository } });
 }
 
-async function respond(request: Request): Promise<Answer> {
-  const { world, caller } = request;
-  const read = shape.safeParse(request.body);
-  if (read.data?.query.includes("... on Blob")) return await blobs(request, read.data);
-  if (!read.success || !read.data.query.includes("markPullRequestReadyForReview")) {
-    return failed(
-      "This forge answers markPullRequestReadyForReview and blobs only.",
-      "UNDEFINED_FIELD",
-    );
-  }
-  const ids = Object.values(read.data.variables);
-  for (const repository of world.store.repositories.values()) {
-    for (const { pull } of repository.issues.values()) {
-      if (pull === null || !ids.includes(nodeId("PullRequest", pull.id))) continue;
-      const demand = writes("pull_requests");
-      request.demanding(demand);
-      try {
-        checkAccess(caller, repository, demand);
-      } catch (error) {
-        if (!(error instanceof Refusal)) throw error;
-        return failed(error.message, "FORBIDDEN");
+const query =
+  (needs: Demand, resolve: (found: Repository, asked: Asked) => Promise<JsonObject>): Operation =>
+  async (request, asked) => {
+    const { store } = request.world;
+    const [owner, name] = [String(asked.variables["owner"]), String(asked.variables["name"])];
+    const found = repositoryByName(store, owner, name) ?? repositoryOnceNamed(store, owner, name);
+    if (!found) throw new Refusal(404, "Could not resolve to a Repository.");
+    demand(request, found, [needs]);
+    return { repository: await resolve(found, asked) };
+  };
+
+/** These need `contents: write` as well. Source for the first: cli/cli, discussion 6924. */
+const changesPull = [writes("pull_requests"), writes("contents")];
+
+function mutation(name: string, job: (scene: Scene, pull: Pull, asked: Asked) => Promise<void>) {
+  const operation: Operation = async (request, asked) => {
+    const { world, caller } = request;
+    for (const repository of world.store.repositories.values()) {
+      for (const { pull } of repository.issues.values()) {
+        if (pull === null || asked.variables["id"] !== nodeId("PullRequest", pull.id)) continue;
+        demand(request, repository, changesPull);
+        const scene = { world, repository, actor: actorOf(caller) };
+        await inTurn(repository, () => job(scene, pull, asked));
+        return { [name]: { clientMutationId: null } };
       }
-      const scene = { world, repository, actor: actorOf(caller) };
-      await inTurn(repository, () => markReady(scene, pull));
-      return answer({ data: { markPullRequestReadyForReview: { clientMutationId: null } } });
     }
+    throw new Refusal(404, "Could not resolve to a node with the global id.");
+  };
+  return { [name]: operation };
+}
+
+async function blobs({ dir }: Repository, asked: Asked): Promise<JsonObject> {
+  const found: Record<string, { text: string | null } | null> = {};
+  for (const [, alias = "", id = ""] of asked.query.matchAll(/(\w+): object\(oid: "(\w+)"\)/g)) {
+    const bytes = await readBlob(dir, id);
+    found[alias] = bytes && { text: bytes.includes(0) ? null : bytes.toString() };
   }
-  return failed("Could not resolve to a node with the global id.", "NOT_FOUND");
+  return found;
+}
+
+/** Classic branch protection, as those who are not administrators see it. */
+async function protection(repository: Repository, { variables }: Asked): Promise<JsonObject> {
+  const branch = String(variables["branch"]);
+  const all = rulesOn(repository, branch);
+  const classic = all.find((one) => one.classic);
+  const methods = methodsOf(repository);
+  const refUpdateRule = classic && {
+    requiredApprovingReviewCount: classic.pullRequest ? (classic.pullRequest.approvals ?? 0) : null,
+    requiredStatusCheckContexts: classic.checks ?? [],
+    requiresCodeOwnerReviews: classic.pullRequest?.codeOwners ?? false,
+    requiresConversationResolution: classic.pullRequest?.conversations ?? false,
+    requiresLinearHistory: classic.linearHistory ?? false,
+    requiresSignatures: classic.signatures ?? false,
+  };
+  const exists = (await readBranch(repository.dir, branch)) !== null;
+  return {
+    mergeCommitAllowed: methods.includes("merge"),
+    squashMergeAllowed: methods.includes("squash"),
+    rebaseMergeAllowed: methods.includes("rebase"),
+    mergeQueue: all.some((one) => one.mergeQueue) ? { id: nodeId("MergeQueue", branch) } : null,
+    ref: exists ? { refUpdateRule: refUpdateRule ?? null } : null,
+  };
+}
+
+async function mergeState(repository: Repository, { variables }: Asked): Promise<JsonObject> {
+  const pull = repository.issues.get(Number(variables["number"]))?.pull;
+  if (!pull) throw new Refusal(404, "Could not resolve to a PullRequest.");
+  const isBlocked = (await unmet(repository, pull)).length > 0;
+  return {
+    pullRequest: {
+      closed: pull.issue.state === "closed",
+      isInMergeQueue: pull.queued !== undefined,
+      mergeStateStatus: isBlocked ? "BLOCKED" : "CLEAN",
+    },
+  };
+}
+
+const operations: Readonly<Record<string, Operation>> = {
+  "... on Blob": query(reads("contents"), blobs),
+  refUpdateRule: query(reads("contents"), protection),
+  isInMergeQueue: query(reads("pull_requests"), mergeState),
+  ...mutation("markPullRequestReadyForReview", markReady),
+  ...mutation("enqueuePullRequest", (scene, pull, { variables }) =>
+    enqueue(scene, pull, variables["head"]),
+  ),
+  ...mutation("dequeuePullRequest", (scene, pull) => dequeue(scene, pull)),
+};
+
+const types: Readonly<Record<number, string>> = { 404: "NOT_FOUND", 422: "UNPROCESSABLE" };
+
+/** GraphQL's errors come with status 200. */
+async function respond(request: Request): Promise<Answer> {
+  try {
+    const asked = shape.safeParse(request.body).data;
+    const known = Object.entries(operations).find(([field]) => asked?.query.includes(field));
+    if (!asked || !known) throw new Refusal(422, "This forge does not know this operation.");
+    return answer({ data: await known[1](request, asked) });
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error;
+    const type = types[error.status] ?? "FORBIDDEN";
+    return answer({ data: null, errors: [{ type, message: error.message }] });
+  }
 }
 
 export const graphqlRoutes: readonly Route[] = [open("POST /graphql", respond)];

@@ -67,9 +67,14 @@ const pullRoutes: readonly Route[] = [
       return answer(await presentPull(doing.world, doing.repository, opened), 201);
     },
   ),
-  reading(pull, reads("pull_requests"), async ({ world, repository, params }) =>
-    answer(await presentPull(world, repository, pullIn(repository, params))),
-  ),
+  reading(pull, reads("pull_requests"), async ({ world, repository, params }) => {
+    const one = pullIn(repository, params);
+    // A pull request learns of a push to its branch moments later.
+    const move = repository.moves.get(`refs/heads/${one.headRef}`);
+    const lags = one.issue.state === "open" && move && !visible(world, move.at);
+    const headSha = (lags && move.before) || one.headSha;
+    return answer(await presentPull(world, repository, { ...one, headSha }));
+  }),
   writing(
     `PATCH ${pull}`,
     writes("pull_requests"),

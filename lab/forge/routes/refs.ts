@@ -2,16 +2,18 @@
 import { z } from "zod";
 import { reads, writes } from "../access.ts";
 import { isAncestor } from "../ancestry.ts";
-import { changedFiles, mergeBase } from "../diffs.ts";
+import { changedFiles } from "../diffs.ts";
 import type { Scene } from "../events.ts";
+import { git } from "../git.ts";
 import type { JsonObject } from "../json.ts";
 import { typeOf } from "../objects.ts";
 import { branchMoved } from "../pushes.ts";
-import { isRefName, listRefs, moveRef, readBranch, readRef } from "../refs.ts";
+import { isRefName, listRefs, moveRef, readBranch, readRef, seenRef } from "../refs.ts";
 import { forbidden, notFound, unprocessable } from "../refusal.ts";
 import { answer, nothing, reading, writing, type Route } from "../route.ts";
+import { checkPush } from "../rules.ts";
 import type { Repository } from "../store.ts";
-import { nodeId, repositoryUrl, visible, type World } from "../world.ts";
+import { nodeId, repositoryUrl, type World } from "../world.ts";
 
 const presentRef = (
   world: World,
@@ -26,14 +28,13 @@ const presentRef = (
   object: { sha, type, url: `${repositoryUrl(world, repository)}/git/${type}s/${sha}` },
 });
 
-/** Where a ref stands as a lagging read sees it. */
-async function seenRef(world: World, repository: Repository, name: string): Promise<string | null> {
-  const move = repository.moves.get(name);
-  if (move !== undefined && !visible(world, move.at)) return move.before;
-  return await readRef(repository.dir, name);
-}
+const workflowsAt = async (dir: string, commit: string): Promise<readonly string[]> =>
+  (await git(dir, ["ls-tree", "-r", commit, ".github/workflows/"])).split("\n").filter(Boolean);
 
-/** An app may change workflow files only with a permission of its own. */
+/**
+ * Without a permission of its own, an app may only push workflow files that some branch has with
+ * the same path and contents. Source: GitHub docs, "Scopes for OAuth apps", `workflow`.
+ */
 async function checkWorkflows(scene: Scene, before: string | null, after: string): Promise<void> {
   const { repository, actor, world } = scene;
   if (actor.app === null) return;
@@ -41,12 +42,13 @@ async function checkWorkflows(scene: Scene, before: string | null, after: string
     (one) => one.app === actor.app && one.repositories.has(repository),
   );
   if (granted?.permissions["workflows"] === "write") return;
-  const main = await readBranch(repository.dir, repository.defaultBranch);
-  const from = before ?? (main === null ? null : await mergeBase(repository.dir, main, after));
-  if (from === null) return;
-  const files = await changedFiles(repository.dir, from, after);
-  const touches = (path: string | null): boolean => path?.startsWith(".github/workflows/") ?? false;
-  if (files.some((file) => touches(file.path) || touches(file.before))) throw forbidden();
+  const { dir, defaultBranch } = repository;
+  const from = before ?? (await readBranch(dir, defaultBranch));
+  const touches = ({ path }: { path: string }) => path.startsWith(".github/workflows/");
+  if (from === null || !(await changedFiles(dir, from, after)).some(touches)) return;
+  const branches = await listRefs(dir, "refs/heads/");
+  const known = (await Promise.all(branches.map(({ sha }) => workflowsAt(dir, sha)))).flat();
+  if ((await workflowsAt(dir, after)).some((file) => !known.includes(file))) throw forbidden();
 }
 
 const branchOf = (name: string): string | null =>
@@ -58,12 +60,19 @@ async function land(
   before: string | null,
   after: string | null,
 ): Promise<void> {
+  const branch = branchOf(name);
+  if (branch !== null && after !== null) {
+    const pulls = [...scene.repository.issues.values()].flatMap(({ pull }) => pull ?? []);
+    if (pulls.some((pull) => pull.queued && pull.headRef === branch)) {
+      throw unprocessable("Branches that are queued for merging cannot be updated.");
+    }
+    await checkPush(scene.repository, scene.actor.app, { branch, before, after });
+  }
   if (!(await moveRef(scene.repository.dir, name, after, before))) {
     throw unprocessable(
       before === null ? "Reference already exists" : "Reference cannot be updated",
     );
   }
-  const branch = branchOf(name);
   if (branch !== null) await branchMoved(scene, { branch, before, after });
 }
 

@@ -57,7 +57,6 @@ const branchRoutes: readonly Route[] = [
       protection_url: `${self}/protection`,
     });
   }),
-  reading("/repos/{owner}/{repo}/rules/branches/{branch}", reads("metadata"), () => answer([])),
 ];
 
 async function commitAt(repository: Repository, sha: string): Promise<Commit> {

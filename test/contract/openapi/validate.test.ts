@@ -1,7 +1,7 @@
 // The contract itself: it covers exactly the forge's routes, and sees what is wrong.
 import { describe, expect, it } from "vitest";
 import { routes } from "../../../lab/forge/routes/all.ts";
-import { checkMutation, checkMutationAnswer } from "./graphql.ts";
+import { checkOperation, checkOperationAnswer } from "./graphql.ts";
 import {
   checkAnswer,
   checkRequest,
@@ -66,25 +66,25 @@ describe("a mutation", () => {
   const name = "markPullRequestReadyForReview";
 
   it("of GitHub's schema passes, with an answer that holds what was asked for", () => {
-    expect(checkMutation(ready())).toEqual([]);
+    expect(checkOperation(ready())).toEqual([]);
     const answer = { data: { [name]: { clientMutationId: null } } };
-    expect(checkMutationAnswer(ready(), answer)).toEqual([]);
-    expect(checkMutationAnswer(ready(), { data: null, errors: [{ message: "no" }] })).toEqual([]);
+    expect(checkOperationAnswer(ready(), answer)).toEqual([]);
+    expect(checkOperationAnswer(ready(), { data: null, errors: [{ message: "no" }] })).toEqual([]);
   });
 
   it.each([
-    [ready({ query: "{ viewer { login } }" }), /no mutation/],
-    [ready({ variables: {} }), /\$id is not given/],
-    [ready({}, "{ colour }"), /unknown field "colour"/],
-    [ready({}, "{ clientMutationId }", "String!"), /pullRequestId is ID!, not String!/],
-    [{ query: 1 }, /no mutation/],
+    [ready({ query: "{ viewer { colour } }" }), /Cannot query field "colour"/],
+    [ready({ variables: {} }), /"\$id" of required type/],
+    [ready({}, "{ colour }"), /Cannot query field "colour"/],
+    [ready({}, "{ clientMutationId }", "String!"), /expecting type "ID!"/],
+    [{ query: 1 }, /no query/],
   ])("%j is told", (body, problem) => {
-    expect(checkMutation(body).join()).toMatch(problem);
+    expect(checkOperation(body).join()).toMatch(problem);
   });
 
   it("with an answer of another shape is told", () => {
-    expect(checkMutationAnswer(ready(), { data: { [name]: {} } }).join()).toMatch(/answered/);
-    expect(checkMutationAnswer(ready(), {}).join()).toMatch(/neither/);
+    expect(checkOperationAnswer(ready(), { data: { [name]: {} } }).join()).toMatch(/answered/);
+    expect(checkOperationAnswer(ready(), {}).join()).toMatch(/neither/);
   });
 });
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { Ajv, type ValidateFunction } from "ajv";
 import addFormats from "ajv-formats";
 import { z } from "zod";
-import { checkMutation, checkMutationAnswer } from "./graphql.ts";
+import { checkOperation, checkOperationAnswer } from "./graphql.ts";
 
 const schema = z.union([z.boolean(), z.record(z.string(), z.unknown())]).nullable();
 const operation = z.object({
@@ -200,7 +200,7 @@ export function validatingRequests(
     const url = new URL(request.url);
     const sent = parseJson(await request.clone().text());
     const problems = isGraph(url.pathname)
-      ? checkMutation(sent)
+      ? checkOperation(sent)
       : checkRequest(request.method, url, sent);
     problems.forEach(onViolation);
     return await fetcher(input, init);
@@ -225,7 +225,7 @@ export function validatingFetch(
     const got = json ? parseJson(await response.clone().text()) : undefined;
     const problems =
       isGraph(url.pathname) && response.ok
-        ? checkMutationAnswer(parseJson(await request.text()), got)
+        ? checkOperationAnswer(parseJson(await request.text()), got)
         : checkAnswer(request.method, url, response.status, got);
     problems.forEach(onViolation);
     return response;

@@ -1,0 +1,32 @@
+// What people do about a repository's rules: they set them, satisfy them, and run the merge queue.
+import type { Scene } from "./events.ts";
+import type { Policy } from "./policy.ts";
+import { advance, dequeue, enqueue } from "./queue.ts";
+import type { Pull } from "./store.ts";
+
+type InRepository = <T>(
+  name: string,
+  as: null,
+  job: (scene: Scene) => Promise<T> | T,
+) => Promise<T>;
+
+/** All of it is done as the repository's owner. */
+export function policyOf(act: InRepository, pullOf: (scene: Scene, number: number) => Pull) {
+  const onPull =
+    <T>(job: (scene: Scene, pull: Pull) => Promise<T> | T) =>
+    (name: string, number: number): Promise<T> =>
+      act(name, null, (scene) => job(scene, pullOf(scene, number)));
+  return {
+    setPolicy: (name: string, policy: Policy): Promise<void> =>
+      act(name, null, ({ repository }) => void (repository.policy = policy)),
+    /** Opens or resolves a conversation, or records deployments. No webhook tells of it. */
+    amendPull: (name: string, number: number, change: Pick<Pull, "unresolved" | "deployed">) =>
+      onPull((_, pull) => void Object.assign(pull, change))(name, number),
+    requestedReviewers: onPull((_, pull) => pull.requested ?? []),
+    enqueue: onPull((scene, pull) => enqueue(scene, pull, pull.headSha)),
+    dequeue: onPull((scene, pull) => dequeue(scene, pull)),
+    /** The commit of a pull request's merge group; null when it is not in the queue. */
+    mergeGroup: onPull((_, pull) => pull.queued?.head ?? null),
+    advanceQueue: onPull(advance),
+  };
+}
