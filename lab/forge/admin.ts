@@ -31,12 +31,10 @@ import {
   reopenIssue,
   type IssueEdit,
 } from "./issues.ts";
-import { mergePull, type Method } from "./merging.ts";
-import { deleteIssue, transferIssue } from "./moving.ts";
 import { mergePull } from "./merging.ts";
 import type { Method } from "./policy.ts";
 import { policyOf } from "./policy-admin.ts";
-import { deleteIssue, rename, transferIssue } from "./moving.ts";
+import { deleteIssue, transferIssue } from "./moving.ts";
 import { addReview, dismissReview, openPull, type PullDraft, type ReviewEvent } from "./pulls.ts";
 import { notFound } from "./refusal.ts";
 import type { ApiRecord } from "./server.ts";

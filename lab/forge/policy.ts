@@ -3,7 +3,7 @@
 export type Method = "merge" | "squash" | "rebase";
 
 /** Source: GitHub docs, "Available rules for rulesets". */
-export interface Rules {
+interface Rules {
   readonly restrictsCreation?: true;
   readonly restrictsUpdates?: true;
   readonly pullRequest?: {

@@ -116,7 +116,7 @@ export async function checkMerge(
     ),
     ...when(
       rules.signatures && method === "rebase",
-      "Base branch requires signed commits. Rebase merges cannot be automatically signed by GitHub.",
+      "Rebase merges cannot be automatically signed by GitHub.",
     ),
   ]);
   reasons.push(...(await unmet(repository, pull, app)));

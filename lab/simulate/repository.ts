@@ -10,6 +10,7 @@ import {
   type IssueDraft,
   type PullDraft,
   type Repository,
+  unruled,
 } from "../../src/engine/ports.ts";
 import { changesBetween } from "../../src/engine/tree/trees.ts";
 import { ancestry, standsAt, type Hub, type Pull } from "./hub.ts";
@@ -162,6 +163,7 @@ export function simulatedRepository(world: World): Repository {
   }
 
   return {
+    ...unruled,
     head: (branch) => call(false, () => hub.branch(branch, world.now())),
     tree: (at) =>
       call(false, () => {

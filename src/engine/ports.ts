@@ -3,6 +3,7 @@ import type { Instant, Result, Sha } from "../core/kernel.ts";
 import type { Change, Tree } from "../core/tree.ts";
 import type { Draw, Prompt, Sample } from "../core/agent/prompt.ts";
 import type { Pass } from "../core/gate/gate.ts";
+import { noRules, type BranchRules, type Deferral } from "../core/gate/rules.ts";
 import type { Checks, Upcoming } from "../core/gate/checks.ts";
 import type { Event } from "../core/run/event.ts";
 import type { ManualCommit } from "../core/run/unit/manual.ts";
@@ -99,6 +100,13 @@ export interface PullDraft {
   readonly draft: boolean;
 }
 
+interface PullRefusal {
+  readonly kind: "refused";
+  readonly because: string;
+  /** GitHub also says this for some seconds after a push. */
+  readonly mayLag?: boolean;
+}
+
 export interface PullState {
   readonly state: "open" | "closed" | "merged";
   readonly head: Sha;
@@ -154,21 +162,25 @@ export interface Repository {
    * @returns the number of the one pull request from head to base, opened now or before; one that
    * was closed without a merge is reopened where GitHub lets it.
    */
-  propose(
-    draft: PullDraft,
-  ): Promise<Result<number, { readonly kind: "refused"; readonly because: string }>>;
+  propose(draft: PullDraft): Promise<Result<number, PullRefusal>>;
   pull(number: number): Promise<PullState>;
-  /** Rewrites title and body of a pull request of ours, and takes it out of draft. */
+  /** Rewrites title and body of a pull request of ours, and takes it out of draft if asked. */
   describe(number: number, draft: PullDraft): Promise<void>;
   /** Closes a pull request of ours; one that is closed or merged stays as it is. */
   close(number: number): Promise<void>;
+  openPulls(base: string): Promise<readonly { readonly number: number; readonly head: Sha }[]>;
+  rules(branch: string): Promise<BranchRules>;
   checks(head: Sha): Promise<Checks>;
   upcoming(head: Sha): Promise<Upcoming>;
   /**
    * Merges exactly the head that the pass names; an earlier merge counts as success. Throws a
-   * lasting OutsideError if a repository rule forbids the merge.
+   * lasting OutsideError for a repository rule that nobody can satisfy on the pull request.
    */
-  merge(pass: Pass): Promise<Result<Sha, "head moved" | "closed">>;
+  merge(pass: Pass): Promise<Result<Sha, "head moved" | "closed" | Deferral>>;
+  /** `blocked`: by the base branch's rules. `closed` includes merged. */
+  mergeState(number: number): Promise<"queued" | "blocked" | "free" | "closed">;
+  /** Removes a pull request of ours from the merge queue, if it is there. */
+  dequeue(number: number): Promise<void>;
   /** Creates or rewrites the one comment with this marker. @returns its id. */
   comment(issue: number, marker: string, body: string): Promise<number>;
   check(draft: CheckDraft): Promise<void>;
@@ -226,3 +238,11 @@ export class OutsideError extends Error {
     this.budget = more.budget ?? null;
   }
 }
+
+/** For repositories that have no branch rules and no merge queue. */
+export const unruled = {
+  rules: () => Promise.resolve(noRules),
+  mergeState: () => Promise.resolve("free"),
+  dequeue: () => Promise.resolve(),
+  openPulls: () => Promise.resolve([]),
+} satisfies Partial<Repository>;

@@ -13,6 +13,7 @@ import {
   OutsideError,
   type PullState,
   type Repository,
+  unruled,
 } from "../engine/ports.ts";
 import { redact } from "../engine/secrets.ts";
 import { author, fields, git } from "./git.ts";
@@ -33,6 +34,7 @@ export function gitRepository(dir: string): Repository {
     return result;
   };
   return {
+    ...unruled,
     head: (branch) => headOf(dir, branch),
     tree: (at) => readTree(dir, at, entries),
     compare: (target, head) => compare(dir, target, head),

@@ -21,6 +21,7 @@ import {
   type Forge,
   type ForgeOptions,
 } from "../../lab/forge/forge.ts";
+import type { Policy } from "../../lab/forge/policy.ts";
 import { defaultPacing } from "../../src/github/api/rate-limit.ts";
 import { githubEdge, type GithubEdge } from "../../src/github/edge.ts";
 import { webhookPath } from "../../src/github/ingress.ts";
@@ -60,6 +61,12 @@ export interface Scene {
   /** Leaves out the default files, and so the CI workflow. */
   readonly bare?: true;
   readonly faults?: FaultPlan;
+  /** Branch rules and merge settings. */
+  readonly policy?: Policy;
+  /** In the machine's milliseconds. */
+  readonly readLagMs?: number;
+  /** How long the app allows reads to lag, in its own milliseconds. */
+  readonly quietMs?: number;
   readonly ci?: (job: CiJob) => Promise<CiResult>;
   /** Delays a job whose `needs:` have ended; until it resolves, the job has no check run. */
   readonly starting?: (job: string) => Promise<void>;
@@ -144,9 +151,9 @@ const passing = async (): Promise<CiResult> => ({ conclusion: "success", output:
 async function openForge(scene: Scene) {
   const dir = mkdtempSync(join(tmpdir(), "quorum-app-"));
   cleanups.push(() => rmSync(dir, { recursive: true, force: true }));
-  const { faults = {}, ci = passing, starting, rateLimit } = scene;
+  const { faults = {}, ci = passing, starting, rateLimit, readLagMs = 0 } = scene;
   const limited = rateLimit === undefined ? {} : { rateLimit };
-  const forge = await startForge({ dir, faults, ci: { run: ci, starting }, ...limited });
+  const forge = await startForge({ dir, faults, ci: { run: ci, starting }, readLagMs, ...limited });
   cleanups.push(() => forge.close());
   const { admin } = forge;
   for (const login of ["octo", "ann", "tom", "eve"]) await admin.createUser(login);
@@ -155,6 +162,7 @@ async function openForge(scene: Scene) {
   await admin.setPermission(name, "ann", "write");
   await admin.setPermission(name, "tom", "triage");
   await admin.pushDirectory(name, { ...(!scene.bare && files), ...scene.files }, "One");
+  await admin.setPolicy(name, scene.policy ?? {});
   return { forge, id };
 }
 
@@ -189,7 +197,7 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
     ports,
     agents,
     log,
-    pace: { quietMs: 2000, lookMs: 60_000, publishMs: 1000 },
+    pace: { quietMs: scene.quietMs ?? 2000, lookMs: 60_000, publishMs: 1000 },
     models: agents.models,
     seed: "seed",
     watch: (event) => told.push(event),

@@ -60,6 +60,8 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
   opened: true,
   looked: true,
   merged: true,
+  mergeDeferred: true,
+  mergeResumed: true,
   finalOpened: true,
   lineLooked: true,
   published: true,

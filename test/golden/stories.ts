@@ -2,6 +2,7 @@
 import type { Config } from "../../src/core/config/config.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
+import { noRules } from "../../src/core/gate/rules.ts";
 import { no } from "../../src/core/kernel.ts";
 import { blockedUnits } from "../../src/core/run/next.ts";
 import { OutsideError } from "../../src/engine/ports.ts";
@@ -220,6 +221,21 @@ export const stories: Readonly<Record<string, Story>> = {
     void one.engine().tell(one.started.run, { kind: "approved", ...said });
     await until(one, (run) => run.phase.kind === "done");
     return one;
+  },
+  "merge-deferred"() {
+    let isBlockedByRules = true;
+    return played({
+      config: { merge: { into: "base" } },
+      terms: { rules: { base: { ...noRules, approvals: 1 }, own: noRules }, ciSkipsDrafts: true },
+      repository: (inner) => ({
+        ...inner,
+        async merge(pass) {
+          if (!isBlockedByRules) return await inner.merge(pass);
+          isBlockedByRules = false;
+          return no({ queued: false, because: "a review is required" });
+        },
+      }),
+    });
   },
   "ci-on-the-line": () => onLine(true),
   "line-is-red": () => onLine(false),

@@ -3,7 +3,6 @@ import { z } from "zod";
 import { actorOf, checkAccess, reads, writes, type Demand } from "../access.ts";
 import type { Scene } from "../events.ts";
 import type { JsonObject } from "../json.ts";
-import { readBlob } from "../objects.ts";
 import { markReady } from "../pulls.ts";
 import { dequeue, enqueue } from "../queue.ts";
 import { readBranch } from "../refs.ts";
@@ -59,15 +58,6 @@ function mutation(name: string, job: (scene: Scene, pull: Pull, asked: Asked) =>
   return { [name]: operation };
 }
 
-async function blobs({ dir }: Repository, asked: Asked): Promise<JsonObject> {
-  const found: Record<string, { text: string | null } | null> = {};
-  for (const [, alias = "", id = ""] of asked.query.matchAll(/(\w+): object\(oid: "(\w+)"\)/g)) {
-    const bytes = await readBlob(dir, id);
-    found[alias] = bytes && { text: bytes.includes(0) ? null : bytes.toString() };
-  }
-  return found;
-}
-
 /** Classic branch protection, as those who are not administrators see it. */
 async function protection(repository: Repository, { variables }: Asked): Promise<JsonObject> {
   const branch = String(variables["branch"]);
@@ -106,7 +96,6 @@ async function mergeState(repository: Repository, { variables }: Asked): Promise
 }
 
 const operations: Readonly<Record<string, Operation>> = {
-  "... on Blob": query(reads("contents"), blobs),
   refUpdateRule: query(reads("contents"), protection),
   isInMergeQueue: query(reads("pull_requests"), mergeState),
   ...mutation("markPullRequestReadyForReview", markReady),

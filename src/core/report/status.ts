@@ -17,6 +17,7 @@ import { draftFolds, questionMarkdown } from "./blocked.ts";
 import { briefMarkdown, decisionList } from "./brief.ts";
 import { paragraphs, sentence } from "./prose.ts";
 import { manualList } from "./manual.ts";
+import { rulesMarkdown } from "./rules.ts";
 import { coverageMarkdown } from "./coverage.ts";
 
 const asksMax = 3;
@@ -26,6 +27,7 @@ export function statusComment(run: Run): string {
   return [
     statusMarker(run.started.run),
     ...opening(run),
+    ...rulesMarkdown(run),
     ...findingsMarkdown(run),
     ...work(run),
     ...manualList(run),

@@ -5,6 +5,7 @@ import { unreachable } from "../kernel.ts";
 import { isChild } from "../brief/plan.ts";
 import { conditionNames, needsPerson, type Condition } from "../gate/gate.ts";
 import { dueIn } from "../run/next.ts";
+import { deferralOf } from "../run/unit/deferral.ts";
 import { turnOf } from "../run/unit/next.ts";
 import type { Run } from "../run/state.ts";
 import type { UnitPhase, UnitState } from "../run/unit/state.ts";
@@ -159,6 +160,9 @@ function elected(run: Run, i: number, state: UnitState, phase: Phase<"elected">)
               "GitHub",
               `is waiting for #${state.pull} to be updated for attempt ${state.attempt}`,
             );
+      case "postGate":
+        if (action.conclusion !== "success") break;
+        return wait("GitHub", "is waiting for the gate's check to be posted");
       case "merge":
         return wait("GitHub", `is being merged at ${short(action.pass.head)}`);
     }
@@ -175,11 +179,20 @@ function elected(run: Run, i: number, state: UnitState, phase: Phase<"elected">)
       `is queued: only ${many(openPullsMax, "pull request")} may be open at a time`,
     );
   }
+  const deferred = deferralOf(state);
+  if (deferred?.queued) return wait("GitHub", "is in the merge queue");
   const verdict = verdictOf(run, i);
   const open = verdict.conditions.find((c) => c.state !== "holds");
   const turn = turnOf(run);
   const first = turn === null || turn === i ? "" : `, after ${run.plan.units[turn]?.id ?? ""}`;
-  if (!open && run.single) return wait("GitHub", "is waiting for the gate's check to be posted");
+  if (!open && deferred) {
+    const ask = `Satisfy them on #${state.pull ?? ""}. Quorum then merges it.`;
+    return wait(
+      "person",
+      `is waiting for the rules of ${run.branch.name}: ${deferred.because}`,
+      ask,
+    );
+  }
   if (!open) return wait("units", `is waiting for its turn to merge${first}`);
   if (phase.push.onto !== run.branch.head && open.kind === "current") {
     // What a person accepts is asked of the tree that it is rebuilt into.
@@ -248,6 +261,7 @@ export function stage(run: Run, i: number): string {
       return `child run in #${child.issue}${so}${standing === "waiting" ? ", waiting" : ""}`;
     }
     case "elected":
+      if (run.units[i]?.deferred?.queued) return "in the merge queue";
       return phase.push === null ? "elected" : "pull request";
     default:
       return phase?.kind ?? "";

@@ -127,6 +127,8 @@ function doing(action: Action): string {
       return "Posting the gate's check";
     case "merge":
       return "Merging the pull request";
+    case "dequeue":
+      return "Removing the pull request from the merge queue";
     case "openFinal":
       return "Opening the final pull request";
     case "openChild":

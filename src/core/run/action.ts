@@ -22,6 +22,7 @@ interface Arguments {
   pollPull: { unit: number; head: Sha };
   postGate: { unit: number; head: Sha; conclusion: GateConclusion };
   merge: { unit: number; pass: Pass };
+  dequeue: { unit: number; pull: number };
   takeOver: Attempt & { onto: Sha };
   openBranch: { at: Sha };
   pollBranch: { head: Sha };
@@ -145,7 +146,7 @@ const table = {
     key: (a) => `look/${a.unit}/${a.head}`,
     access: "poll",
     by: "pull-request",
-    events: ["looked", "pushed", "merged", "displaced", "lineMoved"],
+    events: ["looked", "pushed", "merged", "mergeResumed", "displaced", "lineMoved"],
   },
   /** Posts the gate's verdict as a check run. */
   postGate: {
@@ -161,8 +162,16 @@ const table = {
     lane: () => "merge",
     access: "write",
     flush: true,
-    by: "pull-request",
-    events: ["merged", "pushed", "displaced", "lineMoved"],
+    by: "merge",
+    events: ["merged", "mergeDeferred", "mergeResumed", "pushed", "displaced", "lineMoved"],
+  },
+  /** Removes the unit's pull request from the merge queue. */
+  dequeue: {
+    key: (a) => `dequeue/${a.unit}`,
+    access: "write",
+    flush: true,
+    by: "merge",
+    events: ["mergeResumed"],
   },
   /** Reads what people pushed to the unit's branch. */
   takeOver: {

@@ -3,12 +3,14 @@
 import type { Config } from "../config/config.ts";
 import type { Sampled } from "../election/election.ts";
 import type { Check } from "../gate/checks.ts";
+import type { RunRules } from "../gate/rules.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { BudgetAmount, BudgetLimit, UnitCost } from "./budget/spend.ts";
 import type { ChildEvent, Parent } from "./children/event.ts";
 import type { RepositoryRef, RunId } from "./names.ts";
 import type { SandboxEvent } from "./sandbox-event.ts";
 import type { TakenOver } from "./unit/manual.ts";
+import type { DeferralEvent } from "./unit/merge-event.ts";
 import type { Findings } from "../verify/trial.ts";
 import type { FilesPrepared } from "./unit/prepared.ts";
 import type { SpecLoaded } from "../spec/section.ts";
@@ -94,6 +96,10 @@ export interface Started {
   /** `plan`: wait for an approval; `auto`: go. */
   readonly mode: "plan" | "auto";
   readonly ciRoute: CiRoute;
+  /** A workflow's condition depends on whether a pull request is a draft. */
+  readonly ciSkipsDrafts?: true;
+  /** Absent where the branches have none. */
+  readonly rules?: RunRules;
   /** Whether the run has a sandbox. */
   readonly sandboxed: boolean;
   /** No test command is configured, and the run looks for one. */
@@ -175,7 +181,7 @@ export type Event =
       readonly at: Instant;
       readonly unit: number;
       readonly attempt: number;
-      readonly because: "stale" | "branch moved" | "branch gone" | "pull closed";
+      readonly because: "stale" | "branch moved" | "branch gone" | "pull closed" | "dequeued";
       readonly detail: string;
       /** Where the unit's branch stands, when that is known and not where we left it. */
       readonly head: Sha | null;
@@ -252,6 +258,7 @@ export type Event =
   | ChildEvent
   | SpecLoaded
   | TakenOver
+  | DeferralEvent
   | FilesPrepared
   | { readonly kind: "failed"; readonly at: Instant; readonly because: string };
 

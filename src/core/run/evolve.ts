@@ -20,6 +20,7 @@ import { upgraded } from "./format1/upgrade.ts";
 import { actionFailed, settledBy } from "./retries.ts";
 import type { Run } from "./state.ts";
 import { measured } from "./unit/acceptance.ts";
+import { deferralChanged } from "./unit/deferral.ts";
 import { filesPrepared } from "./unit/packages.ts";
 import { revised, withUnitRevised } from "./unit/plan.ts";
 import {
@@ -50,9 +51,9 @@ function current(run: Run | null, event: Event): Run {
   return after === run || after.at >= event.at ? after : { ...after, at: event.at };
 }
 
-/** A failed run still updates its status comment and ends its child runs. */
+/** A failed run still updates its status comment, ends its child runs and leaves the queue. */
 const countsAfterFailure = (event: Event): boolean =>
-  event.kind === "published" || event.kind === "faltered" || isAboutChild(event);
+  ["published", "faltered", "mergeResumed"].includes(event.kind) || isAboutChild(event);
 
 function step(run: Run, event: Event): Run {
   if (isAboutChild(event)) return aboutChild(run, event);
@@ -74,24 +75,6 @@ function step(run: Run, event: Event): Run {
       return filesPrepared(run, event);
     case "observed":
       return observed(run, event);
-    case "verified":
-      return withUnitRevised(run, event.unit, (s, c) => verified(s, event, c));
-    case "measured":
-      return withUnitRevised(run, event.unit, (s) => measured(s, event));
-    case "pushed":
-      return withUnitRevised(run, event.unit, (s) => pushed(s, event));
-    case "displaced":
-      return withUnitRevised(run, event.unit, (s, c) => displaced(s, event, c));
-    case "takenOver":
-      return withUnitRevised(run, event.unit, (s) => takenOver(s, event));
-    case "opened":
-      return withUnitRevised(run, event.unit, (s) => opened(s, event));
-    case "looked":
-      return pullPolled(run, event);
-    case "merged":
-      return mergedUnit(run, event);
-    case "gatePosted":
-      return gatePosted(run, event);
     case "upgraded":
       return upgraded(run);
     case "resumed":
@@ -117,9 +100,50 @@ function step(run: Run, event: Event): Run {
     case "failed":
       return revised({ ...run, phase: { kind: "failed", because: event.because } });
     default:
+      return afterElection(run, event);
+  }
+}
+
+function afterElection(run: Run, event: EventOf<AfterElection>): Run {
+  switch (event.kind) {
+    case "verified":
+      return withUnitRevised(run, event.unit, (s, c) => verified(s, event, c));
+    case "measured":
+      return withUnitRevised(run, event.unit, (s) => measured(s, event));
+    case "pushed":
+      return withUnitRevised(run, event.unit, (s) => pushed(s, event));
+    case "displaced":
+      return withUnitRevised(run, event.unit, (s, c) => displaced(s, event, c));
+    case "takenOver":
+      return withUnitRevised(run, event.unit, (s) => takenOver(s, event));
+    case "opened":
+      return withUnitRevised(run, event.unit, (s) => opened(s, event));
+    case "looked":
+      return pullPolled(run, event);
+    case "merged":
+      return mergedUnit(run, event);
+    case "gatePosted":
+      return gatePosted(run, event);
+    case "mergeDeferred":
+    case "mergeResumed":
+      return deferralChanged(run, event);
+    default:
       return unreachable(event);
   }
 }
+
+type AfterElection =
+  | "verified"
+  | "measured"
+  | "pushed"
+  | "displaced"
+  | "takenOver"
+  | "opened"
+  | "looked"
+  | "merged"
+  | "gatePosted"
+  | "mergeDeferred"
+  | "mergeResumed";
 
 const published = (run: Run, { revision, at, comment }: EventOf<"published">): Run => ({
   ...run,

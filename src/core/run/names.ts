@@ -55,9 +55,12 @@ export const statusMarker = (id: RunId): string => `<!-- quorum:status ${id} -->
 export const gateCheckId = (id: RunId, unit: string, head: Sha): string =>
   `${id}:${unit}:${head.slice(0, 12)}`;
 
+export const isOwnBranch = (branch: string): boolean =>
+  /^quorum\/\d{1,10}-[a-z0-9]{4,12}(\.[a-z0-9-]{1,120})?$/.test(branch);
+
 /** Every write to a branch passes this check, so that Quorum writes only to its own branches. */
 export function ownBranch(branch: string): string {
-  const own = /^quorum\/\d{1,10}-[a-z0-9]{4,12}(\.[a-z0-9-]{1,120})?$/.test(branch);
+  const own = isOwnBranch(branch);
   assert(own, `a write to the branch ${branch.slice(0, 100)}, which is not Quorum's own`);
   return branch;
 }

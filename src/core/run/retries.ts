@@ -82,6 +82,10 @@ function settles(event: Event): (key: string) => boolean {
     case "takenOver":
     case "filesPrepared":
       return (key) => unitOf(key) === String(event.unit);
+    case "mergeDeferred":
+      return (key) => key.startsWith(`merge/${event.unit}/`);
+    case "mergeResumed":
+      return (key) => key === `dequeue/${event.unit}`;
     case "lineOpened":
       return (key) => key === "openLine";
     case "lineLooked":

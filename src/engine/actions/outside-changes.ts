@@ -1,5 +1,6 @@
 // Turns changes that others made to branches and pull requests into events.
 import { assert, type Instant, type Sha } from "../../core/kernel.ts";
+import { keyOf, type Action } from "../../core/run/action.ts";
 import { branchOf } from "../../core/run/children/parent.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";
@@ -84,4 +85,10 @@ export async function adopted(
     });
   }
   return [{ kind: "merged", at: now(), unit, head: pull.head, commit, line: seen }];
+}
+
+/** For a state that GitHub passes through on its way to another: it counts only on a retry. */
+export function lookTwice(run: Run, action: Action, because: string): void {
+  if (run.retries.has(keyOf(action))) return;
+  throw new OutsideError(because, { outcome: "none", retryAfterMs: run.started.pace.quietMs / 4 });
 }

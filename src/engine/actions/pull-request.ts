@@ -1,4 +1,4 @@
-// The actions on a unit's branch and pull request, from the push to the merge.
+// The actions on a unit's branch and pull request, from the push to the gate's check.
 import { unrecordedPush } from "./unrecorded-push.ts";
 import { commitMessage } from "../../core/report/commit.ts";
 import { gateCheck } from "../../core/report/gate.ts";
@@ -6,11 +6,15 @@ import { unitPull } from "../../core/report/pull.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { branchOf } from "../../core/run/children/parent.ts";
 import { gateCheckId } from "../../core/run/names.ts";
-import { demandsCi, verdictOf } from "../../core/run/unit/verdict.ts";
+import type { Run } from "../../core/run/state.ts";
+import { deferralOf } from "../../core/run/unit/deferral.ts";
+import { isDraft } from "../../core/run/unit/drafts.ts";
+import type { UnitState } from "../../core/run/unit/state.ts";
+import { demandsCi } from "../../core/run/unit/verdict.ts";
 import { pollCi } from "./ci.ts";
 import type { TreeContext, GitHubContext, Outcome } from "./context.ts";
-import { adopted, displaced, missingBranch, pushedTo } from "./outside-changes.ts";
-import { OutsideError } from "../ports.ts";
+import { adopted, displaced, lookTwice, missingBranch, pushedTo } from "./outside-changes.ts";
+import { OutsideError, type PullDraft } from "../ports.ts";
 
 export async function push(action: ActionOf<"push">, context: TreeContext): Outcome<"push"> {
   const { run, github, trees, now } = context;
@@ -54,20 +58,34 @@ export async function push(action: ActionOf<"push">, context: TreeContext): Outc
   return [await displaced(unit, { because: "branch moved", detail }, context)];
 }
 
+const pullDraft = (run: Run, unit: number): PullDraft => ({
+  ...unitPull(run, unit),
+  head: branchOf(run, unit),
+  base: run.branch.name,
+  draft: isDraft(run, unit),
+});
+
+/** GitHub may not show the unit's latest push everywhere yet. */
+function isJustPushed({ run, now }: GitHubContext, { phase }: UnitState): boolean {
+  const push = phase.kind === "elected" ? phase.push : null;
+  return push !== null && now() < push.at + run.started.pace.quietMs;
+}
+
 export async function open(action: ActionOf<"open">, context: GitHubContext): Outcome<"open"> {
   const { run, github, now } = context;
   const { unit } = action;
   const state = run.units[unit];
   if (!state) return [];
-  const { title, body } = unitPull(run, unit);
-  const head = branchOf(run, unit);
-  const draft = { head, base: run.branch.name, title, body, draft: false };
+  const draft = pullDraft(run, unit);
   if (state.pull !== null) {
     await github.describe(state.pull, draft);
     return [{ kind: "opened", at: now(), unit, pull: state.pull }];
   }
   const made = await github.propose(draft);
   if (made.ok) return [{ kind: "opened", at: now(), unit, pull: made.value }];
+  if (made.error.mayLag && isJustPushed(context, state)) {
+    throw new OutsideError(`GitHub does not show ${draft.head} yet`, { outcome: "none" });
+  }
   const detail = `${made.error.because}; \`/quorum retry\` tries it again`;
   return [await displaced(unit, { because: "pull closed", detail }, context)];
 }
@@ -88,6 +106,13 @@ export async function pollPull(
     return [await displaced(unit, { because: "pull closed", detail }, context)];
   }
   if (pull.head !== head) {
+    // A pull request learns of a push after its branch does.
+    const isBehind = (await github.head(branchOf(run, unit))) === head;
+    if (isBehind || isJustPushed(context, state)) {
+      throw new OutsideError(`#${state.pull} does not show the latest push yet`, {
+        outcome: "none",
+      });
+    }
     const own = await unrecordedPush(unit, pull.head, context);
     return [own ?? pushedTo(unit, attempt, pull.head, now())];
   }
@@ -103,7 +128,30 @@ export async function pollPull(
       changesRequestedBy: pull.changesRequestedBy,
       approvedBy: pull.approvedBy,
     },
+    ...(await pollDeferral(action, state, context)),
   ];
+}
+
+/** Whether the branch's rules allow the merge now, or the merge queue has given it up. */
+async function pollDeferral(
+  action: ActionOf<"pollPull">,
+  state: UnitState,
+  context: GitHubContext,
+) {
+  const { run, github, now } = context;
+  const { unit } = action;
+  const deferred = deferralOf(state);
+  if (!deferred || state.pull === null) return [];
+  const found = await github.mergeState(state.pull);
+  const resumed = { kind: "mergeResumed", at: now(), unit } as const;
+  if (found === "closed" || found === (deferred.queued ? "queued" : "blocked")) return [];
+  if (!deferred.queued) return [resumed];
+  lookTwice(run, action, `#${state.pull} has left the merge queue, but is not shown as merged yet`);
+  const detail =
+    `#${state.pull} was removed from the merge queue, and its page says why; ` +
+    "`/quorum retry` makes a new attempt";
+  const what = { at: now(), unit, attempt: state.attempt, detail, head: null };
+  return [resumed, { kind: "displaced", because: "dequeued", ...what } as const];
 }
 
 export async function postGate(
@@ -114,6 +162,9 @@ export async function postGate(
   const { unit, head, conclusion } = action;
   const planUnit = run.plan.units[unit];
   if (!planUnit) return [];
+  const pull = run.units[unit]?.pull;
+  // Now a person is really asked, so it is no longer a draft.
+  if (pull && conclusion === "action_required") await github.describe(pull, pullDraft(run, unit));
   await github.check({
     head,
     name: "quorum/gate",
@@ -123,51 +174,4 @@ export async function postGate(
     ...gateCheck(run, unit),
   });
   return [{ kind: "gatePosted", at: now(), unit, head, conclusion }];
-}
-
-export async function merge(action: ActionOf<"merge">, context: TreeContext): Outcome<"merge"> {
-  const { run, github, now } = context;
-  const { unit, pass } = action;
-  const state = run.units[unit];
-  if (!state || verdictOf(run, unit).kind !== "open") return [];
-  const target = await github.head(run.branch.name);
-  if (target !== pass.onto) {
-    const pull = await github.pull(pass.pull);
-    if (pull.state === "merged") return adopted(unit, pull, context);
-    if (target !== null && run.branch.heads.includes(target)) {
-      const message = "GitHub still shows an older head of the target branch";
-      throw new OutsideError(message, { outcome: "none" });
-    }
-    const at = now();
-    return [target === null ? missingBranch(run, at) : { kind: "lineMoved", at, head: target }];
-  }
-  const done = await github.merge(pass);
-  if (done.ok) {
-    const commit = done.value;
-    return [{ kind: "merged", at: now(), unit, head: pass.head, commit, line: commit }];
-  }
-  if (done.error === "head moved") return whichMoved(action, context);
-  const latest = await github.head(run.branch.name);
-  if (latest !== null && latest !== pass.onto && !run.branch.heads.includes(latest)) {
-    return [{ kind: "lineMoved", at: now(), head: latest }];
-  }
-  const because = "pull closed";
-  const what = `GitHub did not merge #${pass.pull} (${done.error})`;
-  const detail = `${what}; \`/quorum retry\` tries again`;
-  return [await displaced(unit, { because, detail }, context)];
-}
-
-/** Finds out whether the unit's branch or the target branch moved during a merge. */
-async function whichMoved(action: ActionOf<"merge">, context: TreeContext): Outcome<"merge"> {
-  const { run, github, now } = context;
-  const { unit, pass } = action;
-  const events = await pollPull({ kind: "pollPull", unit, head: pass.head }, context);
-  const changes = events.filter((event) => event.kind !== "looked");
-  if (changes.length > 0) return changes;
-  const target = await github.head(run.branch.name);
-  if (target === null || !run.branch.heads.includes(target)) {
-    return [{ kind: "lineMoved", at: now(), head: target }];
-  }
-  const message = "GitHub refused the merge because a head moved, and does not show yet which";
-  throw new OutsideError(message, { outcome: "none" });
 }

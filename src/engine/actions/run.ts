@@ -1,17 +1,22 @@
 // The actions on the run as a whole: its branch, its final pull request and its status comment.
 import { readingOf } from "../../core/gate/confirm.ts";
+import type { Sha } from "../../core/kernel.ts";
+import { finalGate } from "../../core/report/final-gate.ts";
 import { finalPull } from "../../core/report/pull.ts";
 import { statusComment } from "../../core/report/status.ts";
 import type { ActionOf } from "../../core/run/action.ts";
-import { runBranch, statusMarker } from "../../core/run/names.ts";
+import { gateCheckId, runBranch, statusMarker } from "../../core/run/names.ts";
+import { draftsInto } from "../../core/run/unit/drafts.ts";
+import type { Tree } from "../../core/tree.ts";
+import { changesBetween } from "../tree/trees.ts";
 import { pollCi } from "./ci.ts";
-import type { GitHubContext, Outcome } from "./context.ts";
-import { branchElsewhere, missingBranch } from "./outside-changes.ts";
+import type { GitHubContext, Outcome, TreeContext } from "./context.ts";
+import { branchElsewhere, lookTwice, missingBranch } from "./outside-changes.ts";
 import { OutsideError } from "../ports.ts";
 
 export async function openBranch(
   action: ActionOf<"openBranch">,
-  context: GitHubContext,
+  context: TreeContext,
 ): Outcome<"openBranch"> {
   const { run, github, now } = context;
   const { base, config } = run.started;
@@ -20,11 +25,26 @@ export async function openBranch(
     if (head === null) throw gone(base.branch);
     return [{ kind: "lineOpened", at: now(), head }];
   }
-  const made = await github.createBranch(run.branch.name, action.at);
+  const made = await github.createBranch(run.branch.name, await startOf(action.at, context));
   if (made.ok) return [{ kind: "lineOpened", at: now(), head: made.value }];
   const head = await github.head(run.branch.name);
   if (head === null) throw gone(run.branch.name);
   return [{ kind: "lineOpened", at: now(), head }];
+}
+
+const workflows = (tree: Tree): Tree =>
+  new Map([...tree].filter(([path]) => path.startsWith(".github/workflows/")));
+
+/**
+ * Where a new run branch starts: at the base's current head if the workflows have changed since the
+ * run began, because GitHub would require `workflows: write` for a branch with the old ones.
+ */
+async function startOf(at: Sha, { run, github, trees }: TreeContext): Promise<Sha> {
+  if (run.branch.head !== null || run.started.parent) return at;
+  const head = await github.head(run.started.base.branch);
+  if (head === null || head === at) return at;
+  const [before, after] = [await trees.at(run, at), await trees.at(run, head)];
+  return changesBetween(workflows(before), workflows(after)).length > 0 ? head : at;
 }
 
 export async function pollBranch(
@@ -41,21 +61,42 @@ export async function openFinal(
 ): Outcome<"openFinal"> {
   const { run, github, now } = context;
   const { draft } = action;
-  // What is proposed is what was measured.
-  const elsewhere = run.branchMeasured ? await branchElsewhere(context) : null;
+  // What is proposed is what was verified and measured.
+  const elsewhere = draft && !run.branchMeasured ? null : await branchElsewhere(context);
   if (elsewhere !== null) return [elsewhere];
   const { title, body } = finalPull(run, draft);
   const head = runBranch(run.started.run);
-  const wanted = { head, base: run.started.base.branch, title, body, draft };
+  const base = run.started.base.branch;
+  const wanted = { head, base, title, body, draft: draft || draftsInto(run, base) };
   const made = await github.propose(wanted);
   if (!made.ok) {
     if ((await github.head(head)) === null) return [missingBranch(run, now())];
     if ((await github.head(wanted.base)) === null) throw gone(wanted.base);
     const message = `GitHub refused the final pull request: ${made.error.because}`;
-    throw new OutsideError(message, { outcome: "none", lasting: true });
+    throw new OutsideError(message, { outcome: "none", lasting: !made.error.mayLag });
   }
   if (run.final !== null && !draft) await github.describe(made.value, wanted);
+  if (!draft) await conclude(action, context);
   return [{ kind: "finalOpened", at: now(), pull: made.value, draft }];
+}
+
+/** Posts the gate on the whole, and closes the units that GitHub did not mark as merged. */
+async function conclude(action: ActionOf<"openFinal">, { run, github }: GitHubContext) {
+  const { head } = action;
+  // A child run's pull request gets the gate of its parent.
+  if (!run.started.parent) {
+    const externalId = gateCheckId(run.started.run, "final", head);
+    const check = { head, name: "quorum/gate", externalId, status: "completed" } as const;
+    await github.check({ ...check, ...finalGate(run, head) });
+  }
+  const left = (await github.openPulls(run.branch.name)).filter((open) =>
+    run.units.some(
+      ({ pull, phase }) =>
+        pull === open.number && phase.kind === "merged" && phase.head === open.head,
+    ),
+  );
+  if (left.length > 0) lookTwice(run, action, "GitHub does not show all units as merged yet");
+  for (const { number } of left) await github.close(number);
 }
 
 export async function publish(

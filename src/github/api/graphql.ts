@@ -4,7 +4,11 @@ import { z } from "zod";
 import { denialOf } from "./denials.ts";
 import type { Failure } from "./errors.ts";
 
-const error = z.object({ type: z.string().optional(), message: z.string() });
+const error = z.object({
+  type: z.string().optional(),
+  message: z.string(),
+  path: z.array(z.unknown()).optional(),
+});
 const failed = z.object({ errors: z.array(error) });
 
 /** @returns null when there is no error, or only such as the caller has to judge. */
@@ -16,10 +20,11 @@ export function graphqlFailure(body: unknown, headers: Failure["headers"]): Fail
   return null;
 }
 
-function statusOf({ type = "", message }: z.output<typeof error>): number | null {
+function statusOf({ type = "", message, path = [] }: z.output<typeof error>): number | null {
   if (type.startsWith("RATE_LIMIT") || /rate limit/i.test(message)) return 429;
   if (denialOf({ status: 403, message, headers: {} }) !== null) return 403;
-  if (/not accessible by integration/i.test(message)) return 403;
+  // A nested field that the app may not read is null, and the rest of the data is there.
+  if (/not accessible by integration/i.test(message) && path.length < 2) return 403;
   if (/something went wrong|couldn't respond .* in time/i.test(message)) return 502;
   return null;
 }

@@ -42,7 +42,6 @@ export const pull = z.object({
   body: z.string().nullable(),
   draft: z.boolean().optional(),
   merged_at: z.string().nullable(),
-  merge_commit_sha: z.string().nullable(),
   head: side,
   base: side,
 });
@@ -152,8 +151,3 @@ export const permission = z.object({
 });
 
 export const self = z.object({ id: z.number(), slug: z.string().optional() });
-
-export const graph = z.object({
-  data: z.unknown().optional(),
-  errors: z.array(z.object({ message: z.string() })).optional(),
-});

@@ -29,7 +29,8 @@ export const permissions = {
     pull_requests: "write",
     checks: "write",
   },
-  merge: { metadata: "read", contents: "write", pull_requests: "read" },
+  // Also for ending a draft, which GitHub refuses without `contents: write`.
+  merge: { metadata: "read", contents: "write", pull_requests: "write" },
   // Separate from `read`: GitHub refuses a whole token for one permission that was not accepted.
   actions: { metadata: "read", actions: "read" },
   list: { metadata: "read" },

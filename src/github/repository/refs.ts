@@ -1,11 +1,13 @@
 // Branches and commits through the Git Data API; the only place that writes refs, and only our own.
 import { assert, no, ok, sha, type Result, type Sha } from "../../core/kernel.ts";
+import type { Pass } from "../../core/gate/gate.ts";
 import type { Change, Entry } from "../../core/tree.ts";
 import { OutsideError, type CommitDraft, type Repository } from "../../engine/ports.ts";
 import { redact } from "../../engine/secrets.ts";
 import { ownBranch } from "../../core/run/names.ts";
 import * as answers from "../api/responses.ts";
-import type { Api } from "../api/request.ts";
+import { short } from "../api/errors.ts";
+import type { Api, Refusal } from "../api/request.ts";
 
 type Refs = Pick<Repository, "head" | "createBranch" | "commit">;
 
@@ -42,7 +44,7 @@ export function makeRefs(api: Api): Refs {
   };
 }
 
-async function readHead(api: Api, branch: string): Promise<Sha | null> {
+export async function readHead(api: Api, branch: string): Promise<Sha | null> {
   const answer = await api.call({
     route: "GET /repos/{owner}/{repo}/git/ref/{ref}",
     phase: "read",
@@ -73,37 +75,73 @@ async function present(api: Api): Promise<void> {
   );
 }
 
-/** Creates or moves the branch, never by force; a refusal is looked at before it is believed. */
+/** Moves a branch of ours to the head that a pass names. Null where a rule forbids pushing. */
+export async function fastForward(api: Api, branch: string, { head, onto }: Pass) {
+  const moved = await move(api, ownBranch(branch), head, onto);
+  if (moved.ok) return moved;
+  if (moved.error === "moved") return no("head moved" as const);
+  if (isRule.test(moved.error.message)) return null;
+  throw refused(branch, moved.error);
+}
+
 async function putBranch(
   api: Api,
   branch: string,
   to: Sha,
   from: Sha | null,
 ): Promise<Result<Sha, "moved">> {
-  const doing = from === null ? `creating the branch ${branch}` : `moving the branch ${branch}`;
+  const moved = await move(api, branch, to, from);
+  if (moved.ok) return moved;
+  if (moved.error === "moved") return no("moved");
+  throw refused(branch, moved.error);
+}
+
+/** Creates or moves the branch, never by force; a refusal is looked at before it is believed. */
+async function move(
+  api: Api,
+  branch: string,
+  to: Sha,
+  from: Sha | null,
+): Promise<Result<Sha, "moved" | Refusal>> {
   const answer = await api.call({
     route:
       from === null
         ? "POST /repos/{owner}/{repo}/git/refs"
         : "PATCH /repos/{owner}/{repo}/git/refs/{ref}",
     phase: "refs",
-    doing,
+    doing: from === null ? `creating the branch ${branch}` : `moving the branch ${branch}`,
     parameters:
       from === null
         ? { ref: `refs/heads/${branch}`, sha: to }
         : { ref: `heads/${branch}`, sha: to, force: false },
     shape: answers.reference,
-    expected: [404, 409, 422],
+    expected: [403, 404, 409, 422],
   });
   if (answer.ok) return ok(to);
   const stands = await readHead(api, branch);
   if (stands === to) return ok(to);
-  if (stands !== from) return no("moved");
-  throw new OutsideError(
-    `While ${doing}, GitHub refused (${answer.error.message.slice(0, 300)}). ` +
-      "Let the app write branches under `quorum/`, then comment `/quorum retry`.",
-    { outcome: "none", lasting: true },
-  );
+  return stands === from ? answer : no("moved");
+}
+
+const isRule = /rule violation|protected (?:branch|ref)/i;
+
+/** The refusal contradicts what was just read, so one of the two lags. */
+const lags = /does not exist|already exists|not a fast.forward|not found/i;
+
+function refused(branch: string, { status, message }: Refusal): OutsideError {
+  const words = short(message).replace(/\s+/g, " ").trim();
+  const what = `While writing the branch ${branch}, GitHub refused (${words}).`;
+  if (lags.test(message)) {
+    return new OutsideError(`${what} Quorum retries automatically.`, { outcome: "none" });
+  }
+  // The token has `contents: write`, or GitHub would not have issued it.
+  const remedy =
+    !isRule.test(message) && (status === 403 || /workflow/i.test(message))
+      ? "The commit has an outdated workflow file, and Quorum has no permission to push " +
+        "workflows. Merge the base branch into the run branch"
+      : "Let the app write branches under `quorum/`";
+  const lasting = { outcome: "none", lasting: true } as const;
+  return new OutsideError(`${what} ${remedy}, then comment \`/quorum retry\`.`, lasting);
 }
 
 /** Takes the branch's head for ours when its message, parents and tree are the draft's. */

@@ -5,10 +5,13 @@ import { makeChecks } from "./checks.ts";
 import { makeCommenter, type Identity } from "./comments.ts";
 import { makeCompare } from "./compare.ts";
 import { gitUrl } from "./git-fetch.ts";
+import { makeGraph } from "./graph.ts";
 import { makeIssues } from "./issues.ts";
+import { makeMerges } from "./merge.ts";
 import { makePulls } from "./pulls.ts";
 import { makeRefs } from "./refs.ts";
 import { makeReviews } from "./reviews.ts";
+import { makeRules } from "./rules.ts";
 import { makeTreeReader } from "./tree.ts";
 import { appTreeLimits } from "../../engine/tree/limits.ts";
 import { readUpcoming } from "./upcoming.ts";
@@ -23,13 +26,17 @@ interface RepositoryParts {
 
 /** Every method throws OutsideError when GitHub fails; only refs under `quorum/` are written. */
 export function makeRepository({ api, appId, identity, apiUrl }: RepositoryParts): Repository {
+  const graph = makeGraph(api, graphqlUrl(apiUrl));
+  const rules = makeRules(api, graph);
   return {
+    rules,
     tree: makeTreeReader(api, appTreeLimits, gitUrl(apiUrl)),
     compare: makeCompare(api, identity),
     comment: makeCommenter(api, identity),
     ...makeIssues(api, identity),
     ...makeRefs(api),
-    ...makePulls(api, makeReviews(api), graphqlUrl(apiUrl)),
+    ...makePulls(api, makeReviews(api), graph),
+    ...makeMerges({ api, graph, rules }),
     ...makeChecks(api, appId),
     upcoming: (head) => readUpcoming(api, appId, head),
   };

@@ -52,3 +52,5 @@ export const missedLabel = (label: string): string =>
   `The webhook for the label ${quoted(label)} did not reach Quorum, and the issue has ` +
   "changed since, so Quorum does not know which text was meant. No run was started: add the " +
   "label again or comment `/quorum run`.";
+
+export const byRules = (refusal: string): string => `No run was started. ${refusal}, ${again}`;

@@ -3,6 +3,8 @@ import { createHash } from "node:crypto";
 import { issueRefusal } from "../../core/brief/issue.ts";
 import type { Config } from "../../core/config/config.ts";
 import { readSettings } from "../../core/config/file.ts";
+import type { RunRules } from "../../core/gate/rules.ts";
+import { rulesRefusal } from "../../core/report/rules.ts";
 import { no, ok, type Instant, type Result, type Sha } from "../../core/kernel.ts";
 import type { Actor, IssueSnapshot } from "../../core/run/event.ts";
 import { runBranch, runId, shortName, unitBranch } from "../../core/run/names.ts";
@@ -14,6 +16,7 @@ import type { Discussion } from "./discussion.ts";
 import type { Runs } from "../runs.ts";
 import type { IssueNow, IssueSeen, Labels, Place } from "../webhook/outcome.ts";
 import { atLeast } from "../api/permission.ts";
+import { readRules, skipsDrafts } from "./conditions.ts";
 import * as refusals from "./refusals.ts";
 import type { ReplyLimit } from "./reply-limit.ts";
 import type { Turns } from "../webhook/serial.ts";
@@ -104,6 +107,9 @@ async function attempt(
   if (unfit !== null) return no(unfit);
   const base = await readBase(context.repository(place.repository), place.defaultBranch);
   if (!base.ok) return no(base.error);
+  const rules = await readRules(context.repository(place.repository), place.defaultBranch, run);
+  const forbidden = rules && rulesRefusal(rules, base.value.config);
+  if (forbidden) return no(refusals.byRules(forbidden));
   const snapshot = await readIssue(context, wish);
   if (!snapshot.ok) return no(snapshot.error);
   const mode = await modeOf(context, wish, base.value.config);
@@ -111,7 +117,7 @@ async function attempt(
     const because = `a new run was started in its place, ${shortName(run)}`;
     await context.runs.tell(old.id, { kind: "failed", at: context.clock.now(), because });
   }
-  return ok(await start(context, { ...wish, mode }, run, base.value, snapshot.value));
+  return ok(await start(context, { ...wish, mode }, run, { ...base.value, rules }, snapshot.value));
 }
 
 /** `error` is what to tell the person. Throws OutsideError when it has to be tried again. */
@@ -185,7 +191,7 @@ async function start(
   context: TriggerContext,
   wish: RunRequest,
   run: RunId,
-  base: Base,
+  base: Base & { readonly rules: RunRules | null },
   issue: IssueSnapshot,
 ): Promise<string> {
   const { place, sender, mode } = wish;
@@ -207,6 +213,8 @@ async function start(
     config,
     mode,
     ciRoute: ciRoute(base.tree, config, branches),
+    ...(skipsDrafts(base.tree) && { ciSkipsDrafts: true }),
+    ...(base.rules && { rules: base.rules }),
     ...context.runs.terms(config),
   });
 }

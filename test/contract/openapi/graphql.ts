@@ -20,8 +20,6 @@ function replay({ query, variables }: z.output<typeof sent>, data: unknown) {
     document: parse(query),
     variableValues: variables,
     rootValue: data,
-    fieldResolver: (source: Record<string, unknown>, _args, _context, { path }) => source[path.key],
-    typeResolver: () => "Blob",
   });
 }
 

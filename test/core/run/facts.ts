@@ -233,6 +233,14 @@ export const merged = (i: number, head: Sha, commitAt: Sha): Event => ({
   line: commitAt,
 });
 
+export const passed = (i: number, head: Sha): Event => ({
+  kind: "gatePosted",
+  at: 0,
+  unit: i,
+  head,
+  conclusion: "success",
+});
+
 /** Elected, pushed, its pull request open and green on the run branch as it stands. */
 export const readyUnit = (i: number, head: Sha, onto: Sha = line): readonly Event[] => [
   ...elect(i),

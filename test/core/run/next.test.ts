@@ -14,6 +14,7 @@ import {
   maintainer,
   merged,
   opened,
+  passed,
   planOf,
   plus,
   pulled,
@@ -104,7 +105,18 @@ describe("after a process took the run up again", () => {
 
 describe("merges", () => {
   const two = planOf(unit("u1"), unit("u2"));
-  const ready = plus(opened(two), ...readyUnit(0, a), ...readyUnit(1, b));
+  const green = plus(opened(two), ...readyUnit(0, a), ...readyUnit(1, b));
+  const ready = plus(green, passed(0, a), passed(1, b));
+
+  it("follow the gate's check, which a rule may require", () => {
+    expect(keys(green)).toContain(`postGate/0/${a}/success`);
+    expect(keys(green).some((k) => k.startsWith("merge"))).toBe(false);
+  });
+
+  it("count a run branch that stands at a unit's head as its merge", () => {
+    const after = plus(ready, { kind: "lineMoved", at: 0, head: a });
+    expect([after.merged, after.branch.foreign]).toEqual([1, []]);
+  });
 
   it("take turns in plan order, one at a time", () => {
     expect(turnOf(ready)).toBe(0);
@@ -130,7 +142,7 @@ describe("merges", () => {
     const after = plus(ready, merged(0, a, c));
     expect(keys(after)).toContain(`push/1/1/${c}`);
     expect(keys(after).some((k) => k.startsWith("merge"))).toBe(false);
-    const rebuilt = plus(after, pushed(1, d, c), looked(1, d, "green"));
+    const rebuilt = plus(after, pushed(1, d, c), looked(1, d, "green"), passed(1, d));
     expect(keys(rebuilt)).toContain(`merge/1/${d}`);
   });
 

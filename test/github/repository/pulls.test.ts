@@ -1,11 +1,11 @@
-// Pull requests against single answers: adopted, refused, merged at one head only.
+// Pull requests against single answers: adopted, refused, described, closed.
 import nock from "nock";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { gate, type Pass } from "../../../src/core/gate/gate.ts";
+import { makeGraph } from "../../../src/github/repository/graph.ts";
 import { makePulls } from "../../../src/github/repository/pulls.ts";
 import { bench, host, R, repo, shaOf, tokensFor } from "../world.ts";
 
-const [head, onto, merge] = [shaOf("a"), shaOf("b"), shaOf("c")];
+const [head, onto] = [shaOf("a"), shaOf("b")];
 const [unit, line] = ["quorum/7-abcd.u1-x", "quorum/7-abcd"];
 const draft = { head: unit, base: line, title: "T", body: "B", draft: true };
 const exists = { message: "A pull request already exists for octo:x." };
@@ -23,43 +23,22 @@ const pull = (more: object = {}) => ({
   body: "B",
   draft: false,
   merged_at: null,
-  merge_commit_sha: null,
   head: { ref: draft.head, sha: head, repo: { id: repo.id } },
   base: { ref: draft.base, sha: onto, repo: { id: repo.id } },
   ...more,
 });
 
-const pulls = () =>
-  makePulls(
-    bench().api,
-    () => Promise.resolve({ changesRequestedBy: [], approvedBy: [] }),
-    `${host}/graphql`,
-  );
+function pulls() {
+  const { api } = bench();
+  const reviews = () => Promise.resolve({ changesRequestedBy: [], approvedBy: [] });
+  return makePulls(api, reviews, makeGraph(api, `${host}/graphql`));
+}
 
 const lists = (list: readonly object[]) =>
   nock(host)
     .get(`${R}/pulls`)
     .query((q) => q["head"] === `octo:${draft.head}`)
     .reply(200, list);
-
-function pass(): Pass {
-  const verdict = gate({
-    title: "Add x",
-    pull: 3,
-    head,
-    builtOnto: onto,
-    targetHead: onto,
-    sandboxed: true,
-    verifiedOnto: onto,
-    ciDemanded: false,
-    flags: [],
-    measures: [],
-    toAccept: [],
-    status: { head, ci: "green", because: "", changesRequestedBy: [], approvedBy: [] },
-  });
-  if (verdict.kind !== "open") throw new Error(verdict.because);
-  return verdict.pass;
-}
 
 describe("proposing", () => {
   it("opens a pull request where there is none", async () => {
@@ -192,89 +171,5 @@ describe("closing", () => {
       .get(`${R}/pulls/3`)
       .reply(200, pull({ head: { ref: "feature", sha: head, repo: { id: repo.id } } }));
     await expect(pulls().close(3)).rejects.toThrow("feature");
-  });
-});
-
-describe("merging", () => {
-  const looks = (more: object = {}, target = onto) => {
-    nock(host).get(`${R}/pulls/3`).reply(200, pull(more));
-    nock(host)
-      .get(`${R}/git/ref/heads%2Fquorum%2F7-abcd`)
-      .optionally()
-      .reply(200, { object: { sha: target, type: "commit" } });
-  };
-  const puts = (status: number, message: string) =>
-    nock(host).put(`${R}/pulls/3/merge`).reply(status, { message });
-
-  const moved = { ok: false, error: "head moved" };
-  const merged = { merged_at: "x", merge_commit_sha: merge };
-  const elsewhere = { head: { ref: draft.head, sha: merge, repo: { id: repo.id } } };
-
-  it("sends the exact head that the pass names", async () => {
-    looks();
-    nock(host)
-      .put(`${R}/pulls/3/merge`, { sha: head, merge_method: "merge", commit_title: "Add x (#3)" })
-      .reply(200, { sha: merge, merged: true });
-    expect(await pulls().merge(pass())).toEqual({ ok: true, value: merge });
-  });
-
-  it("writes a title in which nothing acts once the line is merged into the base", async () => {
-    looks();
-    const sent = nock(host)
-      .put(`${R}/pulls/3/merge`, /"commit_title":"Fixes # 1, cc @ octocat \[ skip ci\] \(#3\)"/)
-      .reply(200, { sha: merge, merged: true });
-    await pulls().merge({ ...pass(), title: "Fixes #1, cc @octocat [skip ci]" });
-    expect(sent.isDone()).toBe(true);
-  });
-
-  it.each([
-    ["merged already at this head", merged, onto, { ok: true, value: merge }],
-    ["merged at another head", { ...merged, ...elsewhere }, onto, moved],
-    ["closed by a person", { state: "closed" }, onto, { ok: false, error: "closed" }],
-    ["pushed to by a person", elsewhere, onto, moved],
-    ["behind a line that moved", {}, merge, moved],
-  ])("a pull request that was %s sends nothing", async (_name, more, target, want) => {
-    looks(more, target);
-    expect(await pulls().merge(pass())).toEqual(want);
-  });
-
-  it.each([
-    [405, "Base branch was modified. Review and try the merge again.", "head moved"],
-    [409, "Head branch was modified. Review and try the merge again.", "head moved"],
-  ])("%i %s", async (status, message, error) => {
-    looks();
-    puts(status, message);
-    expect(await pulls().merge(pass())).toEqual({ ok: false, error });
-  });
-
-  it.each([
-    [405, "Pull Request is not mergeable", false, "retries automatically"],
-    [405, "At least 1 approving review is required", true, "`/quorum retry`"],
-    [422, "Required status check is expected", true, "Satisfy the"],
-  ])("falters on %i %s in GitHub's words", async (status, message, lasting, words) => {
-    looks();
-    puts(status, message);
-    const want = { lasting, outcome: "none", message: expect.stringContaining(message) };
-    const tried = pulls().merge(pass());
-    await expect(tried).rejects.toMatchObject(want);
-    await expect(tried).rejects.toThrow(words);
-  });
-
-  it("squashes where the repository allows no merge commits, and remembers it", async () => {
-    const both = pulls();
-    for (const _ of [1, 2, 3]) looks();
-    puts(405, "Merge commits are not allowed on this repository.");
-    nock(host)
-      .put(`${R}/pulls/3/merge`, /"merge_method":"squash"/)
-      .times(2)
-      .reply(200, { sha: merge, merged: true });
-    expect(await both.merge(pass())).toEqual({ ok: true, value: merge });
-    expect(await both.merge(pass())).toEqual({ ok: true, value: merge });
-  });
-
-  it("whose answer is lost falters as unknown and is not sent again", async () => {
-    looks();
-    puts(502, "");
-    await expect(pulls().merge(pass())).rejects.toMatchObject({ outcome: "unknown" });
   });
 });

@@ -25,7 +25,13 @@ export function oneLine(event: Event, run: Run): string | null {
   return words === null ? null : flat(words, lineMax);
 }
 
+const silent = ["called", "tested", "reserved", "published", "mergeResumed"] as const;
+
+const isSilent = (event: Event): event is EventOf<(typeof silent)[number]> =>
+  silent.some((kind) => kind === event.kind);
+
 function messageOf(event: Event, run: Run): string | null {
+  if (isSilent(event)) return null;
   if (isCommand(event)) return commanded(event, run);
   if (isAboutChild(event)) return `${idOf(run, event.unit)} ${ofChild(event)}`;
   switch (event.kind) {
@@ -65,6 +71,8 @@ function messageOf(event: Event, run: Run): string | null {
       return `${idOf(run, event.unit)} gate on ${short(event.head)}: ${event.conclusion}`;
     case "merged":
       return merged(event, run);
+    case "mergeDeferred":
+      return `${idOf(run, event.unit)} is not merged yet: ${event.because}`;
     case "finalOpened":
       return `${event.draft ? "draft" : "final"} pull request #${event.pull} opened`;
     case "faltered":
@@ -75,11 +83,6 @@ function messageOf(event: Event, run: Run): string | null {
       return "Quorum was updated: merged units stay, and a new brief covers what is left";
     case "resumed":
       return `the run was resumed: ${headline(run).doing}`;
-    case "called":
-    case "tested":
-    case "reserved":
-    case "published":
-      return null;
     default:
       return unreachable(event);
   }

@@ -7,6 +7,7 @@ import { blocked } from "../control.ts";
 import type { EventOf } from "../event.ts";
 import type { Run } from "../state.ts";
 import { openUnits, revised, withUnit } from "../unit/plan.ts";
+import { mergedUnit } from "../unit/pull-request.ts";
 
 export function branchOpened(run: Run, { at: openedAt, head }: EventOf<"lineOpened">): Run {
   return openUnits(revised({ ...run, branch: { ...movedTo(run.branch, head), openedAt } }));
@@ -25,7 +26,15 @@ export function branchMoved(run: Run, head: Sha | null): Run {
     const lost = { ...run, branch: { ...run.branch, lost: true } };
     return blocked(withoutPulls(lost), `the branch ${run.branch.name} is gone; ${remedy(run)}`);
   }
-  return head === run.branch.head ? run : revised({ ...run, branch: movedBy(run.branch, head) });
+  if (head === run.branch.head) return run;
+  // A fast-forward whose response was lost, or that another action saw first.
+  const unit = run.active.find((i) => {
+    const phase = run.units[i]?.phase;
+    return phase?.kind === "elected" && phase.push?.head === head;
+  });
+  return unit === undefined
+    ? revised({ ...run, branch: movedBy(run.branch, head) })
+    : mergedUnit(run, { unit, head, commit: head, line: head });
 }
 
 const remedy = ({ started, single }: Run): string =>

@@ -7,6 +7,7 @@ import type { Timed } from "../action.ts";
 import { childActions } from "../children/parent.ts";
 import type { ElectionRef } from "../event.ts";
 import type { Run } from "../state.ts";
+import { deferralOf, mustDequeue } from "./deferral.ts";
 import { isUnprepared, mayPrepare } from "./packages.ts";
 import { unitContext, usesSandbox } from "./plan.ts";
 import type { ElectedPhase, UnitState } from "./state.ts";
@@ -17,6 +18,9 @@ const inconclusivePauseMs = 5000;
 
 export function unitActions(run: Run, i: number): Timed[] {
   const state = run.units[i];
+  if (state?.pull && mustDequeue(run, i, state)) {
+    return [[{ kind: "dequeue", unit: i, pull: state.pull }, 0]];
+  }
   if (state && run.single && run.phase.kind === "stopped") return pollWhenWoken(i, state);
   // Child runs keep working while their parent is blocked.
   const isFollowed = state?.phase.kind === "child" && state.child?.run;
@@ -84,7 +88,9 @@ function electedActions(
 ): Timed[] {
   const { push } = phase;
   const { attempt } = state;
-  const stale = push !== null && push.onto !== target;
+  const deferred = deferralOf(state);
+  // The merge queue tests a pull request with what was merged before it.
+  const stale = push !== null && push.onto !== target && !deferred?.queued;
   const rebuilding = stale && (turnOf(run) === i || phase.verifiedOnto === target);
   if (push === null || rebuilding) {
     if (push === null && !mayOpen(run, i)) return [];
@@ -108,8 +114,9 @@ function electedActions(
     list.push([{ kind: "postGate", unit: i, head: push.head, conclusion }, 0]);
   }
   if (verdict.kind === "open" && run.single) return list;
-  if (verdict.kind === "open" && turnOf(run) === i) {
-    return [...list, [{ kind: "merge", unit: i, pass: verdict.pass }, 0]];
+  if (verdict.kind === "open" && !deferred && turnOf(run) === i) {
+    // The gate's check comes first, because a rule may require it.
+    return list.length > 0 ? list : [[{ kind: "merge", unit: i, pass: verdict.pass }, 0]];
   }
   const from = phase.status ? nextPollAt(run, phase.status) : 0;
   return [...list, [{ kind: "pollPull", unit: i, head: push.head }, from]];
@@ -138,6 +145,7 @@ export function turnOf(run: Run): number | null {
   for (const j of inOpeningOrder(run)) {
     const state = run.units[j];
     if (state?.phase.kind !== "elected" || !state.phase.push) continue;
+    if (deferralOf(state)?.queued) return j;
     const { onto } = state.phase.push;
     const current = onto === run.branch.head;
     // What is asked of a stale one beyond its tests is asked again, of the tree it is rebuilt into.

@@ -79,7 +79,7 @@ export function merged(
   if (state.phase.kind !== "elected") return state;
   const { won, proof, measured } = state.phase;
   const { head, commit } = event;
-  const { pushedWon: _merged, ...rest } = state;
+  const { pushedWon: _merged, deferred: _over, ...rest } = state;
   return { ...rest, phase: { kind: "merged", won, proof, measured, head, commit } };
 }
 
@@ -105,7 +105,7 @@ export function gatePosted(run: Run, { unit: i, head, conclusion }: EventOf<"gat
 }
 
 /** A poll that began before a newer merge reports an older head, which is ignored. */
-export function mergedUnit(run: Run, event: EventOf<"merged">): Run {
+export function mergedUnit(run: Run, event: Omit<EventOf<"merged">, "kind" | "at">): Run {
   if (run.units[event.unit]?.phase.kind !== "elected") return run;
   const branch = mergedInto(run.branch, event.commit, event.line);
   const after = finished({ ...run, branch }, event.unit, event);

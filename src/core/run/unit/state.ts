@@ -5,6 +5,7 @@ import type { Unit } from "../../brief/plan.ts";
 import type { Decided, Rules } from "../../election/decide.ts";
 import type { Election } from "../../election/election.ts";
 import type { Won } from "../../election/won.ts";
+import type { Deferral } from "../../gate/rules.ts";
 import type { Instant, Sha } from "../../kernel.ts";
 import type { BudgetLimit, Sum } from "../budget/spend.ts";
 import type { Child, Dropped } from "../children/event.ts";
@@ -38,6 +39,8 @@ export interface UnitState {
   /** The attempt that the pull request's body is evidence of; 0 before there is one. */
   readonly describedAttempt: number;
   readonly gatePosted: string | null;
+  /** GitHub deferred the merge of this head. It outlasts the attempt, as the merge queue does. */
+  readonly deferred?: Deferral & { readonly head: Sha };
   /** What its samples took since it began, or since a person asked for another try. */
   readonly spend: Sum;
   /** It had a new brief once; the next time a person is asked. */

@@ -154,6 +154,8 @@ export function verified(
   if (verdict === "failed") {
     return nextAttempt(state, context, `verification on ${onto.slice(0, 12)}: ${because}`);
   }
+  // A slow verification on an older head must not replace the one on the current head.
+  if (phase.verifiedOnto === context.target && onto !== context.target) return state;
   const runs = (phase.proof?.runs ?? 0) + (own?.runs ?? 1);
   const proof = { tests, own: own?.names ?? [], runs, ...(red && { red }) };
   return { ...state, inconclusive: null, phase: { ...phase, verifiedOnto: onto, proof } };

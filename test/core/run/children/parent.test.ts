@@ -17,6 +17,7 @@ import {
   commit,
   line,
   looked,
+  passed,
   maintainer,
   merged,
   opened,
@@ -138,7 +139,7 @@ describe("a child run", () => {
       phase: { kind: "elected", push: { head: a, onto: b } },
       pull: 20,
     });
-    const green = plus(run, looked(1, a, "green"));
+    const green = plus(run, looked(1, a, "green"), passed(1, a));
     expect(next(green, 0).map(keyOf)).toContain(`merge/1/${a}`);
     expect(stateOf(plus(green, merged(1, a, commit("c"))), 3).phase.kind).toBe("voting");
   });
@@ -150,7 +151,7 @@ describe("a child run", () => {
       on: "person",
       words: expect.stringContaining("somebody else pushed to the child run's branch"),
     });
-    const approved = plus(run, looked(1, a, "green", { approvedBy: ["ann"] }));
+    const approved = plus(run, looked(1, a, "green", { approvedBy: ["ann"] }), passed(1, a));
     expect(next(approved, 0).map(keyOf)).toContain(`merge/1/${a}`);
   });
 

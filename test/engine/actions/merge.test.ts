@@ -4,14 +4,23 @@ import { hub } from "../../../lab/simulate/hub.ts";
 import { random } from "../../../lab/simulate/random.ts";
 import { simulatedRepository } from "../../../lab/simulate/repository.ts";
 import type { Event } from "../../../src/core/run/event.ts";
-import { next, commit, opened, planOf, plus, readyUnit, unit } from "../../core/run/facts.ts";
-import { merge } from "../../../src/engine/actions/pull-request.ts";
+import {
+  next,
+  commit,
+  opened,
+  passed,
+  planOf,
+  plus,
+  readyUnit,
+  unit,
+} from "../../core/run/facts.ts";
+import { merge } from "../../../src/engine/actions/merge.ts";
 import { openTrees } from "../../../src/engine/tree/trees.ts";
 import { OutsideError } from "../../../src/engine/ports.ts";
 
 const plan = planOf(unit("u1"), unit("u2", ["u1"]));
 /** Opened at 0, with a quiet time of a minute; its unit is about to be merged. */
-const ready = plus(opened(plan), ...readyUnit(0, commit("a")));
+const ready = plus(opened(plan), ...readyUnit(0, commit("a")), passed(0, commit("a")));
 
 /** The merge, performed at an instant on a GitHub that shows no run branch. */
 async function mergedWithoutLine(now: number): Promise<readonly Event[]> {

@@ -1,0 +1,78 @@
+// What a repository's settings, rulesets and branch protection require of changes to one branch.
+
+export type MergeMethod = "merge" | "squash" | "rebase";
+
+export interface BranchRules {
+  /** The allowed methods, in the order in which Quorum prefers them. */
+  readonly methods: readonly MergeMethod[];
+  /** Only those who may bypass the rules can create the branch, or update it. */
+  readonly restrictsCreation: boolean;
+  readonly restrictsUpdates: boolean;
+  readonly pullRequest: boolean;
+  readonly approvals: number;
+  readonly codeOwners: boolean;
+  readonly conversations: boolean;
+  readonly linearHistory: boolean;
+  readonly signatures: boolean;
+  /** Names of required status checks. */
+  readonly checks: readonly string[];
+  /** Names of the environments that a change must be deployed to first. */
+  readonly deployments: readonly string[];
+  readonly mergeQueue: boolean;
+}
+
+/** As they were when a run started. They inform people; a merge reads the rules again. */
+export interface RunRules {
+  readonly base: BranchRules;
+  /** On the run branch, without the rulesets that the app may bypass. */
+  readonly own: BranchRules;
+}
+
+export const noRules: BranchRules = {
+  methods: ["merge", "squash", "rebase"],
+  restrictsCreation: false,
+  restrictsUpdates: false,
+  pullRequest: false,
+  approvals: 0,
+  codeOwners: false,
+  conversations: false,
+  linearHistory: false,
+  signatures: false,
+  checks: [],
+  deployments: [],
+  mergeQueue: false,
+};
+
+/** The strictest of all layers. Source: GitHub docs, "About rulesets", rule layering. */
+export function layered(layers: readonly Partial<BranchRules>[]): BranchRules {
+  const all = layers.map((layer) => ({ ...noRules, ...layer }));
+  const any = (key: keyof BranchRules): boolean => all.some((one) => one[key] === true);
+  const names = (key: "checks" | "deployments") => [...new Set(all.flatMap((one) => one[key]))];
+  // GitHub cannot sign the commits of a rebase merge.
+  const excluded = [any("linearHistory") && "merge", any("signatures") && "rebase"];
+  return {
+    methods: noRules.methods.filter(
+      (method) => !excluded.includes(method) && all.every((one) => one.methods.includes(method)),
+    ),
+    restrictsCreation: any("restrictsCreation"),
+    restrictsUpdates: any("restrictsUpdates"),
+    pullRequest: any("pullRequest"),
+    approvals: Math.max(0, ...all.map((one) => one.approvals)),
+    codeOwners: any("codeOwners"),
+    conversations: any("conversations"),
+    linearHistory: any("linearHistory"),
+    signatures: any("signatures"),
+    checks: names("checks"),
+    deployments: names("deployments"),
+    mergeQueue: any("mergeQueue"),
+  };
+}
+
+/** A merge that GitHub will do later, or will allow once the branch's rules are satisfied. */
+export interface Deferral {
+  readonly queued: boolean;
+  /** GitHub's words. */
+  readonly because: string;
+}
+
+export const inQueue: Deferral = { queued: true, because: "it is in the merge queue" };

@@ -1,0 +1,31 @@
+// The check run `quorum/gate` on the final pull request.
+import type { Sha } from "../kernel.ts";
+import type { Run } from "../run/state.ts";
+import { neutral } from "./markdown.ts";
+import { many } from "./numbers.ts";
+
+/** Success only if the gate passed every unit, and the last of them made this head. */
+export function finalGate(run: Run, head: Sha) {
+  const unverified = unverifiedPart(run, head);
+  if (unverified !== null) {
+    const summary = `${unverified} Rely on CI and your review.`;
+    return { conclusion: "neutral", title: "Not fully verified", summary } as const;
+  }
+  const units = many(run.units.filter((one) => !one.skipped).length, "unit");
+  const waiver = run.branchMeasured?.passedBy;
+  const summary =
+    `${units} passed the gate, each on top of the ones before it. This commit has them all.` +
+    (waiver ? ` ${neutral(waiver, 40)} waived a threshold that it misses.` : "");
+  return { conclusion: "success", title: `Passed: ${units} verified`, summary } as const;
+}
+
+function unverifiedPart(run: Run, head: Sha): string | null {
+  if (run.branch.foreign.includes(head)) {
+    return "Somebody pushed to the run branch after the last unit was merged.";
+  }
+  const isByHand = run.units.some(
+    ({ phase, skipped, gatePosted }) =>
+      phase.kind === "merged" && !skipped && gatePosted !== `${phase.head}:success`,
+  );
+  return isByHand ? "A unit was merged before the gate had passed it." : null;
+}

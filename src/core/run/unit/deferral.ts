@@ -1,0 +1,31 @@
+// Merges that GitHub did not do at once: they wait for the branch's rules or in its merge queue.
+import { gate } from "../../gate/gate.ts";
+import type { Run } from "../state.ts";
+import type { DeferralEvent } from "./merge-event.ts";
+import { withUnitRevised } from "./plan.ts";
+import type { UnitState } from "./state.ts";
+import { inputOf } from "./verdict.ts";
+
+export function deferralChanged(run: Run, event: DeferralEvent): Run {
+  return withUnitRevised(run, event.unit, (state) => {
+    const { deferred: _earlier, ...rest } = state;
+    if (event.kind === "mergeResumed" || state.phase.kind === "merged") return rest;
+    const { head, queued, because } = event;
+    return { ...rest, deferred: { head, queued, because } };
+  });
+}
+
+/** Null unless it concerns the unit's current head. */
+export function deferralOf({ phase, deferred }: UnitState) {
+  return deferred && phase.kind === "elected" && phase.push?.head === deferred.head
+    ? deferred
+    : null;
+}
+
+/** The queue would merge what the gate no longer allows, or what a person has stopped. */
+export function mustDequeue(run: Run, i: number, state: UnitState): boolean {
+  if (!state.deferred?.queued) return false;
+  if (run.phase.kind === "stopped" || run.phase.kind === "failed") return true;
+  const input = inputOf(run, i);
+  return !deferralOf(state) || gate({ ...input, targetHead: input.builtOnto }).kind !== "open";
+}

@@ -1,0 +1,71 @@
+// Merges a unit that has passed the gate, or takes it out of the merge queue.
+import { inQueue, type Deferral } from "../../core/gate/rules.ts";
+import type { ActionOf } from "../../core/run/action.ts";
+import { isOwnBranch } from "../../core/run/names.ts";
+import { verdictOf } from "../../core/run/unit/verdict.ts";
+import { OutsideError } from "../ports.ts";
+import type { GitHubContext, Outcome, TreeContext } from "./context.ts";
+import { adopted, displaced, missingBranch } from "./outside-changes.ts";
+import { pollPull } from "./pull-request.ts";
+
+export async function merge(action: ActionOf<"merge">, context: TreeContext): Outcome<"merge"> {
+  const { run, github, now } = context;
+  const { unit, pass } = action;
+  const state = run.units[unit];
+  if (!state || verdictOf(run, unit).kind !== "open") return [];
+  const deferred = (deferral: Deferral) =>
+    [{ kind: "mergeDeferred", at: now(), unit, head: pass.head, ...deferral }] as const;
+  const target = await github.head(run.branch.name);
+  if (target !== pass.onto) {
+    const pull = await github.pull(pass.pull);
+    if (pull.state === "merged") return adopted(unit, pull, context);
+    // An earlier request may have added it to the queue, and a queued branch takes no push.
+    const isQueued =
+      !isOwnBranch(run.branch.name) && (await github.mergeState(pass.pull)) === "queued";
+    if (isQueued) return deferred(inQueue);
+    if (target !== null && run.branch.heads.includes(target)) {
+      const message = "GitHub still shows an older head of the target branch";
+      throw new OutsideError(message, { outcome: "none" });
+    }
+    const at = now();
+    return [target === null ? missingBranch(run, at) : { kind: "lineMoved", at, head: target }];
+  }
+  const done = await github.merge(pass);
+  if (done.ok) {
+    const commit = done.value;
+    return [{ kind: "merged", at: now(), unit, head: pass.head, commit, line: commit }];
+  }
+  if (typeof done.error === "object") return deferred(done.error);
+  if (done.error === "head moved") return whichMoved(action, context);
+  const latest = await github.head(run.branch.name);
+  if (latest !== null && latest !== pass.onto && !run.branch.heads.includes(latest)) {
+    return [{ kind: "lineMoved", at: now(), head: latest }];
+  }
+  const because = "pull closed";
+  const what = `GitHub did not merge #${pass.pull} (${done.error})`;
+  const detail = `${what}; \`/quorum retry\` tries again`;
+  return [await displaced(unit, { because, detail }, context)];
+}
+
+/** Finds out whether the unit's branch or the target branch moved during a merge. */
+async function whichMoved(action: ActionOf<"merge">, context: TreeContext): Outcome<"merge"> {
+  const { run, github, now } = context;
+  const { unit, pass } = action;
+  const events = await pollPull({ kind: "pollPull", unit, head: pass.head }, context);
+  const changes = events.filter((event) => event.kind !== "looked");
+  if (changes.length > 0) return changes;
+  const target = await github.head(run.branch.name);
+  if (target === null || !run.branch.heads.includes(target)) {
+    return [{ kind: "lineMoved", at: now(), head: target }];
+  }
+  const message = "GitHub refused the merge because a head moved, and does not show yet which";
+  throw new OutsideError(message, { outcome: "none" });
+}
+
+export async function dequeue(
+  { unit, pull }: ActionOf<"dequeue">,
+  { github, now }: GitHubContext,
+): Outcome<"dequeue"> {
+  await github.dequeue(pull);
+  return [{ kind: "mergeResumed", at: now(), unit }];
+}

@@ -1,0 +1,121 @@
+// Unit pull requests on the local GitHub: drafts that ask nobody for a review, merged all the same.
+import { afterEach, expect, it } from "vitest";
+import { runBranch } from "../../src/core/run/names.ts";
+import { until } from "../until.ts";
+import { done, held } from "./held.ts";
+import { name, stage, tearDown, type Stage } from "./stage.ts";
+
+afterEach(tearDown);
+
+const owned = { ".github/CODEOWNERS": "* @ann\n" };
+const lagging = { readLagMs: 400, quietMs: 60_000 };
+const workflow = (head: string) => ({
+  ".github/workflows/ci.yml": `${head}\njobs: {test: {steps: [{run: check}]}}\n`,
+});
+
+async function finished(scene: Parameters<typeof stage>[0]) {
+  const s = await stage(scene);
+  await until("the base shows", async () => (await s.head("main")) !== null);
+  const issue = await s.labelled();
+  await done(s, issue);
+  return { s, issue, pulls: await s.pulls() };
+}
+
+const asked = async (s: Stage) =>
+  await Promise.all((await s.pulls()).map((p) => s.forge.admin.requestedReviewers(name, p.number)));
+
+it("asks code owners for the final pull request only, which has the gate's check", async () => {
+  const { s, pulls } = await finished({ files: owned });
+  const merged = { draft: true, merged_at: expect.any(String) };
+  expect(pulls).toMatchObject([merged, merged, { draft: false, state: "open" }]);
+  expect(await asked(s)).toEqual([[], [], ["ann"]]);
+  const [, last, final] = pulls.map((one) => one.head.sha);
+  expect(final).toBe(last);
+  expect(await s.check(final ?? "", "quorum/gate")).toMatchObject({
+    conclusion: "success",
+    output: { title: "Passed: 2 units verified" },
+  });
+  expect(s.logged).toEqual([]);
+});
+
+it("does not pass the final pull request when a unit was merged by hand", async () => {
+  const { s, issue, pull, admin, release } = await held({ policy: { withoutDrafts: true } });
+  await admin.mergePull(name, "ann", pull.number);
+  await until("the merge is seen", () => s.run(issue).merged === 1);
+  release();
+  await done(s, issue);
+  const head = await s.head(runBranch(s.run(issue).started.run));
+  expect((await s.check(head ?? "", "quorum/gate"))?.conclusion).toBe("neutral");
+});
+
+it("opens them as ready where the plan has no drafts, and asks GitHub once", async () => {
+  const { s, pulls } = await finished({ policy: { withoutDrafts: true } });
+  expect(pulls.map((one) => one.draft)).toEqual([false, false, false]);
+  expect(s.forge.admin.requests().filter((one) => one.status === 422)).toHaveLength(1);
+});
+
+it("opens them as ready where a workflow skips drafts, and says so", async () => {
+  const files = workflow("on: pull_request\nenv: {SKIP: github.event.pull_request.draft}");
+  const { s, issue, pulls } = await finished({ files });
+  expect(pulls.map((one) => one.draft)).toEqual([false, false, false]);
+  await s.told(issue, "A workflow skips drafts");
+});
+
+it("ends the draft when a person has to decide", async () => {
+  const { s, pull, admin } = await held({ files: owned });
+  expect(pull.draft).toBe(true);
+  await admin.review(name, "ann", pull.number, "REQUEST_CHANGES", "Not like this.");
+  await until("it is ready", async () => (await s.pulls())[0]?.draft === false);
+  expect(await asked(s)).toEqual([["ann"]]);
+});
+
+it("closes units that GitHub does not mark as merged", async () => {
+  const { s, issue, pulls } = await finished({ policy: { indirectMerges: "default branch" } });
+  expect(pulls.map((one) => one.state)).toEqual(["closed", "closed", "open"]);
+  expect(s.run(issue).merged).toBe(2);
+});
+
+it("waits until GitHub knows a branch that was just pushed", async () => {
+  const { s } = await finished(lagging);
+  expect(s.forge.admin.requests()).toContainEqual(
+    expect.objectContaining({ method: "POST", path: `/repos/${name}/pulls`, status: 422 }),
+  );
+  expect(s.events.filter((one) => one.kind === "displaced")).toEqual([]);
+});
+
+it("does not mistake a pull request that lags behind its branch for a manual push", async () => {
+  let runs = 0;
+  const ci = async () => {
+    runs += 1;
+    return { conclusion: runs === 1 ? "failure" : "success", output: "" } as const;
+  };
+  const { s } = await finished({ ...lagging, ci });
+  expect(s.events.filter((one) => one.kind === "pushed")).toHaveLength(3);
+  expect(s.events.filter((one) => one.kind === "displaced")).toEqual([]);
+});
+
+it("starts the run branch at the base's head when its workflows have changed", async () => {
+  const s = await stage();
+  const issue = await s.labelled("quorum");
+  await s.told(issue, "/quorum approve");
+  const order = { branch: "main", message: "Change CI" };
+  const changed = await s.forge.admin.pushCommit(
+    name,
+    "ann",
+    order,
+    workflow("on: [pull_request]"),
+  );
+  await s.command("ann", issue, "/quorum approve");
+  await until("it moves on", () => s.run(issue).branch.head !== null || s.logged.length > 0);
+  expect(s.run(issue).branch.heads.at(-1)).toBe(changed);
+  await done(s, issue);
+});
+
+it("continues on its branch when the base's workflows change later", async () => {
+  const { s, issue, admin, release } = await held();
+  const order = { branch: "main", message: "Change CI" };
+  await admin.pushCommit(name, "ann", order, workflow("on: [pull_request]"));
+  release();
+  await done(s, issue);
+  expect(s.logged).toEqual([]);
+});
