@@ -236,3 +236,9 @@ describe("a unit that needs others", () => {
     expect(plus(run, merged(0, commit("a"), commit("2")))).toBe(run);
   });
 });
+
+it("a late verification on an older head does not replace the current one", () => {
+  const run = plus(opened(one, sandboxed), elect(0), verified(0, "passed"));
+  const late = plus(run, verified(0, "passed", { onto: commit("e") }));
+  expect(stateOf(late, 0).phase).toMatchObject({ verifiedOnto: line });
+});
