@@ -81,7 +81,7 @@ export async function openApp(env: Environment): Promise<Result<App, readonly st
   }
   engine.resume();
   edge.start();
-  void logRegistration(github.value, log);
+  if (github.value.paused !== "all") void logRegistration(github.value, log);
   const { url } = server.value;
   log.info({ url, folder: own.value.data, sandbox: sandbox.ok }, "Quorum listens");
   return ok({

@@ -18,6 +18,7 @@ export const personalToken = `ghp_${random("ghp", 36)}`;
 export const shaped: readonly (readonly [name: string, text: string, secret: string])[] = [
   ...["ghp_", "gho_", "ghu_", "ghs_", "ghr_"].map((prefix) => after(prefix, random(prefix, 36))),
   after("ghs_123456_", jwt),
+  after(btoa("x-access-token:"), btoa(statelessToken)),
   after("github_pat_", `${random("a", 22)}_${random("b", 59)}`),
   after("sk-", random("sk", 48)),
   after("sk-proj-", `${random("c", 70)}_${random("d", 80)}`),

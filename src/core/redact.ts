@@ -25,6 +25,8 @@ const shapes = [
   shape("gh[pousr]_", "[A-Za-z0-9]{36,}"),
   shape(`${start}gh[pousr]_`, "[A-Za-z0-9]{16,}"),
   shape(String.raw`ghs_\d{1,20}_`, String.raw`[\w.-]{11,}[\w-]`),
+  // `x-access-token:` in base64, as Git sends an installation token.
+  shape("eC1hY2Nlc3MtdG9rZW46", credential),
   shape("github_pat_", String.raw`\w{16,}`, { needsDigit: true }),
   shape(`${start}sk-(?:proj-|svcacct-|ant-|or-)?`, String.raw`[\w-]{16,}`, { needsDigit: true }),
   shape(`${start}(?:AIza|gsk_|xai-|hf_|npm_|[rs]k_live_)`, String.raw`[\w-]{24,}`, {

@@ -1,99 +1,21 @@
 // `npm start` as a process, against a local forge: refuses, answers, takes, drains, loses nothing.
 import { spawnSync } from "node:child_process";
-import { once } from "node:events";
-import { existsSync, mkdtempSync, rmSync } from "node:fs";
-import { createServer } from "node:http";
-import { tmpdir } from "node:os";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
 import { parseRunId } from "../../../src/core/run/names.ts";
-import { startForge } from "../../../lab/forge/forge.ts";
-import { webhookPath } from "../../../src/github/ingress.ts";
-import { events, permissions } from "../../../src/github/manifest.ts";
 import { openInbox } from "../../../src/sqlite/inbox.ts";
 import { openJournal } from "../../../src/sqlite/journal.ts";
-import { holdingServer } from "../../openai/holding.ts";
 import { privateRegistry, token } from "../../sandbox/install/registry.ts";
 import { isolates } from "../../sandbox/opened.ts";
 import { until } from "../../until.ts";
-import { open, quorum } from "../quorum.ts";
+import { quorum } from "../quorum.ts";
+import { name, stage, started, statusOf, tearDown } from "./app.ts";
 
-const cleanups: (() => Promise<unknown> | void)[] = [];
-afterEach(async () => {
-  for (const clean of cleanups.splice(0).toReversed()) await clean();
-});
+afterEach(tearDown);
 
 /** A machine that is busy with other things takes its time. */
 const busyMs = 180_000;
-const secret = "7c1e9a40d2b86f350123";
-const name = "octo/hello";
-const workflow = "on: pull_request\njobs:\n  test:\n    steps:\n      - run: npm test\n";
-
-async function listening(handler: Parameters<typeof createServer>[1]) {
-  const server = createServer(handler).listen(0, "127.0.0.1");
-  cleanups.push(() => {
-    server.close();
-    server.closeAllConnections();
-  });
-  await once(server, "listening");
-  const address = server.address();
-  return { server, port: typeof address === "object" && address ? address.port : 0 };
-}
-
-/** A forge with an issue, an app installed, and a port that nobody listens on yet. */
-async function stage(more: Readonly<Record<string, string>> = {}) {
-  const dir = mkdtempSync(join(tmpdir(), "quorum-start-"));
-  cleanups.push(() => rmSync(dir, { recursive: true, force: true }));
-  const { server, port } = await listening(() => undefined);
-  server.close();
-  await once(server, "close");
-  const forge = await startForge({ dir: join(dir, "forge") });
-  cleanups.push(() => forge.close());
-  const { admin } = forge;
-  await admin.createUser("octo");
-  await admin.createRepository({ owner: "octo", name: "hello", defaultBranch: "main" });
-  const files = { "src/a.js": "export const a = 1;\n", ".github/workflows/test.yml": workflow };
-  await admin.pushDirectory(name, { ...files, ...more }, "One");
-  const webhookUrl = `http://127.0.0.1:${port}${webhookPath}`;
-  const hook = { webhookUrl, webhookSecret: secret };
-  const app = await admin.createApp({ slug: "quorum", permissions, events, ...hook });
-  await admin.install("quorum", [name]);
-  const issue = await admin.createIssue(name, "octo", { title: "Add b", body: "Export b = 2." });
-  const model = await holdingServer("I would rather not.");
-  cleanups.push(model.close);
-  const env = {
-    APP_ID: String(app.appId),
-    PRIVATE_KEY: app.privateKeyPem,
-    WEBHOOK_SECRET: secret,
-    GITHUB_API_URL: forge.url,
-    QUORUM_WRITE_SPACING_MS: "0",
-    OPENAI_BASE_URL: model.url,
-    QUORUM_MODEL_CONCURRENCY: "1",
-    PORT: String(port),
-    QUORUM_DATA: join(dir, "data"),
-    QUORUM_PUSH_UNVERIFIED: "1",
-  };
-  return { forge, issue, model, env, url: `http://127.0.0.1:${port}`, dir };
-}
-
-/** Starts the app. `listens` resolves when it says so, or rejects with what it said instead. */
-function started(env: Readonly<Record<string, string>>) {
-  const child = open(["start"], env);
-  cleanups.push(() => void child.kill("SIGKILL"));
-  let said = "";
-  const listens = Promise.withResolvers<void>();
-  const hear = (text: Buffer): void => {
-    said += text.toString();
-    if (said.includes("Quorum listens")) listens.resolve();
-  };
-  child.stdout.on("data", hear);
-  child.stderr.on("data", hear);
-  const ended = once(child, "close").then(([code]): unknown => code);
-  void ended.then(() => listens.reject(new Error(said)));
-  return { child, ended, listens: listens.promise, said: () => said };
-}
-
-const statusOf = async (url: string): Promise<number> => (await fetch(url)).status;
 
 describe("npm start", () => {
   it("refuses with one line for each setting that is missing or weak", async () => {
