@@ -22,10 +22,10 @@ const verdicts = z.discriminatedUnion("status", [
 const limits = {
   maxAttackStringSize: 1500,
   attackLimit: 20_000_000,
-  maxNFASize: 5000,
+  maxNFASize: 10_000,
   maxPatternSize: 300,
   maxIteration: 1,
-  maxInitialGenerationSize: 50,
+  maxInitialGenerationSize: 10,
   maxGenerationSize: 10,
   mutationSize: 10,
   crossoverSize: 5,
@@ -53,14 +53,17 @@ it.each(["^(a+)+$", "^(a|a)*$", "a*b?a*$", String.raw`^(?=a)(\w+\s?)*$`, "(?<!b)
   async (source) => expect(await attackOn(source, "")).not.toBeNull(),
 );
 
-it("finds no pattern that takes cubic or exponential time", async () => {
-  const printed = execFileSync(process.execPath, ["test/security/patterns.ts"], { cwd: top });
-  const patterns = z
-    .array(z.object({ source: z.string(), flags: z.string(), at: z.string() }))
-    .parse(JSON.parse(printed.toString()));
-  expect(patterns.length).toBeGreaterThan(1000);
+const printed = execFileSync(process.execPath, ["test/security/patterns.ts"], { cwd: top });
+const patterns = z
+  .array(z.object({ source: z.string(), flags: z.string(), at: z.string() }))
+  .min(1000)
+  .parse(JSON.parse(printed.toString()));
+const folders = ["src/core/language", "src/core/redflag", "src"];
+const folderOf = (at: string) => folders.find((folder) => at.startsWith(folder));
+
+it.each(folders)("finds no pattern that takes cubic or exponential time in %s", async (folder) => {
   const slow: string[] = [];
-  for (const { source, flags, at } of patterns) {
+  for (const { source, flags, at } of patterns.filter((one) => folderOf(one.at) === folder)) {
     const attack = await attackOn(source, flags);
     if (attack !== null) slow.push(`${at} is slow for ${attack}`);
   }

@@ -16,7 +16,7 @@ interface Linted extends Section {
 
 const forms = [
   // Workflow commands of GitHub Actions.
-  /^::(?:error|warning) .*?file=(?<path>[^,]+),line=(?<line>\d+).*?::(?<message>.+)/u,
+  /^::(?:error|warning) (?:.*?,)??file=(?<path>[^,]+),line=(?<line>\d+)(?:,.*?)??::(?<message>.+)/u,
   // `path:line:column: message`, as compilers print it.
   /^(?:\w+: )?(?<path>[^:]+\.\w+):(?<line>\d+)(?::\d+)?:? (?<message>.+)/u,
   // `line:column message` below a line with the path.
