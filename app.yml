@@ -25,6 +25,8 @@ default_permissions:
   statuses: read
   # whether a workflow will start more jobs; without it, checks are read twice
   actions: read
+  # to report the gate on merge groups, where a merge queue requires it
+  merge_queues: read
 default_events:
   - issues
   - issue_comment
@@ -34,5 +36,6 @@ default_events:
   - check_run
   - workflow_run
   - status
+  - merge_group
   - push
   - repository

@@ -4,6 +4,7 @@ import { no, ok, type Result } from "./core/kernel.ts";
 import { routed } from "./core/run/election/question.ts";
 import type { CommandEvent, Event, Pace } from "./core/run/event.ts";
 import { modelTerms, unitCostsOf, type CostRecord } from "./core/run/history/past.ts";
+import { judges } from "./core/run/news.ts";
 import { isOver, type Run } from "./core/run/state.ts";
 import { refusalOf } from "./core/report/inapplicable.ts";
 import { handledBefore, isCommand } from "./core/run/commands.ts";
@@ -67,8 +68,10 @@ export function openRuns(frame: Frame): { readonly engine: Engine; readonly runs
       if (!earlier) return await execute(engine, known, event);
       return earlier.refusal === null ? ok(undefined) : no(earlier.refusal);
     },
-    wake: (where) => engine.wake((run) => concerns(run, where)),
     live: () => engine.live().flatMap(liveRun),
+    wake: (where) => engine.wake((run) => concerns(run, where), newsOf(where)),
+    judges: (repositoryId, head, branch) =>
+      engine.live().some((run) => concerns(run, { repositoryId }) && judges(run, head, branch)),
     runsOf: (repositoryId, issue) =>
       ports.journal.ofIssue(repositoryId, issue).map(({ run: id, ended }) => {
         const run = ended ? null : engine.read(id);
@@ -121,7 +124,9 @@ function standingOf(run: Run): RunSeen["standing"] {
   return run.phase.kind === "stopped" ? "stopped" : "live";
 }
 
-/** A wake costs a few reads, so everything in the repository that may concern a run wakes it. */
+const newsOf = (where: Where): Where | undefined =>
+  (where.head ?? where.branch ?? where.pull) === undefined ? undefined : where;
+
 function concerns(run: Run, where: Where): boolean {
   if (run.started.repository?.id !== where.repositoryId) return false;
   return where.issue === undefined || where.issue === run.started.issue.number;

@@ -6,7 +6,7 @@ import { userByLogin, type CheckRun } from "./store.ts";
 import { inTurn, type World } from "./world.ts";
 
 /** The newest check run of a name on a commit, in the repository `owner/name`. */
-export interface ShownCheck {
+interface ShownCheck {
   readonly repository: string;
   readonly sha: string;
   readonly name: string;
@@ -28,6 +28,14 @@ export function makeChecksTab(world: World) {
     await inTurn(repository, async () => await job(scene, run));
   };
   return {
+    /** Whether a push creates a suite for an app. `locked`: it does, and no app can change that. */
+    setAutoSuites(name: string, appId: number, setting: "on" | "off" | "locked"): void {
+      const repository = findRepository(world, name);
+      if (repository === null) throw notFound();
+      const others = repository.autoSuites ?? [];
+      repository.autoSuites = new Map([...others, [appId, setting !== "off"]]);
+      if (setting === "locked") repository.autoSuitesLocked = true;
+    },
     /** The labels of its buttons. */
     buttons: (check: ShownCheck): readonly string[] =>
       buttonsOf(find(world, check).run).map(({ label }) => label),

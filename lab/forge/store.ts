@@ -225,6 +225,8 @@ export interface Repository {
   readonly runs: Map<number, CheckRun>;
   /** By app id: whether a push creates a suite. It does for apps that are not listed. */
   autoSuites?: ReadonlyMap<number, boolean>;
+  /** Apps may not change that. Older versions of GitHub's docs require an administrator. */
+  autoSuitesLocked?: true;
   readonly statuses: Status[];
   readonly levels: Map<number, Level>;
   /** Where each ref stood before its last move, for reads that lag. */

@@ -3,6 +3,7 @@ import { openSampleSlots } from "./loop/sample-slots.ts";
 import { actions, laneOf, type Action } from "../core/run/action.ts";
 import type { Event, Started } from "../core/run/event.ts";
 import { evolve } from "../core/run/evolve.ts";
+import type { News } from "../core/run/news.ts";
 import { allDue } from "../core/run/next.ts";
 import type { RunId } from "../core/run/names.ts";
 import { isOver, type Run } from "../core/run/state.ts";
@@ -25,6 +26,7 @@ import type { Ports } from "./ports.ts";
 import { monotonic } from "./loop/monotonic-clock.ts";
 import { notRecorded, openRecovery } from "./journal/recovery.ts";
 import { trackRunning } from "./loop/shutdown.ts";
+import { openWakes } from "./loop/wakes.ts";
 
 export interface Engine {
   /** Begins a run, durably; `exists` when the journal knows it already. */
@@ -33,8 +35,8 @@ export interface Engine {
    * Records an outside event, durably. False: no live run. After an OutsideError, call it again.
    */
   tell(run: RunId, event: Event): Promise<boolean>;
-  /** Polls at once for the runs that match the filter. */
-  wake(wanted: (run: Run) => boolean): void;
+  /** Polls for the runs that match the filter: everything at once, or soon what `news` concerns. */
+  wake(wanted: (run: Run) => boolean, news?: News): void;
   /** Resumes every live run of the journal. */
   resume(): void;
   /** The run's state, from memory or folded from the journal; null when unknown. */
@@ -56,6 +58,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   const runs = new Map<RunId, LoadedRun>();
   let stopping = false;
   const running = trackRunning(clock, log);
+  const schedulePolls = openWakes();
   const slots = openSampleSlots(drain);
 
   function note(loaded: LoadedRun, event: Event): void {
@@ -95,11 +98,11 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     queueMicrotask(() => drain(parent));
   }
 
-  /** Makes the run's polls due now. */
-  function wake(loaded: LoadedRun): void {
-    loaded.woken = true;
-    loaded.allDirty = true;
-    startDue(loaded);
+  function wake(loaded: LoadedRun, news: News | undefined): void {
+    failOnBug(loaded, () => {
+      if (!news) loaded.woken = loaded.allDirty = true;
+      if (!news || schedulePolls(loaded, news, clock.now())) launchDue(loaded);
+    });
   }
 
   /** A bug fails only the run in which it occurs. */
@@ -176,7 +179,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   }
 
   function launch(loaded: LoadedRun, action: Action, key: string): void {
-    loaded.pollAgain.delete(key);
+    loaded.pollAt.delete(key);
     if (action.kind === "sample" && !slots.take(loaded)) return;
     loaded.inFlight.add(laneOf(action, key));
     running.begin(action, loaded.run.started.run, key);
@@ -263,10 +266,8 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   return {
     start,
     tell,
-    wake(wanted) {
-      for (const loaded of runs.values()) {
-        if (wanted(loaded.run)) wake(loaded);
-      }
+    wake(wanted, news) {
+      for (const loaded of runs.values()) if (wanted(loaded.run)) wake(loaded, news);
     },
     resume: () => recovery.guarded(resume),
     read,

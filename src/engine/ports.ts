@@ -5,6 +5,7 @@ import type { Draw, Prompt, Sample } from "../core/agent/prompt.ts";
 import type { Pass } from "../core/gate/gate.ts";
 import { noRules, type BranchRules, type Deferral } from "../core/gate/rules.ts";
 import type { Checks, Upcoming } from "../core/gate/checks.ts";
+import type { Button } from "../core/report/buttons.ts";
 import type { Event } from "../core/run/event.ts";
 import type { ManualCommit } from "../core/run/unit/manual.ts";
 import type { RepositoryRef, RunId } from "../core/run/names.ts";
@@ -123,9 +124,10 @@ export interface CheckDraft {
   /** Natural key: one check run per (head, name, externalId), updated in place. */
   readonly externalId: string;
   readonly status: "in_progress" | "completed";
-  readonly conclusion: "success" | "failure" | "action_required" | "neutral" | null;
+  readonly conclusion: "success" | "failure" | "action_required" | "neutral" | "cancelled" | null;
   readonly title: string;
   readonly summary: string;
+  readonly buttons?: readonly Button[];
 }
 
 export interface IssueDraft {

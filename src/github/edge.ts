@@ -23,6 +23,10 @@ import { makeRepository } from "./repository/repository.ts";
 import type { GithubSettings } from "./settings.ts";
 import { makeSweep } from "./webhook/sweep.ts";
 import { makeTokens } from "./api/tokens.ts";
+import type { OwnChecks } from "./repository/checks.ts";
+import { makeNeutralGates } from "./trigger/neutral-gate.ts";
+import { recentChecks } from "./trigger/other-ci.ts";
+import { makeSuites } from "./trigger/suites.ts";
 import { makeReplyLimit } from "./trigger/reply-limit.ts";
 import type { TriggerContext } from "./trigger/start.ts";
 import { makeTurns } from "./webhook/serial.ts";
@@ -53,7 +57,11 @@ export function githubEdge(
   const outside = makeOutside(settings, runs, clock, log);
   const { labels } = settings;
   const { places, lifecycle } = outside;
+  const gates = makeNeutralGates({ ...outside, runs, clock });
   const handle = makeWebhookHandler({
+    gates,
+    ownChecks: outside.repository,
+    suite: makeSuites({ ...outside, appId: settings.appId, clock, log }),
     context: contextOf(outside, { runs, clock, labels }),
     log,
     own: () => ({ appId: settings.appId, login: outside.login() }),
@@ -76,7 +84,17 @@ export function githubEdge(
   const arrived = (): void => dispatcher.wake();
   let state: "new" | "started" | "draining" = "new";
   const { learn } = places;
-  const findLost = makeSweep({ ...outside, learn, inbox, runs, clock, log, labels, arrived });
+  const findLost = makeSweep({
+    ...outside,
+    gates,
+    learn,
+    inbox,
+    runs,
+    clock,
+    log,
+    labels,
+    arrived,
+  });
   const sweep = () => findLost().then(() => lifecycle.check(() => true));
   let stopSweeping = (): Promise<void> => Promise.resolve();
 
@@ -118,6 +136,7 @@ const contextOf = (
   repository: outside.repository,
   permission: (ref, actor) => permissionOf(outside.api(ref), actor),
   discussion: (ref, issue, until) => discussionOf(outside.api(ref), issue, until),
+  recentChecks: (ref, head) => recentChecks(outside.api(ref), outside.repository(ref), head),
   issue: (ref, number) => issueNow(outside.api(ref), number),
 });
 
@@ -154,7 +173,10 @@ function makeOutside(settings: GithubSettings, runs: Runs, clock: Clock, log: Lo
   );
   const rateLimits = new Map<number, RateLimit>();
   const places = makePlaces();
-  const apis = new Map<string, { readonly api: Api; readonly repository: Repository }>();
+  const apis = new Map<
+    string,
+    { readonly api: Api; readonly repository: Repository & OwnChecks }
+  >();
   let known: Identity | null = null;
 
   const identity = async (): Promise<Identity> => (known ??= await asApp.identity());

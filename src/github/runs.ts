@@ -4,14 +4,12 @@ import type { Config } from "../core/config/config.ts";
 import type { Event, Pace, Started, ModelTerm } from "../core/run/event.ts";
 import type { UnitCost } from "../core/run/budget/spend.ts";
 import type { RepositoryRef, RunId } from "../core/run/names.ts";
+import type { News } from "../core/run/news.ts";
 
-/** Where something happened; whatever is given narrows the runs that wake. */
-export interface Where {
+/** Where something happened. Without a commit, branch or pull request, it concerns whole runs. */
+export interface Where extends News {
   readonly repositoryId: number;
   readonly issue?: number;
-  readonly branch?: string;
-  readonly head?: string;
-  readonly pull?: number;
 }
 
 /** The part of a run's beginning that the operator decides, not the repository. */
@@ -52,6 +50,8 @@ export interface Runs {
   wake(where: Where): void;
   /** The runs in GitHub repositories that are not over. */
   live(): readonly LiveRun[];
+  /** Whether the gate on this commit, or on this branch of the repository, is a live run's. */
+  judges(repositoryId: number, head: string, branch: string | null): boolean;
   /** Newest first. */
   runsOf(repositoryId: number, issue: number): readonly RunSeen[];
   /** Rendered Markdown. */

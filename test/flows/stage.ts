@@ -27,7 +27,7 @@ import { githubEdge, type GithubEdge } from "../../src/github/edge.ts";
 import { webhookPath } from "../../src/github/ingress.ts";
 import { events, permissions } from "../../src/github/manifest.ts";
 import { defaultLabels } from "../../src/github/webhook/outcome.ts";
-import { openRuns } from "../../src/runs.ts";
+import { githubPace, openRuns } from "../../src/runs.ts";
 import { simulatedAgents } from "../../lab/simulate/agents.ts";
 import { openInbox } from "../../src/sqlite/inbox.ts";
 import { openJournal } from "../../src/sqlite/journal.ts";
@@ -83,6 +83,10 @@ export interface Scene {
   readonly sandbox?: Sandbox;
   /** How many times faster than the machine's the app's time runs; 50 by default. */
   readonly speed?: number;
+  /** Whether a push creates a suite for Quorum; by default, Quorum has turned that off before. */
+  readonly autoSuites?: "on" | "locked";
+  /** Another clock, with the waits of production; `send` carries each request of the app. */
+  readonly time?: { readonly clock: Clock; send(job: () => Promise<Response>): Promise<Response> };
 }
 
 export interface Stage extends Reader {
@@ -177,7 +181,8 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
   const hook = { webhookUrl: receiver.url, webhookSecret: secret };
   const app = await admin.createApp({ slug: "quorum", permissions, events, keys, ...hook });
   const installation = await admin.install("quorum", [name]);
-  const clock = fastClock(scene.speed ?? 50);
+  forge.checksTab.setAutoSuites(name, app.appId, scene.autoSuites ?? "off");
+  const clock = scene.time?.clock ?? fastClock(scene.speed ?? 50);
   const [journal, inbox] = [openJournal(":memory:"), openInbox(":memory:")];
   const told: Event[] = [];
   const logged: string[] = [];
@@ -197,7 +202,9 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
     ports,
     agents,
     log,
-    pace: { quietMs: scene.quietMs ?? 2000, lookMs: 60_000, publishMs: 1000 },
+    pace: scene.time
+      ? githubPace
+      : { quietMs: scene.quietMs ?? 2000, lookMs: 60_000, publishMs: 1000 },
     models: agents.models,
     seed: "seed",
     watch: (event) => told.push(event),
@@ -210,10 +217,10 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
       apiUrl: forge.url,
       labels: defaultLabels,
       pacing: { ...defaultPacing, spacingMs: 0, writesPerMinuteMax: 10_000 },
-      sweepMs: 3_600_000,
+      sweepMs: scene.time ? 300_000 : 3_600_000,
       async fetch(url, init) {
         if (typeof init?.body === "string") await scene.sending?.(init.body);
-        return contract.fetch(url, init);
+        return scene.time?.send(() => contract.fetch(url, init)) ?? contract.fetch(url, init);
       },
     },
     runs,

@@ -51,8 +51,8 @@ it("delivers them to where the app listens", () => {
 });
 
 it("asks for nothing that changes workflows, secrets, settings or people", () => {
-  const { actions, ...others } = permissions;
-  expect(actions).toBe("read");
+  const { actions, merge_queues: queues, ...others } = permissions;
+  expect([actions, queues]).toEqual(["read", "read"]);
   const asked = Object.keys(others);
   const harmless = ["metadata", "contents", "issues", "pull_requests", "checks", "statuses"];
   expect(asked.filter((one) => !harmless.includes(one))).toEqual([]);

@@ -27,6 +27,8 @@ function diary() {
     ends.set(delivery, outcome === "ignored" ? `ignored: ${result}` : `${outcome}: ${result}`);
   };
   const trouble = (fields: object, message: string): void => {
+    // Some examples lead to a request, and name an installation that the forge does not have.
+    if (message === "check not posted") return;
     problems.push(`${message} ${JSON.stringify(fields)}`);
   };
   const log: Log = { debug: note, info: note, warn: trouble, error: trouble };
@@ -43,6 +45,7 @@ it("all come through the door, once and again, and this becomes of them", async 
       expect(status, titleOf(name, payload)).toBe(202);
     }
   }
+  await until("every delivery is logged", () => kept.has(`${examples.length - 1}-again`));
   const fresh = [...kept].filter(([, as]) => as === "new").map(([delivery]) => delivery);
   await until("every kept delivery is handled", () => fresh.every((one) => ends.has(one)));
   expect(problems).toEqual([]);

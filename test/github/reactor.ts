@@ -16,6 +16,10 @@ export interface Given {
   readonly issue?: IssueNow | null;
 }
 
+const unused = (): never => {
+  throw new Error("not expected here");
+};
+
 export function reactor({ level = "write", repository: more = {}, issue = null }: Given = {}) {
   const runs = fakeRuns();
   const repository = fakeRepository(more);
@@ -34,10 +38,14 @@ export function reactor({ level = "write", repository: more = {}, issue = null }
         level instanceof OutsideError
           ? Promise.reject(level)
           : Promise.resolve(login === "stranger" ? "read" : level),
+      recentChecks: () => Promise.resolve([]),
       discussion: () => Promise.resolve([]),
       issue: () => Promise.resolve(issue),
     },
     log: { ...silence, info: (fields) => void results.push(fields["result"]) },
+    gates: { pull: unused, mergeGroup: unused, sweep: unused },
+    ownChecks: unused,
+    suite: unused,
     own: () => ({ appId: 77, login: "quorum[bot]" }),
     learn: () => undefined,
     installation: () => undefined,

@@ -88,6 +88,7 @@ export async function stage(faults: FaultPlan = {}, log: Log = silence): Promise
     webhookSecret: secret,
   });
   const installation = await admin.install("quorum", [name]);
+  forge.checksTab.setAutoSuites(name, appId, "off");
   const runs = fakeRuns();
   const inbox = openInbox(":memory:");
   const edge = githubEdge(

@@ -142,6 +142,7 @@ export function fakeRuns(): FakeRuns {
     },
     wake: (where) => woken.push(where),
     live: () => [],
+    judges: () => false,
     runsOf: (repositoryId, issue) =>
       started
         .filter((one) => one.repository?.id === repositoryId && one.issue.number === issue)

@@ -136,6 +136,16 @@ export const stories: Readonly<Record<string, Story>> = {
     await until(one, (run) => run.units[1]?.gatePosted?.endsWith("action_required") ?? false);
     return one;
   },
+  async "approved-by-button"() {
+    const one = stage({ troubles: { "Unit u1": "too large" }, terms: { otherCi: ["Jenkins"] } });
+    await until(one, (run) => run.silentCi !== undefined);
+    const head = one.run().units[0]?.branch;
+    if (!head) throw new Error("the unit was not pushed");
+    const said = { at: one.time.now(), by: maintainer, key: "check:1", head };
+    void one.engine().tell(one.started.run, { kind: "approved", ...said });
+    await one.play();
+    return one;
+  },
   async stopped() {
     const one = await played({}, 9000);
     await order(one, "stopped");

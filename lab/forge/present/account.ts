@@ -66,7 +66,8 @@ export const presentApp = (world: World, app: App): JsonObject => ({
   created_at: iso(app.createdAt),
   updated_at: iso(app.createdAt),
   permissions: { ...app.permissions },
-  events: [...app.events],
+  // The webhook schemas list the events that an app may have, and lack this one.
+  events: app.events.filter((one) => one !== "merge_group"),
 });
 
 /** GitHub's list of installations describes an account as a user and an enterprise at once. */

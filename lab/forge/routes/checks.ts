@@ -136,7 +136,8 @@ const suiteRoutes: readonly Route[] = [
     "PATCH /repos/{owner}/{repo}/check-suites/preferences",
     writes("checks"),
     preferences,
-    ({ world, repository, input }) => {
+    ({ world, repository, actor, input }) => {
+      if (repository.autoSuitesLocked && actor.app !== null) throw forbidden();
       const given = input.auto_trigger_checks.map((one) => [one.app_id, one.setting] as const);
       repository.autoSuites = new Map([...(repository.autoSuites ?? []), ...given]);
       const all = [...repository.autoSuites].map(([app, setting]) => ({ app_id: app, setting }));

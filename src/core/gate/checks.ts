@@ -36,7 +36,8 @@ interface RequiredCheck {
 type CiVerdict =
   | { readonly kind: "green"; readonly passed: readonly Check[] }
   | { readonly kind: "red"; readonly failed: readonly Check[] }
-  | { readonly kind: "pending"; readonly because: string };
+  /** `awaited`: the names of the checks that must still pass, as far as they are known. */
+  | { readonly kind: "pending"; readonly because: string; readonly awaited?: readonly string[] };
 
 /** The conclusions with which GitHub lets a pull request merge. */
 const passing = ["success", "skipped", "neutral"];
@@ -64,17 +65,15 @@ export function readCi(
     .filter(hasFailed)
     .filter((c) => seen.includes(c) || skipping.some((suite) => suite === c.suite));
   if (failed.length > 0) return { kind: "red", failed };
-  const missing = required.filter((r) => !checks.some((c) => fits(c, r)));
+  const missing = required.filter((r) => !checks.some((c) => fits(c, r))).map((r) => r.name);
+  const open = seen.filter((c) => c.status !== "completed").map((c) => c.name);
+  const awaited = [...missing, ...open];
   if (missing.length > 0) {
-    return {
-      kind: "pending",
-      because: `no check named ${missing.map((r) => r.name).join(", ")} yet`,
-    };
+    return { kind: "pending", because: `no check named ${missing.join(", ")} yet`, awaited };
   }
   if (seen.length === 0) return { kind: "pending", because: "no check has started yet" };
-  const open = seen.filter((c) => c.status !== "completed");
   if (open.length > 0) {
-    return { kind: "pending", because: `waiting for ${open.map((c) => c.name).join(", ")}` };
+    return { kind: "pending", because: `waiting for ${open.join(", ")}`, awaited };
   }
   if (running.length > 0) return { kind: "pending", because: `waiting for ${running.join(", ")}` };
   return { kind: "green", passed: seen };

@@ -7,6 +7,10 @@ export interface CiReading {
   readonly because: string;
   /** Set while all checks have passed: from when the same reading counts as green. */
   readonly confirmAt?: Instant;
+  /** Names of checks that must pass before it can be green. */
+  readonly awaited?: readonly string[];
+  /** CI systems that did not report in time, and that the run waits for no more. */
+  readonly silent?: readonly string[];
 }
 
 /**
@@ -28,8 +32,13 @@ export function confirm(
 }
 
 /** The reading within an event, without the event's other fields. */
-export const readingOf = ({ ci, because, confirmAt }: CiReading): CiReading =>
-  confirmAt === undefined ? { ci, because } : { ci, because, confirmAt };
+export const readingOf = ({ ci, because, confirmAt, awaited, silent }: CiReading): CiReading => ({
+  ci,
+  because,
+  ...(confirmAt !== undefined && { confirmAt }),
+  ...(awaited && { awaited }),
+  ...(silent && { silent }),
+});
 
 /** Whether the wait is for CI itself, to which `limits.ciMinutes` applies. */
 export const awaitsCi = ({ ci, confirmAt }: CiReading): boolean =>

@@ -7,6 +7,7 @@ import { flat, neutral } from "./markdown.ts";
 import { score, winnerOf } from "./numbers.ts";
 import { lint } from "../election/election.ts";
 import { regression, type Won } from "../election/won.ts";
+import { buttonsOf } from "./buttons.ts";
 import { meanings } from "./flags.ts";
 
 const titleMax = 60;
@@ -18,10 +19,27 @@ const marks: Readonly<Record<Condition["state"], string>> = {
 };
 
 /** @returns `title` in at most 60 characters without markdown, `summary` in markdown. */
-export function gateCheck(
-  run: Run,
-  i: number,
-): { readonly title: string; readonly summary: string } {
+export function gateCheck(run: Run, i: number) {
+  return { ...(haltWords(run, i) ?? verdictWords(run, i)), buttons: buttonsOf(run, i) };
+}
+
+interface Words {
+  readonly title: string;
+  readonly summary: string;
+}
+
+function haltWords({ phase, units }: Run, i: number): Words | null {
+  const halt = phase.kind === "stopped" ? phase : units[i]?.phase;
+  if (halt?.kind !== "stopped" && halt?.kind !== "blocked") return null;
+  const word = halt.kind === "stopped" ? "Stopped" : "Blocked";
+  const next = "Select Retry to continue, or comment `/quorum why` on the issue for details.";
+  return {
+    title: flat(`${word}: ${halt.cause}`, titleMax),
+    summary: `${word}: ${neutral(halt.cause, 2000)}\n\n${next}`,
+  };
+}
+
+function verdictWords(run: Run, i: number): Words {
   const verdict = verdictOf(run, i);
   const won = winnerOf(run.units[i]);
   const lines = verdict.conditions.map((c) => {
@@ -86,3 +104,19 @@ export const flagMeanings = (flags: readonly string[]): readonly string[] => [
   ...(flags.includes(lint) ? [lintMeaning] : []),
   ...meanings(flags.filter((flag) => flag !== regression)),
 ];
+
+/** The gate on commits that it does not judge, where a branch rule requires it all the same. */
+export const neutralGates = {
+  foreign: {
+    title: "Not a pull request from Quorum",
+    summary:
+      "A branch rule requires this check, but Quorum only judges its own pull requests. " +
+      "It did not verify this commit, and does not block it.",
+  },
+  unverified: {
+    title: "Quorum did not verify this commit",
+    summary:
+      "The run that opened this pull request is over, and Quorum did not verify this commit. " +
+      "Rely on your CI and your review.",
+  },
+} as const satisfies Record<string, Words>;

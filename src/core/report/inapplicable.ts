@@ -1,6 +1,6 @@
 // Replies to commands that do not apply to the run's current state.
 import { liveChildren } from "../run/children/forward.ts";
-import { unreachable } from "../kernel.ts";
+import { unreachable, type Sha } from "../kernel.ts";
 import type { Order } from "../run/control.ts";
 import { shortName } from "../run/names.ts";
 import { awaitsWaiver } from "../run/branch/measures.ts";
@@ -12,6 +12,8 @@ import { addressed, allQuestions } from "../run/election/question.ts";
 import { noSuchOption, questionMarkdown } from "./blocked.ts";
 import { raiseProblem } from "./budget.ts";
 import type { CommandEvent } from "../run/event.ts";
+import { unitAt } from "../run/unit/approval.ts";
+import { awaitsApproval } from "../run/unit/buttons.ts";
 import { rejectedName } from "../run/unit/packages.ts";
 import { approvalProblem, unnamedPackages } from "./packages.ts";
 
@@ -20,6 +22,7 @@ export function refusalOf(run: Run, event: CommandEvent): string | null {
   if (event.kind === "commandRefused") return event.reply;
   if (event.kind === "chosen") return choiceProblem(run, event.text);
   if (event.kind === "rejected" && rejectedName(run, event.because)) return null;
+  if (event.kind === "approved" && event.head && !isOver(run)) return headProblem(run, event.head);
   if (event.kind === "approved" && awaitsProjectApproval(run)) {
     if (approvesProject(run, event.packages)) return null;
     return `Nothing was done: a new project is approved by name. ${projectAsk(run)}`;
@@ -31,6 +34,14 @@ export function refusalOf(run: Run, event: CommandEvent): string | null {
   if (event.kind !== "budgetRaised") return whyInapplicable(run, event.kind);
   const problem = isOver(run) ? "the run is over" : raiseProblem(run, event);
   return problem === null ? null : `Nothing was done: ${problem}.`;
+}
+
+function headProblem(run: Run, head: Sha): string | null {
+  const [unit, commit] = [unitAt(run, head), head.slice(0, 12)];
+  if (unit === undefined) {
+    return `Nothing was done: ${commit} is no longer the head of an open unit.`;
+  }
+  return awaitsApproval(run, unit) ? null : `Nothing was done: ${commit} needs no approval.`;
 }
 
 /** @returns null when the command applies, and so changes the run. */

@@ -4,7 +4,7 @@ import type { UnitState } from "../run/unit/state.ts";
 import { fit, neutral } from "./markdown.ts";
 import { many, score, winnerOf } from "./numbers.ts";
 import { stage } from "./waits.ts";
-import { demandsCi } from "../run/unit/verdict.ts";
+import { ciHasReported } from "../run/unit/verdict.ts";
 
 const graphUnitsMax = 80;
 const graphEdgesMax = 200;
@@ -41,9 +41,9 @@ export function unitTable(run: Run, charsMax: number): string {
 function evidence(run: Run, state: UnitState | undefined): string {
   const phase = state?.phase;
   if (state?.skipped) return "";
-  if (phase?.kind === "merged") return demandsCi(run) ? "green" : "sandbox";
+  if (phase?.kind === "merged") return ciHasReported(run) ? "green" : "sandbox";
   if (phase?.kind !== "elected") return "";
-  if (!demandsCi(run)) return phase.verifiedOnto === null ? "" : "sandbox";
+  if (!ciHasReported(run)) return phase.verifiedOnto === null ? "" : "sandbox";
   return phase.status?.ci ?? "";
 }
 

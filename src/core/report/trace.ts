@@ -8,7 +8,7 @@ import type { Proof, UnitState } from "../run/unit/state.ts";
 import type { Run } from "../run/state.ts";
 import { fit, neutral } from "./markdown.ts";
 import { many, winnerOf } from "./numbers.ts";
-import { demandsCi } from "../run/unit/verdict.ts";
+import { ciHasReported } from "../run/unit/verdict.ts";
 
 interface Row {
   readonly id: string;
@@ -70,7 +70,7 @@ function tested(run: Run, states: readonly UnitState[]): Result {
     return { result: `tests passed, ${own || "none"} of them new`, shown: true };
   }
   if (states.length === 0 || !states.every(isMerged)) return { result: "not yet", shown: false };
-  return { result: demandsCi(run) ? "CI was green" : "merged", shown: true };
+  return { result: ciHasReported(run) ? "CI was green" : "merged", shown: true };
 }
 
 const proofOf = ({ phase }: UnitState): Proof | null =>

@@ -41,7 +41,7 @@ export type ActionOf<K extends ActionKind> = {
   [P in K]: { readonly kind: P } & Readonly<Arguments[P]>;
 }[K];
 export type Action = ActionOf<ActionKind>;
-export type GateConclusion = "success" | "failure" | "action_required";
+export type GateConclusion = "success" | "failure" | "action_required" | "cancelled";
 
 interface Row<K extends ActionKind> {
   /** Identifies the action within its run. Journals store keys, so they must not change. */

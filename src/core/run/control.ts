@@ -5,6 +5,7 @@ import type { Event, EventOf } from "./event.ts";
 import { waived, missedOnBranch } from "./branch/measures.ts";
 import { approvesProject, awaitsProjectApproval } from "./starter.ts";
 import type { Phase, Run } from "./state.ts";
+import { headApproved } from "./unit/approval.ts";
 import * as unit from "./unit/transitions.ts";
 import { closed, revised, openUnits, withUnit } from "./unit/plan.ts";
 import type { BudgetLimit } from "./budget/spend.ts";
@@ -26,6 +27,7 @@ export function ordered(run: Run, event: EventOf<Order>): Run {
   const { phase } = run;
   switch (event.kind) {
     case "approved": {
+      if (event.head) return headApproved(run, event.head, event.by.login);
       if (awaitsProjectApproval(run) && !approvesProject(run, event.packages)) return run;
       const after = packagesApproved(run, event);
       if (phase.kind !== "approval") return event.packages ? after : waived(run, event.by.login);

@@ -3,6 +3,7 @@
 import type { Config } from "../config/config.ts";
 import type { Sampled } from "../election/election.ts";
 import type { Check } from "../gate/checks.ts";
+import type { CiReading } from "../gate/confirm.ts";
 import type { RunRules } from "../gate/rules.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { BudgetAmount, BudgetLimit, UnitCost } from "./budget/spend.ts";
@@ -34,14 +35,18 @@ export interface Actor {
 export interface Sent {
   readonly at: Instant;
   readonly by: Actor;
-  /** Identifies the comment, so that its command runs once however often it is delivered. */
+  /** Identifies the comment or click, so that it takes effect once however often it arrives. */
   readonly key?: string;
 }
 
 /** What a command records. */
 export type CommandEvent =
-  /** `packages`: the names of new packages; absent if none was named. */
-  | (Sent & { readonly kind: "approved"; readonly packages?: readonly string[] })
+  /** `packages`: the new packages that were named. `head`: only this commit is approved. */
+  | (Sent & {
+      readonly kind: "approved";
+      readonly packages?: readonly string[];
+      readonly head?: Sha;
+    })
   | (Sent & { readonly kind: "rejected"; readonly because: string })
   /** `because`: a cause other than a command, such as a closed issue. */
   | (Sent & { readonly kind: "stopped"; readonly because?: string })
@@ -96,6 +101,8 @@ export interface Started {
   /** `plan`: wait for an approval; `auto`: go. */
   readonly mode: "plan" | "auto";
   readonly ciRoute: CiRoute;
+  /** The CI systems besides GitHub Actions that the base showed; absent for none. */
+  readonly otherCi?: readonly string[];
   /** A workflow's condition depends on whether a pull request is a draft. */
   readonly ciSkipsDrafts?: true;
   /** Absent where the branches have none. */
@@ -189,18 +196,15 @@ export type Event =
   /** The unit's pull request is open and described. */
   | { readonly kind: "opened"; readonly at: Instant; readonly unit: number; readonly pull: number }
   /** The unit's pull request was polled. */
-  | {
+  | (CiReading & {
       readonly kind: "looked";
       readonly at: Instant;
       readonly unit: number;
       readonly head: Sha;
-      readonly ci: "green" | "red" | "pending";
-      readonly because: string;
-      readonly confirmAt?: Instant;
       readonly failed: readonly Check[];
       readonly changesRequestedBy: readonly string[];
       readonly approvedBy: readonly string[];
-    }
+    })
   | {
       readonly kind: "merged";
       readonly at: Instant;
@@ -217,14 +221,7 @@ export type Event =
       readonly pull: number;
       readonly draft: boolean;
     }
-  | {
-      readonly kind: "lineLooked";
-      readonly at: Instant;
-      readonly head: Sha;
-      readonly ci: "green" | "red" | "pending";
-      readonly because: string;
-      readonly confirmAt?: Instant;
-    }
+  | (CiReading & { readonly kind: "lineLooked"; readonly at: Instant; readonly head: Sha })
   /** What people see was brought up to this revision of the run. */
   | {
       readonly kind: "published";

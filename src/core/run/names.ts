@@ -30,6 +30,17 @@ export const issuePrefix = (repositoryId: number, issue: number): string =>
 /** The issue's prefix of one run. */
 export const prefixOf = (id: RunId): string => id.slice(0, id.lastIndexOf("-") + 1);
 
+/** The number of the issue that a run belongs to. */
+export const issueOf = (id: RunId): number => Number.parseInt(shortName(id), 10);
+
+/** The run that a check's external id names; null for a check that belongs to none. */
+export const runOfCheck = (externalId: string): RunId | null =>
+  parseRunId(externalId.split(":")[0] ?? "");
+
+/** The run that a branch is named after; null for any other branch. */
+export const runOfBranch = (repositoryId: number, branch: string): RunId | null =>
+  parseRunId(`${repositoryId}/${/^quorum\/([^.]+)/.exec(branch)?.[1] ?? ""}`);
+
 /** `7-k3fa`: the part of the id that branches carry. */
 export const shortName = (id: RunId): string => id.slice(id.indexOf("/") + 1);
 

@@ -4,9 +4,11 @@ import { keyOf, type Due, type Timed } from "./action.ts";
 import { branchUnmeasured } from "./branch/measures.ts";
 import { childClosings, childOrders } from "./children/parent.ts";
 import { beforeUpgrade } from "./format1/upgrade.ts";
+import { nextPollAt } from "./poll-times.ts";
 import { heldUntil } from "./retries.ts";
 import type { Run } from "./state.ts";
-import { briefActions, nextPollAt, unitActions } from "./unit/next.ts";
+import { haltedGate } from "./unit/buttons.ts";
+import { briefActions, unitActions } from "./unit/next.ts";
 import { mustLoadSpec, readingActions } from "./spec/progress.ts";
 
 /** A part of the run whose actions can be asked for alone: the run itself, or one unit. */
@@ -19,7 +21,8 @@ export function allDue(run: Run): readonly Due[] {
 
 /** The actions of one place. */
 export function dueIn(run: Run, place: Place): readonly Due[] {
-  const usual = place === "run" ? runActions(run) : unitActions(run, place);
+  const usual =
+    place === "run" ? runActions(run) : [...unitActions(run, place), ...haltedGate(run, place)];
   const timed = run.format1 ? beforeUpgrade(run, place, usual) : usual;
   return timed.map(([action, from]) => {
     const key = keyOf(action);
@@ -70,7 +73,7 @@ function branchActions(run: Run, head: Sha): Timed[] {
   if (carriesCi) {
     if (final === null) return [[{ kind: "openFinal", draft: true, head }, 0]];
     if (branchCi?.head !== head || branchCi.ci !== "green") {
-      const from = branchCi?.head === head ? nextPollAt(run, branchCi) : 0;
+      const from = branchCi?.head === head ? nextPollAt(run, branchCi, branchCi.since) : 0;
       return [[{ kind: "pollBranch", head }, from]];
     }
   }

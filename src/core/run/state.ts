@@ -5,13 +5,14 @@ import type { Requirement } from "../brief/requirement.ts";
 import type { Serving } from "../brief/serving.ts";
 import type { Election } from "../election/election.ts";
 import type { Check } from "../gate/checks.ts";
+import type { CiReading } from "../gate/confirm.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { Round } from "../whole/round.ts";
 import type { BranchMeasurement, RunBranch } from "./branch/state.ts";
 import type { BudgetAmount, BudgetLimit, RunForecast, Spend } from "./budget/spend.ts";
 import type { Started } from "./event.ts";
 import type { Format1 } from "./format1/state.ts";
-import type { PullStatus, UnitState } from "./unit/state.ts";
+import type { UnitState } from "./unit/state.ts";
 import type { StopRule } from "../vote/rule.ts";
 import type { Findings } from "../verify/trial.ts";
 import type { Specification } from "../spec/section.ts";
@@ -112,15 +113,11 @@ export interface Run {
   readonly ciOnly?: string;
   /** Present if the base has no code: why nothing can be tested without a starter. */
   readonly withoutCode?: string;
-  readonly branchCi: {
-    readonly at: Instant;
-    /** When this head was looked at first. */
-    readonly since: Instant;
-    readonly head: Sha;
-    readonly ci: PullStatus["ci"];
-    readonly because: string;
-    readonly confirmAt?: Instant;
-  } | null;
+  /** `since`: when this head was polled first. */
+  readonly branchCi:
+    (CiReading & { readonly at: Instant; readonly since: Instant; readonly head: Sha }) | null;
+  /** CI systems that did not report in time, so that later commits do not wait for them. */
+  readonly silentCi?: readonly string[];
   /** The newest measurement of the finished run branch; null before. */
   readonly branchMeasured: BranchMeasurement | null;
   /** The verification of the whole program; absent before its first round has ended. */

@@ -13,13 +13,15 @@ export function commandsOf({ started: { config }, findings }: Run) {
 }
 
 /** Whether a run may continue with CI alone if it detects no usable test command. */
-export const mayUseCiAlone = ({
-  config,
-  ciRoute,
-  pushUnverified,
-  inheritedTest,
-}: Started): boolean =>
-  config.test === null && !inheritedTest && ciRoute === "units" && pushUnverified !== false;
+export function mayUseCiAlone(started: Started): boolean {
+  const { config, inheritedTest, pushUnverified } = started;
+  const isUntested = config.test === null && !inheritedTest;
+  return isUntested && hasCiOnUnits(started) && pushUnverified !== false;
+}
+
+/** Whether some CI is expected on every unit. Only a workflow says so for certain. */
+export const hasCiOnUnits = ({ ciRoute, otherCi }: Started): boolean =>
+  ciRoute === "units" || otherCi !== undefined;
 
 const ciNotAllowed =
   ". CI alone verifies only if the operator sets QUORUM_PUSH_UNVERIFIED=1, " +

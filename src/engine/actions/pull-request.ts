@@ -10,7 +10,8 @@ import type { Run } from "../../core/run/state.ts";
 import { deferralOf } from "../../core/run/unit/deferral.ts";
 import { isDraft } from "../../core/run/unit/drafts.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
-import { demandsCi } from "../../core/run/unit/verdict.ts";
+import { runsWorkflows } from "../../core/run/unit/verdict.ts";
+import { approversOf } from "../../core/run/unit/approval.ts";
 import { pollCi } from "./ci.ts";
 import type { TreeContext, GitHubContext, Outcome } from "./context.ts";
 import { adopted, displaced, lookTwice, missingBranch, pushedTo } from "./outside-changes.ts";
@@ -117,17 +118,16 @@ export async function pollPull(
     return [own ?? pushedTo(unit, attempt, pull.head, now())];
   }
   const last = state.phase.kind === "elected" ? state.phase.status : null;
-  const ci = await pollCi({ head, last, demanded: demandsCi(run) }, context);
+  const reviews = {
+    changesRequestedBy: pull.changesRequestedBy,
+    approvedBy: [...new Set([...pull.approvedBy, ...approversOf(state, head)])],
+  };
+  const isIdle =
+    last?.changesRequestedBy.join() === reviews.changesRequestedBy.join() &&
+    last.approvedBy.join() === reviews.approvedBy.join();
+  const ci = await pollCi({ head, last, demanded: runsWorkflows(run), isIdle }, context);
   return [
-    {
-      kind: "looked",
-      at: now(),
-      unit,
-      head,
-      ...ci,
-      changesRequestedBy: pull.changesRequestedBy,
-      approvedBy: pull.approvedBy,
-    },
+    { kind: "looked", at: now(), unit, head, ...ci, ...reviews },
     ...(await pollDeferral(action, state, context)),
   ];
 }

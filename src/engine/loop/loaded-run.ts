@@ -33,10 +33,12 @@ export interface LoadedRun {
   /** Places whose actions must be asked for again. */
   readonly dirty: Set<Place>;
   allDirty: boolean;
-  /** A webhook asked for the polls to be done now. */
+  /** All polls are due now, and so are the actions that GitHub refused. */
   woken: boolean;
-  /** Polls that are due at once, or right after they finish if they are running. */
-  readonly pollAgain: Set<string>;
+  /** By key: when a poll was asked for. One that is running then is repeated. */
+  readonly pollAt: Map<string, Instant>;
+  /** Heads and names of the checks that have passed, according to webhooks. */
+  readonly passed: Set<string>;
   cancelTimer: () => void;
   timerAt: number;
 }
@@ -58,7 +60,8 @@ export function load(run: Run, version: Version): LoadedRun {
     dirty: new Set(),
     allDirty: true,
     woken: false,
-    pollAgain: new Set(),
+    pollAt: new Map(),
+    passed: new Set(),
     cancelTimer: () => {},
     timerAt: Infinity,
   };
@@ -75,7 +78,7 @@ export function promise(loaded: LoadedRun, unit: number | null, more: Sum): void
 
 /**
  * The actions that are due and not running, and when the next one will be. A requested poll is due
- * at once, or again when it finishes.
+ * when it was asked for, unless it is waiting for a retry.
  */
 export function dueNow(loaded: LoadedRun, now: Instant) {
   const { run, woken } = loaded;
@@ -87,14 +90,12 @@ export function dueNow(loaded: LoadedRun, now: Instant) {
       const { action, key, due } = one;
       const pollsNow =
         woken && actions[action.kind].access === "poll" && action.kind !== "pollChild";
-      if (loaded.inFlight.has(laneOf(action, key))) {
-        if (pollsNow) loaded.pollAgain.add(key);
-        continue;
-      }
-      const asked = pollsNow || loaded.pollAgain.has(key);
+      if (pollsNow) loaded.pollAt.set(key, now);
+      if (loaded.inFlight.has(laneOf(action, key))) continue;
+      const asked = run.retries.has(key) ? Infinity : (loaded.pollAt.get(key) ?? Infinity);
       // An action without a due time starts only when the run is woken or retried.
       const called = due === Infinity && woken;
-      const at = (asked && !run.retries.has(key)) || called ? now : due;
+      const at = called ? now : Math.min(asked, due);
       if (at <= now) ready.push(one);
       else soonest = Math.min(soonest, at);
     }
@@ -132,6 +133,6 @@ export function requestPoll(parent: LoadedRun, { started }: Run): void {
   const { active, units } = parent.run;
   const unit = active.find((i) => units[i]?.child?.issue === started.issue.number);
   if (unit === undefined) return;
-  parent.pollAgain.add(keyOf({ kind: "pollChild", unit, attempt: units[unit]?.attempt ?? 1 }));
+  parent.pollAt.set(keyOf({ kind: "pollChild", unit, attempt: units[unit]?.attempt ?? 1 }), 0);
   parent.dirty.add(unit);
 }

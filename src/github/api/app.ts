@@ -18,6 +18,7 @@ export interface Attempt {
   readonly delivered_at: string;
   readonly status_code: number;
   readonly event: string;
+  readonly action?: string | null | undefined;
 }
 
 export type Installed = RepositoryRef & { readonly defaultBranch: string };
@@ -40,6 +41,7 @@ const attemptShape = z.object({
   delivered_at: z.string(),
   status_code: z.number(),
   event: z.string(),
+  action: z.string().nullish(),
 });
 
 const installations = z.array(

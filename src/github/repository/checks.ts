@@ -1,18 +1,33 @@
 // What CI says about a commit, and the check runs that Quorum posts itself.
 import type { Check } from "../../core/gate/checks.ts";
+import type { Instant, Sha } from "../../core/kernel.ts";
 import { OutsideError, type CheckDraft, type Repository } from "../../engine/ports.ts";
 import * as answers from "../api/responses.ts";
 import type { Api } from "../api/request.ts";
+import { makeTurns } from "../webhook/serial.ts";
 
 const summaryMax = 4000;
 /** GitHub's own limit on a check run's summary, with room to spare. */
 const postedMax = 60_000;
+const knownMax = 500;
 
 type CheckPort = Pick<Repository, "checks" | "check">;
 
+/** What only the edge does with Quorum's check runs. Every method throws OutsideError. */
+export interface OwnChecks {
+  /** The newest run of each name. */
+  ownChecks(head: Sha): Promise<readonly answers.CheckRun[]>;
+  /** Posts it unless the commit has one of that name, or `isWanted` says no. @returns whether. */
+  checkOnce(draft: CheckDraft, isWanted?: () => Promise<boolean>): Promise<boolean>;
+  /**
+   * Completes the completed runs again, because "Re-run" has reset their suite to queued.
+   * @returns the external ids of all runs.
+   */
+  restate(head: Sha, at: Instant): Promise<readonly string[]>;
+}
+
 /** @param appId Quorum's own app, whose check runs are no evidence. */
-export function makeChecks(api: Api, appId: number): CheckPort {
-  const known = new Map<string, number>();
+export function makeChecks(api: Api, appId: number): CheckPort & OwnChecks {
   return {
     async checks(head) {
       const parameters = { ref: head };
@@ -35,13 +50,61 @@ export function makeChecks(api: Api, appId: number): CheckPort {
       const foreign = runs.filter((run) => run.app?.id !== appId);
       return [...latest(foreign).map(fromRun), ...newest(statuses).map(fromStatus)];
     },
-    async check(draft) {
-      const key = `${draft.head}/${draft.name}/${draft.externalId}`;
-      const id = known.get(key) ?? (await findOwn(api, appId, draft));
-      if (id !== null) await update(api, id, draft);
-      known.set(key, id ?? (await post(api, draft)));
-    },
+    ...makeOwn(api, appId),
   };
+}
+
+/** The writes to one commit take turns, so that none undoes a newer one. */
+function makeOwn(api: Api, appId: number): Pick<Repository, "check"> & OwnChecks {
+  const turns = makeTurns();
+  /** What this process wrote last, which a read may not show yet. */
+  const known = new Map<string, { readonly id: number; readonly draft: CheckDraft }>();
+  const writtenOn = (head: Sha) => [...known.values()].filter(({ draft }) => draft.head === head);
+  const write = async (draft: CheckDraft, id: number | null): Promise<void> => {
+    if (id !== null) await update(api, id, draft.name, bodyOf(draft));
+    known.set(keyOf(draft), { id: id ?? (await post(api, draft)), draft });
+    const [oldest = ""] = known.keys();
+    if (known.size > knownMax) known.delete(oldest);
+  };
+  const ownChecks = async (head: Sha) => latest(await listOwn(api, appId, head));
+  return {
+    ownChecks,
+    check: (draft) =>
+      turns(draft.head, async () => {
+        await write(draft, known.get(keyOf(draft))?.id ?? (await findOwn(api, appId, draft)));
+      }),
+    checkOnce: (draft, isWanted) =>
+      turns(draft.head, async () => {
+        if (writtenOn(draft.head).some((one) => one.draft.name === draft.name)) return false;
+        if ((await ownChecks(draft.head)).some(({ name }) => name === draft.name)) return false;
+        if (isWanted && !(await isWanted())) return false;
+        await write(draft, null);
+        return true;
+      }),
+    restate: (head, at) =>
+      turns(head, async () => {
+        const runs = await ownChecks(head);
+        for (const run of runs) {
+          const { conclusion } = writtenOn(head).find(({ id }) => id === run.id)?.draft ?? run;
+          const body = { conclusion, completed_at: new Date(at).toISOString() };
+          if (conclusion !== null) await update(api, run.id, run.name, body);
+        }
+        return runs.map((run) => run.external_id ?? "");
+      }),
+  };
+}
+
+const keyOf = (draft: CheckDraft): string => `${draft.head}/${draft.name}/${draft.externalId}`;
+
+async function listOwn(api: Api, appId: number, head: Sha): Promise<readonly answers.CheckRun[]> {
+  const runs = await api.list({
+    route: "GET /repos/{owner}/{repo}/commits/{ref}/check-runs",
+    phase: "read",
+    doing: `reading Quorum's checks on ${head.slice(0, 12)}`,
+    parameters: { ref: head, app_id: appId },
+    shape: answers.checkRuns,
+  });
+  return runs.filter((run) => run.app?.id === appId);
 }
 
 /**
@@ -115,12 +178,12 @@ async function post(api: Api, draft: CheckDraft): Promise<number> {
   return made.id;
 }
 
-async function update(api: Api, id: number, draft: CheckDraft): Promise<void> {
+async function update(api: Api, id: number, name: string, body: object): Promise<void> {
   await api.want({
     route: "PATCH /repos/{owner}/{repo}/check-runs/{check_run_id}",
     phase: "talk",
-    doing: `updating the check ${draft.name}`,
-    parameters: { check_run_id: id, ...bodyOf(draft) },
+    doing: `updating the check ${name}`,
+    parameters: { check_run_id: id, ...body },
     shape: answers.anything,
   });
 }
@@ -138,5 +201,6 @@ function bodyOf(draft: CheckDraft): object {
     status: draft.status,
     ...(done ? { conclusion: draft.conclusion } : {}),
     output: { title: draft.title.slice(0, 200), summary: draft.summary.slice(0, postedMax) },
+    actions: draft.buttons ?? [],
   };
 }

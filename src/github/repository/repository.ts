@@ -1,7 +1,7 @@
 // One repository through one installation: the engine's Repository port over GitHub's REST API.
 import type { Repository } from "../../engine/ports.ts";
 import type { Api } from "../api/request.ts";
-import { makeChecks } from "./checks.ts";
+import { makeChecks, type OwnChecks } from "./checks.ts";
 import { makeCommenter, type Identity } from "./comments.ts";
 import { makeCompare } from "./compare.ts";
 import { gitUrl } from "./git-fetch.ts";
@@ -25,7 +25,12 @@ interface RepositoryParts {
 }
 
 /** Every method throws OutsideError when GitHub fails; only refs under `quorum/` are written. */
-export function makeRepository({ api, appId, identity, apiUrl }: RepositoryParts): Repository {
+export function makeRepository({
+  api,
+  appId,
+  identity,
+  apiUrl,
+}: RepositoryParts): Repository & OwnChecks {
   const graph = makeGraph(api, graphqlUrl(apiUrl));
   const rules = makeRules(api, graph);
   return {

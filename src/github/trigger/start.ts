@@ -3,6 +3,8 @@ import { createHash } from "node:crypto";
 import { issueRefusal } from "../../core/brief/issue.ts";
 import type { Config } from "../../core/config/config.ts";
 import { readSettings } from "../../core/config/file.ts";
+import type { Checks } from "../../core/gate/checks.ts";
+import { otherSystems } from "../../core/gate/systems.ts";
 import type { RunRules } from "../../core/gate/rules.ts";
 import { rulesRefusal } from "../../core/report/rules.ts";
 import { no, ok, type Instant, type Result, type Sha } from "../../core/kernel.ts";
@@ -32,6 +34,8 @@ export interface TriggerContext {
   permission(ref: RepositoryRef, actor: Actor): Promise<Level>;
   /** The comments that belong to an issue, up to an instant. */
   discussion(ref: RepositoryRef, issue: IssueSeen, until: Instant): Promise<Discussion>;
+  /** The checks of the latest commits up to a head. */
+  recentChecks(ref: RepositoryRef, head: Sha): Promise<Checks>;
   /** An issue as it is now; null when it is gone from there. */
   issue(ref: RepositoryRef, number: number): Promise<IssueNow | null>;
   /** Called before a reply, which may wait long for the write limit. */
@@ -75,7 +79,7 @@ export async function trigger(context: TriggerContext, wish: RunRequest): Promis
  */
 export async function reply(
   context: TriggerContext,
-  { place, issue }: Pick<RunRequest, "place" | "issue">,
+  { place, issue }: { readonly place: Place; readonly issue: Pick<IssueSeen, "number"> },
   marker: string,
   words: string,
 ): Promise<boolean> {
@@ -201,6 +205,8 @@ async function start(
     line: runBranch(run),
     unit: unitBranch(run, { id: "u1", title: "some unit" }),
   };
+  const recent = await context.recentChecks(place.repository, base.head);
+  const otherCi = otherSystems(recent, [...base.tree.keys()]);
   return await context.runs.start({
     kind: "started",
     format: 2,
@@ -213,6 +219,7 @@ async function start(
     config,
     mode,
     ciRoute: ciRoute(base.tree, config, branches),
+    ...(otherCi.length > 0 && { otherCi }),
     ...(skipsDrafts(base.tree) && { ciSkipsDrafts: true }),
     ...(base.rules && { rules: base.rules }),
     ...context.runs.terms(config),

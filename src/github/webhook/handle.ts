@@ -1,9 +1,14 @@
 // Handles one webhook delivery: parses it, acts on it and logs the result.
-import { unreachable } from "../../core/kernel.ts";
+import { digest } from "../../core/digest.ts";
+import { unreachable, type Sha } from "../../core/kernel.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
+import type { OwnChecks } from "../repository/checks.ts";
+import { press } from "../trigger/buttons.ts";
+import type { NeutralGates } from "../trigger/neutral-gate.ts";
 import { answer } from "../trigger/command.ts";
 import { halt } from "../trigger/stop.ts";
 import type { Log } from "../../engine/log.ts";
+import { OutsideError } from "../../engine/ports.ts";
 import type { Outcome, Own } from "./outcome.ts";
 import type { Event } from "./probot.ts";
 import { trigger, type TriggerContext } from "../trigger/start.ts";
@@ -13,10 +18,14 @@ import { parsePayload, repositoryOf } from "./payload.ts";
 interface HandlerParts {
   readonly context: TriggerContext;
   readonly log: Log;
+  readonly gates: NeutralGates;
+  ownChecks(ref: RepositoryRef): OwnChecks;
+  /** GitHub created a check suite for the app. @returns what came of it, for the log. */
+  suite(ref: RepositoryRef, head: Sha): Promise<string>;
   own(): Own;
   /** Records a repository's current name and installation. */
   learn(ref: RepositoryRef): void;
-  /** A delivery has taken effect; only its reply is left. */
+  /** Only writes are left of a delivery, which may wait long for the write limit. */
   replying?(delivery: string): void;
   /** The app was installed, removed, suspended or unsuspended. */
   installation(id: number, gone: boolean): void;
@@ -34,7 +43,7 @@ export function makeWebhookHandler(parts: HandlerParts): (event: Event) => Promi
     if (repository && event.name === "repository") await parts.changed?.(repository.id);
     const outcome = readWebhook(event.name, payload, parts.own(), parts.context.labels);
     const context = { ...parts.context, replying: () => parts.replying?.(event.delivery) };
-    const result = await act({ ...parts, context }, outcome, unsent);
+    const result = await act({ ...parts, context }, outcome, event, unsent);
     const fields = { delivery: event.delivery, event: event.name, outcome: outcome.kind, result };
     if (outcome.kind === "ignored") parts.log.debug(fields, "webhook handled");
     else parts.log.info(fields, "webhook handled");
@@ -44,6 +53,7 @@ export function makeWebhookHandler(parts: HandlerParts): (event: Event) => Promi
 async function act(
   parts: HandlerParts,
   outcome: Outcome,
+  event: Event,
   unsent: Map<number, string>,
 ): Promise<string> {
   switch (outcome.kind) {
@@ -57,13 +67,37 @@ async function act(
       return await answer(parts.context, outcome, unsent);
     case "halt":
       return await halt(parts.context, outcome);
-    case "wake":
+    case "wake": {
       parts.context.runs.wake(outcome.where);
-      return "woken";
+      const { pull } = outcome;
+      return pull ? `woken; ${await posting(parts, () => parts.gates.pull(pull))}` : "woken";
+    }
+    case "pressed": {
+      const key = `check:${digest(JSON.stringify(event.payload))}`;
+      return await press(parts.context, parts.ownChecks(outcome.place.repository), outcome, key);
+    }
+    case "suite":
+      return await posting(parts, () => parts.suite(outcome.repository, outcome.head));
+    case "mergeGroup": {
+      const { repository, head, pull } = outcome;
+      return await posting(parts, () => parts.gates.mergeGroup(repository, head, pull));
+    }
     case "installation":
       parts.installation(outcome.installation, outcome.gone);
       return outcome.gone ? "gone" : "there";
     default:
       return unreachable(outcome);
+  }
+}
+
+/** Posts a check that no run owns. A refusal makes no dead letter, as every push would add one. */
+async function posting(parts: HandlerParts, job: () => Promise<string>): Promise<string> {
+  parts.context.replying?.();
+  try {
+    return await job();
+  } catch (error) {
+    if (!(error instanceof OutsideError) || !error.lasting) throw error;
+    parts.log.warn({ because: error.message }, "check not posted");
+    return "refused by GitHub";
   }
 }

@@ -1,4 +1,6 @@
-// The outcomes of a webhook: a trigger, a comment, a wake, a change of installation, or nothing.
+// The outcomes of a webhook: what Quorum has to do because of it, if anything.
+import type { Sha } from "../../core/kernel.ts";
+import type { ButtonVerb } from "../../core/report/buttons.ts";
 import type { Actor } from "../../core/run/event.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
 import type { Where } from "../runs.ts";
@@ -40,6 +42,15 @@ export interface Place {
   readonly defaultBranch: string;
 }
 
+/** An open pull request. */
+export interface PullSeen {
+  readonly repository: RepositoryRef;
+  readonly head: Sha;
+  /** Null if it comes from a fork. */
+  readonly branch: string | null;
+  readonly base: string;
+}
+
 export type Outcome =
   | { readonly kind: "ignored"; readonly why: string }
   | {
@@ -69,5 +80,27 @@ export type Outcome =
       readonly sender: Actor;
       readonly why: "closed" | "unlabelled" | "left";
     }
-  | { readonly kind: "wake"; readonly where: Where }
+  /** `pull`: the pull request has a new head or base, so it may need a neutral gate. */
+  | { readonly kind: "wake"; readonly where: Where; readonly pull?: PullSeen }
+  /** Somebody used a button of Quorum's check, or "Re-run". */
+  | {
+      readonly kind: "pressed";
+      readonly place: Place;
+      readonly head: Sha;
+      /** Null for a bot. */
+      readonly sender: Actor | null;
+      readonly button: ButtonVerb | "rerun";
+      /** Null for a whole suite. */
+      readonly externalId: string | null;
+    }
+  /** A push made GitHub create a check suite for Quorum. */
+  | { readonly kind: "suite"; readonly repository: RepositoryRef; readonly head: Sha }
+  | {
+      readonly kind: "mergeGroup";
+      readonly repository: RepositoryRef;
+      readonly head: Sha;
+      readonly pull: number;
+    }
   | { readonly kind: "installation"; readonly installation: number; readonly gone: boolean };
+
+export const ignored = (why: string): Outcome => ({ kind: "ignored", why });

@@ -1,7 +1,8 @@
 // Decides what a webhook means to Quorum. Anything unknown is ignored, with a reason for the log.
-import type { Where } from "../runs.ts";
-import type { Labels, Outcome, Own } from "./outcome.ts";
-import { repositoryOf, type Payload } from "./payload.ts";
+import { readCheckEvent } from "./check-events.ts";
+import { ignored, type Labels, type Outcome, type Own } from "./outcome.ts";
+import { isFromBot, repositoryOf, type Payload } from "./payload.ts";
+import { readWake } from "./wakes.ts";
 
 /** @param event the event's name as GitHub sent it. Never throws. */
 export function readWebhook(event: string, payload: Payload, own: Own, labels: Labels): Outcome {
@@ -18,7 +19,7 @@ export function readWebhook(event: string, payload: Payload, own: Own, labels: L
       return { kind: "installation", installation: payload.installation.id, gone };
     }
     default:
-      return readWake(event, payload, own);
+      return readCheckEvent(event, payload, own) ?? readWake(event, payload, own);
   }
 }
 
@@ -84,45 +85,3 @@ function issueContext(payload: Payload) {
     at,
   };
 }
-
-type Locate = (payload: Payload) => Omit<Where, "repositoryId"> | null | undefined;
-
-const commit = (head: string, branch?: string | null) => (branch ? { head, branch } : { head });
-
-const locatePull: Locate = ({ pull_request: pull }) =>
-  pull && { pull: pull.number, branch: pull.head.ref, head: pull.head.sha };
-
-const heads = "refs/heads/";
-
-/** The events that wake runs, and where each happened. */
-const wakingEvents: Readonly<Record<string, Locate>> = {
-  check_run: ({ check_run: run }) => run && commit(run.head_sha, run.check_suite?.head_branch),
-  check_suite: ({ check_suite: suite }) => suite && commit(suite.head_sha, suite.head_branch),
-  workflow_run: ({ workflow_run: run }) => run && commit(run.head_sha, run.head_branch),
-  status: ({ sha }) => (sha ? commit(sha) : null),
-  pull_request: locatePull,
-  pull_request_review: locatePull,
-  push: ({ ref, after }) =>
-    after && ref?.startsWith(heads) ? commit(after, ref.slice(heads.length)) : null,
-  issues: ({ issue }) => (issue?.number ? { issue: issue.number } : null),
-  repository: () => ({}),
-};
-
-/** Ignores Quorum's own writes, which the run already knows about, but not the CI they start. */
-function readWake(event: string, payload: Payload, own: Own): Outcome {
-  if (!Object.hasOwn(wakingEvents, event)) return ignored("an event that Quorum does not use");
-  if (!payload.repository) return ignored("not about a repository");
-  if (payload.sender === null) return ignored("a malformed sender");
-  const where = wakingEvents[event]?.(payload);
-  if (!where) return ignored(`not what ${event} looks like`);
-  const check = payload.check_run ?? payload.check_suite;
-  if (check?.app?.id === own.appId) return ignored("Quorum's own check");
-  const isCi = ["check_run", "check_suite", "workflow_run", "status"].includes(event);
-  if (!isCi && payload.sender?.login === own.login) return ignored("Quorum did it itself");
-  return { kind: "wake", where: { repositoryId: payload.repository.id, ...where } };
-}
-
-const isFromBot = ({ sender }: Payload): boolean =>
-  !!sender && (sender.type === "Bot" || sender.login.endsWith("[bot]"));
-
-const ignored = (why: string): Outcome => ({ kind: "ignored", why });

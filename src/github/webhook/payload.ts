@@ -9,7 +9,7 @@ const id = z.number();
 const text = z.string();
 const user = z.object({ id, login: text });
 const app = z.object({ id }).nullish();
-const onBranch = z.object({ head_branch: text.nullish() });
+const ciShape = z.object({ head_sha: text, status: field(text), conclusion: field(text) });
 
 const issueShape = z.object({
   id,
@@ -37,6 +37,13 @@ const repositoryShape = z.object({
   default_branch: field(text),
 });
 
+const pullShape = z.object({
+  number: id,
+  state: field(text),
+  head: z.object({ ref: text, sha: text, repo: field(z.object({ id })) }),
+  base: field(z.object({ ref: text })),
+});
+
 const schema = z.object({
   action: field(text),
   installation: field(z.object({ id })),
@@ -45,12 +52,18 @@ const schema = z.object({
   issue: field(issueShape.partial()),
   label: field(z.object({ name: text })),
   comment: field(commentShape),
-  pull_request: field(z.object({ number: id, head: z.object({ ref: text, sha: text }) })),
-  check_run: field(z.object({ head_sha: text, app, check_suite: onBranch.nullish() })),
-  check_suite: field(onBranch.extend({ head_sha: text, app })),
-  workflow_run: field(onBranch.extend({ head_sha: text })),
+  pull_request: field(pullShape),
+  merge_group: field(z.object({ head_sha: text, head_ref: text, base_ref: text })),
+  requested_action: field(z.object({ identifier: text })),
+  changes: field(z.object({ base: z.unknown().optional() })),
+  review: field(z.object({ state: text })),
+  check_run: field(ciShape.extend({ app, name: field(text), external_id: field(text) })),
+  check_suite: field(ciShape.extend({ app })),
+  workflow_run: field(ciShape),
   // The `status` event.
   sha: field(text),
+  state: field(text),
+  context: field(text),
   // The `push` event.
   ref: field(text),
   after: field(text),
@@ -66,6 +79,9 @@ export function repositoryOf({ installation, repository: repo }: Payload): Repos
   if (!installation || !repo?.owner || !repo.name) return null;
   return { installation: installation.id, id: repo.id, owner: repo.owner.login, name: repo.name };
 }
+
+export const isFromBot = ({ sender }: Payload): boolean =>
+  !!sender && (sender.type === "Bot" || sender.login.endsWith("[bot]"));
 
 /** The prefix shared by the keys of every time this label was added to this issue. */
 export const labelKey = (repositoryId: number, issueId: number, label: string): string =>

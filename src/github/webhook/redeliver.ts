@@ -30,7 +30,7 @@ export function makeRedeliver(parts: Parts): () => Promise<void> {
   return async () => {
     for await (const page of read()) {
       for (const one of page) {
-        if (one.event === "issues" || one.event === "issue_comment") known.set(one.id, one);
+        if (isNeeded(one)) known.set(one.id, one);
       }
     }
     for (const one of known.values()) {
@@ -51,6 +51,12 @@ export function makeRedeliver(parts: Parts): () => Promise<void> {
     }
   };
 }
+
+/** What a person or a merge queue asked for. Polls make up for the other events. */
+const isNeeded = ({ event, action }: Attempt): boolean =>
+  event === "issues" ||
+  event === "issue_comment" ||
+  ["rerequested", "requested_action", "checks_requested"].includes(action ?? "");
 
 const timeOf = (attempt: Attempt): number => Date.parse(attempt.delivered_at);
 

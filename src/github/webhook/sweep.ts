@@ -1,4 +1,4 @@
-// Finds what GitHub could not deliver: failed deliveries are asked for again, lost labels rebuilt.
+// Makes up for missed webhooks: requests redeliveries, rebuilds lost labels, posts neutral gates.
 import { z } from "zod";
 import type { Clock } from "../../engine/ports.ts";
 import type { Inbox } from "../../engine/inbox.ts";
@@ -8,6 +8,7 @@ import type { Runs } from "../runs.ts";
 import { causeOf, type Log } from "../../engine/log.ts";
 import type { Labels } from "./outcome.ts";
 import { makeRedeliver, reachMs } from "./redeliver.ts";
+import type { NeutralGates } from "../trigger/neutral-gate.ts";
 import { missedLabel } from "../trigger/refusals.ts";
 import { identify, labelKey, parsePayload } from "./payload.ts";
 import type { Repository } from "../../engine/ports.ts";
@@ -20,6 +21,7 @@ interface SweepParts {
   readonly clock: Clock;
   readonly log: Log;
   readonly labels: Labels;
+  readonly gates: Pick<NeutralGates, "sweep">;
   api(ref: RepositoryRef): Api;
   repository(ref: RepositoryRef): Repository;
   learn(ref: RepositoryRef): void;
@@ -40,6 +42,7 @@ const sameMs = 2000;
  */
 export function makeSweep(parts: SweepParts): () => Promise<void> {
   const redeliver = makeRedeliver(parts);
+  const read: Labellings = new Map();
   let next = 0;
   const guarded = async (what: string, job: () => Promise<void>): Promise<void> => {
     try {
@@ -59,7 +62,8 @@ export function makeSweep(parts: SweepParts): () => Promise<void> {
       const from = next < all.length ? next : 0;
       next = from + repositoriesMax;
       for (const repo of all.slice(from, next)) {
-        await guarded(`labels in ${repo.id}`, () => findLost(parts, repo));
+        await guarded(`labels in ${repo.id}`, () => findLost(parts, repo, read));
+        await guarded(`gates in ${repo.id}`, () => parts.gates.sweep(repo));
       }
     });
   };
@@ -80,7 +84,11 @@ const eventShape = z.object({
   label: z.object({ name: z.string() }).nullish(),
 });
 
-async function findLost(parts: SweepParts, repo: Repo): Promise<void> {
+type Labelling = z.output<typeof eventShape>;
+/** By repository and label, then by issue and its last change: an unchanged one is read once. */
+type Labellings = Map<string, ReadonlyMap<string, Labelling>>;
+
+async function findLost(parts: SweepParts, repo: Repo, read: Labellings): Promise<void> {
   for (const label of [parts.labels.plan, parts.labels.auto]) {
     const issues = await parts.api(repo).want({
       route: "GET /repos/{owner}/{repo}/issues",
@@ -89,18 +97,29 @@ async function findLost(parts: SweepParts, repo: Repo): Promise<void> {
       parameters: { labels: label, state: "open", per_page: 50, sort: "updated" },
       shape: z.array(issueShape),
     });
+    const [before, found] = [read.get(`${repo.id} ${label}`), new Map<string, Labelling>()];
+    read.set(`${repo.id} ${label}`, found);
     for (const issue of issues) {
       const runs = parts.runs.runsOf(repo.id, issue.number);
       const open = runs.some((one) => one.standing !== "over");
-      if (!open && (issue.pull_request ?? null) === null) await rebuild(parts, repo, issue, label);
+      if (open || (issue.pull_request ?? null) !== null) continue;
+      const key = `${issue.id} ${issue.updated_at}`;
+      const labelled = before?.get(key) ?? (await labelling(parts, repo, issue, label));
+      if (labelled === null) continue;
+      found.set(key, labelled);
+      await rebuild(parts, repo, issue, label, labelled);
     }
   }
 }
 
 /** Puts the webhook that never came into the inbox, made from what GitHub says now. */
-async function rebuild(parts: SweepParts, repo: Repo, issue: Issue, label: string): Promise<void> {
-  const labelled = await labelling(parts, repo, issue, label);
-  if (labelled === null) return;
+async function rebuild(
+  parts: SweepParts,
+  repo: Repo,
+  issue: Issue,
+  label: string,
+  labelled: Labelling,
+): Promise<void> {
   const at = Date.parse(labelled.created_at);
   const now = parts.clock.now();
   const young = at > now - reachMs;

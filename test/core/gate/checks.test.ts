@@ -49,7 +49,11 @@ describe("CI on one commit", () => {
 
   it("waits for a required check by name, and says which", () => {
     const waiting = readCi([check("lint", "success")], [test]);
-    expect(waiting).toEqual({ kind: "pending", because: "no check named test yet" });
+    expect(waiting).toEqual({
+      kind: "pending",
+      because: "no check named test yet",
+      awaited: ["test"],
+    });
     expect(readCi([check("test", null)], [test])).toMatchObject({ because: "waiting for test" });
   });
 

@@ -6,6 +6,8 @@ import { briefOf, briefed, commit, elect, failing, maintainer, planOf, unit } fr
 
 const at = fc.integer({ min: 0, max: 10_000_000 });
 const confirmAt = fc.option(at, { nil: undefined });
+const systems = fc.option(fc.constant(["Jenkins"]), { nil: undefined });
+const reading = { confirmAt, awaited: systems, silent: systems };
 /** One unit more than any plan here has, and one below. */
 const place = fc.integer({ min: -1, max: 4 });
 const attempt = fc.integer({ min: 1, max: 4 });
@@ -139,7 +141,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
   {
     weight: 3,
     arbitrary: record("looked", {
-      confirmAt,
+      ...reading,
       at,
       unit: place,
       head,
@@ -170,7 +172,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
   record("gatePosted", { at, unit: place, head, conclusion: fc.constant("success") }),
   { weight: 2, arbitrary: record("lineOpened", { at, head }) },
   record("lineMoved", { at, head: fc.option(head) }),
-  record("lineLooked", { confirmAt, at, head, ci, because }),
+  record("lineLooked", { ...reading, at, head, ci, because }),
   record("finalOpened", { at, pull: n, draft: fc.boolean() }),
   record("published", { at, revision: n, comment: n }),
   fc.record<EventOf<"faltered">>(
@@ -218,6 +220,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     at,
     by,
     packages: fc.option(fc.array(name), { nil: undefined, freq: 2 }),
+    head: fc.option(head, { nil: undefined, freq: 2 }),
     key: fc.option(name, { nil: undefined, freq: 2 }),
   }),
   record("rejected", { at, by, key: fc.option(name, { nil: undefined, freq: 2 }), because }),

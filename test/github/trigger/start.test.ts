@@ -277,8 +277,8 @@ describe("what wakes", () => {
   it("passes on where it happened", async () => {
     const { runs, hear } = stage();
     const sha = "c".repeat(40);
-    await hear("status", { repository: { id: 42 }, sha });
-    expect(runs.woken).toEqual([{ repositoryId: 42, head: sha }]);
+    await hear("status", { repository: { id: 42 }, sha, state: "error" });
+    expect(runs.woken).toEqual([{ repositoryId: 42, head: sha, ci: { state: "failed" } }]);
   });
 });
 

@@ -160,13 +160,16 @@ describe("a wake", () => {
   const branch = "quorum/7-abcd";
   const pull = { number: 3, head: { ref: branch, sha: head } };
   const check = { head_sha: head, app: { id: 1 } };
-  const suite = { head_branch: "b" };
+  const ended = (conclusion: string) => ({ ...check, status: "completed", conclusion });
+  const ci = (state: string, more = {}) => ({ head, ci: { state, ...more } });
   const ours = { login: "quorum[bot]" };
   it.each([
-    ["check_run", { check_run: { ...check, check_suite: suite } }, { head, branch: "b" }],
-    ["workflow_run", { workflow_run: { head_sha: head, head_branch: "b" } }, { head, branch: "b" }],
-    ["check_suite", { check_suite: { ...check, head_branch: null } }, { head }],
-    ["status", { sha: head }, { head }],
+    ["check_run", { check_run: { ...ended("skipped"), name: "a" } }, ci("passed", { check: "a" })],
+    ["workflow_run", { workflow_run: { ...check, status: "queued" } }, ci("started")],
+    ["check_suite", { check_suite: ended("timed_out") }, ci("failed")],
+    ["status", { sha: head, state: "pending", context: "a" }, ci("started", { check: "a" })],
+    ["status", { sha: head, state: "success" }, ci("passed")],
+    ["status", { sha: head, state: "error" }, ci("failed")],
     ["push", { ref: "refs/heads/main", after: head }, { branch: "main", head }],
     ["pull_request", { action: "closed", pull_request: pull }, { pull: 3, branch, head }],
     ["pull_request_review", { action: "submitted", pull_request: pull }, { pull: 3, branch, head }],
@@ -181,6 +184,17 @@ describe("a wake", () => {
     ["its own check", "check_run", { check_run: { head_sha: head, app: { id: 77 } } }],
     ["its own push", "push", { ref: "refs/heads/x", after: head, sender: ours }],
     ["a tag", "push", { ref: "refs/tags/v1", after: head }],
+    ["a pull request's label", "pull_request", { action: "labeled", pull_request: pull }],
+    [
+      "a new title",
+      "pull_request",
+      { action: "edited", changes: { title: {} }, pull_request: pull },
+    ],
+    [
+      "a review that only comments",
+      "pull_request_review",
+      { action: "submitted", review: { state: "commented" }, pull_request: pull },
+    ],
     ["an assignment", "issues", { action: "assigned", issue }],
   ])("is not made by %s", (_name, event, body) => {
     expect(read(event, { repository, sender, ...body }).kind).toBe("ignored");
@@ -193,6 +207,28 @@ describe("a wake", () => {
       check_run: { head_sha: head, app: { id: 1 } },
     };
     expect(read("check_run", payload).kind).toBe("wake");
+  });
+});
+
+describe("a pull request that may need a neutral gate", () => {
+  const sha = "a".repeat(40);
+  const from = (id: number, more: object) => {
+    const head = { ref: "quorum/7-abcd", sha, repo: { id } };
+    const pull = { number: 3, state: "open", head, base: { ref: "main" } };
+    return read("pull_request", { installation, repository, sender, pull_request: pull, ...more });
+  };
+  it.each([
+    { action: "opened", sender: { id: 3, login: "dependabot[bot]", type: "Bot" } },
+    { action: "synchronize" },
+    { action: "reopened" },
+    { action: "edited", changes: { base: { ref: { from: "next" } } } },
+  ])("is named by %j", (more) => {
+    const pull = { head: sha, branch: "quorum/7-abcd", base: "main" };
+    expect(from(42, more)).toMatchObject({ pull });
+  });
+
+  it("has no branch of this repository if it comes from a fork", () => {
+    expect(from(43, { action: "opened" })).toMatchObject({ pull: { branch: null } });
   });
 });
 

@@ -51,6 +51,7 @@ function installed(issues: readonly object[]): void {
     .reply(200, [{ id: 5, suspended_at: null }]);
   const repository = { id: 42, name: "hello", owner: { login: "octo" }, default_branch: "main" };
   const repositories = [repository];
+  nock(host).get(`${R}/pulls`).query(true).reply(200, []);
   nock(host).get("/installation/repositories").query(true).reply(200, { repositories });
   nock(host)
     .get(`${R}/issues`)
@@ -107,6 +108,17 @@ describe("a label whose webhook never came", () => {
     }
     expect(inbox.figures().waiting).toBeLessThanOrEqual(1);
     expect(inbox.holds(`sweep-42-7-${Date.parse(time)}`)).toBe(true);
+  });
+
+  it("costs no second read of the issue's events while the issue is unchanged", async () => {
+    const { edge } = stage();
+    const reads = [labelled(), labelled()];
+    for (const _ of [1, 2]) {
+      attempts([]);
+      installed([issueBody({ updated_at: time })]);
+      await edge.sweep();
+    }
+    expect(reads.map((one) => one.isDone())).toEqual([true, false]);
   });
 
   it("on an issue that changed since is asked for again, not guessed", async () => {

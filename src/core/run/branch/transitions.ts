@@ -5,6 +5,7 @@ import { missedOnBranch } from "./measures.ts";
 import { movedBy, movedTo } from "./state.ts";
 import { blocked } from "../control.ts";
 import type { EventOf } from "../event.ts";
+import { withSilentCi } from "../poll-times.ts";
 import type { Run } from "../state.ts";
 import { openUnits, revised, withUnit } from "../unit/plan.ts";
 import { mergedUnit } from "../unit/pull-request.ts";
@@ -51,7 +52,7 @@ export function branchPolled(run: Run, event: EventOf<"lineLooked">): Run {
   const { at, head, ci, because } = event;
   const before = run.branchCi?.head === head ? run.branchCi : null;
   const since = before?.since ?? at;
-  const seen = { ...run, branchCi: { at, since, head, ...readingOf(event) } };
+  const seen = { ...withSilentCi(run, event), branchCi: { at, since, head, ...readingOf(event) } };
   const place = `the run branch at ${head.slice(0, 12)}`;
   if (ci === "red") return blocked(seen, `CI is red on ${place}: ${because}`);
   if (awaitsCi(event) && at - since > run.started.config.limits.ciMinutes * 60_000) {

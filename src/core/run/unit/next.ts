@@ -6,6 +6,7 @@ import type { Instant, Sha } from "../../kernel.ts";
 import type { Timed } from "../action.ts";
 import { childActions } from "../children/parent.ts";
 import type { ElectionRef } from "../event.ts";
+import { nextPollAt } from "../poll-times.ts";
 import type { Run } from "../state.ts";
 import { deferralOf, mustDequeue } from "./deferral.ts";
 import { isUnprepared, mayPrepare } from "./packages.ts";
@@ -76,9 +77,6 @@ function votingActions(run: Run, i: number, state: UnitState): Timed[] {
 const reverifyAt = (state: UnitState): Instant =>
   state.inconclusive ? state.inconclusive.at + inconclusivePauseMs * state.inconclusive.times : 0;
 
-export const nextPollAt = (run: Run, last: { at: number; confirmAt?: number }): number =>
-  last.confirmAt ?? last.at + run.started.pace.lookMs;
-
 function electedActions(
   run: Run,
   i: number,
@@ -118,7 +116,7 @@ function electedActions(
     // The gate's check comes first, because a rule may require it.
     return list.length > 0 ? list : [[{ kind: "merge", unit: i, pass: verdict.pass }, 0]];
   }
-  const from = phase.status ? nextPollAt(run, phase.status) : 0;
+  const from = phase.status ? nextPollAt(run, phase.status, push.at) : 0;
   return [...list, [{ kind: "pollPull", unit: i, head: push.head }, from]];
 }
 

@@ -3,6 +3,7 @@ import { isChild } from "../../brief/plan.ts";
 import { awaitsCi, readingOf } from "../../gate/confirm.ts";
 import { mergedInto } from "../branch/state.ts";
 import type { EventOf } from "../event.ts";
+import { withSilentCi } from "../poll-times.ts";
 import type { Run } from "../state.ts";
 import { released, revised, withUnit, withUnitRevised } from "./plan.ts";
 import { blockedPhase, type TransitionContext, type UnitState } from "./state.ts";
@@ -55,14 +56,14 @@ function polled(state: UnitState, event: EventOf<"looked">, context: TransitionC
     return replaceable ? child.red(state, cause) : nextAttempt(state, context, cause);
   }
   const { at, head, because, changesRequestedBy, approvedBy } = event;
-  if (awaitsCi(event) && at - phase.push.at > context.ciMs) {
+  const isRerun = phase.status?.ci === "green" && event.ci === "pending";
+  const since = isRerun ? at : phase.status?.since;
+  if (awaitsCi(event) && at - (since ?? phase.push.at) > context.ciMs) {
     const cause = `CI did not report on ${head.slice(0, 12)} in time: ${because}`;
     return { ...state, phase: blockedPhase(cause) };
   }
-  return {
-    ...state,
-    phase: { ...phase, status: { at, head, ...readingOf(event), changesRequestedBy, approvedBy } },
-  };
+  const status = { at, head, ...readingOf(event), changesRequestedBy, approvedBy };
+  return { ...state, phase: { ...phase, status: { ...status, ...(since && { since }) } } };
 }
 
 /** The pull request is there, and its body tells of the attempt in progress. */
@@ -85,7 +86,8 @@ export function merged(
 
 /** The status comment changes only if the CI result or the unit's phase did. */
 export function pullPolled(run: Run, event: EventOf<"looked">): Run {
-  const seen = { ...run, redChecks: event.ci === "red" ? event.failed : run.redChecks };
+  const redChecks = event.ci === "red" ? event.failed : run.redChecks;
+  const seen = { ...withSilentCi(run, event), redChecks };
   const before = run.units[event.unit];
   const same =
     before?.phase.kind === "elected" &&

@@ -5,6 +5,7 @@ import type { Unit } from "../../brief/plan.ts";
 import type { Decided, Rules } from "../../election/decide.ts";
 import type { Election } from "../../election/election.ts";
 import type { Won } from "../../election/won.ts";
+import type { CiReading } from "../../gate/confirm.ts";
 import type { Deferral } from "../../gate/rules.ts";
 import type { Instant, Sha } from "../../kernel.ts";
 import type { BudgetLimit, Sum } from "../budget/spend.ts";
@@ -31,6 +32,8 @@ export interface UnitState {
   };
   /** The files that Quorum prepared for it last. */
   readonly prepared?: FilesPrepared;
+  /** Those who pressed Approve on the gate of this head. */
+  readonly approval?: { readonly head: Sha; readonly by: readonly string[] };
   /** What people changed on the branch. */
   readonly manual?: Manual;
   /** Why it ended without a change. Its phase is then `merged`, without a winner. */
@@ -142,12 +145,11 @@ interface Push {
   readonly at: Instant;
 }
 
-export interface PullStatus {
+interface PullStatus extends CiReading {
   readonly at: Instant;
+  /** When CI started again after it had passed; absent while the wait counts from the push. */
+  readonly since?: Instant;
   readonly head: Sha;
-  readonly ci: "green" | "red" | "pending";
-  readonly because: string;
-  readonly confirmAt?: Instant;
   readonly changesRequestedBy: readonly string[];
   readonly approvedBy: readonly string[];
 }

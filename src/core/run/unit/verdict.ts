@@ -41,6 +41,13 @@ export function conclusionOf(verdict: Verdict): GateConclusion | null {
   return verdict.conditions.some(needsPerson) ? "action_required" : null;
 }
 
-/** Whether CI runs on the pull requests of units; that of a single unit goes to the base branch. */
-export const demandsCi = ({ started, single }: Run): boolean =>
+/** Whether the gate has a condition on CI. */
+const demandsCi = (run: Run): boolean => runsWorkflows(run) || run.started.otherCi !== undefined;
+
+/** Whether what the gate has passed was passed by CI, and not by the sandbox alone. */
+export const ciHasReported = (run: Run): boolean =>
+  demandsCi(run) && (runsWorkflows(run) || !usesSandbox(run) || run.silentCi === undefined);
+
+/** Whether a workflow runs on units' pull requests; a single unit's goes to the base branch. */
+export const runsWorkflows = ({ started, single }: Run): boolean =>
   started.ciRoute === "units" || (single && started.ciRoute === "line");

@@ -1,0 +1,64 @@
+// Which parts of a run an event on GitHub concerns: those whose decision it could change.
+import { branchOf } from "./children/parent.ts";
+import { runBranch, runOfBranch } from "./names.ts";
+import type { Place } from "./next.ts";
+import { isOver, type Run } from "./state.ts";
+import { conclusionOf, verdictOf } from "./unit/verdict.ts";
+
+/** Something happened to a commit, a branch or a pull request. It is a hint, never evidence. */
+export interface News {
+  readonly head?: string;
+  readonly branch?: string;
+  readonly pull?: number;
+  /** Present if CI reported on `head`. Suites and workflow runs name no check. */
+  readonly ci?: { readonly state: "started" | "passed" | "failed"; readonly check?: string };
+}
+
+/** The units that it is about, and the run itself if it is about the run branch's head. */
+export function placesOf(run: Run, { head, branch, pull, ci }: News): readonly Place[] {
+  const units = run.active.filter((i) => {
+    const state = run.units[i];
+    if (state?.phase.kind !== "elected" || state.phase.push === null) return false;
+    if (pull !== undefined) return state.pull === pull;
+    return branch === undefined ? state.phase.push.head === head : branchOf(run, i) === branch;
+  });
+  return ci && run.branch.head === head ? ["run", ...units] : units;
+}
+
+/**
+ * Whether a poll could decide differently than the last one did.
+ * @param hasPassed whether a webhook said that a check on this head has passed.
+ */
+export function mayChange(
+  run: Run,
+  place: Place,
+  { head, ci }: News,
+  hasPassed: (check: string) => boolean,
+): boolean {
+  const last = lastReading(run, place);
+  if (!ci || ci.state === "failed" || !last || last.head !== head) return true;
+  const conclusion = place === "run" ? null : conclusionOf(verdictOf(run, place));
+  // An open gate is not read again before the merge. Any other is, before it opens.
+  if (last.ci === "green") return conclusion === "success";
+  const isRerun = last.since !== undefined;
+  if (isRerun && conclusion === "action_required") return false;
+  return ci.state === "passed" && (last.awaited ?? []).every(hasPassed);
+}
+
+function lastReading(run: Run, place: Place) {
+  if (place === "run") return run.branchCi;
+  const phase = run.units[place]?.phase;
+  return phase?.kind === "elected" ? phase.status : null;
+}
+
+/** Whether the run's gate is, or will be, the one on this commit or on this branch of its own. */
+export function judges(run: Run, head: string, branch: string | null): boolean {
+  const { started, units, active } = run;
+  if (isOver(run) || started.repository === null) return false;
+  // A new run branch shows a commit of the base.
+  if (run.merged === 0 && run.branch.heads.at(-1) === head) return false;
+  if (runOfBranch(started.repository.id, branch ?? "") === started.run) return true;
+  const isOwn = run.branch.name === runBranch(started.run);
+  if (isOwn && run.branch.head === head) return true;
+  return active.some((i) => units[i]?.branch === head || branchOf(run, i) === branch);
+}

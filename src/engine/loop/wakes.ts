@@ -1,0 +1,47 @@
+// Schedules the polls that webhooks ask for: a burst shares one, and each repository has a limit.
+import type { Instant } from "../../core/kernel.ts";
+import { actions, laneOf } from "../../core/run/action.ts";
+import { mayChange, placesOf, type News } from "../../core/run/news.ts";
+import { dueIn } from "../../core/run/next.ts";
+import type { LoadedRun } from "./loaded-run.ts";
+
+/** Polls of one repository that need not wait for their turn. */
+const burstMax = 30;
+/**
+ * With GitHub's pace, turns are 30 s apart. That is two polls for each unit that the write limit
+ * allows, and keeps a flood of events within a third of an installation's 5,000 requests an hour.
+ */
+const turnsPerLook = 4;
+/** With GitHub's pace, a poll waits 2 s for the rest of a burst. */
+const settlesPerLook = 60;
+
+/** @returns a function that sets when the polls that the news concerns are due; false for none. */
+export function openWakes(): (loaded: LoadedRun, news: News, now: Instant) => boolean {
+  /** By repository: when all turns taken so far will have been earned. */
+  const paidAt = new Map<number, Instant>();
+
+  const nextTurn = ({ run: { started } }: LoadedRun, now: Instant): Instant => {
+    const [repository, { lookMs }] = [started.repository?.id ?? 0, started.pace];
+    const turnMs = lookMs / turnsPerLook;
+    const paid = Math.max(paidAt.get(repository) ?? now, now) + turnMs;
+    paidAt.set(repository, paid);
+    return Math.ceil(Math.max(now + lookMs / settlesPerLook, paid - burstMax * turnMs));
+  };
+
+  return (loaded, news, now) => {
+    const { run, passed, pollAt } = loaded;
+    const idOf = (check: string): string => `${news.head} ${check}`;
+    for (const place of placesOf(run, news)) {
+      if (news.ci?.state === "passed" && news.ci.check) passed.add(idOf(news.ci.check));
+      for (const { action, key } of dueIn(run, place)) {
+        if (actions[action.kind].access !== "poll" || pollAt.has(key)) continue;
+        // A poll in progress is about to replace the last reading, and may have missed the event.
+        const isPolling = loaded.inFlight.has(laneOf(action, key));
+        if (!isPolling && !mayChange(run, place, news, (one) => passed.has(idOf(one)))) continue;
+        pollAt.set(key, nextTurn(loaded, now));
+        loaded.dirty.add(place);
+      }
+    }
+    return loaded.dirty.size > 0;
+  };
+}
