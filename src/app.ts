@@ -4,7 +4,7 @@ import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { machineClock, machineTurns } from "./clock.ts";
 import { no, ok, type Result } from "./core/kernel.ts";
-import { openServer } from "./server.ts";
+import { openEndpoint } from "./endpoint.ts";
 import { openAgents } from "./engine/agent/microagents.ts";
 import type { Log } from "./engine/log.ts";
 import { readRegistration } from "./github/api/credentials.ts";
@@ -73,7 +73,7 @@ export async function openApp(env: Environment): Promise<Result<App, readonly st
     if (sandbox.ok) await sandbox.value.end();
     account.release();
   };
-  const server = await listen(edge, own.value);
+  const server = await listen(edge, settings, log);
   if (!server.ok) {
     await stopWork();
     files.close();
@@ -167,9 +167,11 @@ async function build(
   return { engine, edge, account };
 }
 
-async function listen(edge: GithubEdge, own: ProcessSettings) {
+async function listen(edge: GithubEdge, { github, own }: AppSettings, log: Log) {
+  const { host, port } = own;
+  const settings = { host, port, secrets: github.secrets, inboxFile: join(own.data, "inbox.db") };
   try {
-    return ok(await openServer(edge.handler, own.host, own.port));
+    return ok(await openEndpoint(settings, log, edge.arrived));
   } catch (error) {
     return no([cannotListen(error, own)]);
   }

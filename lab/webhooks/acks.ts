@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { machineClock } from "../../src/clock.ts";
+import { openEndpoint } from "../../src/endpoint.ts";
 import { openServer } from "../../src/server.ts";
 import { defaultPacing } from "../../src/github/api/rate-limit.ts";
 import { githubEdge } from "../../src/github/edge.ts";
@@ -122,7 +123,8 @@ function quantile(values: readonly number[], share: number): number {
 
 async function loaded(o: AckOptions, folder: string) {
   const journal = openJournal(join(folder, "journal.db"));
-  const inbox = openInbox(join(folder, "inbox.db"));
+  const inboxFile = join(folder, "inbox.db");
+  const inbox = openInbox(inboxFile);
   const log = openLog("info", join(folder, "log"));
   const { next, repository } = votingRuns(machineClock);
   const paced = votingModel(o.votes, machineClock);
@@ -151,7 +153,8 @@ async function loaded(o: AckOptions, folder: string) {
   const settings = settingsWith(randomBytes(16).toString("hex"), api.url);
   const woken = { ...runs, wake: () => engine.wake(() => true) };
   const edge = githubEdge(settings, woken, inbox, machineClock, log);
-  const server = await openServer(edge.handler, "127.0.0.1", 0);
+  const endpoint = { host: "127.0.0.1", port: 0, secrets: settings.secrets, inboxFile };
+  const server = await openEndpoint(endpoint, log, edge.arrived);
   const starting = Array.from({ length: o.votes > 0 ? runsAtOnce : 0 }, () => engine.start(next()));
   if (o.votes > 0) await warm.promise;
   const before = { votes, at: performance.now() };

@@ -34,6 +34,8 @@ import { makeTurns } from "./webhook/serial.ts";
 export interface GithubEdge {
   /** For node:http: webhooks, /healthz, /readyz. */
   readonly handler: Handler;
+  /** For an endpoint other than `handler`: a new delivery is in the inbox. */
+  readonly arrived: () => void;
   /** Processes what waits in the inbox and sweeps, now and on a timer. */
   start(): void;
   /** Takes nothing new; resolves when the deliveries in progress are finished. */
@@ -107,6 +109,7 @@ export function githubEdge(
       arrived,
       unready: () => (state === "started" ? null : state),
     }),
+    arrived,
     start() {
       state = "started";
       outside.identity().catch((error: unknown) => {

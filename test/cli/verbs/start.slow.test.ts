@@ -59,6 +59,7 @@ describe("npm start", () => {
       await expect.poll(() => statusOf(`${url}/readyz`).catch(() => "closed")).toBe("closed");
       expect(await app.ended).toBe(0);
       expect(app.said()).toContain('"msg":"stopped"');
+      expect(app.said()).toContain('"owner":"octo","installedOn":["octo"]');
 
       const inbox = openInbox(join(env.QUORUM_DATA, "inbox.db"));
       const taken = forge.admin.deliveries().filter((one) => one.statusCode === 202);
