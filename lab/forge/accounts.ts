@@ -22,8 +22,10 @@ export interface AppDraft {
   /** Null: the app hears of nothing. */
   readonly webhookUrl: string | null;
   readonly webhookSecret: string;
-  /** Login of who owns the app; by default the first user. */
+  /** Login of who owns the app; by default the first personal account. */
   readonly owner?: string;
+  /** Whether other accounts can install it; by default not. */
+  readonly public?: boolean;
   /** RSA keys as PEM. By default a new pair is generated, which is slow. */
   readonly keys?: { readonly publicKey: string; readonly privateKey: string };
 }
@@ -120,7 +122,7 @@ export const newKeys = () =>
 
 /** @param publicKey null for an app that acts inside the forge only. */
 export function registerApp(world: World, draft: AppDraft, publicKey: string | null): App {
-  const first = [...world.store.users.values()].find((user) => user.type !== "Bot");
+  const first = [...world.store.users.values()].find((user) => user.type === "User");
   const owner = draft.owner === undefined ? first : userByLogin(world.store, draft.owner);
   if (!owner) throw new Refusal(422, "An app needs an owner: create a user first");
   const app: App = {
@@ -129,6 +131,7 @@ export function registerApp(world: World, draft: AppDraft, publicKey: string | n
     slug: draft.slug,
     clientId: `Iv23li${String(world.store.nextId).padStart(14, "0")}`,
     owner,
+    public: draft.public ?? false,
     bot: addUser(world, `${draft.slug}[bot]`, "Bot"),
     permissions: { metadata: "read", ...draft.permissions },
     events: draft.events,

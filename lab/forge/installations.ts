@@ -47,6 +47,13 @@ export function addInstallation(
   const [first] = repositories;
   if (first === undefined) throw new Refusal(422, "An installation needs a repository");
   const by = first.owner;
+  // Source: GitHub docs, "Making a GitHub App public or private".
+  if (!app.public && by !== app.owner) {
+    throw new Refusal(
+      403,
+      `${app.slug} is private: it can only be installed on ${app.owner.login}`,
+    );
+  }
   const known = [...world.store.installations.values()].find(
     (one) => one.app === app && one.account === by,
   );
@@ -79,12 +86,17 @@ function changed(
 ): void {
   const list = repositories.map(brief);
   const [added, removed] = action === "added" ? [list, []] : [[], list];
-  tell(stand, one, { name: "installation_repositories", action, by }, {
-    repository_selection: "selected",
-    repositories_added: added,
-    repositories_removed: removed,
-    requester: null,
-  });
+  tell(
+    stand,
+    one,
+    { name: "installation_repositories", action, by },
+    {
+      repository_selection: "selected",
+      repositories_added: added,
+      repositories_removed: removed,
+      requester: null,
+    },
+  );
 }
 
 const whole = (

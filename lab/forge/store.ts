@@ -24,6 +24,8 @@ export interface App {
   readonly slug: string;
   readonly clientId: string;
   readonly owner: User;
+  /** Whether accounts other than its owner can install it. */
+  readonly public: boolean;
   readonly bot: User;
   readonly permissions: Permissions;
   readonly events: readonly string[];

@@ -86,7 +86,9 @@ const deliveries: readonly Route[] = [
 ];
 
 export const appRoutes: readonly Route[] = [
-  asApp("GET /app", none, ({ world }, app) => answer(presentApp(world, app))),
+  asApp("GET /app", none, ({ world }, app) =>
+    answer({ ...presentApp(world, app), events: [...app.events] }),
+  ),
   asApp("GET /app/installations", none, (request, app) => {
     const { world } = request;
     const mine = [...world.store.installations.values()].filter((one) => one.app === app);

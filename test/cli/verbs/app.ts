@@ -46,7 +46,7 @@ export async function stage(more: Readonly<Record<string, string>> = {}) {
   await admin.pushDirectory(name, { ...files, ...more }, "One");
   const webhookUrl = `http://127.0.0.1:${port}${webhookPath}`;
   const hook = { webhookUrl, webhookSecret: secret };
-  const app = await admin.createApp({ slug: "quorum", permissions, events, ...hook });
+  const app = await admin.createApp({ slug: "quorum", public: true, permissions, events, ...hook });
   const installation = await admin.install("quorum", [name]);
   const issue = await admin.createIssue(name, "octo", { title: "Add b", body: "Export b = 2." });
   const model = await holdingServer("I would rather not.");
