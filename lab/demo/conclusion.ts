@@ -12,6 +12,8 @@ export interface Measured {
   /** Writes to GitHub, and the least milliseconds between two; null before the second. */
   readonly writes: number;
   readonly spacingMsLeast: number | null;
+  /** Those of the writes that create content. */
+  readonly creating: number;
   readonly seconds: number;
 }
 
@@ -45,6 +47,7 @@ export function conclusion(
     `forge: ${remains.url} (while this ran), its data: ${remains.folder}`,
     `line: git -C ${remains.git} log ${run.single ? runBranch(run.started.run) : run.branch.name}`,
     `writes to GitHub: ${measured.writes}, at least ${measured.spacingMsLeast ?? 0} ms apart`,
+    `${measured.creating} of them create content; contentWrites is that number for one unit`,
     ...(done ? [] : outcomeText(run)),
     JSON.stringify(summary(run, { ...measured, wrong })),
   ];
@@ -60,7 +63,7 @@ function isMerged(run: Run, unit: string): boolean {
 const unmerged = (run: Run): readonly string[] =>
   run.plan.units.flatMap(({ id }) => (isMerged(run, id) ? [] : [id]));
 
-function summary(run: Run, { wrong, testsPassed, writes, seconds }: Measured) {
+function summary(run: Run, { wrong, testsPassed, writes, creating, seconds }: Measured) {
   const pulls = run.units.flatMap((unit) => (unit.pull === null ? [] : [unit.pull]));
   return {
     // Scripts read this summary, in which a blocked run is `stuck`.
@@ -74,6 +77,7 @@ function summary(run: Run, { wrong, testsPassed, writes, seconds }: Measured) {
     elections: run.spend.elections,
     noAgreement: run.spend.noAgreement,
     writes,
+    contentWrites: Math.ceil((creating / Math.max(1, run.units.length)) * 10) / 10,
     wrongMerged: wrong.length,
     testsPassed,
     seconds: Math.round(seconds * 10) / 10,

@@ -4,6 +4,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { heldBackFailures, wrongUnits } from "./heldback.ts";
+import { contentWritesIn } from "./writes.ts";
 import { conclusion } from "./conclusion.ts";
 import { runBranch } from "../../src/core/run/names.ts";
 import type { Run } from "../../src/core/run/state.ts";
@@ -133,7 +134,8 @@ async function conclude(
   const judged = await judge(run, opened, git, folder);
   const args = ["log", "--graph", "--oneline", "--decorate", "--all", "-n", "60"];
   const graph = execFileSync("git", ["-C", git, ...args], { encoding: "utf8" });
-  const measured = { ...judged, writes, spacingMsLeast, seconds: seconds() };
+  const creating = contentWritesIn(forge.admin.requests());
+  const measured = { ...judged, writes, creating, spacingMsLeast, seconds: seconds() };
   const { lines, good } = conclusion(run, measured, { graph, url: forge.url, folder, git });
   console.log(lines.join("\n"));
   return good ? 0 : 1;

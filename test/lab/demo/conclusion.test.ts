@@ -8,6 +8,7 @@ const measured: Measured = {
   wrong: [],
   testsPassed: true,
   writes: 31,
+  creating: 15,
   spacingMsLeast: 20,
   seconds: 12.345,
 };
@@ -22,7 +23,7 @@ describe("the conclusion", () => {
     expect(good).toBe(true);
     expect(lines.at(-1)).not.toContain("\n");
     expect(lines.at(-1)).toMatchInlineSnapshot(
-      `"{"run":"done","units":2,"merged":2,"pullRequests":[12,13,14],"calls":1,"samples":8,"spoiled":{},"elections":3,"noAgreement":0,"writes":31,"wrongMerged":0,"testsPassed":true,"seconds":12.3}"`,
+      `"{"run":"done","units":2,"merged":2,"pullRequests":[12,13,14],"calls":1,"samples":8,"spoiled":{},"elections":3,"noAgreement":0,"writes":31,"contentWrites":7.5,"wrongMerged":0,"testsPassed":true,"seconds":12.3}"`,
     );
     expect(last(lines)).toMatchObject({
       run: "done",
@@ -39,7 +40,8 @@ describe("the conclusion", () => {
 
       forge: http://127.0.0.1:1 (while this ran), its data: /t
       line: git -C /t/g log quorum/7-k3fa
-      writes to GitHub: 31, at least 20 ms apart"
+      writes to GitHub: 31, at least 20 ms apart
+      15 of them create content; contentWrites is that number for one unit"
     `);
   });
 
