@@ -2,6 +2,7 @@
 // effects.
 import { nothingUpcoming } from "../../src/core/gate/checks.ts";
 import { no, ok, type Sha } from "../../src/core/kernel.ts";
+import { isOwnBranch } from "../../src/core/run/names.ts";
 import { withChanges } from "../../src/core/tree.ts";
 import {
   OutsideError,
@@ -122,7 +123,7 @@ export function simulatedRepository(world: World): Repository {
       });
       const { head: branch, base } = draft;
       hub.history.push({ kind: "pull", at: world.now(), number, branch, base });
-      world.happened({ pull: number, ...mergedHead(hub, branch, base) });
+      world.happened({ pull: number });
       return ok(number);
     });
   }
@@ -225,8 +226,13 @@ export function simulatedRepository(world: World): Repository {
         if (!head || !onto) return no("closed" as const);
         if (head !== pass.head && bug !== "merge without expected head")
           return no("head moved" as const);
-        const tree = mergedTree(hub, head, onto);
-        const made = hub.commit(tree, [onto, head], "quorum");
+        const forward = isOwnBranch(pull.base);
+        if (forward && !ancestry(hub, head).some(({ sha }) => sha === onto)) {
+          return no("head moved" as const);
+        }
+        const made = forward
+          ? head
+          : hub.commit(mergedTree(hub, head, onto), [onto, head], "quorum");
         hub.move(pull.base, onto, made, world.now(), "quorum");
         Object.assign(pull, {
           state: "merged",
@@ -272,14 +278,6 @@ function mergedTree(hub: Hub, head: Sha, onto: Sha) {
   if (theirs?.parents.includes(onto)) return theirs.tree;
   if (theirs && ancestry(hub, head).some(({ sha }) => sha === onto)) return theirs.tree;
   return new Map([...target, ...(theirs?.tree ?? [])]);
-}
-
-/** CI runs on a pull request's head that was no commit of a push: a child run's branch. */
-function mergedHead(hub: Hub, branch: string, base: string): { readonly head?: Sha } {
-  const head = standsAt(hub, branch);
-  if (head === null || hub.commits.get(head)?.parents.length === 1) return {};
-  const made = hub.history.some((one) => one.kind === "merge" && one.commit === head);
-  return made && base !== "main" ? { head } : {};
 }
 
 const lagOf = (world: World): number => (world.bug === "no quiet time" ? 4000 : 2000);
