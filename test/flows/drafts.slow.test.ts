@@ -48,6 +48,14 @@ it("does not pass the final pull request when a unit was merged by hand", async 
   expect((await s.check(head ?? "", "quorum/gate"))?.conclusion).toBe("neutral");
 });
 
+it("finds the commit of a manual merge without `merge_commit_sha`", async () => {
+  const scene = { apiVersion: "2026-03-10", policy: { withoutDrafts: true } } as const;
+  const { s, issue, pull, admin } = await held(scene);
+  const commit = await admin.mergePull(name, "ann", pull.number, "squash");
+  await until("the merge is seen", () => s.run(issue).merged === 1);
+  expect(s.run(issue).units[0]?.phase).toMatchObject({ commit });
+});
+
 it("opens them as ready where the plan has no drafts, and asks GitHub once", async () => {
   const { s, pulls } = await finished({ policy: { withoutDrafts: true } });
   expect(pulls.map((one) => one.draft)).toEqual([false, false, false]);

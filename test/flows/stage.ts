@@ -65,6 +65,7 @@ export interface Scene {
   readonly policy?: Policy;
   /** In the machine's milliseconds. */
   readonly readLagMs?: number;
+  readonly apiVersion?: ForgeOptions["apiVersion"];
   /** How long the app allows reads to lag, in its own milliseconds. */
   readonly quietMs?: number;
   readonly ci?: (job: CiJob) => Promise<CiResult>;
@@ -155,9 +156,16 @@ const passing = async (): Promise<CiResult> => ({ conclusion: "success", output:
 async function openForge(scene: Scene) {
   const dir = mkdtempSync(join(tmpdir(), "quorum-app-"));
   cleanups.push(() => rmSync(dir, { recursive: true, force: true }));
-  const { faults = {}, ci = passing, starting, rateLimit, readLagMs = 0 } = scene;
+  const { faults = {}, ci = passing, starting, rateLimit, readLagMs = 0, apiVersion } = scene;
   const limited = rateLimit === undefined ? {} : { rateLimit };
-  const forge = await startForge({ dir, faults, ci: { run: ci, starting }, readLagMs, ...limited });
+  const forge = await startForge({
+    dir,
+    faults,
+    ci: { run: ci, starting },
+    readLagMs,
+    apiVersion,
+    ...limited,
+  });
   cleanups.push(() => forge.close());
   const { admin } = forge;
   for (const login of ["octo", "ann", "tom", "eve"]) await admin.createUser(login);
@@ -175,7 +183,8 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
   const { admin } = forge;
   const contract = makeContract();
   cleanups.push(() => {
-    expect(contract.problems(forge)).toEqual([]);
+    // The description is that of the version which Quorum asks for.
+    if (!scene.apiVersion) expect(contract.problems(forge)).toEqual([]);
   });
   const receiver = await openServer();
   const hook = { webhookUrl: receiver.url, webhookSecret: secret };
