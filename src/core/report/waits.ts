@@ -6,7 +6,7 @@ import { isChild } from "../brief/plan.ts";
 import { conditionNames, needsPerson, type Condition } from "../gate/gate.ts";
 import { dueIn } from "../run/next.ts";
 import { deferralOf } from "../run/unit/deferral.ts";
-import { turnOf } from "../run/unit/next.ts";
+import { aheadOf, turnOf } from "../run/unit/turns.ts";
 import type { Run } from "../run/state.ts";
 import type { UnitPhase, UnitState } from "../run/unit/state.ts";
 import { verdictOf } from "../run/unit/verdict.ts";
@@ -167,18 +167,7 @@ function elected(run: Run, i: number, state: UnitState, phase: Phase<"elected">)
         return wait("GitHub", `is being merged at ${short(action.pass.head)}`);
     }
   }
-  const { openPullsMax } = run.started.config.limits;
-  if (phase.push === null) {
-    const out = run.active.filter((j) => {
-      const other = run.units[j]?.phase;
-      return other?.kind === "elected" && other.push !== null;
-    });
-    const isFull = out.filter((j) => unitWait(run, j).on === "person").length >= openPullsMax;
-    return wait(
-      isFull ? "person" : "units",
-      `is queued: only ${many(openPullsMax, "pull request")} may be open at a time`,
-    );
-  }
+  if (phase.push === null) return queued(run);
   const deferred = deferralOf(state);
   if (deferred?.queued) return wait("GitHub", "is in the merge queue");
   const verdict = verdictOf(run, i);
@@ -203,6 +192,24 @@ function elected(run: Run, i: number, state: UnitState, phase: Phase<"elected">)
     return wait("units", `is waiting for its turn to be rebased on the run branch${first}`);
   }
   return onCondition(run, state, phase.push.head, open);
+}
+
+/** Why a unit is not pushed yet. */
+function queued(run: Run): Wait {
+  const ahead = aheadOf(run);
+  if (ahead !== null) {
+    const on = unitWait(run, ahead).on === "person" ? "person" : "units";
+    return wait(on, `is queued behind ${run.plan.units[ahead]?.id ?? ""}`);
+  }
+  const { openPullsMax } = run.started.config.limits;
+  const out = run.active.filter((j) => {
+    const other = run.units[j]?.phase;
+    return other?.kind === "elected" && other.push !== null;
+  });
+  if (out.length < openPullsMax) return wait("units", "is queued behind another unit");
+  const isFull = out.filter((j) => unitWait(run, j).on === "person").length >= openPullsMax;
+  const limit = `is queued: only ${many(openPullsMax, "pull request")} may be open at a time`;
+  return wait(isFull ? "person" : "units", limit);
 }
 
 function onCondition(

@@ -17,6 +17,7 @@ import type { Event, EventOf } from "./event.ts";
 import type { Stored } from "./format1/event.ts";
 import { readStored } from "./format1/read.ts";
 import { upgraded } from "./format1/upgrade.ts";
+import { published } from "./publishing.ts";
 import { actionFailed, settledBy } from "./retries.ts";
 import type { Run } from "./state.ts";
 import { measured } from "./unit/acceptance.ts";
@@ -144,8 +145,3 @@ type AfterElection =
   | "gatePosted"
   | "mergeDeferred"
   | "mergeResumed";
-
-const published = (run: Run, { revision, at, comment }: EventOf<"published">): Run => ({
-  ...run,
-  published: { revision, at, comment },
-});

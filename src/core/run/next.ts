@@ -5,6 +5,7 @@ import { branchUnmeasured } from "./branch/measures.ts";
 import { childClosings, childOrders } from "./children/parent.ts";
 import { beforeUpgrade } from "./format1/upgrade.ts";
 import { nextPollAt } from "./poll-times.ts";
+import { publishAt } from "./publishing.ts";
 import { heldUntil } from "./retries.ts";
 import type { Run } from "./state.ts";
 import { haltedGate } from "./unit/buttons.ts";
@@ -54,10 +55,7 @@ function runActions(run: Run): Timed[] {
     list.push(...branchActions(run, run.branch.head));
   }
   const seen = run.published?.revision ?? 0;
-  if (seen < run.revision) {
-    const from = run.published ? run.published.at + started.pace.publishMs : 0;
-    list.push([{ kind: "publish", revision: run.revision }, from]);
-  }
+  if (seen < run.revision) list.push([{ kind: "publish", revision: run.revision }, publishAt(run)]);
   return list;
 }
 

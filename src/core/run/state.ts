@@ -146,6 +146,8 @@ export interface Run {
     readonly revision: number;
     readonly at: Instant;
     readonly comment: number;
+    /** The comment shows units in progress and asks for nothing. */
+    readonly working?: true;
   } | null;
   /** Failed checks of the newest red CI, for prompts and people. */
   readonly redChecks: readonly Check[];

@@ -24,7 +24,7 @@ import {
   unit,
   verified,
 } from "./facts.ts";
-import { turnOf } from "../../../src/core/run/unit/next.ts";
+import { turnOf } from "../../../src/core/run/unit/turns.ts";
 import { retryAt } from "../../../src/core/run/retries.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 
@@ -180,12 +180,23 @@ describe("open pull requests", () => {
   const three = planOf(unit("u1"), unit("u2"), unit("u3"));
   const run = plus(opened(three, { limits: { openPullsMax: 2 } }), elect(2), elect(1), elect(0));
 
-  it("are at most as many as allowed, pushed in plan order", () => {
-    const pushes = (r: Run) => keys(r).filter((k) => k.startsWith("push"));
-    expect(pushes(run)).toEqual([`push/0/1/${line}`, `push/1/1/${line}`]);
-    const out = plus(run, pushed(0, a), pushed(1, b));
-    expect(pushes(out)).toEqual([]);
-    expect(pushes(plus(out, pulled(0), merged(0, a, c)))).toContain(`push/2/1/${c}`);
+  const pushes = (r: Run) => keys(r).filter((k) => k.startsWith("push"));
+
+  it("are pushed in plan order, each when the one before it is merged", () => {
+    expect(pushes(run)).toEqual([`push/0/1/${line}`]);
+    const states = [[pushed(0, a)], [pushed(0, a), pulled(0), looked(0, a, "green")]];
+    for (const events of states) expect(pushes(plus(run, events))).toEqual([]);
+    expect(pushes(plus(run, pushed(0, a), pulled(0), merged(0, a, c)))).toEqual([`push/1/1/${c}`]);
+  });
+
+  it("that wait for a person hold up no other, up to the limit", () => {
+    const disputed = (i: number, head: typeof a) => [
+      pushed(i, head),
+      pulled(i),
+      looked(i, head, "green", { changesRequestedBy: ["ann"] }),
+    ];
+    expect(pushes(plus(run, disputed(0, a)))).toEqual([`push/1/1/${line}`]);
+    expect(pushes(plus(run, disputed(0, a), disputed(1, b)))).toEqual([]);
   });
 });
 

@@ -1,10 +1,11 @@
-// A push whose response is lost while other units are merged.
+// A push whose response is lost while the run branch moves.
 import { expect, it } from "vitest";
 import { unit } from "../../../lab/simulate/plans.ts";
 import type { Sha } from "../../../src/core/kernel.ts";
 import { OutsideError } from "../../../src/engine/ports.ts";
 import { planOf } from "../../core/run/facts.ts";
-import { minute, stage } from "../stage.ts";
+import { pushOnto } from "../pushing.ts";
+import { minute, stage, type Stage } from "../stage.ts";
 
 it.each([
   ["first push", 1],
@@ -13,7 +14,7 @@ it.each([
   let isLost = false;
   /** The first read after the lost push still shows the branch as it was. */
   const lagging = new Map<string, Sha | null>();
-  const one = stage({
+  const one: Stage = stage({
     plan: planOf(unit("u1"), unit("u2"), unit("u3", ["u1"]), unit("u4", ["u2"])),
     repository: (inner) => ({
       ...inner,
@@ -23,7 +24,9 @@ it.each([
       },
       async commit(draft) {
         const result = await inner.commit(draft);
-        if (isLost || draft.parents.length !== parents) return result;
+        if (isLost) return result;
+        pushOnto(one, "quorum/7-aaaa");
+        if (draft.parents.length !== parents) return result;
         isLost = true;
         lagging.set(draft.branch, draft.expected);
         throw new OutsideError("lost", { outcome: "unknown", retryAfterMs: 5 * minute });

@@ -1,7 +1,6 @@
 // The actions that are due for one unit, and the order in which units are pushed and merged.
 import { decideBrief } from "../../election/briefing.ts";
 import type { Election } from "../../election/election.ts";
-import { gate } from "../../gate/gate.ts";
 import type { Instant, Sha } from "../../kernel.ts";
 import type { Timed } from "../action.ts";
 import { childActions } from "../children/parent.ts";
@@ -13,7 +12,8 @@ import { isUnprepared, mayPrepare } from "./packages.ts";
 import { unitContext, usesSandbox } from "./plan.ts";
 import type { ElectedPhase, UnitState } from "./state.ts";
 import { resultOf } from "./transitions.ts";
-import { conclusionOf, inputOf, unmeasured, verdictOf } from "./verdict.ts";
+import { mayOpen, turnOf } from "./turns.ts";
+import { conclusionOf, unmeasured, verdictOf } from "./verdict.ts";
 
 const inconclusivePauseMs = 5000;
 
@@ -118,47 +118,4 @@ function electedActions(
   }
   const from = phase.status ? nextPollAt(run, phase.status, push.at) : 0;
   return [...list, [{ kind: "pollPull", unit: i, head: push.head }, from]];
-}
-
-/** Units are pushed in plan order while fewer than `openPullsMax` are out. */
-function mayOpen(run: Run, i: number): boolean {
-  let room = run.started.config.limits.openPullsMax;
-  const queue: number[] = [];
-  for (const j of run.active) {
-    const phase = run.units[j]?.phase;
-    if (phase?.kind !== "elected") continue;
-    if (phase.push === null) queue.push(j);
-    else room -= 1;
-  }
-  return queue.indexOf(i) < room && queue.includes(i);
-}
-
-/**
- * One unit at a time may merge or be rebuilt: the first that was opened, one that is current before
- * one that must be rebuilt. While CI looks at a current one, nobody else is rebuilt in vain.
- */
-export function turnOf(run: Run): number | null {
-  let stale: number | null = null;
-  let contested = false;
-  for (const j of inOpeningOrder(run)) {
-    const state = run.units[j];
-    if (state?.phase.kind !== "elected" || !state.phase.push) continue;
-    if (deferralOf(state)?.queued) return j;
-    const { onto } = state.phase.push;
-    const current = onto === run.branch.head;
-    // What is asked of a stale one beyond its tests is asked again, of the tree it is rebuilt into.
-    const later = current ? {} : { measures: [], toAccept: [] };
-    const verdict = gate({ ...inputOf(run, j), targetHead: onto, verifiedOnto: onto, ...later });
-    if (verdict.kind === "open" && current) return j;
-    if (verdict.kind === "open") stale ??= j;
-    else if (current && verdict.kind === "waiting" && conclusionOf(verdict) === null)
-      contested = true;
-  }
-  return contested ? null : stale;
-}
-
-function inOpeningOrder(run: Run): readonly number[] {
-  const pullOf = (j: number): number => run.units[j]?.pull ?? Infinity;
-  const opened = run.active.filter((j) => pullOf(j) < Infinity);
-  return opened.sort((a, b) => pullOf(a) - pullOf(b));
 }

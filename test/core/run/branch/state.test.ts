@@ -64,11 +64,13 @@ describe("the run branch", () => {
 });
 
 describe("what people see", () => {
-  it("is brought up to date at a pace, and only when something happened", () => {
+  it("is brought up to date slowly for progress, quickly for people, and only when something happened", () => {
     const run = opened(one);
     expect(dueOf(run, "publish")).toBe(0);
     const told = plus(run, { kind: "published", at: 1000, revision: run.revision, comment: 5 });
     expect(keys(told)).not.toContain("publish");
-    expect(dueOf(plus(told, elect(0)), "publish")).toBe(11_000);
+    expect(dueOf(plus(told, elect(0)), "publish")).toBe(61_000);
+    const stopped = { kind: "stopped", at: 2000, by: { id: 1, login: "ann" } } as const;
+    expect(dueOf(plus(told, stopped), "publish")).toBe(11_000);
   });
 });
