@@ -10,7 +10,7 @@ async function played(play: Play = {}): Promise<Stage> {
 }
 
 const outside = ["createBranch", "comment", "commit", "propose", "check", "merge"];
-const looks = ["head", "tree", "pull", "checks", "upcoming"];
+const looks = ["head", "tree", "pull", "checks", "upcoming", "openPulls"];
 const inside = ["append", "flush", "sample", "sandbox"];
 
 /** What must be the same however often the process died; which of two equals came first may not. */

@@ -37,7 +37,8 @@ function least(all: readonly (readonly (readonly string[])[])[]): Levels {
 }
 
 it("are all used by some call, and no call lacks one", async () => {
-  const s = await stage();
+  // With this rule, drafts are marked as ready and merged as pull requests.
+  const s = await stage({ policy: { rulesets: [{ branches: "all", pullRequest: {} }] } });
   const issue = await s.labelled();
   await done(s, issue);
   await s.told(issue, "done ·");

@@ -49,7 +49,11 @@ describe("an issue labelled quorum:auto", () => {
       expect(await s.check(pull.head.sha, "quorum/gate")).toMatchObject({
         conclusion: "success",
         app: { slug: "quorum" },
-        output: { title: "Passed: 3 conditions met, votes 2–0" },
+        // The last unit's head is the final pull request's too.
+        output: {
+          title:
+            pull === first ? "Passed: 3 conditions met, votes 2–0" : "Passed: 2 units verified",
+        },
       });
     }
     expect(final).toMatchObject({ state: "open", draft: false, base: { ref: "main" } });

@@ -115,7 +115,7 @@ describe("a pull request", () => {
   });
 
   it("that a person merged by hand counts as merged", async () => {
-    const { s, issue, pull, admin, release } = await held();
+    const { s, issue, pull, admin, release } = await held({ policy: { withoutDrafts: true } });
     await admin.mergePull(name, "ann", pull.number);
     await until("it is merged", () => s.run(issue).merged === 1);
     release();

@@ -155,7 +155,7 @@ describe("a merge queue", () => {
     expect(await admin.advanceQueue(name, 3)).toBe("merged");
     await done(s, issue);
     expect(merges(s)).toEqual([]);
-    expect(s.logged).toEqual([]);
+    expect(s.events.filter((one) => one.kind === "pushed")).toHaveLength(2);
   });
 
   it("is left when the run stops, and entered again on a retry", async () => {

@@ -134,7 +134,7 @@ describe("a unit", () => {
     const tree = await repository.tree(merged);
     expect([...tree.keys()].toSorted()).toEqual(["src/a.js", "src/b.js", "src/c.bin"]);
     expect(tree.get(path("src/c.bin"))?.content).toEqual(new Uint8Array([255, 1]));
-    expect(writes().filter((one) => /refs |merge /.test(one))).toHaveLength(3);
+    expect(writes().filter((one) => one.includes("/git/refs"))).toHaveLength(3);
   });
 
   it("is neither made nor merged twice when every answer to a write is lost once", async () => {
