@@ -72,8 +72,10 @@ const pullRoutes: readonly Route[] = [
     // A pull request learns of a push to its branch moments later.
     const move = repository.moves.get(`refs/heads/${one.headRef}`);
     const lags = one.issue.state === "open" && move && !visible(world, move.at);
-    const headSha = (lags && move.before) || one.headSha;
-    return answer(await presentPull(world, repository, { ...one, headSha }));
+    const shown = await presentPull(world, repository, one);
+    if (!lags || move.before === null) return answer(shown);
+    const { head } = presentPullShort(world, repository, { ...one, headSha: move.before });
+    return answer({ ...shown, head: head ?? null });
   }),
   writing(
     `PATCH ${pull}`,

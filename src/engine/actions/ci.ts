@@ -20,6 +20,8 @@ interface Asked {
   readonly demanded: boolean;
   /** Nothing else has changed since `last`, so the same checks cannot open the gate. */
   readonly isIdle?: boolean;
+  /** An earlier pull request had this head, so its checks do not show that this one's began. */
+  readonly isReused?: boolean;
 }
 
 type Polled = CiReading & { readonly failed: Checks };
@@ -53,7 +55,7 @@ const isNamed = (check: Checks[number], names: readonly { readonly name: string 
   names.some(({ name }) => name === check.name);
 
 /** The reading of a commit whose CI must pass. */
-async function settle(first: Checks, { head, last }: Asked, context: GitHubContext) {
+async function settle(first: Checks, { head, last, isReused }: Asked, context: GitHubContext) {
   const { run, github, now } = context;
   const { config, pace } = run.started;
   const { required } = config.checks;
@@ -72,7 +74,7 @@ async function settle(first: Checks, { head, last }: Asked, context: GitHubConte
     return pending(`no check has run the code, and there is no sandbox (${because})`);
   }
   const passed = (): Polled => ({
-    ...(certain
+    ...(certain && !isReused
       ? { ci: "green", because }
       : confirm(because, last, now(), Math.ceil(pace.lookMs / 4))),
     failed: [],

@@ -125,7 +125,8 @@ export async function pollPull(
   const isIdle =
     last?.changesRequestedBy.join() === reviews.changesRequestedBy.join() &&
     last.approvedBy.join() === reviews.approvedBy.join();
-  const ci = await pollCi({ head, last, demanded: runsWorkflows(run), isIdle }, context);
+  const asked = { head, last, demanded: runsWorkflows(run), isIdle, isReused: !!state.child };
+  const ci = await pollCi(asked, context);
   return [
     { kind: "looked", at: now(), unit, head, ...ci, ...reviews },
     ...(await pollDeferral(action, state, context)),
