@@ -48,7 +48,8 @@ it("are all used by some call, and no call lacks one", async () => {
   const all = needs(s);
   const refused = s.forge.admin.requests().filter((one) => one.status === 403);
   expect(refused).toEqual([]);
-  expect(least(all.map((one) => one.sets))).toEqual(granted);
+  // No call needs this one, but the `merge_group` event does.
+  expect({ ...least(all.map((one) => one.sets)), merge_queues: "read" }).toEqual(granted);
   for (const [phase, levels] of Object.entries(phases)) {
     if (phase === "list") continue;
     const mine = all.filter((one) => JSON.stringify(one.had) === JSON.stringify(levels));

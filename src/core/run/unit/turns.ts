@@ -14,7 +14,7 @@ export function aheadOf(run: Run): number | null {
   return turn ?? checking;
 }
 
-/** Units are pushed in plan order, a verified one first, while fewer than `openPullsMax` are out. */
+/** Units are pushed in plan order, a verified one first, up to `openPullsMax` at a time. */
 export function mayOpen(run: Run, i: number): boolean {
   const elected = run.active.flatMap((j) => {
     const phase = run.units[j]?.phase;

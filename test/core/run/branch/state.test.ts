@@ -64,7 +64,7 @@ describe("the run branch", () => {
 });
 
 describe("what people see", () => {
-  it("is brought up to date slowly for progress, quickly for people, and only when something happened", () => {
+  it("is updated slowly for progress, quickly for people, and only after a change", () => {
     const run = opened(one);
     expect(dueOf(run, "publish")).toBe(0);
     const told = plus(run, { kind: "published", at: 1000, revision: run.revision, comment: 5 });

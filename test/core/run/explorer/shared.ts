@@ -78,13 +78,16 @@ export function after(run: Run, what: Held): Run {
 const asked = new WeakMap<Run, readonly Due[]>();
 
 /**
- * What should be running; publishing and the gate's check run change nothing here and are left out.
+ * What should be running; publishing is left out, and the gate's check counts as posted.
  * @param run canonical.
  */
 export function due(run: Run): readonly Due[] {
   const known = asked.get(run);
   if (known) return known;
-  const list = allDue(run).filter(
+  const posted = allDue(run).flatMap(({ action }) =>
+    action.kind === "postGate" ? [{ ...action, kind: "gatePosted", at: 0 } as const] : [],
+  );
+  const list = allDue(posted.reduce<Run>(evolve, run)).filter(
     ({ action }) => action.kind !== "publish" && action.kind !== "postGate",
   );
   asked.set(run, list);
