@@ -39,7 +39,7 @@ const query =
   };
 
 /** These need `contents: write` as well. Source for the first: cli/cli, discussion 6924. */
-const changesPull = [writes("pull_requests"), writes("contents")];
+const changesPull = [writes("contents"), writes("pull_requests")];
 
 function mutation(name: string, job: (scene: Scene, pull: Pull, asked: Asked) => Promise<void>) {
   const operation: Operation = async (request, asked) => {
