@@ -16,14 +16,17 @@ export const atLeast = (has: Level, needs: Level): boolean =>
  * Source: GitHub docs, "Get repository permissions for a user"; `triage` shows as role_name only.
  */
 export async function permissionOf(api: Api, actor: Actor): Promise<Level> {
-  const answer = await api.call({
-    route: "GET /repos/{owner}/{repo}/collaborators/{username}/permission",
-    phase: "read",
-    doing: `checking the permissions of ${actor.login}`,
-    parameters: { username: actor.login },
-    shape: answers.permission,
-    expected: [404],
-  });
+  const ask = () =>
+    api.call({
+      route: "GET /repos/{owner}/{repo}/collaborators/{username}/permission",
+      phase: "read",
+      doing: `checking the permissions of ${actor.login}`,
+      parameters: { username: actor.login },
+      shape: answers.permission,
+      expected: [404],
+    });
+  // One stray 404 must not drop a command or a request for changes.
+  const answer = await ask().then((first) => (first.ok ? first : ask()));
   if (!answer.ok || answer.value.user?.id !== actor.id) return "none";
   const { permission, role_name: role } = answer.value;
   if (permission === "admin" || permission === "write") return permission;

@@ -23,8 +23,11 @@ export function makeCommenter(api: Api, identity: () => Promise<Identity>): Comm
     const [first, ...rest] = own;
     for (const one of rest) await remove(api, one.id);
     if (first === undefined) return await create(api, issue, body);
-    if (first.body !== body) await rewrite(api, first.id, body);
-    return first.id;
+    if (first.body === body || (await rewrite(api, first.id, body))) return first.id;
+    throw new OutsideError(
+      `GitHub lists our comment on #${issue}, but does not find it. Quorum retries automatically.`,
+      { outcome: "none", retryAfterMs: 15_000 },
+    );
   };
 
   return async (issue, marker, text) => {
@@ -101,13 +104,13 @@ async function rewrite(api: Api, id: number, body: string): Promise<boolean> {
   return done.ok;
 }
 
+/** After a 404 the caller is retried, and the list then shows whether the comment is gone. */
 async function remove(api: Api, id: number): Promise<void> {
-  await api.call({
+  await api.want({
     route: "DELETE /repos/{owner}/{repo}/issues/comments/{comment_id}",
     phase: "talk",
     doing: "removing a duplicate of our comment",
     parameters: { comment_id: id },
     shape: answers.anything,
-    expected: [404],
   });
 }

@@ -54,6 +54,12 @@ export async function readHead(api: Api, branch: string): Promise<Sha | null> {
     expected: [404, 409],
   });
   if (answer.ok) return answer.value.object.sha;
+  // A 409 also means that the repository is unavailable for the moment.
+  const { status, message } = answer.error;
+  if (status === 409 && !/empty/i.test(message)) {
+    const what = `While reading the branch ${branch}, GitHub answered 409 (${short(message)}).`;
+    throw new OutsideError(`${what} Quorum retries automatically.`, { outcome: "none" });
+  }
   await present(api);
   return null;
 }
@@ -131,7 +137,7 @@ const lags = /does not exist|already exists|not a fast.forward|not found/i;
 function refused(branch: string, { status, message }: Refusal): OutsideError {
   const words = short(message).replace(/\s+/g, " ").trim();
   const what = `While writing the branch ${branch}, GitHub refused (${words}).`;
-  if (lags.test(message)) {
+  if (lags.test(message) || (status === 409 && !isRule.test(message))) {
     return new OutsideError(`${what} Quorum retries automatically.`, { outcome: "none" });
   }
   // The token has `contents: write`, or GitHub would not have issued it.

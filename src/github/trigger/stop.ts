@@ -32,7 +32,7 @@ async function reason(context: TriggerContext, outcome: Halt): Promise<Event | n
   const stopped = { kind: "stopped", at: context.clock.now(), by: sender } as const;
   switch (why) {
     case "closed":
-      return now !== null && now.state === "closed"
+      return now === null || now.state === "closed"
         ? { ...stopped, because: "the issue was closed" }
         : null;
     case "unlabelled": {

@@ -24,6 +24,8 @@ const atOnceMax = 4;
 /** Released deliveries included, which stay in memory until their reply is written. */
 const activeMax = 256;
 const triesMax = 10;
+/** After a write that may have succeeded: until then, a read may not show it yet. */
+const quietMs = 60_000;
 /** Most deliveries need no I/O, so without a pause a backlog would block new webhooks. */
 const betweenPauses = 8;
 
@@ -89,7 +91,8 @@ export function againAt(tries: number, cause: unknown, now: Instant): Instant | 
   if (tries >= triesMax) return null;
   if (cause instanceof OutsideError && cause.lasting) return null;
   const asked = cause instanceof OutsideError ? (cause.retryAfterMs ?? 0) : 0;
-  return now + Math.max(asked, Math.min(600_000, 5000 * 2 ** (tries - 1)));
+  const quiet = cause instanceof OutsideError && cause.outcome === "unknown" ? quietMs : 0;
+  return now + Math.max(asked, quiet, Math.min(600_000, 5000 * 2 ** (tries - 1)));
 }
 
 /** The OutsideError inside what Probot throws, or else the error itself. */

@@ -10,7 +10,7 @@ beforeEach(() => {
 afterEach(() => nock.cleanAll());
 
 const answers = (status: number, body: object) =>
-  nock(host).get(`${R}/collaborators/ann/permission`).reply(status, body);
+  nock(host).get(`${R}/collaborators/ann/permission`).times(2).reply(status, body);
 const ask = () => permissionOf(bench().api, { id: 9, login: "ann" });
 
 describe("a permission", () => {
@@ -35,6 +35,12 @@ describe("a permission", () => {
   ])("of %s is none", async (_name, status, body) => {
     answers(status, body);
     expect(await ask()).toBe("none");
+  });
+
+  it("is asked for again after one 404", async () => {
+    nock(host).get(`${R}/collaborators/ann/permission`).reply(404, { message: "Not Found" });
+    answers(200, { permission: "write", user: { id: 9, login: "ann" } });
+    expect(await ask()).toBe("write");
   });
 
   it.each([[403], [410], [451]])("is not guessed when GitHub answers %i", async (status) => {

@@ -35,6 +35,7 @@ describe("a run is stopped", () => {
       { issue: now({ state: "closed" }) },
       "the issue was closed",
     ],
+    ["closed, and not found", body("closed"), { issue: null }, "the issue was closed"],
     ["unlabelled", body("unlabeled"), { issue: now() }, "its label was removed from the issue"],
   ];
   it.each(cases)("when its issue is %s", async (_name, payload, given, because) => {

@@ -102,6 +102,7 @@ describe("when a delivery is tried again", () => {
     expect(waits).toEqual([5000, 10_000, 20_000, 600_000]);
     const asked = new OutsideError("x", { outcome: "none", retryAfterMs: 70_000 });
     expect(againAt(1, asked, 0)).toBe(70_000);
+    expect(againAt(1, new OutsideError("x", { outcome: "unknown" }), 0)).toBe(60_000);
   });
 
   it("gives up what cannot help, and after ten times", () => {
