@@ -115,8 +115,10 @@ function liveRun({ started, phase, retries }: Run): LiveRun[] {
   const { run: id, repository, issue, base } = started;
   if (repository === null) return [];
   const isWorking = ["briefing", "units", "closing"].includes(phase.kind);
-  const isUnpublished = retries.get("publish")?.lasting === true;
-  return [{ id, repository, issue: issue.number, base: base.branch, isWorking, isUnpublished }];
+  const isStalled = [...retries].some(
+    ([key, one]) => one.lasting && /^(?:publish|dequeue)/.test(key),
+  );
+  return [{ id, repository, issue: issue.number, base: base.branch, isWorking, isStalled }];
 }
 
 function standingOf(run: Run): RunSeen["standing"] {

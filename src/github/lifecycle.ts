@@ -3,6 +3,7 @@
 import { z } from "zod";
 import { no, ok, type Result } from "../core/kernel.ts";
 import type { RepositoryRef } from "../core/run/names.ts";
+import { accessKey } from "../core/run/retries.ts";
 import { causeOf, type Log } from "../engine/log.ts";
 import { OutsideError, type Clock, type Repository } from "../engine/ports.ts";
 import type { AsApp, Installed } from "./api/app.ts";
@@ -42,8 +43,8 @@ export function makeLifecycle(parts: Parts): Lifecycle {
     for (const base of new Set(live.map((run) => run.base))) {
       if (base !== found.value.defaultBranch) await followRename(parts, ref, base);
     }
-    for (const { issue, isUnpublished } of live) {
-      if (isUnpublished) runs.wake({ repositoryId: ref.id, issue });
+    for (const { issue, isStalled } of live) {
+      if (isStalled) runs.wake({ repositoryId: ref.id, issue });
     }
   };
 
@@ -99,7 +100,7 @@ async function locateOrBlock(parts: Parts, ref: RepositoryRef): Promise<Result<I
     const { message: because, outcome, retryAfterMs, lasting } = error;
     for (const { id } of runsIn(parts, ref).filter((run) => run.isWorking)) {
       log.warn({ run: id, repository: `${ref.owner}/${ref.name}`, because }, "access lost");
-      const failure = { key: "access", because, outcome, retryAfterMs, lasting };
+      const failure = { key: accessKey, because, outcome, retryAfterMs, lasting };
       await runs.tell(id, { kind: "faltered", at: clock.now(), ...failure });
     }
     return no(error);

@@ -37,8 +37,8 @@ export interface LiveRun {
   readonly base: string;
   /** It waits for no person, so it may call models. */
   readonly isWorking: boolean;
-  /** GitHub refused its status comment, which is not written again before a wake. */
-  readonly isUnpublished: boolean;
+  /** GitHub refused its status comment or its leaving the merge queue; a wake tries again. */
+  readonly isStalled: boolean;
 }
 
 export interface Runs {

@@ -77,6 +77,8 @@ export interface Scene {
   readonly rateLimit?: ForgeOptions["rateLimit"];
   /** Sees the body of each request of the app first, and may delay or fail it. */
   readonly sending?: (body: string) => Promise<void>;
+  /** Wraps the fetch of the app, to replace what it sends or receives. */
+  readonly wrap?: (fetcher: typeof fetch) => typeof fetch;
   /** Instead of agents of one mind; `plan` and `answer` say nothing then. */
   readonly agents?: Agents;
   readonly model?: Model;
@@ -218,6 +220,7 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
     seed: "seed",
     watch: (event) => told.push(event),
   });
+  const send = scene.wrap?.(contract.fetch) ?? contract.fetch;
   const edge = githubEdge(
     {
       appId: app.appId,
@@ -229,7 +232,7 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
       sweepMs: scene.time ? 300_000 : 3_600_000,
       async fetch(url, init) {
         if (typeof init?.body === "string") await scene.sending?.(init.body);
-        return scene.time?.send(() => contract.fetch(url, init)) ?? contract.fetch(url, init);
+        return scene.time?.send(() => send(url, init)) ?? send(url, init);
       },
     },
     runs,

@@ -10,6 +10,9 @@ import { halted } from "./unit/transitions.ts";
 
 const retriesMax = 10;
 
+/** The key under which the loss of access to the repository is recorded as a failure. */
+export const accessKey = "access";
+
 /** The run after an action failed; it waits for a person after ten in a row, or at once. */
 export function actionFailed(run: Run, event: EventOf<"faltered">): Run {
   const known = run.retries.get(event.key);
@@ -85,7 +88,7 @@ function settles(event: Event): (key: string) => boolean {
     case "mergeDeferred":
       return (key) => key.startsWith(`merge/${event.unit}/`);
     case "mergeResumed":
-      return (key) => key === `dequeue/${event.unit}`;
+      return (key) => key === `dequeue/${event.unit}` || key.startsWith(`merge/${event.unit}/`);
     case "lineOpened":
       return (key) => key === "openLine";
     case "lineLooked":

@@ -2,6 +2,7 @@
 import type { Action } from "../../core/run/action.ts";
 import { childOrders, childRunId } from "../../core/run/children/parent.ts";
 import type { RunId } from "../../core/run/names.ts";
+import { accessKey } from "../../core/run/retries.ts";
 import { isOver, type Run } from "../../core/run/state.ts";
 import type { LoadedRun } from "./loaded-run.ts";
 
@@ -14,9 +15,10 @@ export function abort(loaded: LoadedRun): void {
   loaded.work = new AbortController();
 }
 
-/** Where the run is stopped or over, aborts its work and that of its descendants. */
+/** Where the run is stopped, over or without access, aborts its work and its descendants'. */
 export function abortIfStopped(loaded: LoadedRun, runs: ReadonlyMap<RunId, LoadedRun>): void {
-  if (loaded.run.phase.kind !== "stopped" && !isOver(loaded.run)) return;
+  const { run } = loaded;
+  if (run.phase.kind !== "stopped" && !isOver(run) && !run.retries.has(accessKey)) return;
   abort(loaded);
   for (const other of runs.values()) if (awaitsStop(other.run, runs)) abort(other);
 }

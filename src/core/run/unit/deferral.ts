@@ -1,5 +1,6 @@
 // Merges that GitHub did not do at once: they wait for the branch's rules or in its merge queue.
 import { gate } from "../../gate/gate.ts";
+import { isOwnBranch } from "../names.ts";
 import type { Run } from "../state.ts";
 import type { DeferralEvent } from "./merge-event.ts";
 import { withUnitRevised } from "./plan.ts";
@@ -24,8 +25,13 @@ export function deferralOf({ phase, deferred }: UnitState) {
 
 /** The queue would merge what the gate no longer allows, or what a person has stopped. */
 export function mustDequeue(run: Run, i: number, state: UnitState): boolean {
-  if (!state.deferred?.queued) return false;
-  if (run.phase.kind === "stopped" || run.phase.kind === "failed") return true;
+  const isHalted = run.phase.kind === "stopped" || run.phase.kind === "failed";
+  if (!state.deferred?.queued) return isHalted && mayBeQueued(run, i);
+  if (isHalted) return true;
   const input = inputOf(run, i);
   return !deferralOf(state) || gate({ ...input, targetHead: input.builtOnto }).kind !== "open";
 }
+
+/** A merge that failed may have entered the queue before its response was lost. */
+const mayBeQueued = ({ retries, branch }: Run, i: number): boolean =>
+  !isOwnBranch(branch.name) && [...retries.keys()].some((key) => key.startsWith(`merge/${i}/`));

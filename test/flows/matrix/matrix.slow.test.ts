@@ -1,0 +1,127 @@
+// The fault matrix: every operation in src/github meets every fault, inside runs of the whole app.
+// The runs must end as they do without faults. Only a final refusal may need a person on the way.
+import { afterEach, expect, it, vi } from "vitest";
+import { z } from "zod";
+import type { Pull } from "../reader.ts";
+import { name, tearDown } from "../stage.ts";
+import { minute, virtualStage, type VirtualStage } from "../virtual.ts";
+import { faults, injector, type Fault } from "./faults.ts";
+import { operationsInSource } from "./operations.ts";
+import { peopleAround, type People } from "./people.ts";
+import { stories, type Story } from "./stories.ts";
+
+afterEach(tearDown);
+
+const short = (branch: string): string =>
+  /\.(u\d)/.exec(branch)?.[1] ?? branch.replace(/^quorum.*/, "run");
+
+const twice = (all: readonly string[]): readonly string[] =>
+  all.filter((one, index) => all.indexOf(one) !== index);
+
+/** Comments, issues and check runs of Quorum's that exist more than once. */
+async function duplicates(s: VirtualStage): Promise<readonly string[]> {
+  const authorization = `token ${await s.forge.admin.createUserToken("octo")}`;
+  const get = async <T>(path: string, shape: z.ZodType<T>): Promise<T> => {
+    const url = `${s.forge.url}/repos/${name}/${path}&per_page=100`;
+    return shape.parse(await (await fetch(url, { headers: { authorization } })).json());
+  };
+  const issues = await get(
+    "issues?state=all",
+    z.array(z.object({ number: z.number(), body: z.string().nullable() })),
+  );
+  const texts = issues.map(({ body }) => body ?? "");
+  for (const { number } of issues) texts.push(...(await s.forge.admin.comments(name, number)));
+  const keys = texts.flatMap((text) => /<!-- quorum:.*? -->/.exec(text) ?? []);
+  const checks = z.object({
+    check_runs: z.array(z.object({ name: z.string(), external_id: z.string() })),
+  });
+  for (const head of new Set((await s.pulls()).map((pull) => pull.head.sha))) {
+    const found = await get(`commits/${head}/check-runs?filter=all&app_id=${s.appId}`, checks);
+    keys.push(...found.check_runs.map((run) => `${head} ${run.name} ${run.external_id}`));
+  }
+  return twice(keys);
+}
+
+async function expectRightEnd(s: VirtualStage, people: People, story: Story, fault: Fault) {
+  const started = s.events.filter((event) => event.kind === "started");
+  expect(started).toHaveLength(story.runs);
+  for (const { issue } of started) {
+    const saysDone = async () =>
+      (await s.forge.admin.comments(name, issue.number)).some((one) => one.includes("done ·"));
+    await people.until(`#${issue.number} says that it is done`, saysDone);
+  }
+  // Where GitHub refuses to reopen what a person closed, Quorum opens another pull request.
+  const isDropped = (pull: Pull) => pull.state === "closed" && pull.merged_at === null;
+  const all = await s.pulls();
+  expect(all.filter(isDropped).length).toBeLessThanOrEqual(fault === faults["422"] ? 1 : 0);
+  const pulls = all.filter((pull) => !isDropped(pull));
+  const shown = pulls.map(
+    ({ head, base, state, merged_at: merged }) =>
+      `${short(head.ref)} → ${short(base.ref)} ${merged === null ? state : "merged"}`,
+  );
+  expect(shown.toSorted()).toEqual(story.pulls.toSorted());
+  expect(pulls.filter((pull) => pull.state === "open" && pull.draft)).toEqual([]);
+  // GitHub's times are whole seconds.
+  const unverified = pulls.filter(
+    ({ head, merged_at: merged }) =>
+      merged !== null && (people.passed.get(head.sha) ?? Infinity) >= Date.parse(merged) + 1000,
+  );
+  expect(unverified).toEqual([]);
+  expect(await duplicates(s)).toEqual([]);
+  expect(s.logged.filter((line) => line.startsWith("a bug"))).toEqual([]);
+}
+
+/** @returns the operation of each request that met the fault. */
+async function play(
+  story: Story,
+  fault: Fault,
+  transport?: typeof fetch,
+): Promise<readonly string[]> {
+  const { wrap, fired, unlimited } = injector(fault);
+  const { files, wrap: own = (fetcher) => fetcher, ...scene } = story.scene();
+  const s = await virtualStage({
+    ...scene,
+    // Without jobs, so that the test decides when checks start and end.
+    files: { ".github/workflows/ci.yml": "on: pull_request\njobs: {}\n", ...files },
+    readLagMs: fault.readLagMs ?? 0,
+    wrap: (fetcher) => wrap(own(transport ?? fetcher)),
+  });
+  const people = await peopleAround(s);
+  // The repository itself must be older than the read lag.
+  await s.pass(minute);
+  await story.play(s, people);
+  await s.pass(6 * minute);
+  await expectRightEnd(s, people, story, fault);
+  await s.edge.revokeTokens();
+
+  // A label needs more than ten requests, and ten failures in a row end its retries.
+  const troubles = people.troubles.filter(
+    (cause) =>
+      story.planned?.test(cause) !== true && !cause.includes('"event":"issues","tries":10'),
+  );
+  expect(troubles.filter((cause) => fault.named?.test(cause) !== true)).toEqual([]);
+  expect([...unlimited]).toEqual([]);
+  await tearDown();
+  // The next story has a virtual clock of its own.
+  vi.restoreAllMocks();
+  return fired;
+}
+
+it.each(Object.entries(faults))("every operation meets %s", async (_name, fault) => {
+  const fired: string[] = [];
+  for (const story of Object.values(stories)) fired.push(...(await play(story, fault)));
+  expect([...new Set(fired)].toSorted()).toEqual(operationsInSource());
+});
+
+it("every operation works with the responses of the newest API version", async () => {
+  // Not checked against the contract, which describes the version that Quorum names.
+  const newest: typeof fetch = (url, init) => {
+    const headers = new Headers(init?.headers);
+    headers.set("x-github-api-version", "2026-03-10");
+    return fetch(url, { ...init, headers });
+  };
+  const sent: string[] = [];
+  const none: Fault = { respond: (send) => send() };
+  for (const story of Object.values(stories)) sent.push(...(await play(story, none, newest)));
+  expect([...new Set(sent)].toSorted()).toEqual(operationsInSource());
+});

@@ -1,0 +1,35 @@
+// The operations that Quorum asks of GitHub: as its source names them, and as a request shows one.
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { operationOf } from "../../contract/openapi/validate.ts";
+
+const folder = join(import.meta.dirname, "../../../src/github");
+
+/** How the source writes each kind of operation, and what that operation is called. */
+const spellings: readonly (readonly [RegExp, (name: string) => string])[] = [
+  [/"((?:GET|POST|PUT|PATCH|DELETE) \/[^"…]+)"/g, (route) => route],
+  [/\b(\w+)\(input: /g, (mutation) => `GraphQL ${mutation}`],
+  [/\bfields:\s*"(\w+)/g, (field) => `GraphQL ${field}`],
+  [/\.git\/(git-[a-z-]+)`/g, (service) => service],
+  [/apiUrl\}(\/installation\/token)`/g, (path) => `DELETE ${path}`],
+];
+
+export function operationsInSource(): readonly string[] {
+  const files = readdirSync(folder, { recursive: true, encoding: "utf8" });
+  const source = files
+    .filter((file) => file.endsWith(".ts"))
+    .map((file) => readFileSync(join(folder, file), "utf8"))
+    .join("\n");
+  const found = spellings.flatMap(([pattern, named]) =>
+    [...source.matchAll(pattern)].map(([, name = ""]) => named(name)),
+  );
+  return [...new Set(found)].toSorted();
+}
+
+export function operationIn(method: string, path: string, body: string): string {
+  const service = /\.git\/(git-[a-z-]+)$/.exec(path)?.[1];
+  if (service !== undefined) return service;
+  if (!path.endsWith("/graphql")) return operationOf(method, path) ?? `${method} ${path}`;
+  const [, mutation, field] = /(\w+)\(input: |repository\([^)]*\) \{ (\w+)/.exec(body) ?? [];
+  return `GraphQL ${mutation ?? field}`;
+}

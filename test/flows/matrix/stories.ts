@@ -1,0 +1,178 @@
+// The stories that the fault matrix plays. Together they reach every operation in src/github.
+import { expect } from "vitest";
+import { unit } from "../../../lab/simulate/plans.ts";
+import type { Event } from "../../../src/core/run/event.ts";
+import { planOf } from "../../core/run/facts.ts";
+import { childPart, inner } from "../../engine/parted.ts";
+import { name, settings, type Scene } from "../stage.ts";
+import { minute, type VirtualStage } from "../virtual.ts";
+import type { People } from "./people.ts";
+
+export interface Story {
+  /** Makes a fresh scene, since its faults have state. */
+  scene(): Scene;
+  play(s: VirtualStage, people: People): Promise<void>;
+  /** What the story's own people cause, whatever GitHub does. */
+  readonly planned?: RegExp;
+  /** Each pull request as "head → base state", in any order, without the names of runs. */
+  readonly pulls: readonly string[];
+  readonly runs: number;
+}
+
+const count = (s: VirtualStage, kind: Event["kind"]): number =>
+  s.events.filter((event) => event.kind === kind).length;
+
+async function labelled(s: VirtualStage, people: People): Promise<number> {
+  const { admin } = s.forge;
+  const issue = await admin.createIssue(name, "ann", { title: "Do it", body: "Please." });
+  const label = async (): Promise<void> => {
+    await admin.unlabelIssue(name, "ann", issue, "quorum:auto");
+    await admin.labelIssue(name, "ann", issue, "quorum:auto");
+  };
+  await people.insist("a run starts", label, () => count(s, "started") > 0);
+  return issue;
+}
+
+async function command(s: VirtualStage, people: People, issue: number, verb: "stop" | "retry") {
+  const say = () => s.forge.admin.comment(name, "ann", issue, `/quorum ${verb}`);
+  const isStopped = () => s.run(issue).phase.kind === "stopped";
+  await people.insist(verb, say, () => isStopped() === (verb === "stop"));
+}
+
+/** The first status comment is sent twice and gets no response, as a faulty proxy might cause. */
+function doubling(fetcher: typeof fetch): typeof fetch {
+  let isDue = true;
+  return async (url, init) => {
+    const isStatus = typeof init?.body === "string" && init.body.includes("quorum:status");
+    if (!isDue || !isStatus) return await fetcher(url, init);
+    isDue = false;
+    for (const _ of [1, 2]) await (await fetcher(url, init)).arrayBuffer();
+    throw new TypeError("fetch failed");
+  };
+}
+
+/** A lost label, a child run, a manual commit, a closed issue, reviews and a renamed base. */
+const interrupted: Story = {
+  scene() {
+    let isLost = true;
+    const delivery = ({ action }: { readonly action: string | null }) => {
+      if (action !== "labeled" || !isLost) return null;
+      isLost = false;
+      return { kind: "lost" } as const;
+    };
+    const plan = planOf(unit("u1"), unit("u2"), childPart("u3", ["u1", "u2"]));
+    return { plan, inner, faults: { delivery }, wrap: doubling, autoSuites: "on" };
+  },
+  async play(s, people) {
+    const { admin } = s.forge;
+    people.holds = (index) => index === 1;
+    const issue = await labelled(s, people);
+    await people.until("u1 is merged", () => s.run(issue).merged === 1);
+    const isOpen = async () => (await s.pulls()).find((one) => one.head.ref.includes(".u2"));
+    await people.until("u2 is proposed", async () => (await isOpen()) !== undefined);
+    const { number: pull = 0, head } = { ...(await isOpen()) };
+
+    const close = () =>
+      admin.reopenIssue(name, "ann", issue).then(() => admin.closeIssue(name, "ann", issue));
+    await people.insist("closing stops it", close, () => s.run(issue).phase.kind === "stopped");
+    await admin.reopenIssue(name, "ann", issue);
+    const branch = head?.ref ?? "";
+    await admin.pushCommit(
+      name,
+      "ann",
+      { branch, message: "Add a logo" },
+      { "logo.bin": { content: Uint8Array.of(255, 0), mode: "100644" } },
+    );
+    await admin.pushCommit(
+      name,
+      "ann",
+      { branch: s.run(issue).branch.name, message: "Add" },
+      { "NOTES.md": "mine\n" },
+    );
+    const rule = { branches: [s.run(issue).branch.name], pullRequest: { approvals: 1 } };
+    await admin.setPolicy(name, { rulesets: [rule] });
+    await admin.closePull(name, "ann", pull);
+    await admin.renameDefaultBranch(name, "trunk");
+    await command(s, people, issue, "retry");
+    await people.until("the commit is taken over", () => count(s, "takenOver") > 0);
+    people.holds = () => false;
+    for (const index of [1, 2]) {
+      const waits = () =>
+        s.events.some((one) => one.kind === "mergeDeferred" && one.unit === index);
+      await people.until("a review is required", waits);
+      await admin.review(name, "ann", s.run(issue).units[index]?.pull ?? 0, "APPROVE");
+    }
+    await people.until("it is done", () => s.run(issue).phase.kind === "done");
+
+    await s.pass(minute);
+    const files = await s.files((await s.head(s.run(issue).branch.name)) ?? "");
+    const written = s.engine.read(s.run(issue).started.run)?.plan.units.flatMap((u) => u.files);
+    expect(files).toEqual(
+      expect.arrayContaining(["logo.bin", "NOTES.md", "11/s1.txt", ...(written ?? [])]),
+    );
+  },
+  planned: /somebody (?:pushed|closed #)/,
+  pulls: [
+    "run → trunk open",
+    "run → run merged",
+    ...["u1", "u1", "u2", "u2"].map((id) => `${id} → run merged`),
+  ],
+  runs: 2,
+};
+
+/** Units go into a protected base branch: one through its merge queue, one without. */
+const ruled: Story = {
+  scene: () => ({
+    files: { ".github/quorum.yml": `${settings}merge: {into: base}\n` },
+    policy: {
+      rulesets: [
+        { branches: ["main"], mergeQueue: true, checks: ["quorum/gate"] },
+        { branches: "all", restrictsCreation: true, bypass: ["quorum"] },
+      ],
+    },
+  }),
+  async play(s, people) {
+    const { admin } = s.forge;
+    const issue = await labelled(s, people);
+    await people.until("u1 is proposed", () => count(s, "opened") > 0);
+    const pull = s.run(issue).units[0]?.pull ?? 0;
+    const isQueued = async () => (await admin.mergeGroup(name, pull)) !== null;
+    await people.until("u1 is queued", isQueued);
+    await command(s, people, issue, "stop");
+    await people.until("u1 leaves the queue", async () => !(await isQueued()));
+    await command(s, people, issue, "retry");
+    await people.until("u1 is queued again", isQueued);
+    let since = Date.now();
+    await people.until("the queue merges", async () => {
+      if (!(await isQueued())) since = Date.now();
+      else if ((await admin.advanceQueue(name, pull)) === "merged") return true;
+      // GitHub's queue stops waiting for a required check.
+      else if (Date.now() > since + 30 * minute) await admin.dequeue(name, pull);
+      return false;
+    });
+    await admin.setPolicy(name, { rulesets: [{ branches: ["main"], checks: ["quorum/gate"] }] });
+
+    const head = await admin.pushCommit(
+      name,
+      "ann",
+      { branch: "other", message: "Other" },
+      { a: "a" },
+    );
+    await s.pass(minute);
+    await admin.openPull(name, "ann", { title: "Other", head: "other", base: "main" });
+    await people.until("it is done", () => s.run(issue).phase.kind === "done");
+    await people.until(
+      "the gate is neutral",
+      async () => (await s.check(head, "quorum/gate"))?.conclusion === "neutral",
+    );
+    await s.forge.checksTab.rerun(
+      { repository: name, sha: head, name: "quorum/gate" },
+      "ann",
+      "run",
+    );
+  },
+  pulls: ["u1 → main merged", "u2 → main merged", "other → main open"],
+  runs: 1,
+};
+
+export const stories = { interrupted, ruled };
