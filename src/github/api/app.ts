@@ -145,6 +145,13 @@ export function makeAsApp({ octokit, tokens, clock, log, accounts }: Parts, appI
       .map((one) => installedIn(installation, one));
   };
 
+  /** A kept token may have been revoked. */
+  const withNewToken = (installation: number, error: unknown) => {
+    if (!(error instanceof OutsideError) || !error.lasting || error instanceof Denied) throw error;
+    tokens.drop(installation);
+    return installed(installation);
+  };
+
   return {
     async identity() {
       const self = await asApp("GET /app", {}, answers.self);
@@ -171,7 +178,7 @@ export function makeAsApp({ octokit, tokens, clock, log, accounts }: Parts, appI
       const lists = [];
       for (const { id } of active) {
         try {
-          lists.push(await installed(id));
+          lists.push(await installed(id).catch((error: unknown) => withNewToken(id, error)));
         } catch (error) {
           if (!(error instanceof OutsideError)) throw error;
           log.warn({ installation: id, because: causeOf(error) }, "installation skipped");

@@ -1,4 +1,4 @@
-// The faults of the matrix, and a fetch that lets each distinct request meet one of them once.
+// The faults of the matrix, and a fetch that lets distinct requests meet one of them once.
 import { operationIn } from "./operations.ts";
 
 export interface Fault {
@@ -84,6 +84,9 @@ export interface Injector {
   readonly unlimited: ReadonlySet<string>;
 }
 
+/** Per operation and story. Recovery makes new commits, so distinct requests never run out. */
+const requestsMax = 5;
+
 export function injector(fault: Fault): Injector {
   const met = new Set<string>();
   const fired: string[] = [];
@@ -99,7 +102,8 @@ export function injector(fault: Fault): Injector {
       const request = whole.replaceAll(/quorum(?:%2F|\/)1-\w+/g, "run");
       if (!init.signal) unlimited.add(operation);
       const send = () => fetcher(input, init);
-      if (met.has(request)) return send();
+      const isSpent = fired.filter((one) => one === operation).length >= requestsMax;
+      if (isSpent || met.has(request)) return send();
       met.add(request);
       fired.push(operation);
       return fault.respond(send);

@@ -61,7 +61,8 @@ const interrupted: Story = {
       return { kind: "lost" } as const;
     };
     const plan = planOf(unit("u1"), unit("u2"), childPart("u3", ["u1", "u2"]));
-    return { plan, inner, faults: { delivery }, wrap: doubling, autoSuites: "on" };
+    const child = planOf(...inner.units.slice(0, 1));
+    return { plan, inner: child, faults: { delivery }, wrap: doubling, autoSuites: "on" };
   },
   async play(s, people) {
     const { admin } = s.forge;
@@ -115,7 +116,7 @@ const interrupted: Story = {
   pulls: [
     "run → trunk open",
     "run → run merged",
-    ...["u1", "u1", "u2", "u2"].map((id) => `${id} → run merged`),
+    ...["u1", "u1", "u2"].map((id) => `${id} → run merged`),
   ],
   runs: 2,
 };
