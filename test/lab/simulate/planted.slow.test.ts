@@ -49,7 +49,7 @@ const planted: readonly Planted[] = [
   },
   {
     bug: "flush does nothing",
-    from: 5,
+    from: 2,
     seedsMax: 20,
     shows: /was lost or never ended$/,
     follows: /^it ended as /,
@@ -81,7 +81,7 @@ const planted: readonly Planted[] = [
   },
   {
     bug: "merge without expected head",
-    from: 25,
+    from: 15,
     seedsMax: 200,
     shows: /^#\d+ merged a commit without a pass$/,
     follows: /^#\d+ merged (without green CI|an unverified tree)$/,
