@@ -189,7 +189,7 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
     if (!scene.apiVersion) expect(contract.problems(forge)).toEqual([]);
   });
   const receiver = await openServer();
-  const hook = { webhookUrl: receiver.url, webhookSecret: secret };
+  const hook = { webhookUrl: receiver.url, webhookSecret: secret, public: true };
   const app = await admin.createApp({ slug: "quorum", permissions, events, keys, ...hook });
   const installation = await admin.install("quorum", [name]);
   forge.checksTab.setAutoSuites(name, app.appId, scene.autoSuites ?? "off");
