@@ -15,33 +15,43 @@ const distinctMin = 4;
 
 const start = String.raw`(?:(?<![A-Za-z0-9])|(?<=\\[nrt]|%[0-9A-F]{2}))`;
 const header = String.raw`[Aa](?:uthorization|UTHORIZATION)["']?\s{0,3}[:=]\s{0,3}["']?`;
-const credential = String.raw`[\w.~+/%-]{16,}=*`;
+/** As `{n,}`, with which the engine runs out of stack on a word of millions of characters. */
+const atLeast = (n: number, characters: string): string => `[${characters}]{${n}}[${characters}]*`;
+const credential = `${atLeast(16, String.raw`\w.~+/%-`)}=*`;
+const key = (length: number): string => atLeast(length, String.raw`\w-`);
+
+const hasDigit = (text: string): boolean => /\d/.test(text);
+const word = /^(?:[A-Z]+|[a-z]*)\d{0,4}(?:[A-Z][a-z]+){0,5}$/;
+
+/** False for a name, path or branch such as `config_http2_timeout`, which consists of words. */
+function isRandom(text: string): boolean {
+  const parts = text.slice(0, 200).split(/[-_./]/);
+  return hasDigit(text) && !(parts.length >= 3 && parts.every((part) => word.test(part)));
+}
 
 /**
- * What stays visible, and the secret after it. One that `needsDigit` could be a name without one.
+ * What stays visible, the secret after it, and a test where ordinary text has that shape too.
  * Source of GitHub's: GitHub docs, "About authentication to GitHub", token formats.
  */
 const shapes = [
-  shape("gh[pousr]_", "[A-Za-z0-9]{36,}"),
-  shape(`${start}gh[pousr]_`, "[A-Za-z0-9]{16,}"),
-  shape(String.raw`ghs_\d{1,20}_`, String.raw`[\w.-]{11,}[\w-]`),
+  shape("gh[pousr]_", atLeast(36, "A-Za-z0-9")),
+  shape(`${start}gh[pousr]_`, atLeast(16, "A-Za-z0-9")),
+  shape(String.raw`ghs_\d{1,20}_`, String.raw`${atLeast(11, String.raw`\w.-`)}[\w-]`),
   // `x-access-token:` in base64, as Git sends an installation token.
   shape("eC1hY2Nlc3MtdG9rZW46", credential),
-  shape("github_pat_", String.raw`\w{16,}`, { needsDigit: true }),
-  shape(`${start}sk-(?:proj-|svcacct-|ant-|or-)?`, String.raw`[\w-]{16,}`, { needsDigit: true }),
-  shape(`${start}(?:AIza|gsk_|xai-|hf_|npm_|[rs]k_live_)`, String.raw`[\w-]{24,}`, {
-    needsDigit: true,
-  }),
-  shape(`${start}(?:glpat|xox[abeoprs])-`, String.raw`[\w-]{16,}`),
+  shape("github_pat_", atLeast(16, String.raw`\w`), isRandom),
+  shape(`${start}sk-(?:proj-|svcacct-|ant-|or-)?`, key(16), isRandom),
+  shape(`${start}(?:AIza|gsk_|xai-|hf_|npm_|[rs]k_live_)`, key(24), isRandom),
+  shape(`${start}(?:glpat|xox[abeoprs])-`, key(16)),
   // Without its signature, a JSON web token is only data.
-  shape(String.raw`(?<![\w-])eyJ[\w-]+\.eyJ[\w-]+\.`, String.raw`[\w-]{16,}`),
+  shape(String.raw`(?<![\w-])eyJ[\w-]+\.eyJ[\w-]+\.`, key(16)),
   shape(`${header}(?:[Bb]asic|[Bb]earer|[Tt]oken) `, credential),
-  shape(`${header}|[Bb]earer `, credential, { needsDigit: true }),
-  shape(String.raw`://[^\s/:@]{0,100}:`, String.raw`[^\s/:@]{16,}(?=@)`, { needsDigit: true }),
+  shape(`${header}|[Bb]earer `, credential, isRandom),
+  shape(String.raw`://[^\s/:@]{0,100}:`, `${atLeast(16, String.raw`^\s/:@"'{}`)}(?=@)`, hasDigit),
 ];
 
-function shape(visible: string, secret: string, { needsDigit = false } = {}) {
-  return { pattern: new RegExp(`(?:${visible})(${secret})`, "g"), needsDigit };
+function shape(visible: string, secret: string, isSecret?: (text: string) => boolean) {
+  return { pattern: new RegExp(`(?:${visible})(${secret})`, "g"), isSecret };
 }
 
 /** ANSI codes (raw, escaped, or as `visible` shows them), zero-width marks, Markdown's escapes. */
@@ -93,10 +103,10 @@ export function withValues(known: Known, values: readonly string[]): Known {
 }
 
 function* spansIn(text: string, known: Known): Generator<Span> {
-  for (const { pattern, needsDigit } of shapes) {
+  for (const { pattern, isSecret } of shapes) {
     for (const { 0: whole, 1: secret = "", index } of text.matchAll(pattern)) {
       const to = index + whole.length;
-      if (!needsDigit || /\d/.test(secret)) yield [to - secret.length, to];
+      if (isSecret?.(secret) ?? true) yield [to - secret.length, to];
     }
   }
   if (text.includes("PRIVATE KEY")) yield* keyLinesIn(text);
@@ -107,7 +117,10 @@ function* spansIn(text: string, known: Known): Generator<Span> {
   }
 }
 
-const keyParts = /-----(BEGIN|END) [A-Z0-9 ]{0,30}PRIVATE KEY|(?<!\\)[A-Za-z0-9+/]{12,}=*/g;
+const keyParts = new RegExp(
+  String.raw`-----(BEGIN|END) [A-Z0-9 ]{0,30}PRIVATE KEY|(?<!\\)${atLeast(12, "A-Za-z0-9+/")}=*`,
+  "g",
+);
 /** Room between two lines of a key for quotes, indentation and the headers of an encrypted one. */
 const gapCharsMax = 100;
 

@@ -51,6 +51,12 @@ it.each([
   "a Bearer authentication-scheme",
   "task-0123456789-0123456789 and sk-learn-compatible-estimators",
   "highs_averageOverThirtyDays",
+  "quorum/7-k3fa.u2-update-sk-learn-to-version-1-4",
+  "process.env.npm_package_dependencies_base64_js ?? hf_hub_download_with_retries_v2()",
+  "headers: { Authorization: this.oauth2Client.credentials }",
+  "reads the bearer src/auth/oauth2/token.ts",
+  "connect(`postgres://app:${config.password_v2}@db`)",
+  '["http://localhost:3000","administrator@example.test"]',
   'if (key.startsWith("-----BEGIN RSA PRIVATE KEY-----")) return parsePrivateKeyText(key);',
   "https://user:password@example.test/0123456789abcdef0123456789abcdef01234567",
 ])("leaves %s", (text) => {
@@ -81,3 +87,8 @@ it.each([
   const text = piece.repeat(500_000 / piece.length);
   expect(redactShapes(text).length).toBeLessThanOrEqual(text.length);
 });
+
+it.each(["ghp_", "Bearer ", "://a:", "PRIVATE KEY "])(
+  "reads a word of 12 million characters after %j",
+  (before) => expect(redactShapes(before + "7".repeat(12e6))).toContain(before),
+);
