@@ -19,6 +19,8 @@ export interface Pack {
 
 const types = [null, "commit", "tree", "blob", "tag"] as const;
 const deltaType = 7;
+/** Memory for the id and the record of an object, however small it is. */
+const recordBytes = 256;
 
 /**
  * Reads a pack that was requested without `thin-pack` and `ofs-delta`, so every delta names a base
@@ -40,7 +42,7 @@ export async function readPack(chunks: AsyncIterable<Uint8Array>, bytesMax: numb
     const base = code === deltaType ? (await reader.take(20)).toString("hex") : null;
     if (size > room) return { objects, isComplete: false };
     const bytes = await inflateNext(reader, size);
-    room -= base === null ? size : Math.max(size, resultSize(bytes).value);
+    room -= recordBytes + (base === null ? size : Math.max(size, resultSize(bytes).value));
     if (room < 0) return { objects, isComplete: false };
     const type = types[code];
     if (base !== null) addDelta(base, bytes);
@@ -68,8 +70,10 @@ function makeObjects() {
   };
   const addDelta = (id: string, delta: Buffer): void => {
     const base = objects.get(id);
-    if (base) add(applyDelta(base, delta));
-    else early.set(id, [...(early.get(id) ?? []), delta]);
+    if (base) return add(applyDelta(base, delta));
+    const waiting = early.get(id) ?? [];
+    waiting.push(delta);
+    early.set(id, waiting);
   };
   return { objects, add, addDelta };
 }

@@ -1,5 +1,6 @@
 // Reads the tree of a commit as git stores it. GitHub's archives apply attributes such as
 // `export-ignore` and its listings are truncated, so the objects come over Git's own protocol.
+import pLimit from "p-limit";
 import type { Sha } from "../../core/kernel.ts";
 import type { Entry, Path, Tree } from "../../core/tree.ts";
 import {
@@ -43,7 +44,7 @@ export function makeTreeReader(
   const source = { api, url, limits };
   const kept = new Map<Sha, { readonly tree: Tree; readonly blobs: Blobs }>();
 
-  return async (at) => {
+  const read = async (at: Sha): Promise<Tree> => {
     const found = kept.get(at);
     if (found) return found.tree;
     const files = await list(source, at);
@@ -63,6 +64,10 @@ export function makeTreeReader(
     for (const old of kept.keys()) if (kept.size > treesKept) kept.delete(old);
     return tree;
   };
+
+  // One at a time: commits share most files, which reads side by side would each download and hold.
+  const inTurn = pLimit(1);
+  return async (at) => kept.get(at)?.tree ?? (await inTurn(read, at));
 }
 
 async function list({ api, url, limits }: Source, at: Sha): Promise<Listed[]> {

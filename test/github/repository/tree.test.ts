@@ -105,6 +105,13 @@ describe("the tree of a commit", () => {
     expect(asked[3]?.match(/want \w+/g)).toEqual([`want ${store("blob", "changed")}`]);
   });
 
+  it("is downloaded once by reads that start together", async () => {
+    const { read, asked } = reader();
+    const [at, next] = [commitOf({ a: "a" }), commitOf({ a: "a", b: "b" })];
+    await Promise.all([read(at), read(at), read(next)]);
+    expect(asked.filter((one) => one.includes(store("blob", "a")))).toHaveLength(1);
+  });
+
   it("reads old modes as git does, and leaves out paths that git would not check out", async () => {
     const blob = store("blob", "a");
     const inner = folder({ "100644 config": blob });
@@ -168,20 +175,25 @@ describe("a pack", () => {
   const base = Buffer.concat([Buffer.from([0x33]), deflateSync("abc")]);
 
   it("may have a delta before its base", async () => {
-    const { objects } = await readPack(pack(2, delta(3, 3, 0x91, 1, 2, 1, 0x21), base), 99);
+    const { objects } = await readPack(pack(2, delta(3, 3, 0x91, 1, 2, 1, 0x21), base), 999);
     expect([...objects.values()].map((one) => String(one.bytes))).toEqual(["abc", "bc!"]);
   });
 
   it("may have an object that is compressed badly", async () => {
     const emptyBlocks = Buffer.from("000000ffff".repeat(50), "hex");
     const padded = Buffer.concat([base.subarray(0, 3), emptyBlocks, base.subarray(3)]);
-    const { objects } = await readPack(pack(1, padded), 99);
+    const { objects } = await readPack(pack(1, padded), 999);
     expect([...objects.keys()]).toEqual([idOf("abc").toString("hex")]);
+  });
+
+  it("is not read beyond many tiny objects, whose records take more than their bytes", async () => {
+    const many = Array.from({ length: 50 }, () => base);
+    expect(await readPack(pack(50, ...many), 999)).toMatchObject({ isComplete: false });
   });
 
   it("is not read beyond a small delta that describes a huge file", async () => {
     const huge = delta(3, 0xff, 0xff, 0xff, 0xff, 0x7f);
-    expect(await readPack(pack(2, base, huge), 99)).toMatchObject({ isComplete: false });
+    expect(await readPack(pack(2, base, huge), 999)).toMatchObject({ isComplete: false });
   });
 });
 
