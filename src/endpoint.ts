@@ -17,6 +17,8 @@ export function openEndpoint(
 ): Promise<HttpServer> {
   const thread = new Worker(packageFile("src/endpoint-thread.ts"), {
     workerData: settings,
+    // Inherited options such as --input-type would stop it, and Node 22 warns about node:sqlite.
+    execArgv: ["--disable-warning=ExperimentalWarning"],
     resourceLimits: { maxYoungGenerationSizeMb: 16 },
   });
   const ended = new Promise<void>((resolve) => thread.once("exit", () => resolve()));

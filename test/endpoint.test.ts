@@ -50,3 +50,13 @@ it("rejects with the system's code when the port is taken", async () => {
   await expect(second).rejects.toMatchObject({ code: "EADDRINUSE" });
   await first.close();
 });
+
+it("starts in a process whose options a thread would refuse", () => {
+  const program = `
+    import { openEndpoint } from ${JSON.stringify(import.meta.dirname + "/../src/endpoint.ts")};
+    const endpoint = await openEndpoint(${JSON.stringify(settingsOf(0))}, console, () => {});
+    await endpoint.close();
+    process.stdout.write("closed");`;
+  const args = ["--input-type=module", "--eval", program];
+  expect(String(execFileSync(process.execPath, args, { timeout: 20_000 }))).toBe("closed");
+});
