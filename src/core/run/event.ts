@@ -103,8 +103,8 @@ export interface Started {
   readonly ciRoute: CiRoute;
   /** The CI systems besides GitHub Actions that the base showed; absent for none. */
   readonly otherCi?: readonly string[];
-  /** A workflow's condition depends on whether a pull request is a draft. */
-  readonly ciSkipsDrafts?: true;
+  /** A workflow's condition depends on whether a pull request is a draft. Absent: not known. */
+  readonly ciSkipsDrafts?: boolean;
   /** Absent where the branches have none. */
   readonly rules?: RunRules;
   /** Whether the run has a sandbox. */

@@ -220,7 +220,7 @@ async function start(
     mode,
     ciRoute: ciRoute(base.tree, config, branches),
     ...(otherCi.length > 0 && { otherCi }),
-    ...(skipsDrafts(base.tree) && { ciSkipsDrafts: true }),
+    ciSkipsDrafts: skipsDrafts(base.tree),
     ...(base.rules && { rules: base.rules }),
     ...context.runs.terms(config),
   });
