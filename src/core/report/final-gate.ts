@@ -1,12 +1,11 @@
 // The check run `quorum/gate` on the final pull request.
-import type { Sha } from "../kernel.ts";
 import type { Run } from "../run/state.ts";
 import { neutral } from "./markdown.ts";
 import { many } from "./numbers.ts";
 
-/** Success only if the gate passed every unit, and the last of them made this head. */
-export function finalGate(run: Run, head: Sha) {
-  const unverified = unverifiedPart(run, head);
+/** Success only if the gate passed every unit, and nothing else was put on the run branch. */
+export function finalGate(run: Run) {
+  const unverified = unverifiedPart(run);
   if (unverified !== null) {
     const summary = `${unverified} Rely on CI and your review.`;
     return { conclusion: "neutral", title: "Not fully verified", summary } as const;
@@ -19,10 +18,8 @@ export function finalGate(run: Run, head: Sha) {
   return { conclusion: "success", title: `Passed: ${units} verified`, summary } as const;
 }
 
-function unverifiedPart(run: Run, head: Sha): string | null {
-  if (run.branch.foreign.includes(head)) {
-    return "Somebody pushed to the run branch after the last unit was merged.";
-  }
+function unverifiedPart(run: Run): string | null {
+  if (run.branch.foreign.length > 0) return "Somebody else pushed to the run branch.";
   const isByHand = run.units.some(
     ({ phase, skipped, gatePosted }) =>
       phase.kind === "merged" && !skipped && gatePosted !== `${phase.head}:success`,

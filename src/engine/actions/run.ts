@@ -87,7 +87,7 @@ async function conclude(action: ActionOf<"openFinal">, { run, github }: GitHubCo
   if (!run.started.parent) {
     const externalId = gateCheckId(run.started.run, "final", head);
     const check = { head, name: "quorum/gate", externalId, status: "completed" } as const;
-    await github.check({ ...check, ...finalGate(run, head) });
+    await github.check({ ...check, ...finalGate(run) });
   }
   const left = (await github.openPulls(run.branch.name)).filter((open) =>
     run.units.some(

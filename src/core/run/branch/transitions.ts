@@ -11,7 +11,9 @@ import { openUnits, revised, withUnit } from "../unit/plan.ts";
 import { mergedUnit } from "../unit/pull-request.ts";
 
 export function branchOpened(run: Run, { at: openedAt, head }: EventOf<"lineOpened">): Run {
-  return openUnits(revised({ ...run, branch: { ...movedTo(run.branch, head), openedAt } }));
+  const isElsewhere = run.branch.head !== null && run.branch.head !== head;
+  const branch = (isElsewhere ? movedBy : movedTo)(run.branch, head);
+  return openUnits(revised({ ...run, branch: { ...branch, openedAt } }));
 }
 
 /** GitHub retargets the open pull requests itself. */
