@@ -116,7 +116,9 @@ async function settings(graph: Graph, branch: string, doing: string): Promise<re
   if (!read.ok) return [];
   const { mergeCommitAllowed: merge, squashMergeAllowed: squash, ...rest } = read.value;
   const allowed = { merge, squash, rebase: rest.rebaseMergeAllowed };
-  const methods = noRules.methods.filter((one) => allowed[one]);
+  const shown = noRules.methods.filter((one) => allowed[one]);
+  // A repository always allows a method, so none means that this token may not see the settings.
+  const methods = shown.length > 0 ? shown : noRules.methods;
   const rule = rest.ref?.refUpdateRule;
   return [{ methods, mergeQueue: Boolean(rest.mergeQueue) }, rule ? classic(rule) : {}];
 }

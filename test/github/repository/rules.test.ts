@@ -42,3 +42,9 @@ it("keeps what it may read when one field is forbidden, and ignores unknown rule
     mergeQueue: true,
   });
 });
+
+it("does not take merge settings that are all hidden for a ban on every method", async () => {
+  const off = { mergeCommitAllowed: false, squashMergeAllowed: false, rebaseMergeAllowed: false };
+  const repository = { ...off, mergeQueue: null, ref: null };
+  expect(await rules([200, []], { data: { repository } })).toEqual(noRules);
+});
