@@ -178,7 +178,7 @@ export interface Repository {
    * Merges exactly the head that the pass names; an earlier merge counts as success. Throws a
    * lasting OutsideError for a repository rule that nobody can satisfy on the pull request.
    */
-  merge(pass: Pass): Promise<Result<Sha, "head moved" | "closed" | Deferral>>;
+  merge(pass: Pass): Promise<Result<Sha, "head moved" | "closed" | "retargeted" | Deferral>>;
   /** `blocked`: by the base branch's rules. `closed` includes merged. */
   mergeState(number: number): Promise<"queued" | "blocked" | "free" | "closed">;
   /** Removes a pull request of ours from the merge queue, if it is there. */

@@ -127,3 +127,20 @@ it("continues on its branch when the base's workflows change later", async () =>
   await done(s, issue);
   expect(s.logged).toEqual([]);
 });
+
+it("does not merge into a branch that somebody retargeted the pull request to", async () => {
+  const { s, issue, pull, admin, release } = await held();
+  const before = await s.head("main");
+  await fetch(`${s.forge.url}/repos/${name}/pulls/${pull.number}`, {
+    method: "PATCH",
+    headers: { authorization: `token ${await admin.createUserToken("ann")}` },
+    body: JSON.stringify({ base: "main" }),
+  });
+  release();
+  await until("the gate has acted", () => s.run(issue).units[0]?.phase.kind !== "elected");
+  expect(await s.head("main")).toBe(before);
+  await s.told(issue, "its base branch was changed");
+  await s.command("ann", issue, "/quorum retry");
+  await done(s, issue);
+  expect(await s.head("main")).toBe(before);
+});

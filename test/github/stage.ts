@@ -175,6 +175,7 @@ export const steps = (repository: Repository, base: Sha) => {
       title: "Add b",
       pull,
       head,
+      target: line,
       builtOnto: base,
       targetHead: base,
       sandboxed: true,

@@ -6,6 +6,8 @@ export interface GateInput {
   readonly title: string;
   readonly pull: number | null;
   readonly head: Sha | null;
+  /** The name of the branch that the unit is to be merged into. */
+  readonly target: string;
   /** The target's head that `head` was built on. */
   readonly builtOnto: Sha | null;
   /** Where the target stands now. */
@@ -84,12 +86,12 @@ export function gate(input: GateInput): Verdict {
   const failing = conditions.find((c) => c.state === "fails");
   if (failing) return { kind: "shut", because: reasonOf(failing), conditions };
   const waiting = conditions.find((c) => c.state === "waits");
-  const { pull, head, builtOnto } = input;
+  const { pull, head, target, builtOnto } = input;
   if (waiting || pull === null || head === null || builtOnto === null) {
     const because = waiting ? reasonOf(waiting) : "nothing to merge yet";
     return { kind: "waiting", because, conditions };
   }
-  const pass = { pull, head, onto: builtOnto, title: input.title } as Pass;
+  const pass = { pull, head, target, onto: builtOnto, title: input.title } as Pass;
   return { kind: "open", pass, conditions };
 }
 
@@ -193,6 +195,7 @@ export type Pass = Brand<
   {
     readonly pull: number;
     readonly head: Sha;
+    readonly target: string;
     /** The head of the target branch that the verified tree was built on. */
     readonly onto: Sha;
     readonly title: string;

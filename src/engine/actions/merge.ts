@@ -42,7 +42,10 @@ export async function merge(action: ActionOf<"merge">, context: TreeContext): Ou
     return [{ kind: "lineMoved", at: now(), head: latest }];
   }
   const because = "pull closed";
-  const what = `GitHub did not merge #${pass.pull} (${done.error})`;
+  const what =
+    done.error === "retargeted"
+      ? `#${pass.pull} was not merged, because its base branch was changed`
+      : `GitHub did not merge #${pass.pull} (${done.error})`;
   const detail = `${what}; \`/quorum retry\` tries again`;
   return [await displaced(unit, { because, detail }, context)];
 }

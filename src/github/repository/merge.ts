@@ -55,6 +55,7 @@ async function withoutMerging(api: Api, pull: Pull, pass: Pass): Promise<Merged 
   ownBranch(pull.head.ref);
   assert(pull.head.repo?.id === api.repository.id, "a pass for a fork's pull request");
   if (pull.state === "closed" && pull.merged_at === null) return no("closed");
+  if (pull.base.ref !== pass.target) return no("retargeted");
   if (pull.head.sha !== pass.head) return no("head moved");
   if (pull.merged_at !== null) {
     const commit = await mergeCommitOf(api, pull);
@@ -142,9 +143,12 @@ async function mergeState(graph: Graph, number: number): ReturnType<Repository["
   return ["BLOCKED", "UNKNOWN"].includes(mergeStateStatus) ? "blocked" : "free";
 }
 
-/** A bare "not mergeable" may be GitHub still working it out; anything else is a rule. */
+/** GitHub is still working out the merge, or the gate's check that was posted just before. */
+const lags = /not mergeable|required status check/i;
+
+/** For a refusal although GitHub does not show the pull request as blocked. */
 function unmergeable(pull: number, words: string): OutsideError {
-  const lasting = !/not mergeable/i.test(words);
+  const lasting = !lags.test(words);
   return new OutsideError(
     `GitHub does not merge pull request #${pull} (${words}). ` +
       (lasting

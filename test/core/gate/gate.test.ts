@@ -18,6 +18,7 @@ const open: GateInput = {
   title: "Unit u1",
   pull: 12,
   head,
+  target: "main",
   builtOnto: onto,
   targetHead: onto,
   sandboxed: true,
@@ -34,7 +35,7 @@ describe("the gate", () => {
     const verdict = gate(open);
     expect(verdict).toMatchObject({
       kind: "open",
-      pass: { pull: 12, head, onto, title: "Unit u1" },
+      pass: { pull: 12, head, target: "main", onto, title: "Unit u1" },
     });
     expect(verdict.conditions.map((c) => c.state)).toEqual(["holds", "holds", "holds", "holds"]);
   });

@@ -38,6 +38,7 @@ function pass(): Pass {
     title: "Add x",
     pull: 3,
     head,
+    target: draft.base,
     builtOnto: onto,
     targetHead: onto,
     sandboxed: true,
@@ -109,7 +110,8 @@ describe("merging", () => {
   it.each([
     [405, "Pull Request is not mergeable", false, "retries automatically"],
     [405, "At least 1 approving review is required", true, "`/quorum retry`"],
-    [422, "Required status check is expected", true, "Satisfy the"],
+    [422, "Changes must be made through the merge queue", true, "Satisfy the"],
+    [405, "Required status check quorum/gate is expected", false, "retries automatically"],
   ])("falters on %i %s in GitHub's words", async (status, message, lasting, words) => {
     looks();
     puts(status, message);

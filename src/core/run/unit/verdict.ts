@@ -18,6 +18,7 @@ export function inputOf(run: Run, i: number): GateInput {
     title: run.plan.units[i]?.title ?? "",
     pull: state?.pull ?? null,
     head: phase?.push?.head ?? null,
+    target: run.branch.name,
     builtOnto: phase?.push?.onto ?? null,
     targetHead: run.branch.head,
     sandboxed: usesSandbox(run),
