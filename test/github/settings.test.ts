@@ -105,11 +105,13 @@ describe("app.yml", () => {
       checks: "write",
       statuses: "read",
       actions: "read",
+      merge_queues: "read",
     });
   });
 
   it("asks for no more and no less than the tokens use", () => {
-    const union: Record<string, string> = {};
+    // This one is for the `merge_group` event alone.
+    const union: Record<string, string> = { merge_queues: "read" };
     for (const phase of Object.values(permissions)) {
       for (const [name, level] of Object.entries(phase)) {
         if (union[name] !== "write") union[name] = level;
@@ -128,6 +130,7 @@ describe("app.yml", () => {
       "check_run",
       "workflow_run",
       "status",
+      "merge_group",
       "push",
       "repository",
     ]);

@@ -1,5 +1,6 @@
 // The names that a run is known by, inside and outside; every outside name is made from its key.
 import { assert, type Brand, type Sha } from "../kernel.ts";
+import { redactShapes } from "../redact.ts";
 
 /** `<repository id>/<issue>-<four characters of the trigger's digest>`. */
 export type RunId = Brand<string, "RunId">;
@@ -51,7 +52,7 @@ export function unitBranch(
   id: RunId,
   unit: { readonly id: string; readonly title: string },
 ): string {
-  const slug = unit.title
+  const slug = redactShapes(unit.title)
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, "-")
     .slice(0, 40)
