@@ -37,6 +37,7 @@ describe.each(stories)("%s, whose process dies", (_name, story) => {
       expect(whole.summary()).toMatchObject({ phase: { kind: "done" }, comments: 1 });
       const kinds = new Set(whole.calls.map((call) => call.split(" ")[0]));
       kinds.delete("describe");
+      kinds.delete("compare");
       expect(kinds).toEqual(new Set([...inside, ...looks, ...outside]));
       for (const [i, name] of whole.calls.entries()) {
         const kind = name.split(" ")[0] ?? "";

@@ -28,6 +28,19 @@ async function childOf(s: Stage, issue: number): Promise<number> {
 const passed = { conclusion: "success", output: "ok" } as const;
 const isDone = (run: Run): boolean => run.phase.kind === "done";
 
+it("a child's pull request does not show its last unit's passed gate as its own", async () => {
+  const titles: string[] = [];
+  const sending = async (body: string) =>
+    void titles.push(/"title":"(Wait[^"]*)/.exec(body)?.[1] ?? "");
+  const s = await stage({ ...scene, sending });
+  const issue = await s.labelled();
+  await until("the parent is done", () => isDone(s.run(issue)));
+  expect(titles).toContain(`Waiting: the gate of the run in #${issue}`);
+  for (const { head } of await s.pulls()) {
+    expect((await s.check(head.sha, "quorum/gate"))?.conclusion).toBe("success");
+  }
+});
+
 describe("a part that is too large for its plan", () => {
   it("becomes an issue with a run of its own, and one pull request into the line", async () => {
     const s = await stage(scene);

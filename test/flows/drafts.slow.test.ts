@@ -1,9 +1,11 @@
 // Unit pull requests on the local GitHub: drafts that ask nobody for a review, merged all the same.
 import { afterEach, expect, it } from "vitest";
+import { simulatedSandbox } from "../../lab/simulate/craft.ts";
+import { random } from "../../lab/simulate/random.ts";
 import { runBranch } from "../../src/core/run/names.ts";
 import { until } from "../until.ts";
 import { done, held } from "./held.ts";
-import { name, stage, tearDown, type Stage } from "./stage.ts";
+import { name, settings, stage, tearDown, type Stage } from "./stage.ts";
 
 afterEach(tearDown);
 
@@ -143,4 +145,26 @@ it("does not merge into a branch that somebody retargeted the pull request to", 
   await s.command("ann", issue, "/quorum retry");
   await done(s, issue);
   expect(await s.head("main")).toBe(before);
+});
+
+it("holds the final draft's gate while CI on the run branch has not passed", async () => {
+  const faults = { api: 0, count: () => {} };
+  const sandbox = simulatedSandbox(
+    random("sandbox"),
+    async () => {},
+    faults,
+    () => {},
+  );
+  const ci = async () => ({ conclusion: "failure", output: "no" }) as const;
+  const files = {
+    ...workflow("on: {pull_request: {branches: [main]}}"),
+    ".github/quorum.yml": `${settings}test: test\n`,
+  };
+  const s = await stage({ files, sandbox, ci });
+  const issue = await s.labelled();
+  await s.told(issue, "CI is red on the run branch");
+  const final = (await s.pulls()).find((one) => one.base.ref === "main");
+  expect(await s.check(final?.head.sha ?? "", "quorum/gate")).toMatchObject({
+    status: "in_progress",
+  });
 });

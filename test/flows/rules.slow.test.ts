@@ -1,5 +1,6 @@
 // Branch rules on the local GitHub: named before work starts, and followed when Quorum merges.
 import { afterEach, describe, expect, it } from "vitest";
+import type { CiResult } from "../../lab/forge/forge.ts";
 import type { Policy, Ruleset } from "../../lab/forge/policy.ts";
 import { unit } from "../../lab/simulate/plans.ts";
 import { planOf } from "../core/run/facts.ts";
@@ -89,6 +90,15 @@ it("merges through pull requests where every branch requires them, after a warni
   expect(merges(s)).toEqual([200, 200]);
 });
 
+it("makes a second attempt without a merge commit, which linear history forbids", async () => {
+  let runs = 0;
+  const ci = async () =>
+    ({ conclusion: (runs += 1) > 1 ? "success" : "failure", output: "" }) as const;
+  const s = await stage({ ci, policy: { rulesets: [{ branches: "all", linearHistory: true }] } });
+  await done(s, await s.labelled());
+  expect(s.events.filter((one) => one.kind === "pushed")).toHaveLength(3);
+});
+
 describe("into the base branch", () => {
   it.each<[string, Policy]>([
     ["linear history", onMain({ linearHistory: true })],
@@ -156,6 +166,16 @@ describe("a merge queue", () => {
     await done(s, issue);
     expect(merges(s)).toEqual([]);
     expect(s.events.filter((one) => one.kind === "pushed")).toHaveLength(2);
+  });
+
+  it("takes a pull request whose base moved during CI, without a rebuild", async () => {
+    const ci = Promise.withResolvers<CiResult>();
+    const { s, admin } = await merging(policy, { ci: () => ci.promise });
+    await until("it is proposed", async () => (await s.pulls()).length > 0);
+    await admin.pushCommit(name, "ann", { branch: "main", message: "Other" }, { "a.txt": "a" });
+    ci.resolve({ conclusion: "success", output: "ok" });
+    await queued(s, 2);
+    expect(s.events.filter((one) => one.kind === "pushed")).toHaveLength(1);
   });
 
   it("is left when the run stops, and entered again on a retry", async () => {

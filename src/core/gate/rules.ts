@@ -74,5 +74,3 @@ export interface Deferral {
   /** GitHub's words. */
   readonly because: string;
 }
-
-export const inQueue: Deferral = { queued: true, because: "it is in the merge queue" };

@@ -4,19 +4,30 @@ import { neutral } from "./markdown.ts";
 import { many } from "./numbers.ts";
 
 /** Success only if the gate passed every unit, and nothing else was put on the run branch. */
-export function finalGate(run: Run) {
+export function finalGate(run: Run, draft: boolean) {
+  if (draft) return waiting("CI on the whole change");
+  if (run.started.parent) return waiting(`the gate of the run in #${run.started.parent.issue}`);
+  const status = "completed";
   const unverified = unverifiedPart(run);
   if (unverified !== null) {
     const summary = `${unverified} Rely on CI and your review.`;
-    return { conclusion: "neutral", title: "Not fully verified", summary } as const;
+    return { status, conclusion: "neutral", title: "Not fully verified", summary } as const;
   }
   const units = many(run.units.filter((one) => !one.skipped).length, "unit");
   const waiver = run.branchMeasured?.passedBy;
   const summary =
     `${units} passed the gate, each on top of the ones before it. This commit has them all.` +
     (waiver ? ` ${neutral(waiver, 40)} waived a threshold that it misses.` : "");
-  return { conclusion: "success", title: `Passed: ${units} verified`, summary } as const;
+  return { status, conclusion: "success", title: `Passed: ${units} verified`, summary } as const;
 }
+
+const waiting = (what: string) =>
+  ({
+    status: "in_progress",
+    conclusion: null,
+    title: `Waiting: ${what}`,
+    summary: "Comment `/quorum why` on the issue to see what the run is waiting for.",
+  }) as const;
 
 function unverifiedPart(run: Run): string | null {
   if (run.branch.foreign.length > 0) return "Somebody else pushed to the run branch.";

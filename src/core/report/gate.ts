@@ -1,5 +1,5 @@
 // The check run `quorum/gate` in words: the verdict as a title, every condition as a line.
-import { conditionNames, type Condition, type Verdict } from "../gate/gate.ts";
+import { conditionNames, needsPerson, type Condition, type Verdict } from "../gate/gate.ts";
 import { unreachable } from "../kernel.ts";
 import { verdictOf } from "../run/unit/verdict.ts";
 import type { Run } from "../run/state.ts";
@@ -56,7 +56,9 @@ function verdictWords(run: Run, i: number): Words {
 }
 
 function titleOf(verdict: Verdict, won: Won | null): string {
-  const open = verdict.conditions.find((c) => c.state !== "holds");
+  // The check is not posted again when CI ends, so a waiting one names what a person must do.
+  const asked = verdict.kind === "waiting" ? verdict.conditions.find(needsPerson) : undefined;
+  const open = asked ?? verdict.conditions.find((c) => c.state !== "holds");
   const name = open ? conditionNames[open.kind] : null;
   const votes = won ? `, votes ${score(won)}` : "";
   switch (verdict.kind) {

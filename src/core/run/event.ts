@@ -220,6 +220,8 @@ export type Event =
       readonly at: Instant;
       readonly pull: number;
       readonly draft: boolean;
+      /** The head of a draft on which the gate now waits. */
+      readonly gated?: Sha;
     }
   | (CiReading & { readonly kind: "lineLooked"; readonly at: Instant; readonly head: Sha })
   /** What people see was brought up to this revision of the run. */

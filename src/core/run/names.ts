@@ -63,6 +63,8 @@ export function unitBranch(
 /** Hidden marker of the status comment; found again by it, never read back. */
 export const statusMarker = (id: RunId): string => `<!-- quorum:status ${id} -->`;
 
+export const gateName = "quorum/gate";
+
 /** The external id of the gate's check run on one head. */
 export const gateCheckId = (id: RunId, unit: string, head: Sha): string =>
   `${id}:${unit}:${head.slice(0, 12)}`;

@@ -71,6 +71,7 @@ function branchActions(run: Run, head: Sha): Timed[] {
   if (carriesCi) {
     if (final === null) return [[{ kind: "openFinal", draft: true, head }, 0]];
     if (branchCi?.head !== head || branchCi.ci !== "green") {
+      if (final.gated !== head) return [[{ kind: "openFinal", draft: true, head }, 0]];
       const from = branchCi?.head === head ? nextPollAt(run, branchCi, branchCi.since) : 0;
       return [[{ kind: "pollBranch", head }, from]];
     }

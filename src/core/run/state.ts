@@ -128,7 +128,7 @@ export interface Run {
     readonly upheld: Round["upheld"];
     readonly rejected: Round["rejected"];
   };
-  readonly final: { readonly pull: number; readonly draft: boolean } | null;
+  readonly final: { readonly pull: number; readonly draft: boolean; readonly gated?: Sha } | null;
   readonly spend: Spend;
   /** Limits that were raised, oldest first; absent before the first. */
   readonly raises?: readonly BudgetAmount[];

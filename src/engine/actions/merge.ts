@@ -1,5 +1,4 @@
 // Merges a unit that has passed the gate, or takes it out of the merge queue.
-import { inQueue, type Deferral } from "../../core/gate/rules.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { isOwnBranch } from "../../core/run/names.ts";
 import { verdictOf } from "../../core/run/unit/verdict.ts";
@@ -13,16 +12,12 @@ export async function merge(action: ActionOf<"merge">, context: TreeContext): Ou
   const { unit, pass } = action;
   const state = run.units[unit];
   if (!state || verdictOf(run, unit).kind !== "open") return [];
-  const deferred = (deferral: Deferral) =>
-    [{ kind: "mergeDeferred", at: now(), unit, head: pass.head, ...deferral }] as const;
   const target = await github.head(run.branch.name);
-  if (target !== pass.onto) {
+  // A merge queue brings the pull request up to date itself, and its base is seldom still.
+  const hasQueue = async () => target !== null && (await github.rules(run.branch.name)).mergeQueue;
+  if (target !== pass.onto && (isOwnBranch(run.branch.name) || !(await hasQueue()))) {
     const pull = await github.pull(pass.pull);
     if (pull.state === "merged") return adopted(unit, pull, context);
-    // An earlier request may have added it to the queue, and a queued branch takes no push.
-    const isQueued =
-      !isOwnBranch(run.branch.name) && (await github.mergeState(pass.pull)) === "queued";
-    if (isQueued) return deferred(inQueue);
     if (target !== null && run.branch.heads.includes(target)) {
       const message = "GitHub still shows an older head of the target branch";
       throw new OutsideError(message, { outcome: "none" });
@@ -35,7 +30,9 @@ export async function merge(action: ActionOf<"merge">, context: TreeContext): Ou
     const commit = done.value;
     return [{ kind: "merged", at: now(), unit, head: pass.head, commit, line: commit }];
   }
-  if (typeof done.error === "object") return deferred(done.error);
+  if (typeof done.error === "object") {
+    return [{ kind: "mergeDeferred", at: now(), unit, head: pass.head, ...done.error }];
+  }
   if (done.error === "head moved") return whichMoved(action, context);
   const latest = await github.head(run.branch.name);
   if (latest !== null && latest !== pass.onto && !run.branch.heads.includes(latest)) {

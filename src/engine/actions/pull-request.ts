@@ -1,11 +1,12 @@
 // The actions on a unit's branch and pull request, from the push to the gate's check.
 import { unrecordedPush } from "./unrecorded-push.ts";
+import type { Sha } from "../../core/kernel.ts";
 import { commitMessage } from "../../core/report/commit.ts";
 import { gateCheck } from "../../core/report/gate.ts";
 import { unitPull } from "../../core/report/pull.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { branchOf } from "../../core/run/children/parent.ts";
-import { gateCheckId } from "../../core/run/names.ts";
+import { gateCheckId, gateName } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
 import { deferralOf } from "../../core/run/unit/deferral.ts";
 import { isDraft } from "../../core/run/unit/drafts.ts";
@@ -42,7 +43,7 @@ export async function push(action: ActionOf<"push">, context: TreeContext): Outc
   const branch = branchOf(run, unit);
   const pushed = await github.commit({
     branch,
-    parents: state.branch === null ? [onto] : [state.branch, onto],
+    parents: await parentsOf(state, onto, context),
     onto,
     changes: built.value.changes,
     message: commitMessage(run, unit),
@@ -57,6 +58,13 @@ export async function push(action: ActionOf<"push">, context: TreeContext): Outc
   if (earlier) return [earlier];
   const detail = `somebody else moved ${branch}; \`/quorum retry\` builds on top of it`;
   return [await displaced(unit, { because: "branch moved", detail }, context)];
+}
+
+/** A merge commit only where the branch lacks `onto`: linear history and rebasing allow none. */
+async function parentsOf({ branch, manual }: UnitState, onto: Sha, { github }: GitHubContext) {
+  if (branch === null) return [onto] as const;
+  const isCurrent = !manual && (await github.compare(onto, branch)).base === onto;
+  return isCurrent ? ([branch] as const) : ([branch, onto] as const);
 }
 
 const pullDraft = (run: Run, unit: number): PullDraft => ({
@@ -168,7 +176,7 @@ export async function postGate(
   if (pull && conclusion === "action_required") await github.describe(pull, pullDraft(run, unit));
   await github.check({
     head,
-    name: "quorum/gate",
+    name: gateName,
     externalId: gateCheckId(run.started.run, planUnit.id, head),
     status: "completed",
     conclusion,

@@ -5,7 +5,7 @@ import { finalGate } from "../../core/report/final-gate.ts";
 import { finalPull } from "../../core/report/pull.ts";
 import { statusComment } from "../../core/report/status.ts";
 import type { ActionOf } from "../../core/run/action.ts";
-import { gateCheckId, runBranch, statusMarker } from "../../core/run/names.ts";
+import { gateCheckId, gateName, runBranch, statusMarker } from "../../core/run/names.ts";
 import { draftsInto } from "../../core/run/unit/drafts.ts";
 import type { Tree } from "../../core/tree.ts";
 import { changesBetween } from "../tree/trees.ts";
@@ -76,19 +76,24 @@ export async function openFinal(
     throw new OutsideError(message, { outcome: "none", lasting: !made.error.mayLag });
   }
   if (run.final !== null && !draft) await github.describe(made.value, wanted);
-  if (!draft) await conclude(action, context);
-  return [{ kind: "finalOpened", at: now(), pull: made.value, draft }];
+  const isGated = run.phase.kind === "closing";
+  if (isGated) await postFinalGate(action, context);
+  if (!draft) await closeMerged(action, context);
+  const gated = isGated && draft && { gated: action.head };
+  return [{ kind: "finalOpened", at: now(), pull: made.value, draft, ...gated }];
 }
 
-/** Posts the gate on the whole, and closes the units that GitHub did not mark as merged. */
-async function conclude(action: ActionOf<"openFinal">, { run, github }: GitHubContext) {
-  const { head } = action;
-  // A child run's pull request gets the gate of its parent.
-  if (!run.started.parent) {
-    const externalId = gateCheckId(run.started.run, "final", head);
-    const check = { head, name: "quorum/gate", externalId, status: "completed" } as const;
-    await github.check({ ...check, ...finalGate(run) });
-  }
+/** The head is the last unit's too, whose passed gate must not stand for the whole. */
+async function postFinalGate({ head, draft }: ActionOf<"openFinal">, context: GitHubContext) {
+  const { run, github } = context;
+  const { parent, run: id } = run.started;
+  // The parent updates this check with its own verdict.
+  const externalId = gateCheckId(parent?.run ?? id, parent?.unit ?? "final", head);
+  await github.check({ head, name: gateName, externalId, ...finalGate(run, draft) });
+}
+
+/** Closes the units that GitHub did not mark as merged. */
+async function closeMerged(action: ActionOf<"openFinal">, { run, github }: GitHubContext) {
   const left = (await github.openPulls(run.branch.name)).filter((open) =>
     run.units.some(
       ({ pull, phase }) =>

@@ -2,7 +2,7 @@
 // elsewhere by the merge method or the merge queue that the branch's rules require.
 import { z } from "zod";
 import type { Pass } from "../../core/gate/gate.ts";
-import { inQueue, type MergeMethod } from "../../core/gate/rules.ts";
+import type { MergeMethod } from "../../core/gate/rules.ts";
 import { assert, no, ok, type Result, type Sha } from "../../core/kernel.ts";
 import { plain } from "../../core/report/markdown.ts";
 import { isOwnBranch, ownBranch } from "../../core/run/names.ts";
@@ -29,11 +29,17 @@ export function makeMerges(parts: Parts): Pick<Repository, "merge" | "mergeState
       const pull = await readPull(api, pass.pull);
       const early = await withoutMerging(api, pull, pass);
       if (early !== null) return early;
-      // GitHub merges no draft, but marks one as merged when its head arrives in its base.
-      const moved = isOwnBranch(pull.base.ref) && (await fastForward(api, pull.base.ref, pass));
-      if (moved) return moved;
+      const target = await readHead(api, pass.target);
+      if (target === pass.head) return ok(target);
+      const isBehind = target !== pass.onto;
+      if (isOwnBranch(pass.target)) {
+        // GitHub merges no draft, but marks one as merged when its head arrives in its base.
+        const moved = isBehind ? no("head moved" as const) : await fastForward(api, pass);
+        if (moved) return moved;
+      }
+      const { mergeQueue, methods } = await parts.rules(pass.target);
+      if (isBehind && !mergeQueue) return no("head moved");
       await markReady(graph, pull);
-      const { mergeQueue, methods } = await parts.rules(pull.base.ref);
       return await (mergeQueue ? enqueue(graph, pull, pass) : mergeBy(parts, pass, methods));
     },
     mergeState: (number) => mergeState(graph, number),
@@ -57,14 +63,10 @@ async function withoutMerging(api: Api, pull: Pull, pass: Pass): Promise<Merged 
   if (pull.state === "closed" && pull.merged_at === null) return no("closed");
   if (pull.base.ref !== pass.target) return no("retargeted");
   if (pull.head.sha !== pass.head) return no("head moved");
-  if (pull.merged_at !== null) {
-    const commit = await mergeCommitOf(api, pull);
-    if (commit !== null) return ok(commit);
-    throw new OutsideError("GitHub does not name the merge commit yet", { outcome: "none" });
-  }
-  const target = await readHead(api, pull.base.ref);
-  if (target === pass.head) return ok(target);
-  return target === pass.onto ? null : no("head moved");
+  if (pull.merged_at === null) return null;
+  const commit = await mergeCommitOf(api, pull);
+  if (commit !== null) return ok(commit);
+  throw new OutsideError("GitHub does not name the merge commit yet", { outcome: "none" });
 }
 
 async function mergeBy(parts: Parts, pass: Pass, methods: readonly MergeMethod[]): Promise<Merged> {
@@ -99,11 +101,14 @@ async function put(api: Api, pass: Pass, method: MergeMethod): Promise<Result<Sh
   return answer.ok ? ok(answer.value.sha) : answer;
 }
 
+const inQueue = { queued: true, because: "it is in the merge queue" };
+
 async function enqueue(graph: Graph, pull: Pull, pass: Pass): Promise<Merged> {
   const doing = `adding pull request #${pass.pull} to the merge queue`;
   const call = "enqueuePullRequest(input: {pullRequestId: $id, expectedHeadOid: $head})";
   const done = await graph.mutate(doing, call, { id: pull.node_id, head: pass.head });
-  return done.ok ? no(inQueue) : await refused(graph, pass, done.error);
+  if (done.ok) return no(inQueue);
+  return /conflict/i.test(done.error) ? no("head moved") : await refused(graph, pass, done.error);
 }
 
 /** A rule that people can satisfy on the pull request defers the merge; any other one fails it. */

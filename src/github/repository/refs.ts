@@ -82,7 +82,7 @@ async function present(api: Api): Promise<void> {
 }
 
 /** Moves a branch of ours to the head that a pass names. Null where a rule forbids pushing. */
-export async function fastForward(api: Api, branch: string, { head, onto }: Pass) {
+export async function fastForward(api: Api, { target: branch, head, onto }: Pass) {
   const moved = await move(api, ownBranch(branch), head, onto);
   if (moved.ok) return moved;
   if (moved.error === "moved") return no("head moved" as const);

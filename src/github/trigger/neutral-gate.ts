@@ -2,7 +2,13 @@
 import { z } from "zod";
 import { parseSha, type Instant, type Sha } from "../../core/kernel.ts";
 import { neutralGates } from "../../core/report/gate.ts";
-import { issueOf, runOfBranch, runOfCheck, type RepositoryRef } from "../../core/run/names.ts";
+import {
+  gateName as name,
+  issueOf,
+  runOfBranch,
+  runOfCheck,
+  type RepositoryRef,
+} from "../../core/run/names.ts";
 import { OutsideError, type CheckDraft, type Clock, type Repository } from "../../engine/ports.ts";
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
@@ -25,7 +31,6 @@ export interface NeutralGates {
   sweep(repo: RepositoryRef & { readonly defaultBranch: string }): Promise<void>;
 }
 
-const name = "quorum/gate";
 /** How old known rules may be for a webhook, and for a sweep outside the default branch. */
 const [freshMs, sweptMs] = [60_000, 30 * 60_000];
 /** Leaves most of an installation's 400 writes to its runs. Sweeps post the rest later. */

@@ -28,5 +28,5 @@ it.each<[string, string, readonly Told[]]>([
 ])("%s: %s", (_, conclusion, events) => {
   const run = plus(half, ...events);
   expect(run.phase.kind).toBe("closing");
-  expect(finalGate(run).conclusion).toBe(conclusion);
+  expect(finalGate(run, false).conclusion).toBe(conclusion);
 });

@@ -173,7 +173,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
   { weight: 2, arbitrary: record("lineOpened", { at, head }) },
   record("lineMoved", { at, head: fc.option(head) }),
   record("lineLooked", { ...reading, at, head, ci, because }),
-  record("finalOpened", { at, pull: n, draft: fc.boolean() }),
+  record("finalOpened", { at, pull: n, draft: fc.boolean(), gated: head }),
   record("published", { at, revision: n, comment: n }),
   fc.record<EventOf<"faltered">>(
     { kind: fc.constant("faltered"), ...falter, model: fc.nat(1), unit: place },

@@ -241,7 +241,9 @@ describe("where CI runs on no unit", () => {
 
   it("the final pull request waits until CI is green on the run branch's head", () => {
     const drafted = plus(firstIn, { kind: "finalOpened", at: 0, pull: 9, draft: true });
-    const all = plus(drafted, ...green(1, c, b), merged(1, c, d));
+    const closing = plus(drafted, ...green(1, c, b), merged(1, c, d));
+    expect(keys(closing)).toContain("openFinal/draft");
+    const all = plus(closing, { kind: "finalOpened", at: 0, pull: 9, draft: true, gated: d });
     expect(all.phase.kind).toBe("closing");
     expect(keys(all)).toContain("lookLine");
     const look = (ci: "green" | "pending" | "red", head = d): Event => {

@@ -76,7 +76,7 @@ export function branchMeasured(run: Run, { head, found }: EventOf<"lineMeasured"
   return blocked(after, `a threshold is missed on ${place}: ${missed.join("; ")}`);
 }
 
-export function finalOpened(run: Run, { pull, draft }: EventOf<"finalOpened">): Run {
-  const after = revised({ ...run, final: { pull, draft } });
+export function finalOpened(run: Run, { pull, draft, gated }: EventOf<"finalOpened">): Run {
+  const after = revised({ ...run, final: { pull, draft, ...(gated && { gated }) } });
   return draft ? after : { ...after, phase: { kind: "done" } };
 }

@@ -19,7 +19,7 @@ export function toolchains(tree: Tree): readonly ToolchainNeed[] {
     ["mise.toml", field(readToml(tree, "mise.toml"), "tools", "node")],
     ["volta in package.json", field(manifest, "volta", "node")],
     ["engines in package.json", field(manifest, "engines", "node")],
-    ["the workflows", oldestInWorkflows(tree)],
+    ["a workflow", oldestInWorkflows(tree)],
   ] as const;
   const [version = null] = named.flatMap(([source, value]) => {
     const range = rangeOf(stringsOf(value)[0] ?? "");
