@@ -73,7 +73,10 @@ export async function openApp(env: Environment): Promise<Result<App, readonly st
     if (sandbox.ok) await sandbox.value.end();
     account.release();
   };
-  const server = await listen(edge, settings, log);
+  // Nothing is handled before the runs are resumed; `edge.start` then takes what has arrived.
+  let isStarted = false;
+  const arrived = (): void => void (isStarted && edge.arrived());
+  const server = await listen({ inbox: files.inbox, arrived }, settings, log);
   if (!server.ok) {
     await stopWork();
     files.close();
@@ -81,6 +84,7 @@ export async function openApp(env: Environment): Promise<Result<App, readonly st
   }
   engine.resume();
   edge.start();
+  isStarted = true;
   if (github.value.paused !== "all") void logRegistration(github.value, log);
   const { url } = server.value;
   log.info({ url, folder: own.value.data, sandbox: sandbox.ok }, "Quorum listens");
@@ -167,11 +171,15 @@ async function build(
   return { engine, edge, account };
 }
 
-async function listen(edge: GithubEdge, { github, own }: AppSettings, log: Log) {
+async function listen(
+  receiver: Parameters<typeof openEndpoint>[2],
+  { github, own }: AppSettings,
+  log: Log,
+) {
   const { host, port } = own;
-  const settings = { host, port, secrets: github.secrets, inboxFile: join(own.data, "inbox.db") };
+  const settings = { host, port, secrets: github.secrets, folder: own.data };
   try {
-    return ok(await openEndpoint(settings, log, edge.arrived));
+    return ok(await openEndpoint(settings, log, receiver));
   } catch (error) {
     return no([cannotListen(error, own)]);
   }

@@ -1,23 +1,24 @@
-// The thread behind src/endpoint.ts: it serves HTTP and writes to the inbox's file.
+// The thread behind src/endpoint.ts: it serves HTTP and appends deliveries to the spool.
 import { parentPort, workerData, type MessagePort } from "node:worker_threads";
 import { machineClock } from "./clock.ts";
 import type { Log } from "./engine/log.ts";
 import { makeIngress, webhookPath, type Handler } from "./github/ingress.ts";
 import { openServer } from "./server.ts";
-import { openInbox } from "./sqlite/inbox.ts";
+import { openSpool } from "./spool.ts";
 
 export interface EndpointSettings {
   readonly host: string;
   readonly port: number;
   readonly secrets: readonly string[];
-  readonly inboxFile: string;
+  /** Where the spool's files are. */
+  readonly folder: string;
 }
 
-export type ToThread = "pong" | "close";
+export type ToThread = "pong" | "emptied" | "close";
 
 export type FromThread =
   | { readonly kind: "listening"; readonly url: string }
-  | { readonly kind: "arrived" }
+  | { readonly kind: "spooled"; readonly path: string }
   | { readonly kind: "ping" }
   | {
       readonly kind: "log";
@@ -32,13 +33,21 @@ async function serve(main: MessagePort, settings: EndpointSettings): Promise<voi
     (level: keyof Log): Log["info"] =>
     (fields, text) =>
       tell({ kind: "log", level, fields, text });
-  const inbox = openInbox(settings.inboxFile);
+  const spool = openSpool(settings.folder);
+  let state: "idle" | "emptying" | "closing" = "idle";
+  const handOver = (): void => {
+    const path = state === "idle" ? spool.swap() : null;
+    if (path === null) return;
+    state = "emptying";
+    tell({ kind: "spooled", path });
+  };
   const ingress = makeIngress({
     secrets: settings.secrets,
-    inbox,
+    inbox: spool,
     clock: machineClock,
-    log: { debug: at("debug"), info: at("info"), warn: at("warn"), error: at("error") },
-    arrived: () => tell({ kind: "arrived" }),
+    // The main thread logs each delivery, once it knows whether it is new.
+    log: { debug: at("debug"), info: () => {}, warn: at("warn"), error: at("error") },
+    arrived: handOver,
     unready: () => null,
   });
   // Probes wait for the main thread, so that they notice when it hangs.
@@ -50,22 +59,28 @@ async function serve(main: MessagePort, settings: EndpointSettings): Promise<voi
     response.once("close", () => probes.delete(answer));
   };
   const server = await openServer(handler, settings.host, settings.port).catch((error: unknown) => {
-    inbox.close();
+    spool.close();
     throw error;
   });
   const close = async (): Promise<void> => {
+    state = "closing";
     await server.close();
-    // The last deliveries are logged and announced one turn after their response.
+    // A delivery whose connection was cut may still be waiting for its sync.
     await new Promise(setImmediate);
-    inbox.close();
+    spool.close();
     main.close();
   };
   main.on("message", (message: ToThread) => {
     if (message === "close") return void close();
+    if (message === "emptied") {
+      if (state === "emptying") state = "idle";
+      return handOver();
+    }
     for (const answer of probes) answer();
     probes.clear();
   });
   tell({ kind: "listening", url: server.url });
+  handOver();
 }
 
 const given: EndpointSettings = workerData;

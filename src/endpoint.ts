@@ -1,33 +1,70 @@
 // The App's webhook endpoint on a thread of its own, so that no response waits for the engine.
 import { Worker } from "node:worker_threads";
+import pLimit from "p-limit";
 import { unreachable } from "./core/kernel.ts";
 import type { EndpointSettings, FromThread, ToThread } from "./endpoint-thread.ts";
-import type { Log } from "./engine/log.ts";
+import type { Inbox, Incoming } from "./engine/inbox.ts";
+import { causeOf, type Log } from "./engine/log.ts";
 import { packageFile } from "./package.ts";
 import type { HttpServer } from "./server.ts";
+import { emptySpool, spoolFiles } from "./spool.ts";
 
-/**
- * Rejects like openServer. A later error of the thread is not caught, and so ends the process.
- * @param arrived called after a new delivery is durable in the inbox's file.
- */
-export function openEndpoint(
+/** Under load, one transaction of the inbox takes all deliveries of this long. */
+const batchMs = 100;
+const retryMs = 1000;
+
+interface Receiver {
+  readonly inbox: Pick<Inbox, "put">;
+  /** Called after new deliveries are durable in the inbox. */
+  arrived(): void;
+}
+
+/** Moves spooled deliveries to the inbox, one call after another. @returns false on a failure. */
+function makeMover({ inbox, arrived }: Receiver, log: Log) {
+  const store = async (incoming: Incoming): Promise<void> => {
+    const kept = await inbox.put(incoming);
+    log.info({ delivery: incoming.delivery, event: incoming.event, kept }, "webhook");
+  };
+  const move = async (paths: readonly string[]): Promise<boolean> => {
+    try {
+      await emptySpool(paths, store);
+    } catch (error) {
+      log.error({ because: causeOf(error) }, "webhooks wait: the inbox cannot store them");
+      return false;
+    }
+    arrived();
+    return true;
+  };
+  const oneAtATime = pLimit(1);
+  return (paths: readonly string[]) => oneAtATime(move, paths);
+}
+
+/** Rejects like openServer. A later error of the thread is not caught, and so ends the process. */
+export async function openEndpoint(
   settings: EndpointSettings,
   log: Log,
-  arrived: () => void,
+  receiver: Receiver,
 ): Promise<HttpServer> {
+  const move = makeMover(receiver, log);
+  await move(spoolFiles(settings.folder));
   const thread = new Worker(packageFile("src/endpoint-thread.ts"), {
     workerData: settings,
-    // Inherited options such as --input-type would stop it, and Node 22 warns about node:sqlite.
+    // Inherited options such as --input-type would stop it, and Node 22 warns about TypeScript.
     execArgv: ["--disable-warning=ExperimentalWarning"],
     resourceLimits: { maxYoungGenerationSizeMb: 16 },
   });
   const ended = new Promise<void>((resolve) => thread.once("exit", () => resolve()));
   const tell = (message: ToThread): void => thread.postMessage(message, []);
-  const close = (): Promise<void> => {
+  const close = async (): Promise<void> => {
     tell("close");
-    return ended;
+    await ended;
+    await move(spoolFiles(settings.folder));
   };
-  return new Promise((resolve, reject) => {
+  const empty = async (path: string): Promise<void> => {
+    const isMoved = await move([path]);
+    setTimeout(() => tell("emptied"), isMoved ? batchMs : retryMs).unref();
+  };
+  return await new Promise((resolve, reject) => {
     thread.once("error", reject);
     thread.on("message", (message: FromThread) => {
       switch (message.kind) {
@@ -36,8 +73,8 @@ export function openEndpoint(
           return resolve({ url: message.url, close });
         case "log":
           return log[message.level](message.fields, message.text);
-        case "arrived":
-          return arrived();
+        case "spooled":
+          return void empty(message.path);
         case "ping":
           return tell("pong");
         default:

@@ -16,6 +16,7 @@ import { githubPace, openRuns } from "../../src/runs.ts";
 import { openLog } from "../../src/log.ts";
 import { DayLedger } from "../../src/engine/budget/ledger.ts";
 import { runsAtOnce, votingAgents, votingModel, votingRuns } from "./voting.ts";
+import { emptySpool, spoolFiles } from "../../src/spool.ts";
 import { openDays } from "../../src/sqlite/days.ts";
 import { openInbox } from "../../src/sqlite/inbox.ts";
 import { openJournal } from "../../src/sqlite/journal.ts";
@@ -39,7 +40,7 @@ export async function measureAcks(o: AckOptions) {
   const folder = mkdtempSync(join(tmpdir(), "quorum-webhooks-"));
   try {
     const { acks, syncsMs, votesPerSecond } = await loaded(o, folder);
-    const lost = missingFrom(join(folder, "inbox.db"), acks);
+    const lost = await missingFrom(folder, acks);
     const figures = figuresOf(acks, syncsMs);
     const floor = await measureFloor(o, folder);
     return {
@@ -71,9 +72,10 @@ const orderOf = (o: AckOptions, url: string, secret: string): Order => ({
   stopsAtFailure: false,
 });
 
-/** Opens the inbox again. @returns how many of the deliveries it does not hold. */
-function missingFrom(file: string, acks: readonly Ack[]): number {
-  const inbox = openInbox(file);
+/** Opens the inbox as a restart does. @returns how many of the deliveries it does not hold. */
+async function missingFrom(folder: string, acks: readonly Ack[]): Promise<number> {
+  const inbox = openInbox(join(folder, "inbox.db"));
+  await emptySpool(spoolFiles(folder), inbox.put);
   const missing = acks.filter((ack) => !inbox.holds(ack.delivery));
   inbox.close();
   return missing.length;
@@ -91,14 +93,17 @@ async function measureFloor(o: AckOptions, folder: string) {
 
 /** Kills the endpoint halfway through the deliveries, or after about two seconds. */
 async function measureKill(o: AckOptions, folder: string) {
-  const [file, secret] = [join(folder, "killed.db"), randomBytes(16).toString("hex")];
-  const receiver = await openReceiver("inbox", file, secret);
+  const [data, secret] = [mkdtempSync(join(folder, "killed-")), randomBytes(16).toString("hex")];
+  const receiver = await openReceiver("inbox", data, secret);
   const order = { ...orderOf(o, receiver.url, secret), stopsAtFailure: true };
   const sending = send(order);
   const half = receiver.stored(Math.min(order.deliveries / 2, 2 * o.rate));
   await Promise.race([half, sending]).finally(() => receiver.kill());
   const acknowledged = (await sending).filter((ack) => ack.status === 202);
-  return { ackedBeforeKill: acknowledged.length, lostAfterKill: missingFrom(file, acknowledged) };
+  return {
+    ackedBeforeKill: acknowledged.length,
+    lostAfterKill: await missingFrom(data, acknowledged),
+  };
 }
 
 function figuresOf(acks: readonly Ack[], syncsMs: readonly number[]) {
@@ -123,8 +128,7 @@ function quantile(values: readonly number[], share: number): number {
 
 async function loaded(o: AckOptions, folder: string) {
   const journal = openJournal(join(folder, "journal.db"));
-  const inboxFile = join(folder, "inbox.db");
-  const inbox = openInbox(inboxFile);
+  const inbox = openInbox(join(folder, "inbox.db"));
   const log = openLog("info", join(folder, "log"));
   const { next, repository } = votingRuns(machineClock);
   const paced = votingModel(o.votes, machineClock);
@@ -153,8 +157,8 @@ async function loaded(o: AckOptions, folder: string) {
   const settings = settingsWith(randomBytes(16).toString("hex"), api.url);
   const woken = { ...runs, wake: () => engine.wake(() => true) };
   const edge = githubEdge(settings, woken, inbox, machineClock, log);
-  const endpoint = { host: "127.0.0.1", port: 0, secrets: settings.secrets, inboxFile };
-  const server = await openEndpoint(endpoint, log, edge.arrived);
+  const endpoint = { host: "127.0.0.1", port: 0, secrets: settings.secrets, folder };
+  const server = await openEndpoint(endpoint, log, { inbox, arrived: edge.arrived });
   const starting = Array.from({ length: o.votes > 0 ? runsAtOnce : 0 }, () => engine.start(next()));
   if (o.votes > 0) await warm.promise;
   const before = { votes, at: performance.now() };

@@ -1,9 +1,11 @@
 // A process that only receives deliveries. It prints its address, then a line for each new one.
 import { fdatasyncSync, openSync, writeSync } from "node:fs";
+import { join } from "node:path";
 import { openEndpoint } from "../../src/endpoint.ts";
 import type { Handler } from "../../src/github/ingress.ts";
 import { openLog } from "../../src/log.ts";
 import { openServer } from "../../src/server.ts";
+import { openInbox } from "../../src/sqlite/inbox.ts";
 
 /** The least that a durable answer takes: no signature, no parsing, no database, no log. */
 function appending(path: string): Handler {
@@ -22,12 +24,18 @@ function appending(path: string): Handler {
   };
 }
 
+function storing(folder: string, secret: string) {
+  const inbox = openInbox(join(folder, "inbox.db"));
+  const log = { ...openLog("silent", null), info: () => console.log("stored") };
+  const settings = { host: "127.0.0.1", port: 0, secrets: [secret], folder };
+  return openEndpoint(settings, log, { inbox, arrived: () => {} });
+}
+
 if (import.meta.main) {
-  const [kind, file = "", secret = ""] = process.argv.slice(2);
-  const settings = { host: "127.0.0.1", port: 0, secrets: [secret], inboxFile: file };
+  const [kind, path = "", secret = ""] = process.argv.slice(2);
   const server = await (kind === "floor"
-    ? openServer(appending(file), settings.host, 0)
-    : openEndpoint(settings, openLog("silent", null), () => console.log("stored")));
+    ? openServer(appending(path), "127.0.0.1", 0)
+    : storing(path, secret));
   console.log(server.url);
   // Never outlives the process that started it.
   process.stdin.resume().on("end", () => process.exit());

@@ -11,7 +11,7 @@ import { isSigned } from "./webhook/signature.ts";
 interface IngressParts {
   /** The webhook secret, and the one before it during a rotation. */
   readonly secrets: readonly string[];
-  readonly inbox: Inbox;
+  readonly inbox: Pick<Inbox, "put">;
   readonly clock: Clock;
   readonly log: Log;
   /** Called after a new delivery is durable. */

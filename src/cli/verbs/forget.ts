@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { many } from "../../core/report/numbers.ts";
 import { readProcess } from "../../settings.ts";
+import { holdsAny, spoolFiles } from "../../spool.ts";
 import { forgetRepository } from "../../sqlite/forget.ts";
 import { textOf } from "../numbers.ts";
 import { Misuse, Refusal, type Verb } from "../verb.ts";
@@ -29,6 +30,12 @@ export const verb: Verb = {
     const [journal, inbox] = [join(data, "journal.db"), join(data, "inbox.db")];
     if (!existsSync(journal) || !existsSync(inbox)) {
       throw new Refusal(`${data} holds no data of the app. Set QUORUM_DATA to its folder.`);
+    }
+    if (spoolFiles(data).some(holdsAny)) {
+      throw new Refusal(
+        "The app runs, or was killed before it had stored its last webhooks. " +
+          "Stop it, or start it with QUORUM_PAUSED=all and stop it again.",
+      );
     }
     const { runs, deliveries } = forgetRepository(journal, inbox, Number(id));
     const deleted = `${many(runs, "run")} and ${many(deliveries, "stored webhook")}`;
