@@ -9,7 +9,7 @@ import { branchOf } from "../../core/run/children/parent.ts";
 import { gateCheckId, gateName } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
 import { deferralOf } from "../../core/run/unit/deferral.ts";
-import { isDraft } from "../../core/run/unit/drafts.ts";
+import { draftsInto, isDraft } from "../../core/run/unit/drafts.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
 import { runsWorkflows } from "../../core/run/unit/verdict.ts";
 import { approversOf } from "../../core/run/unit/approval.ts";
@@ -173,7 +173,9 @@ export async function postGate(
   if (!planUnit) return [];
   const pull = run.units[unit]?.pull;
   // Now a person is really asked, so it is no longer a draft.
-  if (pull && conclusion === "action_required") await github.describe(pull, pullDraft(run, unit));
+  if (pull && conclusion === "action_required" && draftsInto(run, run.branch.name)) {
+    await github.describe(pull, pullDraft(run, unit));
+  }
   await github.check({
     head,
     name: gateName,
