@@ -8,7 +8,7 @@ import { assert } from "../../src/core/kernel.ts";
 import type { Edit } from "../../src/core/patch/edit.ts";
 import { keyOf, type ActionOf } from "../../src/core/run/action.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { parsePath } from "../../src/core/tree.ts";
+import { parsePath, textAt, type Tree } from "../../src/core/tree.ts";
 import type { Agents, Call, Workplace } from "../../src/engine/agent/agents.ts";
 import { isRight, markOn, observation } from "./behaviour.ts";
 import { approvalOf, briefFor, newBriefFor } from "./briefs.ts";
@@ -21,13 +21,22 @@ type Sampling = ActionOf<"sample">;
 export const simulatedAgents = (problem: Problem): Agents => ({
   models: ["simulated"],
   async sample(action, place, call) {
-    return answerOf(problem, action, place.run, await converse(action, place, call));
+    const answer = answerOf(problem, action, place.run, await converse(action, place, call));
+    if (answer.kind !== "code") return answer;
+    return { ...answer, edits: answer.edits.map((edit) => fitted(edit, place.tree)) };
   },
   flag: () => [],
   async observe({ unit, observing }, { run }) {
     return observation(observing, troubleOf(problem, run, unit) === "unsteady");
   },
 });
+
+/** A person's commit on an earlier attempt can bring a file that a split gave to another unit. */
+function fitted(edit: Edit, tree: Tree): Edit {
+  const old = textAt(tree, edit.path);
+  if (edit.kind !== "create" || typeof old !== "string") return edit;
+  return { kind: "replace", path: edit.path, old, new: edit.text };
+}
 
 const unitOf = (run: Run, i: number | null): Unit | null =>
   i === null ? null : (run.plan.units[i] ?? null);
