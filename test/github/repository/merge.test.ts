@@ -6,6 +6,7 @@ import { unruled } from "../../../src/engine/ports.ts";
 import { makeGraph } from "../../../src/github/repository/graph.ts";
 import { makeMerges } from "../../../src/github/repository/merge.ts";
 import { bench, host, R, repo, shaOf, tokensFor } from "../world.ts";
+import { pullFrom } from "./pull.ts";
 
 const [head, onto, merge] = [shaOf("a"), shaOf("b"), shaOf("c")];
 const draft = { head: "quorum/7-abcd.u1-x", base: "main" };
@@ -15,18 +16,7 @@ beforeEach(() => {
 });
 afterEach(() => nock.cleanAll());
 
-const pull = (more: object = {}) => ({
-  number: 3,
-  node_id: "PR_3",
-  state: "open",
-  title: "T",
-  body: "B",
-  draft: false,
-  merged_at: null,
-  head: { ref: draft.head, sha: head, repo: { id: repo.id } },
-  base: { ref: draft.base, sha: onto, repo: { id: repo.id } },
-  ...more,
-});
+const pull = pullFrom(draft.head, draft.base);
 
 function merges() {
   const { api } = bench();

@@ -4,8 +4,9 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { makeGraph } from "../../../src/github/repository/graph.ts";
 import { makePulls } from "../../../src/github/repository/pulls.ts";
 import { bench, host, R, repo, shaOf, tokensFor } from "../world.ts";
+import { pullFrom } from "./pull.ts";
 
-const [head, onto] = [shaOf("a"), shaOf("b")];
+const head = shaOf("a");
 const [unit, line] = ["quorum/7-abcd.u1-x", "quorum/7-abcd"];
 const draft = { head: unit, base: line, title: "T", body: "B", draft: true };
 const exists = { message: "A pull request already exists for octo:x." };
@@ -15,18 +16,7 @@ beforeEach(() => {
 });
 afterEach(() => nock.cleanAll());
 
-const pull = (more: object = {}) => ({
-  number: 3,
-  node_id: "PR_3",
-  state: "open",
-  title: "T",
-  body: "B",
-  draft: false,
-  merged_at: null,
-  head: { ref: draft.head, sha: head, repo: { id: repo.id } },
-  base: { ref: draft.base, sha: onto, repo: { id: repo.id } },
-  ...more,
-});
+const pull = pullFrom(draft.head, draft.base);
 
 function pulls() {
   const { api } = bench();
