@@ -55,7 +55,7 @@ describe("an installation", () => {
     const body = await s.told(issue, "The installation is suspended");
     expect(body).toContain("needs a person");
     expect(body).toContain("`/quorum retry`");
-    expect(asked.at(-1)?.status).toBeLessThan(400);
+    expect(asked.at(-1)?.status).toBeOneOf([200, 201, 304]);
     await s.command("ann", issue, "/quorum retry");
     await done(s, issue);
   });
