@@ -43,7 +43,7 @@ export type Room =
   /** Shared by edges and entries: the package's own files, and outgoing HTTP. */
   | { readonly kind: "package" }
   | { readonly kind: "edge"; readonly name: string }
-  /** A file directly in src, or part of the command line. */
+  /** A file directly in src, or part of the command line or of the Action. */
   | { readonly kind: "entry"; readonly loadsLab: boolean }
   | { readonly kind: "lab" }
   | { readonly kind: "unknown"; readonly name: string };
@@ -53,7 +53,9 @@ export function roomOf(file: string): Room {
   if (file === "src/package.ts" || file === "src/http.ts") return { kind: "package" };
   if (file.startsWith("lab/") || file === "src/forge/forge.ts") return { kind: "lab" };
   const [, first = "", second = "", ...rest] = file.split("/");
-  if (second === "" || first === "cli") return { kind: "entry", loadsLab: file === "src/cli.ts" };
+  if (second === "" || first === "cli" || first === "action") {
+    return { kind: "entry", loadsLab: file === "src/cli.ts" };
+  }
   if (first === "engine") return { kind: "engine" };
   if (first === "core") {
     const floor = floors.findIndex((names) => names.includes(second));
