@@ -88,8 +88,8 @@ export function actorOf(caller: Caller): Actor {
     case "user":
       return { user: caller.user, app: null };
     case "installation": {
-      const { app } = caller.token.installation;
-      return { user: app.bot, app };
+      const { installation, workflow } = caller.token;
+      return { user: installation.app.bot, app: installation.app, ...(workflow && { workflow }) };
     }
     case "app":
     case "nobody":

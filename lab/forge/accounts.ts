@@ -120,8 +120,7 @@ export const newKeys = () =>
     privateKeyEncoding: { type: "pkcs1", format: "pem" },
   });
 
-/** @param publicKey null for an app that acts inside the forge only. */
-export function registerApp(world: World, draft: AppDraft, publicKey: string | null): App {
+function registerApp(world: World, draft: AppDraft, publicKey: string): App {
   const first = [...world.store.users.values()].find((user) => user.type === "User");
   const owner = draft.owner === undefined ? first : userByLogin(world.store, draft.owner);
   if (!owner) throw new Refusal(422, "An app needs an owner: create a user first");

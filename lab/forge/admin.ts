@@ -44,10 +44,12 @@ import {
   type App,
   type Issue,
   type Level,
+  type Permissions,
   type Pull,
   type Repository,
   type User,
 } from "./store.ts";
+import { makeWorkflowToken } from "./workflow-token.ts";
 import { inTurn, type World } from "./world.ts";
 
 interface AdminParts {
@@ -88,6 +90,11 @@ export function makeAdmin(parts: AdminParts) {
       world.store.userTokens.set(text, userOf(login));
       return text;
     },
+    /** A job's `GITHUB_TOKEN`; see makeWorkflowToken(). */
+    createWorkflowToken: async (name: string, permissions: Permissions): Promise<string> =>
+      makeWorkflowToken(world, repositoryOf(name), permissions).text,
+    /** What GitHub does with a workflow's token when its job ends. */
+    revokeToken: async (token: string): Promise<void> => void world.store.tokens.delete(token),
     createRepository: async (draft: RepositoryDraft): Promise<number> =>
       (await addRepository(world, parts.root, draft)).id,
     async createApp(draft: AppDraft): Promise<{ appId: number; privateKeyPem: string }> {

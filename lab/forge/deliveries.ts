@@ -161,7 +161,11 @@ export function makeOutbox(world: () => World, background: Background, faults: F
   };
 }
 
-function payloadOf(world: World, installation: Installation | null, event: Event): JsonObject {
+export function payloadOf(
+  world: World,
+  installation: Installation | null,
+  event: Event,
+): JsonObject {
   const whole = event.name === "ping" || event.name.startsWith("installation");
   return {
     ...(event.action === null ? {} : { action: event.action }),

@@ -2,22 +2,23 @@
 import { mkdirSync } from "node:fs";
 import type { Server } from "node:http";
 import { resolve } from "node:path";
-import { registerApp } from "./accounts.ts";
 import { findRepository, makeAdmin, type Admin } from "./admin.ts";
-import { makeBackground, type Background } from "./background.ts";
+import { makeBackground } from "./background.ts";
 import { makeChecksTab, type ChecksTab } from "./checks-tab.ts";
 import { makeCi, type CiJob, type CiOptions, type CiResult } from "./ci/ci.ts";
 import { makeOutbox } from "./deliveries.ts";
 import type { FaultPlan } from "./faults.ts";
 import { makeKeeper, readStore } from "./keeping.ts";
+import { makeListeners, type Listeners } from "./listeners.ts";
 import { closeReaders } from "./object-reader.ts";
 import { makeRates, type RateLimit } from "./rates.ts";
 import { notFound } from "./refusal.ts";
 import { routes } from "./routes/all.ts";
 import { makeServer, type ApiRecord } from "./server.ts";
-import { makeStore, type User } from "./store.ts";
+import { makeStore } from "./store.ts";
 import type { ApiVersion } from "./versions.ts";
-import { id, type World } from "./world.ts";
+import { actionsApp } from "./workflow-token.ts";
+import type { World } from "./world.ts";
 
 export type { CiJob, CiResult, FaultPlan };
 
@@ -48,14 +49,13 @@ export interface Forge {
   readonly url: string;
   readonly admin: Admin;
   readonly checksTab: ChecksTab;
+  /** Hears every event of every repository. */
+  readonly subscribe: Listeners["subscribe"];
   /** The bare repository on disk. Throws 404 for an unknown `owner/name`. */
   repositoryDir(repository: string): string;
   /** Stops listening; what is in progress is cut off. */
   close(): Promise<void>;
 }
-
-/** The local CI runs workflows, so its check runs have the slug of GitHub Actions. */
-const ciSlug = "github-actions";
 
 /** Starts a forge on the loopback interface. Rejects when the port is taken, or for a kept CI. */
 export async function startForge(options: ForgeOptions): Promise<Forge> {
@@ -78,46 +78,39 @@ export async function startForge(options: ForgeOptions): Promise<Forge> {
   const rates = makeRates(now, options.rateLimit);
   const server = makeServer({ world, outbox, rates, routes, faults, apiVersion, log, kept });
   const url = await listen(server, options.port ?? 0);
-  const bare: World = {
+  const listeners = makeListeners();
+  const actions = actionsApp(store, now());
+  made.world = {
     url,
     store,
     now,
     readLagMs: options.readLagMs ?? 0,
-    emit: (event) => outbox.emit(event),
-    ci: null,
+    emit(event) {
+      outbox.emit(event);
+      listeners.tell(world(), event);
+    },
+    ci: options.ci ? makeCi(world, actions, options.ci, (work) => background.track(work)) : null,
   };
-  made.world = bare;
-  if (options.ci) made.world = { ...bare, ci: ciOf(bare, world, options.ci, background) };
   const settled = (): Promise<void> => background.settled();
   return {
-    url: bare.url,
+    url,
     admin: makeAdmin({ world: made.world, outbox, root, log, settled, kept }),
     checksTab: makeChecksTab(made.world),
+    subscribe: listeners.subscribe,
     repositoryDir(name) {
-      const found = findRepository(bare, name);
+      const found = findRepository(world(), name);
       if (found === null) throw notFound();
       return found.dir;
     },
     close: () =>
       new Promise((closed) => {
         server.close(() => {
-          closeReaders([...bare.store.repositories.values()].map(({ dir }) => dir));
+          closeReaders([...store.repositories.values()].map(({ dir }) => dir));
           closed();
         });
         server.closeAllConnections();
       }),
   };
-}
-
-/** The local CI is an app of its own, so that its suites and check runs are told apart. */
-function ciOf(bare: World, world: () => World, ci: CiOptions, background: Background) {
-  const { store, now } = bare;
-  const owner: User = { id: id(bare), login: "forge", type: "Organization", createdAt: now() };
-  store.users.set(owner.id, owner);
-  const permissions = { checks: "write", contents: "read", metadata: "read" };
-  const hook = { events: [], webhookUrl: null, webhookSecret: "" };
-  const app = registerApp(bare, { slug: ciSlug, permissions, ...hook, owner: "forge" }, null);
-  return makeCi(world, app, ci, (work) => background.track(work));
 }
 
 async function listen(server: Server, port: number): Promise<string> {

@@ -3,6 +3,7 @@ import type { Caller } from "./auth.ts";
 
 /** Source: GitHub docs, "Rate limits for the REST API". */
 const perHour = { nobody: 60, user: 5000, installation: 15_000, app: 15_000 } as const;
+const perHourOfWorkflows = 1000;
 const hourMs = 3_600_000;
 
 export interface Rate {
@@ -54,7 +55,8 @@ export function makeRates(now: () => number, limit?: RateLimit): Rates {
   };
   const look = (caller: Caller): Rate => {
     const { start, used } = windowOf(caller);
-    const most = limit?.requests ?? perHour[caller.kind];
+    const isWorkflow = caller.kind === "installation" && caller.token.workflow;
+    const most = limit?.requests ?? (isWorkflow ? perHourOfWorkflows : perHour[caller.kind]);
     const reset = Math.ceil((start + windowMs) / 1000);
     return { limit: most, used, remaining: Math.max(most - used, 0), reset };
   };

@@ -53,12 +53,16 @@ export interface Token {
   /** Null: every repository of the installation. */
   readonly repositories: ReadonlySet<Repository> | null;
   readonly expiresAt: number;
+  /** It is the token of a workflow's job. */
+  readonly workflow?: true;
 }
 
 /** Who acts: a person, or an app as its bot. */
 export interface Actor {
   readonly user: User;
   readonly app: App | null;
+  /** Acts with the token of a workflow's job. */
+  readonly workflow?: true;
 }
 
 export interface Label {
