@@ -1,0 +1,39 @@
+name: Quorum
+description: Turns a labelled issue into voted, verified pull requests.
+branding:
+  icon: check-circle
+  color: green
+inputs:
+  model-key:
+    description: Key of the model server. Pass it from a secret.
+    required: false
+  model:
+    description: Names of the models, separated by commas.
+    required: false
+  base-url:
+    description: Address of a server that implements OpenAI's chat completions, with its version path.
+    required: false
+  github-token:
+    description: The workflow's token. It saves the journal, and without an App does all other work.
+    required: false
+    default: ${{ github.token }}
+  app-id:
+    description: ID of a GitHub App to act as, so that CI starts without approval. Needs private-key.
+    required: false
+  private-key:
+    description: Private key of that App. Pass it from a secret.
+    required: false
+  minutes:
+    description: Minutes after which the job saves its work, starts the next job and ends.
+    required: false
+    default: "330"
+  book:
+    description: Path of an answer book to use instead of a model.
+    required: false
+  self-test:
+    description: If true, only checks that the sandbox works on this runner. Needs no key.
+    required: false
+    default: "false"
+runs:
+  using: node24
+  main: bin/action.js

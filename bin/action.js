@@ -1,0 +1,23 @@
+// The GitHub Action's entry: runs the source in an installed checkout, or a release tag's bundle.
+import { existsSync } from "node:fs";
+
+const own = (path) => new URL(`../${path}`, import.meta.url);
+
+function entry() {
+  if (existsSync(own("bundle/src/action.js"))) return own("bundle/src/action.js");
+  return existsSync(own("node_modules")) ? own("src/action.ts") : null;
+}
+
+const found = entry();
+if (found === null) {
+  console.log(
+    "::error::This version of Quorum is source code only and cannot run as an action. " +
+      "In the workflow's `uses:` line, pin a release tag or that tag's commit after the @.",
+  );
+  process.exitCode = 1;
+} else {
+  const { runAction } = await import(found.href);
+  const code = await runAction(process.env);
+  // A cancelled job must not wait for open connections, but its last lines must reach the log.
+  process.stdout.write("", () => process.exit(code));
+}

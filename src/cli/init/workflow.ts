@@ -1,0 +1,123 @@
+// The workflow file that runs Quorum as a GitHub Action, as a pure function of its options.
+import { defaultLabels, type Labels } from "../../github/webhook/outcome.ts";
+
+export const workflowPath = ".github/workflows/quorum.yml";
+
+/** The repository secrets that the workflow reads. */
+export const secretNames = {
+  modelKey: "OPENAI_API_KEY",
+  appId: "QUORUM_APP_ID",
+  privateKey: "QUORUM_PRIVATE_KEY",
+} as const;
+
+/** Every text must pass `isWritable`. */
+export interface WorkflowOptions {
+  /** The value of `uses:`, such as `octo/quorum@v0.1.0`. */
+  readonly action: string;
+  readonly labels?: Labels;
+  /** Whether CI other than GitHub Actions reports on the repository's commits. */
+  readonly hasOtherCi?: boolean;
+  /** Whether Quorum acts as a GitHub App instead of with the workflow's token. */
+  readonly usesApp?: boolean;
+  /** More inputs of the action, such as `model`. */
+  readonly inputs?: Readonly<Record<string, string>>;
+  /** More variables, such as QUORUM_DAY_USD. */
+  readonly env?: Readonly<Record<string, string>>;
+}
+
+/** False for text that no quoting protects: GitHub evaluates `${{` anywhere in the file. */
+export const isWritable = (text: string): boolean =>
+  !/\$\{\{|[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\ufeff\ufffe\uffff]/u.test(text);
+
+/**
+ * The concurrency group has no `queue: max`. Each job reads all that happened since the last one,
+ * so one pending job is enough, and a longer queue would only start runners with nothing to do.
+ */
+export function renderWorkflow(options: WorkflowOptions): string {
+  const { action, labels = defaultLabels, hasOtherCi = false, usesApp = false } = options;
+  const inputs = [
+    `model-key: ${secret(secretNames.modelKey)}`,
+    ...(usesApp ? appInputs : []),
+    ...quotedPairs(options.inputs ?? {}),
+  ];
+  const env = quotedPairs({
+    ...(labels.plan !== defaultLabels.plan && { QUORUM_LABEL: labels.plan }),
+    ...(labels.auto !== defaultLabels.auto && { QUORUM_LABEL_AUTO: labels.auto }),
+    ...options.env,
+  });
+  const lines = [
+    "name: Quorum",
+    "on:",
+    ...indented(2, [...triggers, ...(hasOtherCi ? otherCiTriggers : [])]),
+    `permissions: { ${(usesApp ? journalPermissions : allPermissions).join(", ")} }`,
+    "jobs:",
+    "  quorum:",
+    "    if: >-",
+    ...indented(6, conditions(labels, hasOtherCi).join(" ||\n").split("\n")),
+    "    runs-on: ubuntu-24.04",
+    "    concurrency: quorum",
+    "    steps:",
+    `      - uses: ${action}`,
+    "        with:",
+    ...indented(10, inputs),
+    ...(env.length > 0 ? ["        env:", ...indented(10, env)] : []),
+  ];
+  return `${lines.join("\n")}\n`;
+}
+
+const triggers = [
+  "issues: { types: [labeled, unlabeled, closed] }",
+  "issue_comment: { types: [created] }",
+  'workflow_run: { workflows: ["**"], types: [completed], branches: ["quorum/**"] }',
+  "repository_dispatch: { types: [quorum] }",
+  'schedule: [{ cron: "23 */6 * * *" }]',
+  "workflow_dispatch:",
+];
+
+/** These have no branch filter; `conditions` has it. */
+const otherCiTriggers = ["check_suite: { types: [completed] }", "status:"];
+
+const journalPermissions = ["contents: write"];
+const allPermissions = [
+  ...journalPermissions,
+  "issues: write",
+  "pull-requests: write",
+  "checks: write",
+  "statuses: read",
+  "actions: read",
+];
+
+/** Any of these starts a runner. They only save minutes: the job checks each event itself. */
+function conditions(labels: Labels, hasOtherCi: boolean): readonly string[] {
+  const names = [labels.plan, labels.auto].map((name) => `'${name.replaceAll("'", "''")}'`);
+  return [
+    ...(hasOtherCi ? otherCiConditions : ["!github.event.issue"]),
+    // Not startsWith: a command may follow empty lines and spaces.
+    "contains(github.event.comment.body, '/quorum') && github.event.sender.type != 'Bot'",
+    names.map((name) => `github.event.label.name == ${name}`).join(" || "),
+    ...names.map(
+      (name) =>
+        `github.event.action == 'closed' && contains(github.event.issue.labels.*.name, ${name})`,
+    ),
+  ];
+}
+
+const otherCiConditions = [
+  "!github.event.issue && !github.event.check_suite && github.event_name != 'status'",
+  "startsWith(github.event.check_suite.head_branch, 'quorum/')",
+  "contains(join(github.event.branches.*.name), 'quorum/') && github.event.state != 'pending'",
+];
+
+const secret = (name: string): string => `\${{ secrets.${name} }}`;
+
+const appInputs = [
+  `app-id: ${secret(secretNames.appId)}`,
+  `private-key: ${secret(secretNames.privateKey)}`,
+];
+
+/** A JSON string is a double-quoted YAML scalar. */
+const quotedPairs = (values: Readonly<Record<string, string>>): readonly string[] =>
+  Object.entries(values).map(([name, value]) => `${name}: ${JSON.stringify(value)}`);
+
+const indented = (spaces: number, lines: readonly string[]): readonly string[] =>
+  lines.map((line) => " ".repeat(spaces) + line);

@@ -1,0 +1,53 @@
+// The rendered workflow: short, valid YAML for any label, and in step with the action and the App.
+import { readFileSync } from "node:fs";
+import * as fc from "fast-check";
+import { expect, it } from "vitest";
+import { parse } from "yaml";
+import { isWritable, renderWorkflow } from "../../../src/cli/init/workflow.ts";
+import { secretNames, workflowPath } from "../../../src/cli/init/workflow.ts";
+import type { WorkflowOptions } from "../../../src/cli/init/workflow.ts";
+import { permissions } from "../../../src/github/api/tokens.ts";
+
+const action = "octo/quorum@v1.2.3";
+const parsed = (options: Partial<WorkflowOptions> = {}) =>
+  parse(renderWorkflow({ action, ...options }));
+
+it("has at most 25 lines, also with an App", () => {
+  expect(workflowPath).toMatch(/^\.github\/workflows\//);
+  for (const usesApp of [false, true]) {
+    expect(renderWorkflow({ action, usesApp }).match(/\n/g)?.length).toBeLessThanOrEqual(25);
+  }
+});
+
+it("asks for exactly the permissions that the App's tokens have", () => {
+  const needed = Object.values(permissions)
+    .flatMap((phase) => Object.entries(phase))
+    .filter(([name]) => name !== "metadata")
+    .toSorted(([, a], [, b]) => a.localeCompare(b))
+    .map(([name, level]) => [name.replace("_", "-"), level]);
+  expect(parsed().permissions).toEqual(Object.fromEntries(needed));
+  expect(parsed({ usesApp: true }).permissions).toEqual({ contents: "write" });
+});
+
+it("passes only inputs that the action has", () => {
+  const given = parsed({ usesApp: true }).jobs.quorum.steps[0].with;
+  const { inputs } = parse(readFileSync("action.yml", "utf8"));
+  expect(Object.keys(inputs)).toEqual(expect.arrayContaining(Object.keys(given)));
+  expect(Object.values(given)).toEqual(
+    Object.values(secretNames).map((name) => `\${{ secrets.${name} }}`),
+  );
+});
+
+it("carries any writable label unchanged into the variable and the condition", () => {
+  const pieces = fc.constantFrom("'", '"', "\\", " #", ": ", "}}", "$", "{", "|", "\n", "\u0085");
+  const unit = fc.oneof(pieces, fc.string({ unit: "binary", maxLength: 2 }));
+  fc.assert(
+    fc.property(fc.string({ unit, minLength: 1 }).filter(isWritable), (plan) => {
+      const job = parsed({ labels: { plan, auto: "quorum:auto" } }).jobs.quorum;
+      expect(job.steps[0].env).toEqual({ QUORUM_LABEL: plan });
+      const literal = /label\.name == '((?:[^']|'')*)' \|\| github/.exec(job.if)?.[1];
+      expect(literal?.replaceAll("''", "'")).toBe(plan);
+      expect(job.if).not.toContain("${{");
+    }),
+  );
+});
