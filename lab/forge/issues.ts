@@ -98,6 +98,7 @@ export async function editIssue(scene: Scene, issue: Issue, edit: IssueEdit): Pr
   };
   if (title !== issue.title)
     note(scene, issue, "renamed", { rename: { from: issue.title, to: title } });
+  if (body !== issue.body) issue.editedAt = scene.world.now();
   issue.title = title;
   issue.body = body;
   issue.updatedAt = scene.world.now();

@@ -8,7 +8,7 @@ import type { Rates } from "./rates.ts";
 import { Refusal, notFound, refusalBody } from "./refusal.ts";
 import { spoil, tagged, write } from "./respond.ts";
 import type { Answer, Route } from "./route.ts";
-import { asApiCredentials, isUploadPack } from "./routes/upload-pack.ts";
+import { asApiCredentials, isGitPath } from "./routes/smart-http.ts";
 import type { Permissions } from "./store.ts";
 import { inVersion, versionOf, type ApiVersion } from "./versions.ts";
 import type { World } from "./world.ts";
@@ -81,7 +81,7 @@ async function serve(
   try {
     const version = parts.apiVersion ?? versionOf(named);
     const { headers } = request;
-    const isGit = isUploadPack(path);
+    const isGit = isGitPath(path);
     const credentials = isGit ? asApiCredentials(headers.authorization) : headers.authorization;
     caller = callerOf(store, credentials, now());
     if (!isGit)
@@ -154,7 +154,7 @@ async function run(parts: ServerParts, asked: Asked): Promise<Answer> {
     const params = Object.fromEntries(
       route.names.map((name, index) => [name, decode(found[index + 1] ?? "")]),
     );
-    const body = isUploadPack(path) ? asked.body : parseJson(asked.body);
+    const body = isGitPath(path) ? asked.body : parseJson(asked.body);
     const { world, outbox, rates } = parts;
     const query = url.searchParams;
     const from = { caller, path, params, query, headers: asked.headers, body, demanding };

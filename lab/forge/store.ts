@@ -97,6 +97,8 @@ export interface Issue {
   closedBy: User | null;
   readonly createdAt: number;
   updatedAt: number;
+  /** When its body was last edited. */
+  editedAt?: number;
   pull: Pull | null;
   /** The issue that this one is a sub-issue of. */
   parent: Issue | null;

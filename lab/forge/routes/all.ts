@@ -1,8 +1,10 @@
 // Every route of the forge, the most literal first so that `{path}` takes only what is left.
 import type { Route } from "../route.ts";
 import { actionsRoutes } from "./actions.ts";
+import { activityRoutes } from "./activity.ts";
 import { appRoutes } from "./apps.ts";
 import { checksRoutes } from "./checks.ts";
+import { dispatchRoutes } from "./dispatches.ts";
 import { gitRoutes } from "./git.ts";
 import { graphqlRoutes } from "./graphql.ts";
 import { issuesRoutes } from "./issues.ts";
@@ -24,6 +26,8 @@ export const routes: readonly Route[] = [
   ...gitRoutes,
   ...refRoutes,
   ...issuesRoutes,
+  ...activityRoutes,
+  ...dispatchRoutes,
   ...subIssuesRoutes,
   ...pullsRoutes,
   ...checksRoutes,

@@ -10,7 +10,7 @@ import { answer, reading, writing, type Route } from "../route.ts";
 import type { Repository } from "../store.ts";
 import { listTree, type TreeChange } from "../trees.ts";
 import { nodeId, repositoryUrl, type World } from "../world.ts";
-import { uploadPackRoutes } from "./upload-pack.ts";
+import { smartHttpRoutes } from "./smart-http.ts";
 
 const encoding = z.enum(["utf-8", "base64"]).default("utf-8");
 const modes = z.enum(["100644", "100755", "040000", "160000", "120000"]);
@@ -161,5 +161,5 @@ export const gitRoutes: readonly Route[] = [
   ...blobRoutes,
   ...treeRoutes,
   ...commitRoutes,
-  ...uploadPackRoutes,
+  ...smartHttpRoutes,
 ];

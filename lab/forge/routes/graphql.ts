@@ -11,7 +11,7 @@ import { answer, open, type Answer, type Request, type Route } from "../route.ts
 import { methodsOf, rulesOn, unmet } from "../rules.ts";
 import { repositoryOnceNamed } from "../moving.ts";
 import { repositoryByName, type Pull, type Repository } from "../store.ts";
-import { inTurn, nodeId } from "../world.ts";
+import { inTurn, isoOrNull, nodeId } from "../world.ts";
 
 const shape = z.object({
   query: z.string(),
@@ -95,9 +95,16 @@ async function mergeState(repository: Repository, { variables }: Asked): Promise
   };
 }
 
+async function lastEdit(repository: Repository, { variables }: Asked): Promise<JsonObject> {
+  const issue = repository.issues.get(Number(variables["number"]));
+  if (!issue || issue.pull) throw new Refusal(404, "Could not resolve to an Issue.");
+  return { issue: { lastEditedAt: isoOrNull(issue.editedAt ?? null) } };
+}
+
 const operations: Readonly<Record<string, Operation>> = {
   refUpdateRule: query(reads("contents"), protection),
   isInMergeQueue: query(reads("pull_requests"), mergeState),
+  lastEditedAt: query(reads("issues"), lastEdit),
   ...mutation("markPullRequestReadyForReview", markReady),
   ...mutation("enqueuePullRequest", (scene, pull, { variables }) =>
     enqueue(scene, pull, variables["head"]),

@@ -1,6 +1,6 @@
 // Everything that passes between a client and a forge, held against GitHub's own description.
 import type { Forge } from "../../../lab/forge/forge.ts";
-import { isUploadPack } from "../../../lab/forge/routes/upload-pack.ts";
+import { isGitPath } from "../../../lab/forge/routes/smart-http.ts";
 import { validateWebhook, validatingFetch } from "./validate.ts";
 
 export interface Contract {
@@ -19,7 +19,7 @@ export function makeContract(): Contract {
   return {
     // Git's protocol is not in the description; on the forge, git itself answers it.
     fetch: (input, init) =>
-      isUploadPack(new URL(input instanceof Request ? input.url : input).pathname)
+      isGitPath(new URL(input instanceof Request ? input.url : input).pathname)
         ? globalThis.fetch(input, init)
         : validating(input, init),
     problems(forge) {

@@ -1,0 +1,56 @@
+// Git's smart HTTP protocol, answered by git itself. It is outside the API's quota.
+import { checkAccess, reads, writes, type Demand } from "../access.ts";
+import { gitRun } from "../git.ts";
+import { repositoryOnceNamed } from "../moving.ts";
+import { badCredentials, notFound, Refusal } from "../refusal.ts";
+import { open, type Route } from "../route.ts";
+import { repositoryByName } from "../store.ts";
+import { inTurn } from "../world.ts";
+
+export const isGitPath = (path: string): boolean =>
+  /\.git\/git-(?:upload|receive)-pack$/.test(path);
+
+/**
+ * Git takes a token only as a password. Throws 401 for any other credentials.
+ * Source: GitHub docs, "Authenticating as a GitHub App installation".
+ * @returns the header with which the API would take the same token.
+ */
+export function asApiCredentials(authorization: string | undefined): string {
+  const encoded = /^basic (\S+)$/i.exec(authorization ?? "")?.[1] ?? "";
+  const token = /^[^:]+:(\S+)$/.exec(Buffer.from(encoded, "base64").toString())?.[1];
+  if (token === undefined) throw badCredentials();
+  return `token ${token}`;
+}
+
+/** Git reports its errors, and the refs that it did not move, inside the response. */
+const service = (name: string, demand: Demand, settings: readonly string[]): Route =>
+  open(`POST /{owner}/{repo}.git/git-${name}`, async (request) => {
+    const { world, caller, params, headers, body } = request;
+    const { owner = "", repo = "" } = params;
+    // A former name keeps working. Source: GitHub docs, "Renaming a repository".
+    const repository =
+      repositoryByName(world.store, owner, repo) ?? repositoryOnceNamed(world.store, owner, repo);
+    if (repository === null) throw notFound();
+    request.demanding(demand);
+    checkAccess(caller, repository, demand);
+    const isRequest = headers["content-type"] === `application/x-git-${name}-request`;
+    if (!isRequest || !(body instanceof Buffer)) throw new Refusal(415, "Unsupported Media Type");
+    const args = [...settings.flatMap((one) => ["-c", one]), name, "--stateless-rpc", "."];
+    const env = { GIT_PROTOCOL: String(headers["git-protocol"] ?? "") };
+    const run = () => gitRun(repository.dir, args, { input: body, env });
+    const { out } = await (demand.level === "write" ? inTurn(repository, run) : run());
+    const type = { "content-type": `application/x-git-${name}-result` };
+    return { status: 200, bytes: out, headers: type };
+  });
+
+/** Here, branches and tags move only through the API, which applies rules and sends webhooks. */
+const hidden = ["heads", "tags", "pull"].map((one) => `receive.hideRefs=refs/${one}`);
+
+export const smartHttpRoutes: readonly Route[] = [
+  service("upload-pack", reads("contents"), ["uploadpack.allowFilter=true"]),
+  service("receive-pack", writes("contents"), [
+    ...hidden,
+    "receive.fsckObjects=true",
+    "receive.autogc=false",
+  ]),
+];
