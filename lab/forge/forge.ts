@@ -51,6 +51,8 @@ export interface Forge {
   readonly checksTab: ChecksTab;
   /** Hears every event of every repository. */
   readonly subscribe: Listeners["subscribe"];
+  /** For parts of the forge that are started separately, such as the runner of workflows. */
+  readonly world: World;
   /** The bare repository on disk. Throws 404 for an unknown `owner/name`. */
   repositoryDir(repository: string): string;
   /** Stops listening; what is in progress is cut off. */
@@ -97,6 +99,7 @@ export async function startForge(options: ForgeOptions): Promise<Forge> {
     admin: makeAdmin({ world: made.world, outbox, root, log, settled, kept }),
     checksTab: makeChecksTab(made.world),
     subscribe: listeners.subscribe,
+    world: made.world,
     repositoryDir(name) {
       const found = findRepository(world(), name);
       if (found === null) throw notFound();

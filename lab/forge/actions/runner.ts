@@ -1,0 +1,128 @@
+// GitHub Actions for the forge: runs the workflows that use a local action, as real processes.
+// It never runs a `run:` step or code of the repository; the forge's CI does that, in a sandbox.
+import { findRepository } from "../admin.ts";
+import { makeBackground } from "../background.ts";
+import { payloadOf } from "../deliveries.ts";
+import type { Forge } from "../forge.ts";
+import type { Emitted } from "../listeners.ts";
+import { readBlob } from "../objects.ts";
+import { readBranch } from "../refs.ts";
+import { notFound } from "../refusal.ts";
+import type { Repository } from "../store.ts";
+import { listTree } from "../trees.ts";
+import { id, type World } from "../world.ts";
+import { makeAttempt, type AttemptParts, type Job } from "./attempt.ts";
+import { makeGroups } from "./concurrency.ts";
+import type { Attempt } from "./context.ts";
+import { githubGraceMs } from "./process.ts";
+import { canStart, isWanted } from "./triggers.ts";
+import { readWorkflow, type Workflow } from "./workflow.ts";
+
+interface RunnerOptions extends Partial<Pick<AttemptParts, "env" | "graceMs" | "printed">> {
+  readonly resolve: AttemptParts["resolve"];
+  /** Called when a job starts and when it ends. */
+  readonly changed?: (job: Job) => void;
+  /** Called with a workflow file that uses the action but cannot be run. */
+  readonly invalid: (path: string, problem: string) => void;
+}
+
+interface Runner {
+  /** Oldest first; each attempt is a job of its own. */
+  readonly jobs: readonly Job[];
+  setSecret(repository: string, name: string, value: string): void;
+  /** The schedule's time has come, or the owner presses "Run workflow". */
+  fire(repository: string, name: "schedule" | "workflow_dispatch"): void;
+  /** Like "Re-run jobs": the same event and workflow file once more. */
+  rerun(job: Job): void;
+  /** Resolves when no job, CI job or webhook is in progress. */
+  settled(): Promise<void>;
+  /** Starts no more jobs and kills those that run. */
+  close(): Promise<void>;
+}
+
+export function openRunner(forge: Forge, options: RunnerOptions): Runner {
+  const { world } = forge;
+  const jobs: Job[] = [];
+  const secrets = new Map<string, Readonly<Record<string, string>>>();
+  const background = makeBackground();
+  const { resolve, env = {}, graceMs = githubGraceMs, printed = () => {} } = options;
+  const parts = { forge, resolve, env, graceMs, printed, groups: makeGroups() };
+  let isOpen = true;
+  const start = (run: Attempt): void => {
+    const { job, perform } = makeAttempt(run, {
+      ...parts,
+      secrets: () => secrets.get(run.event.repository) ?? {},
+      changed: async (one) => options.changed?.(one),
+    });
+    jobs.push(job);
+    background.track(perform());
+  };
+  /** Events start their runs in order. */
+  let last = Promise.resolve();
+  const hear = (event: Emitted): void => {
+    if (!canStart(event)) return;
+    const next = async (): Promise<void> => {
+      const { sha, workflows } = await workflowsOf(repositoryOf(world, event.repository), options);
+      for (const workflow of workflows.filter(({ on }) => isOpen && isWanted(on, event))) {
+        const number = (jobs.findLast((one) => isSame(one, event, workflow))?.number ?? 0) + 1;
+        start({ id: id(world), number, attempt: 1, event, workflow, sha });
+      }
+    };
+    background.track((last = last.then(next, next)));
+  };
+  const unsubscribe = forge.subscribe(hear);
+  return {
+    jobs,
+    setSecret(repository, name, value) {
+      secrets.set(repository, { ...secrets.get(repository), [name.toUpperCase()]: value });
+    },
+    fire: (repository, name) => hear(eventOf(world, repository, name)),
+    rerun: (job) => start({ ...job, attempt: jobs.filter((one) => one.id === job.id).length + 1 }),
+    async settled() {
+      for (let before = null; before !== last;) {
+        before = last;
+        await background.settled();
+        await forge.admin.settled();
+      }
+    },
+    async close() {
+      isOpen = false;
+      unsubscribe();
+      for (const job of jobs) job.kill();
+      await background.settled();
+    },
+  };
+}
+
+const isSame = (job: Job, { repository }: Emitted, { path }: Workflow): boolean =>
+  job.attempt === 1 && job.event.repository === repository && job.workflow.path === path;
+
+function repositoryOf(world: World, name: string): Repository {
+  const found = findRepository(world, name);
+  if (found === null) throw notFound();
+  return found;
+}
+
+function eventOf(world: World, fullName: string, name: string): Emitted {
+  const repository = repositoryOf(world, fullName);
+  const actor = { user: repository.owner, app: null };
+  const event = { name, action: null, repository, actor, payload: {}, only: null };
+  const payload = payloadOf(world, null, event);
+  return { name, repository: fullName, payload, byWorkflowToken: false };
+}
+
+/** The valid workflows on the default branch that use a local action. */
+async function workflowsOf({ dir, defaultBranch }: Repository, options: RunnerOptions) {
+  const sha = await readBranch(dir, defaultBranch);
+  const entries = sha === null ? null : await listTree(dir, sha, false, ".github/workflows");
+  const workflows: Workflow[] = [];
+  for (const entry of (entries ?? []).filter((one) => /\.ya?ml$/.test(one.path))) {
+    const text = (await readBlob(dir, entry.sha))?.toString("utf8") ?? "";
+    const used = [...text.matchAll(/\buses: *["']?([^\s"',}]+)/g)];
+    if (!used.some(([, uses = ""]) => options.resolve(uses) !== null)) continue;
+    const read = readWorkflow(entry.path, text);
+    if (read.ok) workflows.push(read.value);
+    else options.invalid(entry.path, read.error);
+  }
+  return { sha: sha ?? "", workflows };
+}

@@ -1,0 +1,40 @@
+// Which events start a workflow. Source: GitHub docs, "Events that trigger workflows".
+import { z } from "zod";
+import { matches } from "../ci/glob.ts";
+import type { Emitted } from "../listeners.ts";
+import type { Triggers } from "./workflow.ts";
+
+const dispatches = ["repository_dispatch", "workflow_dispatch"];
+/** For these, GitHub takes the workflow file from the default branch. */
+const known = [
+  ...dispatches,
+  ..."issues issue_comment workflow_run check_suite status schedule".split(" "),
+];
+
+const payloadSchema = z.object({
+  action: z.string().default(""),
+  workflow_run: z.object({ name: z.string(), head_branch: z.string().nullable() }).optional(),
+  check_suite: z.object({ app: z.object({ slug: z.string() }) }).optional(),
+});
+
+/** Whether any workflow could be started by this. */
+export function canStart({ name, payload, byWorkflowToken }: Emitted): boolean {
+  if (!known.includes(name) || (byWorkflowToken && !dispatches.includes(name))) return false;
+  const { action, check_suite: suite } = payloadSchema.parse(payload);
+  return name !== "check_suite" || (action === "completed" && suite?.app.slug !== "github-actions");
+}
+
+/** Whether it passes a workflow's `on:`. */
+export function isWanted(on: Triggers, { name, payload }: Emitted): boolean {
+  const filter = on[name];
+  if (filter === undefined) return false;
+  const { action, workflow_run: run } = payloadSchema.parse(payload);
+  if (filter?.types && !filter.types.includes(action)) return false;
+  if (run === undefined) return true;
+  const branch = run.head_branch ?? "";
+  return (
+    matches(filter?.workflows ?? [], run.name) &&
+    matches(filter?.branches ?? ["**"], branch) &&
+    !matches(filter?.["branches-ignore"] ?? [], branch)
+  );
+}
