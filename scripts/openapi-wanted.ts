@@ -129,5 +129,6 @@ export const events: readonly string[] = [
   "check-suite-requested",
   "check-suite-rerequested",
   "check-suite-completed",
+  "workflow-run-completed",
   "merge-group-checks-requested",
 ];

@@ -1,11 +1,12 @@
 // Check runs and suites: one suite per app and push, its conclusion the worst of its runs.
 import { checkRunEvent, suiteEvent, type Scene } from "./events.ts";
-import { runsOf } from "./present/check.ts";
+import { runsOf, worstOf } from "./present/check.ts";
 import { Refusal, unprocessable } from "./refusal.ts";
 import type { App, Button, CheckOutput, CheckRun, Conclusion, Suite } from "./store.ts";
 import { id } from "./world.ts";
 
 export interface CheckEdit {
+  readonly isJob?: true;
   readonly name?: string | undefined;
   readonly externalId?: string | undefined;
   readonly detailsUrl?: string | undefined;
@@ -40,7 +41,7 @@ export function addSuite(
   return suite;
 }
 
-/** The app's suite for a commit, made when there is none. */
+/** The app's first suite on a commit, or a new one. For Actions, it can be any workflow's. */
 export function suiteFor(scene: Scene, app: App, sha: string): Suite {
   for (const suite of scene.repository.suites.values()) {
     if (suite.app === app && suite.headSha === sha) return suite;
@@ -58,6 +59,7 @@ export async function addRun(
   const run: CheckRun = {
     id: id(scene.world),
     suite,
+    isJob: edit.isJob ?? false,
     name,
     externalId: "",
     detailsUrl: null,
@@ -109,16 +111,6 @@ function apply(scene: Scene, run: CheckRun, edit: CheckEdit): void {
   run.output = { ...run.output, ...edit.output, annotations };
 }
 
-const worstFirst: readonly Conclusion[] = [
-  "failure",
-  "timed_out",
-  "action_required",
-  "cancelled",
-  "success",
-  "neutral",
-  "skipped",
-];
-
 /** A suite is completed when all of its runs are, and tells so once. */
 async function rollUp(scene: Scene, suite: Suite): Promise<void> {
   const runs = runsOf(scene.repository, suite);
@@ -129,8 +121,7 @@ async function rollUp(scene: Scene, suite: Suite): Promise<void> {
     suite.conclusion = null;
     return;
   }
-  const conclusions = runs.map((run) => run.conclusion);
   suite.status = "completed";
-  suite.conclusion = worstFirst.find((one) => conclusions.includes(one)) ?? null;
+  suite.conclusion = worstOf(runs);
   if (before !== "completed") await suiteEvent(scene, suite, "completed");
 }

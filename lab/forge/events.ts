@@ -74,7 +74,7 @@ export async function pullEvent(
   const { world, repository } = scene;
   const shown = await presentPull(world, repository, pull);
   send(scene, "pull_request", action, { number: pull.issue.number, pull_request: shown, ...more });
-  await world.ci?.pullChanged(repository, pull.issue.number, action);
+  await world.ci?.pullChanged(repository, pull.issue.number, action, scene.actor);
 }
 
 export function reviewEvent(

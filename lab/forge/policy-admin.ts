@@ -2,15 +2,16 @@
 import type { Scene } from "./events.ts";
 import type { Policy } from "./policy.ts";
 import { advance, dequeue, enqueue } from "./queue.ts";
-import type { Pull } from "./store.ts";
+import { Refusal } from "./refusal.ts";
+import { allows, levelOf, type Pull } from "./store.ts";
 
 type InRepository = <T>(
   name: string,
-  as: null,
+  as: string | null,
   job: (scene: Scene) => Promise<T> | T,
 ) => Promise<T>;
 
-/** All of it is done as the repository's owner. */
+/** What names nobody is done as the repository's owner. */
 export function policyOf(act: InRepository, pullOf: (scene: Scene, number: number) => Pull) {
   const onPull =
     <T>(job: (scene: Scene, pull: Pull) => Promise<T> | T) =>
@@ -19,6 +20,21 @@ export function policyOf(act: InRepository, pullOf: (scene: Scene, number: numbe
   return {
     setPolicy: (name: string, policy: Policy): Promise<void> =>
       act(name, null, ({ repository }) => void (repository.policy = policy)),
+    /** The setting "Allow GitHub Actions to create and approve pull requests"; off at first. */
+    allowActionsPulls: (name: string, isAllowed = true): Promise<void> =>
+      act(name, null, ({ repository }) => void (repository.actionsMayOpenPulls = isAllowed)),
+    /**
+     * Selects "Approve workflows to run" on a pull request. Throws 403 without write access.
+     * @returns how many workflow runs that started.
+     */
+    approveWorkflows: (name: string, as: string, number: number): Promise<number> =>
+      act(name, as, async (scene) => {
+        const { world, repository, actor } = scene;
+        if (!allows(levelOf(repository, actor.user), "write")) {
+          throw new Refusal(403, "Approving workflow runs needs write access.");
+        }
+        return (await world.ci?.approve(repository, pullOf(scene, number))) ?? 0;
+      }),
     /** Opens or resolves a conversation, or records deployments. No webhook tells of it. */
     amendPull: (name: string, number: number, change: Pick<Pull, "unresolved" | "deployed">) =>
       onPull((_, pull) => void Object.assign(pull, change))(name, number),

@@ -5,7 +5,7 @@ import { pullEvent, reviewEvent, type Scene } from "./events.ts";
 import { addIssue, checkBody, closeIssue, reopenIssue } from "./issues.ts";
 import { ownersOf } from "./owners.ts";
 import { readBranch, seenRef } from "./refs.ts";
-import { invalid, unprocessable } from "./refusal.ts";
+import { invalid, Refusal, unprocessable } from "./refusal.ts";
 import { same, type Pull, type Repository, type Review } from "./store.ts";
 import { id } from "./world.ts";
 
@@ -50,6 +50,10 @@ export async function openPull(scene: Scene, draft: PullDraft): Promise<Pull> {
     const message = `A pull request already exists for ${label}.`;
     throw invalid("PullRequest", "head", "custom", message);
   }
+  // Last, so that no client can rely on an invalid request to find out the setting.
+  if (isBarred(scene)) {
+    throw new Refusal(403, "GitHub Actions is not permitted to create or approve pull requests.");
+  }
   const issue = addIssue(scene, draft.title, draft.body);
   const pull: Pull = {
     id: id(world),
@@ -69,6 +73,9 @@ export async function openPull(scene: Scene, draft: PullDraft): Promise<Pull> {
   await pullEvent(scene, pull, "opened");
   return pull;
 }
+
+const isBarred = ({ actor, repository }: Scene): boolean =>
+  actor.workflow === true && repository.actionsMayOpenPulls !== true;
 
 /** A branch that was created moments ago is not known here yet. */
 async function ends(
@@ -163,6 +170,9 @@ export function addReview(
   if (actor.user === pull.issue.author.user && event !== "COMMENT") {
     const act = event === "APPROVE" ? "approve" : "request changes on";
     throw unprocessable(`Can not ${act} your own pull request`);
+  }
+  if (event === "APPROVE" && isBarred(scene)) {
+    throw unprocessable("GitHub Actions is not permitted to approve pull requests.");
   }
   if (event !== "APPROVE" && body.trim() === "") {
     throw unprocessable(`A review that is a ${event} needs a body.`);

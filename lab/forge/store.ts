@@ -1,5 +1,6 @@
 // What the forge knows besides git's objects and refs: accounts, apps, issues, pulls, checks. Plain
 // data throughout, so that it can be kept.
+import type { WorkflowRun } from "./ci/workflow.ts";
 import type { Policy, QueueEntry } from "./policy.ts";
 
 /** What somebody may do in a repository, ascending. */
@@ -148,15 +149,6 @@ export interface Review {
 export type Conclusion =
   "success" | "failure" | "neutral" | "cancelled" | "skipped" | "timed_out" | "action_required";
 
-/** Unlike its suite, which only sums up existing check runs, it knows of jobs yet to start. */
-export interface WorkflowRun {
-  readonly id: number;
-  readonly name: string;
-  readonly file: string;
-  readonly event: "push" | "pull_request";
-  readonly jobs: number;
-}
-
 export interface Suite {
   /** Only on suites of the local CI. */
   workflow?: WorkflowRun;
@@ -187,6 +179,8 @@ export interface Button {
 export interface CheckRun {
   readonly id: number;
   readonly suite: Suite;
+  /** False for one that was created through the API. */
+  readonly isJob: boolean;
   name: string;
   externalId: string;
   detailsUrl: string | null;
@@ -224,6 +218,8 @@ export interface Repository {
   readonly createdAt: number;
   pushedAt: number;
   policy?: Policy;
+  /** "Allow GitHub Actions to create and approve pull requests". */
+  actionsMayOpenPulls?: boolean;
   readonly labels: Label[];
   readonly issues: Map<number, Issue>;
   /** Numbers whose issues are gone: where each is now, or null when it was deleted. */

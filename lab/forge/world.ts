@@ -1,6 +1,6 @@
 // What every part of the forge works with: the store, the clock, the ways out.
 import type { JsonObject } from "./json.ts";
-import { newId, type Actor, type App, type Repository, type Store } from "./store.ts";
+import { newId, type Actor, type App, type Pull, type Repository, type Store } from "./store.ts";
 
 export interface Event {
   readonly name: string;
@@ -32,7 +32,9 @@ export interface World {
   /** Tells the local CI, if there is one. */
   readonly ci: {
     pushed(push: Push): Promise<void>;
-    pullChanged(repository: Repository, number: number, action: string): Promise<void>;
+    pullChanged(repository: Repository, number: number, action: string, by: Actor): Promise<void>;
+    /** Starts the runs that wait for approval on a pull request's head. @returns how many. */
+    approve(repository: Repository, pull: Pull): Promise<number>;
   } | null;
 }
 

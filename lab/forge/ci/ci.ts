@@ -1,4 +1,5 @@
 // The local CI: a second app that runs the workflows of a commit through a runner given to it.
+import { randomUUID } from "node:crypto";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -8,11 +9,20 @@ import type { Scene } from "../events.ts";
 import { git } from "../git.ts";
 import { readBlob, readCommit } from "../objects.ts";
 import { readBranch } from "../refs.ts";
-import type { App, CheckRun, Conclusion, Repository, Suite, WorkflowRun } from "../store.ts";
+import type { App, CheckRun, Conclusion, Pull, Repository, Suite } from "../store.ts";
 import { listTree } from "../trees.ts";
 import { id, inTurn, type Push, type World } from "../world.ts";
+import { workflowRunCompleted } from "./completed.ts";
 import { shouldRun } from "./condition.ts";
-import { listens, parseWorkflow, passes, type Job, type Workflow } from "./workflow.ts";
+import {
+  isUsual,
+  listens,
+  parseWorkflow,
+  passes,
+  type Job,
+  type Workflow,
+  type WorkflowRun,
+} from "./workflow.ts";
 
 export interface CiJob {
   /** The checked-out tree, in a folder of its own that is removed afterwards. */
@@ -47,6 +57,8 @@ interface Start {
   readonly wants: (workflow: Workflow, paths: readonly string[]) => boolean;
   /** Where the changed paths are counted from; null where they cannot be. */
   readonly from: string | null;
+  /** The pull request on which the runs must be approved first. */
+  readonly heldFor: number | null;
 }
 
 const jobsAtOnceMax = 2;
@@ -54,8 +66,8 @@ const shownMax = 60_000;
 
 type Track = (work: Promise<unknown>) => void;
 
-/** @returns what starts one workflow; it must be called in the repository's turn. */
-function makeScheduler(app: App, { run, starting }: CiOptions, track: Track) {
+/** @returns what starts the jobs of one workflow run; call it in the repository's turn. */
+function makeScheduler({ run, starting }: CiOptions, track: Track) {
   const lanes: Promise<unknown>[] = [];
   let turn = 0;
 
@@ -68,14 +80,13 @@ function makeScheduler(app: App, { run, starting }: CiOptions, track: Track) {
     return mine;
   };
 
-  return async (one: Start, { name, file, jobs }: Workflow): Promise<void> => {
+  return async (one: Start, suite: Suite, jobs: readonly Job[]): Promise<void> => {
     const { scene, event, ref } = one;
-    const suite = addSuite(scene, app, one);
-    suite.workflow = { id: id(scene.world), name, file, event, jobs: jobs.length };
     const ends = new Map<string, Promise<Conclusion>>();
     const create = (job: Job, needed: readonly Conclusion[]): Promise<CheckRun> => {
       const runs = shouldRun(job.condition, { event, ref, needed });
-      return addRun(scene, suite, job.name, runs ? {} : { conclusion: "skipped" });
+      const edit = { isJob: true, externalId: randomUUID() } as const;
+      return addRun(scene, suite, job.name, runs ? edit : { ...edit, conclusion: "skipped" });
     };
     const finish = async (job: Job, check: CheckRun): Promise<Conclusion> =>
       check.conclusion ?? (await queue(() => perform(one, suite, job, check, run)));
@@ -89,31 +100,68 @@ function makeScheduler(app: App, { run, starting }: CiOptions, track: Track) {
       ends.set(job.key, end);
       track(end);
     }
+    track(Promise.all(ends.values()).then(() => workflowRunCompleted(scene, suite)));
   };
 }
 
-/** @param track is told of every job, so that somebody can wait for all of them. */
+/**
+ * Creates workflow runs. One that waits for approval is shown as completed, with the conclusion
+ * `action_required` and without check runs; the approval starts that same run.
+ */
+function makeRuns(app: App, options: CiOptions, track: Track) {
+  const schedule = makeScheduler(options, track);
+  const held = new WeakMap<Suite, () => Promise<void>>();
+
+  const create = async (one: Start, { name, file, jobs }: Workflow): Promise<void> => {
+    const { scene, event, heldFor } = one;
+    const suite = addSuite(scene, app, one);
+    const run = { id: id(scene.world), name, file, event, jobs: jobs.length, heldFor };
+    suite.workflow = run;
+    if (heldFor === null) return await schedule(one, suite, jobs);
+    Object.assign(suite, { status: "completed", conclusion: "action_required" });
+    held.set(suite, () => {
+      run.heldFor = null;
+      Object.assign(suite, { status: "queued", conclusion: null });
+      return schedule(one, suite, jobs);
+    });
+    await workflowRunCompleted({ ...scene, actor: { ...scene.actor, workflow: true } }, suite);
+  };
+
+  return {
+    async start(one: Start): Promise<void> {
+      for (const workflow of await startedBy(one)) await create(one, workflow);
+    },
+    async approve(repository: Repository, { issue, headSha }: Pull): Promise<number> {
+      const waiting = [...repository.suites.values()].filter(
+        (suite) => suite.headSha === headSha && suite.workflow?.heldFor === issue.number,
+      );
+      for (const suite of waiting) await held.get(suite)?.();
+      return waiting.length;
+    },
+  };
+}
+
+async function startedBy(one: Start): Promise<readonly Workflow[]> {
+  const { repository } = one.scene;
+  const workflows = await workflowsAt(repository, one.tree);
+  if (workflows.length === 0 || (await skipped(repository, one.sha))) return [];
+  const files = one.from === null ? [] : await changedFiles(repository.dir, one.from, one.tree);
+  const paths = files.flatMap((file) => [file.path].concat(file.before ?? []));
+  return workflows.filter((each) => one.wants(each, paths));
+}
+
+/**
+ * A workflow's token starts no run by a push, and by a pull request only runs that wait for
+ * approval. Source: GitHub docs, "GITHUB_TOKEN".
+ * @param track is told of every job, so that somebody can wait for all of them.
+ */
 export function makeCi(
   world: () => World,
   app: App,
   options: CiOptions,
   track: Track,
 ): NonNullable<World["ci"]> {
-  const schedule = makeScheduler(app, options, track);
-
-  const start = async (one: Start): Promise<void> => {
-    const { repository } = one.scene;
-    const workflows = await workflowsAt(repository, one.tree);
-    if (workflows.length === 0 || (await skipped(repository, one.sha))) return;
-    const files = one.from === null ? [] : await changedFiles(repository.dir, one.from, one.tree);
-    const paths = files.flatMap((file) => [
-      file.path,
-      ...(file.before === null ? [] : [file.before]),
-    ]);
-    for (const workflow of workflows.filter((each) => one.wants(each, paths))) {
-      await schedule(one, workflow);
-    }
-  };
+  const runs = makeRuns(app, options, track);
 
   const sceneOf = (repository: Repository): Scene => {
     const actor = { user: app.bot, app };
@@ -121,9 +169,10 @@ export function makeCi(
   };
 
   return {
-    async pushed({ repository, branch, before, after }: Push) {
-      if (after === null) return;
-      await start({
+    approve: (repository, pull) => runs.approve(repository, pull),
+    async pushed({ repository, branch, before, after, actor }: Push) {
+      if (after === null || actor.workflow) return;
+      await runs.start({
         scene: sceneOf(repository),
         event: "push",
         ref: `refs/heads/${branch}`,
@@ -133,9 +182,11 @@ export function makeCi(
         tree: after,
         wants: ({ push }, paths) => push !== null && passes(push, branch, paths),
         from: before ?? (await startOf(repository, after)),
+        heldFor: null,
       });
     },
-    async pullChanged(repository, number, action) {
+    async pullChanged(repository, number, action, by) {
+      if (by.workflow && !isUsual(action)) return;
       const pull = repository.issues.get(number)?.pull;
       if (!pull || pull.issue.state === "closed") return;
       const base = await readBranch(repository.dir, pull.baseRef);
@@ -146,7 +197,7 @@ export function makeCi(
         pullRequest !== null &&
         listens(pullRequest, action) &&
         passes(pullRequest, pull.baseRef, paths);
-      await start({
+      await runs.start({
         scene: sceneOf(repository),
         event: "pull_request",
         ref: `refs/pull/${number}/merge`,
@@ -156,6 +207,7 @@ export function makeCi(
         tree: merged.tree,
         wants,
         from: base,
+        heldFor: by.workflow ? number : null,
       });
     },
   };

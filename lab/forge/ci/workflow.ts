@@ -33,6 +33,17 @@ export interface Workflow {
   readonly jobs: readonly Job[];
 }
 
+/** Unlike its suite, which only sums up existing check runs, it knows of jobs yet to start. */
+export interface WorkflowRun {
+  readonly id: number;
+  readonly name: string;
+  readonly file: string;
+  readonly event: "push" | "pull_request";
+  readonly jobs: number;
+  /** Set while it waits for approval: the number of its pull request. */
+  heldFor: number | null;
+}
+
 const list = z
   .union([
     z.string().transform((one) => [one]),
@@ -157,6 +168,8 @@ export function passes(one: Filter, branch: string, paths: readonly string[]): b
 }
 
 const usualTypes = ["opened", "synchronize", "reopened"];
+
+export const isUsual = (action: string): boolean => usualTypes.includes(action);
 
 /** Whether an action of `pull_request` is one that the filter asks for. */
 export const listens = (one: Filter, action: string): boolean =>

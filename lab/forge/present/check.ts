@@ -1,7 +1,8 @@
 // Check runs, check suites, workflow runs and commit statuses as GitHub shows them.
+import type { WorkflowRun } from "../ci/workflow.ts";
 import type { JsonObject } from "../json.ts";
 import type { Commit } from "../objects.ts";
-import type { CheckRun, Repository, Status, Suite, WorkflowRun } from "../store.ts";
+import type { CheckRun, Conclusion, Repository, Status, Suite } from "../store.ts";
 import { htmlUrl, iso, isoOrNull, nodeId, repositoryUrl, type World } from "../world.ts";
 import { presentApp, presentUser } from "./account.ts";
 import { presentSimpleCommit } from "./commit.ts";
@@ -56,6 +57,19 @@ export function presentCheckRun(world: World, repository: Repository, run: Check
 export const runsOf = (repository: Repository, suite: Suite): CheckRun[] =>
   [...repository.runs.values()].filter((run) => run.suite === suite);
 
+const worstFirst: readonly Conclusion[] = [
+  "failure",
+  "timed_out",
+  "action_required",
+  "cancelled",
+  "success",
+  "neutral",
+  "skipped",
+];
+
+export const worstOf = (runs: readonly CheckRun[]): Conclusion | null =>
+  worstFirst.find((one) => runs.some((run) => run.conclusion === one)) ?? null;
+
 /** "check-suite". */
 export function presentSuite(
   world: World,
@@ -87,7 +101,17 @@ export function presentSuite(
   };
 }
 
-/** "workflow-run": completed only when every job has a completed check run. */
+/** Completed when every job has a completed check run, and also while it waits for approval. */
+function standing(repository: Repository, suite: Suite, run: WorkflowRun) {
+  if (run.heldFor !== null) return { status: "completed", conclusion: "action_required" };
+  const jobs = runsOf(repository, suite).filter((one) => one.isJob);
+  const ended = jobs.filter((one) => one.status === "completed");
+  if (ended.length === run.jobs) return { status: "completed", conclusion: worstOf(ended) };
+  const status = jobs.every((one) => one.status === "queued") ? "queued" : "in_progress";
+  return { status, conclusion: null };
+}
+
+/** "workflow-run". */
 export function presentWorkflowRun(
   world: World,
   repository: Repository,
@@ -96,7 +120,6 @@ export function presentWorkflowRun(
 ): JsonObject {
   const root = repositoryUrl(world, repository);
   const url = `${root}/actions/runs/${run.id}`;
-  const between = suite.status === "completed" && runsOf(repository, suite).length < run.jobs;
   const same = [...repository.suites.values()].filter((one) => one.workflow?.file === run.file);
   const workflow = same[0]?.id ?? suite.id;
   return {
@@ -112,8 +135,7 @@ export function presentWorkflowRun(
     head_branch: suite.headBranch,
     head_sha: suite.headSha,
     head_commit: null,
-    status: between ? "in_progress" : suite.status,
-    conclusion: between ? null : suite.conclusion,
+    ...standing(repository, suite, run),
     pull_requests: pullsAt(world, repository, suite.headSha),
     created_at: iso(suite.createdAt),
     updated_at: iso(suite.updatedAt),
