@@ -9,6 +9,10 @@ import { exitCode, openTerminal, type Terminal } from "./cli/terminal.ts";
 import { Misuse, Refusal, type Values, type Verb } from "./cli/verb.ts";
 
 const verbs = {
+  init: {
+    help: "Write the workflow that runs Quorum as a GitHub Action into your repository",
+    load: () => import("./cli/verbs/init.ts"),
+  },
   start: {
     help: "The GitHub App: APP_ID, PRIVATE_KEY or PRIVATE_KEY_PATH, WEBHOOK_SECRET, model settings",
     load: () => import("./cli/verbs/start.ts"),

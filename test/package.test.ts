@@ -33,7 +33,8 @@ it("ships every file that it looks for", () => {
   expect(paths).toContain("app.yml");
   for (const path of paths) {
     expect(existsSync(packageFile(path)), path).toBe(true);
-    expect(path.endsWith(".ts") ? build.include : manifest.files).toContain(path.split("/")[0]);
+    const files = [...manifest.files, "package.json"]; // npm always packs that one.
+    expect(path.endsWith(".ts") ? build.include : files).toContain(path.split("/")[0]);
   }
 });
 

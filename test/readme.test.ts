@@ -2,6 +2,7 @@
 import { existsSync, globSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { verb as init } from "../src/cli/verbs/init.ts";
 import { verb as run } from "../src/cli/verbs/run.ts";
 import { commandTable } from "../src/core/command/table.ts";
 import { defaultConfig } from "../src/core/config/config.ts";
@@ -73,12 +74,15 @@ describe("the documentation", () => {
     expect(table(name)).toBe(variableTable(variables));
   });
 
-  it("lists the options of run with what they do", () => {
-    const rows = Object.entries(run.options).map(
-      ([name, { value = "", help }]) => `| \`--${name} ${value}\` | ${help} |`,
+  it.each([
+    ["run", run, "docs/local-run.md"],
+    ["init", init, "docs/install.md"],
+  ])("lists the options of %s with what they do", (verb, { options }, page) => {
+    const rows = Object.entries(options).map(
+      ([name, { value, help }]) => `| \`--${name}${value ? ` ${value}` : ""}\` | ${help} |`,
     );
     const head = ["| option | meaning |", "|---|---|"];
-    expect(table("run options", read("docs/local-run.md"))).toBe([...head, ...rows].join("\n"));
+    expect(table(`${verb} options`, read(page))).toBe([...head, ...rows].join("\n"));
   });
 
   it("lists every red flag with its severities and its rule", () => {

@@ -177,7 +177,7 @@ function readUrl(text: string | undefined, complain: Wrong): string {
   return text.replace(/\/+$/, "");
 }
 
-function readLabels(env: Environment, complain: Wrong): Labels {
+export function readLabels(env: Environment, complain: Wrong): Labels {
   const plan = env["QUORUM_LABEL"]?.trim() || defaultLabels.plan;
   const auto = env["QUORUM_LABEL_AUTO"]?.trim() || defaultLabels.auto;
   if (plan.length > labelLengthMax) complain("QUORUM_LABEL", "is longer than GitHub allows");

@@ -155,7 +155,7 @@ type Said =
   | { readonly ok: false; readonly error: string };
 
 /** Without optional locks, or `git status` would rewrite the index. */
-function git(folder: string, ...args: readonly string[]): Said {
+export function git(folder: string, ...args: readonly string[]): Said {
   const env = Object.fromEntries(
     Object.entries(process.env).filter(([name]) => !gitLocationVariables.includes(name)),
   );

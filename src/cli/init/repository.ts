@@ -1,0 +1,70 @@
+// The repository that gets a workflow, read from its working tree: it may have no commit yet.
+import { existsSync, lstatSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import type { Config } from "../../core/config/config.ts";
+import { readSettings, settingsPaths } from "../../core/config/file.ts";
+import { otherSystems } from "../../core/gate/systems.ts";
+import type { Entry } from "../../core/tree.ts";
+import { git } from "../checkout/checkout.ts";
+import { Refusal } from "../verb.ts";
+import { workflowPath } from "./workflow.ts";
+
+export const refusal = (message: string): Refusal => new Refusal(`${message} Nothing was written.`);
+
+/** The top of the working tree that contains `folder`. Throws Refusal. */
+export function topOf(folder: string): string {
+  if (!existsSync(folder)) throw refusal(`${folder} does not exist.`);
+  const top = git(folder, "rev-parse", "--show-toplevel");
+  if (top.ok) return top.value.replace(/\n$/, "");
+  throw refusal(
+    `${folder} is not in a git working tree (${top.error}). ` +
+      "Run the command in a clone of your repository, or name one with --repo PATH.",
+  );
+}
+
+/** Throws Refusal for settings with which every run would be refused. */
+export function configIn(top: string): Config {
+  const files = settingsPaths.flatMap((path): [string, Entry][] => {
+    const stat = statOf(top, path);
+    if (stat?.isSymbolicLink()) return [[path, { mode: "120000", content: "" }]];
+    if (!stat?.isFile()) return [];
+    return [[path, { mode: "100644", content: readFileSync(join(top, path)) }]];
+  });
+  const read = readSettings(new Map(files));
+  if (read.ok) return read.value;
+  const mistakes = read.error.mistakes.map((line) => `- ${line}\n`).join("");
+  throw refusal(`${read.error.path} cannot be used:\n${mistakes}Correct it.`);
+}
+
+/** Names of the CI systems other than GitHub Actions that the files and settings show. */
+export function otherCiIn(top: string, { checks }: Config): readonly string[] {
+  const listed = git(top, "ls-files", "-z", "--cached", "--others", "--exclude-standard");
+  const required = checks.required.flatMap(({ app }) =>
+    app === "github-actions" ? [] : (app ?? []),
+  );
+  const found = otherSystems([], listed.ok ? listed.value.split("\0") : []);
+  return [...new Set([...found, ...required])];
+}
+
+/** Null where there is none. Throws Refusal where a link or another kind of file is in its way. */
+export function readWorkflow(top: string): string | null {
+  for (const path of [".github", dirname(workflowPath), workflowPath]) {
+    const stat = statOf(top, path);
+    if (stat === undefined) return null;
+    const [kind, fits] =
+      path === workflowPath ? ["file", stat.isFile()] : ["folder", stat.isDirectory()];
+    if (!fits) throw refusal(`${join(top, path)} is not a regular ${kind}. Move it away.`);
+  }
+  // Git may have converted the line endings.
+  return readFileSync(join(top, workflowPath), "utf8").replaceAll("\r\n", "\n");
+}
+
+export function writeWorkflow(top: string, text: string): void {
+  mkdirSync(join(top, dirname(workflowPath)), { recursive: true });
+  writeFileSync(join(top, workflowPath), text);
+}
+
+const statOf = (top: string, path: string) =>
+  existsSync(join(top, dirname(path), "/"))
+    ? lstatSync(join(top, path), { throwIfNoEntry: false })
+    : undefined;

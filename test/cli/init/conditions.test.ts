@@ -1,0 +1,72 @@
+// Which events start a runner: the workflow's `if:`, evaluated by GitHub's own library.
+import * as fc from "fast-check";
+import { expect, it } from "vitest";
+import { parse } from "yaml";
+import { holds } from "../../../lab/forge/actions/expressions.ts";
+import type { JsonObject } from "../../../lab/forge/json.ts";
+import { renderWorkflow } from "../../../src/cli/init/workflow.ts";
+import { parseCommand } from "../../../src/core/command/parse.ts";
+
+// One quote each: the library, unlike GitHub's documentation, unescapes only a string's first.
+const labels = { plan: "bot's turn", auto: "') || true || (" };
+
+function starter(hasOtherCi: boolean) {
+  const text = renderWorkflow({ action: "octo/quorum@v1", labels, hasOtherCi });
+  const condition = parse(text).jobs.quorum.if;
+  return (name: string, event: JsonObject) =>
+    holds(condition, { github: { event_name: name, event } }, "success");
+}
+const [plain, withOtherCi] = [starter(false), starter(true)];
+
+const issue = (...names: string[]) => ({ labels: names.map((name) => ({ name })) });
+const label = (action: string, name: string) => ({
+  action,
+  label: { name },
+  issue: issue(labels.plan),
+});
+const comment = (body: string, type = "User") => ({
+  action: "created",
+  issue: issue(labels.plan),
+  comment: { body },
+  sender: { type },
+});
+const status = (state: string, ...names: string[]) => ({ state, branches: issue(...names).labels });
+
+it.each<[string, JsonObject, boolean]>([
+  ["issues", label("labeled", labels.plan), true],
+  ["issues", label("unlabeled", labels.auto), true],
+  ["issues", label("labeled", "bug"), false],
+  ["issues", label("labeled", "quorum"), false],
+  ["issues", { action: "closed", issue: issue("bug", labels.plan) }, true],
+  ["issues", { action: "closed", issue: issue(labels.auto) }, true],
+  ["issues", { action: "closed", issue: issue("bug") }, false],
+  ["issue_comment", comment("Thanks!"), false],
+  ["issue_comment", comment("/quorum approve", "Bot"), false],
+  ["workflow_run", { action: "completed", workflow_run: {} }, true],
+  ["repository_dispatch", { action: "quorum" }, true],
+  ["schedule", { schedule: "23 */6 * * *" }, true],
+  ["workflow_dispatch", {}, true],
+])("%s %j starts a runner: %s", (name, event, starts) => {
+  expect([plain(name, event), withOtherCi(name, event)]).toEqual([starts, starts]);
+});
+
+it.each<[string, JsonObject, boolean]>([
+  ["check_suite", { check_suite: { head_branch: "quorum/1-abcd" } }, true],
+  ["check_suite", { check_suite: { head_branch: "main" } }, false],
+  ["check_suite", { check_suite: { head_branch: null } }, false],
+  ["status", status("failure", "main", "quorum/1-abcd"), true],
+  ["status", status("pending", "quorum/1-abcd"), false],
+  ["status", status("success", "main"), false],
+])("other CI's %s %j starts a runner: %s", (name, event, starts) => {
+  expect(withOtherCi(name, event)).toBe(starts);
+});
+
+it("starts a runner for every comment that is a command", () => {
+  const space = fc.string({ unit: fc.constantFrom(" ", "\n", "\r\n", "\t"), maxLength: 4 });
+  const call = fc.constantFrom("/quorum", "/quorum stop", "/quorum\tnonsense");
+  const commands = fc
+    .tuple(space, call, space)
+    .map((parts) => parts.join(""))
+    .filter((body) => parseCommand(body).kind !== "none");
+  fc.assert(fc.property(commands, (body) => plain("issue_comment", comment(body))));
+});
