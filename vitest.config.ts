@@ -1,6 +1,10 @@
 import { delimiter, dirname } from "node:path";
 import { defineConfig } from "vitest/config";
 
+const workflowParser = ["", "/actions/action-parser", "/actions/action-template"].map(
+  (path) => `@actions/workflow-parser${path}`,
+);
+
 export default defineConfig({
   test: {
     include: ["test/**/*.test.ts"],
@@ -13,6 +17,8 @@ export default defineConfig({
     isolate: false,
     // Repositories in tests get the Node on PATH, which must not depend on the machine.
     env: { PATH: `${dirname(process.execPath)}${delimiter}${process.env["PATH"]}` },
+    // GitHub's workflow parser imports JSON in a way that only bundlers accept.
+    deps: { optimizer: { ssr: { enabled: true, include: workflowParser } } },
     setupFiles: ["test/setup.ts"],
   },
 });

@@ -24,6 +24,7 @@ const shape = z.strictObject({
           uses: z.string().optional(),
           run: z.string().optional(),
           with: mapping.optional(),
+          env: mapping.optional(),
         }),
       ),
     }),
@@ -37,7 +38,9 @@ function workflow(name: string) {
   return { text, on, permissions, jobs: Object.values(jobs), steps };
 }
 
-describe.each(readdirSync(".github/workflows"))("%s", (name) => {
+const names = readdirSync(".github/workflows");
+
+describe.each(names.filter((name) => name !== "release.yml"))("%s", (name) => {
   const { text, on, permissions, jobs, steps } = workflow(name);
 
   it("may read the repository and nothing else, and keeps no credential beside the code", () => {
@@ -52,11 +55,20 @@ describe.each(readdirSync(".github/workflows"))("%s", (name) => {
     const events = Object.keys(on).filter((event) => event !== "schedule");
     expect(events.toSorted()).toEqual(["pull_request", "push"]);
   });
+});
 
-  it("uses actions by their hash", () => {
-    const used = steps.flatMap((step) => step.uses ?? []);
-    expect(used.filter((one) => !/@[0-9a-f]{40}$/.test(one))).toEqual([]);
-  });
+it.each(names)("%s uses actions by their hash", (name) => {
+  const used = workflow(name).steps.flatMap((step) => step.uses ?? []);
+  expect(used.filter((one) => !/@[0-9a-f]{40}$/.test(one))).toEqual([]);
+});
+
+it("releases only by hand and after the tests, and gives its token only to the push", () => {
+  const { text, on, permissions, jobs, steps } = workflow("release.yml");
+  expect(Object.keys(on)).toEqual(["workflow_dispatch"]);
+  expect([permissions, ...jobs.map((job) => job.permissions)]).toEqual([{}, { contents: "write" }]);
+  expect(steps[0]?.with).toEqual({ "persist-credentials": false });
+  expect(steps.slice(-3, -1)).toEqual([{ run: ".ci/run" }, { run: "npm run release" }]);
+  expect(text.match(/\$\{\{.*/g)).toEqual([steps.at(-1)?.env?.["GH_TOKEN"]]);
 });
 
 it("ends with what everybody runs", () => {

@@ -1,0 +1,58 @@
+// Builds the folder `bundle/`: the action's code and all that it loads, except native parts.
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { isBuiltin } from "node:module";
+import { join } from "node:path";
+import { rolldown } from "rolldown";
+import { grammarOf, languages } from "../../src/core/language/table.ts";
+import { licenceText, packageOf } from "./packages.ts";
+
+const entry = "src/action.ts";
+
+/**
+ * The layout is that of the compiled package, so `packageFile` works unchanged.
+ * Throws when an import cannot be bundled, or a package is not the lockfile's version.
+ * @param root an installed checkout.
+ */
+export async function buildBundle(root: string, bundle: string): Promise<void> {
+  const modules = await bundleFrom(root, bundle, [entry]);
+  const grammars = languages.map((name) => `node_modules/${grammarOf(name).wasm}`);
+  for (const path of grammars) cpSync(join(root, path), join(bundle, path));
+  const runtime = "web-tree-sitter.wasm";
+  cpSync(join(root, "node_modules/web-tree-sitter", runtime), join(bundle, "src", runtime));
+  const packages = new Set([...modules, ...grammars].flatMap((path) => packageOf(path) ?? []));
+  mkdirSync(bundle, { recursive: true });
+  writeFileSync(join(bundle, "LICENSES.txt"), licenceText(root, [...packages].toSorted()));
+}
+
+/** Adds entries until it has every module that the code finds by path. @returns all modules. */
+async function bundleFrom(root: string, bundle: string, entries: string[]): Promise<string[]> {
+  await using build = await rolldown({
+    cwd: root,
+    input: Object.fromEntries(entries.map((path) => [path.replace(/\.ts$/, ""), path])),
+    platform: "node",
+    resolve: { symlinks: false },
+  });
+  const options = {
+    dir: bundle,
+    // src/package.ts and web-tree-sitter find files from their own place, which must be src/.
+    chunkFileNames: "src/[name]-[hash].js",
+    codeSplitting: { groups: [{ name: "package", test: /src[\\/]package\.ts$/ }] },
+  };
+  const chunks = (await build.generate(options)).output.filter((one) => one.type === "chunk");
+  const modules = chunks
+    .flatMap((chunk) => chunk.moduleIds)
+    .map((id) => id.replace(`${root}/`, ""));
+  const byPath = modules
+    .filter((path) => /^(?:src|lab)\//.test(path))
+    .flatMap(
+      (path) => readFileSync(join(root, path), "utf8").match(/(?<=packageFile\(")[^"]+\.ts/g) ?? [],
+    );
+  const all = [...new Set([...entries, ...byPath])];
+  if (all.length > entries.length) return await bundleFrom(root, bundle, all);
+  const outside = chunks
+    .flatMap((chunk) => [...chunk.imports, ...chunk.dynamicImports])
+    .filter((name) => !isBuiltin(name) && !chunks.some((chunk) => chunk.fileName === name));
+  if (outside.length > 0) throw new Error(`These cannot be bundled: ${outside.join(", ")}.`);
+  await build.write(options);
+  return modules;
+}

@@ -1,0 +1,19 @@
+// Every kind of workflow that `quorum init` writes, by file name, for the linters.
+import { unpublished } from "../src/cli/init/action-name.ts";
+import { renderWorkflow } from "../src/cli/init/workflow.ts";
+
+const settings = {
+  labels: { plan: "bot's turn: #1", auto: '"go" }} \\ 🚀' },
+  inputs: { model: "a,b", "base-url": "https://llm.example/v1" },
+  env: { QUORUM_DAY_USD: "3" },
+};
+
+export const workflowVariants = new Map<string, string>();
+for (const usesApp of [false, true]) {
+  for (const hasOtherCi of [false, true]) {
+    const name = `${usesApp ? "app" : "token"}${hasOtherCi ? "-other-ci" : ""}`;
+    const options = { action: unpublished, usesApp, hasOtherCi };
+    workflowVariants.set(`${name}.yml`, renderWorkflow(options));
+    workflowVariants.set(`${name}-settings.yml`, renderWorkflow({ ...options, ...settings }));
+  }
+}

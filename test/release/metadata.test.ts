@@ -1,0 +1,50 @@
+// action.yml and the workflows of `quorum init`, checked by GitHub's own parser and schemas.
+import { existsSync, readFileSync } from "node:fs";
+import {
+  convertWorkflowTemplate,
+  NoOperationTraceWriter,
+  parseWorkflow,
+} from "@actions/workflow-parser";
+import { parseAction } from "@actions/workflow-parser/actions/action-parser";
+import { convertActionTemplate } from "@actions/workflow-parser/actions/action-template";
+import { expect, it } from "vitest";
+import { parse } from "yaml";
+import { workflowVariants } from "../../scripts/workflow-variants.ts";
+
+const metadata = readFileSync("action.yml", "utf8");
+
+function actionErrors(content: string): readonly string[] {
+  const { context, value } = parseAction(
+    { name: "action.yml", content },
+    new NoOperationTraceWriter(),
+  );
+  if (value) convertActionTemplate(context, value);
+  return context.errors.getErrors().map((error) => error.message);
+}
+
+async function workflowErrors(content: string): Promise<readonly string[]> {
+  const { context, value } = parseWorkflow(
+    { name: "quorum.yml", content },
+    new NoOperationTraceWriter(),
+  );
+  if (value) await convertWorkflowTemplate(context, value);
+  return context.errors.getErrors().map((error) => error.message);
+}
+
+it("accepts action.yml, whose entry exists", () => {
+  expect(actionErrors(metadata)).toEqual([]);
+  expect(existsSync(parse(metadata).runs.main)).toBe(true);
+});
+
+it.each([
+  ["using: node24", "using: node23"],
+  ["main:", "mian:"],
+  ["github.token", "secrets.GITHUB_TOKEN"],
+])("rejects action.yml with %s replaced by %s", (right, wrong) => {
+  expect(actionErrors(metadata.replace(right, wrong))).not.toEqual([]);
+});
+
+it.each([...workflowVariants])("accepts %s, but not with a mistake", async (_, text) => {
+  expect(await workflowErrors(text)).toEqual([]);
+  expect(await workflowErrors(text.replace("contains(", "has("))).not.toEqual([]);
+});
