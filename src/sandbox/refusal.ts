@@ -5,6 +5,8 @@ export interface SandboxRefusal {
   readonly because: string;
   /** One sentence: what to do. */
   readonly remedy: string;
+  /** Set where a change to the machine would help. */
+  readonly lacks?: "linux" | "bubblewrap" | "newer bubblewrap" | "namespaces";
 }
 
 const container = "a Linux container that allows user namespaces";
@@ -20,6 +22,7 @@ export function notLinux(platform: string, arch: string): SandboxRefusal {
     remedy:
       `Run Quorum on such a machine, in ${way} or in ${container}, with Node, git and ` +
       `bubblewrap installed there. The last two ways are untried on ${name}.`,
+    lacks: "linux",
   };
 }
 
@@ -29,6 +32,7 @@ export const missingTool = (tool: string): SandboxRefusal => ({
     tool === "bwrap"
       ? "Install bubblewrap: `apt-get install bubblewrap`, or `dnf install bubblewrap`."
       : "Install util-linux and coreutils with your system's package manager.",
+  ...(tool === "bwrap" && { lacks: "bubblewrap" }),
 });
 
 export const noChildren: SandboxRefusal = {
@@ -50,6 +54,8 @@ export const notStarted = (complaint: string): SandboxRefusal => ({
     ? "Allow unprivileged user namespaces: on Ubuntu 24.04 install an AppArmor profile for " +
       "bwrap; in a container allow clone, unshare and mount, and leave /proc unmasked."
     : "Check that bwrap is 0.8 or newer (`bwrap --version`), then follow its message above.",
+  ...(namespaces.test(complaint) && { lacks: "namespaces" }),
+  ...(complaint.includes("Unknown option") && { lacks: "newer bubblewrap" }),
 });
 
 /** The probe inside reached what it must not reach, or did not run to its end. */

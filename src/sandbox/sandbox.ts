@@ -6,7 +6,7 @@ import { no, ok, type Result } from "../core/kernel.ts";
 import type { Tree } from "../core/tree.ts";
 import type { Sandbox } from "../core/verify/sandboxing.ts";
 import { writeEtc } from "./etc.ts";
-import { type Local, openHost } from "./host/host.ts";
+import { type Local, openHost, type Workflow } from "./host/host.ts";
 import { type Identities, newIdentities, slotsMax } from "./identity.ts";
 import { type InstallSettings, readInstallSettings } from "./install/settings.ts";
 import { type Machine, unavailable } from "./job.ts";
@@ -26,6 +26,7 @@ import { findTools, npmFolder, systemFolders } from "./tools.ts";
 
 export interface SandboxOptions extends Partial<Limits> {
   readonly local?: Local;
+  readonly workflow?: Workflow;
   /** Says where toolchains are, and which limits jobs have; this process's by default. */
   readonly env?: NodeJS.ProcessEnv;
   /** Files that every job finds, unless its tree has one of that name. */
@@ -116,8 +117,8 @@ function assemble(
   const end = new AbortController();
   const { owner } = identities;
   const run = openRunner({ ...machine, end: end.signal }, stage, identities, slots);
-  const { node = process.execPath, env = process.env, local = null } = wanted;
-  const host = openHost(stage, { run, owner }, { node: realpathSync(node), env, local });
+  const { node = process.execPath, env = process.env, local = null, workflow = null } = wanted;
+  const host = openHost(stage, { run, owner }, { node: realpathSync(node), env, local, workflow });
   const workshop: Workshop = { run, host, owner, folder: stage.folder };
   const projects = openProjects(workshop, wanted.install, local?.path);
   const test = () => selfTest(projects, wanted.arch, stage.folder);

@@ -40,7 +40,7 @@ describe.skipIf(!isolates).each(["overlayfs", "tmpfs"])(
       chmodSync(join(folder, "node_modules/a/closed"), 0o600);
       symlinkSync(join(folder, "own"), join(folder, "node_modules/own"));
       const installed = [
-        { language: "javascript", folders: ["node_modules"], summary: "" },
+        { language: "javascript", folders: ["node_modules"], summary: "", inputs: [] },
       ] as const;
       sandbox = await opened({
         local: { path: folder, origin: null, installed, read: () => null },

@@ -4,17 +4,21 @@ import type { SandboxOptions } from "../../sandbox/sandbox.ts";
 import { type Checkout, originOf } from "./checkout.ts";
 import { generatedOf } from "./generated.ts";
 import { modulesOf } from "./installed/node.ts";
-import { venvOf } from "./installed/python.ts";
+import { interpreterOf, venvOf } from "./installed/python.ts";
 
 export interface Provisions {
-  readonly options: SandboxOptions;
+  readonly options: Required<Pick<SandboxOptions, "local" | "generated">>;
   /** Lines that say what is left out or added; the sandbox names the packages that it uses. */
   readonly lines: readonly string[];
 }
 
-/** Nothing of the checkout is executed. Throws Refusal when a manifest is malformed. */
-export function provisionsOf(checkout: Checkout): Provisions {
-  const found = [modulesOf(checkout), venvOf(checkout)].filter((one) => one !== null);
+/**
+ * Nothing of the checkout is executed. Throws Refusal when a manifest is malformed.
+ * @param python an interpreter whose own packages count if the checkout has no environment.
+ */
+export function provisionsOf(checkout: Checkout, python: string | null = null): Provisions {
+  const environment = venvOf(checkout) ?? (python ? interpreterOf(checkout, python) : null);
+  const found = [modulesOf(checkout), environment].filter((one) => one !== null);
   const local = {
     path: checkout.path,
     origin: originOf(checkout),

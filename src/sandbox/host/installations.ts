@@ -27,6 +27,17 @@ const userPath = (search: Search): readonly string[] =>
     .split(":")
     .filter((one) => one.startsWith("/") && !addedByNpm.test(one) && isAllowed(one, search));
 
+/**
+ * The real path of the program that a step such as actions/setup-node put on PATH; null if none
+ * did. Those steps add folders of the tool cache, which an image's own PATH does not have.
+ */
+export function setUpByWorkflow(program: string, env: NodeJS.ProcessEnv): string | null {
+  const cache = env["RUNNER_TOOL_CACHE"];
+  if (!cache) return null;
+  const folders = userPath({ env, excluded: [] }).filter((one) => one.startsWith(`${cache}/`));
+  return folders.map((one) => resolved(join(one, program))).find((file) => file !== null) ?? null;
+}
+
 /** Yields real paths of the program: those on PATH in order, then others, the newest first. */
 export async function* installationsOf(program: string, search: Search): AsyncGenerator<string> {
   for (const file of filesOf(program, search)) {

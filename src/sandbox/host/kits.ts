@@ -22,6 +22,8 @@ interface Kit {
   readonly system?: readonly string[];
   /** Paths in its folders that are not worth staging for a project with packages of its own. */
   readonly globals?: RegExp;
+  /** Pattern of the folder among its parts that packages are installed into. */
+  readonly packages?: string;
   readonly aliases?: readonly string[];
   /** Programs beside it that must come before Quorum's own on PATH. */
   readonly companions?: readonly string[];
@@ -73,6 +75,7 @@ const kits: Readonly<Record<string, Kit>> = {
     locate: ["python3", "-ISc", "import sys; print(sys.executable)"],
     parts: ["bin/{python*,pip,pip3*,pytest}", "{lib,include}/python*", libraries],
     globals: /^site-packages\/(?!pip\b)|^test\/(?!support|__init__)|\.opt-\d\.pyc$/u,
+    packages: "lib/python*/site-packages",
     aliases: ["python"],
   },
   go: {
@@ -143,6 +146,7 @@ const kits: Readonly<Record<string, Kit>> = {
     locate: ["ruby", "-e", "puts RbConfig.ruby"],
     parts: ["bin/{gem,bundle,bundler,rake,rspec}", "lib/ruby", "include/ruby*", libraries],
     system: ["/var/lib/gems"],
+    packages: "lib/ruby/gems",
   },
   php: {
     title: "PHP",

@@ -7,9 +7,16 @@ import { insideNode } from "../command.ts";
 import { combined, type Provision, type Workshop } from "../provision.ts";
 import type { Stage } from "../stage.ts";
 import { expose } from "./expose.ts";
-import { installationsOf, rootOf, type Search, versionOf } from "./installations.ts";
+import {
+  installationsOf,
+  rootOf,
+  type Search,
+  setUpByWorkflow,
+  versionOf,
+} from "./installations.ts";
 import { kitOf } from "./kits.ts";
 import { once } from "./once.ts";
+import type { Screen } from "./screen.ts";
 
 export type Part = Prepared & { readonly provision: Provision };
 
@@ -27,12 +34,16 @@ interface Chosen {
   readonly provision: Provision;
 }
 
-/** @param ownNode the real path of the Node that every job has anyway. */
+/**
+ * @param ownNode the real path of the Node that every job has anyway.
+ * @param workflow in a workflow job, whose own choice of a toolchain comes first.
+ */
 export function openToolchains(
   stage: Stage,
   run: Workshop["run"],
   search: Search,
   ownNode: string,
+  workflow: { readonly screen: Screen } | null,
 ) {
   const versions = once<string | null>();
   const exposed = once<Provision | null>();
@@ -42,7 +53,7 @@ export function openToolchains(
   async function provide({ program, hasPackages }: Need, file: string): Promise<Provision | null> {
     // In a package, it has no npm beside it, and nothing else to add.
     if (file === ownNode && file.includes("/node_modules/")) return combined();
-    const provision = await expose(stage, program, file, hasPackages);
+    const provision = await expose(stage, program, file, hasPackages, workflow?.screen ?? null);
     const { version, versionIn } = kitOf(program);
     if (file.startsWith("/usr/") || versionIn) return provision;
     const command = `/opt/toolchains/${program}/${program} ${version}`;
@@ -61,9 +72,19 @@ export function openToolchains(
   async function choose(need: Need): Promise<Part> {
     const { program } = need;
     const broken = new Set<string>();
+    const versionAt = (file: string) => versions(file, () => versionOf(program, file, search));
+    // The workflow's packages were built for it, and it is what the repository's CI would use.
+    const setUp = workflow && setUpByWorkflow(program, search.env);
+    const its = setUp && (await versionAt(setUp));
+    if (setUp && its) {
+      const provision = await at(need, setUp);
+      const asked = { ...need, version: { range: its, source: "the workflow" } };
+      if (provision) return described(asked, { file: setUp, version: its, provision }, broken);
+      broken.add(setUp);
+    }
     for (const range of widening(need.version?.range ?? "*")) {
       for await (const file of candidates(program)) {
-        const version = await versions(file, () => versionOf(program, file, search));
+        const version = await versionAt(file);
         if (version === null || !satisfies(file, version, range)) continue;
         const provision = await at(need, file);
         if (provision !== null) return described(need, { file, version, provision }, broken);

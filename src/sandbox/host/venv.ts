@@ -16,16 +16,25 @@ const treeFirst = `import sys; sys.path[-1:-1] = ["${insideTree}/src", "${inside
 export const isLeftOut = (path: string): boolean =>
   !needed.test(path) || activation.test(path) || interpreter.test(path);
 
-/**
- * Makes the mirror of an environment work inside. Throws when it cannot be read.
- * @param folder the original, at the top of its checkout.
- */
-export function adaptVenv(from: string, folder: string, python: string): void {
+/** Of an interpreter's folder, the packages and their programs make an environment. */
+export const isNoPackage = (path: string): boolean =>
+  !/^bin(?:\/|$)|^lib(?:\/python[^/]+(?:\/site-packages(?:\/.*)?)?)?$/u.test(path) ||
+  isLeftOut(path);
+
+interface Origin {
+  /** A virtual environment at the top of the checkout, or the interpreter's own folder. */
+  readonly original: string;
+  readonly checkout: string;
+  readonly python: string;
+}
+
+/** Makes the mirror of an environment work inside. Throws when it cannot be read. */
+export function adaptVenv(from: string, { original: folder, checkout, python }: Origin): void {
   if (!holds(from, "bin")) throw new Error(`${folder} has no folder bin of its own`);
-  const at = `${insideTree}/${basename(folder)}`;
+  const at = `${insideTree}/${basename(from)}`;
   const moves = [
     [realpathSync(folder), at],
-    [dirname(folder), insideTree],
+    [checkout, insideTree],
   ] as const;
   relocate(from, "bin", /./u, moves);
   for (const version of readdirSync(join(from, "lib"))) {
@@ -37,7 +46,10 @@ export function adaptVenv(from: string, folder: string, python: string): void {
   for (const name of readdirSync(join(folder, "bin"))) {
     if (interpreter.test(`bin/${name}`)) symlinkSync(python, join(from, "bin", name));
   }
-  const settings = readFileSync(join(folder, "pyvenv.cfg"), "utf8");
+  const file = join(folder, "pyvenv.cfg");
+  const settings = existsSync(file)
+    ? readFileSync(file, "utf8")
+    : "home =\ninclude-system-site-packages = false\n";
   const home = `home = ${dirname(python)}`;
   replaceFile(join(from, "pyvenv.cfg"), settings.replace(/^home *=.*$/mu, home));
   if (basename(from) !== ".venv") symlinkSync(basename(from), join(dirname(from), ".venv"));

@@ -49,7 +49,7 @@ export function modulesOf(checkout: Checkout): Finding {
   const judged = (wrong: readonly string[], against: string, summary: string): Finding =>
     wrong.length > 0
       ? differs("node_modules", against, wrong)
-      : ok({ language: "javascript", folders, summary });
+      : ok({ language: "javascript", folders, summary, inputs: ["package.json", ...locks] });
   const agrees = `node_modules agrees with ${lock}`;
   const locked = lock && npmLocks.includes(lock) ? lockedBy(checkout, lock) : null;
   if (lock && locked && existsSync(join(folder, ".package-lock.json"))) {

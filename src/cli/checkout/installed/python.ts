@@ -4,8 +4,12 @@ import { basename, join } from "node:path";
 import { parse } from "smol-toml";
 import { no, ok } from "../../../core/kernel.ts";
 import { entriesOf, field, stringsOf } from "../../../core/project/read.ts";
+import { rootOf } from "../../../sandbox/host/installations.ts";
 import type { Checkout } from "../checkout.ts";
 import { differs, type Finding } from "./finding.ts";
+
+const inputs = ["pyproject.toml", "setup.py", "requirements.txt", "uv.lock", "poetry.lock"];
+const preinstalled = ["pip", "setuptools", "wheel"];
 
 /** Never a committed one: a repository does not choose which folders of the host are shown. */
 export function venvOf(checkout: Checkout): Finding {
@@ -21,12 +25,28 @@ export function venvOf(checkout: Checkout): Finding {
     .flatMap((path) => (existsSync(path) ? [realpathSync(path)] : []))
     .find((path) => /\/bin\/python[\w.]*$/u.test(path) && !path.startsWith(`${folder}/`));
   if (python === undefined) return no(`the Python that ${name} was made from was not found`);
-  const there = packagesIn(folder);
-  const wrong = [...new Set([...unmet(checkout, there), ...unlocked(checkout, there)])];
+  const wrong = unfit(checkout, packagesIn(folder));
   if (wrong.length > 0) return differs(name, "requirements", wrong);
   const summary = `the Python environment ${folder}, with ${python}`;
-  return ok({ language: "python", folder: name, python, summary });
+  return ok({ language: "python", folder: name, python, summary, inputs });
 }
+
+/**
+ * What pip installed into an interpreter that serves this checkout alone, as in a workflow.
+ * @param python the real path of its program.
+ */
+export function interpreterOf(checkout: Checkout, python: string): Finding {
+  const there = packagesIn(rootOf(python));
+  if ([...there.keys()].every((name) => preinstalled.includes(name))) return null;
+  const summary = `the packages of ${python}`;
+  const wrong = unfit(checkout, there);
+  if (wrong.length > 0) return differs(python, "requirements", wrong);
+  return ok({ language: "python", folder: null, python, summary, inputs });
+}
+
+const unfit = (checkout: Checkout, there: Versions): readonly string[] => [
+  ...new Set([...unmet(checkout, there), ...unlocked(checkout, there)]),
+];
 
 type Versions = ReadonlyMap<string, string>;
 
