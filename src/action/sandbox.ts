@@ -1,20 +1,84 @@
-// The sandbox of a workflow job.
-import { no, type Result } from "../core/kernel.ts";
+// The sandbox of a workflow job, with the toolchains and packages that earlier steps installed.
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { type Checkout, openCheckout } from "../cli/checkout/checkout.ts";
+import { provisionsOf } from "../cli/checkout/provisions.ts";
+import { Refusal } from "../cli/verb.ts";
+import { no, ok, type Result } from "../core/kernel.ts";
 import type { Log } from "../engine/log.ts";
+import { setUpByWorkflow } from "../sandbox/host/installations.ts";
 import { readInstallSettings } from "../sandbox/install/settings.ts";
 import type { SandboxRefusal } from "../sandbox/refusal.ts";
-import { openSandbox, type OpenSandbox } from "../sandbox/sandbox.ts";
+import { openSandbox, type OpenSandbox, type SandboxOptions } from "../sandbox/sandbox.ts";
+import { systemFolders } from "../sandbox/tools.ts";
+import { belowUsr } from "./runner-refusals.ts";
+import { checkoutTokens, runnerFolders } from "./runner-secrets.ts";
+import { secretVariables, withoutSecrets } from "./runner-secrets.ts";
+import { openWithSetup, type RunnerMachine } from "./runner-setup.ts";
 
-/** @returns the sandbox, or why nothing may be executed on this runner and what to do. */
+const thisMachine: RunnerMachine = { root: "/", folders: systemFolders, limitSeconds: 120 };
+
+/**
+ * On a GitHub-hosted runner, installs bubblewrap and its AppArmor profile if they are missing.
+ * @param env the job's variables, including the secret ones: files that hold one are withheld.
+ * @returns the sandbox, or why nothing may be executed on this runner and what to do.
+ */
 export async function openRunnerSandbox(
   env: NodeJS.ProcessEnv,
   log: Log,
+  machine = thisMachine,
 ): Promise<Result<OpenSandbox, SandboxRefusal>> {
+  const exposed = runnerFolders(env).find((folder) => folder.startsWith("/usr/"));
+  if (exposed !== undefined) return no(belowUsr(exposed));
   const install = readInstallSettings(env, null);
   if (!install.ok) {
     return no({ because: `${install.error.join(". ")}.`, remedy: "See docs/dependencies.md." });
   }
   const failed = ({ because }: SandboxRefusal): void =>
     log.error({ because }, "the sandbox runs no jobs until its self-test passes again");
-  return await openSandbox({ env, install: install.value, retest: { failed } });
+  const secrets = [...secretVariables(env), ...checkoutTokens(env["GITHUB_WORKSPACE"])];
+  const options: SandboxOptions = {
+    ...installedByWorkflow(env, log),
+    env: withoutSecrets(env),
+    workflow: { secrets, tell: (line) => log.info({}, line) },
+    install: install.value,
+    toolFolders: machine.folders,
+    retest: { failed },
+  };
+  return await openWithSetup(() => openSandbox(options), env, machine, log);
+}
+
+/** The checkout at the top of GITHUB_WORKSPACE, or why there is none. */
+export function workspaceCheckout(env: NodeJS.ProcessEnv): Result<Checkout, string> {
+  const workspace = env["GITHUB_WORKSPACE"];
+  return workspace && existsSync(join(workspace, ".git"))
+    ? unlessRefused(() => openCheckout(workspace))
+    : no("the workflow checked nothing out");
+}
+
+function installedByWorkflow(env: NodeJS.ProcessEnv, log: Log): SandboxOptions {
+  const checkout = workspaceCheckout(env);
+  const python = setUpByWorkflow("python3", env);
+  const found = checkout.ok ? unlessRefused(() => provisionsOf(checkout.value, python)) : checkout;
+  if (!found.ok) {
+    log.info({ because: found.error }, "Quorum installs the dependencies itself");
+    return {};
+  }
+  const { local, generated } = found.value.options;
+  for (const line of found.value.lines) log.info({}, line);
+  if (local.installed.length === 0) {
+    const because = "the checkout has none that Quorum can use";
+    log.info({ because }, "Quorum installs the dependencies itself");
+  }
+  // A run's base need not be the checkout's commit, so generated files go only with its packages.
+  return { local: { ...local, generated } };
+}
+
+function unlessRefused<T>(read: () => T): Result<T, string> {
+  try {
+    return ok(read());
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error;
+    return no(error.message.replace(" Nothing was started.", ""));
+  }
 }

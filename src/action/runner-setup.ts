@@ -1,0 +1,137 @@
+// Makes a GitHub-hosted runner fit for the sandbox. No other machine is ever changed.
+import { execFile } from "node:child_process";
+import { existsSync, globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { no, ok, type Result } from "../core/kernel.ts";
+import type { Log } from "../engine/log.ts";
+import type { SandboxRefusal } from "../sandbox/refusal.ts";
+import * as refusals from "./runner-refusals.ts";
+
+export interface RunnerMachine {
+  /** Holds /etc and /proc. */
+  readonly root: string;
+  /** Where the system's programs are. The workflow's PATH never decides what runs as root. */
+  readonly folders: readonly string[];
+  /** How long one command may run as root. */
+  readonly limitSeconds: number;
+}
+
+/**
+ * Lets this one program create user namespaces, and changes nothing else. Programs that it starts
+ * inherit the profile, which the overlay's second bubblewrap needs; tested code is kept from
+ * creating namespaces by `--disable-userns` and the seccomp filter. The name is Ubuntu's own for
+ * it, so a later step that loads one replaces this one instead of adding a second.
+ */
+const profile = `abi <abi/4.0>,
+profile bwrap /usr/bin/bwrap flags=(unconfined) {
+  userns,
+}
+`;
+
+/**
+ * Tries the sandbox first, and repairs only what a failure shows to be missing.
+ * @returns what `open` returns, with a remedy that fits a workflow.
+ */
+export async function openWithSetup<T>(
+  open: () => Promise<Result<T, SandboxRefusal>>,
+  env: NodeJS.ProcessEnv,
+  machine: RunnerMachine,
+  log: Log,
+): Promise<Result<T, SandboxRefusal>> {
+  let opened = await open();
+  if (opened.ok || opened.error.lacks === undefined) return opened;
+  if (opened.error.lacks === "linux") return no(refusals.otherSystem(opened.error));
+  if ([".dockerenv", "run/.containerenv"].some((mark) => existsSync(join(machine.root, mark)))) {
+    return no(refusals.inContainer(opened.error));
+  }
+  if (env["RUNNER_ENVIRONMENT"] !== "github-hosted") return no(refusals.selfHosted(opened.error));
+  for (const [lacks, repair] of repairs) {
+    if (opened.ok || opened.error.lacks !== lacks) continue;
+    const sudo = await asRoot(machine, ["true"]);
+    if (!sudo.ok) return no(refusals.withoutSudo(opened.error, sudo.error));
+    const failure = await repair(machine, log, opened.error);
+    if (failure !== null) return no(failure);
+    opened = await open();
+  }
+  return opened.ok ? opened : no(refusals.otherImage(opened.error));
+}
+
+const repairs = [
+  ["bubblewrap", installBubblewrap],
+  ["namespaces", loadProfile],
+] as const;
+
+async function installBubblewrap(machine: RunnerMachine, log: Log) {
+  log.info({}, "installing bubblewrap");
+  const lock = `DPkg::Lock::Timeout=${Math.ceil(machine.limitSeconds / 2)}`;
+  const apt = (...words: string[]) => asRoot(machine, ["apt-get", "-q", "-o", lock, ...words]);
+  const install = () => apt("install", "-y", "--no-install-recommends", "bubblewrap");
+  const first = await install();
+  if (first.ok) return null;
+  log.info({ because: first.error }, "updating the package lists, then trying again");
+  // It also fails when a source that has nothing to do with bubblewrap is down.
+  await apt("update");
+  const second = await install();
+  return second.ok ? null : refusals.notInstalled(second.error);
+}
+
+async function loadProfile(machine: RunnerMachine, log: Log, failure: SandboxRefusal) {
+  const restriction = join(machine.root, "proc/sys/kernel/apparmor_restrict_unprivileged_userns");
+  if (textOf(restriction).trim() !== "1") return refusals.otherImage(failure);
+  const list = join(machine.root, "sys/kernel/security/apparmor/profiles");
+  const loaded = await asRoot(machine, ["cat", list]);
+  if (!loaded.ok) return refusals.notLoaded(loaded.error);
+  // With two profiles for one path, the kernel attaches neither.
+  const other = profileOfBubblewrap(machine, loaded.value);
+  if (other !== undefined) return refusals.otherProfile(failure, other);
+  log.info({}, "loading an AppArmor profile that lets /usr/bin/bwrap create user namespaces");
+  const added = await asRoot(machine, ["apparmor_parser", "--add", "--skip-cache"], profile);
+  return added.ok ? null : refusals.notLoaded(added.error);
+}
+
+/** @param loaded the kernel's list, which has names and modes, but no paths. */
+function profileOfBubblewrap({ root }: RunnerMachine, loaded: string): string | undefined {
+  const header = /^profile\s+(\S+)\s+\S*\/bwrap\b/gmu;
+  const attached = globSync("etc/apparmor.d/*", { cwd: root }).flatMap((file) =>
+    [...textOf(join(root, file)).matchAll(header)].map(([, name]) => name),
+  );
+  return loaded
+    .split("\n")
+    .map((line) => line.replace(/ \(\w+\)$/u, ""))
+    .find((name) => ["bwrap", "/usr/bin/bwrap", ...attached].includes(name));
+}
+
+function textOf(file: string): string {
+  try {
+    return readFileSync(file, "utf8");
+  } catch {
+    return ""; // A folder, or a kernel without this setting.
+  }
+}
+
+/** Never asks for a password, and passes on none of the job's variables. */
+function asRoot(
+  { folders, limitSeconds }: RunnerMachine,
+  words: readonly string[],
+  input = "",
+): Promise<Result<string, string>> {
+  const env = { PATH: folders.join(":"), LC_ALL: "C" };
+  // needrestart would otherwise restart services, the runner's among them.
+  const quiet = ["DEBIAN_FRONTEND=noninteractive", "NEEDRESTART_SUSPEND=1"];
+  // Only root can kill what root runs.
+  const limited = ["timeout", "--kill-after=5", String(limitSeconds)];
+  const args = ["-n", "env", ...quiet, ...limited, ...words];
+  const options = { env, cwd: "/", timeout: (limitSeconds + 10) * 1000 };
+  return new Promise((resolve) => {
+    const { stdin } = execFile("sudo", args, options, (error, output, complaint) => {
+      if (error === null) return resolve(ok(output));
+      if (error.code === "ENOENT") return resolve(no("sudo is not installed"));
+      const isLate = error.killed === true || error.code === 124 || error.code === 137;
+      if (isLate) return resolve(no(`${words[0]} did not finish in ${limitSeconds} s`));
+      const last = complaint.trim().split("\n").slice(-2).join(" ").replace(/\.$/u, "");
+      resolve(no(last || `${words[0]} ended with code ${error.code}`));
+    });
+    // If the program does not read, its exit code says why.
+    stdin?.on("error", () => undefined).end(input);
+  });
+}
