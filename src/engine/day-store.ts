@@ -40,9 +40,8 @@ export function dayOf(instant: Instant): string {
 /** Milliseconds until the next UTC day begins: 1 to 86,400,000. */
 export const untilTomorrowMs = (instant: Instant): number => dayMs - (instant % dayMs);
 
-/** A store that forgets with the process. */
-export function memoryDays(): DayStore {
-  const days = new Map<string, number>();
+/** A store that forgets with the process, unless the caller saves `days`. */
+export function memoryDays(days = new Map<string, number>()): DayStore {
   const read = (day: string): number => days.get(day) ?? 0;
   const add = (day: string, microUsd: number): void => void days.set(day, read(day) + microUsd);
   return {

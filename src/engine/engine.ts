@@ -1,4 +1,5 @@
 // The engine's loop: folds the journal, starts the actions that are due and appends their events.
+import type { Instant } from "../core/kernel.ts";
 import { openSampleSlots } from "./loop/sample-slots.ts";
 import { actions, laneOf, type Action } from "../core/run/action.ts";
 import type { Event, Started } from "../core/run/event.ts";
@@ -20,6 +21,7 @@ import {
   dueNow,
   mark,
   load,
+  workAt,
   type LoadedRun,
 } from "./loop/loaded-run.ts";
 import type { Ports } from "./ports.ts";
@@ -39,6 +41,10 @@ export interface Engine {
   wake(wanted: (run: Run) => boolean, news?: News): void;
   /** Resumes every live run of the journal. */
   resume(): void;
+  /** Says that every write of the previous owner can be read, so that resumed runs need not wait. */
+  adopt(): void;
+  /** When work is due next; Infinity where only people or CI are awaited. */
+  workAt(): Instant;
   /** The run's state, from memory or folded from the journal; null when unknown. */
   read(run: RunId): Run | null;
   /** Why the run's journal cannot be read to its end; null when it can. */
@@ -56,6 +62,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   const recovery = openRecovery(given.journal, clock, log, unloadAll, () => !stopping && resume());
   const ports: Ports = { days: memoryDays(), ...given, clock, journal: recovery.journal };
   const runs = new Map<RunId, LoadedRun>();
+  const adopted = new Set<RunId>();
   let stopping = false;
   const running = trackRunning(clock, log);
   const schedulePolls = openWakes();
@@ -225,7 +232,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     if (run === null || unreadable !== null) return null;
     clock.notBefore(run.at);
     const loaded = load(run, version);
-    loaded.noted.push({ kind: "resumed", at: clock.now() });
+    if (!adopted.delete(id)) loaded.noted.push({ kind: "resumed", at: clock.now() });
     runs.set(id, loaded);
     return loaded;
   }
@@ -270,6 +277,8 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
       for (const loaded of runs.values()) if (wanted(loaded.run)) wake(loaded, news);
     },
     resume: () => recovery.guarded(resume),
+    adopt: () => ports.journal.live().forEach((id) => adopted.add(id)),
+    workAt: () => Math.min(...[...runs.values()].map((one) => workAt(one, clock.now()))),
     read,
     unreadable: (id) => (runs.has(id) ? null : fold(ports.journal, id).unreadable),
     live: () => [...runs.values()].map((o) => o.run),

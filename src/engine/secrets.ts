@@ -25,6 +25,12 @@ export const redactedJson = (value: unknown, kept: readonly string[] = []): stri
     return typeof inner === "string" && !kept.includes(key) ? redact(inner) : inner;
   });
 
+/** Error texts only: issues and answers are data, from which a resumed run makes its commits. */
+export const redactedEvent = (event: object): object =>
+  "because" in event && typeof event.because === "string"
+    ? { ...event, because: redact(event.because) }
+    : event;
+
 function formsOf(value: string): readonly string[] {
   // The first and last line of a PEM file are no secret, and messages name them.
   const text = value.includes("-----BEGIN") ? value.replace(/-----[^-]+-----|\\n|\s/g, "") : value;

@@ -4,7 +4,7 @@ import { no, ok } from "../core/kernel.ts";
 import type { Event } from "../core/run/event.ts";
 import { issuePrefix, parseRunId, type RunId } from "../core/run/names.ts";
 import { OutsideError, type Journal } from "../engine/ports.ts";
-import { redact } from "../engine/secrets.ts";
+import { redactedEvent } from "../engine/secrets.ts";
 import { openDisk } from "./disk.ts";
 
 const schema = `
@@ -115,7 +115,7 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
     }
     const now = head(run);
     if (!now) throw new Error("A bug in Quorum: the run was not created");
-    insert.run(now.number, version, JSON.stringify(events.map(redacted)));
+    insert.run(now.number, version, JSON.stringify(events.map(redactedEvent)));
     now.version = version;
     now.dirty = true;
     rows += 1;
@@ -214,12 +214,6 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
     },
   };
 }
-
-/** Error texts only: issues and answers are data, from which a resumed run makes its commits. */
-const redacted = (event: Event): object =>
-  "because" in event && typeof event.because === "string"
-    ? { ...event, because: redact(event.because) }
-    : event;
 
 /** The least text that is greater than every one with this beginning; the beginning is ASCII. */
 const after = (prefix: string): string =>

@@ -3,7 +3,8 @@ import type { Instant } from "../../core/kernel.ts";
 import type { Answered } from "../../core/agent/reply.ts";
 import { keyOf, actions, laneOf, type Due } from "../../core/run/action.ts";
 import type { Event } from "../../core/run/event.ts";
-import { blockedUnits, dueIn, type Place } from "../../core/run/next.ts";
+import { isRoutinePoll } from "../../core/run/awaited.ts";
+import { allDue, blockedUnits, dueIn, type Place } from "../../core/run/next.ts";
 import type { Sum } from "../../core/run/budget/spend.ts";
 import type { Run } from "../../core/run/state.ts";
 import { Headroom, plus } from "../budget/headroom.ts";
@@ -104,6 +105,15 @@ export function dueNow(loaded: LoadedRun, now: Instant) {
   loaded.allDirty = false;
   loaded.dirty.clear();
   return { ready, soonest };
+}
+
+/** When the run has something to do other than a poll on a timer; Infinity for never. */
+export function workAt({ run, inFlight, noted, pollAt }: LoadedRun, now: Instant): Instant {
+  if (inFlight.size > 0 || noted.length > 0) return now;
+  const times = allDue(run).map((one) =>
+    isRoutinePoll(run, one, now) ? (pollAt.get(one.key) ?? Infinity) : one.due,
+  );
+  return Math.min(...times);
 }
 
 /**
