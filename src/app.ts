@@ -10,7 +10,6 @@ import type { Log } from "./engine/log.ts";
 import { readRegistration } from "./github/api/credentials.ts";
 import { githubEdge, type GithubEdge } from "./github/edge.ts";
 import { pausedInbox, pausedJournal } from "./github/paused.ts";
-import type { Runs } from "./github/runs.ts";
 import { readSettings, type GithubSettings } from "./github/settings.ts";
 import { githubPace, openRuns } from "./runs.ts";
 import { openLog } from "./log.ts";
@@ -160,13 +159,8 @@ async function build(
   const syntax = await openSyntax();
   const agents = openAgents(syntax, machineTurns(), names);
   const frame = { ports, agents, log, pace: githubPace, models: names, seed: null };
-  const { engine, runs } = openRuns(frame);
-  const { pushUnverified } = own;
-  const bound: Runs = {
-    ...runs,
-    start: (started) => runs.start({ ...started, pushUnverified }),
-  };
-  const edge = githubEdge(github, bound, pausedInbox(inbox, github.paused), machineClock, log);
+  const { engine, runs } = openRuns({ ...frame, pushUnverified: own.pushUnverified });
+  const edge = githubEdge(github, runs, pausedInbox(inbox, github.paused), machineClock, log);
   edges.github = edge;
   return { engine, edge, account };
 }

@@ -27,6 +27,8 @@ interface Frame {
   readonly models: readonly string[];
   /** Fixed seed of all draws; random where null. */
   readonly seed: string | null;
+  /** Whether code that no sandbox ran may be pushed; absent where nothing is refused for that. */
+  readonly pushUnverified?: boolean;
   readonly watch?: Watcher;
   /** Earlier runs for the estimate, newest first; by default those of the journal. */
   readonly costs?: readonly CostRecord[];
@@ -36,7 +38,7 @@ interface Frame {
 export const githubPace: Pace = { quietMs: 60_000, lookMs: 120_000, publishMs: 10_000 };
 
 export function openRuns(frame: Frame): { readonly engine: Engine; readonly runs: Runs } {
-  const { ports, agents, log, pace, models } = frame;
+  const { ports, agents, log, pace, models, pushUnverified } = frame;
   const engine = openEngine(ports, agents, log, frame.watch);
   const history = openHistory(ports.journal);
   const runs: Runs = {
@@ -57,7 +59,8 @@ export function openRuns(frame: Frame): { readonly engine: Engine; readonly runs
         pace,
       };
     },
-    start: (started) => engine.start(started),
+    start: (started) =>
+      engine.start(pushUnverified === undefined ? started : { ...started, pushUnverified }),
     async tell(id, event) {
       const known = engine.read(id);
       if (known === null) return no("There is no such run.");

@@ -7,6 +7,9 @@ const secretVariables = [
   "WEBHOOK_SECRET",
   "WEBHOOK_SECRET_PREVIOUS",
   "OPENAI_API_KEY",
+  "INPUT_MODEL-KEY",
+  "INPUT_GITHUB-TOKEN",
+  "INPUT_PRIVATE-KEY",
 ] as const;
 
 const taken: Record<string, string> = {};

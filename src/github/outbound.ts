@@ -31,7 +31,9 @@ interface Scope {
   readonly permissions: Readonly<Record<string, string>> | undefined;
 }
 
-export function openOutbound(settings: GithubSettings, log: Log): Outbound {
+type Settings = Pick<GithubSettings, "apiUrl" | "paused" | "fetch" | "previousKey">;
+
+export function openOutbound(settings: Settings, log: Log): Outbound {
   const send = withPreviousKey(settings, log);
   const tokens = new Map<string, { readonly scope: Scope; readonly at: number }>();
 
@@ -115,7 +117,7 @@ async function revoke(send: typeof fetch, apiUrl: string, token: string, signal:
 }
 
 /** A request whose JSON web token is rejected had no effect, so it can be signed and sent again. */
-function withPreviousKey({ fetch: given, previousKey }: GithubSettings, log: Log): typeof fetch {
+function withPreviousKey({ fetch: given, previousKey }: Settings, log: Log): typeof fetch {
   const send = given ?? httpFetch;
   if (previousKey === undefined) return send;
   return async (url, init) => {

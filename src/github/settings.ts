@@ -76,17 +76,27 @@ export function readSettings(
   registerSecrets([privateKey, previousKey, ...secrets.filter((one) => !isWeak(one))]);
   const paused = readPaused(env["QUORUM_PAUSED"]?.trim(), complain);
   const accounts = readAccounts(env["QUORUM_ACCOUNTS"]?.trim(), complain);
-  const apiUrl = readUrl(env["GITHUB_API_URL"], complain);
-  const labels = readLabels(env, complain);
-  const spacingMs = readSpacing(env["QUORUM_WRITE_SPACING_MS"], complain);
-  if (mistakes.length > 0) return no(mistakes);
-  const pacing = { ...defaultPacing, spacingMs };
+  const common = readCommonSettings(env);
+  if (!common.ok || mistakes.length > 0)
+    return no([...mistakes, ...(common.ok ? [] : common.error)]);
   const optional = {
     ...(previousKey && { previousKey }),
     ...(paused && { paused }),
     ...(accounts && { accounts }),
   };
-  return ok({ appId, privateKey, secrets, apiUrl, labels, pacing, sweepMs: 300_000, ...optional });
+  return ok({ appId, privateKey, secrets, ...common.value, sweepMs: 300_000, ...optional });
+}
+
+/** The settings that the App and the Action share. */
+export function readCommonSettings(
+  env: Environment,
+): Result<Pick<GithubSettings, "apiUrl" | "labels" | "pacing">, readonly string[]> {
+  const { mistakes, complain } = complaintsOn(variables);
+  const apiUrl = readUrl(env["GITHUB_API_URL"], complain);
+  const labels = readLabels(env, complain);
+  const spacingMs = readSpacing(env["QUORUM_WRITE_SPACING_MS"], complain);
+  const pacing = { ...defaultPacing, spacingMs };
+  return mistakes.length > 0 ? no(mistakes) : ok({ apiUrl, labels, pacing });
 }
 
 function readAppId(text: string | undefined, complain: Wrong): number {
@@ -142,7 +152,7 @@ function readAccounts(text: string | undefined, complain: Wrong): Accounts {
 }
 
 /** @returns what is wrong with a private key, or null; the key itself is in no answer. */
-function wrongKey(key: string): string | null {
+export function wrongKey(key: string): string | null {
   if (!/-----BEGIN (RSA )?PRIVATE KEY-----[\s\S]+-----END/.test(key)) {
     return "is not PEM: it must begin with -----BEGIN RSA PRIVATE KEY-----";
   }

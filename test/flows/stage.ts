@@ -155,7 +155,7 @@ const modelOf = (answer: (place: string) => string): Model => ({
 const passing = async (): Promise<CiResult> => ({ conclusion: "success", output: "ok" });
 
 /** octo owns the repository, ann may write, tom may triage, eve may only read. */
-async function openForge(scene: Scene) {
+export async function openForge(scene: Scene) {
   const dir = mkdtempSync(join(tmpdir(), "quorum-app-"));
   cleanups.push(() => rmSync(dir, { recursive: true, force: true }));
   const { faults = {}, ci = passing, starting, rateLimit, readLagMs = 0, apiVersion } = scene;

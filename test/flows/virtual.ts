@@ -1,4 +1,6 @@
 // The whole app and the forge under a virtual clock, which stands still while either is at work.
+import { Transform } from "node:stream";
+import { Inflate } from "node:zlib";
 import { onTestFinished, vi } from "vitest";
 import { schedule } from "../../lab/simulate/schedule.ts";
 import { stage, type Scene, type Stage } from "./stage.ts";
@@ -14,9 +16,9 @@ export interface VirtualStage extends Stage {
   sent(): readonly string[];
 }
 
-export async function virtualStage(scene: Scene = {}): Promise<VirtualStage> {
+/** @param delivered resolves when the forge has done all that a request set off. */
+export function virtualTime(delivered: () => Promise<void>) {
   const working = new Set<Promise<unknown>>();
-  let delivered = (): Promise<void> => Promise.resolve();
   const track = <T>(job: Promise<T>): Promise<T> => {
     const end = (): Promise<void> => delivered().finally(() => working.delete(counted));
     const counted: Promise<void> = job.then(end, end);
@@ -32,12 +34,15 @@ export async function virtualStage(scene: Scene = {}): Promise<VirtualStage> {
     vi.spyOn(Date, "now").mockImplementation(clock.now),
     vi.spyOn(subtle, "sign").mockImplementation((...all) => track(sign(...all))),
     vi.spyOn(subtle, "importKey").mockImplementation((...all) => track(importKey(...all))),
+    // So are the objects of a pack unpacked.
+    vi.spyOn(Inflate.prototype, "end").mockImplementation(function (this: Inflate, ...all) {
+      void track(new Promise((closed) => this.once("close", closed)));
+      Reflect.apply(Transform.prototype.end, this, all);
+      return this;
+    }),
   ];
   onTestFinished(() => spies.forEach((spy) => spy.mockRestore()));
   const send = (job: () => Promise<Response>) => track(job().then(buffered));
-  const s = await stage({ ...scene, time: { clock, send } });
-  const { admin } = s.forge;
-  delivered = () => admin.settled();
   const pass = async (ms: number): Promise<void> => {
     const end = clock.now() + ms;
     clock.at(end, () => undefined);
@@ -45,15 +50,28 @@ export async function virtualStage(scene: Scene = {}): Promise<VirtualStage> {
     await clock.run(() => false, end - start);
   };
   return {
-    ...s,
+    clock,
+    send,
     pass,
-    async within(limitMs, so) {
+    async within(limitMs: number, so: () => boolean | Promise<boolean>): Promise<void> {
       const end = clock.now() + limitMs;
       while (!(await so())) {
         if (clock.now() >= end) throw new Error(`not within ${limitMs} ms: ${so.toString()}`);
         await pass(Math.min(limitMs / 10, 10_000));
       }
     },
+  };
+}
+
+export async function virtualStage(scene: Scene = {}): Promise<VirtualStage> {
+  let delivered = (): Promise<void> => Promise.resolve();
+  const { clock, send, ...time } = virtualTime(() => delivered());
+  const s = await stage({ ...scene, time: { clock, send } });
+  const { admin } = s.forge;
+  delivered = () => admin.settled();
+  return {
+    ...s,
+    ...time,
     sent: () =>
       admin
         .requests()

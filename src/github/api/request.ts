@@ -86,7 +86,7 @@ export function makeOctokit(baseUrl: string, fetcher: typeof fetch): Octokit {
 
 interface Parts {
   readonly octokit: Octokit;
-  readonly tokens: Tokens;
+  readonly tokens: Pick<Tokens, "token" | "grants" | "drop">;
   readonly rateLimit: RateLimit;
   readonly clock: Clock;
   /** What became of the repository, if that explains a refusal. */
@@ -94,11 +94,12 @@ interface Parts {
 }
 
 /** Source: GitHub docs, "Authenticating as a GitHub App installation"; gitprotocol-http(5). */
-const gitHeaders = (token: string) => ({
+const gitHeaders = (token: string, service = "git-upload-pack") => ({
   authorization: `Basic ${btoa(`x-access-token:${token}`)}`,
-  accept: "application/x-git-upload-pack-result",
-  "content-type": "application/x-git-upload-pack-request",
-  "git-protocol": "version=2",
+  accept: `application/x-${service}-result`,
+  "content-type": `application/x-${service}-request`,
+  // Pushing has no version 2.
+  ...(service === "git-upload-pack" && { "git-protocol": "version=2" }),
 });
 
 /** The body of a response, not parsed yet. */
@@ -116,7 +117,9 @@ function makeSend(parts: Parts, repository: RepositoryRef): (call: Call<unknown>
       const answer = await octokit.request(call.route, {
         ...place,
         ...call.parameters,
-        headers: call.git ? gitHeaders(token) : { authorization: `token ${token}` },
+        headers: call.git
+          ? gitHeaders(token, call.route.split("/").at(-1))
+          : { authorization: `token ${token}` },
         request: {
           signal: AbortSignal.timeout(call.raw ? rawTimeoutMs : timeoutMs),
           parseSuccessResponseBody: call.raw !== true,

@@ -53,7 +53,7 @@ export async function gitFetch(api: Api, url: string, fetch: Fetch): Promise<Pac
   }
 }
 
-const packet = (line: string): string =>
+export const packet = (line: string): string =>
   `${(line.length + 5).toString(16).padStart(4, "0")}${line}\n`;
 
 /** The pack inside a response. After the line `packfile`, band 1 is data and band 3 an error. */

@@ -48,4 +48,5 @@ export function makeRepository({
 }
 
 /** GitHub Enterprise Server answers GraphQL beside /api/v3, not under it. */
-const graphqlUrl = (apiUrl: string): string => `${apiUrl.replace(/\/api\/v3$/, "/api")}/graphql`;
+export const graphqlUrl = (apiUrl: string): string =>
+  `${apiUrl.replace(/\/api\/v3$/, "/api")}/graphql`;

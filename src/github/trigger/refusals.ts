@@ -14,6 +14,10 @@ export const notAllowed = (login: string): string =>
 export const closedIssue = (): string =>
   `This issue is closed, so no run was started. Reopen it, ${again}`;
 
+export const editedIssue = (): string =>
+  "This issue was edited after the run was requested and before Quorum read it, so no run was " +
+  `started. Check its text, ${again}`;
+
 export const emptyIssue = (): string =>
   "This issue has no text, so there is nothing to agree on and no run was started. Describe what " +
   `should change and how you would accept it, ${again}`;

@@ -16,7 +16,7 @@ import type { Level } from "../../core/command/command.ts";
 import { OutsideError, type Clock, type Repository } from "../../engine/ports.ts";
 import type { Discussion } from "./discussion.ts";
 import type { Runs } from "../runs.ts";
-import type { IssueNow, IssueSeen, Labels, Place } from "../webhook/outcome.ts";
+import type { IssueNow, IssueSeen, Labels, Outcome, Place } from "../webhook/outcome.ts";
 import { atLeast } from "../api/permission.ts";
 import { readRules, skipsDrafts } from "./conditions.ts";
 import * as refusals from "./refusals.ts";
@@ -71,6 +71,12 @@ export async function trigger(context: TriggerContext, wish: RunRequest): Promis
   if (result.ok) return result.value;
   const replied = await reply(context, wish, `<!-- quorum:trigger ${run} -->`, result.error);
   return replied ? "refused" : "refused; reply limit reached";
+}
+
+/** Like trigger, for a label. */
+export function labelled(context: TriggerContext, label: Extract<Outcome, { kind: "trigger" }>) {
+  const cause = `label:${label.issue.id}:${label.label}:${label.at}`;
+  return trigger(context, { ...label, cause, at: Date.parse(label.at) });
 }
 
 /**
@@ -160,6 +166,7 @@ async function modeOf(
 
 function unfitness(issue: IssueSeen): string | null {
   if (!issue.open) return refusals.closedIssue();
+  if (issue.isEdited) return refusals.editedIssue();
   if (issue.body.trim() === "") return refusals.emptyIssue();
   const bytes = Buffer.byteLength(issue.title) + Buffer.byteLength(issue.body);
   return bytes > issueBytesMax ? refusals.longIssue(bytes, issueBytesMax) : null;

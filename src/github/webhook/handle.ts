@@ -11,7 +11,7 @@ import type { Log } from "../../engine/log.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import type { Outcome, Own } from "./outcome.ts";
 import type { Event } from "./probot.ts";
-import { trigger, type TriggerContext } from "../trigger/start.ts";
+import { labelled, type TriggerContext } from "../trigger/start.ts";
 import { readWebhook } from "./parse.ts";
 import { parsePayload, repositoryOf } from "./payload.ts";
 
@@ -59,10 +59,8 @@ async function act(
   switch (outcome.kind) {
     case "ignored":
       return outcome.why;
-    case "trigger": {
-      const cause = `label:${outcome.issue.id}:${outcome.label}:${outcome.at}`;
-      return await trigger(parts.context, { ...outcome, cause, at: Date.parse(outcome.at) });
-    }
+    case "trigger":
+      return await labelled(parts.context, outcome);
     case "comment":
       return await answer(parts.context, outcome, unsent);
     case "halt":

@@ -28,6 +28,8 @@ export interface IssueSeen {
   readonly author: Actor | null;
   readonly open: boolean;
   readonly isPull: boolean;
+  /** It was read later, and is no longer what the sender saw. */
+  readonly isEdited?: true;
 }
 
 /** An issue as GitHub shows it now. */

@@ -1,0 +1,92 @@
+// Runs one job of the GitHub Action: validates its settings and connects the engine to its ports.
+import { readModel, type JobModel } from "./action/model.ts";
+import { endings, openOutput, type Output } from "./action/output.ts";
+import { openRunnerSandbox } from "./action/sandbox.ts";
+import { selfTest } from "./action/self-test.ts";
+import { input, readAction, type ActionSettings } from "./action/settings.ts";
+import { onSignals } from "./cli/interrupt.ts";
+import { guardSecrets } from "./cli/secrets.ts";
+import { machineClock as clock, machineTurns } from "./clock.ts";
+import type { Sandbox } from "./core/verify/sandboxing.ts";
+import { openAgents } from "./engine/agent/microagents.ts";
+import { causeOf } from "./engine/log.ts";
+import { OutsideError } from "./engine/ports.ts";
+import { connectJob, type Connected } from "./github/job/connect.ts";
+import { runJob, type JobParts } from "./github/job/job.ts";
+import { explainSetup, yieldToApp } from "./github/job/notices.ts";
+import { openLog } from "./log.ts";
+import { openRuns } from "./runs.ts";
+import { readProcess, type Environment, type ProcessSettings } from "./settings.ts";
+import { openSyntax } from "./syntax/open.ts";
+
+/** SIGINT and SIGTERM cancel the job. @returns the exit code. */
+export async function runAction(given: Environment): Promise<number> {
+  const env = { ...given };
+  guardSecrets();
+  if (input(env, "self-test").toLowerCase() === "true") return await selfTest(env);
+  const output = openOutput(env);
+  const [settings, own] = [readAction(env), readProcess(env)];
+  const wrong = [settings, own].flatMap((read) => (read.ok ? [] : read.error));
+  if (!settings.ok || !own.ok) return output.end("error", wrong);
+  const cancel = new AbortController();
+  const stopListening = onSignals(["SIGINT", "SIGTERM"], () => cancel.abort());
+  const log = openLog(own.value.level, null);
+  const deadline = clock.now() + settings.value.limitMs;
+  const job = { ...settings.value, own: own.value, log, deadline, cancelled: cancel.signal };
+  try {
+    const github = await connectJob(job.github, clock, log);
+    return await work(job, github, output).finally(github.revokeTokens);
+  } catch (error) {
+    if (!(error instanceof OutsideError)) throw error;
+    return output.end("error", [`${error.message} The next job continues from the last save.`]);
+  } finally {
+    stopListening();
+  }
+}
+
+interface Job extends ActionSettings, Pick<JobParts, "log" | "deadline" | "cancelled"> {
+  readonly own: ProcessSettings;
+}
+
+async function work(job: Job, github: Connected, output: Output): Promise<number> {
+  const { env, own, log } = job;
+  const notice = await yieldToApp(github, clock);
+  if (notice !== null) return output.end("notice", [notice]);
+  const refuse = async (problems: readonly string[]): Promise<number> => {
+    await explainSetup(github, problems).catch((error: unknown) => {
+      log.warn({ because: causeOf(error) }, "the issue was not told");
+    });
+    return output.end("error", problems);
+  };
+  const model = await readModel(job, log);
+  if (!model.ok) return await refuse(model.error);
+  const opened = await openRunnerSandbox(env, log);
+  if (!opened.ok) {
+    const { because, remedy } = opened.error;
+    if (!own.pushUnverified) return await refuse([`No sandbox: ${because} ${remedy}`]);
+    log.warn({ because }, "no sandbox: CI alone verifies, as QUORUM_PUSH_UNVERIFIED allows");
+  }
+  const sandbox = opened.ok ? opened.value : null;
+  try {
+    const open = await engineOpener(job, model.value, sandbox);
+    const ending = await runJob({ ...job, ...github.parts, clock, open });
+    const words = ending === "app" ? await yieldToApp(github, clock) : endings[ending];
+    return output.end("notice", [words ?? endings.replaced]);
+  } finally {
+    await sandbox?.end();
+  }
+}
+
+async function engineOpener(
+  { own: { pushUnverified }, log, pace }: Job,
+  { names: models, seed, ...chosen }: JobModel,
+  sandbox: Sandbox | null,
+): Promise<JobParts["open"]> {
+  const agents = openAgents(await openSyntax(), machineTurns(), models);
+  return ({ guarded, ...given }) => {
+    const { model, close } = chosen.open(given.days);
+    const ports = { ...given, clock, sandbox, model: guarded(model) };
+    const { engine, runs } = openRuns({ ports, agents, log, pace, models, seed, pushUnverified });
+    return { engine, runs, close };
+  };
+}

@@ -1,0 +1,48 @@
+// The model of a job: a server within the repository's daily limits, or an answer book.
+import { openBook } from "../book/model.ts";
+import { readBook } from "../book/parse.ts";
+import { machineClock } from "../clock.ts";
+import { no, ok, type Result } from "../core/kernel.ts";
+import { DayLedger } from "../engine/budget/ledger.ts";
+import type { DayStore } from "../engine/day-store.ts";
+import type { Log } from "../engine/log.ts";
+import type { Model } from "../engine/ports.ts";
+import { openModel } from "../openai/model.ts";
+import { dayLimits, parseSettings } from "../openai/settings.ts";
+import { openSyntax } from "../syntax/open.ts";
+import { asInput, type ActionSettings } from "./settings.ts";
+
+export interface JobModel {
+  readonly names: readonly string[];
+  /** Fixed for a book; null draws one for each run. */
+  readonly seed: string | null;
+  /** `close` returns what was reserved and not spent. */
+  readonly open: (days: DayStore) => { readonly model: Model; readonly close: () => void };
+}
+
+/** Makes no model call. @returns the model, or one sentence for each mistake. */
+export async function readModel(
+  { book, env }: ActionSettings,
+  log: Log,
+): Promise<Result<JobModel, readonly string[]>> {
+  if (book !== null) return await bookModel(book, env["QUORUM_SEED"] || "1");
+  const settings = parseSettings(env);
+  if (!settings.ok) return no(settings.error.map(asInput));
+  for (const note of settings.value.notes) log.warn({}, note);
+  return ok({
+    names: settings.value.models.map(({ name }) => name),
+    seed: null,
+    open(days) {
+      const ledger = new DayLedger(days, dayLimits(settings.value), machineClock.now);
+      const model = openModel(settings.value, machineClock, ledger);
+      return { model, close: () => ledger.release() };
+    },
+  });
+}
+
+async function bookModel(file: string, seed: string): Promise<Result<JobModel, readonly string[]>> {
+  const book = await readBook(file);
+  if (!book.ok) return no(book.error.map((mistake) => `The answer book: ${mistake}`));
+  const model = openBook({ book: book.value, seed, syntax: await openSyntax() });
+  return ok({ names: ["book"], seed, open: () => ({ model, close: () => undefined }) });
+}

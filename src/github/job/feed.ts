@@ -1,0 +1,189 @@
+// The commands and labels in a repository, read from GitHub's lists rather than from the job's
+// event: a job also finds what came while it ran, and what no job was started for.
+import { z } from "zod";
+import { parseCommand } from "../../core/command/parse.ts";
+import type { Instant } from "../../core/kernel.ts";
+import type { Api } from "../api/request.ts";
+import type { Graph } from "../repository/graph.ts";
+import { ignored, type Labels, type Outcome, type Own, type Place } from "../webhook/outcome.ts";
+import { readWebhook } from "../webhook/parse.ts";
+import { labelKey, parsePayload, type Payload } from "../webhook/payload.ts";
+import { readComments, readEvents, type Comment, type IssueEvent } from "./lists.ts";
+
+/** A command, or a change to an issue that starts or stops a run. */
+export interface Item {
+  /** The same in every job. For comments and labels it is the key of their webhook in an inbox. */
+  readonly key: string;
+  readonly at: Instant;
+  readonly issue: number;
+  readonly isComment: boolean;
+  /** Throws OutsideError. */
+  outcome(): Promise<Outcome>;
+}
+
+interface Wish {
+  readonly since: Instant;
+  /** When the journal was created. What Quorum had answered by then is left out. */
+  readonly createdAt: Instant;
+  /** False reads only the comments. */
+  readonly withEvents: boolean;
+}
+
+/**
+ * Throws OutsideError.
+ * @returns the items in any order. `isBehind`: the lists do not show the job's own event yet.
+ */
+export type Feed = (wish: Wish) => Promise<{ items: readonly Item[]; isBehind: boolean }>;
+
+interface Parts {
+  readonly api: Api;
+  readonly graph: Graph;
+  readonly place: Place;
+  readonly own: Own;
+  readonly labels: Labels;
+  /** What started the job. Its payload has the text of the issue or comment at that moment. */
+  readonly event: { readonly name: string; readonly payload: Payload };
+}
+
+/** The time in a payload and the time of the same event in the list may differ by this much. */
+const sameMs = 10_000;
+
+export function makeFeed(parts: Parts): Feed {
+  const own = outcomeOf(parts, parts.event.name, parts.event.payload);
+  return async ({ since, createdAt, withEvents }) => {
+    const comments = await readComments(parts.api, since);
+    const events = withEvents ? await readEvents(parts.api, since) : [];
+    const mine = events.findLast((one) => isJobEvent(parts, one));
+    const items = [
+      ...ownItems(own),
+      ...events.flatMap((one) => eventItems(parts, one, one === mine ? own : null, events)),
+      ...comments.flatMap((one) => commentItems(parts, one)),
+    ];
+    const earlier = comments.filter((one) => isQuorums(one) && one.at < createdAt);
+    const wasAnswered = ({ issue, at }: Item): boolean =>
+      earlier.some((one) => one.issue === issue && one.at >= at);
+    const isListed = own.kind === "trigger" || (own.kind === "halt" && own.why !== "left");
+    return { items: items.filter((one) => !wasAnswered(one)), isBehind: isListed && !mine };
+  };
+}
+
+const isQuorums = ({ user, body }: Comment): boolean =>
+  user?.type === "Bot" && body.includes("<!-- quorum:");
+
+/** What the webhook with these fields would mean. */
+export function outcomeOf(parts: Omit<Parts, "api" | "graph">, name: string, fields: object) {
+  const { installation, id, owner, name: repo } = parts.place.repository;
+  const payload = parsePayload({
+    ...fields,
+    installation: { id: installation },
+    repository: {
+      id,
+      name: repo,
+      owner: { login: owner },
+      default_branch: parts.place.defaultBranch,
+    },
+  });
+  return readWebhook(name, payload, parts.own, parts.labels);
+}
+
+function isJobEvent({ event: { name, payload } }: Parts, one: IssueEvent): boolean {
+  const { action, issue, label, sender } = payload;
+  if (name !== "issues" || action !== one.event || issue?.id !== one.issue?.id) return false;
+  const isClose = Math.abs(Date.parse(issue?.updated_at ?? "") - one.at) <= sameMs;
+  return isClose && label?.name === one.label?.name && sender?.id === one.actor?.id;
+}
+
+/** What the lists may never show: a comment as it was before an edit, and a deleted issue. */
+function ownItems(own: Outcome): Item[] {
+  const outcome = () => Promise.resolve(own);
+  if (own.kind === "comment" && parseCommand(own.body).kind !== "none") {
+    const key = commentKey(own.place, own.commentId);
+    return [{ key, at: Date.parse(own.at), issue: own.issue.number, isComment: true, outcome }];
+  }
+  if (own.kind !== "halt" || own.why !== "left") return [];
+  return [
+    { key: `left:${own.issue.id}`, at: 0, issue: own.issue.number, isComment: false, outcome },
+  ];
+}
+
+const commentKey = ({ repository }: Place, id: number): string => `comment:${repository.id}:${id}`;
+
+/** @param own the job's event, if it is this one. */
+function eventItems(
+  parts: Parts,
+  one: IssueEvent,
+  own: Outcome | null,
+  all: readonly IssueEvent[],
+) {
+  const { event: action, issue, label, actor: sender, at, created_at: time } = one;
+  if (!issue) return [];
+  const listed = outcomeOf(parts, "issues", { action, issue, label, sender });
+  const about = { at, issue: issue.number, isComment: false };
+  if (listed.kind === "halt") {
+    return [{ key: `event:${one.id}`, ...about, outcome: () => Promise.resolve(listed) }];
+  }
+  if (listed.kind !== "trigger") return [];
+  const outcome = async (): Promise<Outcome> => {
+    const isLabelled = issue.labels.some(({ name }) => name === listed.label);
+    const isRemoved = all.some(
+      (later) =>
+        later.id > one.id &&
+        later.event === "unlabeled" &&
+        later.issue?.id === issue.id &&
+        later.label?.name === listed.label,
+    );
+    if (isRemoved && !isLabelled) return ignored("the label was removed");
+    if (own?.kind === "trigger") {
+      return { ...own, issue: { ...own.issue, open: listed.issue.open }, at: time };
+    }
+    return await withEdits(parts, { ...listed, at: time }, issue.updated_at);
+  };
+  const key = labelKey(parts.place.repository.id, issue.id, listed.label) + time;
+  return [{ key, ...about, outcome }];
+}
+
+/** Others than its author can edit a comment, so an edited one is left to its own job. */
+function commentItems(parts: Parts, comment: Comment): Item[] {
+  const { id, issue: number, at, user: sender, body } = comment;
+  const parsed = parseCommand(body);
+  const isEdited = comment.updated_at !== comment.created_at;
+  if (parsed.kind === "none" || !sender || sender.type === "Bot" || isEdited) return [];
+  const outcome = async (): Promise<Outcome> => {
+    const found = await parts.api.call({
+      route: "GET /repos/{owner}/{repo}/issues/{issue_number}",
+      phase: "read",
+      doing: `reading #${number}`,
+      parameters: { issue_number: number },
+      shape: z.looseObject({ updated_at: z.string() }),
+      expected: [410],
+    });
+    if (!found.ok) return ignored("the issue was deleted");
+    const issue = found.value;
+    const read = outcomeOf(parts, "issue_comment", { action: "created", issue, comment, sender });
+    if (read.kind !== "comment" || parsed.kind === "unknown" || read.issue.isPull) return read;
+    const { kind } = parsed.command.effect(parsed.args, { at, by: sender });
+    return kind === "start" ? await withEdits(parts, read, issue.updated_at) : read;
+  };
+  return [{ key: commentKey(parts.place, id), at, issue: number, isComment: true, outcome }];
+}
+
+/** Marks an issue whose title or text changed after the trigger: nobody asked for this version. */
+async function withEdits<T extends Extract<Outcome, { kind: "trigger" | "comment" }>>(
+  { api, graph }: Parts,
+  outcome: T,
+  updatedAt: string,
+): Promise<T> {
+  const [{ number }, at] = [outcome.issue, Date.parse(outcome.at)];
+  if (Date.parse(updatedAt) <= at) return outcome;
+  const edited = await graph.read({
+    doing: `reading when #${number} was edited`,
+    fields: "issue(number: $number) { lastEditedAt }",
+    variables: { number },
+    shape: z.object({ issue: z.object({ lastEditedAt: z.string().nullable() }) }),
+  });
+  const isRenamed = (await readEvents(api, at, number)).some(({ event }) => event === "renamed");
+  const isEdited = !edited.ok || Date.parse(edited.value.issue.lastEditedAt ?? "") >= at;
+  return isEdited || isRenamed
+    ? { ...outcome, issue: { ...outcome.issue, isEdited: true } }
+    : outcome;
+}

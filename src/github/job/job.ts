@@ -1,0 +1,210 @@
+// One job of the GitHub Action: does all that is due in its repository, and ends when only people
+// or CI are awaited, or when its time is up.
+import type { Instant } from "../../core/kernel.ts";
+import type { Engine } from "../../engine/engine.ts";
+import type { DayStore } from "../../engine/day-store.ts";
+import { causeOf } from "../../engine/log.ts";
+import type { Journal, Model, Ports, Repository } from "../../engine/ports.ts";
+import type { Runs } from "../runs.ts";
+import { makeReplyLimit } from "../trigger/reply-limit.ts";
+import type { TriggerContext } from "../trigger/start.ts";
+import { wait } from "../waiting.ts";
+import { againAt } from "../webhook/dispatch.ts";
+import type { Labels } from "../webhook/outcome.ts";
+import { makeTurns } from "../webhook/serial.ts";
+import type { Feed } from "./feed.ts";
+import { openRequests, type Requests } from "./requests.ts";
+import { openSession, type Session, type SessionParts } from "./session.ts";
+
+/** The job's repository on GitHub. */
+export interface Connection extends Pick<
+  TriggerContext,
+  "permission" | "discussion" | "recentChecks" | "issue"
+> {
+  readonly repository: Repository;
+  readonly feed: Feed;
+  /** Tells runs whose base branch was renamed. Never throws. */
+  followRename(runs: Runs): Promise<void>;
+  /** Posts the gates that no run owns. Throws OutsideError. */
+  sweep(runs: Runs): Promise<void>;
+}
+
+interface EnginePorts extends Pick<Ports, "repository"> {
+  readonly journal: Journal;
+  readonly days: DayStore;
+  /** The same model, whose calls wait until the job may spend. */
+  readonly guarded: (model: Model) => Model;
+}
+
+interface Opened {
+  readonly engine: Engine;
+  readonly runs: Runs;
+  /** Called after the engine has stopped and before the last save. */
+  readonly close?: () => void;
+}
+
+export interface JobParts extends SessionParts {
+  readonly labels: Labels;
+  /** When its time is up. */
+  readonly deadline: Instant;
+  /** Every write must go through the lease's `fence`. */
+  connect(session: Pick<Session, "lease" | "identities">): Connection;
+  open(ports: EnginePorts): Opened;
+  /** Starts the next job. Throws OutsideError. */
+  dispatch(): Promise<void>;
+}
+
+/**
+ * - idle: only people or CI are awaited, or nothing
+ * - continued: its time was up, and it started the next job
+ * - busy: another job kept the journal
+ * - replaced: another job or the App took the journal from it
+ * - app: the App works on this repository
+ */
+export type Ending = "idle" | "continued" | "cancelled" | "busy" | "replaced" | "app";
+
+/** Throws OutsideError when GitHub keeps failing; what could be saved is saved then. */
+export async function runJob(parts: JobParts): Promise<Ending> {
+  const session = await openSession(parts);
+  if (!session.ok) return session.error;
+  const { lease } = session.value;
+  const job = assemble(parts, session.value);
+  let ending: Ending;
+  try {
+    ending = await work(parts, session.value, job);
+  } finally {
+    job.end();
+    // A cancelled job has 7.5 s, and the engine may use 5 of them. `lost` reports failures.
+    const early = lease.flush().catch(() => undefined);
+    await Promise.all([early, job.engine.stop().catch(() => undefined)]);
+    job.close?.();
+    await lease.release().catch(() => undefined);
+  }
+  const lost = lease.lost();
+  if (lost === "moved") return "replaced";
+  if (lost !== null) throw lost;
+  if (ending === "continued") await retrying(parts, () => parts.dispatch());
+  return ending;
+}
+
+function assemble(parts: JobParts, session: Session) {
+  const { clock, log, labels, times } = parts;
+  const { journal, days, cursor, lease, load } = session;
+  const github = parts.connect(session);
+  let isOver = false;
+  const maySpend = async (): Promise<boolean> => {
+    await lease.held();
+    return requests.seenAt() > clock.now() - times.stopMs;
+  };
+  const guarded = (model: Model): Model => ({
+    ...model,
+    async sample(prompt, draw, ended) {
+      for (;;) {
+        const may = await maySpend().catch(() => false);
+        if (isOver || ended?.aborted) return notStarted;
+        if (may) return await model.sample(prompt, draw, ended);
+        await wait(clock, times.idleMs);
+      }
+    },
+  });
+  const opened = parts.open({ journal, days, guarded, repository: () => github.repository });
+  opened.engine.adopt();
+  const replies: Repository = {
+    ...github.repository,
+    comment: (...all) => lease.flush().then(() => github.repository.comment(...all)),
+  };
+  const [turns, replyLimit, repository] = [makeTurns(), makeReplyLimit(clock), () => replies];
+  const context = { ...github, runs: opened.runs, clock, labels, turns, replyLimit, repository };
+  const { feed } = github;
+  const requests: Requests = openRequests({
+    feed,
+    cursor,
+    context,
+    log,
+    load,
+    isOver: () => isOver,
+  });
+  return { ...opened, github, requests, isOver: () => isOver, end: () => void (isOver = true) };
+}
+
+const notStarted = { kind: "faltered", because: "the job ended", retryAfterMs: null } as const;
+
+type Job = ReturnType<typeof assemble>;
+
+async function work(parts: JobParts, { lease }: Session, job: Job): Promise<Ending> {
+  const { clock, times, log } = parts;
+  const { engine, runs, requests } = job;
+  const watcher = watch(parts, job);
+  const interruption = (): Ending | null => {
+    watcher.check();
+    if (lease.lost() !== null) return "replaced";
+    if (parts.cancelled.aborted) return "cancelled";
+    return clock.now() >= parts.deadline ? "continued" : null;
+  };
+  /** @returns null once it is so, or why the job ends first. */
+  const until = async (isSo: () => boolean): Promise<Ending | null> => {
+    while (interruption() === null && !isSo()) await wait(clock, times.idleMs);
+    return interruption();
+  };
+  const isIdle = (): boolean =>
+    requests.status() === "done" && engine.workAt() > clock.now() + times.lingerMs;
+  const awaitsCi = (): boolean => runs.live().some((run) => run.isWorking);
+  const poll = (): void => runs.wake({ repositoryId: parts.repository });
+
+  // A stop that came between two jobs takes effect before anything else does.
+  const early = await until(() => watcher.hasRead() && requests.status() !== "applying");
+  if (early) return early;
+  await job.github.followRename(runs);
+  engine.resume();
+  poll();
+  const recheckAt = clock.now() + times.recheckMs;
+  let hasSwept = false;
+  void job.github
+    .sweep(runs)
+    .catch((error: unknown) => log.warn({ because: causeOf(error) }, "sweep interrupted"))
+    .finally(() => (hasSwept = true));
+  const late = await until(() => clock.now() >= recheckAt || (isIdle() && !awaitsCi()));
+  if (late) return late;
+  if (awaitsCi()) poll();
+  return (await until(() => hasSwept && isIdle() && !watcher.isBehind())) ?? "idle";
+}
+
+/** Reads the feed until the job is over. `check` throws once that has failed for good. */
+function watch(parts: JobParts, { requests, isOver }: Job) {
+  const { clock, times } = parts;
+  const startedAt = clock.now();
+  let eventsAt = -Infinity;
+  let isBehind = true;
+  let failure: { readonly error: unknown } | null = null;
+  const loop = async (): Promise<void> => {
+    while (!isOver()) {
+      const at = clock.now();
+      const withEvents = isBehind || at >= eventsAt + times.eventsMs;
+      const read = await retrying(parts, () => requests.read(withEvents), isOver);
+      if (withEvents) [eventsAt, isBehind] = [at, read.isBehind && at < startedAt + times.lagMs];
+      await wait(clock, at + times.tickMs - clock.now());
+    }
+  };
+  loop().catch((error: unknown) => (failure = { error }));
+  return {
+    hasRead: () => eventsAt > -Infinity,
+    isBehind: () => isBehind,
+    check(): void {
+      if (failure) throw failure.error;
+    },
+  };
+}
+
+async function retrying<T>(parts: JobParts, job: () => Promise<T>, isOver = () => false) {
+  const { clock, log } = parts;
+  for (let tries = 1; ; tries += 1) {
+    try {
+      return await job();
+    } catch (error) {
+      const again = againAt(tries, error, clock.now());
+      if (again === null || isOver()) throw error;
+      log.warn({ tries, because: causeOf(error) }, "a request to GitHub will be retried");
+      await wait(clock, again - clock.now());
+    }
+  }
+}
