@@ -25,6 +25,10 @@ const verbs = {
     help: "Work on an issue in a copy of your git repository; your checkout is not changed",
     load: () => import("./cli/verbs/run.ts"),
   },
+  forge: {
+    help: "Start a local GitHub with the sample repository, to try the Action by hand",
+    load: () => import("../lab/demo/forge-verb.ts"),
+  },
   odds: {
     help: "Margins, chance of success, votes and cost for a model and a number of steps",
     load: () => import("../lab/odds/verb.ts"),

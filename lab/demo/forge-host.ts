@@ -90,7 +90,10 @@ function forgeHost({ folder, spacingMs }: ForgeWork, { admin, url }: Forge, repo
 }
 
 /** The forge's CI never executes anything by itself: its jobs go through the same sandbox. */
-async function runCi(job: CiJob, { sandbox, stop: signal }: LocalWork): Promise<CiResult> {
+export async function runCi(
+  job: CiJob,
+  { sandbox, stop: signal }: Pick<LocalWork, "sandbox" | "stop">,
+): Promise<CiResult> {
   if (sandbox === null) {
     return { conclusion: "cancelled", output: "No sandbox is available: nothing was executed." };
   }

@@ -14,7 +14,7 @@ import { closeReaders } from "./object-reader.ts";
 import { makeRates, type RateLimit } from "./rates.ts";
 import { notFound } from "./refusal.ts";
 import { routes } from "./routes/all.ts";
-import { makeServer, type ApiRecord } from "./server.ts";
+import { makeServer, type ApiRecord, type Site } from "./server.ts";
 import { makeStore } from "./store.ts";
 import type { ApiVersion } from "./versions.ts";
 import { actionsApp } from "./workflow-token.ts";
@@ -53,6 +53,8 @@ export interface Forge {
   readonly subscribe: Listeners["subscribe"];
   /** For parts of the forge that are started separately, such as the runner of workflows. */
   readonly world: World;
+  /** Serves pages for people beside the API. */
+  addSite(site: Site): void;
   /** The bare repository on disk. Throws 404 for an unknown `owner/name`. */
   repositoryDir(repository: string): string;
   /** Stops listening; what is in progress is cut off. */
@@ -78,7 +80,8 @@ export async function startForge(options: ForgeOptions): Promise<Forge> {
   const store = options.keep ? await readStore(root) : makeStore();
   const kept = options.keep ? makeKeeper(root, store) : async (): Promise<void> => undefined;
   const rates = makeRates(now, options.rateLimit);
-  const server = makeServer({ world, outbox, rates, routes, faults, apiVersion, log, kept });
+  const sites: Site[] = [];
+  const server = makeServer({ world, outbox, rates, routes, faults, apiVersion, log, kept, sites });
   const url = await listen(server, options.port ?? 0);
   const listeners = makeListeners();
   const actions = actionsApp(store, now());
@@ -100,6 +103,7 @@ export async function startForge(options: ForgeOptions): Promise<Forge> {
     checksTab: makeChecksTab(made.world),
     subscribe: listeners.subscribe,
     world: made.world,
+    addSite: (site) => void sites.push(site),
     repositoryDir(name) {
       const found = findRepository(world(), name);
       if (found === null) throw notFound();

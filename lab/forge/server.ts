@@ -41,7 +41,11 @@ interface ServerParts {
   readonly log: ApiRecord[];
   /** Resolves when what is known now is kept, where the forge is kept. */
   kept(): Promise<void>;
+  readonly sites: readonly Site[];
 }
+
+/** Is offered each request first. @returns true when it answers that one. */
+export type Site = (request: IncomingMessage, response: ServerResponse) => boolean;
 
 const bodyBytesMax = 40 * 1024 * 1024;
 
@@ -49,6 +53,7 @@ const bodyBytesMax = 40 * 1024 * 1024;
 export function makeServer(parts: ServerParts): Server {
   let nth = 0;
   return createServer((request, response) => {
+    if (parts.sites.some((site) => site(request, response))) return;
     nth += 1;
     serve(parts, request, response, nth).catch((error: unknown) => {
       const body = { message: error instanceof Error ? error.message : "Server Error" };

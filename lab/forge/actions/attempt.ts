@@ -27,7 +27,7 @@ export interface AttemptParts extends Omit<JobParts, "log" | "endings" | "secret
   readonly graceMs: Endings["graceMs"];
   /** Read when the job starts. */
   readonly secrets: () => JobParts["secrets"];
-  readonly changed: (job: Job) => Promise<void>;
+  readonly changed: () => Promise<void>;
   readonly printed: (job: Job, line: string) => void;
 }
 
@@ -53,7 +53,7 @@ export function makeAttempt(run: Attempt, parts: AttemptParts) {
   };
   const work = async (): Promise<void> => {
     Object.assign(job, { state: "running", hasStarted: true });
-    await parts.changed(job);
+    await parts.changed();
     const timer = setTimeout(job.cancel, run.workflow.job["timeout-minutes"] * 60_000);
     const endings = { cancel: cancel.signal, kill: kill.signal, graceMs: parts.graceMs };
     const own = { ...parts, secrets: parts.secrets(), log, endings };
@@ -66,7 +66,7 @@ export function makeAttempt(run: Attempt, parts: AttemptParts) {
   const end = async (): Promise<void> => {
     if (job.state === outcome) return;
     job.state = outcome;
-    await parts.changed(job);
+    await parts.changed();
   };
   const perform = async (): Promise<void> => {
     try {

@@ -7,19 +7,15 @@ import type { Forge } from "../forge.ts";
 import { stringify } from "../json.ts";
 import { asVariables, githubContext, type Attempt } from "./context.ts";
 import { expandAll, holds, type Standing } from "./expressions.ts";
-import type { JobLog } from "./log.ts";
-import type { Endings } from "./process.ts";
 import { runStep, type Machine } from "./step.ts";
 
-export interface JobParts {
+export interface JobParts extends Pick<Machine, "log" | "endings" | "adjust"> {
   readonly forge: Forge;
   readonly secrets: Readonly<Record<string, string>>;
   /** Variables of the runner's machine, besides PATH, HOME, TMPDIR and LANG. */
   readonly env: Readonly<Record<string, string>>;
   /** The folder of the action that a `uses:` names, or null for one that is not run. */
   readonly resolve: (uses: string) => string | null;
-  readonly log: JobLog;
-  readonly endings: Endings;
 }
 
 /** What a new repository grants a workflow without `permissions:`. */
@@ -61,7 +57,7 @@ async function runSteps({ workflow }: Attempt, machine: Machine, resolve: JobPar
 }
 
 async function setUp(run: Attempt, parts: JobParts, root: string, token: string): Promise<Machine> {
-  const { log, endings } = parts;
+  const { log, endings, adjust } = parts;
   const name = basename(run.event.repository);
   const [home, tmp] = [join(root, "home"), join(root, "tmp")];
   const [workspace, temp] = [join(home, "work", name, name), join(home, "work", "_temp")];
@@ -95,6 +91,7 @@ async function setUp(run: Attempt, parts: JobParts, root: string, token: string)
     contexts,
     log,
     endings,
+    adjust,
   };
 }
 

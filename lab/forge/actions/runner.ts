@@ -12,13 +12,16 @@ import type { Repository } from "../store.ts";
 import { listTree } from "../trees.ts";
 import { id, type World } from "../world.ts";
 import { makeAttempt, type AttemptParts, type Job } from "./attempt.ts";
+import { showJob } from "./check.ts";
 import { makeGroups } from "./concurrency.ts";
 import type { Attempt } from "./context.ts";
 import { githubGraceMs } from "./process.ts";
-import { canStart, isWanted } from "./triggers.ts";
+import { canStart, endedRunOf, isWanted } from "./triggers.ts";
 import { readWorkflow, type Workflow } from "./workflow.ts";
 
-interface RunnerOptions extends Partial<Pick<AttemptParts, "env" | "graceMs" | "printed">> {
+type Optional = "env" | "graceMs" | "printed" | "adjust";
+
+interface RunnerOptions extends Partial<Pick<AttemptParts, Optional>> {
   readonly resolve: AttemptParts["resolve"];
   /** Called when a job starts and when it ends. */
   readonly changed?: (job: Job) => void;
@@ -26,10 +29,11 @@ interface RunnerOptions extends Partial<Pick<AttemptParts, "env" | "graceMs" | "
   readonly invalid: (path: string, problem: string) => void;
 }
 
-interface Runner {
+export interface Runner {
   /** Oldest first; each attempt is a job of its own. */
   readonly jobs: readonly Job[];
   setSecret(repository: string, name: string, value: string): void;
+  secretNames(repository: string): readonly string[];
   /** The schedule's time has come, or the owner presses "Run workflow". */
   fire(repository: string, name: "schedule" | "workflow_dispatch"): void;
   /** Like "Re-run jobs": the same event and workflow file once more. */
@@ -40,27 +44,37 @@ interface Runner {
   close(): Promise<void>;
 }
 
+const defaults: Pick<AttemptParts, Optional> = {
+  env: {},
+  graceMs: githubGraceMs,
+  printed: () => {},
+  adjust: (inputs) => inputs,
+};
+
 export function openRunner(forge: Forge, options: RunnerOptions): Runner {
   const { world } = forge;
   const jobs: Job[] = [];
   const secrets = new Map<string, Readonly<Record<string, string>>>();
   const background = makeBackground();
-  const { resolve, env = {}, graceMs = githubGraceMs, printed = () => {} } = options;
-  const parts = { forge, resolve, env, graceMs, printed, groups: makeGroups() };
+  const parts = { ...defaults, ...options, forge, groups: makeGroups() };
   let isOpen = true;
   const start = (run: Attempt): void => {
     const { job, perform } = makeAttempt(run, {
       ...parts,
       secrets: () => secrets.get(run.event.repository) ?? {},
-      changed: async (one) => options.changed?.(one),
+      async changed() {
+        options.changed?.(job);
+        await show();
+      },
     });
+    const show = showJob(world, repositoryOf(world, run.event.repository), job);
     jobs.push(job);
     background.track(perform());
   };
   /** Events start their runs in order. */
   let last = Promise.resolve();
   const hear = (event: Emitted): void => {
-    if (!canStart(event)) return;
+    if (!canStart(event) || depthOf(event, jobs) > chainMax) return;
     const next = async (): Promise<void> => {
       const { sha, workflows } = await workflowsOf(repositoryOf(world, event.repository), options);
       for (const workflow of workflows.filter(({ on }) => isOpen && isWanted(on, event))) {
@@ -76,6 +90,7 @@ export function openRunner(forge: Forge, options: RunnerOptions): Runner {
     setSecret(repository, name, value) {
       secrets.set(repository, { ...secrets.get(repository), [name.toUpperCase()]: value });
     },
+    secretNames: (repository) => Object.keys(secrets.get(repository) ?? {}),
     fire: (repository, name) => hear(eventOf(world, repository, name)),
     rerun: (job) => start({ ...job, attempt: jobs.filter((one) => one.id === job.id).length + 1 }),
     async settled() {
@@ -92,6 +107,16 @@ export function openRunner(forge: Forge, options: RunnerOptions): Runner {
       await background.settled();
     },
   };
+}
+
+/** Source: GitHub docs, "Events that trigger workflows", `workflow_run`. */
+const chainMax = 3;
+
+/** How many `workflow_run` events led here, this one included. */
+function depthOf(event: Emitted, jobs: readonly Job[]): number {
+  if (event.name !== "workflow_run") return 0;
+  const cause = jobs.find((one) => one.id === endedRunOf(event));
+  return 1 + (cause ? depthOf(cause.event, jobs) : 0);
 }
 
 const isSame = (job: Job, { repository }: Emitted, { path }: Workflow): boolean =>

@@ -16,15 +16,22 @@ export interface Machine {
   /** Where the files of workflow commands are made. */
   readonly commands: string;
   /** The machine's own variables, which a workflow can override. */
-  readonly base: Readonly<Record<string, string>>;
+  readonly base: Variables;
   /** GITHUB_* and RUNNER_*, which it cannot. */
-  readonly fixed: Readonly<Record<string, string>>;
+  readonly fixed: Variables;
   /** `env:` of workflow and job, expanded. */
-  readonly env: Readonly<Record<string, string>>;
+  readonly env: Variables;
   readonly contexts: Contexts;
   readonly log: JobLog;
   readonly endings: Endings;
+  /** Can replace inputs, to stand in for a service that the action would call. */
+  readonly adjust: (inputs: Variables) => Variables;
 }
+
+type Variables = Readonly<Record<string, string>>;
+
+/** They would let a workflow file run its own code on this machine, outside the sandbox. */
+const forbidden = /^(?:PATH$|NODE_|LD_|DYLD_|GIT_|BASH_|OPENSSL_)/;
 
 const metadata = z.object({
   inputs: z.record(z.string(), z.object({ default: z.coerce.string().default("") })).default({}),
@@ -38,6 +45,8 @@ const metadata = z.object({
 export async function runStep(step: Step, folder: string, machine: Machine) {
   const action = metadata.parse(parse(await readFile(join(folder, "action.yml"), "utf8")));
   const own = { ...machine.env, ...expandAll(step.env, { ...machine.contexts, env: machine.env }) };
+  const refused = Object.keys(own).find((name) => forbidden.test(name));
+  if (refused) throw new Error(`On the forge, a workflow cannot set ${refused}.`);
   const contexts = { ...machine.contexts, env: own };
   const inputs = expandAll(step.with, contexts);
   for (const name of Object.keys(inputs).filter((one) => !(one in action.inputs))) {
@@ -53,7 +62,9 @@ export async function runStep(step: Step, folder: string, machine: Machine) {
   const env = {
     ...machine.base,
     ...own,
-    ...Object.fromEntries(Object.entries(inputs).map(([name, value]) => [inputName(name), value])),
+    ...Object.fromEntries(
+      Object.entries(machine.adjust(inputs)).map(([name, value]) => [inputName(name), value]),
+    ),
     ...machine.fixed,
     ...files,
     GITHUB_ACTION: step.id ?? `__${repository.replace("/", "_")}`,

@@ -13,9 +13,20 @@ const known = [
 
 const payloadSchema = z.object({
   action: z.string().default(""),
-  workflow_run: z.object({ name: z.string(), head_branch: z.string().nullable() }).optional(),
+  workflow_run: z
+    .object({ id: z.number(), name: z.string(), head_branch: z.string().nullable() })
+    .optional(),
   check_suite: z.object({ app: z.object({ slug: z.string() }) }).optional(),
 });
+
+/** The workflow run that a `workflow_run` event is about. */
+export const endedRunOf = ({ payload }: Emitted) => payloadSchema.parse(payload).workflow_run?.id;
+
+/** Such as `issues.labeled`. */
+export function nameOf({ name, payload }: Emitted): string {
+  const { action } = payloadSchema.parse(payload);
+  return action === "" ? name : `${name}.${action}`;
+}
 
 /** Whether any workflow could be started by this. */
 export function canStart({ name, payload, byWorkflowToken }: Emitted): boolean {

@@ -38,7 +38,7 @@ export interface WorkflowRun {
   readonly id: number;
   readonly name: string;
   readonly file: string;
-  readonly event: "push" | "pull_request";
+  readonly event: string;
   readonly jobs: number;
   /** Set while it waits for approval: the number of its pull request. */
   heldFor: number | null;

@@ -140,6 +140,23 @@ describe("a job", () => {
     expect(existsSync(join(folder, "out.json"))).toBe(false);
   });
 
+  it("fails when the workflow sets a variable that would load code", async () => {
+    const { runner, say, states } = await setUp("", workflow().replace("WHO", "NODE_OPTIONS"));
+    await say("hello");
+    expect(await states()).toEqual(["failure"]);
+    expect(runner.jobs[0]?.log).toEqual([expect.stringContaining("cannot set NODE_OPTIONS")]);
+  });
+
+  it("is a check run on the default branch, whose end starts three more at most", async () => {
+    const chained = workflow().replace("on: {", 'on: { workflow_run: { workflows: ["**"] },');
+    const { stage, say, states } = await setUp("", chained);
+    await say("skip");
+    expect(await states()).toEqual(["skipped", "success", "success", "success"]);
+    const { body } = await stage.app("GET", `${root}/commits/main/check-runs?filter=all`);
+    expect(body).toMatchObject({ total_count: 4 });
+    expect(stage.problems).toEqual([]);
+  });
+
   it("comes from the default branch's file, and an invalid one is reported", async () => {
     const { stage, problems, say, states } = await setUp("");
     const broken = { ".github/workflows/probe.yml": workflow().replace("runs-on", "runs_on") };

@@ -16,7 +16,7 @@ function starts(name: string, payload: JsonObject, byWorkflowToken: boolean): bo
 
 const ci = (action: string, branch: string) => ({
   action,
-  workflow_run: { name: "build / test", head_branch: branch },
+  workflow_run: { id: 1, name: "build / test", head_branch: branch },
 });
 const suite = (slug: string) => ({ action: "completed", check_suite: { app: { slug } } });
 

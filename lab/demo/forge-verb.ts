@@ -1,0 +1,83 @@
+// `forge`: a local GitHub with the sample repository, on which a person sets up the Action by hand.
+import { execFileSync } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { interruptible } from "../../src/cli/interrupt.ts";
+import { asInvoked } from "../../src/cli/invocation.ts";
+import { splitIssue } from "../../src/cli/issue.ts";
+import { Refusal, type Verb } from "../../src/cli/verb.ts";
+import { needGit } from "../../src/cli/versions.ts";
+import { visible } from "../../src/core/report/markdown.ts";
+import { packageFile } from "../../src/package.ts";
+import { openSandbox } from "../../src/sandbox/sandbox.ts";
+import { openSite } from "../forge/site/site.ts";
+import {
+  bookKey,
+  localAction,
+  maintainer,
+  openActionForge,
+  repository,
+  type ActionForgeOptions,
+} from "./action-forge.ts";
+
+export const verb: Verb = {
+  usage: "npm run quorum -- forge",
+  options: {},
+  run: () =>
+    interruptible(async ({ signal: stop, next }) => {
+      needGit();
+      const sandbox = await openSandbox({});
+      if (!sandbox.ok) {
+        throw new Refusal(`No sandbox: ${sandbox.error.because} ${sandbox.error.remedy}`);
+      }
+      const folder = mkdtempSync(join(tmpdir(), "quorum-forge-"));
+      next("The forge and its clone are removed.");
+      const say = (line: string): void => console.log(visible(line));
+      try {
+        const opened = await setUp({ folder, sandbox: sandbox.value, stop, say });
+        say(asInvoked(welcome(opened.home, opened.clone)));
+        if (!stop.aborted) await once(stop, "abort");
+        await opened.close();
+        throw stop.reason;
+      } finally {
+        await sandbox.value.close();
+        rmSync(folder, { recursive: true, force: true });
+      }
+    }),
+};
+
+/** The forge with its pages, the sample library on `main`, and a clone of it in the folder. */
+async function setUp(options: ActionForgeOptions) {
+  const draft = splitIssue(readFileSync(packageFile("sample/issue.md"), "utf8"));
+  const opened = await openActionForge(options);
+  openSite({ ...opened, name: repository, draft });
+  const { forge } = opened;
+  await forge.admin.pushDirectory(
+    repository,
+    packageFile("sample/library"),
+    "The library as it is",
+  );
+  const [home, clone] = [`${forge.url}/${repository}`, join(options.folder, "plaintable")];
+  const settings = [`user.name=${maintainer}`, `user.email=${maintainer}@example.com`];
+  const flags = settings.flatMap((one) => ["--config", one]);
+  execFileSync("git", ["clone", "-q", ...flags, forge.repositoryDir(repository), clone]);
+  execFileSync("git", ["-C", clone, "remote", "set-url", "origin", `${home}.git`]);
+  // An empty value turns off a proxy that the environment names.
+  execFileSync("git", ["-C", clone, "config", "remote.origin.proxy", ""]);
+  return { ...opened, home, clone };
+}
+
+const welcome = (home: string, clone: string): string =>
+  `The forge stands in for GitHub until you press Ctrl-C. Jobs and their logs appear below.
+
+Repository: ${home}
+Your clone: ${clone}
+
+Set up the Action as on GitHub. In another terminal, start with:
+  npm run quorum -- init --repo ${clone} --action ${localAction}
+
+Without a model, enter "${bookKey}" as the key. Jobs then take prepared answers, which fit
+the issue that the "New issue" form already contains.
+`;

@@ -1,0 +1,69 @@
+// The forge's pages and git remote, used as a person would.
+import { execFile } from "node:child_process";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { afterAll, describe, expect, it } from "vitest";
+import { openRunner } from "../../../lab/forge/actions/runner.ts";
+import { openSite } from "../../../lab/forge/site/site.ts";
+import { head, repository, setStage } from "./stage.ts";
+
+const draft = { title: "Beans", body: "More </textarea> beans" };
+const stage = await setStage();
+const runner = openRunner(stage.forge, { resolve: () => null, invalid: () => {} });
+openSite({ forge: stage.forge, runner, name: repository, draft });
+const home = `${stage.forge.url}/${repository}`;
+const folder = mkdtempSync(join(tmpdir(), "site-"));
+afterAll(async () => {
+  await runner.close();
+  await stage.close();
+  rmSync(folder, { recursive: true });
+});
+
+async function post(path: string, fields: Record<string, string>, headers = {}) {
+  const body = new URLSearchParams(fields);
+  const response = await fetch(home + path, { method: "POST", body, headers });
+  return { status: response.status, text: await response.text() };
+}
+
+describe("the forge's site", () => {
+  it("can be cloned and pushed to, and a push sends its webhook", async () => {
+    const settings = ["user.name=Mira", "user.email=mira@example.com", "http.proxy="];
+    const git = (...args: string[]) =>
+      promisify(execFile)("git", [...settings.flatMap((one) => ["-c", one]), ...args], {
+        cwd: folder,
+      });
+    await git("clone", `${home}.git`, ".");
+    writeFileSync(join(folder, "README.md"), "# Beans\n");
+    await git("commit", "-am", "Rename the garden");
+    await stage.names();
+    await git("push");
+    expect(await stage.names()).toContain("push");
+    expect(await head(stage.app)).toBe((await git("rev-parse", "HEAD")).stdout.trim());
+  });
+
+  it("shows what people wrote as text, and links only to the forge", async () => {
+    expect(await (await fetch(home)).text()).toContain("More &#60;/textarea&#62; beans");
+    const body = `<script>1</script> ${home}/actions and https://example.com/a`;
+    const { text } = await post("/issues", { title: "<b>", body });
+    expect(text).not.toMatch(/<script>|<b>|href="https/);
+    expect(text).toContain(`<a href="${home}/actions">`);
+  });
+
+  it("lists the names of secrets, and never their values", async () => {
+    const { text } = await post("/settings/secrets/actions/new", { name: "key", value: "sk-1" });
+    expect(text).toContain("<li>KEY</li>");
+    expect(text).not.toContain("sk-1");
+  });
+
+  it.each([
+    ["/settings/secrets/actions/new", { name: "GITHUB_KEY", value: "x" }, {}, 422],
+    ["/issues", { title: " ", body: "x" }, {}, 422],
+    ["/issues/99/comments", { body: "x" }, {}, 404],
+    ["/wiki", {}, {}, 404],
+    ["/settings/actions", { allow: "on" }, { origin: "https://example.com" }, 403],
+  ])("refuses %s with %j and headers %j", async (path, fields, headers, status) => {
+    expect(await post(path, fields, headers)).toMatchObject({ status });
+  });
+});
