@@ -147,6 +147,8 @@ export interface IssueDraft {
  * Every method throws OutsideError when GitHub fails.
  */
 export interface Repository {
+  /** Its web address, where it has one. */
+  readonly url?: string;
   /** Where a branch stands; null when it does not exist. */
   head(branch: string): Promise<Sha | null>;
   /** The whole tree at a commit, within the edge's limits. */
@@ -173,7 +175,8 @@ export interface Repository {
   openPulls(base: string): Promise<readonly { readonly number: number; readonly head: Sha }[]>;
   rules(branch: string): Promise<BranchRules>;
   checks(head: Sha): Promise<Checks>;
-  upcoming(head: Sha): Promise<Upcoming>;
+  /** @param branch of the pull request that is asked about. */
+  upcoming(head: Sha, branch: string): Promise<Upcoming>;
   /**
    * Merges exactly the head that the pass names; an earlier merge counts as success. Throws a
    * lasting OutsideError for a repository rule that nobody can satisfy on the pull request.

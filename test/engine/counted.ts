@@ -19,7 +19,7 @@ export function countedRepository(inner: Repository, called: Counted): Repositor
     mergeState: (number) => called("mergeState", () => inner.mergeState(number)),
     dequeue: (number) => called("dequeue", () => inner.dequeue(number)),
     checks: (head) => called("checks", () => inner.checks(head)),
-    upcoming: (head) => called("upcoming", () => inner.upcoming(head)),
+    upcoming: (head, branch) => called("upcoming", () => inner.upcoming(head, branch)),
     merge: (pass) => called("merge", () => inner.merge(pass)),
     comment: (issue, marker, body) => called("comment", () => inner.comment(issue, marker, body)),
     check: (draft) => called("check", () => inner.check(draft)),

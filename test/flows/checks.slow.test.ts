@@ -73,7 +73,8 @@ it("reads the checks twice until the installation accepts actions: read", async 
 
   const ref = s.run(issue).started.repository;
   if (!ref || !first) throw new Error("no repository or reading");
-  const certain = async () => (await s.edge.repository(ref).upcoming(first.head)).certain;
+  const branch = (await s.pulls())[0]?.head.ref ?? "";
+  const certain = async () => (await s.edge.repository(ref).upcoming(first.head, branch)).certain;
   expect(await certain()).toBe(false);
   await admin.setPermissions(s.installation, permissions);
   await until("workflow runs are read", certain);

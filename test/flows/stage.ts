@@ -117,7 +117,7 @@ export async function tearDown(): Promise<void> {
 }
 
 /** Time that runs so many times faster, for waits of seconds and minutes. */
-function fastClock(times: number): Clock {
+export function fastClock(times: number): Clock {
   const start = Date.now();
   const now = (): number => Math.floor(start + (Date.now() - start) * times);
   return {
@@ -144,7 +144,7 @@ async function openServer() {
 }
 
 const usage = { inputTokens: 1, outputTokens: 1, microUsd: 1 };
-const modelOf = (answer: (place: string) => string): Model => ({
+export const modelOf = (answer: (place: string) => string): Model => ({
   costMax: () => 1,
   async sample({ about, user }) {
     const text = about.task.role === "code" ? answer(user) : "right";

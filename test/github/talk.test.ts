@@ -131,7 +131,7 @@ describe("reading checks", () => {
   const read = () => makeChecks(bench().api, appId).checks(head);
 
   it("leaves out Quorum's own and takes the newest run of each name", async () => {
-    const ours = run(3, "gate", { app: { id: appId } });
+    const ours = run(3, "quorum/gate", { app: { id: appId } });
     gives([run(1, "test", { conclusion: "failure" }), run(2, "test"), ours]);
     expect(await read()).toEqual([
       {

@@ -12,6 +12,7 @@ import { treeOf } from "../core/patch/trees.ts";
 import { wanted } from "../core/run/answers.ts";
 import { maintainer } from "../core/run/facts.ts";
 import { diamond, eventful } from "../engine/eventful.ts";
+import { heldCi } from "../engine/held-ci.ts";
 import { inner, parted, twiceRed } from "../engine/parted.ts";
 import { pushOnto } from "../engine/pushing.ts";
 import { brokenLater, later, measuring } from "../engine/measuring.ts";
@@ -246,6 +247,14 @@ export const stories: Readonly<Record<string, Story>> = {
         },
       }),
     });
+  },
+  async "workflow-token"() {
+    const ci = heldCi();
+    const one = stage(ci.play);
+    await until(one, (run) => run.branchCi?.unapproved !== undefined);
+    ci.approve(one.run().branch.head);
+    await one.play();
+    return one;
   },
   "ci-on-the-line": () => onLine(true),
   "line-is-red": () => onLine(false),

@@ -13,7 +13,7 @@ export interface Check {
   readonly summary: string;
 }
 
-/** Every check run and commit status of one commit, the app's own excluded. */
+/** Every check run and commit status of one commit, Quorum's own excluded. */
 export type Checks = readonly Check[];
 
 /** Whether a commit will get more checks: a job behind `needs:` has none until it starts. */
@@ -22,6 +22,14 @@ export interface Upcoming {
   readonly running: readonly string[];
   /** False without a workflow run of the pull request: an empty `running` proves little. */
   readonly certain: boolean;
+  /** Absent when there are none. */
+  readonly unapproved?: readonly Unapproved[];
+}
+
+/** A workflow run that waits for "Approve workflows to run": it has neither passed nor failed. */
+export interface Unapproved {
+  readonly name: string;
+  readonly url: string | null;
 }
 
 export const nothingUpcoming: Upcoming = { running: [], certain: true };

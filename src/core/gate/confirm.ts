@@ -1,5 +1,6 @@
 // Where GitHub cannot say whether more checks will come, green takes two equal readings.
 import type { Instant } from "../kernel.ts";
+import type { Unapproved } from "./checks.ts";
 
 /** One reading of CI on one commit. */
 export interface CiReading {
@@ -11,6 +12,8 @@ export interface CiReading {
   readonly awaited?: readonly string[];
   /** CI systems that did not report in time, and that the run waits for no more. */
   readonly silent?: readonly string[];
+  /** Set while it is pending until a person approves these workflow runs. */
+  readonly unapproved?: readonly Unapproved[];
 }
 
 /**
@@ -32,14 +35,18 @@ export function confirm(
 }
 
 /** The reading within an event, without the event's other fields. */
-export const readingOf = ({ ci, because, confirmAt, awaited, silent }: CiReading): CiReading => ({
-  ci,
-  because,
-  ...(confirmAt !== undefined && { confirmAt }),
-  ...(awaited && { awaited }),
-  ...(silent && { silent }),
-});
+export function readingOf(event: CiReading): CiReading {
+  const { ci, because, confirmAt, awaited, silent, unapproved } = event;
+  return {
+    ci,
+    because,
+    ...(confirmAt !== undefined && { confirmAt }),
+    ...(awaited && { awaited }),
+    ...(silent && { silent }),
+    ...(unapproved && { unapproved }),
+  };
+}
 
 /** Whether the wait is for CI itself, to which `limits.ciMinutes` applies. */
-export const awaitsCi = ({ ci, confirmAt }: CiReading): boolean =>
-  ci === "pending" && confirmAt === undefined;
+export const awaitsCi = ({ ci, confirmAt, unapproved }: CiReading): boolean =>
+  ci === "pending" && confirmAt === undefined && !unapproved;

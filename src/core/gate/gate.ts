@@ -1,5 +1,6 @@
 // The merge gate: decides whether a head may be merged. Nothing else creates a Pass.
 import type { Brand, Sha } from "../kernel.ts";
+import type { Unapproved } from "./checks.ts";
 
 /** Everything that the decision rests on, for one unit. */
 export interface GateInput {
@@ -21,6 +22,7 @@ export interface GateInput {
     readonly head: Sha;
     readonly ci: "green" | "red" | "pending";
     readonly because: string;
+    readonly unapproved?: readonly Unapproved[];
     readonly changesRequestedBy: readonly string[];
     readonly approvedBy: readonly string[];
   } | null;
@@ -53,7 +55,9 @@ interface Standing {
 /** One line of the gate's report. */
 export type Condition = Standing &
   (
-    | { readonly kind: "current" | "verified" | "ci" | "approval" | "acceptance" | "evidence" }
+    | { readonly kind: "current" | "verified" | "approval" | "acceptance" | "evidence" }
+    /** The workflow runs that a person is asked to approve. */
+    | { readonly kind: "ci"; readonly unapproved?: readonly Unapproved[] }
     /** Whether every number was measured, so that only a person can let a missed one pass. */
     | { readonly kind: "measures"; readonly known: boolean }
     /** Logins whose latest review requests changes; empty also before the first poll. */
@@ -76,6 +80,7 @@ export const conditionNames: Readonly<Record<Condition["kind"], string>> = {
 export function needsPerson(condition: Condition): boolean {
   if (condition.state !== "waits") return false;
   if (condition.kind === "reviews") return condition.requestedBy.length > 0;
+  if (condition.kind === "ci") return condition.unapproved !== undefined;
   if (condition.kind === "measures") return condition.known;
   return condition.kind === "approval" || condition.kind === "acceptance";
 }
@@ -134,7 +139,10 @@ function ci(input: GateInput): Condition {
   const { status } = input;
   if (status?.head !== input.head) return { kind, state: "waits", detail: "not checked yet" };
   if (status.ci === "green") return { kind, state: "holds", detail: status.because };
-  return { kind, state: status.ci === "red" ? "fails" : "waits", detail: status.because };
+  if (status.ci === "red") return { kind, state: "fails", detail: status.because };
+  // Nobody is asked to start CI on a head that will be rebuilt.
+  const unapproved = input.builtOnto === input.targetHead ? status.unapproved : undefined;
+  return { kind, state: "waits", detail: status.because, ...(unapproved && { unapproved }) };
 }
 
 function reviews(input: GateInput): Condition {

@@ -2,11 +2,13 @@
 import type { Run } from "../run/state.ts";
 import { neutral } from "./markdown.ts";
 import { many } from "./numbers.ts";
+import { approvalAsk, unstartedNote } from "./workflow-token.ts";
 
 /** Success only if the gate passed every unit, and nothing else was put on the run branch. */
 export function finalGate(run: Run, draft: boolean) {
-  if (draft) return waiting("CI on the whole change");
-  if (run.started.parent) return waiting(`the gate of the run in #${run.started.parent.issue}`);
+  if (draft) return waiting(run, "CI on the whole change");
+  if (run.started.parent)
+    return waiting(run, `the gate of the run in #${run.started.parent.issue}`);
   const status = "completed";
   const unverified = unverifiedPart(run);
   if (unverified !== null) {
@@ -17,17 +19,27 @@ export function finalGate(run: Run, draft: boolean) {
   const waiver = run.branchMeasured?.passedBy;
   const summary =
     `${units} passed the gate, each on top of the ones before it. This commit has them all.` +
-    (waiver ? ` ${neutral(waiver, 40)} waived a threshold that it misses.` : "");
+    (waiver ? ` ${neutral(waiver, 40)} waived a threshold that it misses.` : "") +
+    unstartedNote(run)
+      .map((note) => `\n\n${note}`)
+      .join("");
   return { status, conclusion: "success", title: `Passed: ${units} verified`, summary } as const;
 }
 
-const waiting = (what: string) =>
-  ({
-    status: "in_progress",
-    conclusion: null,
+function waiting(run: Run, what: string) {
+  const { started, branchCi, branch, final } = run;
+  const unapproved = branchCi?.head === branch.head ? branchCi?.unapproved : undefined;
+  const words = {
     title: `Waiting: ${what}`,
-    summary: "Comment `/quorum why` on the issue to see what the run is waiting for.",
-  }) as const;
+    summary: unapproved
+      ? approvalAsk(run, final?.pull ?? null, unapproved)
+      : "Comment `/quorum why` on the issue to see what the run is waiting for.",
+  };
+  // The check of a workflow's token joins a suite of CI, which an unfinished one would keep open.
+  return started.workflowToken || unapproved
+    ? ({ status: "completed", conclusion: "action_required", ...words } as const)
+    : ({ status: "in_progress", conclusion: null, ...words } as const);
+}
 
 function unverifiedPart(run: Run): string | null {
   if (run.branch.foreign.length > 0) return "Somebody else pushed to the run branch.";

@@ -9,6 +9,7 @@ import { lint } from "../election/election.ts";
 import { regression, type Won } from "../election/won.ts";
 import { buttonsOf } from "./buttons.ts";
 import { meanings } from "./flags.ts";
+import { approvalAsk, unstartedNote } from "./workflow-token.ts";
 
 const titleMax = 60;
 
@@ -32,7 +33,7 @@ function haltWords({ phase, units }: Run, i: number): Words | null {
   const halt = phase.kind === "stopped" ? phase : units[i]?.phase;
   if (halt?.kind !== "stopped" && halt?.kind !== "blocked") return null;
   const word = halt.kind === "stopped" ? "Stopped" : "Blocked";
-  const next = "Select Retry to continue, or comment `/quorum why` on the issue for details.";
+  const next = "Comment `/quorum retry` on the issue to continue, or `/quorum why` for details.";
   return {
     title: flat(`${word}: ${halt.cause}`, titleMax),
     summary: `${word}: ${neutral(halt.cause, 2000)}\n\n${next}`,
@@ -44,11 +45,14 @@ function verdictWords(run: Run, i: number): Words {
   const won = winnerOf(run.units[i]);
   const lines = verdict.conditions.map((c) => {
     const detail = c.detail === "" ? "" : `: ${neutral(c.detail, 500)}`;
-    const fix = c.state === "holds" ? "" : fixOf(c);
+    const pull = run.units[i]?.pull ?? null;
+    const asked = c.kind === "ci" && c.unapproved && `. ${approvalAsk(run, pull, c.unapproved)}`;
+    const fix = c.state === "holds" ? "" : asked || fixOf(c);
     return `- ${marks[c.state]} ${conditionNames[c.kind]}${detail}${fix}`;
   });
   const summary = [
     lines.join("\n"),
+    ...unstartedNote(run),
     ...(won ? [`Votes, winner–runner-up: ${score(won)}.`, ...flagMeanings(won.flags)] : []),
     "Comment `/quorum why` on the issue to see what the run is waiting for.",
   ];
@@ -57,7 +61,8 @@ function verdictWords(run: Run, i: number): Words {
 
 function titleOf(verdict: Verdict, won: Won | null): string {
   // The check is not posted again when CI ends, so a waiting one names what a person must do.
-  const asked = verdict.kind === "waiting" ? verdict.conditions.find(needsPerson) : undefined;
+  const needed = verdict.kind === "waiting" ? verdict.conditions.filter(needsPerson) : [];
+  const asked = needed.find((c) => c.kind !== "ci") ?? needed[0];
   const open = asked ?? verdict.conditions.find((c) => c.state !== "holds");
   const name = open ? conditionNames[open.kind] : null;
   const votes = won ? `, votes ${score(won)}` : "";

@@ -15,6 +15,8 @@ import { retiredSettings } from "../config/config.ts";
 import { budgetOf } from "../run/budget/limits.ts";
 import { budgetAsk } from "./budget.ts";
 import { readingProgress } from "./coverage.ts";
+import { ciRouteOf } from "../run/unit/plan.ts";
+import { approvalAsk, settingAsk } from "./workflow-token.ts";
 
 interface Headline {
   readonly state:
@@ -61,7 +63,7 @@ function stateOf(run: Run): Pick<Headline, "state" | "doing"> {
       return { state: "working", doing: `${many(run.active.length, "unit")} in progress` };
     }
     case "closing":
-      return { state: "working", doing: closing(run) };
+      return { state: unapprovedOf(run) ? "needs a person" : "working", doing: closing(run) };
     case "done":
       return { state: "done", doing: done(run) };
     case "blocked":
@@ -82,11 +84,14 @@ const briefing = (run: Run): string =>
     ? "running the tests on the base branch"
     : `writing the brief: waiting for ${briefPending(run, run.briefing.election)}`;
 
+const unapprovedOf = ({ branchCi, branch }: Run) =>
+  branchCi?.head === branch.head ? branchCi?.unapproved : undefined;
+
 function closing(run: Run): string {
   const { branchCi, branch } = run;
   if (branch.head === null) return "opening the final pull request";
   const green = branchCi?.head === branch.head && branchCi.ci === "green";
-  if (run.started.ciRoute !== "line" || green) {
+  if (ciRouteOf(run) !== "line" || green) {
     return branchUnmeasured(run, branch.head)
       ? `measuring the requirements on the run branch at ${branch.head.slice(0, 12)}`
       : "opening the final pull request";
@@ -135,7 +140,7 @@ export function asks(run: Run): readonly Ask[] {
         ? budgetAsk(run, phase.budget)
         : "Fix the cause, then comment `/quorum retry`. To start over, comment " +
           "`/quorum stop`, then `/quorum run`.";
-      return [{ ask }];
+      return [{ ask: settingAsk(run, phase.cause) ?? ask }];
     }
     case "stopped": {
       const ask = "Comment `/quorum retry` to resume, or `/quorum run` to start a new run.";
@@ -146,8 +151,11 @@ export function asks(run: Run): readonly Ask[] {
     case "done":
       return doneAsks(run);
     case "briefing":
-    case "closing":
       return [];
+    case "closing": {
+      const unapproved = unapprovedOf(run);
+      return unapproved ? [{ ask: approvalAsk(run, run.final?.pull ?? null, unapproved) }] : [];
+    }
     case "units":
       return run.active.flatMap((i) => {
         const below = waitsBelow(run, i);

@@ -201,9 +201,12 @@ function record(run: Run, i: number): string {
  */
 export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false): PullText {
   const { issue, base, parent } = run.started;
+  const early = run.started.workflowToken
+    ? "Every unit is merged. Quorum asks for your review when CI has passed on the whole change."
+    : "A draft that lets CI run on this branch while units are merged; " +
+      "Quorum marks it ready for review when every unit is merged.";
   const opening = draft
-    ? `Part of #${issue.number}. A draft that lets CI run on this branch while units are merged; ` +
-      "Quorum marks it ready for review when every unit is merged."
+    ? `Part of #${issue.number}. ${early}`
     : `${purpose(run)} Every unit was elected, verified and merged by the gate; ` +
       `this brings them to ${neutral(base.branch, 120)} and is ` +
       (parent ? `merged by the gate of #${parent.issue}.` : "ready for your review.");

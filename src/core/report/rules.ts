@@ -13,11 +13,19 @@ const methodNames: Readonly<Record<MergeMethod, string>> = {
   rebase: "a rebase merge",
 };
 
-const exempt = "Exclude `quorum/**` from the ruleset, or add the app to its bypass list";
+/** A workflow's token cannot be on a bypass list. */
+const exempt = (isWorkflow: boolean): string =>
+  "Exclude `quorum/**` from the ruleset" +
+  (isWorkflow ? "" : ", or add the app to its bypass list");
 
 /** Why no run can succeed under these rules, in Markdown; null when one can. */
-export function rulesRefusal({ base, own }: RunRules, config: Config): string | null {
-  if (own.restrictsCreation) return `A ruleset does not let Quorum create its branches. ${exempt}`;
+export function rulesRefusal(
+  { base, own }: RunRules,
+  config: Config,
+  isWorkflow: boolean,
+): string | null {
+  if (own.restrictsCreation)
+    return `A ruleset does not let Quorum create its branches. ${exempt(isWorkflow)}`;
   if (config.merge.into !== "base" || base.mergeQueue || base.methods.length > 0) return null;
   return (
     "`merge.into: base` needs a merge method, but the repository's settings and the base " +
@@ -30,11 +38,12 @@ export function rulesMarkdown({ started }: Run): readonly string[] {
   if (started.parent) return [];
   const needs = started.rules ? needsOf(started.rules.base) : [];
   const obstacles = started.rules ? obstaclesOf(started.rules.own) : [];
+  const remedy = exempt(started.workflowToken !== undefined);
   const base = code(started.base.branch, 60);
   return [
     needs.length > 0 && `**Merging into ${base} will need:** ${needs.join("; ")}.`,
     obstacles.length > 0 &&
-      `**Rules on Quorum's own branches can block this run:** ${obstacles.join("; ")}. ${exempt}.`,
+      `**Rules on Quorum's own branches can block this run:** ${obstacles.join("; ")}. ${remedy}.`,
     started.ciSkipsDrafts &&
       "A workflow skips drafts, so Quorum opens its pull requests as ready for review.",
   ].filter((one) => typeof one === "string");

@@ -19,6 +19,7 @@ import { hasManual } from "../run/unit/takeover.ts";
 import { packageText } from "../project/packages.ts";
 import { isUnprepared, preparingTurn, unapproved } from "../run/unit/packages.ts";
 import { packagesAsk } from "./packages.ts";
+import { approvalAsk } from "./workflow-token.ts";
 
 interface Wait {
   readonly on: "units" | "agents" | "sandbox" | "GitHub" | "CI" | "person" | "nothing";
@@ -188,7 +189,8 @@ function elected(run: Run, i: number, state: UnitState, phase: Phase<"elected">)
     const later = (c: Condition): boolean => c.kind === "acceptance" || c.kind === "measures";
     const waiting = verdict.conditions.filter((c) => c.state !== "holds" && !later(c));
     const others = waiting.find((c) => c !== open);
-    if (others) return onCondition(run, state, phase.push.head, others);
+    if (others && !(others.kind === "ci" && phase.status?.unapproved))
+      return onCondition(run, state, phase.push.head, others);
     return wait("units", `is waiting for its turn to be rebased on the run branch${first}`);
   }
   return onCondition(run, state, phase.push.head, open);
@@ -219,6 +221,10 @@ function onCondition(
   open: Condition,
 ): Wait {
   const pull = state.pull === null ? "the pull request" : `#${state.pull}`;
+  if (open.kind === "ci" && open.unapproved) {
+    const ask = approvalAsk(run, state.pull, open.unapproved);
+    return wait("person", "is waiting for approval to run CI", ask);
+  }
   if (open.kind === "ci") {
     const names = run.started.config.checks.required.map((check) => check.name).join(", ");
     return wait(

@@ -5,7 +5,7 @@ import type { Spend } from "./budget/spend.ts";
 import type { Started } from "./event.ts";
 import { runBranch } from "./names.ts";
 import type { Run } from "./state.ts";
-import { hasCiOnUnits } from "./tests.ts";
+import { hasCiOnUnits, whereToSet } from "./tests.ts";
 import { sandboxes } from "./unit/plan.ts";
 import type { StopRule } from "../vote/rule.ts";
 
@@ -83,7 +83,9 @@ const notAllowed =
 function unverifiable(started: Started): string | null {
   if (started.repository === null) return null;
   if (sandboxes(started)) return null;
-  if (hasCiOnUnits(started)) return started.pushUnverified === false ? notAllowed : null;
+  if (hasCiOnUnits(started)) {
+    return started.pushUnverified === false ? notAllowed + whereToSet(started) : null;
+  }
   return started.ciRoute === "line"
     ? "no check starts on pull requests into Quorum's branches, and no sandbox with a test " +
         "command verifies units. Set `test:` in .github/quorum.yml where a sandbox runs, or let " +

@@ -57,12 +57,17 @@ function retriedRun(run: Run): Run {
     phase.kind === "blocked" || phase.kind === "stopped" ? phase.resume : phase;
   const branchMeasured = missedOnBranch(run).length > 0 ? null : run.branchMeasured;
   const fresh = { retries: new Map(), modelsDown: [], branchCi: null, branchMeasured };
-  let after: Run = revised({ ...run, ...fresh, phase: resumed });
+  const final = run.branchCi?.unapproved ? ungated(run) : run.final;
+  let after: Run = revised({ ...run, ...fresh, final, phase: resumed });
   for (const i of run.active) {
     after = withUnit(after, i, (s, f) => unit.retried(s, f));
   }
   return continued(after);
 }
+
+/** The final pull request, due to be opened and to get its gate again. */
+export const ungated = ({ final }: Run): Run["final"] =>
+  final && { pull: final.pull, draft: final.draft };
 
 /** A run that is back in its phase acts on what finished while it was blocked or stopped. */
 export function continued(run: Run): Run {

@@ -14,6 +14,7 @@ import type { TakenOver } from "./unit/manual.ts";
 import type { DeferralEvent } from "./unit/merge-event.ts";
 import type { Findings } from "../verify/trial.ts";
 import type { FilesPrepared } from "./unit/prepared.ts";
+import type { TokenTerms } from "./workflow-token.ts";
 import type { SpecLoaded } from "../spec/section.ts";
 
 /** The issue as it was read at the trigger; later edits do not reach the run. */
@@ -105,6 +106,8 @@ export interface Started {
   readonly otherCi?: readonly string[];
   /** A workflow's condition depends on whether a pull request is a draft. Absent: not known. */
   readonly ciSkipsDrafts?: boolean;
+  /** Present if the run was started with a workflow's token. */
+  readonly workflowToken?: TokenTerms;
   /** Absent where the branches have none. */
   readonly rules?: RunRules;
   /** Whether the run has a sandbox. */

@@ -10,6 +10,7 @@ import { heldUntil } from "./retries.ts";
 import type { Run } from "./state.ts";
 import { haltedGate } from "./unit/buttons.ts";
 import { briefActions, unitActions } from "./unit/next.ts";
+import { ciRouteOf } from "./unit/plan.ts";
 import { mustLoadSpec, readingActions } from "./spec/progress.ts";
 
 /** A part of the run whose actions can be asked for alone: the run itself, or one unit. */
@@ -62,9 +63,10 @@ function runActions(run: Run): Timed[] {
 /** The early draft that carries CI where units' pull requests start none, and the final one. */
 function branchActions(run: Run, head: Sha): Timed[] {
   const { phase, started, final, branchCi } = run;
-  const carriesCi = started.ciRoute === "line";
+  const carriesCi = ciRouteOf(run) === "line";
   if (phase.kind === "units") {
-    const early = carriesCi && final === null && run.merged > 0;
+    // With a workflow's token, every merge would ask for an approval that nothing needs yet.
+    const early = carriesCi && !started.workflowToken && final === null && run.merged > 0;
     return early ? [[{ kind: "openFinal", draft: true, head }, 0]] : [];
   }
   if (phase.kind !== "closing") return [];

@@ -27,6 +27,10 @@ const ciNotAllowed =
   ". CI alone verifies only if the operator sets QUORUM_PUSH_UNVERIFIED=1, " +
   "once CI holds no secret that generated code could reach";
 
+/** Continues a sentence about a variable: a workflow has no operator to ask. */
+export const whereToSet = ({ workflowToken }: Started): string =>
+  workflowToken ? ". For the Action, set it under `env:` in the workflow file" : "";
+
 /** The run after its tests were tried on the base. */
 export function baseTested(run: Run, event: EventOf<"rehearsed">): Run {
   const { findings } = event;
@@ -44,6 +48,6 @@ export function untestable(run: Run, cause: string): Run {
     return revised({ ...run, baseTests: "passed", ciOnly: cause });
   }
   const needsOperator = started.detectsTests && mayUseCiAlone({ ...started, pushUnverified: true });
-  const because = cause + (needsOperator ? ciNotAllowed : "");
+  const because = cause + (needsOperator ? ciNotAllowed + whereToSet(started) : "");
   return revised({ ...run, baseTests: "unusable", phase: { kind: "failed", because } });
 }

@@ -5,15 +5,20 @@ import {
   readCi,
   reliesOnSkip,
   type Checks,
+  type Unapproved,
 } from "../../core/gate/checks.ts";
 import { confirm, type CiReading } from "../../core/gate/confirm.ts";
 import { isCi, unheard } from "../../core/gate/systems.ts";
 import type { Sha } from "../../core/kernel.ts";
+import type { Run } from "../../core/run/state.ts";
+import { actionsApp } from "../../core/run/workflow-token.ts";
 import { usesSandbox } from "../../core/run/unit/plan.ts";
 import type { GitHubContext } from "./context.ts";
 
 interface Asked {
   readonly head: Sha;
+  /** The branch of the pull request. */
+  readonly branch: string;
   /** The previous reading, which may be of another commit. */
   readonly last: (CiReading & { readonly head: Sha }) | null;
   /** False where no workflow runs and the sandbox gates. A failure counts all the same. */
@@ -55,31 +60,68 @@ const isNamed = (check: Checks[number], names: readonly { readonly name: string 
   names.some(({ name }) => name === check.name);
 
 /** The reading of a commit whose CI must pass. */
-async function settle(first: Checks, { head, last, isReused }: Asked, context: GitHubContext) {
+async function settle(first: Checks, asked: Asked, context: GitHubContext): Promise<Polled> {
+  const { head, branch, last, isReused, demanded } = asked;
   const { run, github, now } = context;
   const { config, pace } = run.started;
   const { required } = config.checks;
   const early = readCi(first, required);
   // A required job that one workflow run skipped may have yet to start in another.
   const asks = early.kind === "green" && (required.length === 0 || reliesOnSkip(early));
-  const { running, certain } = asks ? await github.upcoming(head) : nothingUpcoming;
+  const mayBeHeld = early.kind === "pending" && demanded && mayAwaitApproval(first, last, run);
+  const upcoming = asks || mayBeHeld ? await github.upcoming(head, branch) : nothingUpcoming;
+  const { running, certain, unapproved } = upcoming;
+  // Where the sandbox gates a unit, the final pull request runs these workflows.
+  if (unapproved && demanded) return awaitingApproval(unapproved);
+  const soon = Math.ceil(pace.lookMs / 4);
+  // No event tells a job that GitHub has created the runs since, so it looks once more.
+  if (mayBeHeld && !certain && last === null) {
+    return { ...pending(ciSummary(early)), confirmAt: now() + soon };
+  }
   // A workflow that ended between the two reads must not hide its last check.
   const checks = asks && running.length === 0 ? await github.checks(head) : first;
   const verdict = readCi(checks, required, running);
   const because = ciSummary(verdict);
-  if (verdict.kind === "red") return { ci: "red", because, failed: verdict.failed } as const;
+  if (verdict.kind === "red") return { ci: "red", because, failed: verdict.failed };
   if (verdict.kind === "pending") return pending(because, verdict.awaited);
   const ran = verdict.passed.filter((one) => required.length > 0 || isCi(one));
   if (!usesSandbox(run) && !ran.some(({ conclusion }) => conclusion === "success")) {
     return pending(`no check has run the code, and there is no sandbox (${because})`);
   }
+  if (demanded && mayLackPushJobs(run, verdict.passed)) {
+    return pending(
+      `no job has succeeded, and a workflow's token starts none by a push (${because})`,
+    );
+  }
   const passed = (): Polled => ({
-    ...(certain && !isReused
-      ? { ci: "green", because }
-      : confirm(because, last, now(), Math.ceil(pace.lookMs / 4))),
+    ...(certain && !isReused ? { ci: "green", because } : confirm(because, last, now(), soon)),
     failed: [],
   });
   return required.length > 0 ? passed() : firstReport(checks, last, context, passed);
+}
+
+/** Whether the checks that are missing could be those of workflow runs that wait for approval. */
+function mayAwaitApproval(checks: Checks, last: CiReading | null, { started }: Run): boolean {
+  const { required } = started.config.checks;
+  const isMissing = ({ name, app }: (typeof required)[number]): boolean =>
+    (app ?? actionsApp.slug) === actionsApp.slug && !checks.some((one) => one.name === name);
+  if (required.length > 0 && !required.some(isMissing)) return false;
+  // An App meets them only after a change of token, so it asks only when CI stands still.
+  const isStill = last !== null && checks.every(({ status }) => status === "completed");
+  return started.workflowToken !== undefined || isStill;
+}
+
+const awaitingApproval = (unapproved: readonly Unapproved[]): Polled => ({
+  ...pending(`approval is needed to run ${unapproved.map(({ name }) => name).join(", ")}`),
+  unapproved,
+});
+
+/** Workflows often skip a pull request's jobs because its push runs them. That must not merge. */
+function mayLackPushJobs({ started }: Run, passed: Checks): boolean {
+  const { merge, checks } = started.config;
+  if (!started.workflowToken || merge.into !== "base") return false;
+  const counted = passed.filter(({ app }) => checks.required.length > 0 || app === actionsApp.slug);
+  return !counted.some(({ conclusion }) => conclusion === "success");
 }
 
 const pending = (because: string, awaited?: readonly string[]): Polled => ({

@@ -134,7 +134,7 @@ export async function pollPull(
     last?.changesRequestedBy.join() === reviews.changesRequestedBy.join() &&
     last.approvedBy.join() === reviews.approvedBy.join();
   const asked = { head, last, demanded: runsWorkflows(run), isIdle, isReused: !!state.child };
-  const ci = await pollCi(asked, context);
+  const ci = await pollCi({ ...asked, branch: branchOf(run, unit) }, context);
   return [
     { kind: "looked", at: now(), unit, head, ...ci, ...reviews },
     ...(await pollDeferral(action, state, context)),

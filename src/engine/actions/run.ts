@@ -51,7 +51,16 @@ export async function pollBranch(
   { head }: ActionOf<"pollBranch">,
   context: GitHubContext,
 ): Outcome<"pollBranch"> {
-  const ci = await pollCi({ head, last: context.run.branchCi, demanded: true }, context);
+  const { branch, branchCi: last, final } = context.run;
+  // The wait for an approval has no time limit, so it must end with its pull request.
+  if (final && last?.unapproved) {
+    const { pull } = final;
+    const { state } = await context.github.pull(pull);
+    if (state === "merged") return [{ kind: "finalOpened", at: context.now(), pull, draft: false }];
+    const message = `somebody closed #${pull}; \`/quorum retry\` opens it again`;
+    if (state === "closed") throw new OutsideError(message, { outcome: "none", lasting: true });
+  }
+  const ci = await pollCi({ head, branch: branch.name, last, demanded: true }, context);
   return [{ kind: "lineLooked", at: context.now(), head, ...readingOf(ci) }];
 }
 
@@ -67,7 +76,15 @@ export async function openFinal(
   const { title, body } = finalPull(run, draft);
   const head = runBranch(run.started.run);
   const base = run.started.base.branch;
-  const wanted = { head, base, title, body, draft: draft || draftsInto(run, base) };
+  // A workflow's token starts no CI by marking a pull request as ready.
+  const mustBeReady = run.started.workflowToken && run.started.ciSkipsDrafts;
+  const wanted = {
+    head,
+    base,
+    title,
+    body,
+    draft: !mustBeReady && (draft || draftsInto(run, base)),
+  };
   const made = await github.propose(wanted);
   if (!made.ok) {
     if ((await github.head(head)) === null) return [missingBranch(run, now())];

@@ -14,8 +14,8 @@ export const archived = "The repository is archived: unarchive it, then comment 
 const denials: readonly (readonly [sign: RegExp, remedy: string])[] = [
   [
     /IP allow ?list/i,
-    "The organization's IP allow list blocks Quorum's server: ask an owner to add the server's " +
-      "address to the list, then comment `/quorum retry`.",
+    "The organization's IP allow list blocks Quorum's server or runner: ask an owner to add the " +
+      "server's address to the list, then comment `/quorum retry`.",
   ],
   [
     /SAML|single sign-on|^sso: required/im,
@@ -44,3 +44,12 @@ export function denialOf(response: {
 export const lacking = (needed: string): string =>
   `The app lacks a permission here${needed && ` (it needs ${needed})`}: accept the app's ` +
   "permissions in the installation's settings, then comment `/quorum retry`.";
+
+/** Like `lacking`, for a workflow's token. Of several sets that would do, the first is named. */
+export function workflowLacks(needed: string): string {
+  const scopes = (needed.split(";")[0] ?? "").replaceAll("_", "-").replaceAll("=", ": ").trim();
+  return (
+    `The workflow's token lacks a permission: add ${scopes ? `\`${scopes}\`` : "it"} to ` +
+    "`permissions:` in Quorum's workflow file, then comment `/quorum retry`."
+  );
+}

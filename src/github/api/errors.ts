@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { OutsideError } from "../../engine/ports.ts";
 import { redact } from "../../engine/secrets.ts";
-import { denialOf, Denied, lacking } from "./denials.ts";
+import { denialOf, Denied, lacking, workflowLacks } from "./denials.ts";
 
 export const timeoutMs = 20_000;
 
@@ -80,12 +80,14 @@ const neverSent = new Set(["ECONNREFUSED", "ENOTFOUND", "EAI_AGAIN", "UND_ERR_CO
 /**
  * @param doing what was attempted, as a gerund: "reading the branch main".
  * @param write whether the request changes something: then a broken answer leaves its outcome open.
+ * @param isWorkflow whether it was sent with a workflow's token.
  */
 export function outsideError(
   failure: Failure,
   doing: string,
   write: boolean,
   now: number,
+  isWorkflow = false,
 ): OutsideError {
   const { status } = failure;
   const open = write ? "unknown" : "none";
@@ -100,7 +102,8 @@ export function outsideError(
   if (limited !== null) {
     const seconds = Math.ceil(limited / 1000);
     const what = `GitHub asked for a pause of ${seconds} s (${failure.code ?? status})`;
-    const then = "Quorum waits for this installation and resumes automatically.";
+    const whose = isWorkflow ? "the workflow's token" : "this installation";
+    const then = `Quorum waits for ${whose} and resumes automatically.`;
     return new OutsideError(say(what, then), { outcome: "none", retryAfterMs: limited });
   }
   const what = `GitHub answered ${how} (${short(failure.message)})`;
@@ -111,7 +114,7 @@ export function outsideError(
       outcome: open,
     });
   }
-  const then = advice(failure);
+  const then = advice(failure, isWorkflow);
   if (then !== null) return new OutsideError(say(what, then), { outcome: "none", lasting: true });
   const message = say(what, "Quorum retries automatically.");
   if (status === 404) return new NotFound(message, { outcome: "none", retryAfterMs: 15_000 });
@@ -119,15 +122,16 @@ export function outsideError(
 }
 
 /** What a person can do where trying again cannot help; null where it can. */
-function advice(failure: Failure): string | null {
+function advice(failure: Failure, isWorkflow: boolean): string | null {
   switch (failure.status) {
     case 401:
-      return (
-        "The app was removed there, or its key was revoked: check both, " +
-        "then comment `/quorum retry`."
-      );
+      return isWorkflow
+        ? "The token has expired or is not valid: check the input `github-token`, " +
+            "then comment `/quorum retry`."
+        : "The app was removed there, or its key was revoked: check both, " +
+            "then comment `/quorum retry`.";
     case 403:
-      return forbidden(failure);
+      return forbidden(failure, isWorkflow);
     case 301:
     case 410:
     case 451:
@@ -142,10 +146,11 @@ function advice(failure: Failure): string | null {
   }
 }
 
-function forbidden({ message, headers }: Failure): string {
+function forbidden({ message, headers }: Failure, isWorkflow: boolean): string {
   // The header also comes with refusals that have another cause.
   if (!/not accessible by/i.test(message)) return rejected;
-  return lacking(short(headers["x-accepted-github-permissions"] ?? ""));
+  const needed = short(headers["x-accepted-github-permissions"] ?? "");
+  return isWorkflow ? workflowLacks(needed) : lacking(needed);
 }
 
 const rejected = "GitHub rejected the request: fix the cause, then comment `/quorum retry`.";

@@ -3,6 +3,7 @@ import { Octokit } from "@octokit/rest";
 import type { z } from "zod";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
+import { usesWorkflowToken } from "../../core/run/workflow-token.ts";
 import { OutsideError, type Clock } from "../../engine/ports.ts";
 import type { RateLimit } from "./rate-limit.ts";
 import { Denied, denialOf } from "./denials.ts";
@@ -189,7 +190,7 @@ async function explained(
 }
 
 /** What a response means to one caller. Throws OutsideError for what the caller does not expect. */
-function interpret<T>(call: Call<T>, sent: Sent, write: boolean, now: number): Result<T, Refusal> {
+function interpret<T>(call: Call<T>, sent: Sent, write: boolean, now: number, ref: RepositoryRef) {
   if (sent.ok) {
     const read = call.shape.safeParse(sent.value);
     if (read.success) return ok(read.data);
@@ -198,8 +199,8 @@ function interpret<T>(call: Call<T>, sent: Sent, write: boolean, now: number): R
   const { status, message } = sent.error;
   const isExpected = status !== null && call.expected?.includes(status) === true;
   const isGeneral = rateLimitMs(sent.error, now) !== null || denialOf(sent.error) !== null;
-  if (isExpected && !isGeneral) return no({ status, message });
-  throw outsideError(sent.error, call.doing, write, now);
+  if (isExpected && !isGeneral) return no<Refusal>({ status, message });
+  throw outsideError(sent.error, call.doing, write, now, usesWorkflowToken(ref));
 }
 
 export function makeApi(parts: Parts, repository: RepositoryRef): Api {
@@ -216,7 +217,7 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
   const once = async <T>(one: Call<T>, write: boolean): Promise<Result<T, Refusal>> => {
     const sending = write ? rateLimit.write(() => send(one)) : read(one);
     const sent = await explained(parts, repository, { call: one, write }, sending);
-    return interpret(one, sent, write, clock.now());
+    return interpret(one, sent, write, clock.now(), repository);
   };
 
   const reread = async <T>(call: Call<T>): Promise<Result<T, Refusal>> => {

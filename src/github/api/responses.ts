@@ -86,9 +86,12 @@ export const checkRuns = z
 const checkSuite = z.object({
   id: z.number(),
   status: z.string().nullable(),
+  conclusion: z.string().nullish(),
+  head_branch: z.string().nullish(),
   latest_check_runs_count: z.number(),
   app,
 });
+export type CheckSuite = z.output<typeof checkSuite>;
 
 export const checkSuites = z
   .object({ check_suites: z.array(checkSuite) })
@@ -102,6 +105,8 @@ const workflowRun = z.object({
   status: z.string().nullable(),
   conclusion: z.string().nullable(),
   check_suite_id: z.number().optional(),
+  head_branch: z.string().nullish(),
+  html_url: z.string().nullish(),
 });
 export type WorkflowRun = z.output<typeof workflowRun>;
 

@@ -110,6 +110,7 @@ function connectionOver(api: Api, about: About): Omit<Connection, "feed"> {
     appId: identity.appId,
     identity: () => Promise.resolve(identity),
     apiUrl,
+    buttons: false,
   });
   const installed = { ...place.repository, defaultBranch: place.defaultBranch };
   const shared = { clock, log, api: () => api, repository: () => repository };

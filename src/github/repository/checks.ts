@@ -5,6 +5,7 @@ import { OutsideError, type CheckDraft, type Repository } from "../../engine/por
 import * as answers from "../api/responses.ts";
 import type { Api } from "../api/request.ts";
 import { makeTurns } from "../webhook/serial.ts";
+import { isOwnCheck, listCiRuns } from "./own-checks.ts";
 
 const summaryMax = 4000;
 /** GitHub's own limit on a check run's summary, with room to spare. */
@@ -26,31 +27,28 @@ export interface OwnChecks {
   restate(head: Sha, at: Instant): Promise<readonly string[]>;
 }
 
-/** @param appId Quorum's own app, whose check runs are no evidence. */
-export function makeChecks(api: Api, appId: number): CheckPort & OwnChecks {
+/**
+ * @param appId the app that Quorum acts as; it can update only the check runs of that app.
+ * @param hasButtons false leaves out the buttons of check runs.
+ */
+export function makeChecks(api: Api, appId: number, hasButtons = true): CheckPort & OwnChecks {
+  const own = makeOwn(api, appId);
   return {
     async checks(head) {
-      const parameters = { ref: head };
       const [runs, statuses] = await Promise.all([
-        api.list({
-          route: "GET /repos/{owner}/{repo}/commits/{ref}/check-runs",
-          phase: "read",
-          doing: `reading the checks of ${head.slice(0, 12)}`,
-          parameters,
-          shape: answers.checkRuns,
-        }),
+        listCiRuns(api, appId, head),
         api.list({
           route: "GET /repos/{owner}/{repo}/commits/{ref}/status",
           phase: "read",
           doing: `reading the statuses of ${head.slice(0, 12)}`,
-          parameters,
+          parameters: { ref: head },
           shape: answers.combinedStatus,
         }),
       ]);
-      const foreign = runs.filter((run) => run.app?.id !== appId);
-      return [...latest(foreign).map(fromRun), ...newest(statuses).map(fromStatus)];
+      return [...latest(runs).map(fromRun), ...newest(statuses).map(fromStatus)];
     },
-    ...makeOwn(api, appId),
+    ...own,
+    check: (draft) => own.check(hasButtons ? draft : { ...draft, buttons: [] }),
   };
 }
 
@@ -104,7 +102,8 @@ async function listOwn(api: Api, appId: number, head: Sha): Promise<readonly ans
     parameters: { ref: head, app_id: appId },
     shape: answers.checkRuns,
   });
-  return runs.filter((run) => run.app?.id === appId);
+  const where = { appId, repositoryId: api.repository.id, head };
+  return runs.filter((run) => run.app?.id === appId && isOwnCheck(run, where));
 }
 
 /**

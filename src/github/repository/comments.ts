@@ -1,5 +1,7 @@
 // Creates or updates the comment that has a marker, and handles duplicates.
+import { usesWorkflowToken } from "../../core/run/workflow-token.ts";
 import { OutsideError } from "../../engine/ports.ts";
+import { workflowLacks } from "../api/denials.ts";
 import * as answers from "../api/responses.ts";
 import type { Api } from "../api/request.ts";
 
@@ -82,11 +84,12 @@ async function create(api: Api, issue: number, body: string): Promise<number> {
   });
   if (made.ok) return made.value.id;
   const locked = /locked/i.test(made.error.message);
+  const permit = usesWorkflowToken(api.repository)
+    ? workflowLacks("issues=write")
+    : "Let the app write issues in the installation's settings, then comment `/quorum retry`.";
   throw new OutsideError(
     `While commenting on #${issue}, GitHub refused (${made.error.message.slice(0, 300)}). ` +
-      (locked
-        ? "The conversation is locked: unlock it, then comment `/quorum retry`."
-        : "Let the app write issues in the installation's settings, then comment `/quorum retry`."),
+      (locked ? "The conversation is locked: unlock it, then comment `/quorum retry`." : permit),
     { outcome: "none", lasting: true },
   );
 }

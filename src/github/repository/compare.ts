@@ -1,5 +1,6 @@
 // Compares two commits: their merge base, the changed paths, and the commits of others.
 import { z } from "zod";
+import { actionsApp } from "../../core/run/workflow-token.ts";
 import type { Repository } from "../../engine/ports.ts";
 import * as answers from "../api/responses.ts";
 import type { Api } from "../api/request.ts";
@@ -34,8 +35,12 @@ export function makeCompare(api: Api, identity: () => Promise<Identity>): Reposi
       shape: comparison,
     });
     // GitHub itself is the committer of what an app commits through the API.
-    const own = [(await identity()).login, "web-flow", "GitHub"];
+    const { login } = await identity();
     const commits = found.commits.flatMap(({ sha, author, committer, commit }) => {
+      // Every workflow commits as the same account, so only the trailer tells Quorum's apart.
+      const hasTrailer = /^Quorum-Run: /m.test(commit.message);
+      const own = [login, "web-flow", "GitHub"].filter((name) => name !== actionsApp.login);
+      if (hasTrailer) own.push(actionsApp.login);
       const by = [
         author?.login ?? commit.author?.name,
         committer?.login ?? commit.committer?.name,

@@ -67,7 +67,7 @@ async function open(api: Api, { title, body }: IssueDraft): Promise<Named> {
   throw new OutsideError(
     "While opening the issue of a child run, GitHub refused " +
       `(${made.error.message.slice(0, 300)}). ` +
-      "Enable issues and give the app write access to them, then comment `/quorum retry`.",
+      "Enable issues and give Quorum write access to them, then comment `/quorum retry`.",
     { outcome: "none", lasting: true },
   );
 }

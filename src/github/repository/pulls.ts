@@ -1,7 +1,10 @@
 // Pull requests: opened once per head and base, described, read and closed.
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { ownBranch } from "../../core/run/names.ts";
+import { pullsSetting, usesWorkflowToken } from "../../core/run/workflow-token.ts";
 import { OutsideError, type PullDraft, type Repository } from "../../engine/ports.ts";
+import { workflowLacks } from "../api/denials.ts";
+import { short } from "../api/errors.ts";
 import type { Api, Refusal } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
 import type { Graph } from "./graph.ts";
@@ -123,9 +126,22 @@ async function post(api: Api, draft: PullDraft): Promise<Result<number, Refusal>
     doing: `opening the pull request of ${draft.head}`,
     parameters: { ...draft },
     shape: answers.pull,
-    expected: [422],
+    expected: usesWorkflowToken(api.repository) ? [403, 422] : [422],
   });
-  return answer.ok ? ok(answer.value.number) : answer;
+  if (answer.ok) return ok(answer.value.number);
+  if (answer.error.status === 403) throw forbidden(answer.error.message);
+  return answer;
+}
+
+/** It stops the whole run, so that no other unit spends money meanwhile. */
+function forbidden(message: string): OutsideError {
+  const why = /not permitted to create/i.test(message)
+    ? `, because "${pullsSetting}" is off.`
+    : ` (${short(message)}). ${workflowLacks("pull_requests=write")}`;
+  return new OutsideError(`GitHub refused the pull request${why}`, {
+    outcome: "none",
+    lasting: true,
+  });
 }
 
 const rewrite = (api: Api, number: number, draft: PullDraft) =>

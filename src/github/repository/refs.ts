@@ -145,7 +145,7 @@ function refused(branch: string, { status, message }: Refusal): OutsideError {
     !isRule.test(message) && (status === 403 || /workflow/i.test(message))
       ? "The commit has an outdated workflow file, and Quorum has no permission to push " +
         "workflows. Merge the base branch into the run branch"
-      : "Let the app write branches under `quorum/`";
+      : "Let Quorum write branches under `quorum/`";
   const lasting = { outcome: "none", lasting: true } as const;
   return new OutsideError(`${what} ${remedy}, then comment \`/quorum retry\`.`, lasting);
 }

@@ -1,4 +1,5 @@
 // One repository through one installation: the engine's Repository port over GitHub's REST API.
+import { usesWorkflowToken } from "../../core/run/workflow-token.ts";
 import type { Repository } from "../../engine/ports.ts";
 import type { Api } from "../api/request.ts";
 import { makeChecks, type OwnChecks } from "./checks.ts";
@@ -22,6 +23,8 @@ interface RepositoryParts {
   readonly identity: () => Promise<Identity>;
   /** GITHUB_API_URL, without a slash at its end. */
   readonly apiUrl: string;
+  /** Whether check runs get buttons, which need webhooks. By default, an App's do. */
+  readonly buttons?: boolean;
 }
 
 /** Every method throws OutsideError when GitHub fails; only refs under `quorum/` are written. */
@@ -30,10 +33,12 @@ export function makeRepository({
   appId,
   identity,
   apiUrl,
+  buttons = !usesWorkflowToken(api.repository),
 }: RepositoryParts): Repository & OwnChecks {
   const graph = makeGraph(api, graphqlUrl(apiUrl));
   const rules = makeRules(api, graph);
   return {
+    url: `${gitUrl(apiUrl)}/${api.repository.owner}/${api.repository.name}`,
     rules,
     tree: makeTreeReader(api, appTreeLimits, gitUrl(apiUrl)),
     compare: makeCompare(api, identity),
@@ -42,8 +47,8 @@ export function makeRepository({
     ...makeRefs(api),
     ...makePulls(api, makeReviews(api), graph),
     ...makeMerges({ api, graph, rules }),
-    ...makeChecks(api, appId),
-    upcoming: (head) => readUpcoming(api, appId, head),
+    ...makeChecks(api, appId, buttons),
+    upcoming: (head, branch) => readUpcoming(api, appId, head, branch),
   };
 }
 

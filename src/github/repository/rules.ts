@@ -3,6 +3,7 @@
 import { z } from "zod";
 import { layered, noRules, type BranchRules } from "../../core/gate/rules.ts";
 import { isOwnBranch } from "../../core/run/names.ts";
+import { usesWorkflowToken } from "../../core/run/workflow-token.ts";
 import type { Repository } from "../../engine/ports.ts";
 import type { Api } from "../api/request.ts";
 import type { Graph } from "./graph.ts";
@@ -75,7 +76,9 @@ export function makeRules(api: Api, graph: Graph): Repository["rules"] {
       shape: z.array(ruleShape),
     });
     const known = listed.filter((rule) => Object.hasOwn(layers, rule.type));
-    const rules = isOwnBranch(branch) ? await binding(api, known, doing) : known;
+    // A workflow's token cannot be on a bypass list.
+    const mayBypass = isOwnBranch(branch) && !usesWorkflowToken(api.repository);
+    const rules = mayBypass ? await binding(api, known, doing) : known;
     return layered([
       ...rules.map((rule) => layers[rule.type]?.(rule.parameters) ?? {}),
       ...(await settings(graph, branch, doing)),

@@ -13,6 +13,7 @@ import { OutsideError, type CheckDraft, type Clock, type Repository } from "../.
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
 import type { OwnChecks } from "../repository/checks.ts";
+import { gateIds } from "../repository/own-checks.ts";
 import type { Runs } from "../runs.ts";
 import type { PullSeen } from "../webhook/outcome.ts";
 
@@ -160,7 +161,7 @@ function neutral({ runs }: Parts, { repository, head, branch }: PullSeen): Check
   return {
     head,
     name,
-    externalId: "neutral",
+    externalId: gateIds.neutral,
     status: "completed",
     conclusion: "neutral",
     ...words,
@@ -181,7 +182,14 @@ async function inherited(parts: Parts, pull: PullSeen): Promise<CheckDraft | nul
   const from = `The gate's result on ${pull.head}. Quorum did not verify the merge group itself.`;
   const summary = `${from}\n\n${gate.output?.summary ?? ""}`;
   const words = { title: gate.output?.title ?? name, summary };
-  return { head: pull.head, name, externalId: "group", status: "completed", conclusion, ...words };
+  return {
+    head: pull.head,
+    name,
+    externalId: gateIds.group,
+    status: "completed",
+    conclusion,
+    ...words,
+  };
 }
 
 const side = z.object({

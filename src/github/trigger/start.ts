@@ -6,10 +6,9 @@ import { readSettings } from "../../core/config/file.ts";
 import type { Checks } from "../../core/gate/checks.ts";
 import { otherSystems } from "../../core/gate/systems.ts";
 import type { RunRules } from "../../core/gate/rules.ts";
-import { rulesRefusal } from "../../core/report/rules.ts";
 import { no, ok, type Instant, type Result, type Sha } from "../../core/kernel.ts";
 import type { Actor, IssueSnapshot } from "../../core/run/event.ts";
-import { runBranch, runId, shortName, unitBranch } from "../../core/run/names.ts";
+import { runId, shortName } from "../../core/run/names.ts";
 import type { RepositoryRef, RunId } from "../../core/run/names.ts";
 import type { Tree } from "../../core/tree.ts";
 import type { Level } from "../../core/command/command.ts";
@@ -22,7 +21,7 @@ import { readRules, skipsDrafts } from "./conditions.ts";
 import * as refusals from "./refusals.ts";
 import type { ReplyLimit } from "./reply-limit.ts";
 import type { Turns } from "../webhook/serial.ts";
-import { ciRoute } from "./workflows.ts";
+import { ciTerms, runRefusal } from "./terms.ts";
 
 export interface TriggerContext {
   readonly runs: Runs;
@@ -118,7 +117,7 @@ async function attempt(
   const base = await readBase(context.repository(place.repository), place.defaultBranch);
   if (!base.ok) return no(base.error);
   const rules = await readRules(context.repository(place.repository), place.defaultBranch, run);
-  const forbidden = rules && rulesRefusal(rules, base.value.config);
+  const forbidden = runRefusal(place, run, { ...base.value, rules });
   if (forbidden) return no(refusals.byRules(forbidden));
   const snapshot = await readIssue(context, wish);
   if (!snapshot.ok) return no(snapshot.error);
@@ -207,11 +206,7 @@ async function start(
 ): Promise<string> {
   const { place, sender, mode } = wish;
   const { config } = base;
-  const branches = {
-    base: place.defaultBranch,
-    line: runBranch(run),
-    unit: unitBranch(run, { id: "u1", title: "some unit" }),
-  };
+  const { url = "" } = context.repository(place.repository);
   const recent = await context.recentChecks(place.repository, base.head);
   const otherCi = otherSystems(recent, [...base.tree.keys()]);
   return await context.runs.start({
@@ -225,7 +220,7 @@ async function start(
     base: { branch: place.defaultBranch, head: base.head },
     config,
     mode,
-    ciRoute: ciRoute(base.tree, config, branches),
+    ...ciTerms(place, run, base, { url, hasOtherCi: otherCi.length > 0 }),
     ...(otherCi.length > 0 && { otherCi }),
     ciSkipsDrafts: skipsDrafts(base.tree),
     ...(base.rules && { rules: base.rules }),

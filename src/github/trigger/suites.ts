@@ -6,6 +6,7 @@ import { OutsideError, type Clock } from "../../engine/ports.ts";
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
 import type { OwnChecks } from "../repository/checks.ts";
+import { suiteCheck } from "../repository/own-checks.ts";
 import { makeTurns } from "../webhook/serial.ts";
 
 interface Parts {
@@ -22,8 +23,7 @@ const completionsPerDay = 20;
 
 /** Only a check run completes a suite. Its name is not the gate's, so it opens nothing. */
 const nothingToCheck = {
-  name: "quorum",
-  externalId: "suite",
+  ...suiteCheck,
   status: "completed",
   conclusion: "neutral",
   title: "Nothing to report",

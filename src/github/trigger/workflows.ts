@@ -3,6 +3,7 @@ import { parseDocument } from "yaml";
 import { z } from "zod";
 import type { Config } from "../../core/config/config.ts";
 import type { CiRoute } from "../../core/run/event.ts";
+import { actionsApp } from "../../core/run/workflow-token.ts";
 import { textAt, type Tree } from "../../core/tree.ts";
 import { admits } from "./branch-filter.ts";
 
@@ -41,23 +42,51 @@ interface Branches {
  * Filters by path are taken to match: then CI is waited for rather than passed over. Checks that
  * are required of another app than GitHub Actions are taken to start everywhere.
  */
-export function ciRoute(tree: Tree, config: Config, branches: Branches): CiRoute {
-  const foreign = config.checks.required.some((r) => r.app !== null && r.app !== "github-actions");
-  if (foreign) return "units";
-  const all = workflowsOf(tree);
-  const target = config.merge.into === "base" ? branches.base : branches.line;
+export const ciRoute = (tree: Tree, config: Config, branches: Branches): CiRoute =>
+  routeOf([...workflowsOf(tree).values()], config, branches);
+
+const requiresOtherApp = ({ checks }: Config): boolean =>
+  checks.required.some(({ app }) => app !== null && app !== actionsApp.slug);
+
+const targetOf = (config: Config, branches: Branches): string =>
+  config.merge.into === "base" ? branches.base : branches.line;
+
+function routeOf(all: readonly Triggers[], config: Config, branches: Branches): CiRoute {
+  if (requiresOtherApp(config)) return "units";
+  const target = targetOf(config, branches);
   if (all.some((on) => pushStarts(on, branches.unit) || pullStarts(on, target))) return "units";
   const late = all.some((on) => pushStarts(on, branches.line) || pullStarts(on, branches.base));
   return late ? "line" : "none";
 }
 
-/** Files that do not parse start nothing, as on GitHub. */
-function workflowsOf(tree: Tree): Triggers[] {
-  const found: Triggers[] = [];
+/**
+ * The route with a workflow's token, for which only `pull_request` starts anything.
+ * @returns also the paths of the workflows that only an App would start, and whether the final
+ * pull request starts everything that those of units do.
+ */
+export function ciWithToken(tree: Tree, config: Config, branches: Branches) {
+  const all = [...workflowsOf(tree)];
+  const target = targetOf(config, branches);
+  const pulls = all.map(([, { push: _never, ...on }]) => on);
+  const starts = (on: Triggers) => pullStarts(on, target) || pullStarts(on, branches.base);
+  const startsForApp = (on: Triggers): boolean =>
+    pushStarts(on, branches.unit) || (target === branches.line && pushStarts(on, target));
+  return {
+    route: routeOf(pulls, config, branches),
+    unstarted: all.filter(([, on]) => startsForApp(on) && !starts(on)).map(([path]) => path),
+    finalCovers:
+      !requiresOtherApp(config) &&
+      pulls.every((on) => !pullStarts(on, target) || pullStarts(on, branches.base)),
+  };
+}
+
+/** By path. Files that do not parse start nothing, as on GitHub. */
+function workflowsOf(tree: Tree): ReadonlyMap<string, Triggers> {
+  const found = new Map<string, Triggers>();
   for (const path of tree.keys()) {
     if (!/^\.github\/workflows\/[^/]+\.ya?ml$/.test(path)) continue;
     const on = readTriggers(textAt(tree, path) ?? "");
-    if (on !== null) found.push(on);
+    if (on !== null) found.set(path, on);
   }
   return found;
 }

@@ -7,7 +7,8 @@ import { briefOf, briefed, commit, elect, failing, maintainer, planOf, unit } fr
 const at = fc.integer({ min: 0, max: 10_000_000 });
 const confirmAt = fc.option(at, { nil: undefined });
 const systems = fc.option(fc.constant(["Jenkins"]), { nil: undefined });
-const reading = { confirmAt, awaited: systems, silent: systems };
+const unapproved = fc.option(fc.constant([{ name: "CI", url: null }]), { nil: undefined });
+const reading = { confirmAt, awaited: systems, silent: systems, unapproved };
 /** One unit more than any plan here has, and one below. */
 const place = fc.integer({ min: -1, max: 4 });
 const attempt = fc.integer({ min: 1, max: 4 });

@@ -10,11 +10,11 @@ beforeEach(() => {
 afterEach(() => nock.cleanAll());
 
 const head = shaOf("a");
-const suite = (status: string, runs: number, id = 9000) => ({
+const suite = (status: string, runs: number) => ({
   id: 1,
   status,
   latest_check_runs_count: runs,
-  app: { id, slug: "ci" },
+  app: { id: 9000, slug: "ci" },
 });
 
 const passed = {
@@ -31,12 +31,12 @@ function read(suites: object[], workflows: object[], status = 200) {
   const github = nock(host);
   github.get(`${R}/commits/${head}/check-suites`).query(true).reply(200, { check_suites: suites });
   github.get(`${R}/actions/runs`).query(true).times(3).reply(status, { workflow_runs: workflows });
-  return readUpcoming(bench().api, appId, head);
+  github.get(`${R}/commits/${head}/check-runs`).query(true).reply(200, { check_runs: [] });
+  return readUpcoming(bench().api, appId, head, "beans");
 }
 
 it.each([
   ["queued without runs", 0, suite("queued", 0)],
-  ["Quorum's own", 0, suite("in_progress", 1, appId)],
   ["completed", 0, suite("completed", 1)],
   ["queued with runs", 1, suite("queued", 1)],
   ["pending without runs", 1, suite("pending", 0)],
@@ -67,7 +67,6 @@ it("does not take an outage for a missing permission", async () => {
 
 it.each([
   ["startup_failure", { path: "lint.yml" }, true],
-  ["action_required", { path: "lint.yml" }, true],
   ["cancelled", { path: "lint.yml" }, true],
   ["skipped", { path: "lint.yml" }, false],
   ["startup_failure", { event: "push" }, true],

@@ -3,7 +3,7 @@ import { awaitsCi, readingOf } from "../../gate/confirm.ts";
 import type { Sha } from "../../kernel.ts";
 import { missedOnBranch } from "./measures.ts";
 import { movedBy, movedTo } from "./state.ts";
-import { blocked } from "../control.ts";
+import { blocked, ungated } from "../control.ts";
 import type { EventOf } from "../event.ts";
 import { withSilentCi } from "../poll-times.ts";
 import type { Run } from "../state.ts";
@@ -53,8 +53,13 @@ const withoutPulls = (run: Run): Run =>
 export function branchPolled(run: Run, event: EventOf<"lineLooked">): Run {
   const { at, head, ci, because } = event;
   const before = run.branchCi?.head === head ? run.branchCi : null;
-  const since = before?.since ?? at;
-  const seen = { ...withSilentCi(run, event), branchCi: { at, since, head, ...readingOf(event) } };
+  // The time that CI may take begins when a person has let it start.
+  const since = before && !before.unapproved ? before.since : at;
+  const branchCi = { at, since, head, ...readingOf(event) };
+  // The gate is posted again when it has to ask for an approval, or to stop asking.
+  const isOutdated = Boolean(before?.unapproved) !== Boolean(event.unapproved);
+  const final = isOutdated ? ungated(run) : run.final;
+  const seen = { ...withSilentCi(run, event), branchCi, final };
   const place = `the run branch at ${head.slice(0, 12)}`;
   if (ci === "red") return blocked(seen, `CI is red on ${place}: ${because}`);
   if (awaitsCi(event) && at - since > run.started.config.limits.ciMinutes * 60_000) {

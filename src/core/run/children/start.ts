@@ -9,7 +9,7 @@ import type { Parent } from "./event.ts";
 import { childRunId } from "./parent.ts";
 import type { IssueSnapshot, Started } from "../event.ts";
 import type { Run } from "../state.ts";
-import { requirementsOf, usesSandbox } from "../unit/plan.ts";
+import { ciRouteOf, requirementsOf, usesSandbox } from "../unit/plan.ts";
 import { specOfPart } from "../spec/progress.ts";
 
 /**
@@ -37,7 +37,7 @@ export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: In
       merge: { into: "line" },
     },
     // CI that runs on the parent's run branch alone runs nowhere on the child's.
-    ciRoute: started.ciRoute === "line" ? "none" : started.ciRoute,
+    ciRoute: ciRouteOf(run) === "line" ? "none" : started.ciRoute,
     seed: digest(`${started.seed}/${unit}/${state.attempt}`),
     parent: parentOf(run, unit),
     sandboxed: usesSandbox(run),

@@ -6,7 +6,9 @@ import { verdictOf } from "./verdict.ts";
 
 /** Whether the gate waits for an approval. A request for changes is its author's to withdraw. */
 export const awaitsApproval = (run: Run, i: number): boolean =>
-  verdictOf(run, i).conditions.some((one) => one.kind !== "reviews" && needsPerson(one));
+  verdictOf(run, i).conditions.some(
+    (one) => one.kind !== "reviews" && one.kind !== "ci" && needsPerson(one),
+  );
 
 /** A blocked unit's gate fails. In a stopped run, a gate that has buttons is cancelled. */
 export function haltedGate(run: Run, unit: number): Timed[] {

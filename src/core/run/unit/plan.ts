@@ -7,7 +7,7 @@ import { servingOf } from "../../brief/serving.ts";
 import { assert, type Sha } from "../../kernel.ts";
 import { withDuty } from "../whole/election.ts";
 import { closingUnits } from "../whole/units.ts";
-import type { Started } from "../event.ts";
+import type { CiRoute, Started } from "../event.ts";
 import type { TransitionContext, UnitState } from "./state.ts";
 import { originOf } from "../election/origin.ts";
 import type { Run } from "../state.ts";
@@ -112,6 +112,12 @@ export const sandboxes = ({ sandboxed, config, repository, detectsTests }: Start
 /** True when answers are tried and verified in the sandbox. */
 export const usesSandbox = (run: Run): boolean =>
   sandboxes(run.started) && run.ciOnly === undefined;
+
+/** With a workflow's token each CI run costs a person's click, so a sandbox gates units alone. */
+export function ciRouteOf(run: Run): CiRoute {
+  const { ciRoute, workflowToken } = run.started;
+  return ciRoute === "units" && workflowToken?.ciAtEnd && usesSandbox(run) ? "line" : ciRoute;
+}
 
 /** A unit is merged: its dependents wait for one less; the last one closes the run. */
 export function released(run: Run, i: number, target: Sha): Run {

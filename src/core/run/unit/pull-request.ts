@@ -57,7 +57,8 @@ function polled(state: UnitState, event: EventOf<"looked">, context: TransitionC
   }
   const { at, head, because, changesRequestedBy, approvedBy } = event;
   const isRerun = phase.status?.ci === "green" && event.ci === "pending";
-  const since = isRerun ? at : phase.status?.since;
+  // The time that CI may take begins when a person has let it start.
+  const since = isRerun || phase.status?.unapproved ? at : phase.status?.since;
   if (awaitsCi(event) && at - (since ?? phase.push.at) > context.ciMs) {
     const cause = `CI did not report on ${head.slice(0, 12)} in time: ${because}`;
     return { ...state, phase: blockedPhase(cause) };

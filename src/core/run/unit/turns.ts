@@ -1,6 +1,6 @@
 // Which unit may be pushed, rebuilt or merged. Only one is on its way at a time: a merge makes
 // every other pull request stale, so its CI run and its writes would have been in vain.
-import { gate } from "../../gate/gate.ts";
+import { gate, type GateInput } from "../../gate/gate.ts";
 import type { Run } from "../state.ts";
 import { deferralOf } from "./deferral.ts";
 import { conclusionOf, inputOf } from "./verdict.ts";
@@ -40,13 +40,24 @@ function orderOf(run: Run): { turn: number | null; checking: number | null } {
     const current = onto === run.branch.head;
     // What is asked of a stale one beyond its tests is asked again, of the tree it is rebuilt into.
     const later = current ? {} : { measures: [], toAccept: [] };
-    const verdict = gate({ ...inputOf(run, j), targetHead: onto, verifiedOnto: onto, ...later });
+    const input = withoutApprovalOfCi(inputOf(run, j), current);
+    const verdict = gate({ ...input, targetHead: onto, verifiedOnto: onto, ...later });
     const isOpen = verdict.kind === "open";
     if ((isOpen && current) || deferralOf(state)?.queued) return { turn: j, checking };
     if (isOpen) stale ??= j;
     else if (current && conclusionOf(verdict) === null) checking ??= j;
   }
   return { turn: checking === null ? stale : null, checking };
+}
+
+/**
+ * A current unit whose CI awaits approval keeps others back like one whose CI runs, and a stale one
+ * is rebuilt without it: no click is asked for a head that will be replaced.
+ */
+function withoutApprovalOfCi(input: GateInput, isCurrent: boolean): GateInput {
+  if (!input.status?.unapproved) return input;
+  const { unapproved: _asked, ...status } = input.status;
+  return { ...input, status: { ...status, ci: isCurrent ? "pending" : "green" } };
 }
 
 /** Those whose pull request is not open yet come last. */

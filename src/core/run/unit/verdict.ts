@@ -5,7 +5,7 @@ import { toAccept, measuredOf } from "./acceptance.ts";
 import type { GateConclusion } from "../action.ts";
 import { childFlags } from "../children/parent.ts";
 import type { Run } from "../state.ts";
-import { usesSandbox } from "./plan.ts";
+import { ciRouteOf, usesSandbox } from "./plan.ts";
 
 /** The gate's verdict on a unit as it stands. */
 export const verdictOf = (run: Run, i: number): Verdict => gate(inputOf(run, i));
@@ -50,5 +50,5 @@ export const ciHasReported = (run: Run): boolean =>
   demandsCi(run) && (runsWorkflows(run) || !usesSandbox(run) || run.silentCi === undefined);
 
 /** Whether a workflow runs on units' pull requests; a single unit's goes to the base branch. */
-export const runsWorkflows = ({ started, single }: Run): boolean =>
-  started.ciRoute === "units" || (single && started.ciRoute === "line");
+export const runsWorkflows = (run: Run): boolean =>
+  ciRouteOf(run) === "units" || (run.single && ciRouteOf(run) === "line");

@@ -1,0 +1,42 @@
+// Whose CI a person is asked to approve when every unit needs its own.
+import { expect, it } from "vitest";
+import { unit } from "../../lab/simulate/plans.ts";
+import { asks } from "../../src/core/report/headline.ts";
+import { evolve } from "../../src/core/run/evolve.ts";
+import { dueIn } from "../../src/core/run/next.ts";
+import { sha } from "../../src/core/kernel.ts";
+import { conclusionOf, verdictOf } from "../../src/core/run/unit/verdict.ts";
+import { planOf } from "../core/run/facts.ts";
+import { heldCi } from "./held-ci.ts";
+import { minute, stage } from "./stage.ts";
+
+async function waiting() {
+  const ci = heldCi(false);
+  const one = stage({ ...ci.play, plan: planOf(unit("u1"), unit("u2"), unit("u3")) });
+  await one.play(24 * 60 * minute);
+  const pushed = () => one.run().active.filter((i) => one.run().units[i]?.pull);
+  return { ci, one, pushed };
+}
+
+it("asks once for each unit, one after the other, however long a person takes", async () => {
+  const { ci, one, pushed } = await waiting();
+  for (const merged of [0, 1, 2]) {
+    const [i = -1, ...others] = pushed();
+    expect([one.run().merged, others, asks(one.run()).length]).toEqual([merged, [], 1]);
+    ci.approve(one.run().units[i]?.branch ?? null);
+    await one.play(24 * 60 * minute);
+  }
+  expect([one.run().phase.kind, one.violations()]).toEqual(["done", []]);
+});
+
+it("rebuilds a unit whose target has moved, and asks nothing for its old commit", async () => {
+  const { one, pushed } = await waiting();
+  const [i = -1] = pushed();
+  const moved = evolve(one.run(), {
+    kind: "lineMoved",
+    at: one.time.now(),
+    head: sha("b".repeat(40)),
+  });
+  expect([asks(moved), conclusionOf(verdictOf(moved, i))]).toEqual([[], null]);
+  expect(dueIn(moved, i).map(({ action }) => action.kind)).toEqual(["verify"]);
+});
