@@ -1,5 +1,5 @@
 // Builds the folder `bundle/`: the action's code and all that it loads, except native parts.
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { join } from "node:path";
 import { rolldown } from "rolldown";
@@ -20,17 +20,18 @@ export async function buildBundle(root: string, bundle: string): Promise<void> {
   const runtime = "web-tree-sitter.wasm";
   cpSync(join(root, "node_modules/web-tree-sitter", runtime), join(bundle, "src", runtime));
   const packages = new Set([...modules, ...grammars].flatMap((path) => packageOf(path) ?? []));
-  mkdirSync(bundle, { recursive: true });
   writeFileSync(join(bundle, "LICENSES.txt"), licenceText(root, [...packages].toSorted()));
 }
 
 /** Adds entries until it has every module that the code finds by path. @returns all modules. */
 async function bundleFrom(root: string, bundle: string, entries: string[]): Promise<string[]> {
-  await using build = await rolldown({
+  const build = await rolldown({
     cwd: root,
     input: Object.fromEntries(entries.map((path) => [path.replace(/\.ts$/, ""), path])),
     platform: "node",
     resolve: { symlinks: false },
+    // web-tree-sitter has an `eval` for JavaScript that a grammar embeds.
+    checks: { eval: false },
   });
   const options = {
     dir: bundle,
@@ -45,7 +46,8 @@ async function bundleFrom(root: string, bundle: string, entries: string[]): Prom
   const byPath = modules
     .filter((path) => /^(?:src|lab)\//.test(path))
     .flatMap(
-      (path) => readFileSync(join(root, path), "utf8").match(/(?<=packageFile\(")[^"]+\.ts/g) ?? [],
+      (path) =>
+        readFileSync(join(root, path), "utf8").match(/(?<=packageFile\(\s*")[^"]+\.ts/g) ?? [],
     );
   const all = [...new Set([...entries, ...byPath])];
   if (all.length > entries.length) return await bundleFrom(root, bundle, all);

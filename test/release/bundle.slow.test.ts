@@ -1,0 +1,84 @@
+// A release tag's files in an empty folder, run as a job on the forge with nothing installed.
+import { execFileSync } from "node:child_process";
+import { cpSync, existsSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { openRunner } from "../../lab/forge/actions/runner.ts";
+import manifest from "../../package.json" with { type: "json" };
+import { buildBundle } from "../../scripts/release/bundle.ts";
+import { tagRelease } from "../../scripts/release/tag.ts";
+import { renderWorkflow, workflowPath } from "../../src/cli/init/workflow.ts";
+import { safeCharsMax } from "../../src/syntax/parser.ts";
+import { book, git, issue, repository, rightCode, write } from "../cli/halves.ts";
+import { makeReader } from "../flows/reader.ts";
+import { repository as name, root, setStage } from "../lab/forge/stage.ts";
+import { offline } from "../offline.ts";
+import { privateRegistry, scratch } from "../sandbox/install/registry.ts";
+import { top } from "../tidy/source.ts";
+
+/** Has this machine's native part instead of the two downloads, and no source to fall back on. */
+async function unpackedTag(): Promise<string> {
+  const [clone, stage, folder] = [scratch(), scratch(), scratch()];
+  for (const path of ["action.yml", "app.yml", "bin", "package.json", "sample"]) {
+    cpSync(join(top, path), join(clone, path), { recursive: true });
+  }
+  repository(clone, { ".gitignore": readFileSync(join(top, ".gitignore"), "utf8") });
+  await buildBundle(top, join(stage, "bundle"));
+  const native = "node_modules/@oxc-parser";
+  cpSync(join(top, native), join(stage, "bundle", native), { recursive: true });
+  tagRelease(clone, stage, "v1");
+  git(clone, "archive", "--output", join(stage, "tag.tar"), "v1");
+  execFileSync("tar", ["-xf", join(stage, "tag.tar"), "-C", folder]);
+  for (let above = folder; above !== "/"; above = dirname(above)) {
+    expect(existsSync(join(above, "node_modules")), above).toBe(false);
+  }
+  return folder;
+}
+
+it("takes a labelled issue to a verified pull request", async () => {
+  const [folder, registry, books] = [await unpackedTag(), await privateRegistry(), scratch()];
+  const licences = readFileSync(join(folder, "bundle/LICENSES.txt"), "utf8");
+  expect(licences).toContain(`oxc-parser ${manifest.dependencies["oxc-parser"]} (MIT)\n\nMIT`);
+  write(books, { "book.json": book([rightCode, `(${rightCode})`]) });
+  const { ".github/workflows/ci.yml": _ci, ...files } = registry.files;
+  const stage = await setStage({
+    files: {
+      ...files,
+      // So long a file is parsed in the worker thread.
+      "src/round.js": `${files["src/round.js"]}${"// More.\n".repeat(safeCharsMax / 8)}`,
+      ".github/quorum.yml": "vote: {scripts: 0}\nlimits: {testRuns: 1}\n",
+      [workflowPath]: renderWorkflow({
+        action: "octo/quorum@v1",
+        inputs: { book: join(books, "book.json") },
+      }),
+    },
+  });
+  const runner = openRunner(stage.forge, {
+    resolve: () => folder,
+    invalid: (_, problem) => expect.unreachable(problem),
+    env: { ...offline, ...registry.env, QUORUM_FORGE_SPEED: "20" },
+  });
+  onTestFinished(() => runner.close().finally(stage.close));
+  const { admin, url } = stage.forge;
+  await admin.allowActionsPulls(name);
+  const number = await admin.createIssue(name, "mira", { title: "Round halves", body: issue });
+  await admin.labelIssue(name, "mira", number, "quorum:auto");
+  await runner.settled();
+
+  const reader = makeReader(url + root, stage.fetch, await admin.createUserToken("mira"));
+  const told = [...runner.jobs.flatMap((job) => job.log), (await reader.status(number))?.body];
+  expect(
+    runner.jobs.map((job) => job.state),
+    told.join("\n"),
+  ).toEqual(["success"]);
+  const [pull, ...others] = await reader.pulls();
+  expect([pull?.base.ref, others], told.join("\n")).toEqual(["main", []]);
+  const head = pull?.head.sha ?? "";
+  expect(await reader.check(head, "quorum/gate")).toMatchObject({ conclusion: "success" });
+  expect(git(stage.forge.repositoryDir(name), "show", `${head}:src/round.js`)).toContain(rightCode);
+  expect(pull?.body).toContain("verified in the sandbox: passed");
+  // Only a syntax tree gives such a key.
+  expect(pull?.body).toContain('"key": "k1:');
+  // The install's proxy is loaded late, and its forwarder is found by path.
+  expect(registry.requests).not.toEqual([]);
+});
