@@ -66,7 +66,7 @@ export function renderWorkflow(options: WorkflowOptions): string {
 }
 
 const triggers = [
-  "issues: { types: [labeled, unlabeled, closed] }",
+  "issues: { types: [labeled, unlabeled, closed, deleted, transferred] }",
   "issue_comment: { types: [created] }",
   'workflow_run: { workflows: ["**"], types: [completed], branches: ["quorum/**"] }',
   "repository_dispatch: { types: [quorum] }",
@@ -95,9 +95,11 @@ function conditions(labels: Labels, hasOtherCi: boolean): readonly string[] {
     // Not startsWith: a command may follow empty lines and spaces.
     "contains(github.event.comment.body, '/quorum') && github.event.sender.type != 'Bot'",
     names.map((name) => `github.event.label.name == ${name}`).join(" || "),
+    // What remains is an issue that was closed, deleted or transferred.
     ...names.map(
       (name) =>
-        `github.event.action == 'closed' && contains(github.event.issue.labels.*.name, ${name})`,
+        "!github.event.label && !github.event.comment && " +
+        `contains(github.event.issue.labels.*.name, ${name})`,
     ),
   ];
 }

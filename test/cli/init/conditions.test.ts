@@ -38,7 +38,7 @@ it.each<[string, JsonObject, boolean]>([
   ["issues", label("labeled", "bug"), false],
   ["issues", label("labeled", "quorum"), false],
   ["issues", { action: "closed", issue: issue("bug", labels.plan) }, true],
-  ["issues", { action: "closed", issue: issue(labels.auto) }, true],
+  ["issues", { action: "deleted", issue: issue(labels.auto) }, true],
   ["issues", { action: "closed", issue: issue("bug") }, false],
   ["issue_comment", comment("Thanks!"), false],
   ["issue_comment", comment("/quorum approve", "Bot"), false],
