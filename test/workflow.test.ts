@@ -17,10 +17,12 @@ const shape = z.strictObject({
     z.strictObject({
       name: z.string(),
       permissions: mapping,
+      strategy: mapping.optional(),
       "runs-on": z.string(),
       "timeout-minutes": z.number(),
       steps: z.array(
         z.strictObject({
+          name: z.string().optional(),
           uses: z.string().optional(),
           run: z.string().optional(),
           with: mapping.optional(),
@@ -47,7 +49,9 @@ describe.each(names.filter((name) => name !== "release.yml"))("%s", (name) => {
     expect(permissions).toEqual({});
     for (const job of jobs) expect(job.permissions).toEqual({ contents: "read" });
     const checkouts = steps.filter((step) => step.uses?.startsWith("actions/checkout@"));
-    expect(checkouts.map((step) => step.with?.["persist-credentials"])).toEqual([false]);
+    // The self-test proves that tested code cannot find this read-only token.
+    const isKept = name === "self-test.yml";
+    expect(checkouts.map((step) => step.with?.["persist-credentials"])).toEqual([isKept]);
     expect(text).not.toMatch(/\bsecrets\b/);
   });
 
@@ -59,7 +63,15 @@ describe.each(names.filter((name) => name !== "release.yml"))("%s", (name) => {
 
 it.each(names)("%s uses actions by their hash", (name) => {
   const used = workflow(name).steps.flatMap((step) => step.uses ?? []);
-  expect(used.filter((one) => !/@[0-9a-f]{40}$/.test(one))).toEqual([]);
+  expect(used.filter((one) => one !== "./" && !/@[0-9a-f]{40}$/.test(one))).toEqual([]);
+});
+
+it("proves the sandbox on images that no step has prepared, from source and bundle", () => {
+  const { text, steps } = workflow("self-test.yml");
+  const own = steps.filter((step) => step.uses === "./");
+  expect(own.map((step) => step.with)).toEqual([{ "self-test": true }, { "self-test": true }]);
+  expect(text).toMatch(/image: \[ubuntu-24\.04, ubuntu-24\.04-arm\]/);
+  expect(text).not.toMatch(/sudo|apt-get/);
 });
 
 it("releases only by hand and after the tests, and gives its token only to the push", () => {

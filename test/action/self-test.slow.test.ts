@@ -1,0 +1,51 @@
+// `self-test: true` through the action's entry, on a folder laid out like a runner.
+import { readdirSync } from "node:fs";
+import { resolve } from "node:path";
+import { describe, expect, it } from "vitest";
+import { committed, everythingIn, installed, write } from "../cli/halves.ts";
+import { isolates, needsBubblewrap } from "../sandbox/opened.ts";
+import { canary, onRunner, runNode, type Runner, setUpNode } from "./runner-layout.ts";
+
+const selfTest = (runner: Runner, more = {}) =>
+  runNode(runner, [resolve("bin/action.js")], { "INPUT_SELF-TEST": "true", ...more });
+
+describe.skipIf(!isolates)(`the action's self-test${needsBubblewrap}`, () => {
+  it(
+    "looks for what the runner holds, runs the sample, and leaves nothing behind",
+    () =>
+      onRunner(committed, async (runner) => {
+        setUpNode(runner);
+        write(runner.workspace, installed);
+        const state = () => [everythingIn(runner.workspace), readdirSync(runner.env.RUNNER_TEMP)];
+        const before = state();
+        const { code, output } = await selfTest(runner);
+        expect(output).toContain("dependencies: node_modules agrees with package-lock.json");
+        expect(output).toContain("Hidden from tested code: the token that the checkout left.");
+        expect(output).toMatch(/Hidden from tested code: .*runners\/2\.330\.0\/\.credentials/u);
+        expect(output).toMatch(/6 of 6 units verified and merged\.\n.*The self-test passed\.\n$/u);
+        expect(code).toBe(0);
+        expect(state()).toEqual(before);
+      }),
+    180_000,
+  );
+
+  it.each(["checkout", "runtime"])("fails if tested code can read the %s token", (name) =>
+    onRunner(committed, async (runner) => {
+      // Too large to be searched when it is staged.
+      const dump = " ".repeat(2 * 1024 * 1024) + canary(name);
+      write(runner.workspace, { ...installed, "node_modules/sign/dump": dump });
+      const { code, output } = await selfTest(runner);
+      expect(output).toMatch(/^::error::.* \/w\/node_modules\/sign\/dump holds a secret/mu);
+      expect(output).not.toContain(canary(name));
+      expect(code).toBe(1);
+    }),
+  );
+
+  it("fails with the remedy where there is no sandbox", () =>
+    onRunner(null, async (runner) => {
+      expect(await selfTest(runner, { HOME: "/usr/share" })).toEqual({
+        code: 1,
+        output: expect.stringMatching(/^::error::.* is below \/usr.* Move the runner/u),
+      });
+    }));
+});
