@@ -60,16 +60,16 @@ function installedByWorkflow(env: NodeJS.ProcessEnv, log: Log): SandboxOptions {
   const checkout = workspaceCheckout(env);
   const python = setUpByWorkflow("python3", env);
   const found = checkout.ok ? unlessRefused(() => provisionsOf(checkout.value, python)) : checkout;
+  const installs = (because: string) =>
+    log.info({ because }, "Quorum installs the dependencies itself");
   if (!found.ok) {
-    log.info({ because: found.error }, "Quorum installs the dependencies itself");
+    installs(found.error);
     return {};
   }
-  const { local, generated } = found.value.options;
-  for (const line of found.value.lines) log.info({}, line);
-  if (local.installed.length === 0) {
-    const because = "the checkout has none that Quorum can use";
-    log.info({ because }, "Quorum installs the dependencies itself");
-  }
+  const { unfit, options } = found.value;
+  const { local, generated } = options;
+  unfit.forEach(installs);
+  if (unfit.length + local.installed.length === 0) installs("the checkout has none installed");
   // A run's base need not be the checkout's commit, so generated files go only with its packages.
   return { local: { ...local, generated } };
 }

@@ -136,9 +136,11 @@ describe.skipIf(!isolates || !runs("/usr/bin/python3", "-V"))("the workflow's Py
       expect(log).toContain("the tree under test has another requirements.txt");
     }));
 
-  it("is not taken for installed if a requirement is missing", () =>
-    onRunner(files, async (runner) => {
+  it("is not taken for installed without a requirement or the test runner", () =>
+    onRunner({ ...files, "requirements-dev.txt": "pytest" }, async (runner) => {
       write((await setUpPython(runner)).site, { "linter-1.0.dist-info/RECORD": "" });
-      expect((await inSandbox(runner, [])).log).toMatch(/so Quorum installs: .* dep is missing/u);
+      expect((await inSandbox(runner, [])).log).toMatch(
+        /itself: .* dep is missing, pytest is missing/u,
+      );
     }));
 });

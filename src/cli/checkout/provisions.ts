@@ -8,6 +8,8 @@ import { interpreterOf, venvOf } from "./installed/python.ts";
 
 export interface Provisions {
   readonly options: Required<Pick<SandboxOptions, "local" | "generated">>;
+  /** Why packages that are installed are not used. */
+  readonly unfit: readonly string[];
   /** Lines that say what is left out or added; the sandbox names the packages that it uses. */
   readonly lines: readonly string[];
 }
@@ -27,10 +29,12 @@ export function provisionsOf(checkout: Checkout, python: string | null = null): 
   };
   const generated = generatedOf(checkout);
   const names = listed([...generated.keys()]);
+  const unfit = found.flatMap((one) => (one.ok ? [] : one.error));
   return {
+    unfit,
     options: { local, generated },
     lines: [
-      ...found.flatMap((one) => (one.ok ? [] : `not used, so Quorum installs: ${one.error}`)),
+      ...unfit.map((why) => `not used, so Quorum installs: ${why}`),
       ...(names === "" ? [] : [`generated files that tests see as they are now: ${names}`]),
     ],
   };

@@ -5,10 +5,12 @@ import { parse } from "smol-toml";
 import { no, ok } from "../../../core/kernel.ts";
 import { entriesOf, field, stringsOf } from "../../../core/project/read.ts";
 import { rootOf } from "../../../sandbox/host/installations.ts";
-import type { Checkout } from "../checkout.ts";
+import { type Checkout, committedFiles } from "../checkout.ts";
 import { differs, type Finding } from "./finding.ts";
 
 const inputs = ["pyproject.toml", "setup.py", "requirements.txt", "uv.lock", "poetry.lock"];
+const namesTestTools =
+  /^(?:pyproject\.toml|setup\.(?:py|cfg)|tox\.ini|[\w-]*requirements.*\.txt)$/u;
 const preinstalled = ["pip", "setuptools", "wheel"];
 
 /** Never a committed one: a repository does not choose which folders of the host are shown. */
@@ -39,10 +41,21 @@ export function interpreterOf(checkout: Checkout, python: string): Finding {
   const there = packagesIn(rootOf(python));
   if ([...there.keys()].every((name) => preinstalled.includes(name))) return null;
   const summary = `the packages of ${python}`;
-  const wrong = unfit(checkout, there);
+  // Its packages may be for another step, so it must also be able to run the tests.
+  const lacksRunner = !there.has("pytest") && usesPytest(checkout);
+  const wrong = [
+    ...new Set([...unfit(checkout, there), ...(lacksRunner ? ["pytest is missing"] : [])]),
+  ];
   if (wrong.length > 0) return differs(python, "requirements", wrong);
   return ok({ language: "python", folder: null, python, summary, inputs });
 }
+
+const usesPytest = (checkout: Checkout): boolean =>
+  committedFiles(checkout).some(
+    (file) =>
+      /(?:^|\/)(?:conftest\.py|pytest\.ini)$/u.test(file) ||
+      (namesTestTools.test(file) && checkout.read(file)?.includes("pytest")),
+  );
 
 const unfit = (checkout: Checkout, there: Versions): readonly string[] => [
   ...new Set([...unmet(checkout, there), ...unlocked(checkout, there)]),
