@@ -6,6 +6,7 @@ import type { Event } from "../../core/run/event.ts";
 import { isRoutinePoll } from "../../core/run/awaited.ts";
 import { allDue, blockedUnits, dueIn, type Place } from "../../core/run/next.ts";
 import type { Sum } from "../../core/run/budget/spend.ts";
+import { retryAt } from "../../core/run/retries.ts";
 import type { Run } from "../../core/run/state.ts";
 import { Headroom, plus } from "../budget/headroom.ts";
 import type { Version } from "../ports.ts";
@@ -79,7 +80,7 @@ export function promise(loaded: LoadedRun, unit: number | null, more: Sum): void
 
 /**
  * The actions that are due and not running, and when the next one will be. A requested poll is due
- * when it was asked for, unless it is waiting for a retry.
+ * when it was asked for, but not before its retry.
  */
 export function dueNow(loaded: LoadedRun, now: Instant) {
   const { run, woken } = loaded;
@@ -93,7 +94,7 @@ export function dueNow(loaded: LoadedRun, now: Instant) {
         woken && actions[action.kind].access === "poll" && action.kind !== "pollChild";
       if (pollsNow) loaded.pollAt.set(key, now);
       if (loaded.inFlight.has(laneOf(action, key))) continue;
-      const asked = run.retries.has(key) ? Infinity : (loaded.pollAt.get(key) ?? Infinity);
+      const asked = askedAt(loaded, one);
       // An action without a due time starts only when the run is woken or retried.
       const called = due === Infinity && woken;
       const at = called ? now : Math.min(asked, due);
@@ -105,6 +106,12 @@ export function dueNow(loaded: LoadedRun, now: Instant) {
   loaded.allDirty = false;
   loaded.dirty.clear();
   return { ready, soonest };
+}
+
+function askedAt({ run, pollAt }: LoadedRun, { key }: Due): Instant {
+  const retry = run.retries.get(key);
+  const at = pollAt.get(key) ?? Infinity;
+  return retry ? Math.max(at, retryAt(retry, run.started.pace.quietMs)) : at;
 }
 
 /** When the run has something to do other than a poll on a timer; Infinity for never. */
@@ -120,6 +127,8 @@ export function workAt({ run, inFlight, noted, pollAt }: LoadedRun, now: Instant
  * Notes where an event may have made actions due, and releases the promised money that it spent.
  */
 export function mark(loaded: LoadedRun, event: Event, before: Run): void {
+  // A failed poll is still wanted.
+  if (event.kind === "faltered" && isPoll(loaded.run, event.key)) loaded.pollAt.set(event.key, 0);
   if (event.kind === "called") {
     const tokens = event.inputTokens + event.outputTokens;
     promise(loaded, event.unit, { microUsd: -event.microUsd, tokens: -tokens });
@@ -127,6 +136,9 @@ export function mark(loaded: LoadedRun, event: Event, before: Run): void {
     loaded.dirty.add(event.unit ?? "run");
   } else if (event.kind !== "tested") loaded.allDirty = true;
 }
+
+const isPoll = (run: Run, key: string): boolean =>
+  allDue(run).some((one) => one.key === key && actions[one.action.kind].access === "poll");
 
 /** Whether a parent should see the change in its child now, and not only at its next poll. */
 export function concernsParent(event: Event, before: Run, after: Run): boolean {
