@@ -34,7 +34,8 @@ interface Parts {
   readonly state: () => Omit<State, "lease">;
 }
 
-const triesMax = 8;
+/** About two minutes, in waits of at most 4 s: a cancelled job must get one more try. */
+const triesMax = 34;
 
 /** The first `flush` takes the lease; from then on it is renewed on a timer. */
 export function openLease(parts: Parts): Lease {
@@ -143,7 +144,7 @@ async function writeWithRetries({ ref, clock, log, times }: Parts, addition: Add
       if (!(error instanceof OutsideError)) throw error;
       if (error.lasting || tries >= triesMax) return error;
       log.warn({ tries, because: causeOf(error) }, "saving the journal will be retried");
-      await wait(clock, times.idleMs * 2 ** tries);
+      await wait(clock, times.idleMs * 2 ** Math.min(tries, 3));
     }
   }
 }
