@@ -68,6 +68,8 @@ export type Happening =
   | { readonly kind: "comment"; readonly at: number; readonly id: number; readonly issue: number };
 
 export interface Hub {
+  /** Reads see the state of this long ago. */
+  readonly lagMs: number;
   readonly commits: Map<Sha, Commit>;
   readonly pulls: Pull[];
   readonly comments: Comment[];
@@ -84,7 +86,6 @@ export interface Hub {
   move(name: string, expected: Sha | null, to: Sha, now: number, by: Commit["by"]): boolean;
 }
 
-/** @param lagMs reads see the state of this long ago. */
 export function hub(lagMs: number): Hub {
   const commits = new Map<Sha, Commit>();
   const refs = new Map<string, { at: number; to: Sha }[]>();
@@ -93,6 +94,7 @@ export function hub(lagMs: number): Hub {
   const truth = (name: string): Sha | null => refs.get(name)?.at(-1)?.to ?? null;
 
   return {
+    lagMs,
     commits,
     pulls: [],
     comments: [],

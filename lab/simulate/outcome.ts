@@ -82,7 +82,10 @@ function incomplete({ commits }: Hub, { units }: Plan, final: Tree): readonly st
   });
 }
 
-function misrecorded({ spend, commands = [] }: Run, events: readonly Event[]): readonly string[] {
+export function misrecorded(
+  { spend, commands = [] }: Run,
+  events: readonly Event[],
+): readonly string[] {
   const keys = [
     ...events.flatMap((one) => (one.kind === "answered" ? [sampleKey(one, one.sample)] : [])),
     ...commands.map(({ key }) => `the command ${key}`),

@@ -50,10 +50,14 @@ export const unit = (id: string, needs: readonly string[] = [], files = 1, folde
 /** The unit as a part that a child run works on. */
 export const asPart = (of: Unit): Unit => ({ ...of, files: [], tests: [], child: true });
 
-/** Of twenty issues, one is a question, four have one unit, and the others five to nine. */
-export function randomProblem(chance: Random): Problem {
+/** Of twenty issues, one is a question, four have one unit, and the others `least` to `most`. */
+export function randomProblem(chance: Random, least = 5, most = 9): Problem {
   const size = chance();
-  const units = randomUnits(size < 0.05 ? 0 : size < 0.25 ? 1 : chance.between(5, 9), "u", chance);
+  const units = randomUnits(
+    size < 0.05 ? 0 : size < 0.25 ? 1 : chance.between(least, most),
+    "u",
+    chance,
+  );
   const part = units.length > 1 && chance.chance(0.3) ? chance.between(1, units.length - 1) : null;
   const inner = part === null ? [] : randomUnits(chance.between(1, 3), "part", chance);
   const troubled = [...units, ...inner].flatMap(({ title }) => {

@@ -49,6 +49,8 @@ interface World {
   sleep(ms: number): Promise<void>;
   /** Tells the world that something happened on GitHub, so that it sends webhooks and runs CI. */
   happened(what: { readonly head?: Sha; readonly pull?: number }): void;
+  /** Stands between the engine and each request. */
+  readonly send?: <T>(isWrite: boolean, request: () => Promise<T>) => Promise<T>;
 }
 
 const latencyMs = 60;
@@ -58,8 +60,14 @@ const firstIssue = 500;
 export function simulatedRepository(world: World): Repository {
   const { hub, random, faults, bug } = world;
 
+  const { send = (_, sent) => sent() } = world;
+  const call = <T>(write: boolean, effect: () => T): Promise<T> =>
+    send(write, () => request(write, effect));
+  /** Like the real edge, it remembers the comments that it wrote, however the lists lag. */
+  const written = new Set<number>();
+
   /** One request: it may fail before it did anything, or after, when nobody can tell. */
-  async function call<T>(write: boolean, effect: () => T): Promise<T> {
+  async function request<T>(write: boolean, effect: () => T): Promise<T> {
     await world.sleep(random.between(latencyMs / 2, latencyMs * 3));
     const fails = random.chance(faults.api);
     if (fails && (!write || random.chance(0.5))) {
@@ -128,15 +136,16 @@ export function simulatedRepository(world: World): Repository {
     });
   }
 
-  async function comment(issue: number, marker: string, body: string): Promise<number> {
+  async function comment(issue: number, marker: string, text: string): Promise<number> {
+    const body = text.includes(marker) ? text : `${marker}\n${text}`;
     const lagged = (): number | null => {
       const visible = hub.comments.filter(
-        (c) => c.issue === issue && world.now() - c.createdAt >= lagOf(world),
+        (c) => c.issue === issue && (written.has(c.id) || world.now() - c.createdAt >= hub.lagMs),
       );
       return visible.find((c) => c.body.startsWith(marker))?.id ?? null;
     };
     const known = bug === "comment without a look" ? null : await call(false, lagged);
-    return call(true, () => {
+    const made = await call(true, () => {
       const found = hub.comments.find((c) => c.id === known);
       if (found) {
         found.body = body;
@@ -147,11 +156,13 @@ export function simulatedRepository(world: World): Repository {
       hub.history.push({ kind: "comment", at: world.now(), id, issue });
       return id;
     });
+    written.add(made);
+    return made;
   }
 
   async function openIssue({ marker, body }: IssueDraft): Promise<number> {
     const look = (): number | null => {
-      const visible = hub.issues.filter((one) => world.now() - one.createdAt >= lagOf(world));
+      const visible = hub.issues.filter((one) => world.now() - one.createdAt >= hub.lagMs);
       return visible.find((one) => one.body.includes(marker))?.number ?? null;
     };
     const seen = bug === "issue without a look" ? null : await call(false, look);
@@ -279,5 +290,3 @@ function mergedTree(hub: Hub, head: Sha, onto: Sha) {
   if (theirs && ancestry(hub, head).some(({ sha }) => sha === onto)) return theirs.tree;
   return new Map([...target, ...(theirs?.tree ?? [])]);
 }
-
-const lagOf = (world: World): number => (world.bug === "no quiet time" ? 4000 : 2000);

@@ -1,7 +1,11 @@
 // `simulate`: whole runs in faulty worlds, from seeds; violations are read from GitHub's own state.
 import { nearest } from "../../src/core/config/config.ts";
+import type { Log } from "../../src/engine/log.ts";
+import { actionCampaign } from "./action/campaign.ts";
+import { actionBugs } from "./action/scene.ts";
+import { simulateAction } from "./action/world.ts";
 import { campaign } from "./campaign.ts";
-import { bugs, type Bug } from "./repository.ts";
+import { bugs } from "./repository.ts";
 import { simulateWorld } from "./world.ts";
 import { asInvoked } from "../../src/cli/invocation.ts";
 import { numberOf, textOf } from "../../src/cli/numbers.ts";
@@ -13,9 +17,12 @@ export const verb: Verb = {
     "npm run quorum -- simulate --seeds 2000 [--json]\n" +
     "npm run quorum -- simulate --seed 17     replays one seed and lists its outside errors\n" +
     'npm run quorum -- simulate --seeds 60 --bug "no quiet time"\n' +
-    `  injects a bug, to check that it is found; one of: ${bugs.join(", ")}\n\n` +
+    `  injects a bug, to check that it is found; one of: ${bugs.join(", ")}\n` +
+    "npm run quorum -- simulate --action --seeds 200\n" +
+    `  simulates the GitHub Action's jobs; its bugs: ${actionBugs.join(", ")}\n\n` +
     "It is one process on one core, so runsPerSecond is that of a core.",
   options: {
+    action: { type: "boolean", help: "simulate the GitHub Action instead of the App" },
     seeds: {
       type: "string",
       value: "N",
@@ -26,42 +33,63 @@ export const verb: Verb = {
     bug: { type: "string", value: "NAME", help: "a bug to inject, to check that it is found" },
     json: { type: "boolean", help: "the JSON object in one line" },
   },
-  async run(values) {
-    const whole = { min: 1, max: 1e9, whole: true };
-    const bug = bugOf(values);
-    const say = (what: unknown): void =>
-      console.log(JSON.stringify(what, null, values["json"] ? 0 : 2));
-    if (textOf(values, "seed") !== null) {
-      if (["seeds", "from"].some((name) => textOf(values, name) !== null))
-        throw new Misuse(
-          "--seed is one simulation, --seeds and --from are many: give one or the other.",
-        );
-      const seed = numberOf(values, "seed", whole, 1);
-      const result = await simulateWorld(seed, bug, terminalLog("warn"));
-      say(result);
-      return result.violations.length === 0 ? 0 : 1;
-    }
-    const from = numberOf(values, "from", whole, 1);
-    const seeds = numberOf(values, "seeds", whole, 200);
-    const numbers = Array.from({ length: seeds }, (_, i) => from + i);
-    const report = await campaign(numbers, bug, () => performance.now());
-    say(report);
-    const [first] = report.violations;
-    if (!first) return 0;
-    const planted = bug === null ? "" : ` --bug "${bug}"`;
-    const command = asInvoked(`npm run quorum -- simulate --seed ${first.seed}${planted}`);
-    console.error(`Replay one alone: ${command}`);
-    return 1;
-  },
+  run: (values) => (values["action"] ? simulate(ofAction, values) : simulate(ofApp, values)),
 };
 
-function bugOf(values: Values): Bug | null {
+interface Simulation<Bug extends string> {
+  readonly command: string;
+  readonly bugs: readonly Bug[];
+  one(seed: number, bug: Bug | null, log: Log): Promise<{ readonly violations: readonly string[] }>;
+  many(
+    seeds: readonly number[],
+    bug: Bug | null,
+    now: () => number,
+  ): Promise<{ readonly violations: readonly { readonly seed: number }[] }>;
+}
+
+const ofApp = { command: "simulate", bugs, one: simulateWorld, many: campaign };
+const ofAction = {
+  command: "simulate --action",
+  bugs: actionBugs,
+  one: simulateAction,
+  many: actionCampaign,
+};
+
+async function simulate<Bug extends string>(kind: Simulation<Bug>, values: Values) {
+  const whole = { min: 1, max: 1e9, whole: true };
+  const bug = bugOf(values, kind.bugs);
+  const say = (what: unknown): void =>
+    console.log(JSON.stringify(what, null, values["json"] ? 0 : 2));
+  if (textOf(values, "seed") !== null) {
+    if (["seeds", "from"].some((name) => textOf(values, name) !== null))
+      throw new Misuse(
+        "--seed is one simulation, --seeds and --from are many: give one or the other.",
+      );
+    const seed = numberOf(values, "seed", whole, 1);
+    const result = await kind.one(seed, bug, terminalLog("warn"));
+    say(result);
+    return result.violations.length === 0 ? 0 : 1;
+  }
+  const from = numberOf(values, "from", whole, 1);
+  const seeds = numberOf(values, "seeds", whole, 200);
+  const numbers = Array.from({ length: seeds }, (_, i) => from + i);
+  const report = await kind.many(numbers, bug, () => performance.now());
+  say(report);
+  const [first] = report.violations;
+  if (!first) return 0;
+  const planted = bug === null ? "" : ` --bug "${bug}"`;
+  const command = asInvoked(`npm run quorum -- ${kind.command} --seed ${first.seed}${planted}`);
+  console.error(`Replay one alone: ${command}`);
+  return 1;
+}
+
+function bugOf<Bug extends string>(values: Values, all: readonly Bug[]): Bug | null {
   const name = textOf(values, "bug");
   if (name === null) return null;
-  const found = bugs.find((bug) => bug === name);
+  const found = all.find((bug) => bug === name);
   if (found) return found;
-  const near = nearest(name, bugs);
+  const near = nearest(name, all);
   const guess = near ? ` Did you mean "${near}"?` : "";
-  const known = bugs.join(", ");
+  const known = all.join(", ");
   throw new Refusal(`There is no bug "${name}" to inject.${guess} It is one of: ${known}.`);
 }

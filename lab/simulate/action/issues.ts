@@ -1,0 +1,127 @@
+// What people write on simulated issues, and the lists in which the real feed reads it.
+import { assert, ok } from "../../../src/core/kernel.ts";
+import type { Level } from "../../../src/core/command/command.ts";
+import type { Api } from "../../../src/github/api/request.ts";
+import type { Graph } from "../../../src/github/repository/graph.ts";
+import { place, type Scene, type Trigger } from "./scene.ts";
+
+export interface Person {
+  readonly id: number;
+  readonly login: string;
+  readonly level: Level;
+}
+
+export const people = {
+  maintainer: { id: 1, login: "maintainer", level: "write" },
+  triager: { id: 2, login: "triager", level: "triage" },
+  stranger: { id: 3, login: "stranger", level: "read" },
+} as const satisfies Record<string, Person>;
+
+interface Said {
+  readonly id: number;
+  readonly issue: number;
+  readonly by: Person;
+  readonly at: number;
+}
+
+export interface Command extends Said {
+  /** What follows `/quorum`. */
+  readonly words: string;
+}
+
+export interface Issues {
+  /** Oldest first. */
+  readonly commands: readonly Command[];
+  label(issue: number, by: Person, name: string): Trigger;
+  command(issue: number, by: Person, words: string): Trigger;
+  /** @param read sends one request. */
+  client(read: <T>(answer: () => T) => Promise<T>): { readonly api: Api; readonly graph: Graph };
+}
+
+const iso = (at: number): string => `${new Date(at).toISOString().slice(0, 19)}Z`;
+const userOf = ({ id, login }: Person) => ({ id, login, type: "User" });
+
+export function openIssues({ time, weather }: Scene): Issues {
+  const commands: (Command & { readonly shown: object })[] = [];
+  const labels: (Said & { readonly name: string })[] = [];
+  const said = (issue: number, by: Person): Said => {
+    return { id: 1 + commands.length + labels.length, issue, by, at: time.now() };
+  };
+  const issueAt = (number: number) => {
+    const times = [...commands, ...labels].flatMap((one) => (one.issue === number ? one.at : []));
+    return {
+      id: number,
+      number,
+      title: "Say right",
+      body: "Every file should say right.",
+      user: userOf(people.maintainer),
+      state: "open",
+      labels: labels.flatMap(({ issue, name }) => (issue === number ? { name } : [])),
+      updated_at: iso(Math.max(0, ...times)),
+    };
+  };
+  const listed = <T extends Said>(all: readonly T[]): T[] =>
+    all.filter(({ at }) => at + weather.lagMs <= time.now()).reverse();
+  const events = () =>
+    listed(labels).map(({ id, at, by, name, issue }) => {
+      const about = { actor: userOf(by), label: { name }, issue: issueAt(issue) };
+      return { id, event: "labeled", created_at: iso(at), ...about };
+    });
+  const routes: Routes = {
+    "/issues/comments": ({ page }) => pageOf(listed(commands), page).map(({ shown }) => shown),
+    "/issues/events": ({ page }) => pageOf(events(), page),
+    "/issues/{issue_number}": (asked) => issueAt(Number(asked["issue_number"])),
+    "/issues/{issue_number}/events": (asked) =>
+      events().filter(({ issue }) => issue.number === asked["issue_number"]),
+  };
+  return {
+    commands,
+    label(issue, by, name) {
+      labels.push({ ...said(issue, by), name });
+      const about = { issue: issueAt(issue), label: { name }, sender: userOf(by) };
+      return { name: "issues", payload: { action: "labeled", ...about } };
+    },
+    command(issue, by, words) {
+      const one = { ...said(issue, by), words };
+      const shown = shownComment(one);
+      commands.push({ ...one, shown });
+      const about = { issue: issueAt(issue), comment: shown, sender: userOf(by) };
+      return { name: "issue_comment", payload: { action: "created", ...about } };
+    },
+    client: (read) => clientOf(routes, read),
+  };
+}
+
+const shownComment = ({ id, issue, by, at, words }: Command) => ({
+  id,
+  body: `/quorum ${words}`,
+  user: userOf(by),
+  issue_url: `/issues/${issue}`,
+  created_at: iso(at),
+  updated_at: iso(at),
+});
+
+type Routes = Readonly<Record<string, (parameters: Readonly<Record<string, unknown>>) => unknown>>;
+
+const pageOf = <T>(all: readonly T[], page: unknown): T[] =>
+  all.slice((Number(page) - 1) * 100, Number(page) * 100);
+
+function clientOf(routes: Routes, read: Parameters<Issues["client"]>[0]) {
+  const want: Api["want"] = ({ route, parameters = {}, shape }) => {
+    const answer = routes[route.replace("GET /repos/{owner}/{repo}", "")];
+    assert(answer !== undefined, `the simulation serves ${route}`);
+    return read(() => shape.parse(answer(parameters)));
+  };
+  const api: Api = {
+    repository: place.repository,
+    want,
+    call: async (call) => ok(await want(call)),
+    list: want,
+    listIfPermitted: want,
+  };
+  const graph: Graph = {
+    read: ({ shape }) => read(() => ok(shape.parse({ issue: { lastEditedAt: null } }))),
+    mutate: () => Promise.reject(new Error("The feed changes nothing")),
+  };
+  return { api, graph };
+}

@@ -1,0 +1,203 @@
+// One simulated job: the real job loop, lease, journal store, feed and engine on a faulty machine.
+import { assert, type Sha } from "../../../src/core/kernel.ts";
+import { issueOf, parseRunId } from "../../../src/core/run/names.ts";
+import type { Agents } from "../../../src/engine/agent/agents.ts";
+import type { Log } from "../../../src/engine/log.ts";
+import { OutsideError, type Model } from "../../../src/engine/ports.ts";
+import { treeDigest } from "../../../src/engine/tree/trees.ts";
+import { makeFeed } from "../../../src/github/job/feed.ts";
+import { runJob, type JobParts } from "../../../src/github/job/job.ts";
+import { jobTimes } from "../../../src/github/job/times.ts";
+import { defaultLabels } from "../../../src/github/webhook/outcome.ts";
+import { parsePayload } from "../../../src/github/webhook/payload.ts";
+import { githubPace, openRuns } from "../../../src/runs.ts";
+import { simulatedAgents } from "../agents.ts";
+import { simulatedModel, simulatedSandbox, usualOdds } from "../craft.ts";
+import type { Random } from "../random.ts";
+import { simulatedRepository } from "../repository.ts";
+import type { Archive } from "./archive.ts";
+import { planted } from "./bugs.ts";
+import { people, type Issues } from "./issues.ts";
+import { openMachine, type Machine } from "./machine.ts";
+import type { Job } from "./runner.ts";
+import { place, second, type Scene, type Trigger } from "./scene.ts";
+import type { Watch } from "./watch.ts";
+
+export interface Surroundings {
+  readonly scene: Scene;
+  readonly issues: Issues;
+  readonly archive: Archive;
+  readonly watch: (machine: Machine) => Watch;
+  readonly trigger: (trigger: Trigger) => void;
+  readonly startCi: (head: Sha) => void;
+}
+
+interface Own extends Omit<Surroundings, "watch"> {
+  readonly chance: Random;
+  readonly machine: Machine;
+  readonly watch: Watch;
+  readonly exposed: () => void;
+}
+
+const identity = { appId: 15_368, login: "github-actions[bot]" };
+/** From SIGINT to SIGTERM. */
+const cancelMsMax = 7500;
+
+export function startJob(
+  around: Surroundings,
+  event: Trigger,
+  number: number,
+  exposed: () => void,
+) {
+  const { scene, archive } = around;
+  const { time, flag } = scene;
+  const chance = scene.chance.fork(`job/${number}`);
+  const machine = openMachine(scene, chance.fork("machine"), exposed);
+  const own = { ...around, chance, machine, watch: around.watch(machine), exposed };
+  const cancelled = new AbortController();
+  const parts: JobParts = {
+    ref: archive.client(machine.read, machine.push),
+    repository: place.repository.id,
+    job: `${number}`,
+    identity,
+    clock: machine.clock,
+    log: logOf(scene, number),
+    times: jobTimes,
+    cancelled: cancelled.signal,
+    labels: defaultLabels,
+    deadline: machine.clock.now() + scene.weather.jobMs,
+    connect: connector(own, event),
+    open: opener(own),
+    dispatch: () =>
+      machine.read(() => around.trigger({ name: "repository_dispatch", payload: {} })),
+  };
+  let ending: string | null = null;
+  const ended = runJob(planted(scene.bug, parts)).catch((error: unknown) => {
+    if (!(error instanceof OutsideError)) flag(`a job crashed: ${String(error)}`);
+    return "failed";
+  });
+  parts.log.info({ event: event.name }, "job started");
+  const job: Job = {
+    ended: ended.then((how) => (ending = how)),
+    kill() {
+      parts.log.info({ ending: ending ?? "killed" }, "job ended");
+      machine.kill();
+      own.watch.ended(["idle", "continued", "cancelled"].includes(ending ?? ""));
+    },
+    cancel() {
+      const at = time.now();
+      cancelled.abort();
+      machine.clock.at(machine.clock.now() + cancelMsMax, () => {
+        if (machine.hinderedAt() < at - cancelMsMax) flag("a cancelled job did not end in time");
+      });
+    },
+    freeze: (ms) => machine.freeze(ms),
+  };
+  return job;
+}
+
+function connector(own: Own, { name, payload }: Trigger): JobParts["connect"] {
+  const { scene, machine, watch } = own;
+  const chance = own.chance.fork("api");
+  const write = async <T>(request: () => Promise<T>): Promise<T> => {
+    watch.writes();
+    // Slow, but within the timeout of a request.
+    if (chance.chance(0.02)) await scene.sleep(chance.between(second, 15 * second));
+    const answer = request();
+    void answer.then(own.exposed, () => undefined);
+    return await answer.finally(watch.writes);
+  };
+  const event = { name, payload: parsePayload(payload) };
+  return ({ lease }) => ({
+    repository: watch.caused(
+      simulatedRepository({
+        hub: scene.github,
+        random: chance,
+        faults: { api: 0.02, count: scene.count },
+        bug: null,
+        now: scene.time.now,
+        sleep: scene.sleep,
+        happened: ({ head }) => head && own.startCi(head),
+        send: (isWrite, request) =>
+          isWrite ? lease.fence(() => machine.receive(write(request))) : machine.receive(request()),
+      }),
+    ),
+    feed: makeFeed({
+      ...own.issues.client(machine.read),
+      place,
+      own: identity,
+      labels: defaultLabels,
+      event,
+    }),
+    permission: (_, { id }) =>
+      machine.read(() => Object.values(people).find((one) => one.id === id)?.level ?? "none"),
+    discussion: () => machine.read(() => []),
+    recentChecks: () => machine.read(() => []),
+    issue: (_, id) => machine.read(() => ({ id, state: "open", labels: [defaultLabels.plan] })),
+    sweep: () => Promise.resolve(),
+    followRename: () => Promise.resolve(),
+  });
+}
+
+function opener({ scene, machine, watch, chance }: Own): JobParts["open"] {
+  const think = (ms: number): Promise<void> => machine.sleep(5 * ms);
+  const inner = simulatedModel(`${scene.seed}/${chance()}`, usualOdds, think, scene.count);
+  const test = (ms: number): Promise<void> => machine.sleep(5 * ms).then(watch.works);
+  const sandbox = simulatedSandbox(chance.fork("sandbox"), test, scene, (tree) => {
+    scene.verified.add(treeDigest(tree));
+  });
+  return ({ guarded, ...given }) => {
+    watch.works();
+    const model: Model = {
+      ...inner,
+      sample(prompt, draw, ended) {
+        const id = parseRunId(prompt.user.split(" ")[0] ?? "");
+        const run = id && opened.engine.read(id);
+        assert(run !== null, "a simulated prompt names its run");
+        watch.calls(run, inner.costMax(prompt, draw));
+        return abortable(inner.sample(prompt, draw), ended);
+      },
+    };
+    const opened = openRuns({
+      ports: { ...given, clock: machine.clock, model: guarded(model), sandbox },
+      agents: agentsOf(scene),
+      log: scene.log,
+      pace: githubPace,
+      models: ["simulated"],
+      seed: `seed-${scene.seed}`,
+      watch: watch.recorded,
+    });
+    return opened;
+  };
+}
+
+const abortable = (sample: ReturnType<Model["sample"]>, ended?: AbortSignal): typeof sample =>
+  new Promise((resolve) => {
+    const abort = (): void => resolve({ kind: "faltered", because: "aborted", retryAfterMs: null });
+    ended?.addEventListener("abort", abort);
+    void sample.then(resolve).finally(() => ended?.removeEventListener("abort", abort));
+  });
+
+/** Each issue has agents for its own problem, whose prompts begin with the run's id. */
+function agentsOf({ problems }: Scene): Agents {
+  const of = ({ run: { started } }: Parameters<Agents["sample"]>[1]): Agents => {
+    const problem = problems.get(issueOf(started.parent?.run ?? started.run));
+    return simulatedAgents(problem ?? { plan: { units: [] } });
+  };
+  return {
+    ...simulatedAgents({ plan: { units: [] } }),
+    sample: (action, at, call) =>
+      of(at).sample(action, at, (prompt) =>
+        call({ ...prompt, user: `${at.run.started.run} ${prompt.user}` }),
+      ),
+    observe: (action, at) => of(at).observe(action, at),
+  };
+}
+
+function logOf({ log }: Scene, job: number): Log {
+  const at =
+    (level: keyof Log): Log["info"] =>
+    (fields, message) =>
+      log[level]({ job, ...fields }, message);
+  return { debug: at("debug"), info: at("info"), warn: at("warn"), error: at("error") };
+}

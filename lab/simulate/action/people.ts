@@ -1,0 +1,100 @@
+// People on simulated issues: they label, approve, answer, stop and retry, with and without
+// permission. They know a run as its saved journal shows it.
+import { questionOf } from "../../../src/core/run/election/question.ts";
+import { blockedUnits } from "../../../src/core/run/next.ts";
+import { isOver, type Run } from "../../../src/core/run/state.ts";
+import { defaultLabels } from "../../../src/github/webhook/outcome.ts";
+import type { Random } from "../random.ts";
+import type { Archive } from "./archive.ts";
+import { people, type Command, type Issues, type Person } from "./issues.ts";
+import { minute, second, type Scene, type Trigger } from "./scene.ts";
+
+interface Around {
+  readonly issues: Issues;
+  readonly archive: Archive;
+  readonly trigger: (trigger: Trigger) => void;
+}
+
+/** The issue that somebody without write access labels. */
+export const uninvited = 6;
+
+export const repliesTo = ({ github }: Scene, { id }: Command): readonly string[] =>
+  github.comments.flatMap(({ body }) => (body.startsWith(`<!-- quorum:answer ${id} `) ? body : []));
+
+/** @returns a function that tells whether they have nothing more planned. */
+export function startPeople(scene: Scene, around: Around): () => boolean {
+  const { time } = scene;
+  const { issues, trigger } = around;
+  const chance = scene.chance.fork("people");
+  let planned = 0;
+  const after = (ms: number, act: () => Trigger): void => {
+    planned += 1;
+    time.at(time.now() + ms, () => {
+      planned -= 1;
+      trigger(act());
+    });
+  };
+  for (const issue of scene.problems.keys()) {
+    const [labelMs, label] = [
+      chance.between(0, 3 * minute),
+      chance.chance(0.5) ? "plan" : "auto",
+    ] as const;
+    after(labelMs, () => issues.label(issue, people.maintainer, defaultLabels[label]));
+    const say = (ms: number, by: Person, words: string): void =>
+      after(labelMs + ms, () => issues.command(issue, by, words));
+    if (chance.chance(0.2)) say(chance.between(2 * second, 15 * second), people.maintainer, "stop");
+    if (chance.chance(0.5)) say(chance.between(minute, 6 * minute), people.maintainer, "stop");
+    for (const words of ["approve", "stop", "retry"]) {
+      const by = chance.chance(0.5) ? people.stranger : people.triager;
+      if (chance.chance(0.3)) say(chance.between(0, 10 * minute), by, words);
+    }
+    attend(scene, around, issue, chance.fork(`${issue}`));
+  }
+  if (chance.chance(0.3)) {
+    const label = () => issues.label(uninvited, people.triager, defaultLabels.auto);
+    after(chance.between(0, 5 * minute), label);
+  }
+  return () => planned === 0;
+}
+
+/** A maintainer who does what the run asks for, and waits for the reply to each command. */
+function attend(scene: Scene, around: Around, issue: number, chance: Random): void {
+  const { time } = scene;
+  const { issues, archive, trigger } = around;
+  const look = (): void => {
+    const [run] = archive.on(issue);
+    if (run && isOver(run)) return;
+    time.at(time.now() + chance.between(20 * second, 8 * minute), look);
+    const last = issues.commands.findLast((one) => one.issue === issue && one.by.level === "write");
+    if (!run || (last && repliesTo(scene, last).length === 0)) return;
+    const family = [run, ...scene.github.issues.flatMap(({ number }) => archive.on(number))].filter(
+      ({ started }) => started === run.started || started.parent?.run === run.started.run,
+    );
+    // A review starts no job, so the reviewer starts one by hand.
+    if (family.some((one) => review(scene, one))) trigger({ name: "schedule", payload: {} });
+    const words = wanted(run, family);
+    if (words !== null) trigger(issues.command(issue, people.maintainer, words));
+  };
+  look();
+}
+
+function wanted(run: Run, family: readonly Run[]): string | null {
+  if (run.phase.kind === "stopped") return "retry";
+  if (run.phase.kind === "approval") return "approve";
+  const live = family.filter((one) => !isOver(one));
+  const asking = live.find((one) => questionOf(one) !== null);
+  if (asking) return "choose A";
+  const isBlocked = (one: Run) => one.phase.kind === "blocked" || blockedUnits(one).length > 0;
+  return live.some(isBlocked) ? "retry" : null;
+}
+
+/** @returns whether a pull request waited for an approval, which it now has. */
+function review({ github }: Scene, { units }: Run): boolean {
+  const asking = units.filter(({ gatePosted }) => gatePosted?.endsWith(":action_required"));
+  const pull = github.pulls.find(
+    ({ number, state, approvedBy }) =>
+      state === "open" && approvedBy.length === 0 && asking.some((one) => one.pull === number),
+  );
+  pull?.approvedBy.push(people.maintainer.login);
+  return pull !== undefined;
+}

@@ -1,0 +1,48 @@
+// The promises that are checked in the end, from GitHub's state and the saved journal.
+import { isCommand } from "../../../src/core/run/commands.ts";
+import { misrecorded } from "../outcome.ts";
+import { childrenIn, violations } from "../violations.ts";
+import type { Archive } from "./archive.ts";
+import type { Command, Issues } from "./issues.ts";
+import { repliesTo, uninvited } from "./people.ts";
+import type { Scene } from "./scene.ts";
+
+/** @returns one sentence per violation. */
+export function verdict(scene: Scene, archive: Archive, { commands }: Issues): readonly string[] {
+  const { github, base, problems } = scene;
+  const expected = [...problems].map(([issue, problem]) => {
+    const [run] = archive.on(issue);
+    const plan = run?.plan ?? problem.plan;
+    const finished = run?.phase.kind === "done";
+    return { issue, plan, base, finished, single: plan.units.length === 1 };
+  });
+  const all = [...expected, ...childrenIn(github, base, archive.on)];
+  const runs = all.flatMap(({ issue }) => archive.on(issue));
+  const twice = expected.filter(({ issue }) => archive.on(issue).length > 1);
+  return [
+    ...violations(github, all, scene.verified),
+    ...runs.flatMap((run) => misrecorded(run, archive.events(run.started.run))),
+    ...twice.map(({ issue }) => `one label started several runs on issue ${issue}`),
+    ...(archive.on(uninvited).length > 0 ? ["a label without permission started a run"] : []),
+    ...commands.flatMap((one) => {
+      const problem = problemOf(scene, archive, one);
+      return problem ? `\`${one.words}\` (comment ${one.id}) on issue ${one.issue} ${problem}` : [];
+    }),
+  ];
+}
+
+function problemOf(scene: Scene, archive: Archive, command: Command): string | null {
+  const { id, issue, by } = command;
+  const events = archive.on(issue).flatMap(({ started }) => archive.events(started.run));
+  const records = events.filter((one) => isCommand(one) && one.key === `comment:${id}`);
+  const replies = repliesTo(scene, command);
+  if (by.level !== "write" && records.length > 0) return "took effect without permission";
+  if (replies.length !== (by.level === "read" ? 0 : 1)) return `got ${replies.length} replies`;
+  if (by.level !== "write") return null;
+  const [reply = ""] = replies;
+  if (records.length !== (reply.includes("is over") ? 0 : 1)) {
+    return `was recorded ${records.length} times`;
+  }
+  const tookEffect = records.some(({ kind }) => kind !== "commandRefused");
+  return tookEffect === reply.includes("\nDone.") ? null : "got a reply that is not true";
+}

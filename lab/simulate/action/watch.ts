@@ -1,0 +1,132 @@
+// The promises that hold at every instant, checked as a job writes, calls a model and ends.
+import type { Event } from "../../../src/core/run/event.ts";
+import { issueOf, runOfBranch, runOfCheck, type RunId } from "../../../src/core/run/names.ts";
+import type { Run } from "../../../src/core/run/state.ts";
+import type { Repository } from "../../../src/engine/ports.ts";
+import type { Archive } from "./archive.ts";
+import type { Issues } from "./issues.ts";
+import type { Machine } from "./machine.ts";
+import { place, second, type Scene } from "./scene.ts";
+
+export interface Watch {
+  /** The job's engine has recorded an event. */
+  readonly recorded: (event: Event, run: Run) => void;
+  /** A write of the job leaves, or arrives. */
+  readonly writes: () => void;
+  readonly calls: (run: Run, microUsd: number) => void;
+  /** Something else that is a reason to keep running, such as a test. */
+  readonly works: () => void;
+  /** The same repository, whose writes need their cause in the saved journal. */
+  readonly caused: (repository: Repository) => Repository;
+  /** @param hasSaved it ended by itself and says that it still had the journal. */
+  readonly ended: (hasSaved: boolean) => void;
+}
+
+const lossMsMax = 20 * second;
+const stopMsMax = 10 * second;
+/** Longer than the wait before a write with an unknown outcome is looked up. */
+const lingerMsMax = 90 * second;
+
+/** @returns what watches one job. */
+export function openWatch(scene: Scene, archive: Archive, issues: Issues) {
+  const { time, flag } = scene;
+  /** In the order of their first write or call. */
+  const actors: Machine[] = [];
+
+  return (machine: Machine): Watch => {
+    const answers: { readonly run: RunId; readonly event: Event; readonly at: number }[] = [];
+    let workedAt: number | null = null;
+    const works = (): void => {
+      const idleMs = time.now() - Math.max(workedAt ?? Infinity, machine.hinderedAt());
+      if (idleMs > lingerMsMax) flag("a job kept running with nothing to do");
+      workedAt = Math.max(workedAt ?? 0, time.now());
+    };
+    const acts = (): void => {
+      if (!actors.includes(machine)) actors.push(machine);
+      if (actors.at(-1) !== machine) flag("two jobs acted at once");
+      works();
+    };
+    return {
+      recorded(event, { started: { run, pace } }) {
+        if (event.kind === "answered") answers.push({ run, event, at: time.now() });
+        if (event.kind !== "looked" && event.kind !== "lineLooked") works();
+        // A poll that failed is retried when the next one would be due.
+        if (event.kind === "faltered") workedAt = time.now() + pace.lookMs;
+      },
+      writes: acts,
+      calls(run, microUsd) {
+        acts();
+        const reserved = archive.events(run.started.run).filter((one) => one.kind === "reserved");
+        const saved = reserved.reduce((sum, one) => sum + one.microUsd, 0);
+        if (run.spend.spent + microUsd > saved)
+          flag("a model was called before its cause was saved");
+        if (isStopped(scene, issues, run)) flag("a model was called more than 10 s after a stop");
+      },
+      works,
+      caused: (repository) => caused(repository, archive, scene),
+      ended(hasSaved) {
+        works();
+        const isLost = ({ run, event }: (typeof answers)[number]): boolean =>
+          !archive.events(run).some((one) => one.kind === "answered" && one.at === event.at);
+        const oldest = answers.find(isLost)?.at;
+        if (oldest === undefined) return;
+        scene.count("answers lost");
+        if (machine.hinderedAt() >= oldest - lossMsMax) return;
+        if (hasSaved) flag("a job ended without saving its answers");
+        else if (time.now() - oldest > lossMsMax) flag("a job lost more than 20 s of answers");
+      },
+    };
+  };
+}
+
+/** Where GitHub's lists lag by more than a second, the rest of the lag comes on top. */
+function isStopped({ time, weather }: Scene, { commands }: Issues, { started }: Run): boolean {
+  const issue = issueOf(started.parent?.run ?? started.run);
+  const permitted = commands.filter((one) => one.issue === issue && one.by.level === "write");
+  const last = permitted.findLast(({ words }) => words === "stop" || words === "retry");
+  return last?.words === "stop" && time.now() > last.at + stopMsMax + weather.lagMs - second;
+}
+
+function caused(inner: Repository, archive: Archive, { github, flag }: Scene): Repository {
+  const needs = (what: string, run: RunId | null, isCause: (event: Event) => boolean): void => {
+    if (run === null) return;
+    const [first] = archive.events(run);
+    // A parent updates and merges the branch of its child run.
+    const owners = first?.kind === "started" && first.parent ? [run, first.parent.run] : [run];
+    if (owners.some((one) => archive.events(one).some(isCause))) return;
+    flag(`${what} was written before its cause was saved`);
+  };
+  const runOf = (branch: string) => runOfBranch(place.repository.id, branch);
+  return {
+    ...inner,
+    commit(draft) {
+      const isCause = (one: Event) => one.kind === "verified" && one.onto === draft.onto;
+      needs("a commit", runOf(draft.branch), isCause);
+      return inner.commit(draft);
+    },
+    propose(draft) {
+      needs("a pull request", runOf(draft.head), ({ kind }) => kind === "pushed");
+      return inner.propose(draft);
+    },
+    check(draft) {
+      const isCause = (one: Event) => "head" in one && one.head === draft.head;
+      if (draft.conclusion === "success") needs("a gate", runOfCheck(draft.externalId), isCause);
+      return inner.check(draft);
+    },
+    merge(pass) {
+      const isCause = (one: Event) => one.kind === "looked" && one.head === pass.head;
+      const pull = github.pulls.find(({ number }) => number === pass.pull);
+      needs("a merge", runOf(pull?.branch ?? ""), isCause);
+      return inner.merge(pass);
+    },
+    comment(issue, marker, body) {
+      const key = marker.replace(/^<!-- quorum:answer (\d+) -->$/, "comment:$1");
+      const runs = archive.on(issue);
+      const isSaved = marker.includes("status")
+        ? runs.length > 0
+        : !body.startsWith("Done.") || runs.some((run) => run.commands?.some((c) => c.key === key));
+      if (!isSaved) flag("a comment was written before its cause was saved");
+      return inner.comment(issue, marker, body);
+    },
+  };
+}

@@ -1,0 +1,121 @@
+// One simulated repository from one seed, in which the Action works on up to three issues.
+import { assert, type Sha } from "../../../src/core/kernel.ts";
+import { isOver } from "../../../src/core/run/state.ts";
+import { parsePath, withChanges } from "../../../src/core/tree.ts";
+import type { Log } from "../../../src/engine/log.ts";
+import { passesCi } from "../craft.ts";
+import { hub } from "../hub.ts";
+import { randomProblem } from "../plans.ts";
+import { random } from "../random.ts";
+import { schedule } from "../schedule.ts";
+import { openArchive } from "./archive.ts";
+import { openIssues } from "./issues.ts";
+import { startJob, type Surroundings } from "./job.ts";
+import { repliesTo, startPeople } from "./people.ts";
+import { openRunner } from "./runner.ts";
+import { minute, randomWeather, second, type ActionBug, type Scene } from "./scene.ts";
+import { verdict } from "./verdict.ts";
+import { openWatch } from "./watch.ts";
+
+interface ActionResult {
+  readonly seed: number;
+  readonly violations: readonly string[];
+  readonly issues: number;
+  readonly jobs: number;
+  readonly commands: number;
+  /** How often each fault happened, and how jobs ended. */
+  readonly faults: Readonly<Record<string, number>>;
+  readonly virtualMinutes: number;
+}
+
+const startMs = 1_700_000_000_000;
+/** Where all events are dropped, each step waits six hours for the schedule. */
+const limitMs = 30 * 24 * 60 * minute;
+const jobsMax = 400;
+const silent: Log = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} };
+
+const files = {
+  ".github/quorum.yml": "test: test\n",
+  ".github/workflows/ci.yml": "on: pull_request\n",
+};
+
+/** Deterministic in (seed, bug). */
+export async function simulateAction(
+  seed: number,
+  bug: ActionBug | null,
+  log: Log = silent,
+): Promise<ActionResult> {
+  const { scene, faults, flagged } = sceneOf(seed, bug, log);
+  const { time, problems } = scene;
+  const [issues, archive] = [openIssues(scene), openArchive(scene)];
+  const runner = openRunner(scene, (...job) => startJob(around, ...job));
+  const { trigger } = runner;
+  const watch = openWatch(scene, archive, issues);
+  const startCi = ciOf(scene, () => trigger({ name: "workflow_run", payload: {} }));
+  const around: Surroundings = { scene, issues, archive, watch, trigger, startCi };
+  const arePeopleDone = startPeople(scene, around);
+  const isDone = (): boolean =>
+    runner.isQuiet() &&
+    arePeopleDone() &&
+    [...problems.keys()].every((issue) => archive.on(issue).some(isOver)) &&
+    issues.commands.every((one) => one.by.level === "read" || repliesTo(scene, one).length > 0);
+  await time.run(() => runner.jobs() >= jobsMax || isDone(), limitMs);
+  return {
+    seed,
+    violations: [...flagged, ...verdict(scene, archive, issues)],
+    issues: problems.size,
+    jobs: runner.jobs(),
+    commands: issues.commands.length,
+    faults,
+    virtualMinutes: Math.round((time.now() - startMs) / minute),
+  };
+}
+
+function sceneOf(seed: number, bug: ActionBug | null, log: Log) {
+  const chance = random(`action/${seed}`);
+  const weather = randomWeather(chance.fork("weather"));
+  const [time, github] = [schedule(startMs), hub(weather.lagMs)];
+  const changes = Object.entries(files).map(([name, content]) => {
+    const path = parsePath(name);
+    assert(path !== null, "a simulated path is a path");
+    return { path, entry: { mode: "100644", content } as const };
+  });
+  const base = github.commit(withChanges(new Map(), changes), [], "person");
+  github.move("main", null, base, startMs - minute, "person");
+  const numbers = chance.chance(0.7) ? [7] : [7, 8, 9].slice(0, chance.between(2, 3));
+  const faults: Record<string, number> = {};
+  const flagged = new Set<string>();
+  const timed =
+    (level: keyof Log): Log["info"] =>
+    (fields, message) =>
+      log[level]({ second: (time.now() - startMs) / second, ...fields }, message);
+  const scene: Scene = {
+    seed,
+    bug,
+    weather,
+    chance,
+    time,
+    github,
+    base,
+    problems: new Map(numbers.map((n) => [n, randomProblem(chance.fork(`plan/${n}`), 2, 3)])),
+    verified: new Set(),
+    log: { debug: timed("debug"), info: timed("info"), warn: timed("warn"), error: timed("error") },
+    count: (kind) => void (faults[kind] = (faults[kind] ?? 0) + 1),
+    flag(what) {
+      if (!flagged.has(what)) scene.log.error({ what }, "violation");
+      flagged.add(what);
+    },
+    sleep: (ms) => new Promise((resolve) => time.at(time.now() + ms, resolve)),
+  };
+  return { scene, faults, flagged };
+}
+
+function ciOf({ time, github, ...scene }: Scene, ended: () => void): (head: Sha) => void {
+  const chance = scene.chance.fork("ci");
+  return (head) =>
+    time.at(time.now() + chance.between(5 * second, 8 * minute), () => {
+      const tree = github.commits.get(head)?.tree;
+      github.ci.set(head, { at: time.now(), green: tree !== undefined && passesCi(tree) });
+      ended();
+    });
+}
