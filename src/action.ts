@@ -14,6 +14,7 @@ import { OutsideError } from "./engine/ports.ts";
 import { connectJob, type Connected } from "./github/job/connect.ts";
 import { runJob, type JobParts } from "./github/job/job.ts";
 import { explainSetup, yieldToApp } from "./github/job/notices.ts";
+import { retrying } from "./github/job/retry.ts";
 import { openLog } from "./log.ts";
 import { openRuns } from "./runs.ts";
 import { readProcess, type Environment, type ProcessSettings } from "./settings.ts";
@@ -34,7 +35,7 @@ export async function runAction(given: Environment): Promise<number> {
   const deadline = clock.now() + settings.value.limitMs;
   const job = { ...settings.value, own: own.value, log, deadline, cancelled: cancel.signal };
   try {
-    const github = await connectJob(job.github, clock, log);
+    const github = await retrying({ clock, log }, () => connectJob(job.github, clock, log));
     return await work(job, github, output).finally(github.revokeTokens);
   } catch (error) {
     if (!(error instanceof OutsideError)) throw error;

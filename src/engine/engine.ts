@@ -41,7 +41,7 @@ export interface Engine {
   wake(wanted: (run: Run) => boolean, news?: News): void;
   /** Resumes every live run of the journal. */
   resume(): void;
-  /** Says that every write of the previous owner can be read, so that resumed runs need not wait. */
+  /** Every write of the previous owner can be read by now, so resumed runs need not wait. */
   adopt(): void;
   /** When work is due next; Infinity where only people or CI are awaited. */
   workAt(): Instant;

@@ -142,12 +142,10 @@ function eventItems(
   return [{ key, ...about, outcome }];
 }
 
-/** Others than its author can edit a comment, so an edited one is left to its own job. */
 function commentItems(parts: Parts, comment: Comment): Item[] {
   const { id, issue: number, at, user: sender, body } = comment;
   const parsed = parseCommand(body);
-  const isEdited = comment.updated_at !== comment.created_at;
-  if (parsed.kind === "none" || !sender || sender.type === "Bot" || isEdited) return [];
+  if (parsed.kind === "none" || !sender || sender.type === "Bot") return [];
   const outcome = async (): Promise<Outcome> => {
     const found = await parts.api.call({
       route: "GET /repos/{owner}/{repo}/issues/{issue_number}",
@@ -160,7 +158,10 @@ function commentItems(parts: Parts, comment: Comment): Item[] {
     if (!found.ok) return ignored("the issue was deleted");
     const issue = found.value;
     const read = outcomeOf(parts, "issue_comment", { action: "created", issue, comment, sender });
-    if (read.kind !== "comment" || parsed.kind === "unknown" || read.issue.isPull) return read;
+    if (read.kind !== "comment") return read;
+    // Others than its author can edit a comment.
+    if (comment.updated_at !== comment.created_at) return { ...read, isEdited: true };
+    if (parsed.kind === "unknown" || read.issue.isPull) return read;
     const { kind } = parsed.command.effect(parsed.args, { at, by: sender });
     return kind === "start" ? await withEdits(parts, read, issue.updated_at) : read;
   };

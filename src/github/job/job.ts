@@ -9,11 +9,11 @@ import type { Runs } from "../runs.ts";
 import { makeReplyLimit } from "../trigger/reply-limit.ts";
 import type { TriggerContext } from "../trigger/start.ts";
 import { wait } from "../waiting.ts";
-import { againAt } from "../webhook/dispatch.ts";
 import type { Labels } from "../webhook/outcome.ts";
 import { makeTurns } from "../webhook/serial.ts";
 import type { Feed } from "./feed.ts";
 import { openRequests, type Requests } from "./requests.ts";
+import { retrying } from "./retry.ts";
 import { openSession, type Session, type SessionParts } from "./session.ts";
 
 /** The job's repository on GitHub. */
@@ -65,7 +65,7 @@ export type Ending = "idle" | "continued" | "cancelled" | "busy" | "replaced" | 
 
 /** Throws OutsideError when GitHub keeps failing; what could be saved is saved then. */
 export async function runJob(parts: JobParts): Promise<Ending> {
-  const session = await openSession(parts);
+  const session = await retrying(parts, () => openSession(parts));
   if (!session.ok) return session.error;
   const { lease } = session.value;
   const job = assemble(parts, session.value);
@@ -180,7 +180,11 @@ function watch(parts: JobParts, { requests, isOver }: Job) {
     while (!isOver()) {
       const at = clock.now();
       const withEvents = isBehind || at >= eventsAt + times.eventsMs;
-      const read = await retrying(parts, () => requests.read(withEvents), isOver);
+      const read = await retrying(
+        parts,
+        () => requests.read(withEvents),
+        () => !isOver(),
+      );
       if (withEvents) [eventsAt, isBehind] = [at, read.isBehind && at < startedAt + times.lagMs];
       await wait(clock, at + times.tickMs - clock.now());
     }
@@ -193,18 +197,4 @@ function watch(parts: JobParts, { requests, isOver }: Job) {
       if (failure) throw failure.error;
     },
   };
-}
-
-async function retrying<T>(parts: JobParts, job: () => Promise<T>, isOver = () => false) {
-  const { clock, log } = parts;
-  for (let tries = 1; ; tries += 1) {
-    try {
-      return await job();
-    } catch (error) {
-      const again = againAt(tries, error, clock.now());
-      if (again === null || isOver()) throw error;
-      log.warn({ tries, because: causeOf(error) }, "a request to GitHub will be retried");
-      await wait(clock, again - clock.now());
-    }
-  }
 }

@@ -5,10 +5,9 @@ import type { State } from "../journal/state.ts";
 import { answer } from "../trigger/command.ts";
 import { ageMsMax, labelled, type TriggerContext } from "../trigger/start.ts";
 import { halt } from "../trigger/stop.ts";
-import { wait } from "../waiting.ts";
-import { againAt } from "../webhook/dispatch.ts";
 import type { Outcome } from "../webhook/outcome.ts";
 import type { Feed, Item } from "./feed.ts";
+import { retrying } from "./retry.ts";
 
 /** What the next job needs to continue; `Requests` changes it in place. */
 export interface Cursor extends Pick<State, "since" | "handled" | "createdAt"> {
@@ -101,27 +100,20 @@ function advance(cursor: Cursor, to: Instant): void {
 async function handleWithRetries(parts: Parts, item: Item, replying: () => void) {
   const { context, cursor, log } = parts;
   const { key, issue } = item;
-  for (let tries = 1; !parts.isOver(); tries += 1) {
-    try {
-      await parts.load(issue);
-      const outcome = await item.outcome();
-      if (parts.isOver()) break;
-      const result = await act({ ...context, replying }, outcome, cursor.unsent);
-      log.info({ key, issue, result }, "event handled");
-      return true;
-    } catch (error) {
-      if (parts.isOver()) break;
-      const again = againAt(tries, error, context.clock.now());
-      const fields = { key, issue, tries, because: causeOf(error) };
-      if (again === null) {
-        log.error(fields, "event failed permanently");
-        return true;
-      }
-      log.warn(fields, "event will be retried");
-      await wait(context.clock, again - context.clock.now());
-    }
+  const handle = async (): Promise<string | null> => {
+    await parts.load(issue);
+    const outcome = await item.outcome();
+    return parts.isOver() ? null : await act({ ...context, replying }, outcome, cursor.unsent);
+  };
+  try {
+    const result = await retrying({ clock: context.clock, log }, handle, () => !parts.isOver());
+    if (result !== null) log.info({ key, issue, result }, "event handled");
+    return result !== null;
+  } catch (error) {
+    if (parts.isOver()) return false;
+    log.error({ key, issue, because: causeOf(error) }, "event failed permanently");
+    return true;
   }
-  return false;
 }
 
 async function act(context: TriggerContext, outcome: Outcome, unsent: Cursor["unsent"]) {

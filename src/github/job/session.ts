@@ -1,4 +1,4 @@
-// Takes a repository's journal for one job: waits for the job before it, loads, and holds the lease.
+// Takes the journal for one job: waits for the job before it, loads, and takes the lease.
 import { no, ok, type Instant, type Result } from "../../core/kernel.ts";
 import { issueOf } from "../../core/run/names.ts";
 import { dayOf, memoryDays, type DayStore } from "../../engine/day-store.ts";

@@ -101,7 +101,10 @@ async function push(api: Api, url: string, addition: Addition) {
   if (stands === made.commit) return ok(made);
   if (stands !== from) return no("moved" as const);
   const because = short(/ng refs\/quorum\/journal (.*)/.exec(report)?.[1] ?? "no reason given");
-  throw new OutsideError(`While saving the journal, GitHub refused the push (${because}).`, {
-    outcome: "unknown",
-  });
+  const what = `While saving the journal, GitHub refused the push (${because}).`;
+  if (!because.includes("declined")) throw new OutsideError(what, { outcome: "unknown" });
+  const remedy =
+    `Check that no push rule forbids ${journalRef}, and that no labelled issue holds a secret ` +
+    "that push protection blocks.";
+  throw new OutsideError(`${what} ${remedy}`, { outcome: "none", lasting: true });
 }

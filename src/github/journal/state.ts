@@ -4,7 +4,7 @@ import { OutsideError } from "../../engine/ports.ts";
 import type { Snapshot } from "./objects.ts";
 import { journalRef, startOver, type JournalRef } from "./ref.ts";
 
-export const statePath = "state.json";
+const statePath = "state.json";
 
 /** Fields are stored, so they are never renamed. Times are milliseconds since 1970. */
 const schema = z.object({
@@ -53,7 +53,7 @@ function parseState(text: string): State {
   } catch (cause) {
     throw new OutsideError(
       `The journal in ${journalRef} is damaged, or a newer version of Quorum wrote it. Quorum ` +
-        `changed nothing. Use that version, or move the ref back to an earlier commit. ${startOver}`,
+        `changed nothing. Use that version, or move the ref to an earlier commit. ${startOver}`,
       { outcome: "none", lasting: true, cause },
     );
   }

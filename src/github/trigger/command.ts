@@ -47,6 +47,7 @@ async function execute(context: TriggerContext, comment: Commented): Promise<Don
   if (context.clock.now() - Date.parse(comment.at) > ageMsMax) return { result: "too old" };
   const level = await context.permission(comment.place.repository, comment.sender);
   if (!atLeast(level, "triage")) return { result: "not permitted" };
+  if (comment.isEdited) return { words: edited };
   return parsed.kind === "unknown"
     ? { words: unknownReply(parsed.word, parsed.near) }
     : await carryOut(context, comment, parsed.command, parsed.args, level);
@@ -98,6 +99,9 @@ async function perform(context: TriggerContext, comment: Commented, effect: Effe
       return unreachable(effect);
   }
 }
+
+const edited =
+  "This command was edited before Quorum read it, so nothing was done. Write it in a new comment.";
 
 const onPull = "Quorum works on issues: write the command on the issue that the run belongs to.";
 

@@ -73,6 +73,8 @@ export type Outcome =
       readonly commentId: number;
       readonly body: string;
       readonly at: string;
+      /** It was read later, and is no longer what the sender wrote. */
+      readonly isEdited?: true;
     }
   /** The issue was closed, lost a label of Quorum's, or was deleted or transferred. */
   | {

@@ -14,10 +14,13 @@ const spellings: readonly (readonly [RegExp, (name: string) => string])[] = [
   [/apiUrl\}(\/installation\/token)`/g, (path) => `DELETE ${path}`],
 ];
 
-export function operationsInSource(): readonly string[] {
+/** What only jobs of the Action ask for meets its faults in test/github/job. */
+const isOfApp = (file: string): boolean => !/^(job|journal)\//.test(file);
+
+export function operationsInSource(isWanted = isOfApp): readonly string[] {
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" });
   const source = files
-    .filter((file) => file.endsWith(".ts"))
+    .filter((file) => file.endsWith(".ts") && isWanted(file))
     .map((file) => readFileSync(join(folder, file), "utf8"))
     .join("\n");
   const found = spellings.flatMap(([pattern, named]) =>

@@ -7,6 +7,7 @@ import type { Model } from "../../../src/engine/ports.ts";
 import { defaultPacing } from "../../../src/github/api/rate-limit.ts";
 import { connectJob, type JobSettings } from "../../../src/github/job/connect.ts";
 import { runJob, type Ending } from "../../../src/github/job/job.ts";
+import { retrying } from "../../../src/github/job/retry.ts";
 import { jobTimes } from "../../../src/github/job/times.ts";
 import { wait } from "../../../src/github/waiting.ts";
 import { defaultLabels } from "../../../src/github/webhook/outcome.ts";
@@ -83,10 +84,11 @@ export async function jobStage(scene: Scene = {}) {
       },
     };
     const run = async (): Promise<Ending> => {
-      const github = await connect(event, async (url, init) => {
+      const sending: typeof fetch = async (url, init) => {
         await state.frozen;
         return await send(() => fetcher(url, init));
-      });
+      };
+      const github = await retrying({ clock, log }, () => connect(event, sending));
       const agents = simulatedAgents({ plan: twoUnits, ...scene });
       const frame = { agents, log, pace: githubPace, models: agents.models, seed: "seed" };
       return await runJob({
