@@ -1,11 +1,17 @@
 // The GitHub Action's entry: runs the source in an installed checkout, or a release tag's bundle.
 import { existsSync } from "node:fs";
+import { enableCompileCache } from "node:module";
+import { fileURLToPath } from "node:url";
 
 const own = (path) => new URL(`../${path}`, import.meta.url);
 
 function entry() {
   if (existsSync(own("bundle/src/action.js"))) return own("bundle/src/action.js");
-  return existsSync(own("node_modules")) ? own("src/action.ts") : null;
+  // The installed command runs it on the local forge.
+  if (!existsSync(own("src")) && existsSync(own("dist"))) return own("dist/src/action.js");
+  if (!existsSync(own("node_modules"))) return null;
+  enableCompileCache(fileURLToPath(own("node_modules/.cache/compiled")));
+  return own("src/action.ts");
 }
 
 const found = entry();

@@ -3,14 +3,15 @@ import { dirname, join } from "node:path";
 import { bundledBook } from "../../src/cli/model.ts";
 import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
 import { packageFile } from "../../src/package.ts";
-import type { Job } from "../forge/actions/attempt.ts";
 import { openRunner } from "../forge/actions/runner.ts";
 import { nameOf } from "../forge/actions/triggers.ts";
-import { startForge } from "../forge/forge.ts";
+import { startForge, type CiJob } from "../forge/forge.ts";
 import { runCi } from "./forge-host.ts";
+import { followJournal } from "./journal-follower.ts";
 
 export const maintainer = "maintainer";
-export const repository = `${maintainer}/plaintable`;
+const name = "plaintable";
+export const repository = `${maintainer}/${name}`;
 
 /** The forge takes any `OWNER/quorum@TAG` for this copy. */
 export const localAction = "local/quorum@v0";
@@ -31,36 +32,52 @@ export interface ActionForgeOptions {
 
 /** Divides a job's waits, such as its lease and the time between two writes. */
 const speed = 20;
+const followMs = 500;
+
+/** A line of Quorum's log below the level `warn`. The journal tells the same in fewer words. */
+const isRoutine = (line: string): boolean => /^\{"level":[123]0,/.test(line);
 
 /** The repository is empty, and has no secret. */
 export async function openActionForge(options: ActionForgeOptions) {
-  const { folder, book = bundledBook, say } = options;
-  const forge = await startForge({
-    dir: join(folder, "forge"),
-    ci: { run: (job) => runCi(job, options) },
-  });
+  const { folder, book = bundledBook } = options;
+  const ci = { run: (job: CiJob) => runCi(job, options) };
+  const forge = await startForge({ dir: join(folder, "forge"), ci });
   await forge.admin.createUser(maintainer);
-  await forge.admin.createRepository({
-    owner: maintainer,
-    name: "plaintable",
-    defaultBranch: "main",
-  });
-  const numberOf = (job: Job): number =>
-    runner.jobs.filter((one) => one.hasStarted).indexOf(job) + 1;
+  const id = await forge.admin.createRepository({ owner: maintainer, name, defaultBranch: "main" });
+  const follow = followJournal(forge.repositoryDir(repository), id, (line) =>
+    options.say(`  ${line}`),
+  );
+  let last = follow();
+  /** Every run in the journal, newest first. */
+  const runs = () => (last = last.then(follow));
+  /** After what was saved before. `runs` and `close` report a failure to read. */
+  const say = (line: string): void => void runs().then(() => options.say(line), noop);
+  const timer = setInterval(() => void runs().catch(noop), followMs);
   const runner = openRunner(forge, {
     resolve: (uses) => (/^[^/]+\/quorum@/i.test(uses) ? dirname(packageFile("action.yml")) : null),
     adjust: (inputs) =>
       inputs["model-key"] === bookKey ? { ...inputs, "model-key": "", book } : inputs,
     env: { QUORUM_FORGE_SPEED: String(speed), ...options.env },
     invalid: (path, problem) => say(`${path} is not a valid workflow: ${problem}`),
-    printed: (job, line) => say(`  ${numberOf(job)}| ${line}`),
+    printed: (_, line) => (isRoutine(line) ? undefined : say(`  ${line}`)),
     changed(job) {
       if (!job.hasStarted) return;
+      const number = runner.jobs.filter((one) => one.hasStarted).indexOf(job) + 1;
       const cause = job.attempt > 1 ? "a re-run" : nameOf(job.event);
       const what = job.state === "running" ? `started by ${cause}` : `ended: ${job.state}`;
-      say(`job ${numberOf(job)} ${what}`);
+      say(`job ${number} ${what}`);
     },
   });
-  const close = (): Promise<void> => runner.close().finally(() => forge.close());
-  return { forge, runner, close };
+  const close = async (): Promise<void> => {
+    clearInterval(timer);
+    await runner
+      .close()
+      .then(runs)
+      .finally(() => forge.close());
+  };
+  return { forge, runner, runs, say, close };
 }
+
+export type ActionForge = Awaited<ReturnType<typeof openActionForge>>;
+
+const noop = (): void => {};

@@ -15,6 +15,17 @@ export interface Measured {
   /** Those of the writes that create content. */
   readonly creating: number;
   readonly seconds: number;
+  readonly action?: ActionFigures | undefined;
+}
+
+/** Of `demo --action`. Only jobs that got a runner are counted. */
+export interface ActionFigures {
+  readonly jobs: number;
+  readonly killed: number;
+  readonly cancelled: number;
+  readonly jobsFailed: number;
+  /** Those that count against the API's rate limit. */
+  readonly requests: number;
 }
 
 interface Remains {
@@ -32,7 +43,8 @@ export function conclusion(
   measured: Measured,
   remains: Remains,
 ): { readonly lines: readonly string[]; readonly good: boolean } {
-  const { testsPassed } = measured;
+  const { testsPassed, spacingMsLeast, action } = measured;
+  const spacing = spacingMsLeast === null ? "" : `, at least ${spacingMsLeast} ms apart`;
   const done = run.phase.kind === "done";
   const merged = run.units.length > 0 && run.merged === run.units.length;
   const missing = unmerged(run);
@@ -46,12 +58,13 @@ export function conclusion(
     ...(missing.length > 0 ? [`not merged: ${missing.join(", ")}`] : []),
     `forge: ${remains.url} (while this ran), its data: ${remains.folder}`,
     `line: git -C ${remains.git} log ${run.single ? runBranch(run.started.run) : run.branch.name}`,
-    `writes to GitHub: ${measured.writes}, at least ${measured.spacingMsLeast ?? 0} ms apart`,
+    `writes to GitHub: ${measured.writes}${spacing}`,
     `${measured.creating} of them create content; contentWrites is that number for one unit`,
     ...(done ? [] : outcomeText(run)),
     JSON.stringify(summary(run, { ...measured, wrong })),
   ];
-  return { lines, good: done && merged && wrong.length === 0 && testsPassed };
+  const good = done && merged && wrong.length === 0 && testsPassed && !action?.jobsFailed;
+  return { lines, good };
 }
 
 /** What is not merged cannot be merged wrong. */
@@ -63,7 +76,7 @@ function isMerged(run: Run, unit: string): boolean {
 const unmerged = (run: Run): readonly string[] =>
   run.plan.units.flatMap(({ id }) => (isMerged(run, id) ? [] : [id]));
 
-function summary(run: Run, { wrong, testsPassed, writes, creating, seconds }: Measured) {
+function summary(run: Run, { wrong, testsPassed, writes, creating, seconds, action }: Measured) {
   const pulls = run.units.flatMap((unit) => (unit.pull === null ? [] : [unit.pull]));
   return {
     // Scripts read this summary, in which a blocked run is `stuck`.
@@ -81,5 +94,6 @@ function summary(run: Run, { wrong, testsPassed, writes, creating, seconds }: Me
     wrongMerged: wrong.length,
     testsPassed,
     seconds: Math.round(seconds * 10) / 10,
+    ...action,
   };
 }

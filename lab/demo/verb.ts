@@ -2,10 +2,11 @@
 import { execFileSync } from "node:child_process";
 import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { heldBackFailures, wrongUnits } from "./heldback.ts";
 import { contentWritesIn } from "./writes.ts";
-import { conclusion } from "./conclusion.ts";
+import { workAsAction } from "./action-demo.ts";
+import { conclusion, type Measured } from "./conclusion.ts";
 import { runBranch } from "../../src/core/run/names.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
@@ -19,22 +20,30 @@ import { graceMs, within } from "../../src/cli/local.ts";
 import { bundledBook, chooseModel, type ChosenModel } from "../../src/cli/model.ts";
 import { splitIssue } from "../../src/cli/issue.ts";
 import { needGit } from "../../src/cli/versions.ts";
-import { Refusal, type Verb } from "../../src/cli/verb.ts";
+import { textOf } from "../../src/cli/numbers.ts";
+import { Misuse, Refusal, type Verb } from "../../src/cli/verb.ts";
 
 const sample = packageFile("sample");
 const spacingMs = 20;
+const noModelInAction =
+  "--action takes its answers from a book. To try the Action with a model, run " +
+  "`npm run quorum -- forge`.";
 
 export const verb: Verb = {
   usage:
     "npm run demo\n" +
-    "npm run demo -- --model openai   (OPENAI_API_KEY, OPENAI_BASE_URL, QUORUM_MODEL)\n\n" +
+    "npm run demo -- --model openai   (OPENAI_API_KEY, OPENAI_BASE_URL, QUORUM_MODEL)\n" +
+    "npm run demo -- --action\n\n" +
     "QUORUM_SEED chooses what the answer book answers (default 1).",
   options: {
+    action: { type: "boolean", help: "run as jobs of a workflow; one is killed, one cancelled" },
     model: { type: "string", value: "NAME", help: "`book`, which is bundled, or `openai`" },
     answers: { type: "string", value: "FILE", help: "another answer book for the sample" },
   },
   run: (values, terminal) =>
     interruptible(async (interrupt) => {
+      const isAction = values["action"] === true;
+      if (isAction && values["model"] === "openai") throw new Misuse(noModelInAction);
       needGit();
       const began = performance.now();
       const seconds = (): number => (performance.now() - began) / 1000;
@@ -48,12 +57,13 @@ export const verb: Verb = {
         const folder = mkdtempSync(join(tmpdir(), "quorum-demo-"));
         terminal.keeps(folder);
         interrupt.next("Its files are removed: a demo cannot be resumed.");
-        say(`forge, journal and inbox are in ${folder}`);
+        say(`${isAction ? "the forge is" : "forge, journal and inbox are"} in ${folder}`);
         let opened: Opened | null = null;
         try {
-          opened = await openBest(chosen.bundled, folder, say);
+          opened = await openBest(chosen.bundled && !isAction, folder, say);
           const stop = interrupt.signal;
-          const result = await play({ folder, chosen, opened, seed, stop, say });
+          const book = isAction ? resolve(textOf(values, "answers") ?? bundledBook) : null;
+          const result = await play({ folder, chosen, opened, seed, stop, say, book });
           const code = await conclude(result, opened, folder, seconds);
           await result.close();
           return code;
@@ -73,29 +83,36 @@ interface Play {
   readonly opened: Opened;
   readonly seed: string;
   readonly stop: AbortSignal;
+  /** The answer book of the Action's jobs; null runs the App. */
+  readonly book: string | null;
   say(line: string): void;
 }
 
-function play({ folder, chosen, opened, seed, stop, say }: Play): Promise<ForgeResult> {
+type Played = Pick<
+  ForgeResult,
+  "run" | "forge" | "repository" | "writes" | "spacingMsLeast" | "close"
+> &
+  Pick<Measured, "action">;
+
+function play({ folder, chosen, opened, seed, stop, say, book }: Play): Promise<Played> {
   const library = join(folder, "library");
   // Format 1 cannot call a test outdated; its books were written before the sample had one.
   const filter = (path: string) => chosen.format !== 1 || !path.endsWith("spelling.test.js");
   cpSync(join(sample, "library"), library, { recursive: true, filter });
+  const issue = splitIssue(readFileSync(join(sample, "issue.md"), "utf8"));
+  const work = { folder, issue, sandbox: opened.sandbox, stop, say };
+  if (book !== null) return workAsAction({ ...work, library, book, env: { QUORUM_SEED: seed } });
   return workOnForge({
-    folder,
+    ...work,
     name: "plaintable",
     fill: async (forge, repository) => {
       await forge.admin.pushDirectory(repository, library, "The library as it is");
     },
-    issue: splitIssue(readFileSync(join(sample, "issue.md"), "utf8")),
     model: chosen.model,
     models: chosen.models,
-    sandbox: opened.sandbox,
     seed: `demo-${seed}`,
     test: null,
     spacingMs,
-    stop,
-    say,
   });
 }
 
@@ -124,18 +141,18 @@ async function openBest(
 }
 
 async function conclude(
-  result: ForgeResult,
+  result: Played,
   opened: Opened,
   folder: string,
   seconds: () => number,
 ): Promise<number> {
-  const { run, forge, repository, writes, spacingMsLeast } = result;
+  const { run, forge, repository, writes, spacingMsLeast, action } = result;
   const git = forge.repositoryDir(repository);
   const judged = await judge(run, opened, git, folder);
-  const args = ["log", "--graph", "--oneline", "--decorate", "--all", "-n", "60"];
+  const args = ["log", "--graph", "--oneline", "--decorate", "--branches", "-n", "60"];
   const graph = execFileSync("git", ["-C", git, ...args], { encoding: "utf8" });
   const creating = contentWritesIn(forge.admin.requests());
-  const measured = { ...judged, writes, creating, spacingMsLeast, seconds: seconds() };
+  const measured = { ...judged, writes, creating, spacingMsLeast, action, seconds: seconds() };
   const { lines, good } = conclusion(run, measured, { graph, url: forge.url, folder, git });
   console.log(lines.join("\n"));
   return good ? 0 : 1;

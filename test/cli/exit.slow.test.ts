@@ -46,6 +46,7 @@ describe("a command", () => {
     ["demo --model gpt", 2, /--model is "book" or "openai", not "gpt"/],
     ["demo --model openai --answers x", 2, /--answers goes with --model book/],
     ["demo --model openai", 1, /OPENAI_API_KEY is missing/],
+    ["demo --action --model openai", 2, /--action takes its answers from a book/],
     ["demo --answers none.yaml", 1, /none\.yaml cannot be used:\n.*cannot be read/],
     ["flags", 2, /Which journal\? Give --journal FILE/],
     ["flags --journal none.db", 1, /There is no file none\.db/],

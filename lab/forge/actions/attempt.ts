@@ -76,7 +76,7 @@ export function makeAttempt(run: Attempt, parts: AttemptParts) {
         else outcome = "skipped";
       });
     } catch (error) {
-      log.add(`::error::${error instanceof Error ? error.message : String(error)}`);
+      log.add(`error: ${error instanceof Error ? error.message : String(error)}`);
       outcome = "failure";
     }
     await end();

@@ -46,7 +46,7 @@ async function runSteps({ workflow }: Attempt, machine: Machine, resolve: JobPar
     const folder = step.uses === undefined ? null : resolve(step.uses);
     if (folder === null) {
       const name = step.uses ?? step.run?.split("\n")[0];
-      log.add(`::warning::Skipped "${name}": the forge runs only Quorum's action.`);
+      log.add(`warning: Skipped "${name}": the forge runs only Quorum's action.`);
       continue;
     }
     const ended = await runStep(step, folder, machine);

@@ -5,9 +5,11 @@ export interface JobLog {
   /** From now on each line of this text is shown as `***`. */
   readonly mask: (secret: string) => void;
   readonly masked: (text: string) => string;
-  /** Adds a line that a step printed, or obeys it if it is `::add-mask::`. */
+  /** Adds a line that a step printed. Masks, annotations and `stop-commands` are obeyed. */
   readonly add: (line: string) => void;
 }
+
+const annotations = ["notice", "warning", "error"];
 
 const decoded = (value: string): string =>
   value.replaceAll("%0D", "\r").replaceAll("%0A", "\n").replaceAll("%25", "%");
@@ -21,15 +23,23 @@ export function openLog(added: (line: string) => void): JobLog {
   };
   const masked = (text: string): string =>
     secrets.reduce((rest, secret) => rest.replaceAll(secret, "***"), text);
+  /** While it is set, no other command is obeyed. */
+  let resume: string | null = null;
+  const keep = (line: string): void => {
+    lines.push(masked(line));
+    added(masked(line));
+  };
   return {
     lines,
     mask,
     masked,
     add(line) {
-      const secret = /^\s*::add-mask::(.*)$/.exec(line)?.[1];
-      if (secret !== undefined) return mask(decoded(secret));
-      lines.push(masked(line));
-      added(masked(line));
+      const [, command = "", value = ""] = /^\s*::([^\s:]+).*?::(.*)$/.exec(line) ?? [];
+      if (command === resume) resume = null;
+      else if (resume !== null) keep(line);
+      else if (command === "stop-commands") resume = value;
+      else if (command === "add-mask") mask(decoded(value));
+      else keep(annotations.includes(command) ? `${command}: ${decoded(value)}` : line);
     },
   };
 }

@@ -50,7 +50,7 @@ export async function runStep(step: Step, folder: string, machine: Machine) {
   const contexts = { ...machine.contexts, env: own };
   const inputs = expandAll(step.with, contexts);
   for (const name of Object.keys(inputs).filter((one) => !(one in action.inputs))) {
-    machine.log.add(`::warning::The action has no input "${name}".`);
+    machine.log.add(`warning: The action has no input "${name}".`);
   }
   // A default cannot read secrets.
   const github = { github: machine.contexts["github"] ?? null };

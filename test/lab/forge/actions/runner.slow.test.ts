@@ -115,6 +115,14 @@ describe("a job", () => {
     expect(runner.jobs[0]).toMatchObject({ log: ["***", "*** *** ***"], summary: "key: ***" });
   });
 
+  it("obeys no workflow command while commands are stopped", async () => {
+    const lines = ["::stop-commands::go", "::error::a", "::go::", "::error title=T::b%25"];
+    const { runner, say, states } = await setUp(`console.log(${JSON.stringify(lines.join("\n"))})`);
+    await say("hello");
+    expect(await states()).toEqual(["success"]);
+    expect(runner.jobs[0]?.log).toEqual(["::error::a", "error: b%"]);
+  });
+
   it("is cancelled by SIGINT, SIGTERM and SIGKILL, killed at once, and re-run", async () => {
     const { runner, say, states, ready } = await setUp(`
       for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => console.log(signal));
