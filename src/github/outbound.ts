@@ -68,7 +68,7 @@ export function openOutbound(settings: Settings, log: Log): Outbound {
       const status = response?.status ?? null;
       const requestId = response?.headers.get("x-github-request-id") ?? null;
       const scope = tokens.get(credentialOf(init))?.scope;
-      const sha256 = hash("sha256", body);
+      const sha256 = hash("sha256", init.body instanceof Uint8Array ? init.body : body);
       log.info({ method, path, status, requestId, ...scope, sha256 }, "GitHub write");
     }
   };

@@ -1,7 +1,9 @@
 // What Quorum writes to GitHub holds no secret, files arrive intact, and each write is logged.
 import { execFileSync } from "node:child_process";
+import { hash } from "node:crypto";
 import { afterEach, expect, it } from "vitest";
 import { assert } from "../../src/core/kernel.ts";
+import { openOutbound } from "../../src/github/outbound.ts";
 import { leaked, shaped, statelessToken } from "../secrets.ts";
 import { draft, line, name, path, stage, tearDown, unit, value, type Stage } from "./stage.ts";
 import { silence } from "./world.ts";
@@ -67,4 +69,13 @@ it("logs one line for each write, with its scope, also if no response arrives", 
   const before = lines.length;
   await expect(s.repository.close(pull)).rejects.toThrow("did not respond");
   expect(lines.slice(before)).toMatchObject([{ method: "PATCH", status: null }]);
+});
+
+it("logs the hash of a push's pack", async () => {
+  const lines: unknown[] = [];
+  const settings = { apiUrl: "http://127.0.0.1", fetch: async () => new Response("") };
+  const { fetch } = openOutbound(settings, { ...silence, info: (fields) => lines.push(fields) });
+  const body = Buffer.from("0000PACK");
+  await fetch(`${settings.apiUrl}/octo/hello.git/git-receive-pack`, { method: "POST", body });
+  expect(lines).toMatchObject([{ sha256: hash("sha256", body) }]);
 });
