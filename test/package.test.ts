@@ -59,6 +59,18 @@ it("runs dist/ only where there is no source", () => {
   }
 });
 
+it("runs the action from dist/ where it is installed", () => {
+  const folder = temporaryFolder();
+  for (const name of ["bin", "package.json"]) {
+    cpSync(join(top, name), join(folder, name), { recursive: true });
+  }
+  for (const name of ["dist/src", "node_modules"])
+    mkdirSync(join(folder, name), { recursive: true });
+  const script = 'export const runAction = () => (console.log("compiled"), 0);';
+  writeFileSync(join(folder, "dist/src/action.js"), script);
+  expect(node(join(folder, "bin/action.js"))).toBe("compiled\n");
+});
+
 it("names the installed command in its help, not npm scripts", () => {
   const command = join(temporaryFolder(), "quorum");
   symlinkSync(join(top, "bin/quorum.js"), command);
