@@ -9,14 +9,15 @@ import { packageFile } from "../package.ts";
 import { checkoutTokens, installationOf, secretVariables } from "./runner-secrets.ts";
 
 const limitMs = 300_000;
-/** Enough to recognize a secret by, and too little to use it. */
-const fragmentChars = 16;
+/** Enough to recognize a token by, and too little to use it. */
+const fragmentChars = 20;
 const fragmentsFile = "quorum-fragments";
 const pathVariables = ["GITHUB_WORKSPACE", "RUNNER_TEMP", "GITHUB_EVENT_PATH", "GITHUB_ENV"];
 const homeFiles = [".npmrc", ".gitconfig", ".netrc", ".ssh", ".docker", ".config"];
 
 /** Each line of its output is a finding, except the last. /usr is the image's own, and huge. */
 const script = (paths: readonly string[]): string => `
+PATH=/usr/bin:/bin # An installed package must not stand in for grep.
 for path in ${paths.map(shellWord).join(" ")}; do
   [ -e "$path" ] && echo "$path exists"
 done

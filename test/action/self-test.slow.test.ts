@@ -1,5 +1,5 @@
 // `self-test: true` through the action's entry, on a folder laid out like a runner.
-import { readdirSync } from "node:fs";
+import { chmodSync, readdirSync } from "node:fs";
 import { resolve } from "node:path";
 import { describe, expect, it } from "vitest";
 import { committed, everythingIn, installed, write } from "../cli/halves.ts";
@@ -33,7 +33,9 @@ describe.skipIf(!isolates)(`the action's self-test${needsBubblewrap}`, () => {
     onRunner(committed, async (runner) => {
       // Too large to be searched when it is staged.
       const dump = " ".repeat(2 * 1024 * 1024) + canary(name);
-      write(runner.workspace, { ...installed, "node_modules/sign/dump": dump });
+      const grep = "node_modules/.bin/grep";
+      write(runner.workspace, { ...installed, "node_modules/sign/dump": dump, [grep]: "" });
+      chmodSync(resolve(runner.workspace, grep), 0o755);
       const { code, output } = await selfTest(runner);
       expect(output).toMatch(/^::error::.* \/w\/node_modules\/sign\/dump holds a secret/mu);
       expect(output).not.toContain(canary(name));
