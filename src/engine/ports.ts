@@ -149,6 +149,8 @@ export interface IssueDraft {
 export interface Repository {
   /** Its web address, where it has one. */
   readonly url?: string;
+  /** Whether it acts with a workflow's token now, whatever a run was started with. */
+  readonly usesWorkflowToken?: boolean;
   /** Where a branch stands; null when it does not exist. */
   head(branch: string): Promise<Sha | null>;
   /** The whole tree at a commit, within the edge's limits. */

@@ -5,6 +5,7 @@ type Counted = <T>(name: string, effect: () => Promise<T>) => Promise<T>;
 
 export function countedRepository(inner: Repository, called: Counted): Repository {
   return {
+    ...inner,
     head: (branch) => called("head", () => inner.head(branch)),
     tree: (at) => called("tree", () => inner.tree(at)),
     compare: (target, head) => called("compare", () => inner.compare(target, head)),

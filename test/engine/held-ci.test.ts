@@ -40,3 +40,13 @@ it("rebuilds a unit whose target has moved, and asks nothing for its old commit"
   expect([asks(moved), conclusionOf(verdictOf(moved, i))]).toEqual([[], null]);
   expect(dueIn(moved, i).map(({ action }) => action.kind)).toEqual(["verify"]);
 });
+
+it("merges nothing into the base branch when an App's run continues with the token", async () => {
+  const one = stage({
+    config: { merge: { into: "base" } },
+    repository: (inner) => ({ ...inner, usesWorkflowToken: true }),
+  });
+  await one.play(60 * minute);
+  const phase = { kind: "blocked", cause: expect.stringContaining("began with an App's token") };
+  expect(one.run()).toMatchObject({ merged: 0, phase });
+});

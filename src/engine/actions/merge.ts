@@ -7,11 +7,19 @@ import type { GitHubContext, Outcome, TreeContext } from "./context.ts";
 import { adopted, displaced, missingBranch } from "./outside-changes.ts";
 import { pollPull } from "./pull-request.ts";
 
+/** Only a run that starts with a workflow's token finds out which workflows that cannot start. */
+const tokenChanged =
+  "this run began with an App's token. With the workflow's token, `push` workflows may not have " +
+  "run, so nothing is merged into the base branch. Give Quorum the App's token again";
+
 export async function merge(action: ActionOf<"merge">, context: TreeContext): Outcome<"merge"> {
   const { run, github, now } = context;
   const { unit, pass } = action;
   const state = run.units[unit];
   if (!state || verdictOf(run, unit).kind !== "open") return [];
+  if (github.usesWorkflowToken && !run.started.workflowToken && !isOwnBranch(pass.target)) {
+    throw new OutsideError(tokenChanged, { outcome: "none", lasting: true });
+  }
   const target = await github.head(run.branch.name);
   // A merge queue brings the pull request up to date itself, and its base is seldom still.
   const hasQueue = async () => target !== null && (await github.rules(run.branch.name)).mergeQueue;

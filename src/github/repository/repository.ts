@@ -39,6 +39,7 @@ export function makeRepository({
   const rules = makeRules(api, graph);
   return {
     url: `${gitUrl(apiUrl)}/${api.repository.owner}/${api.repository.name}`,
+    usesWorkflowToken: usesWorkflowToken(api.repository),
     rules,
     tree: makeTreeReader(api, appTreeLimits, gitUrl(apiUrl)),
     compare: makeCompare(api, identity),
