@@ -10,6 +10,7 @@ const stateOf = ({ pull, state }: Issue): string =>
   pull?.mergedAt ? "merged" : pull?.draft && state === "open" ? "draft" : state;
 
 const isHeld = ({ repository }: Visit, { issue, headSha }: Pull): boolean =>
+  issue.state === "open" &&
   [...repository.suites.values()].some(
     (suite) => suite.headSha === headSha && suite.workflow?.heldFor === issue.number,
   );
@@ -54,8 +55,9 @@ ${issue.pull ? await mergeBox(visit, issue.pull) : []}`;
 async function mergeBox(visit: Visit, pull: Pull): Promise<Html> {
   const { repository, forge } = visit;
   const at = visit.home + pathOf(pull.issue);
-  const checks = [...repository.runs.values()]
-    .filter(({ suite }) => suite.headSha === pull.headSha)
+  const all = [...repository.runs.values()].filter(({ suite }) => suite.headSha === pull.headSha);
+  const checks = all
+    .filter((one) => one === all.findLast(({ name }) => name === one.name))
     .map((one) => markup`${one.name}: ${one.conclusion ?? one.status}`);
   const diff = await git(repository.dir, ["diff", `${pull.baseSha}...${pull.headSha}`]);
   return markup`<h2>Checks</h2>

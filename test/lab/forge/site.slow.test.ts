@@ -7,10 +7,13 @@ import { promisify } from "node:util";
 import { afterAll, describe, expect, it } from "vitest";
 import { openRunner } from "../../../lab/forge/actions/runner.ts";
 import { openSite } from "../../../lab/forge/site/site.ts";
-import { head, repository, setStage } from "./stage.ts";
+import { commit, head, propose, repository, setStage } from "./stage.ts";
 
 const draft = { title: "Beans", body: "More </textarea> beans" };
-const stage = await setStage();
+const stage = await setStage({
+  files: { "README.md": "", ".github/workflows/ci.yml": "on: pull_request\njobs: { test: {} }\n" },
+  ci: { run: async () => ({ conclusion: "success", output: "" }) },
+});
 const runner = openRunner(stage.forge, { resolve: () => null, invalid: () => {} });
 openSite({ forge: stage.forge, runner, name: repository, draft });
 const home = `${stage.forge.url}/${repository}`;
@@ -49,6 +52,20 @@ describe("the forge's site", () => {
     const { text } = await post("/issues", { title: "<b>", body });
     expect(text).not.toMatch(/<script>|<b>|href="https/);
     expect(text).toContain(`<a href="${home}/actions">`);
+  });
+
+  it("allows a workflow's pull request, starts its CI, and merges it", async () => {
+    const granted = { contents: "write", "pull-requests": "write" };
+    const job = stage.as(await stage.forge.admin.createWorkflowToken(repository, granted));
+    await commit(job, "peas", { "peas.js": "" });
+    await post("/settings/actions", { allow: "on" });
+    const pull = `/pull/${await propose(job, "peas")}`;
+    const page = async () => (await fetch(home + pull)).text();
+    expect(await page()).toContain("Approve workflows to run");
+    await post(`${pull}/approve`, {});
+    await runner.settled();
+    expect(await page()).toContain("test: success");
+    expect((await post(`${pull}/merge`, {})).text).toContain("State: merged");
   });
 
   it("lists the names of secrets, and never their values", async () => {
