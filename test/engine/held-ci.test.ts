@@ -50,3 +50,13 @@ it("merges nothing into the base branch when an App's run continues with the tok
   const phase = { kind: "blocked", cause: expect.stringContaining("began with an App's token") };
   expect(one.run()).toMatchObject({ merged: 0, phase });
 });
+
+it("asks instead of giving up when the first job to see the wait comes hours later", async () => {
+  const { one, pushed } = await waiting();
+  const [i = -1] = pushed();
+  const phase = one.run().units[i]?.phase;
+  if (phase?.kind !== "elected" || !phase.status || !phase.push) throw new Error("not polled");
+  const again = evolve(one.run(), { kind: "pushed", unit: i, attempt: 1, ...phase.push });
+  const seen = evolve(again, { kind: "looked", unit: i, failed: [], ...phase.status });
+  expect(asks(seen)).toMatchObject([{ ask: expect.stringContaining("Approve workflows") }]);
+});
