@@ -11,6 +11,7 @@ import { readRegistration } from "./github/api/credentials.ts";
 import { githubEdge, type GithubEdge } from "./github/edge.ts";
 import { pausedInbox, pausedJournal } from "./github/paused.ts";
 import { readSettings, type GithubSettings } from "./github/settings.ts";
+import { tryOut } from "./github/takeover/try-out.ts";
 import { githubPace, openRuns } from "./runs.ts";
 import { openLog } from "./log.ts";
 import { makeFolder } from "./make-folder.ts";
@@ -30,6 +31,7 @@ import {
 import { openDays } from "./sqlite/days.ts";
 import { openInbox } from "./sqlite/inbox.ts";
 import { openJournal } from "./sqlite/journal.ts";
+import { openTakeovers } from "./sqlite/takeovers.ts";
 import { openSyntax } from "./syntax/open.ts";
 
 export interface App {
@@ -123,10 +125,11 @@ function openFiles(folder: string) {
   const journal = openJournal(join(folder, "journal.db"));
   const inbox = openInbox(join(folder, "inbox.db"));
   const days = openDays(join(folder, "days.db"));
+  const takeovers = openTakeovers(join(folder, "takeovers.db"));
   const close = (): void => {
-    for (const file of [inbox, days, journal]) file.close();
+    for (const file of [inbox, takeovers, days, journal]) file.close();
   };
-  return { journal, inbox, days, close };
+  return { journal, inbox, days, takeovers, close };
 }
 
 interface AppSettings {
@@ -138,7 +141,7 @@ interface AppSettings {
 /** Engine and edge over their ports; nothing is started yet. */
 async function build(
   { github, models, own }: AppSettings,
-  { journal, inbox, days }: ReturnType<typeof openFiles>,
+  { journal, inbox, days, takeovers: store }: ReturnType<typeof openFiles>,
   sandbox: Awaited<ReturnType<typeof openSandbox>>,
   log: Log,
 ) {
@@ -159,8 +162,11 @@ async function build(
   const syntax = await openSyntax();
   const agents = openAgents(syntax, machineTurns(), names);
   const frame = { ports, agents, log, pace: githubPace, models: names, seed: null };
-  const { engine, runs } = openRuns({ ...frame, pushUnverified: own.pushUnverified });
-  const edge = githubEdge(github, runs, pausedInbox(inbox, github.paused), machineClock, log);
+  const { pushUnverified } = own;
+  const { engine, runs } = openRuns({ ...frame, pushUnverified });
+  const home = { store, journal, days, engine, pushUnverified, pace: githubPace, tryOut };
+  const waiting = pausedInbox(inbox, github.paused);
+  const edge = githubEdge(github, runs, waiting, machineClock, log, home);
   edges.github = edge;
   return { engine, edge, account };
 }

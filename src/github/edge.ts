@@ -29,6 +29,9 @@ import { recentChecks } from "./trigger/other-ci.ts";
 import { makeSuites } from "./trigger/suites.ts";
 import { makeReplyLimit } from "./trigger/reply-limit.ts";
 import type { TriggerContext } from "./trigger/start.ts";
+import type { Home } from "./takeover/import.ts";
+import { readRecord } from "./takeover/record.ts";
+import { makeTakeovers, noTakeovers } from "./takeover/takeovers.ts";
 import { makeTurns } from "./webhook/serial.ts";
 
 export interface GithubEdge {
@@ -55,16 +58,23 @@ export function githubEdge(
   inbox: Inbox,
   clock: Clock,
   log: Log,
+  /** Without it, the journals of the Action are not looked for. */
+  home?: Home,
 ): GithubEdge {
-  const outside = makeOutside(settings, runs, clock, log);
+  const earlier = (id: number) => (home && readRecord(home.store, id)?.logins) ?? [];
+  const outside = makeOutside(settings, runs, clock, log, earlier);
   const { labels } = settings;
   const { places, lifecycle } = outside;
   const gates = makeNeutralGates({ ...outside, runs, clock });
+  const context = contextOf(outside, { runs, clock, labels });
+  const { apiUrl } = settings;
+  const takeovers = home ? makeTakeovers({ ...outside, home, context, log, apiUrl }) : noTakeovers;
   const handle = makeWebhookHandler({
     gates,
+    excuse: takeovers.excuse,
     ownChecks: outside.repository,
     suite: makeSuites({ ...outside, appId: settings.appId, clock, log }),
-    context: contextOf(outside, { runs, clock, labels }),
+    context,
     log,
     own: () => ({ appId: settings.appId, login: outside.login() }),
     learn: places.learn,
@@ -85,18 +95,8 @@ export function githubEdge(
   const dispatcher = makeDispatcher({ inbox, clock, log, handle: receive });
   const arrived = (): void => dispatcher.wake();
   let state: "new" | "started" | "draining" = "new";
-  const { learn } = places;
-  const findLost = makeSweep({
-    ...outside,
-    gates,
-    learn,
-    inbox,
-    runs,
-    clock,
-    log,
-    labels,
-    arrived,
-  });
+  const shared = { gates, takeovers, inbox, runs, clock, log, labels, arrived };
+  const findLost = makeSweep({ ...outside, ...shared, learn: places.learn });
   const sweep = () => findLost().then(() => lifecycle.check(() => true));
   let stopSweeping = (): Promise<void> => Promise.resolve();
 
@@ -120,7 +120,7 @@ export function githubEdge(
     },
     async drain() {
       state = "draining";
-      await Promise.all([stopSweeping(), dispatcher.drain()]);
+      await Promise.all([takeovers.stop(), stopSweeping(), dispatcher.drain()]);
     },
     revokeTokens: outside.revokeTokens,
     repository: (ref) => lifecycle.following(ref, outside.repository(ref)),
@@ -166,7 +166,13 @@ function repeat(clock: Clock, pauseMs: number, job: () => Promise<void>): () => 
 }
 
 /** Everything that goes out: one rate limit per installation, one client per repository. */
-function makeOutside(settings: GithubSettings, runs: Runs, clock: Clock, log: Log) {
+function makeOutside(
+  settings: GithubSettings,
+  runs: Runs,
+  clock: Clock,
+  log: Log,
+  earlier: (repository: number) => readonly string[],
+) {
   const { fetch, revokeTokens } = openOutbound(settings, log);
   const octokit = makeOctokit(settings.apiUrl, fetch);
   const tokens = makeTokens(settings, octokit, clock);
@@ -198,7 +204,8 @@ function makeOutside(settings: GithubSettings, runs: Runs, clock: Clock, log: Lo
     const rateLimit = rateLimitOf(ref.installation);
     const api = makeApi({ octokit, tokens, rateLimit, clock, explain: lifecycle.explain }, ref);
     const { appId, apiUrl } = settings;
-    const client = { api, repository: makeRepository({ api, appId, identity, apiUrl }) };
+    const self = async () => ({ ...(await identity()), earlier: earlier(ref.id) });
+    const client = { api, repository: makeRepository({ api, appId, identity: self, apiUrl }) };
     apis.set(key, client);
     return client;
   };

@@ -11,6 +11,7 @@ import type { Event } from "../../src/core/run/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
 import type { Agents } from "../../src/engine/agent/agents.ts";
+import { memoryDays } from "../../src/engine/day-store.ts";
 import type { Engine } from "../../src/engine/engine.ts";
 import type { Clock, Model } from "../../src/engine/ports.ts";
 import {
@@ -26,11 +27,13 @@ import { defaultPacing } from "../../src/github/api/rate-limit.ts";
 import { githubEdge, type GithubEdge } from "../../src/github/edge.ts";
 import { webhookPath } from "../../src/github/ingress.ts";
 import { events, permissions } from "../../src/github/manifest.ts";
+import { tryOut } from "../../src/github/takeover/try-out.ts";
 import { defaultLabels } from "../../src/github/webhook/outcome.ts";
 import { githubPace, openRuns } from "../../src/runs.ts";
 import { simulatedAgents } from "../../lab/simulate/agents.ts";
 import { openInbox } from "../../src/sqlite/inbox.ts";
 import { openJournal } from "../../src/sqlite/journal.ts";
+import { openTakeovers } from "../../src/sqlite/takeovers.ts";
 import { makeContract } from "../contract/openapi/watched.ts";
 import { unit } from "../../lab/simulate/plans.ts";
 import { planOf } from "../core/run/facts.ts";
@@ -129,7 +132,7 @@ export function fastClock(times: number): Clock {
   };
 }
 
-async function openServer() {
+export async function openServer() {
   const made: { edge: GithubEdge | null } = { edge: null };
   const server = createServer((request, response) => made.edge?.handler(request, response));
   server.listen(0, "127.0.0.1");
@@ -195,6 +198,7 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
   forge.checksTab.setAutoSuites(name, app.appId, scene.autoSuites ?? "off");
   const clock = scene.time?.clock ?? fastClock(scene.speed ?? 50);
   const [journal, inbox] = [openJournal(":memory:"), openInbox(":memory:")];
+  const store = openTakeovers(":memory:");
   const told: Event[] = [];
   const logged: string[] = [];
   const say = (fields: unknown, message: string): void => {
@@ -239,6 +243,7 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
     inbox,
     clock,
     log,
+    { store, journal, days: memoryDays(), engine, pushUnverified: true, pace: githubPace, tryOut },
   );
   receiver.made.edge = edge;
   edge.start();

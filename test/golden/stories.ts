@@ -256,6 +256,7 @@ export const stories: Readonly<Record<string, Story>> = {
     await one.play();
     return one;
   },
+  imported: () => played({ terms: { imported: true } }),
   "ci-on-the-line": () => onLine(true),
   "line-is-red": () => onLine(false),
   "github-is-down": () => {

@@ -5,6 +5,7 @@ import { many } from "../../core/report/numbers.ts";
 import { readProcess } from "../../settings.ts";
 import { holdsAny, spoolFiles } from "../../spool.ts";
 import { forgetRepository } from "../../sqlite/forget.ts";
+import { openTakeovers } from "../../sqlite/takeovers.ts";
 import { textOf } from "../numbers.ts";
 import { Misuse, Refusal, type Verb } from "../verb.ts";
 
@@ -38,6 +39,9 @@ export const verb: Verb = {
       );
     }
     const { runs, deliveries } = forgetRepository(journal, inbox, Number(id));
+    const takeovers = openTakeovers(join(data, "takeovers.db"));
+    takeovers.forget(Number(id));
+    takeovers.close();
     const deleted = `${many(runs, "run")} and ${many(deliveries, "stored webhook")}`;
     console.log(`Deleted ${deleted} of repository ${id} from ${data}.`);
     return 0;

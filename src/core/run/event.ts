@@ -108,6 +108,8 @@ export interface Started {
   readonly ciSkipsDrafts?: boolean;
   /** Present if the run was started with a workflow's token. */
   readonly workflowToken?: TokenTerms;
+  /** The App took the run from a repository's ref, where anybody with write access can edit it. */
+  readonly imported?: true;
   /** Absent where the branches have none. */
   readonly rules?: RunRules;
   /** Whether the run has a sandbox. */

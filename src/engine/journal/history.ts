@@ -6,12 +6,26 @@ import type { Journal } from "../ports.ts";
 /** Older runs say little about today's models, and reading them costs time. */
 const runsMax = 200;
 
-/** @returns a function that reads what was added since it was called last. Throws OutsideError. */
+/**
+ * Imported runs do not count: one repository could forge them to change the votes of all.
+ * @returns a function that reads what was added since it was called last. Throws OutsideError.
+ */
 export function openHistory(journal: Pick<Journal, "all" | "live" | "read">): () => Past {
   const known = new Map<RunId, Past>();
+  const imported = new Map<RunId, boolean>();
+  const isImported = (id: RunId): boolean => {
+    if (!imported.has(id)) {
+      const [[first] = []] = journal.read(id);
+      imported.set(id, first?.kind === "started" && first.imported === true);
+    }
+    return imported.get(id) === true;
+  };
   return () => {
     const live = new Set(journal.live());
-    const newest = journal.all().slice(0, runsMax);
+    const newest: RunId[] = [];
+    for (const id of journal.all()) {
+      if ((live.has(id) || !isImported(id)) && newest.push(id) === runsMax) break;
+    }
     let past = noPast;
     for (const id of newest) {
       if (live.has(id)) continue;

@@ -68,14 +68,18 @@ export async function connectJob(settings: JobSettings, clock: Clock, log: Log) 
   const place = { repository, defaultBranch: found.default_branch };
   const event = { name: settings.event.name, payload: parsePayload(settings.event.payload) };
   const about = { place, own: identity, labels, event };
-  const open = (rateLimit: RateLimit): Connection => {
+  const open = (rateLimit: RateLimit, earlier: readonly string[] = []): Connection => {
     const api = makeApi({ octokit, tokens: tokens ?? given, rateLimit, clock }, repository);
     const feed = makeFeed({ ...about, api, graph: makeGraph(api, graphqlUrl(apiUrl)) });
-    return { feed, ...connectionOver(api, { apiUrl, place, identity, clock, log }) };
+    const self = { ...identity, earlier };
+    return { feed, ...connectionOver(api, { apiUrl, place, identity: self, clock, log }) };
   };
   const paced = makeRateLimit(clock, pacing);
-  const connect: JobParts["connect"] = ({ lease }) =>
-    open({ ...paced, write: (job) => paced.write(() => lease.fence(job)) });
+  const connect: JobParts["connect"] = ({ lease, identities }) =>
+    open(
+      { ...paced, write: (job) => paced.write(() => lease.fence(job)) },
+      identities.map(({ login }) => login),
+    );
   return {
     parts: {
       ref: makeJournalRef(direct(), gitUrl(apiUrl)),

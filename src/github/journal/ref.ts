@@ -24,10 +24,10 @@ export interface JournalRef {
 }
 
 const wantsMax = 500;
-const limits = { ...appTreeLimits, entriesMax: 1_000_000 };
+const jobLimits = { ...appTreeLimits, entriesMax: 1_000_000 };
 
 /** @param url where the server serves Git, without a slash at its end. */
-export function makeJournalRef(api: Api, url: string): JournalRef {
+export function makeJournalRef(api: Api, url: string, limits = jobLimits): JournalRef {
   const fetch = async (lines: readonly string[]) => {
     const request = { lines: [...lines, "filter blob:none"], bytesMax: limits.bytesMax };
     const pack = await gitFetch(api, url, { doing: "reading the journal", ...request });
@@ -65,8 +65,15 @@ const response = z.union([
   z.instanceof(ArrayBuffer).transform((bytes) => Buffer.from(bytes).toString()),
 ]);
 
-/** Source: Git documentation, gitprotocol-v2(5), "ls-refs". */
-async function readHead(api: Api, url: string): Promise<Sha | null> {
+const readHead = async (api: Api, url: string): Promise<Sha | null> =>
+  (await readRefs(api, url, [journalRef]))[0] ?? null;
+
+/**
+ * Where each ref stands, in one request; null for one that does not exist. Throws OutsideError.
+ * Source: Git documentation, gitprotocol-v2(5), "ls-refs".
+ */
+export async function readRefs(api: Api, url: string, names: readonly string[]) {
+  const prefixes = names.map((name) => packet(`ref-prefix ${name}`)).join("");
   const listed = await api.want({
     route: `POST ${url}/{owner}/{repo}.git/git-upload-pack`,
     git: true,
@@ -74,13 +81,15 @@ async function readHead(api: Api, url: string): Promise<Sha | null> {
     phase: "read",
     doing: "looking for the journal",
     parameters: {
-      data: `${packet("command=ls-refs")}0001${packet(`ref-prefix ${journalRef}`)}0000`,
+      data: `${packet("command=ls-refs")}0001${prefixes}0000`,
     },
     // A truncated list must not pass for an empty one.
     shape: response.refine((text) => text.endsWith("0000")),
   });
-  const line = listed.split("\n").find((one) => one.slice(45) === journalRef);
-  return parseSha(line?.slice(4, 44) ?? "");
+  const lines = listed.split("\n");
+  return names.map((name) =>
+    parseSha(lines.find((one) => one.slice(45) === name)?.slice(4, 44) ?? ""),
+  );
 }
 
 /** Source: Git documentation, gitprotocol-pack(5), "Pushing Data To a Server". */

@@ -12,7 +12,26 @@ const bodyMax = 65_000;
 export interface Identity {
   readonly appId: number;
   readonly login: string;
+  /** Logins that Quorum wrote as in this repository before. Anybody may have named them. */
+  readonly earlier?: readonly string[];
 }
+
+/** No person's login has brackets. */
+export const earlierBots = ({ earlier = [] }: Identity): readonly string[] =>
+  earlier.filter((login) => /^[\w-]{1,100}\[bot\]$/.test(login));
+
+interface Written {
+  readonly user: { readonly login: string } | null;
+  readonly performed_via_github_app?: { readonly id: number } | null | undefined;
+}
+
+/** Whether Quorum wrote a comment or an issue, under its account of now or an earlier one. */
+export const isWrittenBy = (
+  identity: Identity,
+  { user, performed_via_github_app: app }: Written,
+): boolean =>
+  app?.id === identity.appId ||
+  [identity.login, ...earlierBots(identity)].includes(user?.login ?? "");
 
 type Commenter = (issue: number, marker: string, body: string) => Promise<number>;
 
@@ -65,9 +84,8 @@ async function findOwn(
     parameters: { issue_number: issue },
     shape: answers.comments,
   });
-  const ours = (one: answers.Comment): boolean =>
-    one.performed_via_github_app?.id === identity.appId || one.user?.login === identity.login;
-  const byId = new Map(all.filter(ours).map((one) => [one.id, one]));
+  const ours = all.filter((one) => isWrittenBy(identity, one));
+  const byId = new Map(ours.map((one) => [one.id, one]));
   return [...byId.values()]
     .filter((one) => one.body?.includes(marker) === true)
     .toSorted((a, b) => a.id - b.id);

@@ -4,7 +4,7 @@ import { actionsApp } from "../../core/run/workflow-token.ts";
 import type { Repository } from "../../engine/ports.ts";
 import * as answers from "../api/responses.ts";
 import type { Api } from "../api/request.ts";
-import type { Identity } from "./comments.ts";
+import { earlierBots, type Identity } from "./comments.ts";
 
 const account = z.object({ login: z.string().optional() }).nullable();
 const signature = z.object({ name: z.string().optional() }).nullable();
@@ -35,12 +35,12 @@ export function makeCompare(api: Api, identity: () => Promise<Identity>): Reposi
       shape: comparison,
     });
     // GitHub itself is the committer of what an app commits through the API.
-    const { login } = await identity();
+    const self = await identity();
     const commits = found.commits.flatMap(({ sha, author, committer, commit }) => {
       // Every workflow commits as the same account, so only the trailer tells Quorum's apart.
       const hasTrailer = /^Quorum-Run: /m.test(commit.message);
-      const own = [login, "web-flow", "GitHub"].filter((name) => name !== actionsApp.login);
-      if (hasTrailer) own.push(actionsApp.login);
+      const own = [self.login, "web-flow", "GitHub"].filter((name) => name !== actionsApp.login);
+      if (hasTrailer) own.push(actionsApp.login, ...earlierBots(self));
       const by = [
         author?.login ?? commit.author?.name,
         committer?.login ?? commit.committer?.name,

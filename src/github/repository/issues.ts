@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { OutsideError, type IssueDraft, type Repository } from "../../engine/ports.ts";
 import type { Api } from "../api/request.ts";
-import type { Identity } from "./comments.ts";
+import { isWrittenBy, type Identity } from "./comments.ts";
 
 const named = z.object({ id: z.number().int(), number: z.number().int() });
 type Named = z.output<typeof named>;
@@ -37,7 +37,7 @@ export function makeIssues(
 
 async function find(
   api: Api,
-  { appId, login }: Identity,
+  identity: Identity,
   { marker, since }: IssueDraft,
 ): Promise<Named | null> {
   const all = await api.list({
@@ -49,7 +49,7 @@ async function find(
   });
   const ours = all
     .filter((one) => (one.pull_request ?? null) === null)
-    .filter((one) => one.performed_via_github_app?.id === appId || one.user?.login === login)
+    .filter((one) => isWrittenBy(identity, one))
     .filter((one) => one.body?.includes(marker) === true);
   return ours.toSorted((a, b) => a.number - b.number)[0] ?? null;
 }

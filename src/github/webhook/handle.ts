@@ -23,6 +23,8 @@ interface HandlerParts {
   /** GitHub created a check suite for the app. @returns what came of it, for the log. */
   suite(ref: RepositoryRef, head: Sha): Promise<string>;
   own(): Own;
+  /** Why the outcome is not to be acted on, for the log; null if it is. Throws OutsideError. */
+  excuse?(outcome: Outcome, context: TriggerContext): Promise<string | null>;
   /** Records a repository's current name and installation. */
   learn(ref: RepositoryRef): void;
   /** Only writes are left of a delivery, which may wait long for the write limit. */
@@ -43,7 +45,8 @@ export function makeWebhookHandler(parts: HandlerParts): (event: Event) => Promi
     if (repository && event.name === "repository") await parts.changed?.(repository.id);
     const outcome = readWebhook(event.name, payload, parts.own(), parts.context.labels);
     const context = { ...parts.context, replying: () => parts.replying?.(event.delivery) };
-    const result = await act({ ...parts, context }, outcome, event, unsent);
+    const excuse = await parts.excuse?.(outcome, context);
+    const result = excuse ?? (await act({ ...parts, context }, outcome, event, unsent));
     const fields = { delivery: event.delivery, event: event.name, outcome: outcome.kind, result };
     if (outcome.kind === "ignored") parts.log.debug(fields, "webhook handled");
     else parts.log.info(fields, "webhook handled");

@@ -9,6 +9,7 @@ import { causeOf, type Log } from "../../engine/log.ts";
 import type { Labels } from "./outcome.ts";
 import { makeRedeliver, reachMs } from "./redeliver.ts";
 import type { NeutralGates } from "../trigger/neutral-gate.ts";
+import type { Takeovers } from "../takeover/takeovers.ts";
 import { missedLabel } from "../trigger/refusals.ts";
 import { identify, labelKey, parsePayload } from "./payload.ts";
 import type { Repository } from "../../engine/ports.ts";
@@ -22,6 +23,7 @@ interface SweepParts {
   readonly log: Log;
   readonly labels: Labels;
   readonly gates: Pick<NeutralGates, "sweep">;
+  readonly takeovers: Pick<Takeovers, "sweep" | "seen">;
   api(ref: RepositoryRef): Api;
   repository(ref: RepositoryRef): Repository;
   learn(ref: RepositoryRef): void;
@@ -62,6 +64,7 @@ export function makeSweep(parts: SweepParts): () => Promise<void> {
       const from = next < all.length ? next : 0;
       next = from + repositoriesMax;
       for (const repo of all.slice(from, next)) {
+        if (!(await parts.takeovers.sweep(repo))) continue;
         await guarded(`labels in ${repo.id}`, () => findLost(parts, repo, read));
         await guarded(`gates in ${repo.id}`, () => parts.gates.sweep(repo));
       }
@@ -123,8 +126,9 @@ async function rebuild(
   const at = Date.parse(labelled.created_at);
   const now = parts.clock.now();
   const young = at > now - reachMs;
-  const handled = parts.inbox.seen(labelKey(repo.id, issue.id, label), at - skewMs);
-  if (!young || handled) return;
+  const prefix = labelKey(repo.id, issue.id, label);
+  if (!young || parts.inbox.seen(prefix, at - skewMs)) return;
+  if (parts.takeovers.seen(repo.id, prefix, at)) return;
   if (Date.parse(issue.updated_at) > at + sameMs) {
     const marker = `<!-- quorum:missed ${repo.id}/${issue.number} ${at} -->`;
     await parts.repository(repo).comment(issue.number, marker, missedLabel(label));

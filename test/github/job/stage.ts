@@ -140,6 +140,8 @@ export async function jobStage(scene: Scene = {}) {
     admin,
     id,
     clock,
+    send,
+    contract,
     pass,
     within,
     events,
