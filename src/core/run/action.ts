@@ -193,7 +193,7 @@ const table = {
     key: () => "lookLine",
     access: "poll",
     by: "run",
-    events: ["lineLooked", "finalOpened"],
+    events: ["lineLooked", "finalOpened", "lineMoved"],
   },
   /** Opens the pull request from the run branch to the base branch. */
   openFinal: {

@@ -61,6 +61,9 @@ export async function pollBranch(
     if (state === "closed") throw new OutsideError(message, { outcome: "none", lasting: true });
   }
   const ci = await pollCi({ head, branch: branch.name, last, demanded: true }, context);
+  // A person may have pushed a fix, after which CI on this commit no longer matters.
+  const moved = ci.ci === "green" ? null : await branchElsewhere(context);
+  if (moved?.head) return [moved];
   return [{ kind: "lineLooked", at: context.now(), head, ...readingOf(ci) }];
 }
 
