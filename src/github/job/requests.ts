@@ -66,16 +66,19 @@ export function openRequests(parts: Parts): Requests {
       apply();
     });
   };
+  const isNew = ({ key }: Item) => !pending.has(key) && !Object.hasOwn(cursor.handled, key);
   const unapplied = () => [...pending.values()].filter((one) => !one.isApplied);
 
   return {
     async read(withEvents) {
       const at = context.clock.now();
       const since = Math.max(cursor.since, at - ageMsMax);
-      const { items, isBehind } = await feed({ since, createdAt: cursor.createdAt, withEvents });
-      for (const item of items.toSorted((a, b) => a.at - b.at)) {
-        if (!pending.has(item.key) && !Object.hasOwn(cursor.handled, item.key)) begin(item);
-      }
+      const wish = { since, createdAt: cursor.createdAt, withEvents };
+      const first = await feed(wish);
+      // A stop must not overtake the label that starts its run.
+      const needsEvents = !withEvents && first.items.some(isNew);
+      const { items, isBehind } = needsEvents ? await feed({ ...wish, withEvents: true }) : first;
+      for (const item of items.toSorted(inOrder)) if (isNew(item)) begin(item);
       readAt = at;
       if (withEvents) advance(cursor, Math.min(at, ...[...pending.values()].map((p) => p.item.at)));
       return { isBehind };
@@ -88,6 +91,10 @@ export function openRequests(parts: Parts): Requests {
     },
   };
 }
+
+/** GitHub's times are whole seconds. */
+const inOrder = (a: Item, b: Item): number =>
+  a.at - b.at || Number(a.isComment) - Number(b.isComment);
 
 /** Keys are kept for as long as a job that is run again could bring their event. */
 function advance(cursor: Cursor, to: Instant): void {
