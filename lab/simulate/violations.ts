@@ -3,7 +3,7 @@ import type { Sha } from "../../src/core/kernel.ts";
 import { isChild, type Plan } from "../../src/core/brief/plan.ts";
 import { changesBetween, treeDigest } from "../../src/engine/tree/trees.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { ancestry, type Happening, type Hub, type Pull } from "./hub.ts";
+import { ancestry, standsAt, type Happening, type Hub, type Pull } from "./hub.ts";
 
 interface Expected {
   readonly issue: number;
@@ -40,12 +40,14 @@ export function childrenIn(
 
 /**
  * @param verified digests of trees that the sandbox passed.
+ * @param ciGates each unit before its merge, or only the whole before people get it.
  * @returns one sentence per violation; empty when both promises held.
  */
 export function violations(
   hub: Hub,
   expected: readonly Expected[],
   verified: ReadonlySet<string>,
+  ciGates: "units" | "whole" = "units",
 ): string[] {
   return [
     ...duplicates(hub),
@@ -56,6 +58,7 @@ export function violations(
       ...proposed(hub, e, verified),
     ]),
     ...merges(hub, verified),
+    ...(ciGates === "units" ? redMerges(hub) : expected.flatMap((e) => redWhole(hub, e))),
     ...overwritten(hub),
     ...reverted(hub),
   ];
@@ -193,11 +196,20 @@ function merges(hub: Hub, verified: ReadonlySet<string>): string[] {
     if (!hub.passed.has(head.sha)) found.push(`#${merge.number} merged a commit without a pass`);
     if (!verified.has(treeDigest(commit.tree)))
       found.push(`#${merge.number} merged an unverified tree`);
-    const ci = hub.ci.get(merge.head);
-    if (!ci || ci.at > merge.at || !ci.green)
-      found.push(`#${merge.number} merged without green CI`);
     return found;
   });
+}
+
+const redMerges = (hub: Hub): string[] =>
+  mergesOf(hub).flatMap(({ number, head, at }) => {
+    const ci = hub.ci.get(head);
+    return ci?.green && ci.at <= at ? [] : [`#${number} merged without green CI`];
+  });
+
+function redWhole(hub: Hub, { issue, finished }: Expected): string[] {
+  const final = hub.pulls.find((p) => p.base === "main" && issueOf(p.branch) === issue);
+  const head = final && finished ? standsAt(hub, final.branch) : null;
+  return head && !hub.ci.get(head)?.green ? [`issue ${issue} ended without green CI`] : [];
 }
 
 /** A person's commit on a branch must stay in its history. */

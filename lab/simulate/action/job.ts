@@ -124,7 +124,7 @@ function connector(own: Own, { name, payload }: Trigger): JobParts["connect"] {
     ),
     feed: makeFeed({
       ...own.issues.client(machine.read),
-      place,
+      place: { ...place, repository: { ...place.repository, installation: Number(scene.hasApp) } },
       own: identity,
       labels: defaultLabels,
       event,

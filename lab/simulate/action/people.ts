@@ -1,9 +1,13 @@
 // People on simulated issues: they label, approve, answer, stop and retry, with and without
 // permission. They know a run as its saved journal shows it.
+import type { Sha } from "../../../src/core/kernel.ts";
 import { questionOf } from "../../../src/core/run/election/question.ts";
 import { blockedUnits } from "../../../src/core/run/next.ts";
 import { isOver, type Run } from "../../../src/core/run/state.ts";
+import { withChanges } from "../../../src/core/tree.ts";
 import { defaultLabels } from "../../../src/github/webhook/outcome.ts";
+import { passesCi } from "../craft.ts";
+import { standsAt } from "../hub.ts";
 import type { Random } from "../random.ts";
 import type { Archive } from "./archive.ts";
 import { people, type Command, type Issues, type Person } from "./issues.ts";
@@ -13,6 +17,7 @@ interface Around {
   readonly issues: Issues;
   readonly archive: Archive;
   readonly trigger: (trigger: Trigger) => void;
+  readonly startCi: (head: Sha) => void;
 }
 
 /** The issue that somebody without write access labels. */
@@ -72,6 +77,7 @@ function attend(scene: Scene, around: Around, issue: number, chance: Random): vo
     );
     // A review starts no job, so the reviewer starts one by hand.
     if (family.some((one) => review(scene, one))) trigger({ name: "schedule", payload: {} });
+    for (const one of family) fix(scene, around, one);
     const words = wanted(run, family);
     if (words !== null) trigger(issues.command(issue, people.maintainer, words));
   };
@@ -86,6 +92,24 @@ function wanted(run: Run, family: readonly Run[]): string | null {
   if (asking) return "choose A";
   const isBlocked = (one: Run) => one.phase.kind === "blocked" || blockedUnits(one).length > 0;
   return live.some(isBlocked) ? "retry" : null;
+}
+
+/** Where CI only sees the whole run branch, a person fixes what fails there. */
+function fix({ github, time, count }: Scene, { startCi }: Around, run: Run): void {
+  const tip = standsAt(github, run.branch.name);
+  const tree = tip && github.commits.get(tip)?.tree;
+  if (run.phase.kind !== "blocked" || run.branchCi?.ci !== "red" || !tip || !tree) return;
+  const entry = { mode: "100644", content: "right" } as const;
+  const failing = [...tree].filter((file) => !passesCi(new Map([file])));
+  if (failing.length === 0) return;
+  count("person pushed");
+  const fixed = withChanges(
+    tree,
+    failing.map(([path]) => ({ path, entry })),
+  );
+  const commit = github.commit(fixed, [tip], "person");
+  github.move(run.branch.name, tip, commit, time.now(), "person");
+  startCi(commit);
 }
 
 /** @returns whether a pull request waited for an approval, which it now has. */

@@ -61,6 +61,8 @@ export interface Scene {
   readonly time: Schedule;
   readonly github: Hub;
   readonly base: Sha;
+  /** Quorum has an App's token, with which CI gates each unit and not only the whole. */
+  readonly hasApp: boolean;
   /** What each issue asks for, by its number. */
   readonly problems: ReadonlyMap<number, Problem>;
   /** Digests of the trees that the sandbox passed. */

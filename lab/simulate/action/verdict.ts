@@ -20,7 +20,7 @@ export function verdict(scene: Scene, archive: Archive, { commands }: Issues): r
   const runs = all.flatMap(({ issue }) => archive.on(issue));
   const twice = expected.filter(({ issue }) => archive.on(issue).length > 1);
   return [
-    ...violations(github, all, scene.verified),
+    ...violations(github, all, scene.verified, scene.hasApp ? "units" : "whole"),
     ...runs.flatMap((run) => misrecorded(run, archive.events(run.started.run))),
     ...twice.map(({ issue }) => `one label started several runs on issue ${issue}`),
     ...(archive.on(uninvited).length > 0 ? ["a label without permission started a run"] : []),

@@ -98,6 +98,7 @@ function sceneOf(seed: number, bug: ActionBug | null, log: Log) {
     github,
     base,
     problems: new Map(numbers.map((n) => [n, randomProblem(chance.fork(`plan/${n}`), 2, 3)])),
+    hasApp: chance.fork("token").chance(0.4),
     verified: new Set(),
     log: { debug: timed("debug"), info: timed("info"), warn: timed("warn"), error: timed("error") },
     count: (kind) => void (faults[kind] = (faults[kind] ?? 0) + 1),

@@ -1,0 +1,68 @@
+// The Action in faulty worlds: no promise is broken, and each check notices the bug planted for it.
+import { spawnSync } from "node:child_process";
+import { resolve } from "node:path";
+import { expect, it } from "vitest";
+import { actionCampaign } from "../../../lab/simulate/action/campaign.ts";
+import { actionBugs, type ActionBug } from "../../../lab/simulate/action/scene.ts";
+import { simulateAction } from "../../../lab/simulate/action/world.ts";
+
+const faults = [
+  "answers lost",
+  "api answer lost",
+  "event doubled",
+  "event dropped",
+  "event late",
+  "job busy",
+  "job cancelled",
+  "job continued",
+  "job frozen",
+  "job killed",
+  "job killed before an answer",
+  "job replaced",
+  "jobs overlapped",
+  "outage",
+  "pending job replaced",
+  "person pushed",
+  "save failed",
+  "save's answer lost",
+  "schedule",
+];
+
+it("meets every kind of fault in 200 worlds and breaks no promise", async () => {
+  const seeds = Array.from({ length: 200 }, (_, i) => i + 1);
+  const report = await actionCampaign(seeds, null, () => 0);
+  expect(report.violations).toEqual([]);
+  expect(Object.keys(report.faults)).toEqual(expect.arrayContaining(faults));
+  expect(report.issues).toBeGreaterThan(200);
+});
+
+/** What each bug causes, and the seed from which to look for it. */
+const planted: Readonly<Record<ActionBug, readonly [RegExp, number]>> = {
+  "no lease": [/^two jobs acted at once$/, 7],
+  "no fence": [/^two jobs acted at once$/, 7],
+  "save by force": [/^saved events of issue \d+ were overwritten$/, 7],
+  "no save before a write": [/^a commit was written before its cause was saved$/, 1],
+  "no save before a call": [/^a model was called before its cause was saved$/, 1],
+  "rare saves": [/^a job lost more than 20 s of answers$/, 10],
+  "rare reads": [/^a model was called more than 10 s after a stop$/, 14],
+  "no permission check": [/took effect without permission$/, 1],
+  "no successor": [/was lost or never ended$/, 17],
+  "never idle": [/^a job kept running with nothing to do$/, 1],
+};
+
+it.each(actionBugs)("shows the planted bug: %s", async (bug) => {
+  const [shows, from] = planted[bug];
+  let found: string | undefined;
+  for (let seed = from; seed <= 200 && found === undefined; seed += 1) {
+    found = (await simulateAction(seed, bug)).violations.find((what) => shows.test(what));
+  }
+  expect(found).toMatch(shows);
+});
+
+it("replays a seed from the command line with the same result", async () => {
+  const bin = resolve(import.meta.dirname, "../../../bin/quorum.js");
+  const args = ["simulate", "--action", "--seed", "1", "--bug", "never idle", "--json"];
+  const { stdout, status } = spawnSync(process.execPath, [bin, ...args], { encoding: "utf8" });
+  expect(status).toBe(1);
+  expect(JSON.parse(stdout)).toEqual(await simulateAction(1, "never idle"));
+});
