@@ -32,7 +32,8 @@ export async function commitUsesAction(git: Pick<JournalRef, "list" | "read">, c
 function usesAction(text: string): boolean {
   if (text.length > charsMax || !/quorum|model-key/i.test(text)) return false;
   const workflow = parseWorkflow(text);
-  if (!workflow || !/"(?:issues|issue_comment)"/.test(JSON.stringify(workflow.on))) return false;
+  if (!workflow || !/"(?:issues|issue_comment)"/.test(JSON.stringify(workflow.on ?? "")))
+    return false;
   return Object.values(workflow.jobs)
     .flatMap(({ steps }) => steps)
     .some((one) => /\/quorum(?:-action)?\/?(?:@|$)/i.test(one.uses) || "model-key" in one.with);
