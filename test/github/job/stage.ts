@@ -30,6 +30,8 @@ const permissions = {
 
 interface JobOptions {
   readonly minutes?: number;
+  /** A GitHub App to act as. */
+  readonly app?: JobSettings["app"];
   /** How long each model call takes; a second by default. */
   readonly callMs?: number;
   readonly wrap?: (fetcher: typeof fetch) => typeof fetch;
@@ -59,10 +61,14 @@ export async function jobStage(scene: Scene = {}) {
   const log = { debug: () => {}, info: () => {}, warn: say, error: say };
   let jobs = 0;
 
-  const connect = async (event: JobSettings["event"], fetcher: typeof fetch) => {
+  const connect = async (
+    event: JobSettings["event"],
+    fetcher: typeof fetch,
+    app: JobSettings["app"] = null,
+  ) => {
     const token = await admin.createWorkflowToken(name, permissions);
     const about = { owner: "octo", name: "hello", labels: defaultLabels, pacing: defaultPacing };
-    const settings = { ...about, apiUrl: forge.url, token, app: null, event, fetch: fetcher };
+    const settings = { ...about, apiUrl: forge.url, token, app, event, fetch: fetcher };
     return await connectJob(settings, clock, log);
   };
 
@@ -88,7 +94,7 @@ export async function jobStage(scene: Scene = {}) {
         await state.frozen;
         return await send(() => fetcher(url, init));
       };
-      const github = await retrying({ clock, log }, () => connect(event, sending));
+      const github = await retrying({ clock, log }, () => connect(event, sending, options.app));
       const agents = simulatedAgents({ plan: twoUnits, ...scene });
       const frame = { agents, log, pace: githubPace, models: agents.models, seed: "seed" };
       return await runJob({

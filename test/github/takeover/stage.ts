@@ -154,7 +154,15 @@ export async function installApp(s: JobStage, options: Options = {}) {
     return process;
   }
 
-  return { start, installation, journal, ledger, events, logged };
+  return {
+    start,
+    credentials: { appId, privateKey },
+    installation,
+    journal,
+    ledger,
+    events,
+    logged,
+  };
 }
 
 /** Who wrote each comment on an issue, and the kind of its marker. */

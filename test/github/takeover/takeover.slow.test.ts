@@ -207,6 +207,18 @@ it.each(["works", "fails"])(
   },
 );
 
+it("keeps one status comment when a workflow changes its token", async () => {
+  const s = await jobStage();
+  const app = await installApp(s);
+  app.start().kill();
+  const issue = await s.labelled();
+  await s.job(s.last(), { app: app.credentials });
+  await s.admin.comment(name, "ann", issue, "/quorum stop");
+  await s.job();
+  expect(await talk(s, issue)).toEqual(["quorum[bot] status", `${jobs} answer`]);
+  expect((await s.status(issue))?.body).toMatch(/stopped/i);
+});
+
 it("survives its death at every step of a takeover", async () => {
   const s = await jobStage(budgeted);
   const issue = await s.labelled();
