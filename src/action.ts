@@ -1,4 +1,5 @@
 // Runs one job of the GitHub Action: validates its settings and connects the engine to its ports.
+import { openJobLog, type JobLog } from "./action/log.ts";
 import { readModel, type JobModel } from "./action/model.ts";
 import { endings, openOutput, type Output } from "./action/output.ts";
 import { openRunnerSandbox } from "./action/sandbox.ts";
@@ -15,7 +16,6 @@ import { connectJob, type Connected } from "./github/job/connect.ts";
 import { runJob, type JobParts } from "./github/job/job.ts";
 import { explainSetup, yieldToApp } from "./github/job/notices.ts";
 import { retrying } from "./github/job/retry.ts";
-import { openLog } from "./log.ts";
 import { openRuns } from "./runs.ts";
 import { readProcess, type Environment, type ProcessSettings } from "./settings.ts";
 import { openSyntax } from "./syntax/open.ts";
@@ -31,9 +31,16 @@ export async function runAction(given: Environment): Promise<number> {
   if (!settings.ok || !own.ok) return output.end("error", wrong);
   const cancel = new AbortController();
   const stopListening = onSignals(["SIGINT", "SIGTERM"], () => cancel.abort());
-  const log = openLog(own.value.level, null);
+  const { log, ...told } = openJobLog(own.value.level);
   const deadline = clock.now() + settings.value.limitMs;
-  const job = { ...settings.value, own: own.value, log, deadline, cancelled: cancel.signal };
+  const job = {
+    ...settings.value,
+    ...told,
+    own: own.value,
+    log,
+    deadline,
+    cancelled: cancel.signal,
+  };
   try {
     const github = await retrying({ clock, log }, () => connectJob(job.github, clock, log));
     return await work(job, github, output).finally(github.revokeTokens);
@@ -45,7 +52,7 @@ export async function runAction(given: Environment): Promise<number> {
   }
 }
 
-interface Job extends ActionSettings, Pick<JobParts, "log" | "deadline" | "cancelled"> {
+interface Job extends ActionSettings, JobLog, Pick<JobParts, "deadline" | "cancelled"> {
   readonly own: ProcessSettings;
 }
 
@@ -72,14 +79,14 @@ async function work(job: Job, github: Connected, output: Output): Promise<number
     const open = await engineOpener(job, model.value, sandbox);
     const ending = await runJob({ ...job, ...github.parts, clock, open });
     const words = ending === "app" ? await yieldToApp(github, clock) : endings[ending];
-    return output.end("notice", [words ?? endings.replaced]);
+    return output.end("notice", [...job.standings(), words ?? endings.replaced]);
   } finally {
     await sandbox?.end();
   }
 }
 
 async function engineOpener(
-  { own: { pushUnverified }, log, pace }: Job,
+  { own: { pushUnverified }, log, watch, pace }: Job,
   { names: models, seed, ...chosen }: JobModel,
   sandbox: Sandbox | null,
 ): Promise<JobParts["open"]> {
@@ -87,7 +94,7 @@ async function engineOpener(
   return ({ guarded, ...given }) => {
     const { model, close } = chosen.open(given.days);
     const ports = { ...given, clock, sandbox, model: guarded(model) };
-    const { engine, runs } = openRuns({ ports, agents, log, pace, models, seed, pushUnverified });
-    return { engine, runs, close };
+    const frame = { ports, agents, log, watch, pace, models, seed, pushUnverified };
+    return { ...openRuns(frame), close };
   };
 }

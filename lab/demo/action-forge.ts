@@ -32,34 +32,27 @@ export interface ActionForgeOptions {
 
 /** Divides a job's waits, such as its lease and the time between two writes. */
 const speed = 20;
-const followMs = 500;
 
-/** A line of Quorum's log below the level `warn`. The journal tells the same in fewer words. */
-const isRoutine = (line: string): boolean => /^\{"level":[123]0,/.test(line);
+/** A self-hosted runner has these from its machine, and needs them to reach registries. */
+const ofMachine = Object.entries(process.env).filter(([variable]) =>
+  /^(?:NODE_EXTRA_CA_CERTS|SSL_CERT_FILE|(?:HTTPS?|NO)_PROXY)$/i.test(variable),
+);
 
 /** The repository is empty, and has no secret. */
 export async function openActionForge(options: ActionForgeOptions) {
-  const { folder, book = bundledBook } = options;
+  const { folder, say, book = bundledBook } = options;
   const ci = { run: (job: CiJob) => runCi(job, options) };
   const forge = await startForge({ dir: join(folder, "forge"), ci });
   await forge.admin.createUser(maintainer);
   const id = await forge.admin.createRepository({ owner: maintainer, name, defaultBranch: "main" });
-  const follow = followJournal(forge.repositoryDir(repository), id, (line) =>
-    options.say(`  ${line}`),
-  );
-  let last = follow();
-  /** Every run in the journal, newest first. */
-  const runs = () => (last = last.then(follow));
-  /** After what was saved before. `runs` and `close` report a failure to read. */
-  const say = (line: string): void => void runs().then(() => options.say(line), noop);
-  const timer = setInterval(() => void runs().catch(noop), followMs);
+  const runs = followJournal(forge.repositoryDir(repository), id);
   const runner = openRunner(forge, {
     resolve: (uses) => (/^[^/]+\/quorum@/i.test(uses) ? dirname(packageFile("action.yml")) : null),
     adjust: (inputs) =>
       inputs["model-key"] === bookKey ? { ...inputs, "model-key": "", book } : inputs,
-    env: { QUORUM_FORGE_SPEED: String(speed), ...options.env },
+    env: { ...Object.fromEntries(ofMachine), QUORUM_FORGE_SPEED: String(speed), ...options.env },
     invalid: (path, problem) => say(`${path} is not a valid workflow: ${problem}`),
-    printed: (_, line) => (isRoutine(line) ? undefined : say(`  ${line}`)),
+    printed: (_, line) => say(`  ${line}`),
     changed(job) {
       if (!job.hasStarted) return;
       const number = runner.jobs.filter((one) => one.hasStarted).indexOf(job) + 1;
@@ -68,16 +61,8 @@ export async function openActionForge(options: ActionForgeOptions) {
       say(`job ${number} ${what}`);
     },
   });
-  const close = async (): Promise<void> => {
-    clearInterval(timer);
-    await runner
-      .close()
-      .then(runs)
-      .finally(() => forge.close());
-  };
+  const close = (): Promise<void> => runner.close().finally(() => forge.close());
   return { forge, runner, runs, say, close };
 }
 
 export type ActionForge = Awaited<ReturnType<typeof openActionForge>>;
-
-const noop = (): void => {};

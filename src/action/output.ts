@@ -6,7 +6,7 @@ import type { Ending } from "../github/job/job.ts";
 import type { Environment } from "../settings.ts";
 
 export const endings: Readonly<Record<Exclude<Ending, "app">, string>> = {
-  idle: "All that was due is done. The next label, command or end of CI starts the next job.",
+  idle: "Nothing more can be done now. The next label, command or end of CI starts a job.",
   continued: "The time of this job is up. Its work is saved, and it has started the next job.",
   cancelled:
     "This job was cancelled. Its work is saved, and the next job continues it. " +

@@ -80,7 +80,7 @@ function summary(run: Run): string {
   const { parent } = run.started;
   const of = parent ? `child run of #${parent.issue}, its ${neutral(parent.unit, 12)} · ` : "";
   const by = `${of}asked by ${neutral(run.started.by.login, 40)}`;
-  const doing = headlineSentence(run, 600);
+  const doing = headlineSentence(run, 1200);
   return `**Quorum:** ${statusLine(run)} · ${by}\n\n${doing}`;
 }
 

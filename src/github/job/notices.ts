@@ -30,7 +30,7 @@ export async function explainSetup(github: Connected, problems: readonly string[
   const issue = await askedOn(github);
   if (issue === null) return;
   const words = [
-    "The Quorum workflow cannot work yet. Nothing was started or spent.",
+    "A job of the Quorum workflow could not start. It spent nothing.",
     problems.map((problem) => `- ${problem}`).join("\n"),
     "Fix this, then re-run the job or comment `/quorum status`. Labels and commands are kept.",
   ];

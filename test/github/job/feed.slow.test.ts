@@ -92,7 +92,7 @@ it("does not take a comment that somebody edited for its author's command", asyn
   expect(await lastComment(s, issue)).toContain("Write it in a new comment");
 });
 
-it("starts no run for a label that was removed again, and stops one for a closed issue", async () => {
+it("starts no run for a label that was removed, and stops one for a closed issue", async () => {
   const s = await jobStage();
   const [undone, closed] = [await s.labelled(), await s.labelled()];
   await s.admin.unlabelIssue(name, "ann", undone, "quorum");
