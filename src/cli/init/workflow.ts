@@ -91,21 +91,18 @@ const allPermissions = [
 function conditions(labels: Labels, hasOtherCi: boolean): readonly string[] {
   const names = [labels.plan, labels.auto].map((name) => `'${name.replaceAll("'", "''")}'`);
   return [
-    ...(hasOtherCi ? otherCiConditions : ["!github.event.issue"]),
+    // Also for an issue without our labels that was closed: `/quorum run` needs none.
+    ...(hasOtherCi ? otherCiConditions : [neitherLabelNorComment]),
     // Not startsWith: a command may follow empty lines and spaces.
     "contains(github.event.comment.body, '/quorum') && github.event.sender.type != 'Bot'",
     names.map((name) => `github.event.label.name == ${name}`).join(" || "),
-    // What remains is an issue that was closed, deleted or transferred.
-    ...names.map(
-      (name) =>
-        "!github.event.label && !github.event.comment && " +
-        `contains(github.event.issue.labels.*.name, ${name})`,
-    ),
   ];
 }
 
+const neitherLabelNorComment = "!github.event.label && !github.event.comment";
+
 const otherCiConditions = [
-  "!github.event.issue && !github.event.check_suite && github.event_name != 'status'",
+  `${neitherLabelNorComment} && !github.event.check_suite && github.event_name != 'status'`,
   "startsWith(github.event.check_suite.head_branch, 'quorum/')",
   "contains(join(github.event.branches.*.name), 'quorum/') && github.event.state != 'pending'",
 ];

@@ -39,7 +39,8 @@ it.each<[string, JsonObject, boolean]>([
   ["issues", label("labeled", "quorum"), false],
   ["issues", { action: "closed", issue: issue("bug", labels.plan) }, true],
   ["issues", { action: "deleted", issue: issue(labels.auto) }, true],
-  ["issues", { action: "closed", issue: issue("bug") }, false],
+  // A run that `/quorum run` started has no label.
+  ["issues", { action: "closed", issue: issue() }, true],
   ["issue_comment", comment("Thanks!"), false],
   ["issue_comment", comment("/quorum approve", "Bot"), false],
   ["workflow_run", { action: "completed", workflow_run: {} }, true],
