@@ -1,8 +1,10 @@
 // What a runner holds that tested code must not see: its folders, and the job's credentials.
 import { execFileSync } from "node:child_process";
+import { existsSync } from "node:fs";
 import { resolved } from "../sandbox/tools.ts";
 
-const secretName = /TOKEN|SECRET|KEY|PASSW|CREDENTIAL/iu;
+/** The exceptions are settings whose values occur in the source of packages. */
+const secretName = /TOKEN(?!IZER)|SECRET|KEY(?!RING_BACKEND)|PASSW|CREDENTIAL|_(?:PAT|AUTH)$/iu;
 /** A shorter value, such as a placeholder for a local model's key, occurs in packages by chance. */
 const secretCharsMin = 20;
 
@@ -24,11 +26,18 @@ export const withoutSecrets = (env: NodeJS.ProcessEnv): NodeJS.ProcessEnv =>
     ),
   );
 
-/** The values of variables that are named like secrets. Paths, as of a key file, are none. */
+/**
+ * The values of variables that are named like secrets, and the logins in any variable's addresses.
+ * The path of a key file is none.
+ */
 export const secretVariables = (env: NodeJS.ProcessEnv): readonly string[] =>
   Object.entries(env)
-    .flatMap(([name, value = ""]) => (secretName.test(name) ? [value.trim()] : []))
-    .filter((value) => value.length >= secretCharsMin && !/^(?:\/|https?:)/u.test(value));
+    .flatMap(([name, value = ""]) => [secretName.test(name) ? value.trim() : "", ...logins(value)])
+    .filter((one) => one.length >= secretCharsMin && !/^https?:/u.test(one) && !existsSync(one));
+
+/** A token can be the name or the password. */
+const logins = (text: string): readonly string[] =>
+  [...text.matchAll(/:\/\/([^\s/@]+)@/gu)].flatMap(([, login = ""]) => login.split(":"));
 
 /**
  * The tokens that actions/checkout persisted, plain and as sent. Before its version 6 they are in
