@@ -30,8 +30,8 @@ export interface Machine {
 
 type Variables = Readonly<Record<string, string>>;
 
-/** They would let a workflow file run its own code on this machine, outside the sandbox. */
-const forbidden = /^(?:PATH$|NODE_|LD_|DYLD_|GIT_|BASH_|OPENSSL_)/;
+/** Many others would let a workflow file run its own code on this machine, outside the sandbox. */
+const allowed = /^(?:QUORUM|OPENAI|GITHUB)_/;
 
 const metadata = z.object({
   inputs: z.record(z.string(), z.object({ default: z.coerce.string().default("") })).default({}),
@@ -45,7 +45,7 @@ const metadata = z.object({
 export async function runStep(step: Step, folder: string, machine: Machine) {
   const action = metadata.parse(parse(await readFile(join(folder, "action.yml"), "utf8")));
   const own = { ...machine.env, ...expandAll(step.env, { ...machine.contexts, env: machine.env }) };
-  const refused = Object.keys(own).find((name) => forbidden.test(name));
+  const refused = Object.keys(own).find((name) => !allowed.test(name));
   if (refused) throw new Error(`On the forge, a workflow cannot set ${refused}.`);
   const contexts = { ...machine.contexts, env: own };
   const inputs = expandAll(step.with, contexts);

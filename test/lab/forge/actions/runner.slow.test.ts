@@ -28,7 +28,7 @@ const post = async (path, body) => {
 const workflow = (steps = "") => `
 on: { issue_comment: { types: [created] }, schedule: [{ cron: "0 0 * * *" }] }
 permissions: { issues: write }
-env: { WHO: "\${{ github.actor }}", GITHUB_JOB: mine }
+env: { QUORUM_WHO: "\${{ github.actor }}", GITHUB_JOB: mine }
 jobs:
   probe:
     if: github.event.comment.body != 'skip'
@@ -79,7 +79,7 @@ describe("a job", () => {
     expect(event).toMatchObject({ action: "created", comment: { body: "hello" } });
     expect(env).toMatchObject({
       "INPUT_MODEL-KEY": "sk-first\nsk-second",
-      WHO: "odo",
+      QUORUM_WHO: "odo",
       GITHUB_JOB: "probe",
       GITHUB_EVENT_NAME: "issue_comment",
       GITHUB_REF: "refs/heads/main",
@@ -87,7 +87,9 @@ describe("a job", () => {
       GITHUB_WORKSPACE: cwd,
     });
     const others = Object.keys(env).filter((name) => !/^(GITHUB|RUNNER|INPUT)_/.test(name));
-    expect(others.sort().join(" ")).toBe("ACTIONS_RUNTIME_TOKEN CI HOME LANG OUT PATH TMPDIR WHO");
+    expect(others.sort().join(" ")).toBe(
+      "ACTIONS_RUNTIME_TOKEN CI HOME LANG OUT PATH QUORUM_WHO TMPDIR",
+    );
     expect(env).not.toHaveProperty("GITHUB_TOKEN");
     expect(existsSync(cwd)).toBe(false);
   });
@@ -148,11 +150,11 @@ describe("a job", () => {
     expect(existsSync(join(folder, "out.json"))).toBe(false);
   });
 
-  it("fails when the workflow sets a variable that would load code", async () => {
-    const { runner, say, states } = await setUp("", workflow().replace("WHO", "NODE_OPTIONS"));
+  it.each(["NODE_OPTIONS", "JAVA_HOME"])("fails when the workflow sets %s", async (name) => {
+    const { runner, say, states } = await setUp("", workflow().replace("QUORUM_WHO", name));
     await say("hello");
     expect(await states()).toEqual(["failure"]);
-    expect(runner.jobs[0]?.log).toEqual([expect.stringContaining("cannot set NODE_OPTIONS")]);
+    expect(runner.jobs[0]?.log).toEqual([expect.stringContaining(`cannot set ${name}`)]);
   });
 
   it("is a check run on the default branch, whose end starts three more at most", async () => {
