@@ -1,7 +1,9 @@
 // A release tag's files in an empty folder, run as a job on the forge with nothing installed.
 import { execFileSync } from "node:child_process";
+import { once } from "node:events";
 import { cpSync, existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { MessageChannel, Worker } from "node:worker_threads";
 import { expect, it, onTestFinished } from "vitest";
 import { openRunner } from "../../lab/forge/actions/runner.ts";
 import manifest from "../../package.json" with { type: "json" };
@@ -35,10 +37,25 @@ async function unpackedTag(): Promise<string> {
   return folder;
 }
 
+/** What the bundle's own parser thread says of a JavaScript text. */
+async function errorsIn(folder: string, text: string): Promise<unknown> {
+  const { port1, port2 } = new MessageChannel();
+  const worker = new Worker(join(folder, "bundle/src/syntax/thread.js"), {
+    workerData: { port: port2, flag: new SharedArrayBuffer(4) },
+    transferList: [port2],
+  });
+  port1.postMessage({ how: "parse", language: "javascript", text }, []);
+  const [answer] = await Promise.race([once(port1, "message"), once(worker, "exit")]);
+  await worker.terminate();
+  return answer.read?.errors;
+}
+
 it("takes a labelled issue to a verified pull request", async () => {
   const [folder, registry, books] = [await unpackedTag(), await privateRegistry(), scratch()];
   const licences = readFileSync(join(folder, "bundle/LICENSES.txt"), "utf8");
   expect(licences).toContain(`oxc-parser ${manifest.dependencies["oxc-parser"]} (MIT)\n\nMIT`);
+  // Only oxc's native part finds this error.
+  expect(await errorsIn(folder, "let a; let a;")).toEqual([expect.stringContaining("declared")]);
   write(books, { "book.json": book([rightCode, `(${rightCode})`]) });
   const { ".github/workflows/ci.yml": _ci, ...files } = registry.files;
   const stage = await setStage({
