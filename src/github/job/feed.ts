@@ -27,6 +27,8 @@ interface Wish {
   readonly createdAt: Instant;
   /** False reads only the comments. */
   readonly withEvents: boolean;
+  /** Leaves out the job's own command while the lists lack it, and so may lack what came before. */
+  readonly mayWait?: boolean;
 }
 
 /**
@@ -50,12 +52,16 @@ const sameMs = 10_000;
 
 export function makeFeed(parts: Parts): Feed {
   const own = outcomeOf(parts, parts.event.name, parts.event.payload);
-  return async ({ since, createdAt, withEvents }) => {
+  return async ({ since, createdAt, withEvents, mayWait }) => {
     const comments = await readComments(parts.api, since);
     const events = withEvents ? await readEvents(parts.api, since) : [];
     const mine = events.findLast((one) => isJobEvent(parts, one));
+    const isAhead =
+      own.kind === "comment" &&
+      Date.parse(own.at) >= since &&
+      !comments.some(({ id }) => id === own.commentId);
     const items = [
-      ...ownItems(own),
+      ...(isAhead && mayWait ? [] : ownItems(own)),
       ...events.flatMap((one) => eventItems(parts, one, one === mine ? own : null, events)),
       ...comments.flatMap((one) => commentItems(parts, one)),
     ];
@@ -63,7 +69,8 @@ export function makeFeed(parts: Parts): Feed {
     const wasAnswered = ({ issue, at }: Item): boolean =>
       earlier.some((one) => one.issue === issue && one.at >= at);
     const isListed = own.kind === "trigger" || (own.kind === "halt" && own.why !== "left");
-    return { items: items.filter((one) => !wasAnswered(one)), isBehind: isListed && !mine };
+    const isBehind = isAhead || (isListed && !mine);
+    return { items: items.filter((one) => !wasAnswered(one)), isBehind };
   };
 }
 

@@ -152,7 +152,7 @@ async function work(parts: JobParts, { lease }: Session, job: Job): Promise<Endi
   const poll = (): void => runs.wake({ repositoryId: parts.repository });
 
   // A stop that came between two jobs takes effect before anything else does.
-  const early = await until(() => watcher.hasRead() && requests.status() !== "applying");
+  const early = await until(() => !watcher.isBehind() && requests.status() !== "applying");
   if (early) return early;
   await job.github.followRename(runs);
   engine.resume();
@@ -166,7 +166,7 @@ async function work(parts: JobParts, { lease }: Session, job: Job): Promise<Endi
   const late = await until(() => clock.now() >= recheckAt || (isIdle() && !awaitsCi()));
   if (late) return late;
   if (awaitsCi()) poll();
-  return (await until(() => hasSwept && isIdle() && !watcher.isBehind())) ?? "idle";
+  return (await until(() => hasSwept && isIdle())) ?? "idle";
 }
 
 /** Reads the feed until the job is over. `check` throws once that has failed for good. */
@@ -180,18 +180,18 @@ function watch(parts: JobParts, { requests, isOver }: Job) {
     while (!isOver()) {
       const at = clock.now();
       const withEvents = isBehind || at >= eventsAt + times.eventsMs;
+      const mayWait = at < startedAt + times.lagMs;
       const read = await retrying(
         parts,
-        () => requests.read(withEvents),
+        () => requests.read(withEvents, mayWait),
         () => !isOver(),
       );
-      if (withEvents) [eventsAt, isBehind] = [at, read.isBehind && at < startedAt + times.lagMs];
+      if (withEvents) [eventsAt, isBehind] = [at, read.isBehind && mayWait];
       await wait(clock, at + times.tickMs - clock.now());
     }
   };
   loop().catch((error: unknown) => (failure = { error }));
   return {
-    hasRead: () => eventsAt > -Infinity,
     isBehind: () => isBehind,
     check(): void {
       if (failure) throw failure.error;

@@ -16,7 +16,7 @@ export interface Cursor extends Pick<State, "since" | "handled" | "createdAt"> {
 
 export interface Requests {
   /** Reads the feed and starts on what is new. Throws OutsideError. */
-  read(withEvents: boolean): Promise<{ readonly isBehind: boolean }>;
+  read(withEvents: boolean, mayWait?: boolean): Promise<{ readonly isBehind: boolean }>;
   /** Every command that was written before this instant has taken effect. */
   seenAt(): Instant;
   /** `applying`: some have not taken effect yet. `replying`: only their replies are left. */
@@ -70,10 +70,10 @@ export function openRequests(parts: Parts): Requests {
   const unapplied = () => [...pending.values()].filter((one) => !one.isApplied);
 
   return {
-    async read(withEvents) {
+    async read(withEvents, mayWait = false) {
       const at = context.clock.now();
       const since = Math.max(cursor.since, at - ageMsMax);
-      const wish = { since, createdAt: cursor.createdAt, withEvents };
+      const wish = { since, createdAt: cursor.createdAt, withEvents, mayWait };
       const first = await feed(wish);
       // A stop must not overtake the label that starts its run.
       const needsEvents = !withEvents && first.items.some(isNew);
