@@ -17,6 +17,7 @@ import { fold } from "./journal/fold.ts";
 import type { Log, Watcher } from "./log.ts";
 import {
   concernsParent,
+  requestChildPolls,
   requestPoll,
   dueNow,
   mark,
@@ -232,7 +233,8 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     if (run === null || unreadable !== null) return null;
     clock.notBefore(run.at);
     const loaded = load(run, version);
-    if (!adopted.delete(id)) loaded.noted.push({ kind: "resumed", at: clock.now() });
+    if (adopted.delete(id)) requestChildPolls(loaded);
+    else loaded.noted.push({ kind: "resumed", at: clock.now() });
     runs.set(id, loaded);
     return loaded;
   }

@@ -1,15 +1,25 @@
 // Tells a run that has work to do from one that only waits for people or CI.
 import type { Instant } from "../kernel.ts";
 import { actions, type Due } from "./action.ts";
+import { retriesMax } from "./retries.ts";
 import type { Run } from "./state.ts";
+import { deferralOf } from "./unit/deferral.ts";
 
 /**
- * Whether an action is a poll on a timer, which finds nothing new unless something happens on
- * GitHub first. A retry and the confirmation of passed checks are not.
+ * Whether an action is on a timer that is not worth waiting for: a poll that finds nothing new
+ * unless an event tells of it first, or a retry after the run has given up. Earlier retries and
+ * the confirmation of passed checks are worth it, and so is the merge queue, which sends no event.
  */
-export function isRoutinePoll(run: Run, { action, key, due }: Due, now: Instant): boolean {
-  if (actions[action.kind].access !== "poll" || due <= now || run.retries.has(key)) return false;
+export function isRoutine(run: Run, { action, key, due }: Due, now: Instant): boolean {
+  if (due <= now) return false;
+  const retry = run.retries.get(key);
+  if (retry) return retry.times >= retriesMax;
+  if (actions[action.kind].access !== "poll") return false;
   if (action.kind === "pollBranch") return run.branchCi?.confirmAt === undefined;
-  const phase = action.kind === "pollPull" ? run.units[action.unit]?.phase : null;
-  return phase?.kind !== "elected" || phase.status?.confirmAt === undefined;
+  const state = action.kind === "pollPull" ? run.units[action.unit] : undefined;
+  if (state?.phase.kind !== "elected") return true;
+  const deferred = deferralOf(state);
+  const ciMs = run.started.config.limits.ciMinutes * 60_000;
+  if (deferred?.queued && due < deferred.at + ciMs) return false;
+  return state.phase.status?.confirmAt === undefined;
 }

@@ -8,7 +8,7 @@ import type { Retry, Run } from "./state.ts";
 import { revised, withUnitRevised } from "./unit/plan.ts";
 import { halted } from "./unit/transitions.ts";
 
-const retriesMax = 10;
+export const retriesMax = 10;
 
 /** The key under which the loss of access to the repository is recorded as a failure. */
 export const accessKey = "access";

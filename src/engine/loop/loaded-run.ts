@@ -3,7 +3,7 @@ import type { Instant } from "../../core/kernel.ts";
 import type { Answered } from "../../core/agent/reply.ts";
 import { keyOf, actions, laneOf, type Due } from "../../core/run/action.ts";
 import type { Event } from "../../core/run/event.ts";
-import { isRoutinePoll } from "../../core/run/awaited.ts";
+import { isRoutine } from "../../core/run/awaited.ts";
 import { allDue, blockedUnits, dueIn, type Place } from "../../core/run/next.ts";
 import type { Sum } from "../../core/run/budget/spend.ts";
 import { retryAt } from "../../core/run/retries.ts";
@@ -114,12 +114,13 @@ function askedAt({ run, pollAt }: LoadedRun, { key }: Due): Instant {
   return retry ? Math.max(at, retryAt(retry, run.started.pace.quietMs)) : at;
 }
 
-/** When the run has something to do other than a poll on a timer; Infinity for never. */
+/** When the run has something to do that is not routine; Infinity for never. */
 export function workAt({ run, inFlight, noted, pollAt }: LoadedRun, now: Instant): Instant {
   if (inFlight.size > 0 || noted.length > 0) return now;
-  const times = allDue(run).map((one) =>
-    isRoutinePoll(run, one, now) ? (pollAt.get(one.key) ?? Infinity) : one.due,
-  );
+  const times = allDue(run).map((one) => {
+    if (!isRoutine(run, one, now)) return one.due;
+    return run.retries.has(one.key) ? Infinity : (pollAt.get(one.key) ?? Infinity);
+  });
   return Math.min(...times);
 }
 
@@ -148,6 +149,11 @@ export function concernsParent(event: Event, before: Run, after: Run): boolean {
   if (before.revision === after.revision) return false;
   const blocked = (run: Run) => blockedUnits(run).length;
   return event.kind === "childSeen" || blocked(before) !== blocked(after);
+}
+
+/** A child may have changed while its parent was not loaded. */
+export function requestChildPolls({ run, pollAt }: LoadedRun): void {
+  for (const { action, key } of allDue(run)) if (action.kind === "pollChild") pollAt.set(key, 0);
 }
 
 /** Makes the poll of this one child due. */

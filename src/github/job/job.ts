@@ -4,7 +4,13 @@ import type { Instant } from "../../core/kernel.ts";
 import type { Engine } from "../../engine/engine.ts";
 import type { DayStore } from "../../engine/day-store.ts";
 import { causeOf } from "../../engine/log.ts";
-import type { Journal, Model, Ports, Repository } from "../../engine/ports.ts";
+import {
+  OutsideError,
+  type Journal,
+  type Model,
+  type Ports,
+  type Repository,
+} from "../../engine/ports.ts";
 import type { Runs } from "../runs.ts";
 import { makeReplyLimit } from "../trigger/reply-limit.ts";
 import type { TriggerContext } from "../trigger/start.ts";
@@ -63,7 +69,10 @@ export interface JobParts extends SessionParts {
  */
 export type Ending = "idle" | "continued" | "cancelled" | "busy" | "replaced" | "app";
 
-/** Throws OutsideError when GitHub keeps failing; what could be saved is saved then. */
+/**
+ * Throws OutsideError when GitHub keeps failing; what could be saved is saved then. It also throws
+ * after all its work if it gave up a label or command, since no comment may have said so.
+ */
 export async function runJob(parts: JobParts): Promise<Ending> {
   const session = await retrying(parts, () => openSession(parts));
   if (!session.ok) return session.error;
@@ -84,6 +93,8 @@ export async function runJob(parts: JobParts): Promise<Ending> {
   if (lost === "moved") return "replaced";
   if (lost !== null) throw lost;
   if (ending === "continued") await retrying(parts, () => parts.dispatch());
+  const { failures } = job.requests;
+  if (failures.length > 0) throw new OutsideError(failures.join("\n"), { outcome: "none" });
   return ending;
 }
 

@@ -21,6 +21,8 @@ export interface Requests {
   seenAt(): Instant;
   /** `applying`: some have not taken effect yet. `replying`: only their replies are left. */
   status(): "applying" | "replying" | "done";
+  /** For each item that was given up, a message. No job tries it again. */
+  readonly failures: readonly string[];
 }
 
 interface Parts {
@@ -48,6 +50,7 @@ export function openRequests(parts: Parts): Requests {
   const pending = new Map<string, Pending>();
   /** By issue: resolves when its newest item has taken effect. */
   const last = new Map<number, Promise<void>>();
+  const failures: string[] = [];
   let readAt = -Infinity;
 
   const begin = (item: Item): void => {
@@ -60,7 +63,7 @@ export function openRequests(parts: Parts): Requests {
     pending.set(item.key, one);
     last.set(item.issue, applied.promise);
     void Promise.resolve(before).then(async () => {
-      if (!(await handleWithRetries(parts, item, apply))) return;
+      if (!(await handleWithRetries(parts, item, apply, failures))) return;
       cursor.handled[item.key] = item.at;
       pending.delete(item.key);
       apply();
@@ -70,6 +73,7 @@ export function openRequests(parts: Parts): Requests {
   const unapplied = () => [...pending.values()].filter((one) => !one.isApplied);
 
   return {
+    failures,
     async read(withEvents, mayWait = false) {
       const at = context.clock.now();
       const since = Math.max(cursor.since, at - ageMsMax);
@@ -104,7 +108,12 @@ function advance(cursor: Cursor, to: Instant): void {
 }
 
 /** @returns false when the job ended first, which leaves the item to the next one. */
-async function handleWithRetries(parts: Parts, item: Item, replying: () => void) {
+async function handleWithRetries(
+  parts: Parts,
+  item: Item,
+  replying: () => void,
+  failures: string[],
+) {
   const { context, cursor, log } = parts;
   const { key, issue } = item;
   const handle = async (): Promise<string | null> => {
@@ -119,6 +128,10 @@ async function handleWithRetries(parts: Parts, item: Item, replying: () => void)
   } catch (error) {
     if (parts.isOver()) return false;
     log.error({ key, issue, because: causeOf(error) }, "event failed permanently");
+    failures.push(
+      `A label or command on #${issue} failed, and is not retried. ${causeOf(error)} ` +
+        "If no run has started, comment `/quorum run`.",
+    );
     return true;
   }
 }

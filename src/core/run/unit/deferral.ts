@@ -11,8 +11,8 @@ export function deferralChanged(run: Run, event: DeferralEvent): Run {
   return withUnitRevised(run, event.unit, (state) => {
     const { deferred: _earlier, ...rest } = state;
     if (event.kind === "mergeResumed" || state.phase.kind === "merged") return rest;
-    const { head, queued, because } = event;
-    return { ...rest, deferred: { head, queued, because } };
+    const { at, head, queued, because } = event;
+    return { ...rest, deferred: { at, head, queued, because } };
   });
 }
 

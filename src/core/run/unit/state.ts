@@ -43,7 +43,7 @@ export interface UnitState {
   readonly describedAttempt: number;
   readonly gatePosted: string | null;
   /** GitHub deferred the merge of this head. It outlasts the attempt, as the merge queue does. */
-  readonly deferred?: Deferral & { readonly head: Sha };
+  readonly deferred?: Deferral & { readonly head: Sha; readonly at: Instant };
   /** What its samples took since it began, or since a person asked for another try. */
   readonly spend: Sum;
   /** It had a new brief once; the next time a person is asked. */
