@@ -3,12 +3,13 @@ import type { Instant } from "../kernel.ts";
 import { actions, type Due } from "./action.ts";
 import { retriesMax } from "./retries.ts";
 import type { Run } from "./state.ts";
-import { deferralOf } from "./unit/deferral.ts";
+import { deferralOf, recheckAt } from "./unit/deferral.ts";
 
 /**
  * Whether an action is on a timer that is not worth waiting for: a poll that finds nothing new
  * unless an event tells of it first, or a retry after the run has given up. Earlier retries and
- * the confirmation of passed checks are worth it, and so is the merge queue, which sends no event.
+ * confirmations of checks or of a refused merge are worth it, and so is the merge queue, which
+ * sends no event.
  */
 export function isRoutine(run: Run, { action, key, due }: Due, now: Instant): boolean {
   if (due <= now) return false;
@@ -21,5 +22,5 @@ export function isRoutine(run: Run, { action, key, due }: Due, now: Instant): bo
   const deferred = deferralOf(state);
   const ciMs = run.started.config.limits.ciMinutes * 60_000;
   if (deferred?.queued && due < deferred.at + ciMs) return false;
-  return state.phase.status?.confirmAt === undefined;
+  return state.phase.status?.confirmAt === undefined && recheckAt(run, state) === Infinity;
 }

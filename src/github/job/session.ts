@@ -4,6 +4,7 @@ import { issueOf } from "../../core/run/names.ts";
 import { dayOf, memoryDays, type DayStore } from "../../engine/day-store.ts";
 import type { Log } from "../../engine/log.ts";
 import type { Clock, Journal } from "../../engine/ports.ts";
+import { redact } from "../../engine/secrets.ts";
 import type { JournalRef } from "../journal/ref.ts";
 import { openRunFiles } from "../journal/run-files.ts";
 import { readStored, type Stored } from "../journal/state.ts";
@@ -90,7 +91,7 @@ async function take(parts: SessionParts, { snapshot, state }: Stored): Promise<S
       repository,
       identities,
       ...cursor,
-      unsent: [...cursor.unsent],
+      unsent: [...cursor.unsent].map(([id, words]) => [id, redact(words)]),
       days: Object.fromEntries(days),
     }),
   });

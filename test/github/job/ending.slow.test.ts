@@ -40,10 +40,11 @@ it("fails, with the cause, when it could not handle a label", async () => {
   expect(await s.job(schedule)).toBe("idle");
 });
 
-async function queued(): Promise<{ s: JobStage; issue: number }> {
+/** A run whose only unit has passed CI, and that the next job merges into main. */
+async function passed(mergeQueue: boolean): Promise<{ s: JobStage; issue: number }> {
   const s = await jobStage({
     plan: planOf(unit("u1")),
-    policy: { rulesets: [{ branches: ["main"], mergeQueue: true }] },
+    policy: { rulesets: mergeQueue ? [{ branches: ["main"], mergeQueue }] : [] },
     files: { ".github/quorum.yml": `${settings}merge: {into: base}\nlimits: {ciMinutes: 5}\n` },
   });
   const issue = await s.labelled();
@@ -54,8 +55,28 @@ async function queued(): Promise<{ s: JobStage; issue: number }> {
   return { s, issue };
 }
 
+it("merges a unit whose mergeability GitHub was still working out", async () => {
+  const { s, issue } = await passed(false);
+  const unknown = { closed: false, isInMergeQueue: false, mergeStateStatus: "UNKNOWN" };
+  let knownAt: number | undefined;
+  const ending = await s.job(s.last(), {
+    wrap: (send) => async (url, init) => {
+      const isMerge = init?.method === "PUT";
+      if (isMerge) knownAt ??= s.clock.now() + 20_000;
+      if (s.clock.now() >= (knownAt ?? 0)) return await send(url, init);
+      if (isMerge) return Response.json({ message: "Not mergeable" }, { status: 405 });
+      return typeof init?.body === "string" && init.body.includes("mergeStateStatus")
+        ? Response.json({ data: { repository: { pullRequest: unknown } } })
+        : await send(url, init);
+    },
+  });
+  expect(ending).toBe("idle");
+  expect(s.events.map(({ kind }) => kind)).toContain("mergeDeferred");
+  expect((await s.status(issue))?.body).toContain("done ·");
+});
+
 it("stays for the merge queue, whose merge starts no job", async () => {
-  const { s, issue } = await queued();
+  const { s, issue } = await passed(true);
   const job = s.start(s.last());
   await s.within(minute, () => s.events.some(({ kind }) => kind === "mergeDeferred"));
   await s.pass(minute);
@@ -65,7 +86,7 @@ it("stays for the merge queue, whose merge starts no job", async () => {
 });
 
 it("leaves a merge queue that takes longer than `limits.ciMinutes` to a later job", async () => {
-  const { s } = await queued();
+  const { s } = await passed(true);
   expect(await s.start(s.last()).ended(6 * minute)).toBe("idle");
   expect(await s.admin.mergeGroup(name, 2)).not.toBeNull();
 });

@@ -1,5 +1,6 @@
 // Merges that GitHub did not do at once: they wait for the branch's rules or in its merge queue.
 import { gate } from "../../gate/gate.ts";
+import type { Instant } from "../../kernel.ts";
 import { isOwnBranch } from "../names.ts";
 import type { Run } from "../state.ts";
 import type { DeferralEvent } from "./merge-event.ts";
@@ -21,6 +22,17 @@ export function deferralOf({ phase, deferred }: UnitState) {
   return deferred && phase.kind === "elected" && phase.push?.head === deferred.head
     ? deferred
     : null;
+}
+
+/**
+ * When a deferred merge is polled once more; Infinity after that poll. GitHub may only be working
+ * out whether it can merge, and sends no event when it has.
+ */
+export function recheckAt({ started }: Run, state: UnitState): Instant {
+  const deferred = deferralOf(state);
+  if (!deferred || state.phase.kind !== "elected") return Infinity;
+  const at = deferred.at + Math.ceil(started.pace.lookMs / 4);
+  return (state.phase.status?.at ?? 0) < at ? at : Infinity;
 }
 
 /** The queue would merge what the gate no longer allows, or what a person has stopped. */

@@ -7,7 +7,7 @@ import { childActions } from "../children/parent.ts";
 import type { ElectionRef } from "../event.ts";
 import { nextPollAt } from "../poll-times.ts";
 import type { Run } from "../state.ts";
-import { deferralOf, mustDequeue } from "./deferral.ts";
+import { deferralOf, mustDequeue, recheckAt } from "./deferral.ts";
 import { isUnprepared, mayPrepare } from "./packages.ts";
 import { unitContext, usesSandbox } from "./plan.ts";
 import type { ElectedPhase, UnitState } from "./state.ts";
@@ -116,6 +116,7 @@ function electedActions(
     // The gate's check comes first, because a rule may require it.
     return list.length > 0 ? list : [[{ kind: "merge", unit: i, pass: verdict.pass }, 0]];
   }
-  const from = phase.status ? nextPollAt(run, phase.status, push.at) : 0;
+  const usual = phase.status ? nextPollAt(run, phase.status, push.at) : 0;
+  const from = Math.min(usual, recheckAt(run, state));
   return [...list, [{ kind: "pollPull", unit: i, head: push.head }, from]];
 }
