@@ -4,6 +4,7 @@ import type { Instant, Sha } from "../../core/kernel.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
 import { causeOf } from "../../engine/log.ts";
 import { OutsideError } from "../../engine/ports.ts";
+import { Denied } from "../api/denials.ts";
 import { journalRef, readRefs } from "../journal/ref.ts";
 import { gitUrl } from "../repository/git-fetch.ts";
 import { boundedRef, mebibyte } from "./bounded.ts";
@@ -13,6 +14,8 @@ import { commitUsesAction, treeUsesAction } from "./workflow.ts";
 
 export type Standing =
   | { readonly kind: "free" }
+  /** GitHub refuses the App everything in this repository. */
+  | { readonly kind: "denied"; readonly because: string }
   | { readonly kind: "waiting"; readonly until: Instant }
   | { readonly kind: "refused"; readonly because: string };
 
@@ -42,11 +45,13 @@ export async function look(steps: Looking, need: Need): Promise<Standing> {
   const record = readRecord(home.store, repository);
   const refs = await readBoth(steps).catch(async (error: unknown) => {
     if (!(error instanceof OutsideError) || record?.step === "claiming") throw error;
+    if (error instanceof Denied) return error;
     if (!known.settled && (await isExpected(steps, need))) throw error;
     log.debug({ repository, because: causeOf(error) }, "the Action's journal was not looked for");
     return null;
   });
   if (refs === null) return free;
+  if (refs instanceof Denied) return { kind: "denied", because: refs.message };
   const [journal = null, head = null] = refs;
   const isWanted = () => hasWorkflow(steps, head, need);
   if (journal === null && record?.step === "claiming") {

@@ -92,7 +92,14 @@ export function makeTakeovers(parts: TakeoverParts): Takeovers {
     async sweep({ defaultBranch, installation, id, owner, name }) {
       const hasRuns = runs.live().some((run) => run.repository.id === id);
       const place = { repository: { installation, id, owner, name }, defaultBranch };
-      return (await attempt(place, hasRuns ? "workflows" : "journal"))?.kind === "free";
+      const standing = await attempt(place, hasRuns ? "workflows" : "journal");
+      if (standing?.kind === "denied") {
+        parts.log.warn(
+          { what: `repository ${id}`, because: standing.because },
+          "sweep interrupted",
+        );
+      }
+      return standing?.kind === "free";
     },
     seen(repository, key, at) {
       const record = readRecord(home.store, repository);
