@@ -2,6 +2,7 @@
 import type { Instant, Result, Sha } from "../core/kernel.ts";
 import type { Change, Tree } from "../core/tree.ts";
 import type { Draw, Prompt, Sample } from "../core/agent/prompt.ts";
+import type { Answered } from "../core/agent/reply.ts";
 import type { Pass } from "../core/gate/gate.ts";
 import { noRules, type BranchRules, type Deferral } from "../core/gate/rules.ts";
 import type { Checks, Upcoming } from "../core/gate/checks.ts";
@@ -195,6 +196,9 @@ export interface Repository {
   openIssue(draft: IssueDraft): Promise<number>;
 }
 
+/** Replies of unfinished samples: by the run and the action's key, then by the prompt's digest. */
+export type Replies = Map<string, Map<string, Answered>>;
+
 export interface Ports {
   readonly clock: Clock;
   readonly journal: Journal;
@@ -204,6 +208,8 @@ export interface Ports {
   repository(ref: RepositoryRef): Repository;
   /** What repositories spend on each day; absent: counted until the process ends. */
   readonly days?: DayStore;
+  /** For an owner that saves them; absent: kept while their run is loaded. */
+  readonly replies?: Replies;
 }
 
 /**

@@ -17,7 +17,7 @@ import { OutsideError } from "../ports.ts";
 
 /**
  * Draws one sample. Throws Aborted where the run or the process stopped, and OutsideError when the
- * model said nothing, lasting when the run's money is used up. Replies are kept in memory until the
+ * model said nothing, lasting when the run's money is used up. Replies are kept until the
  * sample is done, so that a retry continues where the conversation was.
  */
 export async function sample(
@@ -32,8 +32,9 @@ export async function sample(
   const place = { run, tree, ...base, sandbox: usesSandbox(run) ? sandbox : null };
   const key = keyOf(action);
   const drawn = drawFor(run, action, agents.models);
-  const replies = loaded.replies.get(key) ?? new Map<string, Answered>();
-  loaded.replies.set(key, replies);
+  const [unfinished, id] = [ports.replies ?? loaded.replies, `${run.started.run} ${key}`];
+  const replies = unfinished.get(id) ?? new Map<string, Answered>();
+  unfinished.set(id, replies);
   const answer = await agents.sample(action, place, async (prompt) => {
     signal.throwIfAborted();
     const asked = digest(JSON.stringify([drawn.model, messagesOf(prompt)]));
@@ -56,7 +57,7 @@ export async function sample(
     replies.set(asked, reply);
     return reply;
   });
-  loaded.replies.delete(key);
+  unfinished.delete(id);
   const sample = { role: task.role, round: task.round, n: task.n, model: drawn.model, answer };
   return [{ kind: "answered", at: ports.clock.now(), unit, attempt, sample }];
 }

@@ -13,7 +13,7 @@ interface Recovery {
 
 /** How long the journal is left alone after it failed. */
 const pauseMs = 5000;
-const remedy = "check the disk; the runs resume automatically from the journal";
+const remedy = "check where it is stored; the runs resume automatically from the journal";
 
 /**
  * @param unloadAll forgets all runs.

@@ -1,6 +1,5 @@
 // A run that this process has loaded: its state and its actions in progress.
 import type { Instant } from "../../core/kernel.ts";
-import type { Answered } from "../../core/agent/reply.ts";
 import { keyOf, actions, laneOf, type Due } from "../../core/run/action.ts";
 import type { Event } from "../../core/run/event.ts";
 import { isRoutine } from "../../core/run/awaited.ts";
@@ -9,7 +8,7 @@ import type { Sum } from "../../core/run/budget/spend.ts";
 import { retryAt } from "../../core/run/retries.ts";
 import type { Run } from "../../core/run/state.ts";
 import { Headroom, plus } from "../budget/headroom.ts";
-import type { Version } from "../ports.ts";
+import type { Replies, Version } from "../ports.ts";
 
 export interface LoadedRun {
   run: Run;
@@ -18,8 +17,7 @@ export interface LoadedRun {
   readonly inFlight: Set<string>;
   /** Aborts the model calls and sandbox jobs of the actions in progress. */
   work: AbortController;
-  /** Replies of unfinished samples: by the key of the action, then by the digest of the prompt. */
-  readonly replies: Map<string, Map<string, Answered>>;
+  readonly replies: Replies;
   /** The models whose output limit was raised, by index. */
   readonly raisedLimits: Set<number>;
   /** What samples may take that are in flight or not yet folded. */

@@ -35,7 +35,7 @@ export interface Connection extends Pick<
   sweep(runs: Runs): Promise<void>;
 }
 
-interface EnginePorts extends Pick<Ports, "repository"> {
+interface EnginePorts extends Pick<Ports, "repository" | "replies"> {
   readonly journal: Journal;
   readonly days: DayStore;
   /** The same model, whose calls wait until the job may spend. */
@@ -81,6 +81,8 @@ export async function runJob(parts: JobParts): Promise<Ending> {
   let ending: Ending;
   try {
     ending = await work(parts, session.value, job);
+    // What is left belongs to samples that nobody waits for.
+    if (ending === "idle") session.value.replies.clear();
   } finally {
     job.end();
     // A cancelled job has 7.5 s, and the engine may use 5 of them. `lost` reports failures.
@@ -100,7 +102,7 @@ export async function runJob(parts: JobParts): Promise<Ending> {
 
 function assemble(parts: JobParts, session: Session) {
   const { clock, log, labels, times } = parts;
-  const { journal, days, cursor, lease, load } = session;
+  const { cursor, lease, load, identities: _, ...stores } = session;
   const github = parts.connect(session);
   let isOver = false;
   const maySpend = async (): Promise<boolean> => {
@@ -118,7 +120,7 @@ function assemble(parts: JobParts, session: Session) {
       }
     },
   });
-  const opened = parts.open({ journal, days, guarded, repository: () => github.repository });
+  const opened = parts.open({ ...stores, guarded, repository: () => github.repository });
   opened.engine.adopt();
   const replies: Repository = {
     ...github.repository,

@@ -6,6 +6,19 @@ import { journalRef, startOver, type JournalRef } from "./ref.ts";
 
 const statePath = "state.json";
 
+const usage = z.object({ inputTokens: z.number(), outputTokens: z.number(), microUsd: z.number() });
+
+const reply = z.discriminatedUnion("kind", [
+  z.object({
+    kind: z.literal("answered"),
+    text: z.string(),
+    finish: z.enum(["stop", "length", "filter"]),
+    thinkingCutAt: z.number().exactOptional(),
+    usage,
+  }),
+  z.object({ kind: z.literal("refused"), text: z.string(), usage }),
+]);
+
 /** Fields are stored, so they are never renamed. Times are milliseconds since 1970. */
 const schema = z.object({
   format: z.literal(1),
@@ -24,6 +37,8 @@ const schema = z.object({
   handled: z.record(z.string(), z.number()),
   /** Replies that may not be written yet, by the id of the command's comment. */
   unsent: z.array(z.tuple([z.number(), z.string()])),
+  /** What models have replied in samples that are not done. */
+  replies: z.record(z.string(), z.record(z.string(), reply)).optional(),
   /** The daily spending ledger. */
   days: z.record(z.string(), z.number()),
 });

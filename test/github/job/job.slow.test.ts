@@ -105,6 +105,24 @@ it("saves every answer when it is cancelled, within the runner's 7.5 s", async (
   await finish(s, issue);
 });
 
+it("does not buy a reply again whose sample was not done when the job died", async () => {
+  const s = await jobStage();
+  const issue = await s.labelled();
+  const first = s.start(s.last(), { tryMs: 60 * minute });
+  await s.within(minute, () => s.calls.length > 0);
+  await s.pass(21_000);
+  first.freeze();
+  expect(savedAnswers(s)).toEqual([]);
+
+  expect(await s.job(schedule)).toBe("idle");
+  expect((await s.status(issue))?.body).toContain("/quorum approve");
+  expect(s.git("show", "refs/quorum/journal:state.json")).toContain('"replies":{}');
+  const calls = s.calls.splice(0).length;
+  await s.labelled();
+  await s.job();
+  expect(calls).toBe(s.calls.length);
+});
+
 it("starts its successor when its time is up, and only then", async () => {
   const s = await jobStage();
   const dispatches = () => s.admin.requests().filter(({ path }) => path.endsWith("/dispatches"));

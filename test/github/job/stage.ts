@@ -3,6 +3,7 @@ import { execFileSync } from "node:child_process";
 import { expect, onTestFinished } from "vitest";
 import { simulatedAgents } from "../../../lab/simulate/agents.ts";
 import type { Event } from "../../../src/core/run/event.ts";
+import type { Agents } from "../../../src/engine/agent/agents.ts";
 import type { Model } from "../../../src/engine/ports.ts";
 import { defaultPacing } from "../../../src/github/api/rate-limit.ts";
 import { connectJob, type JobSettings } from "../../../src/github/job/connect.ts";
@@ -34,6 +35,8 @@ interface JobOptions {
   readonly app?: JobSettings["app"];
   /** How long each model call takes; a second by default. */
   readonly callMs?: number;
+  /** How long an agent is busy with a reply before its sample is done. */
+  readonly tryMs?: number;
   readonly wrap?: (fetcher: typeof fetch) => typeof fetch;
 }
 
@@ -95,7 +98,15 @@ export async function jobStage(scene: Scene = {}) {
         return await send(() => fetcher(url, init));
       };
       const github = await retrying({ clock, log }, () => connect(event, sending, options.app));
-      const agents = simulatedAgents({ plan: twoUnits, ...scene });
+      const quick = simulatedAgents({ plan: twoUnits, ...scene });
+      const agents: Agents = {
+        ...quick,
+        async sample(...all) {
+          const answer = await quick.sample(...all);
+          if (options.tryMs) await wait(clock, options.tryMs);
+          return answer;
+        },
+      };
       const frame = { agents, log, pace: githubPace, models: agents.models, seed: "seed" };
       return await runJob({
         ...github.parts,
