@@ -1,6 +1,7 @@
 // The history that a new run starts from: ended runs only, each read once.
 import { describe, expect, it } from "vitest";
 import { noPast } from "../../../src/core/run/history/past.ts";
+import { runId } from "../../../src/core/run/names.ts";
 import { openHistory } from "../../../src/engine/journal/history.ts";
 import { payingForCode } from "../paying.ts";
 import { stage } from "../stage.ts";
@@ -26,5 +27,20 @@ describe("the history", () => {
     expect(history()).toMatchObject([{ unitCost: { microUsd: 14 } }]);
     expect(history()[0]?.models).toEqual([{ name: "big", right: 4, wrong: 0 }]);
     expect(read).toBe(1);
+  });
+
+  it("leaves out imported runs, however many are newer", async () => {
+    const one = stage({ agents: payingForCode, terms: { models, strata: 4 } });
+    await one.play();
+    const [events = []] = one.journal.all().map((id) => [...one.journal.read(id)].flat());
+    for (let issue = 100; issue < 301; issue += 1) {
+      const run = runId({ installation: 1, id: 9, owner: "o", name: "n" }, issue, "abcd");
+      const copy = events.map((event) =>
+        event.kind === "started" ? { ...event, run, imported: true as const } : event,
+      );
+      one.journal.append(run, 0, copy);
+      one.journal.end(run);
+    }
+    expect(openHistory(one.journal)()).toHaveLength(1);
   });
 });

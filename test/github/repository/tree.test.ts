@@ -211,7 +211,7 @@ it("the README and the docs state the limits of the code", () => {
     size: bytesMax % 2 ** 30 === 0 ? `${bytesMax / 2 ** 30} GiB` : `${bytesMax / 2 ** 20} MiB`,
   }));
   expect(readFileSync("README.md", "utf8").replaceAll(/\s+/g, " ")).toContain(
-    `${app?.files} files and ${local?.size} (${app?.size} in the App)`,
+    `${app?.files} files and ${local?.size} (${app?.size} on GitHub)`,
   );
   expect(readFileSync("docs/files.md", "utf8")).toContain(
     `| Files | ${local?.files} | ${app?.files} |\n| Total size | ${local?.size} | ${app?.size} |\n\n`,

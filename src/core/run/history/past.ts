@@ -23,10 +23,17 @@ export const noPast: Past = [];
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
-/** The statistics of one run. @param chunks its events in order. */
+/**
+ * The statistics of one run. An imported one has none: a repository could forge it to change the
+ * votes of all others.
+ * @param chunks its events in order.
+ */
 export function pastOf(chunks: Iterable<readonly Event[]>): Past {
   let run: Run | null = null;
-  for (const events of chunks) for (const event of events) run = evolve(run, event);
+  for (const events of chunks) {
+    if (events[0]?.kind === "started" && events[0].imported) return noPast;
+    for (const event of events) run = evolve(run, event);
+  }
   return run === null ? noPast : [{ models: votesOf(run), unitCost: unitCostOf(run) }];
 }
 
