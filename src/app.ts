@@ -11,7 +11,7 @@ import { readRegistration } from "./github/api/credentials.ts";
 import { githubEdge, type GithubEdge } from "./github/edge.ts";
 import { pausedInbox, pausedJournal } from "./github/paused.ts";
 import { readSettings, type GithubSettings } from "./github/settings.ts";
-import { tryOut } from "./github/takeover/try-out.ts";
+import { tryOutIn } from "./github/takeover/try-out.ts";
 import { githubPace, openRuns } from "./runs.ts";
 import { openLog } from "./log.ts";
 import { makeFolder } from "./make-folder.ts";
@@ -164,6 +164,7 @@ async function build(
   const frame = { ports, agents, log, pace: githubPace, models: names, seed: null };
   const { pushUnverified } = own;
   const { engine, runs } = openRuns({ ...frame, pushUnverified });
+  const tryOut = tryOutIn(ports.sandbox);
   const home = { store, journal, days, engine, pushUnverified, pace: githubPace, tryOut };
   const waiting = pausedInbox(inbox, github.paused);
   const edge = githubEdge(github, runs, waiting, machineClock, log, home);

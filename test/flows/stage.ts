@@ -27,7 +27,7 @@ import { defaultPacing } from "../../src/github/api/rate-limit.ts";
 import { githubEdge, type GithubEdge } from "../../src/github/edge.ts";
 import { webhookPath } from "../../src/github/ingress.ts";
 import { events, permissions } from "../../src/github/manifest.ts";
-import { tryOut } from "../../src/github/takeover/try-out.ts";
+import { tryOutIn } from "../../src/github/takeover/try-out.ts";
 import { defaultLabels } from "../../src/github/webhook/outcome.ts";
 import { githubPace, openRuns } from "../../src/runs.ts";
 import { simulatedAgents } from "../../lab/simulate/agents.ts";
@@ -243,7 +243,15 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
     inbox,
     clock,
     log,
-    { store, journal, days: memoryDays(), engine, pushUnverified: true, pace: githubPace, tryOut },
+    {
+      store,
+      journal,
+      days: memoryDays(),
+      engine,
+      pushUnverified: true,
+      pace: githubPace,
+      tryOut: tryOutIn(ports.sandbox),
+    },
   );
   receiver.made.edge = edge;
   edge.start();

@@ -1,4 +1,4 @@
-// The process of try-out.ts: reads one run a line, and writes what is wrong with it, or nothing.
+// The program of try-out.ts: reads one run a line, and writes what is wrong with it, or nothing.
 import { readFileSync, writeSync } from "node:fs";
 import { flat } from "../../core/report/markdown.ts";
 import { status } from "../../core/report/status.ts";

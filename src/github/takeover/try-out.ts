@@ -1,43 +1,72 @@
-// Folds untrusted runs in a process of their own first. A forged number can make a fold hang or
-// take all memory, which no `catch` in the App could contain.
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { text } from "node:stream/consumers";
+// Folds untrusted runs in the sandbox first. A forged number can make a fold hang or take all
+// memory, which neither a `catch` nor a worker thread in the App could contain.
+import { glob, readFile } from "node:fs/promises";
+import { findPackageJSON } from "node:module";
+import { dirname, extname, join } from "node:path";
+import { parsePath, type Entry, type Path, type Tree } from "../../core/tree.ts";
+import type { Sandbox } from "../../core/verify/sandboxing.ts";
+import { OutsideError } from "../../engine/ports.ts";
 import { packageFile } from "../../package.ts";
 import type { Events } from "./vet.ts";
 
-/** @returns for each run why it cannot be folded, or null. Rejects if no process can be started. */
+/** @returns for each run why it cannot be folded, or null. Throws OutsideError. */
 export type TryOut = (runs: readonly Events[]) => Promise<readonly (string | null)[]>;
 
 const heapMebibytes = 512;
 const limitMs = 30_000;
-const processesMax = 3;
+const jobsMax = 3;
 const exhausted = `reading it takes more than ${heapMebibytes} MiB or ${limitMs / 1000} s`;
+const tooMany = `${jobsMax} other runs of its journal took too much memory or time`;
 
-export const tryOut: TryOut = async (runs) => {
-  const verdicts: (string | null)[] = [];
-  for (let n = 0; n < processesMax && verdicts.length < runs.length; n += 1) {
-    verdicts.push(...(await inProcess(runs.slice(verdicts.length))));
-    if (verdicts.length < runs.length) verdicts.push(exhausted);
-  }
-  return runs.map((_, i) => (i < verdicts.length ? (verdicts[i] ?? null) : tooMany));
-};
+export const tryOutIn =
+  (sandbox: Sandbox | null): TryOut =>
+  async (runs) => {
+    if (sandbox === null) return runs.map(() => "the App has no sandbox in which to check it");
+    const verdicts: (string | null)[] = [];
+    for (let n = 0; n < jobsMax && verdicts.length < runs.length; n += 1) {
+      verdicts.push(...(await inOneJob(sandbox, runs.slice(verdicts.length))));
+      if (verdicts.length < runs.length) verdicts.push(exhausted);
+    }
+    return runs.map((_, i) => (i < verdicts.length ? (verdicts[i] ?? null) : tooMany));
+  };
 
-const tooMany = `${processesMax} other runs of its journal took too much memory or time`;
-
-/** The verdicts on the runs before the one that ended the process. */
-async function inProcess(runs: readonly Events[]): Promise<(string | null)[]> {
-  const program = packageFile("src/github/takeover/try-out-program.ts");
-  const child = spawn(process.execPath, [`--max-old-space-size=${heapMebibytes}`, program], {
-    env: {},
-    stdio: ["pipe", "pipe", "ignore"],
-    timeout: limitMs,
-    killSignal: "SIGKILL",
+/** The verdicts on the runs before the one that ended the job. */
+async function inOneJob(sandbox: Sandbox, runs: readonly Events[]): Promise<(string | null)[]> {
+  const tree = await treeWith(runs.map((run) => JSON.stringify(run)).join("\n"));
+  const node = `node --max-old-space-size=${heapMebibytes}`;
+  const command = `exec ${node} src/github/takeover/try-out-program${extension} <runs 2>/dev/null`;
+  const outcome = await sandbox.run({ tree, command, limitMs });
+  const [ready, ...lines] = "output" in outcome ? outcome.output.split("\n").slice(0, -1) : [];
+  if (ready === "ready") return lines.map((line) => line || null);
+  const because = "because" in outcome ? outcome.because : "Its program did not start.";
+  throw new OutsideError(`The sandbox could not check the journal. ${because}`, {
+    outcome: "none",
   });
-  // A process that ends early leaves its input unread.
-  child.stdin.on("error", () => undefined).end(runs.map((run) => JSON.stringify(run)).join("\n"));
-  const [output] = await Promise.all([text(child.stdout), once(child, "close")]);
-  const [ready, ...lines] = output.split("\n").slice(0, -1);
-  if (ready === undefined) throw new Error(`${program} did not start`);
-  return lines.map((line) => line || null);
+}
+
+const program = packageFile("src/github/takeover/try-out-program.ts");
+const extension = extname(program);
+/** All that core may import. */
+const packages = ["zod", "yaml", "smol-toml", "@noble/hashes"];
+
+/** The runs, and as much of Quorum as folds them. */
+async function treeWith(runs: string): Promise<Tree> {
+  const tree = new Map<Path, Entry>();
+  const put = (name: string, content: Entry["content"]): void => {
+    const path = parsePath(name);
+    if (path) tree.set(path, { mode: "100644", content });
+  };
+  const copy = async (cwd: string, pattern: string, to: string): Promise<void> => {
+    for await (const file of glob(pattern, { cwd })) {
+      put(join(to, file), await readFile(join(cwd, file)));
+    }
+  };
+  put("runs", runs);
+  put("package.json", '{"type":"module"}');
+  await copy(join(program, "../../.."), `{core,engine,github/takeover}/**/*${extension}`, "src");
+  for (const name of packages) {
+    const folder = dirname(findPackageJSON(name, import.meta.url) ?? "");
+    await copy(folder, "**/*.{js,json}", `node_modules/${name}`);
+  }
+  return tree;
 }

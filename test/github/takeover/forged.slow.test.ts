@@ -1,5 +1,6 @@
 // Journals that somebody with write access has edited before the App takes them over.
 import { expect, it } from "vitest";
+import { isolates } from "../../sandbox/opened.ts";
 import { sha } from "../../../src/core/kernel.ts";
 import { dayOf } from "../../../src/engine/day-store.ts";
 import { openHistory } from "../../../src/engine/journal/history.ts";
@@ -32,7 +33,7 @@ async function forge(s: JobStage, files: Record<string, string>, more: Partial<S
   expect((await pushing).ok).toBe(true);
 }
 
-it("leaves each forged run out, says why, and continues the others", async () => {
+it.runIf(isolates)("leaves each forged run out, says why, and continues the others", async () => {
   const { s, issue, path, text } = await waiting();
   const [line = ""] = text.split("\n");
   const started: Record<string, unknown> = JSON.parse(line);

@@ -11,7 +11,8 @@ import { OutsideError, type Clock, type Ports } from "../../../src/engine/ports.
 import { defaultPacing } from "../../../src/github/api/rate-limit.ts";
 import { githubEdge, type GithubEdge } from "../../../src/github/edge.ts";
 import { events as subscribed, permissions } from "../../../src/github/manifest.ts";
-import { tryOut } from "../../../src/github/takeover/try-out.ts";
+import { tryOutIn } from "../../../src/github/takeover/try-out.ts";
+import { isolates, opened } from "../../sandbox/opened.ts";
 import { defaultLabels } from "../../../src/github/webhook/outcome.ts";
 import { githubPace, openRuns } from "../../../src/runs.ts";
 import { openDisk } from "../../../src/sqlite/disk.ts";
@@ -41,6 +42,8 @@ const unsynced = () => openDisk(":memory:");
 
 /** Installs the App. Its data outlasts its processes, of which `start` begins one. */
 export async function installApp(s: JobStage, options: Options = {}) {
+  const sandbox = options.triesOut && isolates ? await opened() : null;
+  onTestFinished(() => sandbox?.end());
   const receiver = await openServer();
   const hook = { webhookUrl: receiver.url, webhookSecret: secret, public: true };
   const draft = { slug: "quorum", permissions, events: subscribed, keys, ...hook };
@@ -140,7 +143,7 @@ export async function installApp(s: JobStage, options: Options = {}) {
         pushUnverified,
         pace: githubPace,
         async tryOut(all) {
-          const verdicts = options.triesOut ? tryOut(all) : Promise.resolve([]);
+          const verdicts = sandbox ? tryOutIn(sandbox)(all) : Promise.resolve([]);
           await s.send(() => verdicts.then(() => new Response()));
           return await verdicts;
         },
