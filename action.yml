@@ -13,8 +13,8 @@ inputs:
   base-url:
     description: Address of a server that implements OpenAI's chat completions, with its version path.
     required: false
-  github-token:
-    description: The workflow's token. It saves the journal, and without an App does all other work.
+  workflow-token:
+    description: Leave this unset. To act as another account than the workflow, use app-id and private-key.
     required: false
     default: ${{ github.token }}
   app-id:

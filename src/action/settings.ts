@@ -35,11 +35,16 @@ export function readAction(env: Environment): Result<ActionSettings, readonly st
   const [owner, name] = env["GITHUB_REPOSITORY"]?.split("/") ?? [];
   const event = readEvent(env);
   if (!owner || !name || !event) return no([notInWorkflow]);
-  const [token, minutes] = [input(env, "github-token"), input(env, "minutes") || "330"];
+  const [token, minutes] = [input(env, "workflow-token"), input(env, "minutes") || "330"];
   registerSecrets([token]);
   const [common, app] = [readCommonSettings(env), readApp(env)];
   const mistakes = [common, app].flatMap((read) => (read.ok ? [] : read.error));
-  if (token === "") mistakes.push("The input `github-token` is empty. Remove it from `with:`.");
+  // Quorum finds its comments by the workflow's login, so with a person's it would repeat them.
+  if (token === "" || /^(?:gh[pou]|github_pat)_/.test(token)) {
+    mistakes.push(
+      "The input `workflow-token` is not the workflow's token. Remove it from `with:`.",
+    );
+  }
   if (!/^\d+$/.test(minutes) || Number(minutes) < 5 || Number(minutes) > minutesMax) {
     mistakes.push(`The input \`minutes\` must be a whole number from 5 to ${minutesMax}.`);
   }

@@ -8,7 +8,7 @@ const secretVariables = [
   "WEBHOOK_SECRET_PREVIOUS",
   "OPENAI_API_KEY",
   "INPUT_MODEL-KEY",
-  "INPUT_GITHUB-TOKEN",
+  "INPUT_WORKFLOW-TOKEN",
   "INPUT_PRIVATE-KEY",
 ] as const;
 

@@ -49,7 +49,7 @@ function layOut(root: string, files: Readonly<Record<string, string>> | null) {
     RUNNER_TEMP: temp,
     RUNNER_TOOL_CACHE: tools,
     ACTIONS_RUNTIME_TOKEN: canary("runtime"),
-    "INPUT_GITHUB-TOKEN": canary("token"),
+    "INPUT_WORKFLOW-TOKEN": canary("token"),
     NODE_AUTH_TOKEN: canary("registry"),
   };
   return { root, home, workspace, tools, env };

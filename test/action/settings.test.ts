@@ -18,7 +18,7 @@ const runner = {
   GITHUB_REPOSITORY: "octo/hello",
   GITHUB_EVENT_NAME: "schedule",
   GITHUB_EVENT_PATH: join(folder, "event.json"),
-  "INPUT_GITHUB-TOKEN": token,
+  "INPUT_WORKFLOW-TOKEN": token,
 };
 const silent = { debug() {}, info() {}, warn() {}, error() {} };
 
@@ -30,7 +30,8 @@ function settingsOf(env: Readonly<Record<string, string>>) {
 
 it.each([
   [{ GITHUB_EVENT_PATH: "" }, "runs only in a workflow"],
-  [{ "INPUT_GITHUB-TOKEN": " " }, "`github-token` is empty"],
+  [{ "INPUT_WORKFLOW-TOKEN": " " }, "is not the workflow's token"],
+  [{ "INPUT_WORKFLOW-TOKEN": "ghp_of_a_person" }, "is not the workflow's token"],
   [{ INPUT_MINUTES: "1" }, "`minutes` must be a whole number from 5"],
   [{ INPUT_MINUTES: "5h" }, "`minutes` must be a whole number from 5"],
   [{ "INPUT_APP-ID": "12" }, "go together"],

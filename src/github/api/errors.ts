@@ -126,7 +126,7 @@ function advice(failure: Failure, isWorkflow: boolean): string | null {
   switch (failure.status) {
     case 401:
       return isWorkflow
-        ? "The token has expired or is not valid: check the input `github-token`, " +
+        ? "The token has expired or is not valid: check the input `workflow-token`, " +
             "then comment `/quorum retry`."
         : "The app was removed there, or its key was revoked: check both, " +
             "then comment `/quorum retry`.";
