@@ -65,7 +65,7 @@ async function treeWith(runs: string): Promise<Tree> {
   put("package.json", '{"type":"module"}');
   await copy(join(program, "../../.."), `{core,engine,github/takeover}/**/*${extension}`, "src");
   for (const name of packages) {
-    const folder = dirname(findPackageJSON(name, import.meta.url) ?? "");
+    const folder = dirname(findPackageJSON(name, program) ?? "");
     await copy(folder, "**/*.{js,json}", `node_modules/${name}`);
   }
   return tree;
