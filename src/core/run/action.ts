@@ -124,10 +124,10 @@ const table = {
     by: "verification",
     events: ["lineMeasured", "lineMoved"],
   },
-  /** Commits the elected change to the unit's branch. */
+  /** Commits the elected change. One at a time: a second would be rebuilt after the first. */
   push: {
     key: (a) => `push/${a.unit}/${a.attempt}/${a.onto}`,
-    lane: (a) => `push/${a.unit}`,
+    lane: () => "push",
     access: "write",
     flush: true,
     by: "pull-request",
