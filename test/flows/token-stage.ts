@@ -17,7 +17,7 @@ import { silence } from "../github/world.ts";
 import { makeReader } from "./reader.ts";
 import { fastClock, modelOf, name, openForge, twoUnits, type Scene } from "./stage.ts";
 
-const scopes = {
+export const scopes = {
   contents: "write",
   issues: "write",
   "pull-requests": "write",

@@ -2,6 +2,7 @@
 // with that token or as a GitHub App.
 import { z } from "zod";
 import type { RepositoryRef } from "../../core/run/names.ts";
+import { actionsApp } from "../../core/run/workflow-token.ts";
 import type { Log } from "../../engine/log.ts";
 import type { Clock } from "../../engine/ports.ts";
 import { makeAsApp } from "../api/app.ts";
@@ -41,8 +42,7 @@ export interface JobSettings {
   readonly fetch?: typeof fetch;
 }
 
-/** GitHub Actions' own account on github.com. */
-const workflowIdentity: Identity = { appId: 15_368, login: "github-actions[bot]" };
+const workflowIdentity: Identity = { appId: actionsApp.id, login: actionsApp.login };
 
 /** Throws OutsideError when GitHub cannot be reached or refuses a token. */
 export async function connectJob(settings: JobSettings, clock: Clock, log: Log) {

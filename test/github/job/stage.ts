@@ -16,18 +16,10 @@ import { githubPace, openRuns } from "../../../src/runs.ts";
 import { makeContract } from "../../contract/openapi/watched.ts";
 import { makeReader } from "../../flows/reader.ts";
 import { name, openForge, tearDown, twoUnits, type Scene } from "../../flows/stage.ts";
+import { scopes } from "../../flows/token-stage.ts";
 import { minute, virtualTime } from "../../flows/virtual.ts";
 
 export const schedule = { name: "schedule", payload: {} };
-
-const permissions = {
-  contents: "write",
-  issues: "write",
-  "pull-requests": "write",
-  checks: "write",
-  statuses: "read",
-  actions: "read",
-} as const;
 
 interface JobOptions {
   readonly minutes?: number;
@@ -69,7 +61,7 @@ export async function jobStage(scene: Scene = {}) {
     fetcher: typeof fetch,
     app: JobSettings["app"] = null,
   ) => {
-    const token = await admin.createWorkflowToken(name, permissions);
+    const token = await admin.createWorkflowToken(name, scopes);
     const about = { owner: "octo", name: "hello", labels: defaultLabels, pacing: defaultPacing };
     const settings = { ...about, apiUrl: forge.url, token, app, event, fetch: fetcher };
     return await connectJob(settings, clock, log);
