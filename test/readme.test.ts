@@ -6,6 +6,7 @@ import { verb as init } from "../src/cli/verbs/init.ts";
 import { verb as run } from "../src/cli/verbs/run.ts";
 import { commandTable } from "../src/core/command/table.ts";
 import { defaultConfig } from "../src/core/config/config.ts";
+import { keysAt } from "../src/core/config/json-schema.ts";
 import { oddsText } from "../lab/odds/text.ts";
 import { oddsReport } from "../lab/odds/report.ts";
 import { redFlags } from "../src/core/redflag/table.ts";
@@ -43,6 +44,13 @@ function flatten(value: object, prefix = ""): [string, unknown][] {
   });
 }
 
+/** Also the optional ones; red flags have a table of their own. */
+const keysBelow = (path: readonly string[]): string[] =>
+  keysAt(path).flatMap((key) => {
+    const inner = key === "redFlags" ? [] : keysBelow([...path, key]);
+    return inner.length > 0 ? inner : [[...path, key].join(".")];
+  });
+
 const shown = (value: unknown): string => {
   if (value === null) return "none";
   return `\`${typeof value === "string" ? value : JSON.stringify(value)}\``;
@@ -61,8 +69,10 @@ describe("the documentation", () => {
         .slice(1, 3)
         .map((cell) => cell.trim()),
     );
-    const expected = flatten(defaultConfig).map(([key, value]) => [`\`${key}\``, shown(value)]);
-    expect(keys).toEqual(expected);
+    const known = keysBelow([]).map((key) => `\`${key}\``);
+    expect(keys.map(([key = ""]) => key).sort()).toEqual(known.sort());
+    const defaults = flatten(defaultConfig).map(([key, value]) => [`\`${key}\``, shown(value)]);
+    expect(keys).toEqual(expect.arrayContaining(defaults));
   });
 
   it.each([

@@ -2,12 +2,13 @@
 import { defaultConfig } from "../../src/core/config/config.ts";
 import { assert, type Sha } from "../../src/core/kernel.ts";
 import type { Syntax } from "../../src/core/patch/syntax.ts";
-import type { Started } from "../../src/core/run/event.ts";
+import type { Started } from "../../src/core/run/started.ts";
 import { runId } from "../../src/core/run/names.ts";
 import { parsePath, type Tree } from "../../src/core/tree.ts";
 import { strataOf } from "../../src/engine/agent/draws.ts";
 import { openAgents } from "../../src/engine/agent/microagents.ts";
-import { openEngine, type Engine } from "../../src/engine/engine.ts";
+import { openEngine } from "../../src/engine/engine.ts";
+import type { Engine } from "../../src/engine/interface.ts";
 import type { Log } from "../../src/engine/log.ts";
 import type { Ports } from "../../src/engine/ports.ts";
 import { githubPace } from "../../src/runs.ts";

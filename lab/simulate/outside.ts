@@ -7,7 +7,7 @@ import type { Event } from "../../src/core/run/event.ts";
 import { blockedUnits } from "../../src/core/run/next.ts";
 import { isOver, type Run } from "../../src/core/run/state.ts";
 import { hasManual } from "../../src/core/run/unit/takeover.ts";
-import type { Engine } from "../../src/engine/engine.ts";
+import type { Engine } from "../../src/engine/interface.ts";
 import type { Log } from "../../src/engine/log.ts";
 import { passesCi } from "./craft.ts";
 import { standsAt, type Hub } from "./hub.ts";

@@ -1,6 +1,7 @@
 // A whole run in memory: the real engine, rules and agents, a simulated GitHub, real tests as CI.
 import type { Config } from "../../src/core/config/config.ts";
-import type { Event, IssueSnapshot } from "../../src/core/run/event.ts";
+import type { Event } from "../../src/core/run/event.ts";
+import type { IssueSnapshot } from "../../src/core/run/started.ts";
 import { runBranch, runId } from "../../src/core/run/names.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Tree } from "../../src/core/tree.ts";

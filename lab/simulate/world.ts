@@ -1,8 +1,9 @@
 // One simulated run from one seed, with faults injected into every port.
 import { defaultConfig } from "../../src/core/config/config.ts";
-import type { Started } from "../../src/core/run/event.ts";
+import type { Started } from "../../src/core/run/started.ts";
 import { runId } from "../../src/core/run/names.ts";
-import { openEngine, type Engine } from "../../src/engine/engine.ts";
+import { openEngine } from "../../src/engine/engine.ts";
+import type { Engine } from "../../src/engine/interface.ts";
 import type { Log } from "../../src/engine/log.ts";
 import type { Ports } from "../../src/engine/ports.ts";
 import { treeDigest } from "../../src/engine/tree/trees.ts";

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { no, ok, type Result } from "../core/kernel.ts";
-import type { Pace } from "../core/run/event.ts";
+import type { Pace } from "../core/run/started.ts";
 import { registerSecrets } from "../engine/secrets.ts";
 import type { JobSettings } from "../github/job/connect.ts";
 import { faster, jobTimes, type JobTimes } from "../github/job/times.ts";

@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import { LineCounter, parseDocument, type Document } from "yaml";
 import type { z } from "zod";
-import { nearest } from "../core/config/config.ts";
+import { nearest } from "../core/nearest.ts";
 import { inFileOrder, offsetOf, messageOf, yamlMessage } from "../core/config/mistakes.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import type { Book } from "./book.ts";

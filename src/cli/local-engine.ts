@@ -1,6 +1,6 @@
 // The engine of a local run, with the settings that the command line overrides.
 import { machineClock, machineTurns } from "../clock.ts";
-import type { Pace, Started } from "../core/run/event.ts";
+import type { Pace, Started } from "../core/run/started.ts";
 import type { BudgetAmount } from "../core/run/budget/spend.ts";
 import type { Sandbox } from "../core/verify/sandboxing.ts";
 import { openAgents } from "../engine/agent/microagents.ts";

@@ -1,8 +1,9 @@
 // The engine's loop: folds the journal, starts the actions that are due and appends their events.
-import type { Instant } from "../core/kernel.ts";
 import { openSampleSlots } from "./loop/sample-slots.ts";
-import { actions, laneOf, type Action } from "../core/run/action.ts";
-import type { Event, Started } from "../core/run/event.ts";
+import type { Action } from "../core/run/action.ts";
+import { actions, laneOf } from "../core/run/action-table.ts";
+import type { Event } from "../core/run/event.ts";
+import type { Started } from "../core/run/started.ts";
 import { evolve } from "../core/run/evolve.ts";
 import type { News } from "../core/run/news.ts";
 import { allDue } from "../core/run/next.ts";
@@ -13,6 +14,7 @@ import type { Agents } from "./agent/agents.ts";
 import { memoryDays } from "./day-store.ts";
 import { openPerformer } from "./actions/perform.ts";
 import { failure } from "./loop/failure.ts";
+import type { Engine } from "./interface.ts";
 import { fold } from "./journal/fold.ts";
 import type { Log, Watcher } from "./log.ts";
 import {
@@ -30,33 +32,6 @@ import { monotonic } from "./loop/monotonic-clock.ts";
 import { notRecorded, openRecovery } from "./journal/recovery.ts";
 import { trackRunning } from "./loop/shutdown.ts";
 import { openWakes } from "./loop/wakes.ts";
-
-export interface Engine {
-  /** Begins a run, durably; `exists` when the journal knows it already. */
-  start(event: Started): Promise<"started" | "exists">;
-  /**
-   * Records an outside event, durably. False: no live run. After an OutsideError, call it again.
-   */
-  tell(run: RunId, event: Event): Promise<boolean>;
-  /** Polls for the runs that match the filter: everything at once, or soon what `news` concerns. */
-  wake(wanted: (run: Run) => boolean, news?: News): void;
-  /** Resumes every live run of the journal. */
-  resume(): void;
-  /** Every write of the previous owner can be read by now, so resumed runs need not wait. */
-  adopt(): void;
-  /** When work is due next; Infinity where only people or CI are awaited. */
-  workAt(): Instant;
-  /** The run's state, from memory or folded from the journal; null when unknown. */
-  read(run: RunId): Run | null;
-  /** Why the run's journal cannot be read to its end; null when it can. */
-  unreadable(run: RunId): string | null;
-  live(): readonly Run[];
-  /**
-   * Stops starting actions, aborts model calls and sandbox jobs at once, waits up to 5 s for the
-   * rest, flushes. The next process repeats what was not finished.
-   */
-  stop(): Promise<void>;
-}
 
 export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watcher): Engine {
   const clock = monotonic(given.clock);

@@ -1,7 +1,8 @@
 // What the GitHub edge can do with runs: start, notify, wake and describe them.
 import type { Result } from "../core/kernel.ts";
 import type { Config } from "../core/config/config.ts";
-import type { Event, Pace, Started, ModelTerm } from "../core/run/event.ts";
+import type { Event } from "../core/run/event.ts";
+import type { Pace, Started, ModelTerm } from "../core/run/started.ts";
 import type { UnitCost } from "../core/run/budget/spend.ts";
 import type { RepositoryRef, RunId } from "../core/run/names.ts";
 import type { News } from "../core/run/news.ts";

@@ -1,13 +1,15 @@
 // A small run on a simulated GitHub in virtual time, whose process dies at a chosen call of a port.
 import { defaultConfig, type Config } from "../../src/core/config/config.ts";
 import type { Sha } from "../../src/core/kernel.ts";
-import type { Event, Started } from "../../src/core/run/event.ts";
+import type { Event } from "../../src/core/run/event.ts";
+import type { Started } from "../../src/core/run/started.ts";
 import { runBranch } from "../../src/core/run/names.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
 import type { Agents } from "../../src/engine/agent/agents.ts";
 import type { DayStore } from "../../src/engine/day-store.ts";
-import { openEngine, type Engine } from "../../src/engine/engine.ts";
+import { openEngine } from "../../src/engine/engine.ts";
+import type { Engine } from "../../src/engine/interface.ts";
 import type { Log } from "../../src/engine/log.ts";
 import type { Clock, Journal, Model, Ports, Repository } from "../../src/engine/ports.ts";
 import { treeDigest } from "../../src/engine/tree/trees.ts";

@@ -12,7 +12,7 @@ import type { Run } from "../../src/core/run/state.ts";
 import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
 import type { Agents } from "../../src/engine/agent/agents.ts";
 import { memoryDays } from "../../src/engine/day-store.ts";
-import type { Engine } from "../../src/engine/engine.ts";
+import type { Engine } from "../../src/engine/interface.ts";
 import type { Clock, Model } from "../../src/engine/ports.ts";
 import {
   startForge,

@@ -1,6 +1,6 @@
 // A run as it begins, for tests that need one to be there.
 import { defaultConfig } from "../../src/core/config/config.ts";
-import type { Started } from "../../src/core/run/event.ts";
+import type { Started } from "../../src/core/run/started.ts";
 import { runId } from "../../src/core/run/names.ts";
 import { repo, shaOf } from "./world.ts";
 

@@ -1,7 +1,8 @@
 // A GitHub made of single nocked answers, and the clock, log and runs that the tests look into.
 import nock from "nock";
 import { sha, type Instant } from "../../src/core/kernel.ts";
-import type { Event, Started } from "../../src/core/run/event.ts";
+import type { Event } from "../../src/core/run/event.ts";
+import type { Started } from "../../src/core/run/started.ts";
 import type { RepositoryRef, RunId } from "../../src/core/run/names.ts";
 import type { Clock } from "../../src/engine/ports.ts";
 import { makeApi, makeOctokit, type Api } from "../../src/github/api/request.ts";

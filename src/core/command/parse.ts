@@ -1,5 +1,5 @@
 // Reads a command out of a comment: its first line or nothing, never quotes, code or hidden text.
-import { nearest } from "../config/config.ts";
+import { nearest } from "../nearest.ts";
 import type { Command } from "./command.ts";
 import { commandOf, commands } from "./table.ts";
 

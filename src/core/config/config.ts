@@ -1,11 +1,6 @@
 // A repository's settings, `.github/quorum.yml` on the base branch: small, strict, with limits.
-import { CST, Lexer, parseDocument, Parser } from "yaml";
 import { z } from "zod";
-import { no, ok, type Result } from "../kernel.ts";
-import { redFlags } from "../redflag/table.ts";
-import { inFileOrder, messageOf, yamlMessage, type Keys } from "./mistakes.ts";
-import { retiredFlags, switches, tooLenient } from "./red-flags.ts";
-import { convertScalars } from "./scalars.ts";
+import { retiredFlags, switches } from "./red-flags.ts";
 
 const count = (min: number, max: number, standard: number) =>
   z.number().int().min(min).max(max).default(standard);
@@ -127,7 +122,7 @@ const install = z.strictObject({
   scripts: z.boolean().default(false),
 });
 
-const schema = z.strictObject({
+export const schema = z.strictObject({
   version: z.literal(1).default(1),
   install: install.prefault({}),
   setup: command.nullable().default(null),
@@ -175,110 +170,16 @@ export const defaultConfig: Config = schema.parse({});
 export const installSettings = (config: Partial<Config>): Config["install"] =>
   config.install ?? defaultConfig.install;
 
-/** The keys that are set and no longer do anything, such as `vote.runoff`. */
-export function retiredSettings(config: Config): readonly string[] {
-  const set = (group: "vote" | "limits" | "redFlags", keys: readonly string[]): string[] =>
-    keys.filter((key) => key in config[group]).map((key) => `${group}.${key}`);
-  return [
-    ...set("vote", Object.keys(retired.vote)),
-    ...set("limits", Object.keys(retired.limits)),
-    ...set("redFlags", retiredFlags),
-  ];
-}
+/** Keys that are accepted and no longer do anything, such as `vote.runoff`. */
+export const retiredKeys: readonly string[] = [
+  ...Object.keys(retired.vote).map((key) => `vote.${key}`),
+  ...Object.keys(retired.limits).map((key) => `limits.${key}`),
+  ...retiredFlags.map((id) => `redFlags.${id}`),
+];
 
-/** A larger file is refused unread. */
-export const configBytesMax = 65_536;
-const depthMax = 20;
-
-/**
- * Reads the YAML text. Fails with one sentence per mistake, each naming the key and, for an unknown
- * key, the nearest known one; never returns a partial configuration.
- */
-export function parseConfig(text: string): Result<Config, readonly string[]> {
-  if (text.length > configBytesMax) {
-    return no([`the file is larger than ${configBytesMax} characters`]);
-  }
-  if (tooDeep(text)) return no([`the file is nested deeper than ${depthMax} levels`]);
-  const document = parseDocument(text, { version: "1.2", uniqueKeys: true });
-  const unread = [...document.errors, ...document.warnings];
-  if (unread.length > 0) return no(unread.map(yamlMessage));
-  let value: unknown;
-  try {
-    value = document.toJS({ maxAliasCount: 0 });
-  } catch {
-    return no(["YAML anchors and aliases are not allowed"]);
-  }
-  convertScalars(document, schema.safeParse(value ?? {}).error?.issues ?? []);
-  const read = schema.safeParse(document.toJS() ?? {});
-  if (!read.success) {
-    const mistakes = inFileOrder(read.error.issues.flatMap(explain), document);
-    return no(mistakes.map((one) => one.words));
-  }
-  if (read.data.vote.lead < read.data.vote.unanimous) {
-    return no([`vote.lead (${read.data.vote.lead}) must not be smaller than vote.unanimous`]);
-  }
-  const { votesMax, samplesMax, lead } = read.data.vote;
-  if (votesMax < lead || samplesMax < votesMax) {
-    return no([
-      "vote.votesMax must be at least vote.lead, and vote.samplesMax at least vote.votesMax",
-    ]);
-  }
-  const lenient = tooLenient(read.data.redFlags);
-  return lenient.length > 0 ? no(lenient) : ok(read.data);
-}
-
-/** Asks the parser token by token: building the document recurses, and quotes can hide brackets. */
-function tooDeep(text: string): boolean {
-  const parser = new Parser();
-  for (const lexeme of new Lexer().lex(text)) {
-    Array.from(parser.next(lexeme));
-    if (parser.stack.filter(CST.isCollection).length > depthMax) return true;
-  }
-  return false;
-}
-
-function explain(issue: z.core.$ZodIssue): { readonly at: Keys; readonly words: string }[] {
-  const at = issue.path.filter((key) => typeof key !== "symbol");
-  const where = at.join(".");
-  if (issue.code === "unrecognized_keys") {
-    const known = knownKeys(at.map(String));
-    return issue.keys.map((key) => {
-      const near = nearest(key, known);
-      const full = where ? `${where}.${key}` : key;
-      const hint = near ? `did you mean "${near}"?` : `known: ${known.join(", ")}`;
-      return { at: [...at, key], words: `unknown key "${full}"; ${hint}` };
-    });
-  }
-  return [{ at, words: `${where || "the file"}: ${messageOf(issue)}` }];
-}
-
-function knownKeys(path: readonly string[]): string[] {
-  if (path.join(".") === "redFlags") return redFlags.map(({ id }) => id);
-  let at: unknown = defaultConfig;
-  for (const part of path) at = at && typeof at === "object" ? Reflect.get(at, part) : null;
-  return at && typeof at === "object" ? Object.keys(at) : [];
-}
-
-/** The known word at an edit distance of at most 2, or null. Shared by config keys and commands. */
-export function nearest(word: string, known: readonly string[]): string | null {
-  let best: string | null = null;
-  let bestDistance = 3;
-  for (const other of known) {
-    const d = distance(word.slice(0, 40).toLowerCase(), other.toLowerCase());
-    if (d < bestDistance) [best, bestDistance] = [other, d];
-  }
-  return best;
-}
-
-function distance(a: string, b: string): number {
-  let row = Array.from({ length: b.length + 1 }, (_, i) => i);
-  for (let i = 1; i <= a.length; i += 1) {
-    const above = row;
-    row = [i];
-    for (let j = 1; j <= b.length; j += 1) {
-      const swap = (above[j - 1] ?? 0) + (a[i - 1] === b[j - 1] ? 0 : 1);
-      row.push(Math.min(swap, (above[j] ?? 0) + 1, (row[j - 1] ?? 0) + 1));
-    }
-  }
-  return row[b.length] ?? 0;
-}
+/** Those of them that are set. */
+export const retiredSettings = (config: Config): readonly string[] =>
+  retiredKeys.filter((path) => {
+    const [group = "", key = ""] = path.split(".");
+    return key in Reflect.get(config, group);
+  });

@@ -2,7 +2,8 @@
 import { decodeText, encodingOf } from "../encoding.ts";
 import { no, ok, type Result } from "../kernel.ts";
 import type { Entry } from "../tree.ts";
-import { configBytesMax, defaultConfig, parseConfig, type Config } from "./config.ts";
+import { defaultConfig, type Config } from "./config.ts";
+import { configBytesMax, parseConfig } from "./parse.ts";
 
 export const settingsPaths = [".github/quorum.yml", ".github/quorum.yaml"] as const;
 

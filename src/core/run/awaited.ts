@@ -1,6 +1,7 @@
 // Tells a run that has work to do from one that only waits for people or CI.
 import type { Instant } from "../kernel.ts";
-import { actions, type Due } from "./action.ts";
+import type { Due } from "./action.ts";
+import { actions } from "./action-table.ts";
 import { retriesMax } from "./retries.ts";
 import type { Run } from "./state.ts";
 import { deferralOf, recheckAt } from "./unit/deferral.ts";

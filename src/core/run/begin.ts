@@ -2,7 +2,7 @@
 import { issueRefusal } from "../brief/issue.ts";
 import { emptyElection } from "../election/election.ts";
 import type { Spend } from "./budget/spend.ts";
-import type { Started } from "./event.ts";
+import type { Started } from "./started.ts";
 import { runBranch } from "./names.ts";
 import type { Run } from "./state.ts";
 import { hasCiOnUnits, whereToSet } from "./tests.ts";

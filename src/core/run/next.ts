@@ -1,6 +1,7 @@
 // The actions that are due, computed from the run's state alone.
 import type { Sha } from "../kernel.ts";
-import { keyOf, type Due, type Timed } from "./action.ts";
+import type { Due, Timed } from "./action.ts";
+import { keyOf } from "./action-table.ts";
 import { branchUnmeasured } from "./branch/measures.ts";
 import { childClosings, childOrders } from "./children/parent.ts";
 import { beforeUpgrade } from "./format1/upgrade.ts";

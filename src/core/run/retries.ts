@@ -1,6 +1,7 @@
 // Retries of failed actions. A success resets the count, so only consecutive failures block a run.
 import type { Instant } from "../kernel.ts";
-import { actions, keyOf, observeKey, sampleKey, type Action } from "./action.ts";
+import type { Action } from "./action.ts";
+import { actions, keyOf, observeKey, sampleKey } from "./action-table.ts";
 import { blocked } from "./control.ts";
 import { modelsOf } from "./election/origin.ts";
 import type { Event, EventOf } from "./event.ts";

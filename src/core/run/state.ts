@@ -10,7 +10,7 @@ import type { Instant, Sha } from "../kernel.ts";
 import type { Round } from "../whole/round.ts";
 import type { BranchMeasurement, RunBranch } from "./branch/state.ts";
 import type { BudgetAmount, BudgetLimit, RunForecast, Spend } from "./budget/spend.ts";
-import type { Started } from "./event.ts";
+import type { Started } from "./started.ts";
 import type { Format1 } from "./format1/state.ts";
 import type { UnitState } from "./unit/state.ts";
 import type { StopRule } from "../vote/rule.ts";

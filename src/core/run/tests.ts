@@ -1,7 +1,8 @@
 // The commands that test a run's changes, whether configured or detected.
 import { setupWith } from "../verify/candidates.ts";
 import type { Run } from "./state.ts";
-import type { EventOf, Started } from "./event.ts";
+import type { EventOf } from "./event.ts";
+import type { Started } from "./started.ts";
 import { revised } from "./unit/plan.ts";
 
 /** Use this in place of `config.test` and `config.setup`. `test` is null while none is known. */

@@ -1,7 +1,9 @@
 // What the function that performs an action receives and returns.
 import type { Instant } from "../../core/kernel.ts";
-import type { ActionKind, ActionOf, ActionTable } from "../../core/run/action.ts";
-import type { Event, EventOf, Started } from "../../core/run/event.ts";
+import type { ActionKind, ActionOf } from "../../core/run/action.ts";
+import type { ActionTable } from "../../core/run/action-table.ts";
+import type { Event, EventOf } from "../../core/run/event.ts";
+import type { Started } from "../../core/run/started.ts";
 import type { RunId } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Agents } from "../agent/agents.ts";

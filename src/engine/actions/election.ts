@@ -1,7 +1,8 @@
 // The actions of an election: drawing a sample and observing a version of the code.
 import { thinkingUsedUp, type Answered } from "../../core/agent/reply.ts";
 import { digest } from "../../core/digest.ts";
-import { keyOf, type ActionOf } from "../../core/run/action.ts";
+import type { ActionOf } from "../../core/run/action.ts";
+import { keyOf } from "../../core/run/action-table.ts";
 import { dueIn } from "../../core/run/next.ts";
 import { preparedFiles } from "../../core/run/unit/packages.ts";
 import { usesSandbox } from "../../core/run/unit/plan.ts";

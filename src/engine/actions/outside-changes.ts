@@ -1,6 +1,7 @@
 // Turns changes that others made to branches and pull requests into events.
 import { assert, type Instant, type Sha } from "../../core/kernel.ts";
-import { keyOf, type Action } from "../../core/run/action.ts";
+import type { Action } from "../../core/run/action.ts";
+import { keyOf } from "../../core/run/action-table.ts";
 import { branchOf } from "../../core/run/children/parent.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";

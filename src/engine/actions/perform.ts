@@ -1,11 +1,7 @@
 // Performs an action as its row in core/run/action.ts says. The loop records the returned events.
 import { assert, type Instant } from "../../core/kernel.ts";
-import {
-  actions,
-  type ActionKind,
-  type ActionOf,
-  type ActionTable,
-} from "../../core/run/action.ts";
+import type { ActionKind, ActionOf } from "../../core/run/action.ts";
+import { actions, type ActionTable } from "../../core/run/action-table.ts";
 import type { Outcome, Performer, Runs } from "./context.ts";
 import type { Spending } from "../budget/model-call.ts";
 import type { Agents } from "../agent/agents.ts";

@@ -2,7 +2,8 @@
 import { readMeasure, type Reading } from "../../core/brief/measured.ts";
 import { isTestPath } from "../../core/redflag/paths.ts";
 import { mayUseCiAlone, commandsOf } from "../../core/run/tests.ts";
-import { keyOf, type ActionOf } from "../../core/run/action.ts";
+import type { ActionOf } from "../../core/run/action.ts";
+import { keyOf } from "../../core/run/action-table.ts";
 import { branchMeasures } from "../../core/run/branch/measures.ts";
 import type { ElectedPhase } from "../../core/run/unit/state.ts";
 import { measuresOf, type Measuring } from "../../core/run/unit/acceptance.ts";

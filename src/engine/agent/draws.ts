@@ -2,7 +2,8 @@
 import { nonceOf } from "../../core/agent/nonce.ts";
 import type { Draw } from "../../core/agent/prompt.ts";
 import { variants } from "../../core/agent/question.ts";
-import { keyOf, type ActionOf } from "../../core/run/action.ts";
+import type { ActionOf } from "../../core/run/action.ts";
+import { keyOf } from "../../core/run/action-table.ts";
 import { modelOf, modelsOf, roundOf, variantOf } from "../../core/run/election/origin.ts";
 import type { Run } from "../../core/run/state.ts";
 import { OutsideError } from "../ports.ts";

@@ -4,7 +4,7 @@ import type { Task } from "../../core/election/task.ts";
 import { assert } from "../../core/kernel.ts";
 import type { Syntax } from "../../core/patch/syntax.ts";
 import { isTestPath } from "../../core/redflag/paths.ts";
-import { keyOf } from "../../core/run/action.ts";
+import { keyOf } from "../../core/run/action-table.ts";
 import { variantOf } from "../../core/run/election/origin.ts";
 import { tooLong, type Agents } from "./agents.ts";
 import { mayStartProject } from "../../core/run/starter.ts";

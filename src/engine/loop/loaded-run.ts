@@ -1,6 +1,7 @@
 // A run that this process has loaded: its state and its actions in progress.
 import type { Instant } from "../../core/kernel.ts";
-import { keyOf, actions, laneOf, type Due } from "../../core/run/action.ts";
+import type { Due } from "../../core/run/action.ts";
+import { keyOf, actions, laneOf } from "../../core/run/action-table.ts";
 import type { Event } from "../../core/run/event.ts";
 import { isRoutine } from "../../core/run/awaited.ts";
 import { allDue, blockedUnits, dueIn, type Place } from "../../core/run/next.ts";

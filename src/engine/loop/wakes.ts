@@ -1,6 +1,6 @@
 // Schedules the polls that webhooks ask for: a burst shares one, and each repository has a limit.
 import type { Instant } from "../../core/kernel.ts";
-import { actions, laneOf } from "../../core/run/action.ts";
+import { actions, laneOf } from "../../core/run/action-table.ts";
 import { mayChange, placesOf, type News } from "../../core/run/news.ts";
 import { dueIn } from "../../core/run/next.ts";
 import type { LoadedRun } from "./loaded-run.ts";

@@ -1,7 +1,7 @@
 // The project of a sandbox job, which decides its toolchains and dependencies.
 import { installSettings, type Config } from "../../core/config/config.ts";
 import { assert } from "../../core/kernel.ts";
-import type { Started } from "../../core/run/event.ts";
+import type { Started } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Tree } from "../../core/tree.ts";
 import type { Project } from "../../core/verify/sandboxing.ts";

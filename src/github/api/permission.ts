@@ -1,5 +1,5 @@
 // What somebody may do in a repository right now, asked of GitHub and matched by numeric id.
-import type { Actor } from "../../core/run/event.ts";
+import type { Actor } from "../../core/run/started.ts";
 import type { Level } from "../../core/command/command.ts";
 import * as answers from "./responses.ts";
 import type { Api } from "./request.ts";

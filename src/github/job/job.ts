@@ -1,7 +1,7 @@
 // One job of the GitHub Action: does all that is due in its repository, and ends when only people
 // or CI are awaited, or when its time is up.
 import type { Instant } from "../../core/kernel.ts";
-import type { Engine } from "../../engine/engine.ts";
+import type { Engine } from "../../engine/interface.ts";
 import type { DayStore } from "../../engine/day-store.ts";
 import { causeOf } from "../../engine/log.ts";
 import {

@@ -1,5 +1,5 @@
 // The latest review of each person on a pull request, as far as that person may decide here.
-import type { Actor } from "../../core/run/event.ts";
+import type { Actor } from "../../core/run/started.ts";
 import type { Sha } from "../../core/kernel.ts";
 import type { PullState } from "../../engine/ports.ts";
 import * as answers from "../api/responses.ts";

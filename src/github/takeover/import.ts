@@ -1,10 +1,10 @@
 // Copies the runs and the day's spending from a claimed journal into the App's own stores.
 // Repeating it changes nothing: a run that the App has already is never touched.
 import { no, type Result } from "../../core/kernel.ts";
-import type { Pace } from "../../core/run/event.ts";
+import type { Pace } from "../../core/run/started.ts";
 import { issueOf, type RunId } from "../../core/run/names.ts";
 import { dayOf, type DayStore } from "../../engine/day-store.ts";
-import type { Engine } from "../../engine/engine.ts";
+import type { Engine } from "../../engine/interface.ts";
 import { OutsideError, type Journal } from "../../engine/ports.ts";
 import type { TakeoverStore } from "../../engine/takeover-store.ts";
 import type { Snapshot } from "../journal/objects.ts";

@@ -1,7 +1,7 @@
 // The comments that belong to an issue: its author's and those of people with write access.
 import { z } from "zod";
 import type { Instant } from "../../core/kernel.ts";
-import type { Actor, IssueSnapshot } from "../../core/run/event.ts";
+import type { Actor, IssueSnapshot } from "../../core/run/started.ts";
 import type { Api } from "../api/request.ts";
 import type { IssueSeen } from "../webhook/outcome.ts";
 import { atLeast, permissionOf } from "../api/permission.ts";

@@ -7,7 +7,7 @@ import type { Checks } from "../../core/gate/checks.ts";
 import { otherSystems } from "../../core/gate/systems.ts";
 import type { RunRules } from "../../core/gate/rules.ts";
 import { no, ok, type Instant, type Result, type Sha } from "../../core/kernel.ts";
-import type { Actor, IssueSnapshot } from "../../core/run/event.ts";
+import type { Actor, IssueSnapshot } from "../../core/run/started.ts";
 import { runId, shortName } from "../../core/run/names.ts";
 import type { RepositoryRef, RunId } from "../../core/run/names.ts";
 import type { Tree } from "../../core/tree.ts";

@@ -3,7 +3,7 @@ import type { Config } from "../../core/config/config.ts";
 import type { RunRules } from "../../core/gate/rules.ts";
 import { rulesRefusal } from "../../core/report/rules.ts";
 import { appInputs, workflowList } from "../../core/report/workflow-token.ts";
-import type { Started } from "../../core/run/event.ts";
+import type { Started } from "../../core/run/started.ts";
 import { gateName, runBranch, unitBranch, type RunId } from "../../core/run/names.ts";
 import { usesWorkflowToken } from "../../core/run/workflow-token.ts";
 import type { Tree } from "../../core/tree.ts";

@@ -2,7 +2,7 @@
 import { parseDocument } from "yaml";
 import { z } from "zod";
 import type { Config } from "../../core/config/config.ts";
-import type { CiRoute } from "../../core/run/event.ts";
+import type { CiRoute } from "../../core/run/started.ts";
 import { actionsApp } from "../../core/run/workflow-token.ts";
 import { textAt, type Tree } from "../../core/tree.ts";
 import { admits } from "./branch-filter.ts";

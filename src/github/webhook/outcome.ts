@@ -1,7 +1,7 @@
 // The outcomes of a webhook: what Quorum has to do because of it, if anything.
 import type { Sha } from "../../core/kernel.ts";
 import type { ButtonVerb } from "../../core/report/buttons.ts";
-import type { Actor } from "../../core/run/event.ts";
+import type { Actor } from "../../core/run/started.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
 import type { Where } from "../runs.ts";
 

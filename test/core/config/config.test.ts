@@ -1,6 +1,8 @@
 // A repository's settings: read strictly, refused with sentences, bounded before they are parsed.
 import { describe, expect, it } from "vitest";
-import { defaultConfig, nearest, parseConfig } from "../../../src/core/config/config.ts";
+import { defaultConfig } from "../../../src/core/config/config.ts";
+import { parseConfig } from "../../../src/core/config/parse.ts";
+import { nearest } from "../../../src/core/nearest.ts";
 
 function mistakes(text: string): readonly string[] {
   const read = parseConfig(text);

@@ -5,7 +5,7 @@ import { unitCostOf } from "../../../src/core/run/history/past.ts";
 import { estimateLines } from "../../../src/core/report/estimate.ts";
 import { finalPull, unitPull } from "../../../src/core/report/pull.ts";
 import { statusComment } from "../../../src/core/report/status.ts";
-import type { Started } from "../../../src/core/run/event.ts";
+import type { Started } from "../../../src/core/run/started.ts";
 import { childPart, planOf, unit } from "../run/answers.ts";
 import { briefed, called, fold, plus, startedWith } from "../run/facts.ts";
 

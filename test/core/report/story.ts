@@ -1,5 +1,6 @@
 // A small run told in events, so that the words are tested on states that the fold really makes.
-import type { Event, EventOf, Started } from "../../../src/core/run/event.ts";
+import type { Event, EventOf } from "../../../src/core/run/event.ts";
+import type { Started } from "../../../src/core/run/started.ts";
 import { defaultConfig } from "../../../src/core/config/config.ts";
 import { sha, type Sha } from "../../../src/core/kernel.ts";
 import type { Plan } from "../../../src/core/brief/plan.ts";

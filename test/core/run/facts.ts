@@ -7,7 +7,8 @@ import { today, type Answer, type Patch, type Role } from "../../../src/core/ele
 import { findingsOf } from "../../../src/core/election/findings.ts";
 import { sha, type Instant, type Sha } from "../../../src/core/kernel.ts";
 import type { Action } from "../../../src/core/run/action.ts";
-import type { ElectionRef, Event, EventOf, Started } from "../../../src/core/run/event.ts";
+import type { ElectionRef, Event, EventOf } from "../../../src/core/run/event.ts";
+import type { Started } from "../../../src/core/run/started.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
 import { runId } from "../../../src/core/run/names.ts";
 import { allDue } from "../../../src/core/run/next.ts";

@@ -1,7 +1,7 @@
 // What should be running, and from when: waits are arithmetic, never loops.
 import { describe, expect, it } from "vitest";
 import type { Instant } from "../../../src/core/kernel.ts";
-import { keyOf, laneOf } from "../../../src/core/run/action.ts";
+import { keyOf, laneOf } from "../../../src/core/run/action-table.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { allDue } from "../../../src/core/run/next.ts";
 import {

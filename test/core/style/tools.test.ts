@@ -1,6 +1,6 @@
 // Which formatters and linters a repository uses.
 import { expect, it } from "vitest";
-import { parseConfig } from "../../../src/core/config/config.ts";
+import { parseConfig } from "../../../src/core/config/parse.ts";
 import { probeStyle, styleTools } from "../../../src/core/style/tools.ts";
 import { treeOf } from "../patch/trees.ts";
 

@@ -1,6 +1,6 @@
 // Where CI runs with a workflow's token, and which runs that token must not start.
 import { expect, it } from "vitest";
-import { parseConfig } from "../../../src/core/config/config.ts";
+import { parseConfig } from "../../../src/core/config/parse.ts";
 import { noRules, type BranchRules } from "../../../src/core/gate/rules.ts";
 import { runId } from "../../../src/core/run/names.ts";
 import { ciTerms, runRefusal } from "../../../src/github/trigger/terms.ts";

@@ -1,7 +1,7 @@
 // Which way CI reaches a run, read from workflow files, and the filter patterns in them.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { parseConfig } from "../../../src/core/config/config.ts";
+import { parseConfig } from "../../../src/core/config/parse.ts";
 import { admits, matches } from "../../../src/github/trigger/branch-filter.ts";
 import { ciRoute } from "../../../src/github/trigger/workflows.ts";
 import { treeOf } from "../memory.ts";

@@ -1,6 +1,6 @@
 // The output of `doctor --repo`, and the settings file that it writes.
 import { stringify } from "yaml";
-import { parseConfig } from "../../config/config.ts";
+import { parseConfig } from "../../config/parse.ts";
 import { languageOf, supported, supportOf } from "../../language/table.ts";
 import { isTestPath } from "../../redflag/paths.ts";
 import type { Tree } from "../../tree.ts";

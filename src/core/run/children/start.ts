@@ -7,7 +7,7 @@ import { digest } from "../../digest.ts";
 import { childBudget } from "../budget/limits.ts";
 import type { Parent } from "./event.ts";
 import { childRunId } from "./parent.ts";
-import type { IssueSnapshot, Started } from "../event.ts";
+import type { IssueSnapshot, Started } from "../started.ts";
 import type { Run } from "../state.ts";
 import { ciRouteOf, requirementsOf, usesSandbox } from "../unit/plan.ts";
 import { specOfPart } from "../spec/progress.ts";

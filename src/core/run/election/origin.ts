@@ -1,6 +1,6 @@
 // Where a sample comes from, by its number: model and stratum, and what its vote weighs.
 import type { Sampled } from "../../election/election.ts";
-import type { Started } from "../event.ts";
+import type { Started } from "../started.ts";
 
 interface Origin {
   /** 0 … 30: model and prompt variant. */

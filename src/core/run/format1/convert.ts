@@ -2,7 +2,7 @@
 import type { Plan } from "../../brief/plan.ts";
 import type { Requirement } from "../../brief/requirement.ts";
 import { defaultConfig } from "../../config/config.ts";
-import type { Started } from "../event.ts";
+import type { Started } from "../started.ts";
 import type { OldPlan, OldRequirement, OldStarted } from "./event.ts";
 
 /** The first event, with today's defaults for the settings that it lacks. */

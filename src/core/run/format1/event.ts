@@ -3,7 +3,8 @@
 import type { Measure } from "../../brief/requirement.ts";
 import type { Instant } from "../../kernel.ts";
 import type { Parent } from "../children/event.ts";
-import type { Event, EventOf, Started } from "../event.ts";
+import type { Event, EventOf } from "../event.ts";
+import type { Started } from "../started.ts";
 
 export interface OldRequirement {
   readonly id: string;

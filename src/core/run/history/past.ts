@@ -1,6 +1,7 @@
 // Statistics of finished runs: how often each model was right, and what a unit costs.
 import { weightsOf, type Labelled } from "../../vote/worth.ts";
-import type { Event, ModelTerm } from "../event.ts";
+import type { Event } from "../event.ts";
+import type { ModelTerm } from "../started.ts";
 import { evolve } from "../evolve.ts";
 import { actualSpend, type UnitCost } from "../budget/spend.ts";
 import type { Run } from "../state.ts";

@@ -7,7 +7,7 @@ import { servingOf } from "../../brief/serving.ts";
 import { assert, type Sha } from "../../kernel.ts";
 import { withDuty } from "../whole/election.ts";
 import { closingUnits } from "../whole/units.ts";
-import type { CiRoute, Started } from "../event.ts";
+import type { CiRoute, Started } from "../started.ts";
 import type { TransitionContext, UnitState } from "./state.ts";
 import { originOf } from "../election/origin.ts";
 import type { Run } from "../state.ts";

@@ -4,7 +4,8 @@ import type { Config } from "../../../../src/core/config/config.ts";
 import { asks, headline } from "../../../../src/core/report/headline.ts";
 import { finalPull } from "../../../../src/core/report/pull.ts";
 import { whyInapplicable } from "../../../../src/core/report/inapplicable.ts";
-import type { Event, Started } from "../../../../src/core/run/event.ts";
+import type { Event } from "../../../../src/core/run/event.ts";
+import type { Started } from "../../../../src/core/run/started.ts";
 import { allDue } from "../../../../src/core/run/next.ts";
 import type { Run } from "../../../../src/core/run/state.ts";
 import {

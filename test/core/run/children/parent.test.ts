@@ -1,7 +1,7 @@
 // Child runs in the fold of their parent: when one begins, what it takes.
 import { describe, expect, it } from "vitest";
 import { childClosing } from "../../../../src/core/report/child.ts";
-import { keyOf } from "../../../../src/core/run/action.ts";
+import { keyOf } from "../../../../src/core/run/action-table.ts";
 import type { ChildEvent, ChildView } from "../../../../src/core/run/children/event.ts";
 import { childStart } from "../../../../src/core/run/children/start.ts";
 import { childRunId } from "../../../../src/core/run/children/parent.ts";

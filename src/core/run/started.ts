@@ -1,0 +1,100 @@
+// The first event of a run: everything that is frozen when it starts. Fields are never renamed.
+import type { Config } from "../config/config.ts";
+import type { RunRules } from "../gate/rules.ts";
+import type { Instant, Sha } from "../kernel.ts";
+import type { Findings } from "../verify/trial.ts";
+import type { UnitCost } from "./budget/spend.ts";
+import type { Parent } from "./children/event.ts";
+import type { RepositoryRef, RunId } from "./names.ts";
+import type { TokenTerms } from "./workflow-token.ts";
+
+/** The issue as it was read at the trigger; later edits do not reach the run. */
+export interface IssueSnapshot {
+  readonly number: number;
+  readonly title: string;
+  readonly body: string;
+  /** By its author and by people with write access, oldest first; absent when there are none. */
+  readonly comments?: readonly { readonly by: string; readonly body: string }[];
+}
+
+/** Who set something off, by numeric id, as permitted at that moment. */
+export interface Actor {
+  readonly id: number;
+  readonly login: string;
+}
+
+/** How CI reaches a unit's pull request; found out at the trigger from the workflows' filters. */
+export type CiRoute = "units" | "line" | "none";
+
+/** Waits in milliseconds; frozen with the run so that every replay waits alike. */
+export interface Pace {
+  /**
+   * Longer than a request's timeout plus GitHub's read lag: the wait before an unknown outcome
+   * is looked up.
+   */
+  readonly quietMs: number;
+  /** Between two polls of CI when no webhook wakes the run. */
+  readonly lookMs: number;
+  /** Between two edits of the status comment. */
+  readonly publishMs: number;
+}
+
+export interface Started {
+  readonly kind: "started";
+  /** The format of the run's journal. */
+  readonly format: 2;
+  readonly at: Instant;
+  readonly run: RunId;
+  /** Null for a run that publishes nothing: it only votes. */
+  readonly repository: RepositoryRef | null;
+  readonly issue: IssueSnapshot;
+  readonly by: Actor;
+  readonly base: { readonly branch: string; readonly head: Sha };
+  readonly config: Config;
+  /** `plan`: wait for an approval; `auto`: go. */
+  readonly mode: "plan" | "auto";
+  readonly ciRoute: CiRoute;
+  /** The CI systems besides GitHub Actions that the base showed; absent for none. */
+  readonly otherCi?: readonly string[];
+  /** A workflow's condition depends on whether a pull request is a draft. Absent: not known. */
+  readonly ciSkipsDrafts?: boolean;
+  /** Present if the run was started with a workflow's token. */
+  readonly workflowToken?: TokenTerms;
+  /** The App took the run from a repository's ref, where anybody with write access can edit it. */
+  readonly imported?: true;
+  /** Absent where the branches have none. */
+  readonly rules?: RunRules;
+  /** Whether the run has a sandbox. */
+  readonly sandboxed: boolean;
+  /** No test command is configured, and the run looks for one. */
+  readonly detectsTests?: true;
+  /** Where `config.test` comes from, if not from the settings file. */
+  readonly testSource?: string;
+  /**
+   * False: the operator lets no code be pushed that no sandbox verified. Absent in runs that the
+   * operator of an app did not start.
+   */
+  readonly pushUnverified?: boolean;
+  /** Number of strata, models × prompt variants. */
+  readonly strata: number;
+  /** The models drawn from, at least one. */
+  readonly models: readonly ModelTerm[];
+  /** The cost per unit of finished runs with these models; absent while there is none. */
+  readonly unitCosts?: readonly UnitCost[];
+  /** Random text that prompt markers and draws are made from; unknown to issue and repository. */
+  readonly seed: string;
+  /** Waits, in milliseconds, that the operator chose. */
+  readonly pace: Pace;
+  /** The run whose part of a plan this one works; absent for a run that a person started. */
+  readonly parent?: Parent;
+  /** The test command of the parent run, which a child uses too. */
+  readonly inheritedTest?: Findings["test"];
+}
+
+/** A model as a run uses it from its start to its end. */
+export interface ModelTerm {
+  /** As the operator's settings call it. */
+  readonly name: string;
+  /** What its votes weigh beside the best one's: above 0, at most 1, a multiple of 1/1024. */
+  readonly weight: number;
+}

@@ -1,0 +1,34 @@
+// What the entry points can ask of the engine.
+import type { Instant } from "../core/kernel.ts";
+import type { Event } from "../core/run/event.ts";
+import type { RunId } from "../core/run/names.ts";
+import type { News } from "../core/run/news.ts";
+import type { Started } from "../core/run/started.ts";
+import type { Run } from "../core/run/state.ts";
+
+export interface Engine {
+  /** Begins a run, durably; `exists` when the journal knows it already. */
+  start(event: Started): Promise<"started" | "exists">;
+  /**
+   * Records an outside event, durably. False: no live run. After an OutsideError, call it again.
+   */
+  tell(run: RunId, event: Event): Promise<boolean>;
+  /** Polls for the runs that match the filter: everything at once, or soon what `news` concerns. */
+  wake(wanted: (run: Run) => boolean, news?: News): void;
+  /** Resumes every live run of the journal. */
+  resume(): void;
+  /** Every write of the previous owner can be read by now, so resumed runs need not wait. */
+  adopt(): void;
+  /** When work is due next; Infinity where only people or CI are awaited. */
+  workAt(): Instant;
+  /** The run's state, from memory or folded from the journal; null when unknown. */
+  read(run: RunId): Run | null;
+  /** Why the run's journal cannot be read to its end; null when it can. */
+  unreadable(run: RunId): string | null;
+  live(): readonly Run[];
+  /**
+   * Stops starting actions, aborts model calls and sandbox jobs at once, waits up to 5 s for the
+   * rest, flushes. The next process repeats what was not finished.
+   */
+  stop(): Promise<void>;
+}
