@@ -1,6 +1,6 @@
 // The fault matrix: every operation in src/github meets every fault, inside runs of the whole app.
 // The runs must end as they do without faults. Only a final refusal may need a person on the way.
-import { afterEach, expect, it, vi } from "vitest";
+import { afterEach, expect, it } from "vitest";
 import { z } from "zod";
 import type { Pull } from "../reader.ts";
 import { name, tearDown } from "../stage.ts";
@@ -102,8 +102,6 @@ async function play(
   expect(troubles.filter((cause) => fault.named?.test(cause) !== true)).toEqual([]);
   expect([...unlimited]).toEqual([]);
   await tearDown();
-  // The next story has a virtual clock of its own.
-  vi.restoreAllMocks();
   return fired;
 }
 
