@@ -37,6 +37,7 @@ import { policyOf } from "./policy-admin.ts";
 import { deleteIssue, transferIssue } from "./moving.ts";
 import { addReview, dismissReview, openPull, type PullDraft, type ReviewEvent } from "./pulls.ts";
 import { notFound } from "./refusal.ts";
+import { ciOf, threadsOf } from "./review-admin.ts";
 import type { ApiRecord } from "./server.ts";
 import {
   repositoryByName,
@@ -122,6 +123,8 @@ export function makeAdmin(parts: AdminParts) {
     ...issuesOf(act),
     ...pullsOf(act),
     ...policyOf(act, pullOf),
+    ...threadsOf(act, pullOf),
+    ...ciOf(act),
     /** Every delivery, newest first. */
     deliveries: (): readonly Delivery[] => outbox.log(),
     /** Sends a delivery again under its old GUID. Throws 404 for an unknown one. */

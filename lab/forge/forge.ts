@@ -6,6 +6,7 @@ import { findRepository, makeAdmin, type Admin } from "./admin.ts";
 import { makeBackground } from "./background.ts";
 import { makeChecksTab, type ChecksTab } from "./checks-tab.ts";
 import { makeCi, type CiJob, type CiOptions, type CiResult } from "./ci/ci.ts";
+import { makeLogStore } from "./ci/log-store.ts";
 import { makeOutbox } from "./deliveries.ts";
 import type { FaultPlan } from "./faults.ts";
 import { makeKeeper, readStore } from "./keeping.ts";
@@ -85,6 +86,10 @@ export async function startForge(options: ForgeOptions): Promise<Forge> {
   const url = await listen(server, options.port ?? 0);
   const listeners = makeListeners();
   const actions = actionsApp(store, now());
+  const logs = makeLogStore(now);
+  const logsUrl = options.ci ? await listen(logs.server, 0) : "";
+  const logUrl = (text: string): string => logsUrl + logs.link(text);
+  const track = (work: Promise<unknown>): void => background.track(work);
   made.world = {
     url,
     store,
@@ -94,7 +99,7 @@ export async function startForge(options: ForgeOptions): Promise<Forge> {
       outbox.emit(event);
       listeners.tell(world(), event);
     },
-    ci: options.ci ? makeCi(world, actions, options.ci, (work) => background.track(work)) : null,
+    ci: options.ci ? makeCi(world, actions, options.ci, track, logUrl) : null,
   };
   const settled = (): Promise<void> => background.settled();
   return {
@@ -109,14 +114,10 @@ export async function startForge(options: ForgeOptions): Promise<Forge> {
       if (found === null) throw notFound();
       return found.dir;
     },
-    close: () =>
-      new Promise((closed) => {
-        server.close(() => {
-          closeReaders([...store.repositories.values()].map(({ dir }) => dir));
-          closed();
-        });
-        server.closeAllConnections();
-      }),
+    async close() {
+      await Promise.all([shut(server), shut(logs.server)]);
+      closeReaders([...store.repositories.values()].map(({ dir }) => dir));
+    },
   };
 }
 
@@ -129,3 +130,9 @@ async function listen(server: Server, port: number): Promise<string> {
   const chosen = address !== null && typeof address === "object" ? address.port : port;
   return `http://127.0.0.1:${chosen}`;
 }
+
+const shut = (server: Server): Promise<void> =>
+  new Promise((closed) => {
+    server.close(() => closed());
+    server.closeAllConnections();
+  });

@@ -165,6 +165,7 @@ export function addReview(
   event: ReviewEvent,
   body: string,
   commit?: string,
+  comments: Review["comments"] = [],
 ): Review {
   const { world, actor } = scene;
   if (actor.user === pull.issue.author.user && event !== "COMMENT") {
@@ -174,7 +175,7 @@ export function addReview(
   if (event === "APPROVE" && isBarred(scene)) {
     throw unprocessable("GitHub Actions is not permitted to approve pull requests.");
   }
-  if (event !== "APPROVE" && body.trim() === "") {
+  if (event !== "APPROVE" && body.trim() === "" && comments.length === 0) {
     throw unprocessable(`A review that is a ${event} needs a body.`);
   }
   const review: Review = {
@@ -184,6 +185,7 @@ export function addReview(
     state: states[event],
     commit: commit ?? pull.headSha,
     submittedAt: world.now(),
+    comments,
   };
   pull.reviews.push(review);
   reviewEvent(scene, pull, review, "submitted");

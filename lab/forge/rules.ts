@@ -86,7 +86,7 @@ export async function unmet(repository: Repository, pull: Pull, app: App | null 
       ),
       ...when(codeOwners && unowned, `Waiting on code owner review from ${owners.join(", ")}.`),
       ...when(
-        conversations && pull.unresolved,
+        conversations && (pull.unresolved ?? hasOpenThread(pull)),
         "A conversation must be resolved before this pull request can be merged.",
       ),
       ...undeployed.map((one) => `Missing successful active ${one} deployment.`),
@@ -122,3 +122,6 @@ export async function checkMerge(
   reasons.push(...(await unmet(repository, pull, app)));
   if (reasons.length > 0) throw violation(405, reasons);
 }
+
+const hasOpenThread = ({ reviews }: Pull): boolean =>
+  reviews.some(({ comments = [] }) => comments.some((one) => !one.replyTo && !one.isResolved));

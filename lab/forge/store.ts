@@ -1,6 +1,7 @@
 // What the forge knows besides git's objects and refs: accounts, apps, issues, pulls, checks. Plain
 // data throughout, so that it can be kept.
 import type { WorkflowRun } from "./ci/workflow.ts";
+import type { InlineComment } from "./inline.ts";
 import type { Policy, QueueEntry } from "./policy.ts";
 
 /** What somebody may do in a repository, ascending. */
@@ -144,6 +145,7 @@ export interface Review {
   state: "APPROVED" | "CHANGES_REQUESTED" | "COMMENTED" | "DISMISSED";
   readonly commit: string;
   readonly submittedAt: number;
+  readonly comments?: readonly InlineComment[];
 }
 
 export type Conclusion =
@@ -181,6 +183,9 @@ export interface CheckRun {
   readonly suite: Suite;
   /** False for one that was created through the API. */
   readonly isJob: boolean;
+  /** Of a job that has ended; null when it has expired. */
+  log?: string | null;
+  isReplaced?: boolean;
   name: string;
   externalId: string;
   detailsUrl: string | null;

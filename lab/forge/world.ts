@@ -1,6 +1,8 @@
 // What every part of the forge works with: the store, the clock, the ways out.
+import type { Disturbance } from "./ci/job.ts";
 import type { JsonObject } from "./json.ts";
-import { newId, type Actor, type App, type Pull, type Repository, type Store } from "./store.ts";
+import { newId } from "./store.ts";
+import type { Actor, App, Pull, Repository, Store, Suite } from "./store.ts";
 
 export interface Event {
   readonly name: string;
@@ -35,6 +37,10 @@ export interface World {
     pullChanged(repository: Repository, number: number, action: string, by: Actor): Promise<void>;
     /** Starts the runs that wait for approval on a pull request's head. @returns how many. */
     approve(repository: Repository, pull: Pull): Promise<number>;
+    /** Runs failed jobs again, and those that need them. False while it runs or if none failed. */
+    rerunFailed(suite: Suite): Promise<boolean>;
+    disturb(repository: Repository, disturbance: Disturbance | null): void;
+    logUrl(log: string): string;
   } | null;
 }
 

@@ -1,19 +1,18 @@
 // The local CI: a second app that runs the workflows of a commit through a runner given to it.
 import { randomUUID } from "node:crypto";
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { addRun, addSuite, editRun } from "../checks.ts";
 import { changedFiles, mergeBase, mergeTrees } from "../diffs.ts";
 import type { Scene } from "../events.ts";
-import { git } from "../git.ts";
 import { readBlob, readCommit } from "../objects.ts";
+import { runsOf } from "../present/check.ts";
 import { readBranch } from "../refs.ts";
 import type { App, CheckRun, Conclusion, Pull, Repository, Suite } from "../store.ts";
 import { listTree } from "../trees.ts";
 import { id, inTurn, type Push, type World } from "../world.ts";
 import { workflowRunCompleted } from "./completed.ts";
 import { shouldRun } from "./condition.ts";
+import { resultOf, type CiJob, type CiResult, type CiRunner, type Disturbance } from "./job.ts";
+import { logOf } from "./log-store.ts";
 import {
   isUsual,
   listens,
@@ -24,20 +23,7 @@ import {
   type WorkflowRun,
 } from "./workflow.ts";
 
-export interface CiJob {
-  /** The checked-out tree, in a folder of its own that is removed afterwards. */
-  readonly dir: string;
-  readonly commands: readonly string[];
-  readonly name: string;
-  readonly limitMs: number;
-}
-
-export interface CiResult {
-  readonly conclusion: "success" | "neutral" | "failure" | "timed_out" | "cancelled";
-  readonly output: string;
-}
-
-type CiRunner = (job: CiJob) => Promise<CiResult>;
+export type { CiJob, CiResult };
 
 export interface CiOptions {
   readonly run: CiRunner;
@@ -61,8 +47,10 @@ interface Start {
   readonly heldFor: number | null;
 }
 
+const passing: readonly (Conclusion | null)[] = ["success", "neutral", "skipped"];
 const jobsAtOnceMax = 2;
 const shownMax = 60_000;
+const disturbances = new WeakMap<Repository, Disturbance | null>();
 
 type Track = (work: Promise<unknown>) => void;
 
@@ -111,12 +99,14 @@ function makeScheduler({ run, starting }: CiOptions, track: Track) {
 function makeRuns(app: App, options: CiOptions, track: Track) {
   const schedule = makeScheduler(options, track);
   const held = new WeakMap<Suite, () => Promise<void>>();
+  const begun = new WeakMap<Suite, readonly [Start, readonly Job[]]>();
 
   const create = async (one: Start, { name, file, jobs }: Workflow): Promise<void> => {
     const { scene, event, heldFor } = one;
     const suite = addSuite(scene, app, one);
     const run = { id: id(scene.world), name, file, event, jobs: jobs.length, heldFor };
     suite.workflow = run;
+    begun.set(suite, [one, jobs]);
     if (heldFor === null) return await schedule(one, suite, jobs);
     Object.assign(suite, { status: "completed", conclusion: "action_required" });
     held.set(suite, () => {
@@ -130,6 +120,24 @@ function makeRuns(app: App, options: CiOptions, track: Track) {
   return {
     async start(one: Start): Promise<void> {
       for (const workflow of await startedBy(one)) await create(one, workflow);
+    },
+    /** Source: GitHub docs, "Re-running workflows and jobs": on the same commit, also if merged. */
+    async rerunFailed(suite: Suite): Promise<boolean> {
+      const [one, jobs = []] = begun.get(suite) ?? [];
+      if (!one || !suite.workflow) return false;
+      const checks = runsOf(one.scene.repository, suite).filter(({ isJob }) => isJob);
+      if (checks.filter(({ conclusion }) => conclusion !== null).length < jobs.length) return false;
+      const failed = jobs.filter(({ name }) =>
+        checks.some((check) => check.name === name && !passing.includes(check.conclusion)),
+      );
+      const again = jobs.filter((job) =>
+        failed.some(({ key }) => key === job.key || job.needs.includes(key)),
+      );
+      if (again.length === 0) return false;
+      for (const check of checks) check.isReplaced = again.some(({ name }) => name === check.name);
+      suite.workflow.attempt = (suite.workflow.attempt ?? 1) + 1;
+      await schedule(one, suite, again);
+      return true;
     },
     async approve(repository: Repository, { issue, headSha }: Pull): Promise<number> {
       const waiting = [...repository.suites.values()].filter(
@@ -160,6 +168,7 @@ export function makeCi(
   app: App,
   options: CiOptions,
   track: Track,
+  logUrl: (log: string) => string,
 ): NonNullable<World["ci"]> {
   const runs = makeRuns(app, options, track);
 
@@ -170,6 +179,9 @@ export function makeCi(
 
   return {
     approve: (repository, pull) => runs.approve(repository, pull),
+    rerunFailed: (suite) => runs.rerunFailed(suite),
+    disturb: (repository, disturbance) => void disturbances.set(repository, disturbance),
+    logUrl,
     async pushed({ repository, branch, before, after, actor }: Push) {
       if (after === null || actor.workflow) return;
       await runs.start({
@@ -246,7 +258,13 @@ async function perform(
 ): Promise<Conclusion> {
   const { scene } = one;
   await inTurn(scene.repository, () => editRun(scene, check, { status: "in_progress" }));
-  const result = await resultOf(scene.repository, one.tree, job, run);
+  const { name, commands, limitMs } = job;
+  const attempt = suite.workflow?.attempt ?? 1;
+  const asked = { name, commands, limitMs, sha: one.sha, branch: one.branch, attempt };
+  const result =
+    disturbances.get(scene.repository)?.(asked) ??
+    (await resultOf(scene.repository, one.tree, asked, run));
+  check.log = logOf(commands, result, scene.world.now());
   const conclusion: Conclusion = result.conclusion;
   const text = tail(result.output);
   const output = {
@@ -256,37 +274,6 @@ async function perform(
   };
   await inTurn(scene.repository, () => editRun(scene, check, { conclusion, output }));
   return conclusion;
-}
-
-async function resultOf(
-  repository: Repository,
-  tree: string,
-  job: Job,
-  run: CiRunner,
-): Promise<CiResult> {
-  if (job.commands.length === 0) return { conclusion: "success", output: "No commands to run." };
-  const dir = await mkdtemp(join(tmpdir(), "forge-ci-"));
-  try {
-    await checkOut(repository, tree, dir);
-    return await run({ dir, commands: job.commands, name: job.name, limitMs: job.limitMs });
-  } catch (error) {
-    const because = error instanceof Error ? error.message : String(error);
-    return { conclusion: "failure", output: `The job could not be run: ${because}` };
-  } finally {
-    await rm(dir, { recursive: true, force: true });
-  }
-}
-
-/** Unpacks a tree. Attributes that hide files from archives do not apply to a checkout. */
-async function checkOut(repository: Repository, tree: string, dir: string): Promise<void> {
-  const index = join(dir, "..", `${dir.split("/").at(-1)}.index`);
-  const env = { GIT_INDEX_FILE: index, GIT_WORK_TREE: dir };
-  try {
-    await git(repository.dir, ["read-tree", tree], { env });
-    await git(repository.dir, ["checkout-index", "--all", "--force", `--prefix=${dir}/`], { env });
-  } finally {
-    await rm(index, { force: true });
-  }
 }
 
 const tail = (text: string): string =>

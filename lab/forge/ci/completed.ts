@@ -20,7 +20,6 @@ export async function workflowRunCompleted(scene: Scene, suite: Suite): Promise<
     check_suite_node_id: nodeId("CheckSuite", suite.id),
     head_commit: presentSimpleCommit(head),
     previous_attempt_url: null,
-    run_attempt: 1,
     run_started_at: iso(suite.createdAt),
   };
   const payload = { workflow_run: run, workflow: null };

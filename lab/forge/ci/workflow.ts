@@ -42,6 +42,8 @@ export interface WorkflowRun {
   readonly jobs: number;
   /** Set while it waits for approval: the number of its pull request. */
   heldFor: number | null;
+  /** Absent before the first re-run. */
+  attempt?: number;
 }
 
 const list = z

@@ -27,7 +27,9 @@ function pullsAt(world: World, repository: Repository, sha: string): JsonObject[
 /** "check-run". */
 export function presentCheckRun(world: World, repository: Repository, run: CheckRun): JsonObject {
   const url = `${repositoryUrl(world, repository)}/check-runs/${run.id}`;
-  const html = `${htmlUrl(world, repository)}/runs/${run.id}`;
+  const { workflow } = run.suite;
+  const page = run.isJob && workflow ? `actions/runs/${workflow.id}/job` : "runs";
+  const html = `${htmlUrl(world, repository)}/${page}/${run.id}`;
   return {
     id: run.id,
     name: run.name,
@@ -55,7 +57,7 @@ export function presentCheckRun(world: World, repository: Repository, run: Check
 }
 
 export const runsOf = (repository: Repository, suite: Suite): CheckRun[] =>
-  [...repository.runs.values()].filter((run) => run.suite === suite);
+  [...repository.runs.values()].filter((run) => run.suite === suite && !run.isReplaced);
 
 const worstFirst: readonly Conclusion[] = [
   "failure",
@@ -131,6 +133,7 @@ export function presentWorkflowRun(
     event: run.event,
     workflow_id: workflow,
     run_number: same.indexOf(suite) + 1,
+    run_attempt: run.attempt ?? 1,
     check_suite_id: suite.id,
     head_branch: suite.headBranch,
     head_sha: suite.headSha,

@@ -21,7 +21,7 @@ export function associationOf(repository: Repository, author: Actor): string {
     : "NONE";
 }
 
-const reactions = (url: string): JsonObject => ({
+export const reactions = (url: string): JsonObject => ({
   url: `${url}/reactions`,
   total_count: 0,
   "+1": 0,

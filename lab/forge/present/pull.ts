@@ -101,7 +101,7 @@ export async function presentPull(
     mergeable_state: !open ? "unknown" : stateOf(pull, figures.mergeable),
     merged_by: pull.mergedBy === null ? null : presentUser(world, pull.mergedBy),
     comments: comments.length,
-    review_comments: 0,
+    review_comments: pull.reviews.flatMap((review) => review.comments ?? []).length,
     maintainer_can_modify: false,
     commits: figures.commits,
     additions: figures.additions,

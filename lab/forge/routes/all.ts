@@ -12,6 +12,7 @@ import { pullsRoutes } from "./pulls.ts";
 import { rateRoutes } from "./rate.ts";
 import { refRoutes } from "./refs.ts";
 import { repositoryRoutes } from "./repositories.ts";
+import { reviewCommentRoutes } from "./review-comments.ts";
 import { rulesRoutes } from "./rules.ts";
 import { subIssuesRoutes } from "./sub-issues.ts";
 
@@ -30,6 +31,7 @@ export const routes: readonly Route[] = [
   ...dispatchRoutes,
   ...subIssuesRoutes,
   ...pullsRoutes,
+  ...reviewCommentRoutes,
   ...checksRoutes,
   ...actionsRoutes,
   ...graphqlRoutes,

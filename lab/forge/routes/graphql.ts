@@ -7,6 +7,7 @@ import { markReady } from "../pulls.ts";
 import { dequeue, enqueue } from "../queue.ts";
 import { readBranch } from "../refs.ts";
 import { Refusal } from "../refusal.ts";
+import { commentsOn } from "../review-threads.ts";
 import { answer, open, type Answer, type Request, type Route } from "../route.ts";
 import { methodsOf, rulesOn, unmet } from "../rules.ts";
 import { repositoryOnceNamed } from "../moving.ts";
@@ -101,9 +102,22 @@ async function lastEdit(repository: Repository, { variables }: Asked): Promise<J
   return { issue: { lastEditedAt: isoOrNull(issue.editedAt ?? null) } };
 }
 
+async function reviewThreads(repository: Repository, { variables }: Asked): Promise<JsonObject> {
+  const pull = repository.issues.get(Number(variables["number"]))?.pull;
+  if (!pull) throw new Refusal(404, "Could not resolve to a PullRequest.");
+  const nodes = commentsOn(pull)
+    .filter(({ comment }) => comment.replyTo === null)
+    .map(({ comment: { id, isResolved = false } }) => ({
+      isResolved,
+      comments: { nodes: [{ fullDatabaseId: String(id) }] },
+    }));
+  return { pullRequest: { reviewThreads: { nodes: nodes.slice(-100) } } };
+}
+
 const operations: Readonly<Record<string, Operation>> = {
   refUpdateRule: query(reads("contents"), protection),
   isInMergeQueue: query(reads("pull_requests"), mergeState),
+  reviewThreads: query(reads("pull_requests"), reviewThreads),
   lastEditedAt: query(reads("issues"), lastEdit),
   ...mutation("markPullRequestReadyForReview", markReady),
   ...mutation("enqueuePullRequest", (scene, pull, { variables }) =>

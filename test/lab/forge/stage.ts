@@ -66,6 +66,7 @@ const events = [
   "issue_comment",
   "pull_request",
   "pull_request_review",
+  "pull_request_review_comment",
   "check_run",
   "check_suite",
   "status",
