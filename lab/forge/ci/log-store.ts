@@ -3,7 +3,7 @@
 import { randomUUID } from "node:crypto";
 import { createServer, type Server } from "node:http";
 
-export interface LogStore {
+interface LogStore {
   /** The caller lets it listen. */
   readonly server: Server;
   /** @returns the path under which the text is served for a minute. */

@@ -8,7 +8,7 @@ afterEach(async () => {
   expect(stage.problems).toEqual([]);
 });
 
-it("puts comments on lines into reviews, replies too, and outdates them with their line", async () => {
+it("puts comments and replies into reviews, and outdates them with their line", async () => {
   stage = await setStage();
   const { admin } = stage.forge;
   await commit(stage.app, "more", { "src/plot.js": "export const plots = 4;\n" });
@@ -31,7 +31,7 @@ it("puts comments on lines into reviews, replies too, and outdates them with the
   await expect(admin.reviewLines(repository, "odo", pull, outside)).rejects.toThrow("Line");
 });
 
-it("serves a job's log from another origin, and re-runs failed jobs on the same commit", async () => {
+it("serves logs from another origin, and re-runs failed jobs on the same commit", async () => {
   const jobs = "{a: {steps: [{run: check}]}, b: {needs: a, steps: [{run: check}]}}";
   const files = { ".github/workflows/ci.yml": `on: push\njobs: ${jobs}\n` };
   stage = await setStage({
