@@ -2,7 +2,7 @@
 import type { Outbox } from "./deliveries.ts";
 import type { Scene } from "./events.ts";
 import { accept, suspend, takeFrom, uninstall, unsuspend } from "./installations.ts";
-import { rename, renameDefaultBranch, setArchived, transfer } from "./moving.ts";
+import { rename, renameBranch, setArchived, transfer } from "./moving.ts";
 import { notFound } from "./refusal.ts";
 import type { Installation, Permissions, Repository, User } from "./store.ts";
 import type { World } from "./world.ts";
@@ -62,6 +62,8 @@ export function lifecycleOf(stand: Stand, { act, repositoryOf, userOf }: Finding
     setArchived: (name: string, archived: boolean) =>
       act(name, null, (scene) => setArchived(scene, archived)),
     renameDefaultBranch: (name: string, to: string) =>
-      act(name, null, (scene) => renameDefaultBranch(scene, to)),
+      act(name, null, (scene) => renameBranch(scene, scene.repository.defaultBranch, to)),
+    renameBranch: (name: string, from: string, to: string) =>
+      act(name, null, (scene) => renameBranch(scene, from, to)),
   };
 }

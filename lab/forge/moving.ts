@@ -47,15 +47,15 @@ export function setArchived({ world, repository, actor }: Scene, archived: boole
 }
 
 /** Open pull requests get the new name as their base. Source: GitHub docs, "Renaming a branch". */
-export async function renameDefaultBranch(scene: Scene, to: string): Promise<void> {
+export async function renameBranch(scene: Scene, from: string, to: string): Promise<void> {
   const { world, repository, actor } = scene;
-  const from = repository.defaultBranch;
   await git(repository.dir, ["branch", "--move", from, to]);
-  repository.defaultBranch = to;
   (repository.renamedBranches ??= new Map()).set(from, to);
   for (const { pull, state } of repository.issues.values()) {
     if (pull?.baseRef === from && state === "open") pull.baseRef = to;
   }
+  if (from !== repository.defaultBranch) return;
+  repository.defaultBranch = to;
   const payload = { changes: { default_branch: { from } } };
   world.emit({ name: "repository", action: "edited", repository, actor, payload, only: null });
 }

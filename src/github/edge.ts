@@ -28,6 +28,7 @@ import { makeNeutralGates } from "./trigger/neutral-gate.ts";
 import { recentChecks } from "./trigger/other-ci.ts";
 import { makeSuites } from "./trigger/suites.ts";
 import { makeReplyLimit } from "./trigger/reply-limit.ts";
+import { targetReads } from "./trigger/target.ts";
 import type { TriggerContext } from "./trigger/start.ts";
 import type { Home } from "./takeover/import.ts";
 import { readRecord } from "./takeover/record.ts";
@@ -141,6 +142,7 @@ const contextOf = (
   discussion: (ref, issue, until) => discussionOf(outside.api(ref), issue, until),
   recentChecks: (ref, head) => recentChecks(outside.api(ref), outside.repository(ref), head),
   issue: (ref, number) => issueNow(outside.api(ref), number),
+  ...targetReads(outside.api),
 });
 
 /**

@@ -7,6 +7,7 @@ import type { Run } from "../../src/core/run/state.ts";
 import { defaultPacing, makeRateLimit } from "../../src/github/api/rate-limit.ts";
 import { makeApi, makeOctokit } from "../../src/github/api/request.ts";
 import { makeRepository } from "../../src/github/repository/repository.ts";
+import { targetReads } from "../../src/github/trigger/target.ts";
 import { recentChecks } from "../../src/github/trigger/other-ci.ts";
 import { trigger, type TriggerContext } from "../../src/github/trigger/start.ts";
 import { defaultLabels } from "../../src/github/webhook/outcome.ts";
@@ -81,6 +82,7 @@ export async function tokenStage(scene: TokenScene = {}) {
     discussion: async () => [],
     recentChecks: (_ref, head) => recentChecks(api, github, head),
     issue: async () => null,
+    ...targetReads(() => api),
   };
   const [sender, text] = [
     { id: 1, login: "ann" },

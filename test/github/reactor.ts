@@ -40,6 +40,8 @@ export function reactor({ level = "write", repository: more = {}, issue = null }
           : Promise.resolve(login === "stranger" ? "read" : level),
       recentChecks: () => Promise.resolve([]),
       discussion: () => Promise.resolve([]),
+      branches: unused,
+      labeller: unused,
       issue: () => Promise.resolve(issue),
     },
     log: { ...silence, info: (fields) => void results.push(fields["result"]) },

@@ -133,6 +133,8 @@ function connector(own: Own, { name, payload }: Trigger): JobParts["connect"] {
       machine.read(() => Object.values(people).find((one) => one.id === id)?.level ?? "none"),
     discussion: () => machine.read(() => []),
     recentChecks: () => machine.read(() => []),
+    branches: () => machine.read(() => []),
+    labeller: () => machine.read(() => null),
     issue: (_, id) => machine.read(() => ({ id, state: "open", labels: [defaultLabels.plan] })),
     sweep: () => Promise.resolve(),
     followRename: () => Promise.resolve(),

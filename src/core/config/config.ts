@@ -1,5 +1,7 @@
 // A repository's settings, `.github/quorum.yml` on the base branch: small, strict, with limits.
 import { z } from "zod";
+import { parsePath } from "../tree.ts";
+import { parseBaseBranch } from "./branch.ts";
 import { retiredFlags, switches } from "./red-flags.ts";
 
 const count = (min: number, max: number, standard: number) =>
@@ -122,8 +124,36 @@ const install = z.strictObject({
   scripts: z.boolean().default(false),
 });
 
+const branch = z
+  .string()
+  .refine((name) => parseBaseBranch(name) !== null, "not the name of a branch that can be a base");
+
+/** Commands run in the folder `path`. */
+const project = z.strictObject({
+  path: z
+    .string()
+    .overwrite((path) => path.replace(/^\.?\/|\/$/gu, ""))
+    .refine((path) => parsePath(path) !== null, "not a folder inside the repository"),
+  setup: command.optional(),
+  test: command.optional(),
+  format: styleCommand,
+  lint: styleCommand,
+  budget: z
+    .strictObject({ runUsd: usd, unitUsd: usd, runTokens: tokens, unitTokens: tokens })
+    .optional(),
+});
+
+const projects = z.record(
+  z.string().regex(/^[\w@][\w./-]{0,79}$/, "not the name of a project"),
+  project,
+);
+
 export const schema = z.strictObject({
   version: z.literal(1).default(1),
+  /** The base branch of issues that choose none; absent = the default branch. */
+  base: branch.optional(),
+  /** The projects of a monorepo, by name. */
+  projects: projects.optional(),
   install: install.prefault({}),
   setup: command.nullable().default(null),
   test: command.nullable().default(null),

@@ -19,6 +19,7 @@ import { paragraphs, sentence } from "./prose.ts";
 import { manualList } from "./manual.ts";
 import { rulesMarkdown } from "./rules.ts";
 import { coverageMarkdown } from "./coverage.ts";
+import { targetMarkdown } from "./target.ts";
 import { tokenNotes } from "./workflow-token.ts";
 
 const asksMax = 3;
@@ -28,6 +29,7 @@ export function statusComment(run: Run): string {
   return [
     statusMarker(run.started.run),
     ...opening(run),
+    ...targetMarkdown(run),
     ...rulesMarkdown(run),
     ...tokenNotes(run),
     ...findingsMarkdown(run),

@@ -2,6 +2,8 @@
 import type { Config } from "../config/config.ts";
 import type { RunRules } from "../gate/rules.ts";
 import type { Instant, Sha } from "../kernel.ts";
+import type { BaseChoice } from "../target/choice.ts";
+import type { ChosenProject } from "../target/project.ts";
 import type { Findings } from "../verify/trial.ts";
 import type { UnitCost } from "./budget/spend.ts";
 import type { Parent } from "./children/event.ts";
@@ -50,6 +52,10 @@ export interface Started {
   readonly issue: IssueSnapshot;
   readonly by: Actor;
   readonly base: { readonly branch: string; readonly head: Sha };
+  /** Absent in local runs, and in those from before a base could be chosen. */
+  readonly baseChoice?: BaseChoice;
+  /** Absent for the whole repository. */
+  readonly project?: ChosenProject;
   readonly config: Config;
   /** `plan`: wait for an approval; `auto`: go. */
   readonly mode: "plan" | "auto";

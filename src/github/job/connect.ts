@@ -21,6 +21,7 @@ import { makeGraph } from "../repository/graph.ts";
 import { graphqlUrl, makeRepository } from "../repository/repository.ts";
 import { discussionOf } from "../trigger/discussion.ts";
 import { makeNeutralGates } from "../trigger/neutral-gate.ts";
+import { targetReads } from "../trigger/target.ts";
 import { recentChecks } from "../trigger/other-ci.ts";
 import type { Labels, Place } from "../webhook/outcome.ts";
 import { parsePayload } from "../webhook/payload.ts";
@@ -125,6 +126,7 @@ function connectionOver(api: Api, about: About): Omit<Connection, "feed"> {
     discussion: (_, issue, until) => discussionOf(api, issue, until),
     recentChecks: (_, head) => recentChecks(api, repository, head),
     issue: (_, number) => issueNow(api, number),
+    ...targetReads(() => api),
     followRename: (runs) =>
       makeLifecycle({ ...shared, asApp, places: makePlaces(), runs }).check(() => true),
     sweep: (runs) => makeNeutralGates({ ...shared, runs }).sweep(installed),

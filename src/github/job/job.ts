@@ -25,7 +25,7 @@ import { openSession, type Session, type SessionParts } from "./session.ts";
 /** The job's repository on GitHub. */
 export interface Connection extends Pick<
   TriggerContext,
-  "permission" | "discussion" | "recentChecks" | "issue"
+  "permission" | "discussion" | "recentChecks" | "issue" | "branches" | "labeller"
 > {
   readonly repository: Repository;
   readonly feed: Feed;

@@ -11,7 +11,6 @@ import type { Actor, IssueSnapshot } from "../../core/run/started.ts";
 import { runId, shortName } from "../../core/run/names.ts";
 import type { RepositoryRef, RunId } from "../../core/run/names.ts";
 import type { Tree } from "../../core/tree.ts";
-import type { Level } from "../../core/command/command.ts";
 import { OutsideError, type Clock, type Repository } from "../../engine/ports.ts";
 import type { Discussion } from "./discussion.ts";
 import type { Runs } from "../runs.ts";
@@ -21,16 +20,15 @@ import { readRules, skipsDrafts } from "./conditions.ts";
 import * as refusals from "./refusals.ts";
 import type { ReplyLimit } from "./reply-limit.ts";
 import type { Turns } from "../webhook/serial.ts";
+import { readTarget, type Target, type TargetContext } from "./target.ts";
 import { ciTerms, runRefusal } from "./terms.ts";
 
-export interface TriggerContext {
+export interface TriggerContext extends TargetContext {
   readonly runs: Runs;
   readonly clock: Clock;
   readonly turns: Turns;
   readonly labels: Labels;
   readonly replyLimit: ReplyLimit;
-  repository(ref: RepositoryRef): Repository;
-  permission(ref: RepositoryRef, actor: Actor): Promise<Level>;
   /** The comments that belong to an issue, up to an instant. */
   discussion(ref: RepositoryRef, issue: IssueSeen, until: Instant): Promise<Discussion>;
   /** The checks of the latest commits up to a head. */
@@ -114,14 +112,15 @@ async function attempt(
   if (live) return no(refusals.alreadyRunning(live.id));
   const unfit = unfitness(issue);
   if (unfit !== null) return no(unfit);
-  const base = await readBase(context.repository(place.repository), place.defaultBranch);
+  const main = await readBase(context.repository(place.repository), place.defaultBranch);
+  const base = main.ok ? await readTarget(context, wish, main.value) : main;
   if (!base.ok) return no(base.error);
-  const rules = await readRules(context.repository(place.repository), place.defaultBranch, run);
+  const rules = await readRules(context.repository(place.repository), base.value.branch, run);
   const forbidden = runRefusal(place, run, { ...base.value, rules });
   if (forbidden) return no(refusals.byRules(forbidden));
   const snapshot = await readIssue(context, wish);
   if (!snapshot.ok) return no(snapshot.error);
-  const mode = await modeOf(context, wish, base.value.config);
+  const mode = await modeOf(context, wish, base.value);
   for (const old of runs.filter((one) => one.standing === "stopped")) {
     const because = `a new run was started in its place, ${shortName(run)}`;
     await context.runs.tell(old.id, { kind: "failed", at: context.clock.now(), because });
@@ -154,10 +153,11 @@ async function readIssue(
 async function modeOf(
   context: TriggerContext,
   wish: RunRequest,
-  config: Config,
+  { config, chosen }: Target,
 ): Promise<RunRequest["mode"]> {
   if (wish.mode === "plan" || config.approval === "always") return "plan";
   if (config.merge.into !== "base") return "auto";
+  if (chosen.baseChoice.needsApproval) return "plan";
   const { author } = wish.issue;
   const level = author === null ? "none" : await context.permission(wish.place.repository, author);
   return atLeast(level, "write") ? "auto" : "plan";
@@ -201,7 +201,7 @@ async function start(
   context: TriggerContext,
   wish: RunRequest,
   run: RunId,
-  base: Base & { readonly rules: RunRules | null },
+  base: Target & { readonly rules: RunRules | null },
   issue: IssueSnapshot,
 ): Promise<string> {
   const { place, sender, mode } = wish;
@@ -217,7 +217,8 @@ async function start(
     repository: place.repository,
     issue,
     by: sender,
-    base: { branch: place.defaultBranch, head: base.head },
+    base: { branch: base.branch, head: base.head },
+    ...base.chosen,
     config,
     mode,
     ...ciTerms(place, run, base, { url, hasOtherCi: otherCi.length > 0 }),

@@ -11,13 +11,14 @@ import type { Place } from "../webhook/outcome.ts";
 import { ciRoute, ciWithToken } from "./workflows.ts";
 
 interface Base {
+  readonly branch: string;
   readonly tree: Tree;
   readonly config: Config;
   readonly rules: RunRules | null;
 }
 
-const branchesOf = ({ defaultBranch }: Place, run: RunId) => ({
-  base: defaultBranch,
+const branchesOf = (base: string, run: RunId) => ({
+  base,
   line: runBranch(run),
   unit: unitBranch(run, { id: "u1", title: "some unit" }),
 });
@@ -26,10 +27,10 @@ const branchesOf = ({ defaultBranch }: Place, run: RunId) => ({
 export function ciTerms(
   place: Place,
   run: RunId,
-  { tree, config, rules }: Base,
+  { branch, tree, config, rules }: Base,
   more: { readonly url: string; readonly hasOtherCi: boolean },
 ): Pick<Started, "ciRoute" | "workflowToken"> {
-  const branches = branchesOf(place, run);
+  const branches = branchesOf(branch, run);
   if (!usesWorkflowToken(place.repository)) return { ciRoute: ciRoute(tree, config, branches) };
   const { route, unstarted, finalCovers } = ciWithToken(tree, config, branches);
   const isRuled =
@@ -45,10 +46,10 @@ export function ciTerms(
 export function runRefusal(place: Place, run: RunId, base: Base): string | null {
   const isWorkflow = usesWorkflowToken(place.repository);
   const byRules = base.rules && rulesRefusal(base.rules, base.config, isWorkflow);
-  return byRules ?? (isWorkflow ? tokenRefusal(place, run, base) : null);
+  return byRules ?? (isWorkflow ? tokenRefusal(run, base) : null);
 }
 
-function tokenRefusal(place: Place, run: RunId, base: Base): string | null {
+function tokenRefusal(run: RunId, base: Base): string | null {
   const { tree, config, rules } = base;
   const merges = config.merge.into === "base";
   if (merges && rules?.base.mergeQueue && rules.base.checks.length > 0) {
@@ -57,7 +58,7 @@ function tokenRefusal(place: Place, run: RunId, base: Base): string | null {
       `nothing. Remove that setting, or ${appInputs}`
     );
   }
-  const { route, unstarted } = ciWithToken(tree, config, branchesOf(place, run));
+  const { route, unstarted } = ciWithToken(tree, config, branchesOf(base.branch, run));
   // Named checks are all that the gate waits for, but only where some workflow starts.
   const isNeeded = config.checks.required.length > 0 ? route === "none" : merges;
   if (unstarted.length === 0 || !isNeeded) return null;

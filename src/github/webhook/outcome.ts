@@ -28,6 +28,8 @@ export interface IssueSeen {
   readonly author: Actor | null;
   readonly open: boolean;
   readonly isPull: boolean;
+  /** Those with a colon, which may choose a base branch or a project; absent for none. */
+  readonly labels?: readonly string[];
   /** It was read later, and is no longer what the sender saw. */
   readonly isEdited?: true;
 }

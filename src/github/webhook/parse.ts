@@ -78,9 +78,11 @@ function issueContext(payload: Payload) {
   if (id === undefined || !number || title === undefined || at === undefined) return null;
   const open = issue.state !== "closed";
   const isPull = (issue.pull_request ?? null) !== null;
+  const labels = (issue.labels ?? []).map(({ name }) => name).filter((name) => name.includes(":"));
+  const seen = { id, number, title, body: issue.body ?? "", author: issue.user ?? null };
   return {
     place: { repository, defaultBranch },
-    issue: { id, number, title, body: issue.body ?? "", author: issue.user ?? null, open, isPull },
+    issue: { ...seen, open, isPull, ...(labels.length > 0 && { labels }) },
     sender: { id: sender.id, login: sender.login },
     at,
   };

@@ -18,6 +18,7 @@ const issueShape = z.object({
   body: text.nullable(),
   user: user.nullable(),
   state: text,
+  labels: field(z.array(z.object({ name: text }))),
   pull_request: z.unknown(),
   updated_at: text,
 });

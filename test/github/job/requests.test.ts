@@ -40,6 +40,8 @@ async function handled(commentAt: number, withEvents: boolean): Promise<readonly
       permission: unused,
       discussion: unused,
       issue: unused,
+      branches: unused,
+      labeller: unused,
       recentChecks: unused,
       runs: { ...runs, judges: unused, runsOf: unused, words: unused },
     },

@@ -23,7 +23,12 @@ function read(
   if (!parsed.ok) throw new Error(parsed.error.join());
   const files = on.map((one, i) => [`.github/workflows/${i}.yml`, `on: ${one}\njobs: {}\n`]);
   const rules = { own: { ...noRules, ...own }, base: { ...noRules, ...base } };
-  const found = { tree: treeOf(Object.fromEntries(files)), config: parsed.value, rules };
+  const found = {
+    branch: "main",
+    tree: treeOf(Object.fromEntries(files)),
+    config: parsed.value,
+    rules,
+  };
   const place = { repository: { ...repo, installation }, defaultBranch: "main" };
   const run = runId(repo, 7, "abcd");
   const terms = ciTerms(place, run, found, { url: "", hasOtherCi });
