@@ -4,6 +4,7 @@ const R = "/repos/{owner}/{repo}";
 
 export const operations: readonly string[] = [
   "GET /app",
+  "POST /app-manifests/{code}/conversions",
   "GET /app/hook/deliveries",
   "GET /app/hook/deliveries/{delivery_id}",
   "POST /app/hook/deliveries/{delivery_id}/attempts",

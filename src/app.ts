@@ -9,9 +9,11 @@ import { openAgents } from "./engine/agent/microagents.ts";
 import type { Log } from "./engine/log.ts";
 import { readRegistration } from "./github/api/credentials.ts";
 import { githubEdge, type GithubEdge } from "./github/edge.ts";
+import { webhookPath } from "./github/ingress.ts";
 import { pausedInbox, pausedJournal } from "./github/paused.ts";
 import { readSettings, type GithubSettings } from "./github/settings.ts";
 import { tryOutIn } from "./github/takeover/try-out.ts";
+import { openRelay, type Relay } from "./github/webhook/relay.ts";
 import { githubPace, openRuns } from "./runs.ts";
 import { openLog } from "./log.ts";
 import { makeFolder } from "./make-folder.ts";
@@ -56,7 +58,7 @@ export async function openApp(env: Environment): Promise<Result<App, readonly st
   } catch (error) {
     return no([cannotKeep(error, own.value)]);
   }
-  const log = openLog(own.value.level, null);
+  const log = openLog(own.value.level, null, own.value.logStyle);
   const files = openFiles(own.value.data);
   const failed = ({ because }: { because: string }): void =>
     log.error({ because }, "the sandbox runs no jobs until its self-test passes again");
@@ -67,8 +69,24 @@ export async function openApp(env: Environment): Promise<Result<App, readonly st
   }
   for (const note of models.value.notes) log.warn({}, note);
   logCredentials(github.value, env, log);
-  const settings = { github: github.value, models: models.value, own: own.value };
-  const { engine, edge, account } = await build(settings, files, sandbox, log);
+  return await serve(
+    { github: github.value, models: models.value, own: own.value },
+    files,
+    sandbox,
+    log,
+  );
+}
+
+async function serve(
+  settings: AppSettings,
+  files: ReturnType<typeof openFiles>,
+  sandbox: Awaited<ReturnType<typeof openSandbox>>,
+  log: Log,
+): Promise<Result<App, readonly string[]>> {
+  let relay: Relay | null = null;
+  const isConnected = (): boolean => relay?.isConnected() === true;
+  const github = { ...settings.github, ...(settings.github.channel && { relay: { isConnected } }) };
+  const { engine, edge, account } = await build({ ...settings, github }, files, sandbox, log);
   const stopWork = async (): Promise<void> => {
     await engine.stop();
     if (sandbox.ok) await sandbox.value.end();
@@ -83,22 +101,32 @@ export async function openApp(env: Environment): Promise<Result<App, readonly st
     files.close();
     return server;
   }
+  const { url } = server.value;
+  relay = relayTo(url, github, log);
+  // The first sweep can only have missed deliveries repeated once the channel is listened to.
+  await relay?.tried;
   engine.resume();
   edge.start();
   isStarted = true;
-  if (github.value.paused !== "all") void logRegistration(github.value, log);
-  const { url } = server.value;
-  log.info({ url, folder: own.value.data, sandbox: sandbox.ok }, "Quorum listens");
+  if (github.paused !== "all") void logRegistration(github, log);
+  log.info({ url, folder: settings.own.data, sandbox: sandbox.ok }, "Quorum listens");
   return ok({
     url,
     async stop() {
       log.info({}, "draining");
-      await Promise.all([stopWork(), server.value.close().then(() => edge.drain())]);
+      const closed = Promise.all([relay?.close(), server.value.close()]);
+      await Promise.all([stopWork(), closed.then(() => edge.drain())]);
       files.close();
       await edge.revokeTokens();
       log.info({}, "stopped");
     },
   });
+}
+
+function relayTo(url: string, { channel, secrets }: GithubSettings, log: Log): Relay | null {
+  if (channel === undefined) return null;
+  const target = url.replace("//0.0.0.0:", "//127.0.0.1:").replace("[::]", "[::1]") + webhookPath;
+  return openRelay({ channel, target, secrets, clock: machineClock, log });
 }
 
 /** Says who owns the app, where it is installed and what it lacks. Never rejects. */
@@ -178,7 +206,13 @@ async function listen(
   log: Log,
 ) {
   const { host, port } = own;
-  const settings = { host, port, secrets: github.secrets, folder: own.data };
+  const settings = {
+    host,
+    port,
+    secrets: github.secrets,
+    path: github.webhookPath,
+    folder: own.data,
+  };
   try {
     return ok(await openEndpoint(settings, log, receiver));
   } catch (error) {

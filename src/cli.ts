@@ -14,7 +14,7 @@ const verbs = {
     load: () => import("./cli/verbs/init.ts"),
   },
   start: {
-    help: "The GitHub App: APP_ID, PRIVATE_KEY or PRIVATE_KEY_PATH, WEBHOOK_SECRET, model settings",
+    help: "Run the GitHub App; the first time, create it in the browser",
     load: () => import("./cli/verbs/start.ts"),
   },
   demo: {

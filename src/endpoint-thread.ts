@@ -2,7 +2,7 @@
 import { parentPort, workerData, type MessagePort } from "node:worker_threads";
 import { machineClock } from "./clock.ts";
 import type { Log } from "./engine/log.ts";
-import { makeIngress, webhookPath, type Handler } from "./github/ingress.ts";
+import { makeIngress, type Handler } from "./github/ingress.ts";
 import { openServer } from "./server.ts";
 import { openSpool } from "./spool.ts";
 
@@ -10,6 +10,8 @@ export interface EndpointSettings {
   readonly host: string;
   readonly port: number;
   readonly secrets: readonly string[];
+  /** Takes webhooks in addition to the standard path. */
+  readonly path?: string | undefined;
   /** Where the spool's files are. */
   readonly folder: string;
 }
@@ -43,6 +45,7 @@ async function serve(main: MessagePort, settings: EndpointSettings): Promise<voi
   };
   const ingress = makeIngress({
     secrets: settings.secrets,
+    path: settings.path,
     inbox: spool,
     clock: machineClock,
     // The main thread logs each delivery, once it knows whether it is new.
@@ -53,7 +56,7 @@ async function serve(main: MessagePort, settings: EndpointSettings): Promise<voi
   // Probes wait for the main thread, so that they notice when it hangs.
   const probes = new Set<() => void>();
   const handler: Handler = (request, response) => {
-    if (request.url?.startsWith(webhookPath)) return ingress(request, response);
+    if (!/^\/(?:healthz|readyz)\b/.test(request.url ?? "")) return ingress(request, response);
     const answer = (): void => ingress(request, response);
     if (probes.add(answer).size === 1) tell({ kind: "ping" });
     response.once("close", () => probes.delete(answer));

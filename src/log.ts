@@ -1,20 +1,37 @@
-// The App's log: one line of JSON per event and action, without secrets at any level.
+// The App's log: one line per event and action, without secrets at any level.
 import { pino } from "pino";
+import { visible } from "./core/report/markdown.ts";
 import type { Log } from "./engine/log.ts";
 import { redact, redactedJson } from "./engine/secrets.ts";
+
+/** By default JSON, with the level as a number and the message in `msg`. */
+export interface LogStyle {
+  readonly isPretty?: true;
+  readonly namesLevel?: true;
+  readonly messageKey?: string;
+}
 
 /**
  * @param level the lowest level written: trace, debug, info, warn, error, fatal or silent.
  * @param file null for standard output.
  */
-export function openLog(level: string, file: string | null): Log {
-  const logger = pino({ level }, pino.destination({ dest: file ?? 1, sync: true }));
+export function openLog(level: string, file: string | null, style: LogStyle = {}): Log {
+  const out = pino.destination({ dest: file ?? 1, sync: true });
+  const formatters = style.namesLevel ? { level: (label: string) => ({ level: label }) } : {};
+  const logger = pino({ level, formatters, messageKey: style.messageKey ?? "msg" }, out);
   const at =
     (name: keyof Log): Log["info"] =>
     (fields, message) => {
       if (!logger.isLevelEnabled(name)) return;
-      const redacted: unknown = JSON.parse(redactedJson(fields));
-      logger[name](redacted, redact(message));
+      const redacted: object = JSON.parse(redactedJson(fields));
+      if (style.isPretty) out.write(prettyLine(name, redacted, redact(message)));
+      else logger[name](redacted, redact(message));
     };
   return { debug: at("debug"), info: at("info"), warn: at("warn"), error: at("error") };
+}
+
+function prettyLine(level: string, fields: object, message: string): string {
+  const pairs = Object.entries(fields).map(([key, value]) => `${key}=${JSON.stringify(value)}`);
+  const parts = [new Date().toISOString(), level.toUpperCase().padEnd(5), message, ...pairs];
+  return `${visible(parts.join(" "))}\n`;
 }

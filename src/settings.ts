@@ -2,6 +2,7 @@
 import { isAbsolute, join } from "node:path";
 import { complaint, complaintsOn, type Complain } from "./core/config/variables.ts";
 import { no, ok, type Result } from "./core/kernel.ts";
+import type { LogStyle } from "./log.ts";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -15,6 +16,7 @@ export interface ProcessSettings {
   /** The app's data folder. */
   readonly data: string;
   readonly level: Level;
+  readonly logStyle: LogStyle;
   /** Whether code that no sandbox ran may be pushed, so that CI is the first to run it. */
   readonly pushUnverified: boolean;
 }
@@ -24,6 +26,7 @@ const standard: ProcessSettings = {
   host: "127.0.0.1",
   data: ".quorum",
   level: "info",
+  logStyle: {},
   pushUnverified: false,
 };
 
@@ -39,6 +42,9 @@ export const variables = {
   LOG_LEVEL:
     `how much the app logs: ${levels.join(", ")}; default ${standard.level}. ` +
     "At debug every command shows the stack of an error that nobody expected",
+  LOG_FORMAT: "`pretty` for log lines that people read; JSON otherwise",
+  LOG_LEVEL_IN_STRING: "`true` writes the level in JSON as a word instead of a number",
+  LOG_MESSAGE_KEY: "name of the message's field in JSON; default msg",
   QUORUM_PUSH_UNVERIFIED:
     "1 lets the app push code that no sandbox ran, so that CI is the first to run it, with " +
     "whatever secrets it holds; 0, the default, refuses a run where no sandbox verifies",
@@ -62,11 +68,23 @@ export function readProcess(env: Environment): Result<ProcessSettings, readonly 
   const settings = {
     port: readPort(env["PORT"], complain),
     host: readHost(env["HOST"], complain),
-    data: env["QUORUM_DATA"]?.trim() || standard.data,
+    data: dataFolder(env),
     level: readLevel(env["LOG_LEVEL"], complain),
+    logStyle: readLogStyle(env),
     pushUnverified: readPush(env["QUORUM_PUSH_UNVERIFIED"], complain),
   };
   return mistakes.length > 0 ? no(mistakes) : ok(settings);
+}
+
+export const dataFolder = (env: Environment): string => env["QUORUM_DATA"]?.trim() || standard.data;
+
+function readLogStyle(env: Environment): LogStyle {
+  const messageKey = env["LOG_MESSAGE_KEY"]?.trim();
+  return {
+    ...(env["LOG_FORMAT"]?.trim() === "pretty" && { isPretty: true }),
+    ...(env["LOG_LEVEL_IN_STRING"]?.trim() === "true" && { namesLevel: true }),
+    ...(messageKey && { messageKey }),
+  };
 }
 
 function readPort(text: string | undefined, complain: Wrong): number {

@@ -8,6 +8,7 @@ const standard = {
   host: "127.0.0.1",
   data: ".quorum",
   level: "info",
+  logStyle: {},
   pushUnverified: false,
 } as const;
 

@@ -71,7 +71,8 @@ async function serve(
 ): Promise<void> {
   const method = request.method ?? "GET";
   const url = new URL(request.url ?? "/", "http://localhost");
-  const path = url.pathname;
+  // GitHub Enterprise Server has the same API at these addresses.
+  const path = url.pathname.replace(/^\/api(?:\/v3|(?=\/graphql$))/, "");
   const body = await readBody(request);
   const fault = parts.faults.api?.({ method, path, nth }) ?? null;
   const { now, store } = parts.world();

@@ -68,7 +68,7 @@ export function githubEdge(
   const { places, lifecycle } = outside;
   const gates = makeNeutralGates({ ...outside, runs, clock });
   const context = contextOf(outside, { runs, clock, labels });
-  const { apiUrl } = settings;
+  const { apiUrl, relay } = settings;
   const takeovers = home ? makeTakeovers({ ...outside, home, context, log, apiUrl }) : noTakeovers;
   const handle = makeWebhookHandler({
     gates,
@@ -97,7 +97,7 @@ export function githubEdge(
   const arrived = (): void => dispatcher.wake();
   let state: "new" | "started" | "draining" = "new";
   const shared = { gates, takeovers, inbox, runs, clock, log, labels, arrived };
-  const findLost = makeSweep({ ...outside, ...shared, learn: places.learn });
+  const findLost = makeSweep({ ...outside, ...shared, learn: places.learn, relay });
   const sweep = () => findLost().then(() => lifecycle.check(() => true));
   let stopSweeping = (): Promise<void> => Promise.resolve();
 

@@ -11,6 +11,8 @@ import { isSigned } from "./webhook/signature.ts";
 interface IngressParts {
   /** The webhook secret, and the one before it during a rotation. */
   readonly secrets: readonly string[];
+  /** Takes webhooks in addition to the standard path. */
+  readonly path?: string | undefined;
   readonly inbox: Pick<Inbox, "put">;
   readonly clock: Clock;
   readonly log: Log;
@@ -59,7 +61,7 @@ export function makeIngress(parts: IngressParts): Handler {
       const ready = parts.unready() === null && keeps();
       return reply(response, ready ? 200 : 503, ready ? "ready\n" : "not ready\n");
     }
-    if (path !== webhookPath) return close(response, 404);
+    if (path !== webhookPath && path !== parts.path) return close(response, 404);
     if (request.method !== "POST") return close(response, 405);
     receive(parts, request).then(
       (status) => {

@@ -3,6 +3,7 @@ import { createPrivateKey } from "node:crypto";
 import { complaintsOn, type Complain } from "../core/config/variables.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import { registerSecrets } from "../engine/secrets.ts";
+import { isLocal } from "../http.ts";
 import type { Accounts } from "./accounts.ts";
 import type { Paused } from "./paused.ts";
 import { defaultPacing, type Pacing } from "./api/rate-limit.ts";
@@ -18,6 +19,12 @@ export interface GithubSettings {
   readonly accounts?: Accounts;
   /** The webhook secret first, then the one before it while it is rotated. */
   readonly secrets: readonly string[];
+  /** Takes webhooks in addition to the standard path. */
+  readonly webhookPath?: string;
+  /** The smee channel to which GitHub sends the webhooks. */
+  readonly channel?: string;
+  /** The connection to that channel. */
+  readonly relay?: { isConnected(): boolean };
   /** Without a slash at its end. */
   readonly apiUrl: string;
   readonly labels: Labels;
@@ -37,14 +44,20 @@ const defaultApiUrl = "https://api.github.com";
 export const variables = {
   APP_ID: "the number on the app's page on GitHub",
   PRIVATE_KEY_PATH: "the `.pem` file of the app's private key, readable by the service's user only",
-  PRIVATE_KEY: "the text of that file, in its place",
+  PRIVATE_KEY:
+    "the text of that file, in its place: as it is, with `\\n` for line breaks, or in base64",
   PRIVATE_KEY_PREVIOUS_PATH:
     "the `.pem` file of the previous key, used while you rotate if GitHub rejects the new one",
   WEBHOOK_SECRET:
     `the webhook's secret on the app's page: at least ${secretLengthMin} random characters, ` +
     "for example from `openssl rand -hex 32`",
   WEBHOOK_SECRET_PREVIOUS: "the previous secret, also accepted while you rotate",
+  WEBHOOK_PATH: "a path that takes webhooks in addition to `/api/github/webhooks`, such as `/`",
+  WEBHOOK_PROXY_URL:
+    "a smee channel that relays webhooks where there is no public address: `https://smee.io/NAME`",
   GITHUB_API_URL: "only for GitHub Enterprise Server: `https://HOST/api/v3`",
+  GHE_HOST: "in its place, only the host name of GitHub Enterprise Server",
+  GHE_PROTOCOL: "with GHE_HOST: `https`, the default, or `http` for a server on this machine",
   QUORUM_ACCOUNTS:
     "logins of the users and organizations that may use the app, separated by commas; " +
     "by default every account that has installed it",
@@ -74,17 +87,43 @@ export function readSettings(
   const previousKey = readPreviousKey(env["PRIVATE_KEY_PREVIOUS_PATH"], readFile, complain);
   const secrets = readSecrets(env, complain);
   registerSecrets([privateKey, previousKey, ...secrets.filter((one) => !isWeak(one))]);
+  const service = readServiceSettings(env);
+  if (!service.ok || mistakes.length > 0)
+    return no([...mistakes, ...(service.ok ? [] : service.error)]);
+  return ok({ appId, privateKey, secrets, ...(previousKey && { previousKey }), ...service.value });
+}
+
+/** The App's settings other than its credentials. */
+export function readServiceSettings(
+  env: Environment,
+): Result<Omit<GithubSettings, "appId" | "privateKey" | "secrets">, readonly string[]> {
+  const { mistakes, complain } = complaintsOn(variables);
   const paused = readPaused(env["QUORUM_PAUSED"]?.trim(), complain);
   const accounts = readAccounts(env["QUORUM_ACCOUNTS"]?.trim(), complain);
+  const [webhookPath, channel] = [env["WEBHOOK_PATH"]?.trim(), env["WEBHOOK_PROXY_URL"]?.trim()];
+  if (webhookPath && !/^\/(?!(?:healthz|readyz)$)[\w./~-]*$/.test(webhookPath))
+    complain("WEBHOOK_PATH", "is not a free path that begins with a slash");
+  if (channel && !isChannel(channel)) complain("WEBHOOK_PROXY_URL", "is not a channel's address");
   const common = readCommonSettings(env);
   if (!common.ok || mistakes.length > 0)
     return no([...mistakes, ...(common.ok ? [] : common.error)]);
   const optional = {
-    ...(previousKey && { previousKey }),
     ...(paused && { paused }),
     ...(accounts && { accounts }),
+    ...(webhookPath && { webhookPath }),
+    ...(channel && { channel }),
   };
-  return ok({ appId, privateKey, secrets, ...common.value, sweepMs: 300_000, ...optional });
+  return ok({ ...common.value, sweepMs: 300_000, ...optional });
+}
+
+/** Encrypted, or on this machine. */
+const isSafeUrl = (text: string): boolean =>
+  URL.parse(text)?.protocol === "https:" || (isLocal(text) && /^http:/i.test(text));
+
+/** `/new` leads to another channel at each visit. */
+export function isChannel(text: string): boolean {
+  const url = URL.parse(text);
+  return url !== null && isSafeUrl(text) && !url.username && !["/", "/new"].includes(url.pathname);
 }
 
 /** The settings that the App and the Action share. */
@@ -92,7 +131,7 @@ export function readCommonSettings(
   env: Environment,
 ): Result<Pick<GithubSettings, "apiUrl" | "labels" | "pacing">, readonly string[]> {
   const { mistakes, complain } = complaintsOn(variables);
-  const apiUrl = readUrl(env["GITHUB_API_URL"], complain);
+  const apiUrl = readUrl(env, complain);
   const labels = readLabels(env, complain);
   const spacingMs = readSpacing(env["QUORUM_WRITE_SPACING_MS"], complain);
   const pacing = { ...defaultPacing, spacingMs };
@@ -107,7 +146,7 @@ function readAppId(text: string | undefined, complain: Wrong): number {
 
 function readKey(env: Environment, readFile: (path: string) => string, complain: Wrong): string {
   const path = env["PRIVATE_KEY_PATH"];
-  let key = (env["PRIVATE_KEY"] ?? "").replaceAll("\\n", "\n");
+  let key = pemOf(env["PRIVATE_KEY"] ?? "");
   const name = key || !path ? "PRIVATE_KEY" : "PRIVATE_KEY_PATH";
   if (!key && path) {
     try {
@@ -123,6 +162,15 @@ function readKey(env: Environment, readFile: (path: string) => string, complain:
     if (wrong !== null) complain(name, wrong);
   }
   return key;
+}
+
+/** Hosts without multi-line variables get the key in base64, or with `\n` or spaces for breaks. */
+function pemOf(text: string): string {
+  const decoded = Buffer.from(text, "base64").toString();
+  const pem = (decoded.includes("-----BEGIN") ? decoded : text).replaceAll("\\n", "\n");
+  const [, begin, body, end] =
+    /^(-{5}[A-Z ]+-{5})([\w+/= ]+)(-{5}[A-Z ]+-{5})$/.exec(pem.trim()) ?? [];
+  return body ? [begin, ...body.trim().split(/ +/), end].join("\n") : pem;
 }
 
 function readPreviousKey(
@@ -177,14 +225,17 @@ function readSecrets(env: Environment, complain: Wrong): readonly string[] {
   return secrets;
 }
 
-function readUrl(text: string | undefined, complain: Wrong): string {
-  if (!text) return defaultApiUrl;
-  const url = URL.parse(text);
-  const loopback = url !== null && /^(localhost|127\.\d+\.\d+\.\d+|\[::1\])$/.test(url.hostname);
-  if (url === null || (url.protocol !== "https:" && !loopback)) {
-    complain("GITHUB_API_URL", "is not an https address");
+function readUrl(env: Environment, complain: Wrong): string {
+  const [text, host] = [env["GITHUB_API_URL"], env["GHE_HOST"]?.trim()];
+  if (text) {
+    if (!isSafeUrl(text)) complain("GITHUB_API_URL", "is not an https address");
+    return text.replace(/\/+$/, "");
   }
-  return text.replace(/\/+$/, "");
+  if (!host) return defaultApiUrl;
+  const url = `${env["GHE_PROTOCOL"]?.trim() || "https"}://${host}/api/v3`;
+  if (!/^[\w.-]+(?::\d+)?$/.test(host)) complain("GHE_HOST", "is not a host name");
+  else if (!isSafeUrl(url)) complain("GHE_PROTOCOL", "is not https");
+  return url;
 }
 
 export function readLabels(env: Environment, complain: Wrong): Labels {

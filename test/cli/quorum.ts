@@ -19,8 +19,14 @@ export const bare: Readonly<Record<string, string>> = {
   HOME: "/nonexistent",
 };
 
-export function open(args: readonly string[], env: Readonly<Record<string, string>> = {}) {
+export function open(
+  args: readonly string[],
+  env: Readonly<Record<string, string>> = {},
+  cwd?: string,
+) {
   return spawn(process.execPath, [bin, ...args], {
+    // The App would read the `.env` and the saved app of this checkout.
+    cwd: cwd ?? (args.includes("start") ? import.meta.dirname : undefined),
     env: { ...bare, ...env },
     stdio: ["ignore", "pipe", "pipe"],
   });

@@ -8,6 +8,7 @@ import { dispatchRoutes } from "./dispatches.ts";
 import { gitRoutes } from "./git.ts";
 import { graphqlRoutes } from "./graphql.ts";
 import { issuesRoutes } from "./issues.ts";
+import { manifestRoutes } from "./manifests.ts";
 import { pullsRoutes } from "./pulls.ts";
 import { rateRoutes } from "./rate.ts";
 import { refRoutes } from "./refs.ts";
@@ -21,6 +22,7 @@ const literals = (route: Route): number =>
 
 export const routes: readonly Route[] = [
   ...appRoutes,
+  ...manifestRoutes,
   ...rateRoutes,
   ...repositoryRoutes,
   ...rulesRoutes,

@@ -22,6 +22,7 @@ import { openAccount } from "../account.ts";
 import { namesServer } from "../model.ts";
 import { textOf } from "../numbers.ts";
 import { environment } from "../secrets.ts";
+import { loadServiceEnvironment } from "../service/environment.ts";
 import { versions } from "../versions.ts";
 import { Misuse, type Values, type Verb } from "../verb.ts";
 import { doctorRepo } from "./doctor-repo.ts";
@@ -59,7 +60,8 @@ export const verb: Verb = {
       throw new Misuse(`--${stray} ${repo === null ? "needs" : "does not go with"} --repo PATH.`);
     if (repo !== null) return doctorRepo(repo, values);
     const wanted = purposesOf(values);
-    const env = environment();
+    // Only the App reads `.env`: `doctor` may be called in somebody else's repository.
+    const env = wanted.includes("start") ? loadServiceEnvironment().env : environment();
     const caged = await sandbox();
     const findings = [
       ...versions(),

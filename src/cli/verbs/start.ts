@@ -1,25 +1,39 @@
-// `start`: the GitHub App; SIGTERM and SIGINT drain it.
+// `start`: the GitHub App, or at first the page that creates it; SIGTERM and SIGINT drain it.
 import { openApp } from "../../app.ts";
 import { deadline, onSignals } from "../interrupt.ts";
-import { environment } from "../secrets.ts";
+import { loadServiceEnvironment } from "../service/environment.ts";
+import { setUp } from "../service/setup/offer.ts";
 import { Refusal, type Verb } from "../verb.ts";
-import { readProcess } from "../../settings.ts";
+import { dataFolder } from "../../settings.ts";
+
+const hint =
+  "\nTo create the app in a browser instead, start in a terminal, or run " +
+  "`npm run quorum -- start --setup`.";
 
 export const verb: Verb = {
   usage:
-    "npm start\n\ndocs/settings.md lists the settings; `npm run quorum -- doctor` checks them.",
-  options: {},
-  async run(_values, terminal) {
-    const own = readProcess(process.env);
-    if (own.ok) terminal.keeps(own.value.data);
+    "npm start\n\nWithout an app, it prints a link to a page that creates one. " +
+    "docs/settings.md lists the settings,\nwhich may also be in .env; " +
+    "`npm run quorum -- doctor --for start` checks them.",
+  options: {
+    setup: { type: "boolean", help: "without an app, print that link even outside a terminal" },
+  },
+  async run(values, terminal) {
+    const { env, isBlank } = loadServiceEnvironment();
+    terminal.keeps(dataFolder(env));
+    // A service that lost its settings must fail, not wait for somebody who never comes.
+    const offersSetup = isBlank && (values["setup"] === true || process.stdout.isTTY);
     const told = Promise.withResolvers<void>();
     // Before the sandbox is tried, which takes seconds: a signal in between is not lost.
     const stopListening = onSignals(["SIGTERM", "SIGINT"], () => told.resolve());
     try {
-      const app = await openApp(environment());
+      const app = offersSetup ? await setUp(env, told.promise) : await openApp(env);
+      if (app === null) return 0;
       if (!app.ok) {
         const lines = app.error.map((line) => `- ${line}`).join("\n");
-        throw new Refusal(`Quorum was not started:\n${lines}`);
+        throw new Refusal(
+          `Quorum was not started:\n${lines}${isBlank && !offersSetup ? hint : ""}`,
+        );
       }
       await told.promise;
       // A delivery that still waits for GitHub by then stays in the inbox for the next start.

@@ -9,6 +9,8 @@ interface Parts {
   readonly inbox: Pick<Inbox, "holds">;
   readonly clock: Clock;
   readonly log: Log;
+  /** A relay accepts every delivery, also one that it cannot pass on: only the inbox knows. */
+  readonly relay?: { isConnected(): boolean } | undefined;
 }
 
 /** GitHub can deliver again for three days. Source: GitHub docs, "Redelivering webhooks". */
@@ -28,6 +30,7 @@ export function makeRedeliver(parts: Parts): () => Promise<void> {
   const known = new Map<string, Attempt>();
   let failing = { id: "", rounds: 0 };
   return async () => {
+    if (parts.relay?.isConnected() === false) return;
     for await (const page of read()) {
       for (const one of page) {
         if (isNeeded(one)) known.set(one.id, one);
@@ -37,7 +40,8 @@ export function makeRedeliver(parts: Parts): () => Promise<void> {
       const expired = timeOf(one) <= parts.clock.now() - reachMs;
       if (expired || parts.inbox.holds(one.guid)) known.delete(one.id);
     }
-    for (const { id, guid } of failedAmong([...known.values()]).slice(0, redeliveriesMax)) {
+    const failed = failedAmong([...known.values()], parts.relay !== undefined);
+    for (const { id, guid } of failed.slice(0, redeliveriesMax)) {
       try {
         await parts.asApp.redeliver(id);
         parts.log.info({ delivery: guid }, "redelivery requested");
@@ -61,13 +65,15 @@ const isNeeded = ({ event, action }: Attempt): boolean =>
 const timeOf = (attempt: Attempt): number => Date.parse(attempt.delivered_at);
 
 /** The first attempt of each delivery that never arrived and may be repeated, oldest first. */
-function failedAmong(attempts: readonly Attempt[]): Attempt[] {
+function failedAmong(attempts: readonly Attempt[], isRelayed: boolean): Attempt[] {
   const ordered = attempts.toSorted(
     (a, b) => timeOf(a) - timeOf(b) || Number(BigInt(a.id) - BigInt(b.id)),
   );
   return [...Map.groupBy(ordered, (one) => one.guid).values()]
     .filter((all) => all.length < attemptsMax)
-    .filter((all) => !all.some((one) => one.status_code >= 200 && one.status_code < 300))
+    .filter(
+      (all) => isRelayed || !all.some((one) => one.status_code >= 200 && one.status_code < 300),
+    )
     .flatMap((all) => all.slice(0, 1));
 }
 

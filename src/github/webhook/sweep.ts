@@ -28,6 +28,7 @@ interface SweepParts {
   repository(ref: RepositoryRef): Repository;
   learn(ref: RepositoryRef): void;
   readonly arrived: () => void;
+  readonly relay?: { isConnected(): boolean } | undefined;
 }
 
 type Repo = RepositoryRef & { readonly defaultBranch: string };

@@ -67,8 +67,11 @@ export async function stage(more: Readonly<Record<string, string>> = {}) {
 }
 
 /** Starts the app. `listens` resolves when it says so, or rejects with what it said instead. */
-export function started(env: Readonly<Record<string, string>>) {
-  const child = open(["start"], env);
+export function started(
+  env: Readonly<Record<string, string>>,
+  { args = [], cwd }: { readonly args?: readonly string[]; readonly cwd?: string } = {},
+) {
+  const child = open(["start", ...args], env, cwd);
   cleanups.push(() => void child.kill("SIGKILL"));
   let said = "";
   const listens = Promise.withResolvers<void>();

@@ -14,8 +14,8 @@ const spellings: readonly (readonly [RegExp, (name: string) => string])[] = [
   [/apiUrl\}(\/installation\/token)`/g, (path) => `DELETE ${path}`],
 ];
 
-/** What only jobs of the Action ask for meets its faults in test/github/job. */
-const isOfApp = (file: string): boolean => !/^(job|journal)\//.test(file);
+/** What jobs of the Action, the setup page and the welcome ask for has fault tests of its own. */
+const isOfApp = (file: string): boolean => !/^(job|journal|setup|welcome)\//.test(file);
 
 export function operationsInSource(isWanted = isOfApp): readonly string[] {
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" });
