@@ -19,6 +19,7 @@ import type { Log, Watcher } from "./engine/log.ts";
 import { strataOf } from "./engine/agent/draws.ts";
 import type { Ports } from "./engine/ports.ts";
 import type { LiveRun, Runs, RunSeen, Where } from "./github/runs.ts";
+import { issueEdited } from "./core/run/planning/anew.ts";
 
 interface Frame {
   readonly ports: Ports;
@@ -68,6 +69,7 @@ export function openRuns(frame: Frame): { readonly engine: Engine; readonly runs
       if (known === null) return no("There is no such run.");
       const unreadable = engine.unreadable(id);
       if (unreadable !== null) return no(`Nothing was done: ${unreadable}.`);
+      if (event.kind === "issueEdited" && issueEdited(known, event) === known) return ok(undefined);
       if (!isCommand(event)) return await record(engine, known, event);
       const earlier = earlierDelivery(engine, ports, known, event);
       if (!earlier) return await execute(engine, known, event);

@@ -74,7 +74,7 @@ const failedTry: Answer = { kind: "spoiled", flag: "check", cause: "an existing 
 function answerOf(problem: Problem, { unit: i, task }: Sampling, run: Run, word: string): Answer {
   if (word === "spoiled") return { kind: "spoiled", flag: "format", cause: "it has no answer" };
   const errs = !isRight(word);
-  const unit = unitOf(run, i);
+  const unit = unitOf(run, i ?? run.planning?.split?.unit ?? null);
   if (task.role === "reading") return { kind: "reading", sections: [] };
   if (task.role === "approval") return approvalOf(task.briefs, errs);
   if (unit === null) return { kind: "brief", brief: briefFor(problem, run, task.n, errs) };

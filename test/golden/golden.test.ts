@@ -46,6 +46,8 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
   upgraded: true,
   approved: true,
   rejected: true,
+  planEdited: true,
+  issueEdited: true,
   stopped: true,
   retried: true,
   budgetRaised: true,

@@ -19,6 +19,7 @@ import { brokenLater, later, measuring } from "../engine/measuring.ts";
 import { minute, stage, type Play, type Stage } from "../engine/stage.ts";
 import { eventsOf } from "./golden.ts";
 import { takenUp } from "./taken-up.ts";
+import { replanned } from "./planning.ts";
 
 /** A run with the settings of its story changed, as far as it came. */
 type Story = () => Promise<Stage>;
@@ -113,6 +114,7 @@ export const stories: Readonly<Record<string, Story>> = {
     await one.play();
     return one;
   },
+  replanned,
   async "single-with-comments"() {
     const one = stage({ plan: { units: [unit("u1")] } });
     const issue = { ...one.started.issue, comments: [{ by: "ann", body: "Keep the old name." }] };

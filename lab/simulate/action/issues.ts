@@ -5,6 +5,9 @@ import type { Api } from "../../../src/github/api/request.ts";
 import type { Graph } from "../../../src/github/repository/graph.ts";
 import { place, type Scene, type Trigger } from "./scene.ts";
 
+/** What every simulated issue says. */
+export const wording = { title: "Say right", body: "Every file should say right." };
+
 export interface Person {
   readonly id: number;
   readonly login: string;
@@ -52,8 +55,7 @@ export function openIssues({ time, weather }: Scene): Issues {
     return {
       id: number,
       number,
-      title: "Say right",
-      body: "Every file should say right.",
+      ...wording,
       user: userOf(people.maintainer),
       state: "open",
       labels: labels.flatMap(({ issue, name }) => (issue === number ? { name } : [])),

@@ -17,7 +17,7 @@ import type { Random } from "../random.ts";
 import { simulatedRepository } from "../repository.ts";
 import type { Archive } from "./archive.ts";
 import { planted } from "./bugs.ts";
-import { people, type Issues } from "./issues.ts";
+import { people, wording, type Issues } from "./issues.ts";
 import { openMachine, type Machine } from "./machine.ts";
 import type { Job } from "./runner.ts";
 import { place, second, type Scene, type Trigger } from "./scene.ts";
@@ -135,7 +135,14 @@ function connector(own: Own, { name, payload }: Trigger): JobParts["connect"] {
     recentChecks: () => machine.read(() => []),
     branches: () => machine.read(() => []),
     labeller: () => machine.read(() => null),
-    issue: (_, id) => machine.read(() => ({ id, state: "open", labels: [defaultLabels.plan] })),
+    issue: (_, id) =>
+      machine.read(() => ({
+        id,
+        ...wording,
+        updatedAt: 0,
+        state: "open",
+        labels: [defaultLabels.plan],
+      })),
     sweep: () => Promise.resolve(),
     followRename: () => Promise.resolve(),
   });

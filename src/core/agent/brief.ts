@@ -79,10 +79,12 @@ export function askBrief(
       ? "Write exactly one unit."
       : bounds.modules
         ? modulesRule(bounds, bounds.modules)
-        : "Each unit costs a dozen model calls, so one fix or feature is one unit. Split only " +
-          `independent features, or what exceeds ${2 * linesMax} lines or ${filesMax} files, ` +
-          `into units below ${linesMax} lines: repeat from \`unit:\`, with \`after: 1\` where ` +
-          "one needs unit 1.",
+        : bounds.splits
+          ? "Write at least two units: repeat from `unit:`, with `after: 1` where one needs unit 1."
+          : "Each unit costs a dozen model calls, so one fix or feature is one unit. Split only " +
+            `independent features, or what exceeds ${2 * linesMax} lines or ${filesMax} files, ` +
+            `into units below ${linesMax} lines: repeat from \`unit:\`, with \`after: 1\` where ` +
+            "one needs unit 1.",
     ...(parts && !bounds.modules
       ? [`Beyond ${unitsMax} units, write \`part:\` for \`unit:\`; it is split later.`]
       : []),

@@ -28,6 +28,25 @@ export function issueText(issue: IssueWords): string {
   return shortened(blocks, issueCharsMax);
 }
 
+/** Whether two versions ask the same: ticked boxes and white space outside code do not count. */
+export const isSameIssue = (a: IssueWords, b: IssueWords): boolean => gistOf(a) === gistOf(b);
+
+function gistOf({ title, body }: IssueWords): string {
+  const blocks = [prose(oneLine(title)), ...visibleBlocks(body)].map(({ kind, text }) =>
+    kind === "fenced" || kind === "indented"
+      ? text
+          .split("\n")
+          .map((line) => line.trimEnd())
+          .join("\n")
+          .trimEnd()
+      : text
+          .replace(/(?<=[-*+.)] )\[x\]/giu, "[ ]")
+          .replace(/(`[^`\n]*`)|\s+/gu, (_, code?: string) => code ?? " ")
+          .trim(),
+  );
+  return blocks.filter((text) => text !== "").join(" ");
+}
+
 const prose = (text: string): Block => ({ kind: "prose", text });
 const oneLine = (text: string): string => sanitizePlain(text).replaceAll("\n", " ");
 

@@ -17,6 +17,8 @@ export interface Bounds {
   /** Absent without a specification. */
   readonly spec?: Scope;
   readonly unitsMax: number;
+  /** A person asked for several units. */
+  readonly splits?: boolean;
   readonly filesMax: number;
   readonly linesMax: number;
   /** Whether a unit may be a part for a child run. */
@@ -45,6 +47,7 @@ export function briefMistakes(brief: Brief, bounds: Bounds): readonly string[] {
   const uncovered = given.filter(({ id }) => !units.some((u) => u.requirements.includes(id)));
   return [
     ...(units.length > unitsMax ? [`There may be at most ${unitsMax} units.`] : []),
+    ...(bounds.splits && units.length < 2 ? ["There must be at least two units."] : []),
     ...(musts.length + given.length === 0 ? ["There is no line `must:`."] : []),
     ...musts
       .filter((one) => !(bounds.spec && isSpecRequirement(one)) && !isQuoted(one.quote, issue))

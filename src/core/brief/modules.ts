@@ -40,6 +40,7 @@ export function withModules(brief: Brief, bounds: ModuleBounds | undefined, issu
     return {
       ...unit,
       needs: [...new Set([...unit.needs, ...used.map(({ id }) => id)])],
+      ...(unit.follows && { follows: unit.follows.filter((id) => !used.some((u) => u.id === id)) }),
       ...(inherited.length > 0 && { interface: interfaceText([...inherited, ...own]) }),
       ...(creates.length > 0 && { creates }),
     };

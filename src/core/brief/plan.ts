@@ -31,6 +31,8 @@ export interface Unit {
   readonly sections?: readonly string[];
   /** Ids of the units that must be merged before it starts. */
   readonly needs: readonly string[];
+  /** Those of `needs` that it does not build on: they share a file, or a person set the order. */
+  readonly follows?: readonly string[];
   /** Where it is expected to change code: `path`, `path#symbol` or `path 10-80`. Limits nothing. */
   readonly files: readonly string[];
   /** What else its authors are shown, in the same form. */

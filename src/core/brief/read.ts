@@ -173,5 +173,7 @@ function unitOf(
   };
   const paths = pathsOf(unit);
   const sharing = earlier.filter((other) => overlap(pathsOf(other), paths));
-  return { ...unit, needs: [...new Set([...unit.needs, ...sharing.map(({ id }) => id)])] };
+  const follows = sharing.map(({ id }) => id).filter((id) => !unit.needs.includes(id));
+  const needs = [...new Set(unit.needs), ...follows];
+  return { ...unit, needs, ...(follows.length > 0 && { follows }) };
 }

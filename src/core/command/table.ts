@@ -2,6 +2,7 @@
 import type { CommandEvent } from "../run/event.ts";
 import { answerProblem, namesIn, parseBudget } from "./arguments.ts";
 import type { Command, Effect, Misused } from "./command.ts";
+import { planCommands } from "./plan.ts";
 
 export const commands: readonly Command[] = [
   {
@@ -30,9 +31,16 @@ export const commands: readonly Command[] = [
     verb: "reject",
     usage: "reject [package] [reason]",
     needs: "write",
-    help: "Rejects the brief or a new package, and records the reason.",
-    effect: (args, sent) => tell({ kind: "rejected", ...sent, because: args || "no reason given" }),
+    help: "Rejects the brief or a new package. With a reason, agents write a new brief.",
+    multiline: true,
+    effect(args, sent) {
+      if (args === "") return tell({ kind: "rejected", ...sent, because: "no reason given" });
+      const problem = answerProblem(args);
+      if (problem) return misused(problem);
+      return tell({ kind: "rejected", ...sent, because: args, replans: true });
+    },
   },
+  ...planCommands,
   {
     verb: "choose",
     usage: "choose <letter or your own words>",

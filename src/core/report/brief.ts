@@ -8,6 +8,7 @@ import { fit, neutral } from "./markdown.ts";
 import { many } from "./numbers.ts";
 import { code, prose, sentence } from "./prose.ts";
 import { specSummary } from "./coverage.ts";
+import { droppedList } from "./planning.ts";
 
 /** The whole brief, in about `charsMax` characters at most. */
 export function briefMarkdown(run: Run, charsMax: number): string {
@@ -79,12 +80,13 @@ function exampleLine({ kind, example }: Requirement): readonly string[] {
   return [`${code(call)}${results && `: ${results}`}`];
 }
 
-/** What people decided in this run, as a block; none where nobody was asked. */
-export function decisionList({ decisions }: Run): readonly string[] {
-  const lines = decisions.map(
+/** What people dropped and decided in this run, as blocks. */
+export function decisionList(run: Run): readonly string[] {
+  const lines = run.decisions.map(
     ({ by, question, answer }) =>
       `- ${prose(question, 200)} ${neutral(by, 40)} chose: ${sentence(answer, 400)}`,
   );
   const shown = fit(lines, 2000, (left) => `- … and ${left} more`);
-  return lines.length === 0 ? [] : [["**Decisions**", ...shown].join("\n")];
+  const decided = lines.length === 0 ? [] : [["**Decisions**", ...shown].join("\n")];
+  return [...droppedList(run), ...decided];
 }

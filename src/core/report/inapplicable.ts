@@ -11,15 +11,20 @@ import { answerTo } from "../brief/brief.ts";
 import { addressed, allQuestions } from "../run/election/question.ts";
 import { noSuchOption, questionMarkdown } from "./blocked.ts";
 import { raiseProblem } from "./budget.ts";
-import type { CommandEvent } from "../run/event.ts";
+import type { CommandEvent, EventOf } from "../run/event.ts";
 import { unitAt } from "../run/unit/approval.ts";
 import { awaitsApproval } from "../run/unit/buttons.ts";
 import { rejectedName } from "../run/unit/packages.ts";
 import { approvalProblem, unnamedPackages } from "./packages.ts";
+import { planEdited } from "../run/planning/edits.ts";
+import { unseenProblem } from "./planning.ts";
 
 /** The reply to a command that does not apply to the run; null if it applies. */
 export function refusalOf(run: Run, event: CommandEvent): string | null {
   if (event.kind === "commandRefused") return event.reply;
+  const unseen = unseenProblem(run, event);
+  if (unseen !== null) return unseen;
+  if (event.kind === "planEdited") return editProblem(run, event);
   if (event.kind === "chosen") return choiceProblem(run, event.text);
   if (event.kind === "rejected" && rejectedName(run, event.because)) return null;
   if (event.kind === "approved" && event.head && !isOver(run)) return headProblem(run, event.head);
@@ -34,6 +39,15 @@ export function refusalOf(run: Run, event: CommandEvent): string | null {
   if (event.kind !== "budgetRaised") return whyInapplicable(run, event.kind);
   const problem = isOver(run) ? "the run is over" : raiseProblem(run, event);
   return problem === null ? null : `Nothing was done: ${problem}.`;
+}
+
+function editProblem(run: Run, event: EventOf<"planEdited">): string | null {
+  if (run.phase.kind !== "approval") {
+    const why = whyInapplicable(run, "rejected");
+    return `${why} A plan can be edited only while it waits for approval.`;
+  }
+  const edited = planEdited(run, event);
+  return edited.ok ? null : `Nothing was done: ${edited.error}.`;
 }
 
 function headProblem(run: Run, head: Sha): string | null {
@@ -89,7 +103,7 @@ function objection(run: Run, order: Order): string | null {
         ? "is already stopped. `/quorum retry` resumes it."
         : null;
     case "retried":
-      return canRetry(run)
+      return canRetry(run) || run.planning?.takesRetry
         ? null
         : "is neither blocked nor stopped. `/quorum status` says what it is doing.";
     default:

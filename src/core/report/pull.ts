@@ -22,6 +22,7 @@ import { requirementsOf } from "../run/unit/plan.ts";
 import { manualList } from "./manual.ts";
 import { packageList } from "./packages.ts";
 import { coverageMarkdown } from "./coverage.ts";
+import { isPartial } from "../run/planning/edits.ts";
 
 interface PullText {
   readonly title: string;
@@ -248,8 +249,11 @@ function withCoverage(run: Run, parts: readonly string[]): string {
 function purpose(run: Run): string {
   const { issue, parent } = run.started;
   if (parent) return `Part of #${parent.issue}, all of #${issue.number}.`;
-  const closed = [issue.number, ...childIssues(run)];
-  return `Fixes ${closed.map((number) => `#${number}`).join(", fixes ")}.`;
+  const closed = [...(isPartial(run) ? [] : [issue.number]), ...childIssues(run)];
+  const fixes = `Fixes ${closed.map((number) => `#${number}`).join(", fixes ")}.`;
+  if (!isPartial(run)) return fixes;
+  const part = `Part of #${issue.number}, which stays open for what was dropped.`;
+  return closed.length > 0 ? `${part} ${fixes}` : part;
 }
 
 function finalRecord(run: Run): string {

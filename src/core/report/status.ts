@@ -21,6 +21,7 @@ import { rulesMarkdown } from "./rules.ts";
 import { coverageMarkdown } from "./coverage.ts";
 import { targetMarkdown } from "./target.ts";
 import { tokenNotes } from "./workflow-token.ts";
+import { editHint, planningNotes } from "./planning.ts";
 
 const asksMax = 3;
 
@@ -47,6 +48,7 @@ const opening = (run: Run): readonly string[] => [
   ...(run.noChange ? [paragraphs(run.noChange.reply, 30_000), "---", otherwise] : []),
   ...questionMarkdown(run),
   ...needsYou(run),
+  ...planningNotes(run),
   ...draftFolds(run, 6000),
   ...(run.phase.kind === "approval" ? [] : partsMarkdown(run)),
 ];
@@ -59,7 +61,9 @@ function work(run: Run): readonly string[] {
   if (run.plan.units.length === 0) return [];
   const estimate = estimateMarkdown(run);
   const graph = run.plan.units.length > 1 ? [folded("Graph", unitGraph(run))] : [];
-  if (run.phase.kind === "approval") return [briefMarkdown(run, 40_000), ...estimate, ...graph];
+  if (run.phase.kind === "approval") {
+    return [briefMarkdown(run, 40_000), ...editHint(run), ...estimate, ...graph];
+  }
   const trace = run.requirements.length > 0 ? [traceFold(run)] : [];
   const brief = folded("Brief", briefMarkdown(run, hasParts(run) ? 6000 : 14_000));
   return [

@@ -1,6 +1,6 @@
 // Approving, rejecting, stopping, retrying and blocking a run.
 import { retryForwarded } from "./children/forward.ts";
-import { briefed, briefingAgain } from "./election/briefs.ts";
+import { briefed } from "./election/briefs.ts";
 import type { Event, EventOf } from "./event.ts";
 import { waived, missedOnBranch } from "./branch/measures.ts";
 import { approvesProject, awaitsProjectApproval } from "./starter.ts";
@@ -10,6 +10,8 @@ import * as unit from "./unit/transitions.ts";
 import { closed, revised, openUnits, withUnit } from "./unit/plan.ts";
 import type { BudgetLimit } from "./budget/spend.ts";
 import { packageRejected, packagesApproved } from "./unit/packages.ts";
+import { briefRejected } from "./planning/anew.ts";
+import { withPlanning } from "./planning/seen.ts";
 
 /** What people tell a run. */
 export type Order = (typeof orders)[number];
@@ -33,13 +35,8 @@ export function ordered(run: Run, event: EventOf<Order>): Run {
       if (phase.kind !== "approval") return event.packages ? after : waived(run, event.by.login);
       return openUnits(revised({ ...after, phase: { kind: "units" } }));
     }
-    case "rejected": {
-      if (phase.kind !== "approval") return packageRejected(run, event);
-      const cause = `the brief was rejected: ${event.because || "no reason given"}`;
-      const again = briefingAgain(run, `A maintainer read an earlier brief, and ${cause}`);
-      const resume = { kind: "briefing" } as const;
-      return revised({ ...again, phase: { kind: "stopped", by: event.by.login, cause, resume } });
-    }
+    case "rejected":
+      return phase.kind === "approval" ? briefRejected(run, event) : packageRejected(run, event);
     case "stopped": {
       if (phase.kind === "done" || phase.kind === "failed" || phase.kind === "stopped") return run;
       const resume = phase.kind === "blocked" ? phase.resume : phase;
@@ -51,7 +48,8 @@ export function ordered(run: Run, event: EventOf<Order>): Run {
   }
 }
 
-function retriedRun(run: Run): Run {
+function retriedRun(before: Run): Run {
+  const run = before.planning ? withPlanning(before, { takesRetry: false }) : before;
   const { phase } = run;
   const resumed: Phase =
     phase.kind === "blocked" || phase.kind === "stopped" ? phase.resume : phase;

@@ -13,6 +13,7 @@ import type { DeferralEvent } from "./unit/merge-event.ts";
 import type { Findings } from "../verify/trial.ts";
 import type { FilesPrepared } from "./unit/prepared.ts";
 import type { SpecLoaded } from "../spec/section.ts";
+import type { IssueEdited, PlanEdit } from "./planning/event.ts";
 
 /** Who sent a command, and when. */
 export interface Sent {
@@ -20,6 +21,8 @@ export interface Sent {
   readonly by: Actor;
   /** Identifies the comment or click, so that it takes effect once however often it arrives. */
   readonly key?: string;
+  /** When the comment was written, by GitHub's clock. */
+  readonly writtenAt?: Instant;
 }
 
 /** What a command records. */
@@ -30,7 +33,9 @@ export type CommandEvent =
       readonly packages?: readonly string[];
       readonly head?: Sha;
     })
-  | (Sent & { readonly kind: "rejected"; readonly because: string })
+  /** `replans`: a new brief is made at once; without it, the run stops. */
+  | (Sent & { readonly kind: "rejected"; readonly because: string; readonly replans?: true })
+  | (Sent & PlanEdit)
   /** `because`: a cause other than a command, such as a closed issue. */
   | (Sent & { readonly kind: "stopped"; readonly because?: string })
   | (Sent & { readonly kind: "retried" })
@@ -175,6 +180,7 @@ export type Event =
     }
   | ChildEvent
   | SpecLoaded
+  | IssueEdited
   | TakenOver
   | DeferralEvent
   | FilesPrepared

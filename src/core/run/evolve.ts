@@ -35,6 +35,7 @@ import {
 import { takenOver } from "./unit/takeover.ts";
 import { verified } from "./unit/transitions.ts";
 import { specLoaded } from "./spec/progress.ts";
+import { issueEdited } from "./planning/anew.ts";
 
 /**
  * The run after the event. The first event of a run is `started`; a second `started` is ignored.
@@ -68,6 +69,8 @@ function step(run: Run, event: Event): Run {
       return { ...run, spend: { ...run.spend, testRuns: run.spend.testRuns + 1 } };
     case "answered":
       return answered(run, event);
+    case "issueEdited":
+      return issueEdited(run, event);
     case "specLoaded":
       return specLoaded(run, event);
     case "rehearsed":

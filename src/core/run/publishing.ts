@@ -3,6 +3,7 @@ import type { Instant } from "../kernel.ts";
 import type { EventOf } from "./event.ts";
 import type { Run } from "./state.ts";
 import type { UnitState } from "./unit/state.ts";
+import { shown } from "./planning/seen.ts";
 
 /** Mere progress is shown this many times less often than what concerns a person. */
 const progressFactor = 6;
@@ -25,5 +26,8 @@ export function publishAt(run: Run): Instant {
 export function published(run: Run, { revision, at, comment }: EventOf<"published">): Run {
   const working =
     revision === run.revision ? isWorking(run) : run.published?.working && isWorking(run);
-  return { ...run, published: { revision, at, comment, ...(working && { working }) } };
+  return {
+    ...shown(run, revision, at),
+    published: { revision, at, comment, ...(working && { working }) },
+  };
 }

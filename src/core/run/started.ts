@@ -10,7 +10,7 @@ import type { Parent } from "./children/event.ts";
 import type { RepositoryRef, RunId } from "./names.ts";
 import type { TokenTerms } from "./workflow-token.ts";
 
-/** The issue as it was read at the trigger; later edits do not reach the run. */
+/** The issue as it was read at the trigger. Only edits before the approval reach the run. */
 export interface IssueSnapshot {
   readonly number: number;
   readonly title: string;

@@ -16,6 +16,7 @@ import type { UnitState } from "./unit/state.ts";
 import type { StopRule } from "../vote/rule.ts";
 import type { Findings } from "../verify/trial.ts";
 import type { Specification } from "../spec/section.ts";
+import type { Planning } from "./planning/event.ts";
 
 /**
  * What a run waits for.
@@ -84,6 +85,12 @@ export interface Run {
   /** The documents that the issue points to were looked for. */
   readonly specLoaded?: true;
   readonly briefing: Briefing;
+  readonly planning?: Planning;
+  /**
+   * Why the issue differs from what the run works from: the edit came after the approval, waits for
+   * somebody with write access, cannot be read, or changes what only a new run reads.
+   */
+  readonly unreadEdit?: "late" | "held" | "unreadable" | "frozen" | null;
   readonly decisions: readonly Decision[];
   /** By their `packageText`; absent before the first approval. */
   readonly approvedPackages?: readonly { readonly text: string; readonly by: string }[];

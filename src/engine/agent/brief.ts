@@ -25,6 +25,8 @@ import { tryBrief } from "./examples.ts";
 import { codeOf, issueOf, malformed, share, type Context, type Job } from "./job.ts";
 import { commandsOf } from "../../core/run/tests.ts";
 import { outlineSections, scopeOf } from "../../core/run/spec/shown.ts";
+import { withWishes } from "../../core/run/planning/wishes.ts";
+import type { Unit } from "../../core/brief/plan.ts";
 
 /** The job of a brief's author. */
 export async function briefJob(task: TaskOf<"brief">, context: Context): Promise<Job> {
@@ -41,7 +43,7 @@ export async function briefJob(task: TaskOf<"brief">, context: Context): Promise
   let tried: Answer | null = null;
   return {
     task,
-    asked: askBrief(sections, bounds, harness?.setupExample ?? null),
+    asked: withWishes(askBrief(sections, bounds, harness?.setupExample ?? null), wishesOf(context)),
     effort: 5 / 6,
     harness,
     ran,
@@ -74,6 +76,9 @@ export async function briefJob(task: TaskOf<"brief">, context: Context): Promise
   };
 }
 
+/** They are not about the new brief of a unit that failed. */
+const wishesOf = ({ run }: Context) => (run.phase.kind === "briefing" ? run.planning : undefined);
+
 const evidenceOf = (ran: readonly string[]): string =>
   ran.length === 0
     ? "This was read, not run."
@@ -94,7 +99,10 @@ export async function approvalJob(task: TaskOf<"approval">, context: Context): P
   );
   return {
     task: { ...task, briefs },
-    asked: askApproval([...situation(context), ["today's code", code]], briefs),
+    asked: withWishes(
+      askApproval([...situation(context), ["today's code", code]], briefs),
+      wishesOf(context),
+    ),
     effort: 1 / 2,
     check({ body }) {
       const ballot = readApproval(body, briefs.length);
@@ -115,7 +123,8 @@ function boundsOf({ run, index, tree, sandbox }: Context): Bounds {
   const installs = sandbox !== null && !parent && installSettings(config).enabled;
   const manifests = installs ? manifestsIn(tree).filter((path) => !isTestPath(path, tree)) : [];
   return {
-    issue: issueOf(run),
+    issue: [issueOf(run), ...run.briefing.notes].join("\n\n"),
+    splits: Boolean(run.planning?.split),
     given: index === null ? (parent?.requirements ?? []) : requirementsOf(run, index),
     unitsMax: index === null ? unitsMax : free,
     ...scopeOf(run, index === null ? null : (run.plan.units[index] ?? null)),
@@ -140,6 +149,9 @@ const partLimits =
   "an adapter in its own files. If that is impossible, ask a question that names the package or " +
   "the change, and says that it needs a new run on the top issue.";
 
+const toSplit = (unit: Unit): string =>
+  `${unitText(unit)}\nFiles: ${unit.files.join(", ")}. Tests: ${unit.tests.join(", ")}.`;
+
 /** The issue, and what is known beyond it. */
 function situation(context: Context): readonly Section[] {
   const { run, unit, index } = context;
@@ -157,6 +169,7 @@ function situation(context: Context): readonly Section[] {
     ["notes", run.briefing.notes.join("\n")],
     ["merged already, and no part of the brief", merged.map(({ title }) => title).join("\n")],
     ["settled requirements, all that the brief is for", requirementsText(boundsOf(context).given)],
+    ["the unit to split", unit && run.planning?.split ? toSplit(unit) : ""],
     ["the unit that the brief replaces, and whose failure it has to avoid", failure],
     [
       "its best draft",

@@ -48,7 +48,8 @@ export function openAgents(syntax: Syntax, turns: Turns, models: readonly string
     flag: flagManual(syntax),
     async sample(action, place, call) {
       const { started, plan } = place.run;
-      const { unit: index, task } = action;
+      const { task } = action;
+      const index = action.unit ?? place.run.planning?.split?.unit ?? null;
       const unit = index === null ? null : (plan.units[index] ?? null);
       const terms = {
         nonce: nonceOf(started.seed, keyOf(action)),
@@ -73,7 +74,7 @@ export function openAgents(syntax: Syntax, turns: Turns, models: readonly string
 function jobOf(task: Task, context: Context): Job | Promise<Job | null> {
   if (task.role === "reading") return readingJob(task, context);
   if (task.role === "brief")
-    return (mayStartProject(context.run) ? starterJob : briefJob)(task, context);
+    return (mayStartProject(context.run) && !context.unit ? starterJob : briefJob)(task, context);
   if (task.role === "approval") return approvalJob(task, context);
   const { index, unit } = context;
   assert(index !== null && unit !== null, `${task.role} is asked for without a unit`);

@@ -132,10 +132,20 @@ export const created = z.object({ id: z.number() });
 const labelName = z.union([z.string(), z.object({ name: z.string().nullish() })]);
 
 export const issue = z
-  .object({ id: z.number(), state: z.enum(["open", "closed"]), labels: z.array(labelName) })
-  .transform(({ id, state, labels }) => ({
+  .object({
+    id: z.number(),
+    state: z.enum(["open", "closed"]),
+    labels: z.array(labelName),
+    title: z.string(),
+    body: z.string().nullish(),
+    updated_at: z.string(),
+  })
+  .transform(({ id, state, labels, title, body, updated_at: updated }) => ({
     id,
     state,
+    title,
+    body: body ?? "",
+    updatedAt: Date.parse(updated),
     labels: labels.flatMap((one) => (typeof one === "string" ? one : (one.name ?? []))),
   }));
 

@@ -11,6 +11,7 @@ import { unreachable } from "../../core/kernel.ts";
 import type { Outcome } from "../webhook/outcome.ts";
 import { atLeast } from "../api/permission.ts";
 import { ageMsMax, reply, trigger, type TriggerContext } from "./start.ts";
+import { reread } from "./edited.ts";
 
 type Commented = Extract<Outcome, { readonly kind: "comment" }>;
 
@@ -92,7 +93,9 @@ async function perform(context: TriggerContext, comment: Commented, effect: Effe
       const run = runs.find((one) => one.standing !== "over") ?? runs[0];
       if (run === undefined) return { words: nothingHere(comment) };
       if (effect.kind === "report") return { words: context.runs.words(run.id, effect.about) };
-      const told = await context.runs.tell(run.id, effect.event);
+      if (effect.event.kind === "approved") await reread(context, run.id, comment, true);
+      const event = { ...effect.event, writtenAt: Date.parse(comment.at) };
+      const told = await context.runs.tell(run.id, event);
       return { words: told.ok ? "Done. See the status comment for progress." : told.error };
     }
     default:

@@ -14,6 +14,7 @@ import type { Event } from "./probot.ts";
 import { labelled, type TriggerContext } from "../trigger/start.ts";
 import { readWebhook } from "./parse.ts";
 import { parsePayload, repositoryOf } from "./payload.ts";
+import { edited } from "../trigger/edited.ts";
 
 interface HandlerParts {
   readonly context: TriggerContext;
@@ -66,6 +67,8 @@ async function act(
       return await labelled(parts.context, outcome);
     case "comment":
       return await answer(parts.context, outcome, unsent);
+    case "edited":
+      return await edited(parts.context, outcome);
     case "halt":
       return await halt(parts.context, outcome);
     case "wake": {

@@ -1,5 +1,5 @@
 // The outcomes of a webhook: what Quorum has to do because of it, if anything.
-import type { Sha } from "../../core/kernel.ts";
+import type { Instant, Sha } from "../../core/kernel.ts";
 import type { ButtonVerb } from "../../core/report/buttons.ts";
 import type { Actor } from "../../core/run/started.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
@@ -39,6 +39,9 @@ export interface IssueNow {
   readonly id: number;
   readonly state: "open" | "closed";
   readonly labels: readonly string[];
+  readonly title: string;
+  readonly body: string;
+  readonly updatedAt: Instant;
 }
 
 export interface Place {
@@ -77,6 +80,15 @@ export type Outcome =
       readonly at: string;
       /** It was read later, and is no longer what the sender wrote. */
       readonly isEdited?: true;
+    }
+  /** The issue's title or text was edited. */
+  | {
+      readonly kind: "edited";
+      readonly place: Place;
+      readonly issue: IssueSeen;
+      /** Null for a bot. */
+      readonly editor: Actor | null;
+      readonly at: string;
     }
   /** The issue was closed, lost a label of Quorum's, or was deleted or transferred. */
   | {

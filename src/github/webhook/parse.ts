@@ -45,6 +45,10 @@ function readIssueEvent(payload: Payload, own: Own, labels: Labels): Outcome {
     if (isFromBot(payload)) return ignored("labelled by a bot");
     return { kind: "trigger", ...about, label, mode: label === labels.plan ? "plan" : "auto" };
   }
+  if (action === "edited" && about) {
+    const { sender, ...edit } = about;
+    return { kind: "edited", ...edit, editor: isFromBot(payload) ? null : sender };
+  }
   const why = halts.get(action);
   if (!why) return ignored(`an issue was ${action}`);
   if (!about) return ignored("not about an installed repository");

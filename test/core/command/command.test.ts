@@ -26,7 +26,10 @@ describe("a command", () => {
     ["/quorum run", { kind: "start", mode: "plan" }],
     ["/quorum run auto", { kind: "start", mode: "auto" }],
     ["/quorum approve", { kind: "tell", event: { kind: "approved", ...sent } }],
-    ["/quorum reject too big", rejected("too big")],
+    [
+      "/quorum reject too big",
+      { ...rejected("too big"), event: { ...rejected("too big").event, replans: true } },
+    ],
     ["/quorum reject", rejected("no reason given")],
     ["/quorum choose A", chosen("A")],
     ["/quorum choose b\r\n\r\n> quoted mail", chosen("b")],
@@ -105,7 +108,7 @@ describe("a command", () => {
   });
 
   it("never gets more than 500 characters of arguments, on one line", () => {
-    const parsed = parseCommand(`/quorum reject ${"x\u0007".repeat(1000)}\nmore`);
+    const parsed = parseCommand(`/quorum approve ${"x\u0007".repeat(1000)}\nmore`);
     expect(parsed.kind === "command" ? parsed.args.length : 0).toBe(500);
     expect(parsed.kind === "command" ? parsed.args : "").not.toMatch(/[\u0000-\u001f]/);
   });

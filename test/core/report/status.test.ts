@@ -272,7 +272,9 @@ describe("the headline", () => {
       - **u2** Join tables by key (R2, R3; after u1)
         - Compare cells with \`keyOf\`.
         - Files: \`src/join.js\`, \`src/index.js\`
-        - **Outdated tests** that are rewritten: \`joins by position\`"
+        - **Outdated tests** that are rewritten: \`joins by position\`
+
+      To edit the plan first: \`/quorum drop u2\`, \`/quorum merge u1 u2\`, \`/quorum split u1 [how]\`, \`/quorum reorder u2 u1\`."
     `);
   });
 });

@@ -40,7 +40,9 @@ const sampled = fc
 
 const record = <K extends Event["kind"]>(
   kind: K,
-  model: { [P in Exclude<keyof Extract<Event, { kind: K }>, "kind">]: fc.Arbitrary<unknown> },
+  model: {
+    [P in Exclude<keyof Extract<Event, { kind: K }>, "kind" | "writtenAt">]: fc.Arbitrary<unknown>;
+  },
 ): fc.Arbitrary<Event> => fc.record({ kind: fc.constant(kind), ...model }).map(read);
 
 /** The arbitraries above make what the type says, which their own types do not show. */
@@ -224,7 +226,22 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     head: fc.option(head, { nil: undefined, freq: 2 }),
     key: fc.option(name, { nil: undefined, freq: 2 }),
   }),
-  record("rejected", { at, by, key: fc.option(name, { nil: undefined, freq: 2 }), because }),
+  record("rejected", {
+    at,
+    by,
+    key: fc.option(name, { nil: undefined, freq: 2 }),
+    because,
+    replans: fc.constantFrom(true, undefined),
+  }),
+  record("planEdited", {
+    at,
+    by,
+    key: fc.constant(undefined),
+    how: because,
+    verb: fc.constantFrom("drop", "merge", "split", "reorder"),
+    units: fc.shuffledSubarray(["u1", "u2", "u3"]),
+  }),
+  record("issueEdited", { at, title: name, body: because, updatedAt: at, trusted: fc.boolean() }),
   record("stopped", { at, by, key: fc.option(name, { nil: undefined, freq: 2 }), because }),
   {
     weight: 3,

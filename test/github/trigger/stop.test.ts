@@ -10,6 +10,9 @@ const now = (more: Partial<IssueNow> = {}): IssueNow => ({
   id: issueBody().id,
   state: "open",
   labels: [],
+  title: "",
+  body: "",
+  updatedAt: 0,
   ...more,
 });
 

@@ -79,6 +79,8 @@ function messageOf(event: Event, run: Run): string | null {
       return actionFailed(event, run);
     case "failed":
       return `failed: ${event.because}`;
+    case "issueEdited":
+      return "the issue was edited";
     case "upgraded":
       return "Quorum was updated: merged units stay, and a new brief covers what is left";
     case "resumed":
@@ -108,6 +110,8 @@ function commanded(event: CommandEvent, run: Run): string | null {
   switch (event.kind) {
     case "commandRefused":
       return null;
+    case "planEdited":
+      return `${event.by.login} edited the plan: ${event.verb} ${event.units.join(" ")}`;
     case "budgetRaised":
       return `the budget was raised to ${budgetText(event)}`;
     case "chosen":

@@ -14,6 +14,8 @@ import type { Run } from "../state.ts";
 import type { UnitState } from "../unit/state.ts";
 import { restarted } from "../unit/transitions.ts";
 import { withUnitRevised, closed, revised, openUnits, planned, withUnit } from "../unit/plan.ts";
+import { divided } from "../../brief/edit.ts";
+import { replaced, withPlanning } from "../planning/seen.ts";
 
 /** The run with a fresh election of its brief. @param note what its agents are told. */
 export function briefingAgain(run: Run, note?: string): Run {
@@ -31,6 +33,10 @@ export function briefed(run: Run): Run {
   const elections = run.spend.elections + 1;
   const noAgreement = run.spend.noAgreement + (brief.kind === "blocked" ? 1 : 0);
   const after = revised({ ...run, spend: { ...run.spend, elections, noAgreement } });
+  const split = run.planning?.split;
+  if (split && brief.kind !== "question") {
+    return afterSplit(after, split.unit, brief.kind === "change" ? brief.units : []);
+  }
   switch (brief.kind) {
     case "change": {
       const spec = run.spec && { ...run.spec, unassigned: brief.unassigned ?? [] };
@@ -63,24 +69,48 @@ function adopted(
   run: Run,
   { units, requirements, entry }: Extract<Brief, { kind: "change" }>,
 ): Run {
-  const { mode, config, base, parent } = run.started;
   const after = withUnits(
     entry ? { ...run, plan: { ...run.plan, entry } } : run,
     units,
     requirements,
   );
+  const waits = isGated(run) || units[0]?.starter;
+  const next = settled(run.planning ? replaced(after, null) : after);
+  return openUnits({ ...next, phase: { kind: waits ? "approval" : "units" } });
+}
+
+/** Whether the run's next brief waits for approval, whatever it plans. */
+export const isGated = ({ started, planning }: Run): boolean =>
+  started.mode === "plan" || started.config.approval === "always" || planning?.isGated === true;
+
+/** Works out what follows from the plan: one pull request or several, and the estimate. */
+export function settled(run: Run): Run {
+  const { config, base, parent } = run.started;
+  const { units } = run.plan;
   const ownBranch = config.merge.into === "line" && run.branch.head === null;
   const single =
-    ownBranch && !parent && !verifiesWhole(after) && units.length === 1 && !units.some(isChild);
+    ownBranch && !parent && !verifiesWhole(run) && units.length === 1 && !units.some(isChild);
   const name = single ? base.branch : ownBranch ? runBranch(run.started.run) : run.branch.name;
-  const waits = mode === "plan" || config.approval === "always";
-  return openUnits({
-    ...after,
-    single,
-    branch: { ...run.branch, name },
-    forecast: forecastOf(after),
-    phase: { kind: waits || units[0]?.starter ? "approval" : "units" },
-  });
+  return { ...run, single, branch: { ...run.branch, name }, forecast: forecastOf(run) };
+}
+
+/** The run without a plan on which no work has begun. */
+export const withoutBrief = (run: Run): Run =>
+  run.branch.head === null
+    ? { ...withUnits({ ...run, plan: { units: [] } }, [], []), forecast: null, single: false }
+    : run;
+
+/** The plan waits for approval again, with the elected units in the place of unit `i`. */
+function afterSplit(run: Run, i: number, inner: readonly Unit[]): Run {
+  const id = run.plan.units[i]?.id ?? "";
+  const units = inner.length > 1 ? divided(run.plan.units, i, inner) : run.plan.units;
+  const ids = units.slice(i, i + inner.length).map((one) => one.id);
+  const note =
+    inner.length > 1
+      ? `${id} was split into ${ids.join(", ")}`
+      : `the agents agreed on no way to split ${id}, so it stays as it was`;
+  const after = withPlanning(planned(run, { ...run.plan, units }), { split: null, note });
+  return { ...settled(replaced(after, null)), phase: { kind: "approval" } };
 }
 
 /** Merged units and their requirements stay; the brief's are numbered behind all that had begun. */
@@ -97,6 +127,7 @@ function withUnits(run: Run, units: readonly Unit[], proposed: Run["requirements
     ...unit,
     id: unitId(unit.id),
     needs: unit.needs.map(unitId),
+    ...(unit.follows && { follows: unit.follows.map(unitId) }),
     requirements: unit.requirements.map(requirementId),
   }));
   const requirements = [...kept, ...proposed.map((r) => ({ ...r, id: requirementId(r.id) }))];

@@ -71,7 +71,7 @@ export function packagesApproved(run: Run, { by, packages = [] }: EventOf<"appro
 
 /** The awaited package that a rejection starts with. */
 export function rejectedName(run: Run, because: string): string | undefined {
-  const word = /^`?(\S+?)`?[.,:;]?(?: |$)/u.exec(because)?.[1];
+  const word = /^`?(\S+?)`?[.,:;]?(?:\s|$)/u.exec(because)?.[1];
   return awaited(run).find(({ name }) => name === word)?.name;
 }
 
@@ -79,7 +79,7 @@ export function rejectedName(run: Run, because: string): string | undefined {
 export function packageRejected(run: Run, { by, because }: EventOf<"rejected">): Run {
   const name = rejectedName(run, because);
   if (name === undefined) return run;
-  const answer = ["No.", ...because.split(" ").slice(1)].join(" ");
+  const answer = ["No.", ...because.split(/\s+/u).slice(1)].join(" ");
   const decision = { by: by.login, question: `May the package ${name} be added?`, answer };
   const cause = `${by.login} rejected the package ${name}`;
   let after: Run = { ...run, decisions: [...run.decisions, decision] };

@@ -1,0 +1,107 @@
+// An approval is for the issue and the brief that its author saw, on the forge.
+import { describe, expect, it } from "vitest";
+import type { Prompt } from "../../src/core/agent/prompt.ts";
+import { jobStage, schedule } from "../github/job/stage.ts";
+import { fruit, planning, threeFruits, wishes } from "./planning.ts";
+import { name } from "./stage.ts";
+import { minute } from "./virtual.ts";
+
+const asAsked = ({ user }: Prompt): string => (user.includes("figs") ? fruit("figs") : threeFruits);
+
+describe("an issue that is edited", () => {
+  it("before the approval gets a new brief, unless nothing changed that agents read", async () => {
+    const s = await planning(asAsked);
+    const calls = s.prompts.length;
+    const ticked = wishes.replace("[ ]", "[x]").replaceAll("\n", " \r\n");
+    await s.edit("eve", { body: `${ticked}\n\n<!-- a note -->` });
+    expect(s.prompts).toHaveLength(calls);
+    await s.edit("eve", { title: "Figs", body: "Only figs." });
+    expect(await s.shown()).toMatch(/waiting for approval[^]*issue was edited[^]*Add figs/u);
+    expect(s.prompts.at(-1)?.user).not.toContain("pears");
+    await s.say("/quorum approve");
+    expect(await s.finalText()).toContain("There are figs");
+  });
+
+  it("again and again by a reader gets two briefs, and one more at the approval", async () => {
+    const s = await planning(asAsked);
+    const calls = s.prompts.length;
+    for (const n of [1, 2, 3, 4, 5]) await s.edit("eve", { body: `${wishes}\n\n${n} of each.` });
+    await s.edit("eve", { body: "Only figs." });
+    expect(s.prompts).toHaveLength(3 * calls);
+    expect(await s.shown()).toContain("The issue was edited again");
+    expect(await s.say("/quorum approve")).toContain("Nothing was done: the issue was edited");
+    expect(await s.shown()).toMatch(/waiting for approval[^]*Add figs/u);
+    expect(await s.shown()).not.toContain("edited again");
+  });
+
+  it("in a way that the run cannot follow is not approved until that is undone", async () => {
+    const s = await planning();
+    await s.edit("ann", { body: `${wishes}\n\nBase: release` });
+    expect(await s.say("/quorum approve")).toContain("names another base branch");
+    await s.edit("eve", { body: "" });
+    expect(await s.say("/quorum approve")).toContain("is now empty or too long");
+    await s.edit("eve", { body: wishes });
+    await s.say("/quorum approve");
+    expect(await s.finalText()).toContain("Fixes #1");
+  });
+
+  it("after the approval is worked on as it was read, and the status says so once", async () => {
+    const failing = { conclusion: "failure", output: "no" } as const;
+    const s = await planning(asAsked, { ci: () => Promise.resolve(failing) });
+    await s.say("/quorum approve", "ann", 1000);
+    await s.edit("ann", { body: "Only figs." });
+    await s.edit("ann", { body: "Only figs, really." });
+    expect((await s.shown()).match(/this run does not include that/gu)).toHaveLength(1);
+    expect(s.now().started.issue.body).toBe(wishes);
+    expect(s.events.filter(({ kind }) => kind === "issueEdited")).toHaveLength(1);
+  });
+
+  it("without a job of the Action hearing of it is noticed at the approval", async () => {
+    const s = await jobStage();
+    const { admin } = s.forge;
+    const issue = await admin.createIssue(name, "eve", { title: "Fruit", body: wishes });
+    await s.pass(minute);
+    await admin.labelIssue(name, "ann", issue, "quorum");
+    await s.job(schedule);
+    await admin.editIssue(name, "eve", issue, { body: "Only figs." });
+    await admin.comment(name, "ann", issue, "/quorum approve");
+    await s.job(schedule);
+    expect((await s.status(issue))?.body).toMatch(/waiting for approval[^]*issue was edited/u);
+    expect(s.events.find(({ kind }) => kind === "issueEdited")).toMatchObject({
+      body: "Only figs.",
+    });
+    expect(await s.pulls()).toEqual([]);
+  });
+});
+
+describe("an approval", () => {
+  it.each([
+    ["a new brief", "/quorum reject Try again."],
+    ["somebody else's edit", "/quorum drop u3"],
+  ])("that was written before %s and arrives after it is refused", async (_, command) => {
+    let isLost = false;
+    const s = await planning(asAsked, {
+      faults: { delivery: () => (isLost ? { kind: "lost" } : null) },
+    });
+    const { admin } = s.forge;
+    isLost = true;
+    await s.say("/quorum approve", "ann", 5000);
+    const [lost] = admin.deliveries();
+    isLost = false;
+    await s.say(command, "octo");
+    await admin.redeliver(lost?.id ?? "");
+    await s.pass(minute);
+    expect(s.now().phase.kind).toBe("approval");
+    expect(s.now().commands?.at(-1)?.refusal).toContain("written before the status comment");
+    await s.say("/quorum approve");
+    expect(s.now().phase.kind).not.toBe("approval");
+  });
+
+  it("may follow its author's own edit at once", async () => {
+    const s = await planning();
+    await s.say("/quorum drop u3", "ann", 0);
+    await s.say("/quorum drop u2", "ann", 0);
+    await s.say("/quorum approve");
+    expect(await s.finalText()).toContain("Part of #1");
+  });
+});

@@ -1,0 +1,22 @@
+// Stories in which people change a plan.
+import { maintainer } from "../core/run/facts.ts";
+import { diamond } from "../engine/eventful.ts";
+import { minute, stage, type Stage } from "../engine/stage.ts";
+
+export async function replanned(): Promise<Stage> {
+  const one = stage({ plan: diamond, config: { approval: "always" } });
+  const said = { at: one.time.now(), by: maintainer };
+  const text = { title: "Words", body: "All are right.", updatedAt: said.at, trusted: false };
+  for (const event of [
+    { kind: "issueEdited", at: said.at, ...text },
+    { kind: "rejected", ...said, because: "too coarse", replans: true },
+    { kind: "planEdited", ...said, verb: "merge", units: ["u2", "u3"] },
+    { kind: "planEdited", ...said, verb: "split", units: ["u2"], how: "by file" },
+    { kind: "planEdited", ...said, verb: "drop", units: ["u4"] },
+  ] as const) {
+    await one.play(minute);
+    void one.engine().tell(one.started.run, { ...event, at: one.time.now() });
+  }
+  await one.play(minute);
+  return one;
+}
