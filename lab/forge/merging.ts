@@ -3,7 +3,7 @@ import { isAncestor } from "./ancestry.ts";
 import { commitsBetween, mergeTrees } from "./diffs.ts";
 import { pullEvent, type Scene } from "./events.ts";
 import { closeNamed } from "./issues.ts";
-import { readCommit, writeCommit, type Commit, type Person } from "./objects.ts";
+import { webFlow, readCommit, writeCommit, type Commit, type Person } from "./objects.ts";
 import type { Method } from "./policy.ts";
 import { noreply } from "./present/commit.ts";
 import { branchMoved, markMerged } from "./pushes.ts";
@@ -28,7 +28,7 @@ export const personOf = (user: User, at: number): Person => ({
   at,
 });
 
-const committer = (at: number): Person => ({ name: "GitHub", email: "noreply@github.com", at });
+const committer = (at: number): Person => ({ ...webFlow, at });
 
 /**
  * Merges a pull request.

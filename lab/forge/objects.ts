@@ -24,6 +24,9 @@ export interface Commit {
   readonly message: string;
 }
 
+/** GitHub signs the commits that it is the committer of; the forge computes no signature. */
+export const webFlow = { name: "GitHub", email: "noreply@github.com" } as const;
+
 type ObjectType = "commit" | "tree" | "blob" | "tag";
 
 const read = remembering<Commit | null>();

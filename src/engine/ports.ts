@@ -3,6 +3,7 @@ import type { Instant, Result, Sha } from "../core/kernel.ts";
 import type { Change, Tree } from "../core/tree.ts";
 import type { Draw, Prompt, Sample } from "../core/agent/prompt.ts";
 import type { Answered } from "../core/agent/reply.ts";
+import type { PastCommit } from "../core/convention/conventions.ts";
 import type { Pass } from "../core/gate/gate.ts";
 import { noRules, type BranchRules, type Deferral } from "../core/gate/rules.ts";
 import type { Checks, Upcoming } from "../core/gate/checks.ts";
@@ -156,6 +157,10 @@ export interface Repository {
   head(branch: string): Promise<Sha | null>;
   /** The whole tree at a commit, within the edge's limits. */
   tree(at: Sha): Promise<Tree>;
+  /** The latest commits up to `head`, newest first. */
+  history?(head: Sha): Promise<readonly PastCommit[]>;
+  /** `Name <address>` of the author of Quorum's commits; null where it cannot be read. */
+  author?(): Promise<string | null>;
   /** What `head` has that `target` lacks. */
   compare(target: Sha, head: Sha): Promise<Comparison>;
   /**

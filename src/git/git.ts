@@ -3,7 +3,7 @@ import { execFile } from "node:child_process";
 import { OutsideError } from "../engine/ports.ts";
 
 export const author = "quorum[bot]";
-const email = `${author}@users.noreply.github.com`;
+export const email = `${author}@users.noreply.github.com`;
 
 const settings = [
   "core.hooksPath=/dev/null",

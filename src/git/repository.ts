@@ -1,4 +1,5 @@
 // The Repository port on a bare git repository. Every write is safe to repeat after a crash.
+import { historyMax, type PastCommit } from "../core/convention/conventions.ts";
 import { nothingUpcoming } from "../core/gate/checks.ts";
 import type { Pass } from "../core/gate/gate.ts";
 import { assert, no, ok, sha, type Sha } from "../core/kernel.ts";
@@ -16,7 +17,7 @@ import {
   unruled,
 } from "../engine/ports.ts";
 import { redact } from "../engine/secrets.ts";
-import { author, fields, git } from "./git.ts";
+import { author, email, fields, git } from "./git.ts";
 import { nextNumber, readRecords, savePull, writeRecords, type Pull } from "./records.ts";
 import { readTree, writeTree } from "./trees.ts";
 
@@ -37,6 +38,8 @@ export function gitRepository(dir: string): Repository {
     ...unruled,
     head: (branch) => headOf(dir, branch),
     tree: (at) => readTree(dir, at, entries),
+    history: (head) => history(dir, head),
+    author: () => Promise.resolve(`${author} <${email}>`),
     compare: (target, head) => compare(dir, target, head),
     createBranch: (branch, at) => serially(() => createBranch(dir, branch, at)),
     commit: (draft) => serially(() => commit(dir, draft)),
@@ -93,6 +96,14 @@ async function compare(dir: string, target: Sha, head: Sha): Promise<Comparison>
   });
   const paths = fields(await git(dir, ["diff-tree", "-r", "-z", "--name-only", base, head]));
   return { base, commits, paths };
+}
+
+async function history(dir: string, head: Sha): Promise<readonly PastCommit[]> {
+  const log = await git(dir, ["log", "-z", `-${historyMax}`, "--format=%P%n%an%n%B", head]);
+  return fields(log).map((entry) => {
+    const [parents = "", name = "", ...lines] = entry.split("\n");
+    return { message: lines.join("\n"), author: name, isMerge: parents.includes(" ") };
+  });
 }
 
 async function createBranch(
@@ -168,7 +179,8 @@ async function merge(dir: string, pass: Pass): ReturnType<Repository["merge"]> {
   const base = await requireHead(dir, pull.base);
   if (base !== pass.onto) return no("head moved");
   const tree = await git(dir, ["merge-tree", "--write-tree", base, head]);
-  const merged = await writeCommit(dir, tree, [base, head], `${plain(pass.title)} (#${pass.pull})`);
+  const message = `${plain(pass.title)} (#${pass.pull})\n\n${pass.credits ?? ""}`;
+  const merged = await writeCommit(dir, tree, [base, head], message);
   savePull(dir, { ...pull, merge: { head, commit: merged } });
   return await move(dir, pull.base, merged, base);
 }

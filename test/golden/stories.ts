@@ -258,6 +258,8 @@ export const stories: Readonly<Record<string, Story>> = {
     await one.play();
     return one;
   },
+  conventions: () =>
+    played({ terms: { conventions: { coAuthor: "ann <1+ann@example.org>", docs: true } } }),
   imported: () => played({ terms: { imported: true } }),
   "ci-on-the-line": () => onLine(true),
   "line-is-red": () => onLine(false),

@@ -1,7 +1,7 @@
 // Commits and file changes as GitHub shows them.
 import type { FileChange } from "../diffs.ts";
 import type { JsonObject } from "../json.ts";
-import type { Commit, Person } from "../objects.ts";
+import { webFlow, type Commit, type Person } from "../objects.ts";
 import { same, type Repository, type User } from "../store.ts";
 import { htmlUrl, iso, nodeId, repositoryUrl, type World } from "../world.ts";
 import { presentUser } from "./account.ts";
@@ -22,6 +22,11 @@ const unsigned: JsonObject = {
   payload: null,
   verified_at: null,
 };
+
+const verificationOf = ({ committer }: Commit): JsonObject =>
+  committer.email === webFlow.email
+    ? { ...unsigned, verified: true, reason: "valid", verified_at: iso(committer.at) }
+    : unsigned;
 
 const person = ({ name, email, at }: Person): JsonObject => ({ name, email, date: iso(at) });
 
@@ -48,7 +53,7 @@ export function presentGitCommit(world: World, repository: Repository, commit: C
       url: `${url}/git/commits/${sha}`,
       html_url: `${html}/commit/${sha}`,
     })),
-    verification: unsigned,
+    verification: verificationOf(commit),
   };
 }
 
@@ -69,7 +74,7 @@ export function presentCommit(world: World, repository: Repository, commit: Comm
       message: commit.message,
       comment_count: 0,
       tree: { sha: commit.tree, url: `${url}/git/trees/${commit.tree}` },
-      verification: unsigned,
+      verification: verificationOf(commit),
     },
     author: account(world, commit.author),
     committer: account(world, commit.committer),

@@ -2,7 +2,15 @@
 import { z } from "zod";
 import { reads, writes } from "../access.ts";
 import { personOf } from "../merging.ts";
-import { readBlob, readCommit, typeOf, writeBlob, writeCommit, writeTree } from "../objects.ts";
+import {
+  webFlow,
+  readBlob,
+  readCommit,
+  typeOf,
+  writeBlob,
+  writeCommit,
+  writeTree,
+} from "../objects.ts";
 import { presentGitCommit } from "../present/commit.ts";
 import { readRef, resolveCommit } from "../refs.ts";
 import { Refusal, notFound, unprocessable } from "../refusal.ts";
@@ -138,7 +146,9 @@ const commitRoutes: readonly Route[] = [
       const given = (one: z.output<typeof person> | undefined) =>
         one && { ...one, at: one.date === undefined ? self.at : Date.parse(one.date) };
       const author = given(input.author) ?? self;
-      const committer = given(input.committer) ?? author;
+      // Source: GitHub docs, "About commit signature verification", the section on bots.
+      const isSigned = actor.app !== null && !input.author && !input.committer;
+      const committer = given(input.committer) ?? (isSigned ? { ...self, ...webFlow } : author);
       if (Number.isNaN(author.at) || Number.isNaN(committer.at))
         throw unprocessable("Invalid date");
       const draft = { tree: input.tree, parents: input.parents, message: input.message };

@@ -148,6 +148,20 @@ const projects = z.record(
   project,
 );
 
+/** Absent: as the repository's files and history show. */
+const conventions = z
+  .strictObject({
+    titles: z.enum(["conventional", "area", "plain"]),
+    coAuthor: z.boolean(),
+    signOff: z.boolean(),
+    template: z.union([z.literal(false), z.string().min(1).max(400)], {
+      error: "must be a path, or false",
+    }),
+    changelog: z.boolean(),
+    docs: z.boolean(),
+  })
+  .partial();
+
 export const schema = z.strictObject({
   version: z.literal(1).default(1),
   /** The base branch of issues that choose none; absent = the default branch. */
@@ -185,6 +199,7 @@ export const schema = z.strictObject({
       unitTokens: tokens,
     })
     .prefault({}),
+  conventions: conventions.optional(),
   vote: vote.prefault({}),
   limits: limits.prefault({}),
   /** What a red flag does in this repository, by its id; absent ones are as they are. */

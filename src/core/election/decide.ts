@@ -180,7 +180,7 @@ function elected(
 ): Decided {
   const suite = suiteFor(election, winner, examined);
   if (suite !== null && suite.kind !== "tests") return suite;
-  const { key, edits, diff, lines, flags, warned } = winner.patch;
+  const { key, edits, diff, lines, flags, warned, docs } = winner.patch;
   const behaviour = behaviourOf(winner, examined.ruled);
   const models = (agreed: boolean): readonly number[] =>
     count.cast.flatMap(({ sample, candidate }) =>
@@ -210,6 +210,7 @@ function elected(
     read: !tested && (suite !== null || !behaviour.changed.some(({ kind }) => kind === "asked")),
     flags: [...new Set([...flags, ...(suite?.flags ?? []), ...unrepaired])],
     warned: [...new Set([...warned, ...(suite?.warned ?? [])])],
+    ...(docs && { docs }),
   };
   return { kind: "elected", won };
 }

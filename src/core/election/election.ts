@@ -40,6 +40,22 @@ export interface Patch {
   /** Red flags that ask for a person at the gate, and those that are only shown. */
   readonly flags: readonly string[];
   readonly warned: readonly string[];
+  /** Absent in tests, and where the run asks for no documentation. */
+  readonly docs?: Docs;
+}
+
+type DocPart = "changelog" | "comments" | "readme";
+
+/** How code is documented. */
+export interface Docs {
+  /** It adds to the public interface. */
+  readonly adds: boolean;
+  readonly brought: readonly DocPart[];
+  /** What the repository expects and its author left out. */
+  readonly lacks: readonly DocPart[];
+  /** Its new and changed examples that ran as stated, and those that could not be run. */
+  readonly ran: number;
+  readonly unrun: number;
 }
 
 /**
@@ -71,7 +87,13 @@ export type Answer =
   /** From the roles `code` and `repair`. */
   | ({ readonly kind: "code" } & Patch)
   /** From `tests` and `amend`. `red`: some fail on today's code. `cases`: the new ones that ran. */
-  | ({ readonly kind: "tests"; readonly red: boolean; readonly cases: readonly string[] } & Patch)
+  | ({
+      readonly kind: "tests";
+      readonly red: boolean;
+      readonly cases: readonly string[];
+      /** How many of `cases` fail on today's code; absent where that is not known. */
+      readonly redCases?: number;
+    } & Patch)
   | { readonly kind: "script"; readonly text: string }
   | { readonly kind: "review"; readonly marks: readonly Mark[] }
   | Spoiled;

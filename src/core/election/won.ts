@@ -3,6 +3,7 @@ import type { Example } from "../brief/requirement.ts";
 import { clipped } from "../clip.ts";
 import type { Edit } from "../patch/edit.ts";
 import { resultsIn, type Candidate } from "./classes.ts";
+import type { Docs } from "./election.ts";
 import { unsteady } from "./findings.ts";
 import { findingLine } from "./question.ts";
 import { isRefused, type Ruled } from "./rulings.ts";
@@ -56,6 +57,7 @@ export interface Won extends Behaviour {
   /** Flags that ask for a person at the gate, and those that are only shown. */
   readonly flags: readonly string[];
   readonly warned: readonly string[];
+  readonly docs?: Docs;
 }
 
 /** The flag of a winner with a refused result that could not be repaired. */

@@ -5,6 +5,8 @@ import type { Unapproved } from "./checks.ts";
 /** Everything that the decision rests on, for one unit. */
 export interface GateInput {
   readonly title: string;
+  /** The trailers of a commit that merges it; absent: GitHub's own message stays. */
+  readonly credits?: string;
   readonly pull: number | null;
   readonly head: Sha | null;
   /** The name of the branch that the unit is to be merged into. */
@@ -91,12 +93,12 @@ export function gate(input: GateInput): Verdict {
   const failing = conditions.find((c) => c.state === "fails");
   if (failing) return { kind: "shut", because: reasonOf(failing), conditions };
   const waiting = conditions.find((c) => c.state === "waits");
-  const { pull, head, target, builtOnto } = input;
+  const { pull, head, target, builtOnto, title, credits } = input;
   if (waiting || pull === null || head === null || builtOnto === null) {
     const because = waiting ? reasonOf(waiting) : "nothing to merge yet";
     return { kind: "waiting", because, conditions };
   }
-  const pass = { pull, head, target, onto: builtOnto, title: input.title } as Pass;
+  const pass = { pull, head, target, onto: builtOnto, title, ...(credits && { credits }) } as Pass;
   return { kind: "open", pass, conditions };
 }
 
@@ -207,6 +209,7 @@ export type Pass = Brand<
     /** The head of the target branch that the verified tree was built on. */
     readonly onto: Sha;
     readonly title: string;
+    readonly credits?: string;
   },
   "Pass"
 >;

@@ -1,12 +1,13 @@
 // The message of a unit's commit: what it does, which requirements it serves, and its trailers.
 import { assert } from "../kernel.ts";
 import type { Run } from "../run/state.ts";
+import { creditsOf, formedTitle } from "../run/titles.ts";
 import { plain } from "./markdown.ts";
 
 const titleMax = 72;
 
 /**
- * Subject, one line a requirement, and the trailers `Quorum-Run` and `Quorum-Unit`. Holds no
+ * Subject, one line a requirement, and the trailers of the run, unit and accounts. Holds no
  * closing keyword, mention or reference: a commit must not close the issue before the last merge.
  * @param i index of a unit of the plan.
  */
@@ -18,7 +19,15 @@ export function commitMessage(run: Run, i: number): string {
     const words = requirement ? `: ${plain(requirement.says, 300)}` : "";
     return `${plain(id, 12)}${words}`;
   });
-  const trailers = `Quorum-Run: ${run.started.run}\nQuorum-Unit: ${plain(unit.id, 12)}`;
-  const subject = plain(unit.title, titleMax) || `Unit ${plain(unit.id, 12)}`;
-  return [subject, served.join("\n"), trailers].filter((part) => part !== "").join("\n\n");
+  const own = [`Quorum-Run: ${run.started.run}`, `Quorum-Unit: ${plain(unit.id, 12)}`];
+  const subject = (max: number) => plain(unit.title, max) || `Unit ${plain(unit.id, 12)}`;
+  const formed = formedTitle(run, subject(120), i);
+  const body = formed === null ? served : served.map(wrapped);
+  return [formed ?? subject(titleMax), body.join("\n"), [...own, ...creditsOf(run)].join("\n")]
+    .filter((part) => part !== "")
+    .join("\n\n");
 }
+
+/** commitlint limits the length of lines. Indented, no line can be taken for a trailer. */
+const wrapped = (line: string): string =>
+  line.match(/\S.{0,69}(?= |$)|\S{70}/gu)?.join("\n  ") ?? "";

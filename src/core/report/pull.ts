@@ -13,11 +13,14 @@ import { many, score, short, usage, winnerOf } from "./numbers.ts";
 import { wholeMarkdown } from "./whole.ts";
 import { inputsDigest } from "./status.ts";
 import { unitTable } from "./table.ts";
+import { templateAbove } from "./template.ts";
 import { traceTable } from "./trace.ts";
 import { overviewOf } from "./behaviour.ts";
 import { decisionList, requirementLists, unitLines } from "./brief.ts";
 import { changesMarkdown } from "./changes.ts";
 import { code, sentence } from "./prose.ts";
+import { isOwnBranch } from "../run/names.ts";
+import { formedTitle } from "../run/titles.ts";
 import { requirementsOf } from "../run/unit/plan.ts";
 import { manualList } from "./manual.ts";
 import { packageList } from "./packages.ts";
@@ -47,7 +50,7 @@ export function unitPull(run: Run, i: number): PullText {
   const details = [
     ...traced(run, unit.requirements),
     ...earlier(run, i),
-    `**Gate status at the last update**\n${conditionLines(run, i)}`,
+    `**The gate**\n${conditionLine(run, i)}`,
     `**How to undo**\nRevert this pull request${run.single ? "" : ", and the units that need it"}.`,
   ];
   const parts = [
@@ -68,9 +71,14 @@ export function unitPull(run: Run, i: number): PullText {
     `Run ${run.started.run}. Comment \`/quorum why\` on #${issue.number} for its status.`,
   ];
   const prefix = run.single ? "" : `${plain(unit.id, 12)}: `;
-  const title = `${prefix}${plain(unit.title, 100)}` || `Issue ${issue.number}`;
+  const subject = plain(unit.title, 100);
+  const title =
+    formedTitle(run, subject || unit.id, i, run.single ? "" : ` (${plain(unit.id, 12)})`) ??
+    (`${prefix}${subject}` || `Issue ${issue.number}`);
   const shown = parts.filter((part) => part !== "");
-  return { title, body: run.single ? withCoverage(run, shown) : shown.join("\n\n") };
+  const body = (top: string) =>
+    run.single ? withCoverage(run, shown, top) : top + shown.join("\n\n");
+  return { title, body: body(isOwnBranch(run.branch.name) ? "" : templateAbove(run, shown, i)) };
 }
 
 /** Where the unit stands in the DAG. */
@@ -155,15 +163,10 @@ function earlier(run: Run, i: number): string[] {
   return lines.length === 0 ? [] : [`**Previous attempts**\n${lines.join("\n")}`];
 }
 
-const conditionStates = { holds: "passed", waits: "pending", fails: "failed" } as const;
-
-function conditionLines(run: Run, i: number): string {
-  const lines = verdictOf(run, i).conditions.map((c) => {
-    const detail = c.detail === "" ? "" : ` (${neutral(c.detail, 300)})`;
-    return `- ${conditionNames[c.kind]}: ${conditionStates[c.state]}${detail}`;
-  });
-  lines.push("- the check `quorum/gate` on this pull request shows the current status");
-  return lines.join("\n");
+/** Without their states: the body is not rewritten when they change. */
+function conditionLine(run: Run, i: number): string {
+  const names = verdictOf(run, i).conditions.map((c) => conditionNames[c.kind]);
+  return `The check \`quorum/gate\` shows the current state of: ${names.join("; ")}.`;
 }
 
 /** Escaped so that nothing inside can be read as a mention, a reference or HTML. */
@@ -233,16 +236,17 @@ export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false):
       "to undo one unit, revert that unit's pull request.",
     folded("Machine-readable summary", finalRecord(run)),
   ];
+  const subject = plain(issue.title, 120) || `Issue ${issue.number}`;
   return {
-    title: plain(issue.title, 120) || `Issue ${issue.number}`,
-    body: withCoverage(run, parts),
+    title: formedTitle(run, subject) ?? subject,
+    body: withCoverage(run, parts, templateAbove(run, parts)),
   };
 }
 
 /** The body, with as much of the coverage table after its opening as 60,000 characters allow. */
-function withCoverage(run: Run, parts: readonly string[]): string {
-  const room = 60_000 - parts.join("\n\n").length;
-  return parts.toSpliced(1, 0, ...coverageMarkdown(run, room)).join("\n\n");
+function withCoverage(run: Run, parts: readonly string[], top: string): string {
+  const room = 60_000 - top.length - parts.join("\n\n").length;
+  return top + parts.toSpliced(1, 0, ...coverageMarkdown(run, room)).join("\n\n");
 }
 
 /** Closes the run's issue and those of its child runs; a child's is closed with its parent's. */

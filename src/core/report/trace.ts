@@ -36,7 +36,15 @@ export function traceTable(run: Run, ids: readonly string[], charsMax: number): 
   const head = ["| requirement | units | result |", "|---|---|---|"];
   const rest = (left: number): string => `| … | ${many(left, "more line")} | |`;
   const table = [...head, ...fit(lines, charsMax - 400, rest)].join("\n");
-  return `${table}\n\n${coverage(rows)}`;
+  return `${table}\n\n${newTests(run, rows)}${coverage(rows)}`;
+}
+
+/** Tests belong to units, not to requirements, so they are counted once. */
+function newTests({ units }: Run, rows: readonly Row[]): string {
+  const states = units.filter((_, i) => rows.some((row) => row.units.includes(i)));
+  const proofs = states.flatMap((state) => proofOf(state) ?? []);
+  const own = proofs.flatMap((proof) => proof.own).length;
+  return proofs.length === 0 ? "" : `New tests: ${own || "none"}. `;
 }
 
 function coverage(rows: readonly Row[]): string {
@@ -66,8 +74,7 @@ type Result = Pick<Row, "result" | "shown">;
 function tested(run: Run, states: readonly UnitState[]): Result {
   const proofs = states.flatMap((state) => proofOf(state) ?? []);
   if (proofs.length > 0 && proofs.length === states.length) {
-    const own = proofs.flatMap((proof) => proof.own).length;
-    return { result: `tests passed, ${own || "none"} of them new`, shown: true };
+    return { result: "tests passed", shown: true };
   }
   if (states.length === 0 || !states.every(isMerged)) return { result: "not yet", shown: false };
   return { result: ciHasReported(run) ? "CI was green" : "merged", shown: true };

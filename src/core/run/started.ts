@@ -1,5 +1,6 @@
 // The first event of a run: everything that is frozen when it starts. Fields are never renamed.
 import type { Config } from "../config/config.ts";
+import type { Conventions } from "../convention/conventions.ts";
 import type { RunRules } from "../gate/rules.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { BaseChoice } from "../target/choice.ts";
@@ -81,6 +82,8 @@ export interface Started {
    * operator of an app did not start.
    */
   readonly pushUnverified?: boolean;
+  /** Absent in runs of earlier versions, which follow none. */
+  readonly conventions?: Conventions;
   /** Number of strata, models × prompt variants. */
   readonly strata: number;
   /** The models drawn from, at least one. */

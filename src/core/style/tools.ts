@@ -1,7 +1,7 @@
 // Finds a repository's formatters and linters, and which of them run in the sandbox.
 import { clipped } from "../clip.ts";
 import { usedTools, type StyleCommands } from "../language/style.ts";
-import { supported } from "../language/table.ts";
+import { supportAt, supported } from "../language/table.ts";
 import { shellWord } from "../project/read.ts";
 import { inSections, readSections } from "../project/sections.ts";
 import type { Tree } from "../tree.ts";
@@ -69,7 +69,9 @@ export async function probeStyle(
   const line = (title: string, some: readonly StyleTool[]): readonly string[] =>
     some.length === 0 ? [] : [`${title}: ${some.map(named).join(", ")}`];
   const warnings = all.flatMap((tool, i) => {
-    if (tools.includes(tool)) return [];
+    // A formatter that is only used for documents or settings has no say in the code.
+    const isRead = [...tree.keys()].some((path) => reads(tool, path) && supportAt(path));
+    if (tools.includes(tool) || !isRead) return [];
     const cause = causeIn(sections?.[i]?.output ?? "") || "it did not finish";
     return [`${named(tool)} cannot run in the sandbox, so CI may object to the style: ${cause}`];
   });

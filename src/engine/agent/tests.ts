@@ -68,7 +68,9 @@ async function tryNew(patch: Patch, context: Running): Promise<Checked> {
   const tried = await tryTests(context, context.unit, [], patch.edits);
   const { broken, fresh, lost, tail } = tried;
   const red = broken !== null || tried.failed.length > 0;
-  const answer = { kind: "tests", ...patch, red, cases: broken === null ? fresh : [] } as const;
+  const cases = broken === null ? fresh : [];
+  const redCases = tried.failed.filter(({ name }) => cases.includes(name)).length;
+  const answer = { kind: "tests", ...patch, red, cases, redCases } as const;
   if (broken !== null) {
     if (lacksNewName(tail, context) || needsNewFile(patch, context)) return { answer };
     const offer = "If that is only because the unit is not built yet";

@@ -94,6 +94,7 @@ async function put(api: Api, pass: Pass, method: MergeMethod): Promise<Result<Sh
       merge_method: method,
       // A unit's title is an agent's text: it must not close an issue or call somebody.
       ...(method === "rebase" ? {} : { commit_title: `${plain(pass.title)} (#${pass.pull})` }),
+      ...(method !== "rebase" && pass.credits && { commit_message: pass.credits }),
     },
     shape: answers.merged,
     expected: [405, 409, 422],

@@ -7,6 +7,7 @@ import { makeCommenter, type Identity } from "./comments.ts";
 import { makeCompare } from "./compare.ts";
 import { gitUrl } from "./git-fetch.ts";
 import { makeGraph } from "./graph.ts";
+import { makeHistory } from "./history.ts";
 import { makeIssues } from "./issues.ts";
 import { makeMerges } from "./merge.ts";
 import { makePulls } from "./pulls.ts";
@@ -37,13 +38,15 @@ export function makeRepository({
 }: RepositoryParts): Repository & OwnChecks {
   const graph = makeGraph(api, graphqlUrl(apiUrl));
   const rules = makeRules(api, graph);
+  const url = `${gitUrl(apiUrl)}/${api.repository.owner}/${api.repository.name}`;
   return {
-    url: `${gitUrl(apiUrl)}/${api.repository.owner}/${api.repository.name}`,
+    url,
     usesWorkflowToken: usesWorkflowToken(api.repository),
     rules,
     tree: makeTreeReader(api, appTreeLimits, gitUrl(apiUrl)),
     compare: makeCompare(api, identity),
     comment: makeCommenter(api, identity),
+    ...makeHistory(api, identity, url),
     ...makeIssues(api, identity),
     ...makeRefs(api),
     ...makePulls(api, makeReviews(api), graph),

@@ -1,6 +1,7 @@
 // Turns the events of a run in a repository's ref into ones that the App may continue. Anybody with
 // write access can have written them, so they keep no say over anything but that repository.
 import { z } from "zod";
+import { conventionsShape } from "../../core/convention/conventions.ts";
 import { tokensMax, usdMax, type Config } from "../../core/config/config.ts";
 import { parseConfig } from "../../core/config/parse.ts";
 import { no, ok, parseSha, type Instant, type Result } from "../../core/kernel.ts";
@@ -38,6 +39,7 @@ const startedShape = z.object({
   format: z.literal(2),
   issue: z.object({ number: z.number(), title: z.string(), body: z.string() }),
   base: z.object({ branch: z.string(), head: z.string().refine((text) => parseSha(text)) }),
+  conventions: conventionsShape.optional(),
   strata: z.int().min(1).max(31),
   models: z
     .array(z.object({ name: z.string(), weight: z.number().gt(0).max(1) }))

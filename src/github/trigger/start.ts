@@ -17,6 +17,7 @@ import type { Runs } from "../runs.ts";
 import type { IssueNow, IssueSeen, Labels, Outcome, Place } from "../webhook/outcome.ts";
 import { atLeast } from "../api/permission.ts";
 import { readRules, skipsDrafts } from "./conditions.ts";
+import { readConventions } from "./conventions.ts";
 import * as refusals from "./refusals.ts";
 import type { ReplyLimit } from "./reply-limit.ts";
 import type { Turns } from "../webhook/serial.ts";
@@ -223,6 +224,7 @@ async function start(
     mode,
     ...ciTerms(place, run, base, { url, hasOtherCi: otherCi.length > 0 }),
     ...(otherCi.length > 0 && { otherCi }),
+    conventions: await readConventions(context.repository(place.repository), base, sender),
     ciSkipsDrafts: skipsDrafts(base.tree),
     ...(base.rules && { rules: base.rules }),
     ...context.runs.terms(config),

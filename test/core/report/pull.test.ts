@@ -50,11 +50,8 @@ describe("a unit's pull request", () => {
 
       No result yet for: R1.
 
-      **Gate status at the last update**
-      - built on the target's head: passed (aaaaaaaaaaaa)
-      - CI on the exact head: pending (no check named test yet)
-      - no changes requested: passed
-      - the check \`quorum/gate\` on this pull request shows the current status
+      **The gate**
+      The check \`quorum/gate\` shows the current state of: built on the target's head; CI on the exact head; no changes requested.
 
       **How to undo**
       Revert this pull request, and the units that need it.

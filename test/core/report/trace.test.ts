@@ -43,11 +43,11 @@ describe("the table from requirement to result", () => {
     expect(table(run)).toMatchInlineSnapshot(`
       "| requirement | units | result |
       |---|---|---|
-      | R1 (must) | u1 | tests passed, 1 of them new |
+      | R1 (must) | u1 | tests passed |
       | R2 (must) | u1 | p99\\_ms &lt;= 200: measured 12 |
       | R3 (stays) | u1 | awaiting review |
 
-      Every required behavior has a result."
+      New tests: 1. Every required behavior has a result."
     `);
   });
 

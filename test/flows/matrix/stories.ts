@@ -124,7 +124,7 @@ const interrupted: Story = {
 /** Units go into a protected base branch: one through its merge queue, one without. */
 const ruled: Story = {
   scene: () => ({
-    files: { ".github/quorum.yml": `${settings}merge: {into: base}\n` },
+    files: { ".github/quorum.yml": `${settings}merge: {into: base}\n`, DCO: "Sign off.\n" },
     policy: {
       rulesets: [
         { branches: ["main"], mergeQueue: true, checks: ["quorum/gate"] },

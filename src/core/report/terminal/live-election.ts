@@ -1,5 +1,5 @@
 // Live lines for what arrives in an election, and for what the election came to by it.
-import { today, type Answer } from "../../election/election.ts";
+import { today, type Answer, type AnswerOf } from "../../election/election.ts";
 import type { EventOf, ElectionRef } from "../../run/event.ts";
 import type { Run } from "../../run/state.ts";
 import { isBranchVersion } from "../../whole/round.ts";
@@ -47,6 +47,14 @@ function line({ unit, attempt }: ElectionRef, run: Run, words: string, decides =
 
 const noUnits = { answer: "an answer", holds: "holds already", question: "a question" } as const;
 
+/** The other new tests keep what works today. */
+function redPart({ red, redCases, cases }: AnswerOf<"tests">): string {
+  if (!red) return "";
+  if (redCases === 0) return "; a changed test is red on today's code";
+  const some = redCases === cases.length ? "" : `${redCases ?? "some"} of them `;
+  return `, ${some}red on today's code`;
+}
+
 function answerSummary(answer: Answer): string {
   switch (answer.kind) {
     case "reading":
@@ -63,7 +71,7 @@ function answerSummary(answer: Answer): string {
       return `${versionName(answer.key)}, ${many(answer.lines, "changed line")}`;
     case "tests":
       if (answer.cases.length === 0) return answer.red ? "red on today's code" : "written";
-      return `${many(answer.cases.length, "new test")}${answer.red ? ", red on today's code" : ""}`;
+      return `${many(answer.cases.length, "new test")}${redPart(answer)}`;
     case "script":
       return answer.text === "" ? "nothing to call" : "written";
     case "review": {

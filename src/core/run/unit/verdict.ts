@@ -5,6 +5,7 @@ import { toAccept, measuredOf } from "./acceptance.ts";
 import type { GateConclusion } from "../action.ts";
 import { childFlags } from "../children/parent.ts";
 import type { Run } from "../state.ts";
+import { creditsOf, formedTitle } from "../titles.ts";
 import { ciRouteOf, usesSandbox } from "./plan.ts";
 
 /** The gate's verdict on a unit as it stands. */
@@ -14,8 +15,11 @@ export const verdictOf = (run: Run, i: number): Verdict => gate(inputOf(run, i))
 export function inputOf(run: Run, i: number): GateInput {
   const state = run.units[i];
   const phase = state?.phase.kind === "elected" ? state.phase : null;
+  const title = run.plan.units[i]?.title ?? "";
   return {
-    title: run.plan.units[i]?.title ?? "",
+    title: formedTitle(run, title, i) ?? title,
+    // GitHub's message for a squash keeps the trailers of a person's commits.
+    ...(run.started.conventions && !state?.manual && { credits: creditsOf(run).join("\n") }),
     pull: state?.pull ?? null,
     head: phase?.push?.head ?? null,
     target: run.branch.name,
