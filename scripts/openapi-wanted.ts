@@ -66,6 +66,11 @@ export const operations: readonly string[] = [
   `GET ${R}/issues/comments/{comment_id}`,
   `PATCH ${R}/issues/comments/{comment_id}`,
   `DELETE ${R}/issues/comments/{comment_id}`,
+  ...[
+    "issues/{issue_number}",
+    "issues/comments/{comment_id}",
+    "pulls/comments/{comment_id}",
+  ].flatMap((subject) => [`GET ${R}/${subject}/reactions`, `POST ${R}/${subject}/reactions`]),
   `GET ${R}/issues/{issue_number}/sub_issues`,
   `POST ${R}/issues/{issue_number}/sub_issues`,
   `GET ${R}/issues/{issue_number}/labels`,

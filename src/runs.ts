@@ -15,6 +15,7 @@ import type { Agents } from "./engine/agent/agents.ts";
 import { openEngine } from "./engine/engine.ts";
 import type { Engine } from "./engine/interface.ts";
 import { openHistory } from "./engine/journal/history.ts";
+import { startedBy } from "./engine/journal/starts.ts";
 import type { Log, Watcher } from "./engine/log.ts";
 import { strataOf } from "./engine/agent/draws.ts";
 import type { Ports } from "./engine/ports.ts";
@@ -84,6 +85,7 @@ export function openRuns(frame: Frame): { readonly engine: Engine; readonly runs
         const run = ended ? null : engine.read(id);
         return { id, standing: run === null ? "over" : standingOf(run) };
       }),
+    startedBy: (...all) => startedBy(ports.journal, ...all),
     words(id, about) {
       const run = engine.read(id);
       if (run === null) return "There is no such run.";

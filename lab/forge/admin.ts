@@ -177,11 +177,11 @@ function issuesOf(act: Act) {
         readonly title: string;
         readonly body?: string | null;
         readonly labels?: readonly string[];
+        readonly isFromTemplate?: boolean;
       },
     ): Promise<number> =>
       act(name, as, async (scene) => {
-        const { title, body = null, labels = [] } = draft;
-        return (await openIssue(scene, { title, body, labels })).number;
+        return (await openIssue(scene, { body: null, labels: [], ...draft })).number;
       }),
     editIssue: (name: string, as: string, number: number, edit: IssueEdit): Promise<void> =>
       act(name, as, (scene) => editIssue(scene, issueOf(scene, number), edit)),

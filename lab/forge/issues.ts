@@ -20,6 +20,8 @@ interface IssueDraft {
   readonly title: string;
   readonly body: string | null;
   readonly labels: readonly string[];
+  /** The labels are those of an issue template, which anybody's issue gets. */
+  readonly isFromTemplate?: boolean;
 }
 
 export interface IssueEdit {
@@ -81,7 +83,7 @@ export async function openIssue(scene: Scene, draft: IssueDraft): Promise<Issue>
   await issueEvent(scene, issue, "opened");
   const { actor, repository } = scene;
   const mayLabel = actor.app !== null || allows(levelOf(repository, actor.user), "triage");
-  if (mayLabel && draft.labels.length > 0) await addLabels(scene, issue, draft.labels);
+  if (mayLabel || draft.isFromTemplate) await addLabels(scene, issue, draft.labels);
   return issue;
 }
 

@@ -23,7 +23,6 @@ import { makeRepository } from "./repository/repository.ts";
 import type { GithubSettings } from "./settings.ts";
 import { makeSweep } from "./webhook/sweep.ts";
 import { makeTokens } from "./api/tokens.ts";
-import type { OwnChecks } from "./repository/checks.ts";
 import { makeNeutralGates } from "./trigger/neutral-gate.ts";
 import { recentChecks } from "./trigger/other-ci.ts";
 import { makeSuites } from "./trigger/suites.ts";
@@ -78,6 +77,7 @@ export function githubEdge(
     context,
     log,
     own: () => ({ appId: settings.appId, login: outside.login() }),
+    identify: outside.identity,
     learn: places.learn,
     replying: (delivery): void => dispatcher.release(delivery),
     installation(id, gone) {
@@ -138,6 +138,7 @@ const contextOf = (
   turns: makeTurns(),
   replyLimit: makeReplyLimit(given.clock),
   repository: outside.repository,
+  threads: (ref) => outside.repository(ref).threads,
   permission: (ref, actor) => permissionOf(outside.api(ref), actor),
   discussion: (ref, issue, until) => discussionOf(outside.api(ref), issue, until),
   recentChecks: (ref, head) => recentChecks(outside.api(ref), outside.repository(ref), head),
@@ -186,7 +187,7 @@ function makeOutside(
   const places = makePlaces();
   const apis = new Map<
     string,
-    { readonly api: Api; readonly repository: Repository & OwnChecks }
+    { readonly api: Api; readonly repository: ReturnType<typeof makeRepository> }
   >();
   let known: Identity | null = null;
 

@@ -1,5 +1,5 @@
 // What the GitHub edge can do with runs: start, notify, wake and describe them.
-import type { Result } from "../core/kernel.ts";
+import type { Instant, Result } from "../core/kernel.ts";
 import type { Config } from "../core/config/config.ts";
 import type { Event } from "../core/run/event.ts";
 import type { Pace, Started, ModelTerm } from "../core/run/started.ts";
@@ -55,6 +55,8 @@ export interface Runs {
   judges(repositoryId: number, head: string, branch: string | null): boolean;
   /** Newest first. */
   runsOf(repositoryId: number, issue: number): readonly RunSeen[];
+  /** When a person started runs in a repository after an instant, newest first. */
+  startedBy(repositoryId: number, actorId: number, since: Instant): readonly Instant[];
   /** Rendered Markdown. */
   words(run: RunId, about: "status" | "why"): string;
 }

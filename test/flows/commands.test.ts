@@ -17,7 +17,8 @@ const malformed: Readonly<Record<string, string>> = {
   stop: "stop now",
   retry: "retry twice",
   budget: "budget lots",
-  help: "help me!",
+  ping: "ping pong",
+  help: "help me out",
 };
 
 async function waiting(): Promise<{ readonly s: Stage; readonly issue: number }> {
@@ -85,6 +86,6 @@ it("run, approve, reject, stop and retry lead a run from state to state", async 
   expect(await say("stop")).toContain("is over");
   expect(await say("status")).toContain("**Quorum:** done");
   const first = s.run(issue).started.run;
-  await s.forge.admin.comment(name, "ann", issue, "/quorum run");
+  await s.forge.admin.comment(name, "ann", issue, "/quorum run anyway");
   await until("a second run", () => s.run(issue).started.run !== first);
 });

@@ -4,6 +4,7 @@ import { until } from "../until.ts";
 
 const user = z.object({ login: z.string() });
 const comment = z.object({ id: z.number(), body: z.string(), user });
+const reaction = z.object({ content: z.string() });
 const pull = z.object({
   number: z.number(),
   title: z.string(),
@@ -35,6 +36,10 @@ export interface Reader {
   /** Title, text and author of an issue; null for none. */
   issue(number: number): Promise<z.output<typeof issueShape> | null>;
   comments(issue: number): Promise<readonly Comment[]>;
+  /** @param path such as `issues/7` or `issues/comments/12`. */
+  reactions(path: string): Promise<readonly string[]>;
+  /** Waits for Quorum's answer to a comment. @returns "Done" for a 👍, else the reply. */
+  answer(issue: number, comment: number): Promise<string>;
   /** The run's status comment; null before there is one. Throws when there are several. */
   status(issue: number): Promise<Comment | null>;
   /** Waits until the status comment says something. @returns its text. */
@@ -64,8 +69,12 @@ export function makeReader(root: string, fetcher: typeof fetch, token: string): 
     if (more.length > 0) throw new Error(`${more.length + 1} status comments on #${issue}`);
     return first ?? null;
   };
+  const reactions = async (path: string): Promise<readonly string[]> =>
+    (await get(`${path}/reactions`, z.array(reaction)))?.map((one) => one.content) ?? [];
   return {
     comments,
+    reactions,
+    answer: (issue, id) => answerTo({ comments, reactions }, issue, id),
     issue: (number) => get(`issues/${number}`, issueShape),
     async subIssues(number) {
       const all = await get(
@@ -101,4 +110,16 @@ export function makeReader(root: string, fetcher: typeof fetch, token: string): 
       return (await get(`git/ref/heads/${branch}`, shape))?.object.sha ?? null;
     },
   };
+}
+
+async function answerTo(reader: Pick<Reader, "comments" | "reactions">, issue: number, id: number) {
+  let answer = "";
+  await until(`an answer to comment ${id}`, async () => {
+    const all = await reader.comments(issue);
+    const reply = all.find((one) => one.body.includes(`<!-- quorum:answer ${id} -->`))?.body ?? "";
+    if ((await reader.reactions(`issues/comments/${id}`)).includes("+1")) answer = "Done";
+    else if (!reply.includes("The command was carried out.")) answer = reply;
+    return answer !== "";
+  });
+  return answer.replaceAll(/<!-- quorum:\w+(?: \d+)? -->|<sub>Edited to .*/g, "").trim();
 }

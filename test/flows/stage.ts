@@ -109,7 +109,7 @@ export interface Stage extends Reader {
   run(issue: number): Run;
   /** Files an issue as eve and labels it as ann. @returns its number. */
   labelled(label?: string, body?: string): Promise<number>;
-  /** A comment of somebody with a command. @returns Quorum's answer to it. */
+  /** A comment of somebody with a command. @returns what `answer` does. */
   command(as: string, issue: number, text: string): Promise<string>;
 }
 
@@ -282,16 +282,7 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
       await until(`a run on #${number}`, () => runs.runsOf(id, number).length > 0);
       return number;
     },
-    async command(as, issue, text) {
-      const comment = await admin.comment(name, as, issue, text);
-      const marker = `<!-- quorum:answer ${comment} -->`;
-      let answer = "";
-      await until(`an answer to ${text}`, async () => {
-        const all = await reader.comments(issue);
-        answer = all.find((one) => one.body.includes(marker))?.body ?? "";
-        return answer !== "";
-      });
-      return answer.replace(marker, "").trim();
-    },
+    command: async (as, issue, text) =>
+      await reader.answer(issue, await admin.comment(name, as, issue, text)),
   };
 }

@@ -61,7 +61,7 @@ it.each<[string, (s: Stage, issue: number) => Promise<unknown>]>([
   let blocked = false;
   const { s, issue, server } = await waiting({
     async sending(body) {
-      if (!body.includes("quorum:trigger")) return;
+      if (!body.includes("already working")) return;
       blocked = true;
       await writable.promise;
     },
@@ -87,11 +87,11 @@ it("an earlier /quorum retry whose reply failed does not undo a stop", async () 
   });
   await s.command("ann", issue, "/quorum stop");
   failing = true;
-  const replied = s.command("ann", issue, "/quorum retry");
+  const replied = s.command("ann", issue, "/quorum retry\n/quorum ping");
   await until("the reply fails", () => s.logged.some((line) => line.includes("be retried")));
   await s.forge.admin.closeIssue(name, "ann", issue);
   await until("a second stop", () => s.events.filter(({ kind }) => kind === "stopped").length > 1);
   failing = false;
-  expect(await replied).toContain("Done");
+  expect(await replied).toContain("Quorum is running");
   expect(phase(s, issue)).toBe("stopped");
 });

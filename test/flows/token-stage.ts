@@ -9,7 +9,7 @@ import { makeApi, makeOctokit } from "../../src/github/api/request.ts";
 import { makeRepository } from "../../src/github/repository/repository.ts";
 import { targetReads } from "../../src/github/trigger/target.ts";
 import { recentChecks } from "../../src/github/trigger/other-ci.ts";
-import { trigger, type TriggerContext } from "../../src/github/trigger/start.ts";
+import { request, type TriggerContext } from "../../src/github/trigger/start.ts";
 import { defaultLabels } from "../../src/github/webhook/outcome.ts";
 import { makeTurns } from "../../src/github/webhook/serial.ts";
 import { openRuns } from "../../src/runs.ts";
@@ -75,6 +75,7 @@ export async function tokenStage(scene: TokenScene = {}) {
     runs,
     clock,
     repository,
+    threads: () => github.threads,
     turns: makeTurns(),
     labels: defaultLabels,
     replyLimit: (_ref, _issue, _marker, words) => words,
@@ -91,7 +92,9 @@ export async function tokenStage(scene: TokenScene = {}) {
   const number = await admin.createIssue(name, "ann", text);
   const issue = { ...text, id: 1, number, open: true, isPull: false, author: sender, labels: [] };
   const place = { repository: ref, defaultBranch: "main" };
-  await trigger(context, { place, issue, sender, mode: "auto", cause: "test", at: clock.now() });
+  const wish = { place, issue, sender, mode: "auto", cause: "test", at: clock.now() } as const;
+  const result = await request(context, wish);
+  if (!result.ok) await github.comment(number, "<!-- quorum:trigger -->", result.error);
   const [started] = runs.runsOf(ref.id, number);
   const run = (): Run | null => (started ? engine.read(started.id) : null);
   const retry = async (): Promise<void> => {

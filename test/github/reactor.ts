@@ -26,6 +26,7 @@ export function reactor({ level = "write", repository: more = {}, issue = null }
   const clock = standingClock();
   /** What the log says came of each webhook that was not ignored. */
   const results: unknown[] = [];
+  const reactions: string[] = [];
   const react = makeWebhookHandler({
     context: {
       runs,
@@ -34,6 +35,13 @@ export function reactor({ level = "write", repository: more = {}, issue = null }
       replyLimit: makeReplyLimit(clock),
       labels: defaultLabels,
       repository: () => repository,
+      threads: () => ({
+        read: () => Promise.resolve([]),
+        react: async ({ id }, reaction) => void reactions.push(`${id} ${reaction}`),
+        branchOf: () => Promise.resolve(null),
+        closing: () => Promise.resolve([]),
+        ownPulls: () => Promise.resolve([]),
+      }),
       permission: (_ref, { login }) =>
         level instanceof OutsideError
           ? Promise.reject(level)
@@ -53,5 +61,6 @@ export function reactor({ level = "write", repository: more = {}, issue = null }
     installation: () => undefined,
   });
   const hear = (name: string, payload: object) => react({ delivery: "d", name, payload });
-  return { runs, repository, clock, hear, results, said: () => [...repository.comments.values()] };
+  const said = () => [...repository.comments.values()];
+  return { runs, repository, clock, hear, results, reactions, said };
 }

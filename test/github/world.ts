@@ -144,6 +144,7 @@ export function fakeRuns(): FakeRuns {
     wake: (where) => woken.push(where),
     live: () => [],
     judges: () => false,
+    startedBy: () => [],
     runsOf: (repositoryId, issue) =>
       started
         .filter((one) => one.repository?.id === repositoryId && one.issue.number === issue)

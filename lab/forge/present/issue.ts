@@ -1,5 +1,6 @@
 // Issues, labels, comments and reviews as GitHub shows them.
 import type { JsonObject } from "../json.ts";
+import { presentRollup } from "../reactions.ts";
 import {
   levelOf,
   type Actor,
@@ -20,19 +21,6 @@ export function associationOf(repository: Repository, author: Actor): string {
     ? "COLLABORATOR"
     : "NONE";
 }
-
-export const reactions = (url: string): JsonObject => ({
-  url: `${url}/reactions`,
-  total_count: 0,
-  "+1": 0,
-  "-1": 0,
-  laugh: 0,
-  hooray: 0,
-  confused: 0,
-  heart: 0,
-  rocket: 0,
-  eyes: 0,
-});
 
 /** "label". */
 export const presentLabel = (world: World, repository: Repository, label: Label): JsonObject => ({
@@ -84,7 +72,7 @@ export function presentIssue(world: World, repository: Repository, issue: Issue)
     closed_by: issue.closedBy === null ? null : presentUser(world, issue.closedBy),
     author_association: associationOf(repository, issue.author),
     body: issue.body,
-    reactions: reactions(url),
+    reactions: presentRollup(repository, issue.id, url),
     timeline_url: `${url}/timeline`,
     performed_via_github_app: via(world, issue.author),
     ...(issue.pull
@@ -146,7 +134,7 @@ export function presentComment(world: World, repository: Repository, one: Commen
     updated_at: iso(one.updatedAt),
     author_association: associationOf(repository, one.author),
     body: one.body,
-    reactions: reactions(url),
+    reactions: presentRollup(repository, one.id, url),
     performed_via_github_app: via(world, one.author),
   };
 }

@@ -1,10 +1,11 @@
 // Review comments as GitHub shows them.
 import type { InlineComment } from "../inline.ts";
 import type { JsonObject } from "../json.ts";
+import { presentRollup } from "../reactions.ts";
 import type { Pull, Repository, Review } from "../store.ts";
 import { htmlUrl, iso, nodeId, repositoryUrl, type World } from "../world.ts";
 import { presentUser } from "./account.ts";
-import { associationOf, reactions } from "./issue.ts";
+import { associationOf } from "./issue.ts";
 
 interface Shown {
   readonly pull: Pull;
@@ -49,6 +50,6 @@ export function presentReviewComment(world: World, repository: Repository, one: 
     html_url: html,
     pull_request_url: pullUrl,
     _links: { self: { href: url }, html: { href: html }, pull_request: { href: pullUrl } },
-    reactions: reactions(url),
+    reactions: presentRollup(repository, comment.id, url),
   };
 }

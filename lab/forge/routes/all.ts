@@ -11,6 +11,7 @@ import { issuesRoutes } from "./issues.ts";
 import { manifestRoutes } from "./manifests.ts";
 import { pullsRoutes } from "./pulls.ts";
 import { rateRoutes } from "./rate.ts";
+import { reactionRoutes } from "./reactions.ts";
 import { refRoutes } from "./refs.ts";
 import { repositoryRoutes } from "./repositories.ts";
 import { reviewCommentRoutes } from "./review-comments.ts";
@@ -29,6 +30,7 @@ export const routes: readonly Route[] = [
   ...gitRoutes,
   ...refRoutes,
   ...issuesRoutes,
+  ...reactionRoutes,
   ...activityRoutes,
   ...dispatchRoutes,
   ...subIssuesRoutes,

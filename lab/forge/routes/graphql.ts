@@ -2,6 +2,7 @@
 import { z } from "zod";
 import { actorOf, checkAccess, reads, writes, type Demand } from "../access.ts";
 import type { Scene } from "../events.ts";
+import { closingNumbers } from "../issues.ts";
 import type { JsonObject } from "../json.ts";
 import { markReady } from "../pulls.ts";
 import { dequeue, enqueue } from "../queue.ts";
@@ -114,10 +115,23 @@ async function reviewThreads(repository: Repository, { variables }: Asked): Prom
   return { pullRequest: { reviewThreads: { nodes: nodes.slice(-100) } } };
 }
 
+/** Keywords link only a pull request into the default branch. Merged ones stay in the list. */
+async function closers(repository: Repository, { variables }: Asked): Promise<JsonObject> {
+  const nameWithOwner = `${repository.owner.login}/${repository.name}`;
+  const nodes = [...repository.issues.values()].flatMap(({ number, body, state, pull }) => {
+    const isLinked = closingNumbers(body ?? "").includes(Number(variables["number"]));
+    if (!isLinked || pull?.baseRef !== repository.defaultBranch) return [];
+    if (state === "closed" && pull.mergedAt === null) return [];
+    return { number, state: state === "open" ? "OPEN" : "MERGED", repository: { nameWithOwner } };
+  });
+  return { issue: { closedByPullRequestsReferences: { nodes } } };
+}
+
 const operations: Readonly<Record<string, Operation>> = {
   refUpdateRule: query(reads("contents"), protection),
   isInMergeQueue: query(reads("pull_requests"), mergeState),
   reviewThreads: query(reads("pull_requests"), reviewThreads),
+  closedByPullRequestsReferences: query(reads("issues"), closers),
   lastEditedAt: query(reads("issues"), lastEdit),
   ...mutation("markPullRequestReadyForReview", markReady),
   ...mutation("enqueuePullRequest", (scene, pull, { variables }) =>

@@ -30,6 +30,7 @@ interface Said {
 export interface Command extends Said {
   /** What follows `/quorum`. */
   readonly words: string;
+  readonly reactions: Set<string>;
 }
 
 export interface Issues {
@@ -84,7 +85,7 @@ export function openIssues({ time, weather }: Scene): Issues {
       return { name: "issues", payload: { action: "labeled", ...about } };
     },
     command(issue, by, words) {
-      const one = { ...said(issue, by), words };
+      const one = { ...said(issue, by), words, reactions: new Set<string>() };
       const shown = shownComment(one);
       commands.push({ ...one, shown });
       const about = { issue: issueAt(issue), comment: shown, sender: userOf(by) };

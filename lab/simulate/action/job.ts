@@ -21,6 +21,7 @@ import { people, wording, type Issues } from "./issues.ts";
 import { openMachine, type Machine } from "./machine.ts";
 import type { Job } from "./runner.ts";
 import { place, second, type Scene, type Trigger } from "./scene.ts";
+import { simulatedThreads } from "./threads.ts";
 import type { Watch } from "./watch.ts";
 
 export interface Surroundings {
@@ -122,6 +123,7 @@ function connector(own: Own, { name, payload }: Trigger): JobParts["connect"] {
           isWrite ? lease.fence(() => machine.receive(write(request))) : machine.receive(request()),
       }),
     ),
+    threads: () => simulatedThreads(own, (add) => lease.fence(() => machine.receive(write(add)))),
     feed: makeFeed({
       ...own.issues.client(machine.read),
       place: { ...place, repository: { ...place.repository, installation: Number(scene.hasApp) } },

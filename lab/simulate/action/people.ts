@@ -24,7 +24,7 @@ interface Around {
 export const uninvited = 6;
 
 export const repliesTo = ({ github }: Scene, { id }: Command): readonly string[] =>
-  github.comments.flatMap(({ body }) => (body.startsWith(`<!-- quorum:answer ${id} `) ? body : []));
+  github.comments.flatMap(({ body }) => (body.includes(`<!-- quorum:answer ${id} `) ? body : []));
 
 /** @returns a function that tells whether they have nothing more planned. */
 export function startPeople(scene: Scene, around: Around): () => boolean {
@@ -62,7 +62,7 @@ export function startPeople(scene: Scene, around: Around): () => boolean {
   return () => planned === 0;
 }
 
-/** A maintainer who does what the run asks for, and waits for the reply to each command. */
+/** A maintainer who does what the run asks for, and waits for the answer to each command. */
 function attend(scene: Scene, around: Around, issue: number, chance: Random): void {
   const { time } = scene;
   const { issues, archive, trigger } = around;
@@ -71,7 +71,7 @@ function attend(scene: Scene, around: Around, issue: number, chance: Random): vo
     if (run && isOver(run)) return;
     time.at(time.now() + chance.between(20 * second, 8 * minute), look);
     const last = issues.commands.findLast((one) => one.issue === issue && one.by.level === "write");
-    if (!run || (last && repliesTo(scene, last).length === 0)) return;
+    if (!run || (last && !last.reactions.has("+1") && repliesTo(scene, last).length === 0)) return;
     const family = [run, ...scene.github.issues.flatMap(({ number }) => archive.on(number))].filter(
       ({ started }) => started === run.started || started.parent?.run === run.started.run,
     );

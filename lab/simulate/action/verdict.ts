@@ -37,12 +37,15 @@ function problemOf(scene: Scene, archive: Archive, command: Command): string | n
   const records = events.filter((one) => isCommand(one) && one.key === `comment:${id}`);
   const replies = repliesTo(scene, command);
   if (by.level !== "write" && records.length > 0) return "took effect without permission";
-  if (replies.length !== (by.level === "read" ? 0 : 1)) return `got ${replies.length} replies`;
+  const isConfirmed = command.reactions.has("+1");
+  const answers = Math.max(replies.length, Number(isConfirmed));
+  if (answers !== (by.level === "read" ? 0 : 1)) return `got ${answers} answers`;
   if (by.level !== "write") return null;
-  const [reply = ""] = replies;
-  if (records.length !== (reply.includes("is over") ? 0 : 1)) {
+  // A run that is over records nothing.
+  const mayBeMissing = replies.some((reply) => reply.includes("is over"));
+  if (records.length > 1 || (records.length === 0 && !mayBeMissing)) {
     return `was recorded ${records.length} times`;
   }
   const tookEffect = records.some(({ kind }) => kind !== "commandRefused");
-  return tookEffect === reply.includes("\nDone.") ? null : "got a reply that is not true";
+  return tookEffect === isConfirmed ? null : "got an answer that is not true";
 }

@@ -120,12 +120,8 @@ function caused(inner: Repository, archive: Archive, { github, flag }: Scene): R
       return inner.merge(pass);
     },
     comment(issue, marker, body) {
-      const key = marker.replace(/^<!-- quorum:answer (\d+) -->$/, "comment:$1");
-      const runs = archive.on(issue);
-      const isSaved = marker.includes("status")
-        ? runs.length > 0
-        : !body.startsWith("Done.") || runs.some((run) => run.commands?.some((c) => c.key === key));
-      if (!isSaved) flag("a comment was written before its cause was saved");
+      const isEarly = marker.includes("status") && archive.on(issue).length === 0;
+      if (isEarly) flag("a comment was written before its cause was saved");
       return inner.comment(issue, marker, body);
     },
   };

@@ -93,8 +93,11 @@ function conditions(labels: Labels, hasOtherCi: boolean): readonly string[] {
   return [
     // Also for an issue without our labels that was closed: `/quorum run` needs none.
     ...(hasOtherCi ? otherCiConditions : [neitherLabelNorComment]),
-    // Not startsWith: a command may follow empty lines and spaces.
-    "contains(github.event.comment.body, '/quorum') && github.event.sender.type != 'Bot'",
+    // A command may be on any line. The last is for typos. All ignore letter case.
+    ...["contains(BODY, '/quorum')", "contains(BODY, '@quorum')", "startsWith(BODY, '/q')"].map(
+      (test) =>
+        `${test.replace("BODY", "github.event.comment.body")} && github.event.sender.type != 'Bot'`,
+    ),
     names.map((name) => `github.event.label.name == ${name}`).join(" || "),
   ];
 }

@@ -14,8 +14,9 @@ export function answerProblem(text: string): string | null {
     : null;
 }
 
-/** The names in a list with spaces or commas, without Markdown's backticks. */
-export const namesIn = (text: string): readonly string[] => text.match(/[^\s,`]+/gu) ?? [];
+/** The names in a list with spaces or commas, without backticks and a final full stop. */
+export const namesIn = (text: string): readonly string[] =>
+  text.replace(/[.!]$/, "").match(/[^\s,`]+/gu) ?? [];
 
 const number = String.raw`(?:[1-9]\d{0,2}(?:,\d{3})+|\d+)(?:\.\d{1,6})?|\.\d{1,6}`;
 const inDollars = new RegExp(String.raw`^(?:(?:us)?\$|usd)? ?(${number}) ?(?:\$|usd|dollars?)?$`);

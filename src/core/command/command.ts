@@ -7,7 +7,9 @@ export type Level = "none" | "read" | "triage" | "write" | "admin";
 /** What a command does, once its sender is authorized. */
 export type Effect =
   | { readonly kind: "tell"; readonly event: CommandEvent }
-  | { readonly kind: "start"; readonly mode: "plan" | "auto" }
+  /** `isConfirmed`: also if the issue has an open pull request. */
+  | { readonly kind: "start"; readonly mode: "plan" | "auto"; readonly isConfirmed?: true }
+  | { readonly kind: "ping" }
   | { readonly kind: "report"; readonly about: "status" | "why" }
   | { readonly kind: "help"; readonly verb: string | null };
 
@@ -24,7 +26,7 @@ export interface Command {
   readonly needs: Level;
   /** One sentence for `/quorum help` and the manual. */
   readonly help: string;
-  /** Its arguments are the whole rest of the comment, uncut. */
+  /** Its arguments go on to the next command or the end of the comment, uncut. */
   readonly multiline?: true;
   /** @param args the text after the verb, trimmed; at most 500 characters unless multiline. */
   effect(args: string, sent: Sent): Effect | Misused;

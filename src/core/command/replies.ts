@@ -1,5 +1,5 @@
 // Replies to commands. They quote at most one sanitized word of the comment.
-import type { Command } from "./command.ts";
+import type { Command, Level } from "./command.ts";
 import { commandOf, commands } from "./table.ts";
 
 /** A word made harmless inside backticks: no mention, no markup, at most 40 characters. */
@@ -12,11 +12,18 @@ export function helpReply(verb: string | null): string {
   if (one !== null) return `${line(one)}\n\nIt needs at least ${one.needs} access.`;
   const lead = verb === null ? "" : `There is no command ${quoted(verb)}. `;
   return [
-    `${lead}Write one command as the first line of a comment on the issue:`,
+    `${lead}Write each command on a line of its own, on the issue or on a pull request of its run:`,
     "",
     ...commands.map((each) => `- ${line(each)}`),
   ].join("\n");
 }
+
+export const pingReply = (login: string, level: Level): string =>
+  `Quorum is running and receives comments here. ${quoted(login)} has ${level} access, which ` +
+  (level === "triage" ? "allows only the commands that change nothing." : "allows every command.");
+
+export const skippedReply = ({ verb }: Command): string =>
+  `\`/quorum ${verb}\` was not carried out, because a command before it failed.`;
 
 export function unknownReply(word: string, near: string | null): string {
   const hint = near === null ? "" : ` Did you mean \`/quorum ${near}\`?`;

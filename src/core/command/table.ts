@@ -7,14 +7,14 @@ import { planCommands } from "./plan.ts";
 export const commands: readonly Command[] = [
   {
     verb: "run",
-    usage: "run [plan|auto]",
+    usage: "run [plan|auto] [anyway]",
     needs: "write",
     help: "Starts a run. `plan` waits for approval of the brief; `auto` does not.",
     effect(args) {
-      const mode = args || "plan";
-      return mode === "plan" || mode === "auto"
-        ? { kind: "start", mode }
-        : misused("the argument must be `plan` or `auto`");
+      const [all, word] = /^(?:(plan|auto)(?: +|$))?(?:anyway)?$/.exec(args) ?? [];
+      if (all === undefined) return misused("its arguments are `plan` or `auto`, then `anyway`");
+      const mode = word === "auto" ? word : "plan";
+      return { kind: "start", mode, ...(all.endsWith("anyway") && { isConfirmed: true }) };
     },
   },
   {
@@ -93,6 +93,13 @@ export const commands: readonly Command[] = [
         ? tell({ kind: "budgetRaised", ...sent, ...parsed.value })
         : misused(parsed.error);
     },
+  },
+  {
+    verb: "ping",
+    usage: "ping",
+    needs: "triage",
+    help: "Checks that Quorum receives your comments, and shows your access.",
+    effect: (args) => noArguments(args, { kind: "ping" }),
   },
   {
     verb: "help",

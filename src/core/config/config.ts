@@ -183,6 +183,14 @@ export const schema = z.strictObject({
    * waits.
    */
   approval: z.enum(["label", "always"]).default("label"),
+  /** Who and how much may start runs. */
+  trigger: z
+    .strictObject({
+      bots: z.array(z.string().min(1).max(100)).max(20).optional(),
+      runsAtOnceMax: optional(1, 1000),
+      runsPerPersonHourMax: optional(1, 1000),
+    })
+    .optional(),
   checks: z.strictObject({ required: z.array(required).max(50).default([]) }).prefault({}),
   merge: z.strictObject({ into: z.enum(["line", "base"]).default("line") }).prefault({}),
   /** Names that the operator has configured; empty = the operator's default. */

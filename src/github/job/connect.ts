@@ -122,6 +122,7 @@ function connectionOver(api: Api, about: About): Omit<Connection, "feed"> {
   const asApp = { locate: () => Promise.resolve(installed) };
   return {
     repository,
+    threads: () => repository.threads,
     permission: (_: RepositoryRef, actor) => permissionOf(api, actor),
     discussion: (_, issue, until) => discussionOf(api, issue, until),
     recentChecks: (_, head) => recentChecks(api, repository, head),

@@ -1,11 +1,19 @@
 // The commands and labels in a repository, read from GitHub's lists rather than from the job's
 // event: a job also finds what came while it ran, and what no job was started for.
 import { z } from "zod";
-import { parseCommand } from "../../core/command/parse.ts";
+import { parseCommand, startsRunIn } from "../../core/command/parse.ts";
 import type { Instant } from "../../core/kernel.ts";
 import type { Api } from "../api/request.ts";
 import type { Graph } from "../repository/graph.ts";
-import { ignored, type Labels, type Outcome, type Own, type Place } from "../webhook/outcome.ts";
+import { answerMarker } from "../trigger/reply.ts";
+import {
+  appName,
+  ignored,
+  type Labels,
+  type Outcome,
+  type Own,
+  type Place,
+} from "../webhook/outcome.ts";
 import { readWebhook } from "../webhook/parse.ts";
 import { labelKey, parsePayload, type Payload } from "../webhook/payload.ts";
 import { readComments, readEvents, type Comment, type IssueEvent } from "./lists.ts";
@@ -66,8 +74,13 @@ export function makeFeed(parts: Parts): Feed {
       ...comments.flatMap((one) => commentItems(parts, one)),
     ];
     const earlier = comments.filter((one) => isQuorums(one) && one.at < createdAt);
-    const wasAnswered = ({ issue, at }: Item): boolean =>
-      earlier.some((one) => one.issue === issue && one.at >= at);
+    const answered = new Set(
+      comments.flatMap((one) =>
+        one.at < createdAt && hasAnswer(one, earlier) ? commentKey(parts.place, one.id) : [],
+      ),
+    );
+    const wasAnswered = ({ key, issue, at }: Item): boolean =>
+      answered.has(key) || earlier.some((one) => one.issue === issue && one.at >= at);
     const isListed = own.kind === "trigger" || (own.kind === "halt" && own.why !== "left");
     const isBehind = isAhead || (isListed && !mine);
     return { items: items.filter((one) => !wasAnswered(one)), isBehind };
@@ -76,6 +89,11 @@ export function makeFeed(parts: Parts): Feed {
 
 const isQuorums = ({ user, body }: Comment): boolean =>
   user?.type === "Bot" && body.includes("<!-- quorum:");
+
+/** A command may have got only reactions, or an edit of an earlier reply. */
+const hasAnswer = ({ id, reactions }: Comment, replies: readonly Comment[]): boolean =>
+  Math.min(reactions?.eyes ?? 0, reactions?.["+1"] ?? 0) > 0 ||
+  replies.some(({ body }) => body.includes(answerMarker(id)));
 
 /** What the webhook with these fields would mean. */
 export function outcomeOf(parts: Omit<Parts, "api" | "graph">, name: string, fields: object) {
@@ -103,7 +121,7 @@ function isJobEvent({ event: { name, payload } }: Parts, one: IssueEvent): boole
 /** What the lists may never show: a comment as it was before an edit, and a deleted issue. */
 function ownItems(own: Outcome): Item[] {
   const outcome = () => Promise.resolve(own);
-  if (own.kind === "comment" && parseCommand(own.body).kind !== "none") {
+  if (own.kind === "comment" && parseCommand(own.body, own.app).kind !== "none") {
     const key = commentKey(own.place, own.commentId);
     return [{ key, at: Date.parse(own.at), issue: own.issue.number, isComment: true, outcome }];
   }
@@ -151,8 +169,8 @@ function eventItems(
 
 function commentItems(parts: Parts, comment: Comment): Item[] {
   const { id, issue: number, at, user: sender, body } = comment;
-  const parsed = parseCommand(body);
-  if (parsed.kind === "none" || !sender || sender.type === "Bot") return [];
+  const app = appName(parts.own);
+  if (parseCommand(body, app).kind === "none" || !sender || sender.type === "Bot") return [];
   const outcome = async (): Promise<Outcome> => {
     const found = await parts.api.call({
       route: "GET /repos/{owner}/{repo}/issues/{issue_number}",
@@ -168,9 +186,8 @@ function commentItems(parts: Parts, comment: Comment): Item[] {
     if (read.kind !== "comment") return read;
     // Others than its author can edit a comment.
     if (comment.updated_at !== comment.created_at) return { ...read, isEdited: true };
-    if (parsed.kind === "unknown" || read.issue.isPull) return read;
-    const { kind } = parsed.command.effect(parsed.args, { at, by: sender });
-    return kind === "start" ? await withEdits(parts, read, issue.updated_at) : read;
+    const starts = !read.issue.isPull && startsRunIn(body, app);
+    return starts ? await withEdits(parts, read, issue.updated_at) : read;
   };
   return [{ key: commentKey(parts.place, id), at, issue: number, isComment: true, outcome }];
 }

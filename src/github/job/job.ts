@@ -11,6 +11,7 @@ import {
   type Ports,
   type Repository,
 } from "../../engine/ports.ts";
+import type { Threads } from "../repository/threads.ts";
 import type { Runs } from "../runs.ts";
 import { makeReplyLimit } from "../trigger/reply-limit.ts";
 import type { TriggerContext } from "../trigger/start.ts";
@@ -25,7 +26,7 @@ import { openSession, type Session, type SessionParts } from "./session.ts";
 /** The job's repository on GitHub. */
 export interface Connection extends Pick<
   TriggerContext,
-  "permission" | "discussion" | "recentChecks" | "issue" | "branches" | "labeller"
+  "threads" | "permission" | "discussion" | "recentChecks" | "issue" | "branches" | "labeller"
 > {
   readonly repository: Repository;
   readonly feed: Feed;
@@ -127,7 +128,9 @@ function assemble(parts: JobParts, session: Session) {
     comment: (...all) => lease.flush().then(() => github.repository.comment(...all)),
   };
   const [turns, replyLimit, repository] = [makeTurns(), makeReplyLimit(clock), () => replies];
-  const context = { ...github, runs: opened.runs, clock, labels, turns, replyLimit, repository };
+  const threads: TriggerContext["threads"] = (ref) => savedFirst(github.threads(ref), lease);
+  const replying = { turns, replyLimit, repository, threads };
+  const context = { ...github, runs: opened.runs, clock, labels, ...replying };
   const { feed } = github;
   const requests: Requests = openRequests({
     feed,
@@ -139,6 +142,15 @@ function assemble(parts: JobParts, session: Session) {
   });
   return { ...opened, github, requests, isOver: () => isOver, end: () => void (isOver = true) };
 }
+
+/** What says that a command was carried out waits until that is saved. */
+const savedFirst = (threads: Threads, lease: Session["lease"]): Threads => ({
+  ...threads,
+  async react(subject, reaction) {
+    if (reaction !== "eyes") await lease.flush();
+    await threads.react(subject, reaction);
+  },
+});
 
 const notStarted = { kind: "faltered", because: "the job ended", retryAfterMs: null } as const;
 

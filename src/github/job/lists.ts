@@ -14,6 +14,7 @@ const commentShape = z
     issue_url: z.string(),
     created_at: z.string(),
     updated_at: z.string(),
+    reactions: z.object({ eyes: z.number(), "+1": z.number() }).optional().catch(undefined),
     performed_via_github_app: z.unknown().optional(),
   })
   .transform((one) => ({

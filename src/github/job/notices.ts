@@ -43,7 +43,8 @@ const marker = (name: string): string => `<!-- quorum-workflow:${name} -->`;
 /** The issue on which a person with write access set this job off with a label or command. */
 async function askedOn({ outcome, unfenced }: Connected): Promise<number | null> {
   if (outcome.kind !== "trigger" && outcome.kind !== "comment") return null;
-  if (outcome.kind === "comment" && parseCommand(outcome.body).kind === "none") return null;
+  if (outcome.kind === "comment" && parseCommand(outcome.body, outcome.app).kind === "none")
+    return null;
   const level = await unfenced().permission(outcome.place.repository, outcome.sender);
   return atLeast(level, "write") ? outcome.issue.number : null;
 }

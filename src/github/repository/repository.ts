@@ -14,6 +14,7 @@ import { makePulls } from "./pulls.ts";
 import { makeRefs } from "./refs.ts";
 import { makeReviews } from "./reviews.ts";
 import { makeRules } from "./rules.ts";
+import { makeThreads, type Threads } from "./threads.ts";
 import { makeTreeReader } from "./tree.ts";
 import { appTreeLimits } from "../../engine/tree/limits.ts";
 import { readUpcoming } from "./upcoming.ts";
@@ -35,7 +36,7 @@ export function makeRepository({
   identity,
   apiUrl,
   buttons = !usesWorkflowToken(api.repository),
-}: RepositoryParts): Repository & OwnChecks {
+}: RepositoryParts): Repository & OwnChecks & { readonly threads: Threads } {
   const graph = makeGraph(api, graphqlUrl(apiUrl));
   const rules = makeRules(api, graph);
   const url = `${gitUrl(apiUrl)}/${api.repository.owner}/${api.repository.name}`;
@@ -47,6 +48,7 @@ export function makeRepository({
     compare: makeCompare(api, identity),
     comment: makeCommenter(api, identity),
     ...makeHistory(api, identity, url),
+    threads: makeThreads(api, graph, identity),
     ...makeIssues(api, identity),
     ...makeRefs(api),
     ...makePulls(api, makeReviews(api), graph),

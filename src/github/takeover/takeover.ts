@@ -9,7 +9,7 @@ import type { Snapshot } from "../journal/objects.ts";
 import { journalRef } from "../journal/ref.ts";
 import type { State } from "../journal/state.ts";
 import { gitUrl } from "../repository/git-fetch.ts";
-import { reply } from "../trigger/start.ts";
+import { reply } from "../trigger/reply.ts";
 import type { Place } from "../webhook/outcome.ts";
 import { boundedRef, mebibyte } from "./bounded.ts";
 import { catchUp, readMissed, type CatchUpParts } from "./catch-up.ts";

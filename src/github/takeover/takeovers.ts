@@ -1,13 +1,14 @@
 // Keeps the App from acting in a repository while jobs of the Action may, and from repeating them.
 import pLimit from "p-limit";
-import { parseCommand } from "../../core/command/parse.ts";
+import { parseCommand, startsRunIn } from "../../core/command/parse.ts";
 import type { Instant } from "../../core/kernel.ts";
 import { isOwnBranch } from "../../core/run/names.ts";
 import { causeOf } from "../../engine/log.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import type { Installed } from "../api/app.ts";
 import { atLeast } from "../api/permission.ts";
-import { reply, type TriggerContext } from "../trigger/start.ts";
+import { reply } from "../trigger/reply.ts";
+import type { TriggerContext } from "../trigger/start.ts";
 import type { Outcome, Place } from "../webhook/outcome.ts";
 import { labelKey } from "../webhook/payload.ts";
 import { makeTurns } from "../webhook/serial.ts";
@@ -148,15 +149,11 @@ function makeSettler(parts: TakeoverParts) {
 
 const isRequest = (outcome: Outcome): outcome is Asked =>
   outcome.kind === "comment"
-    ? parseCommand(outcome.body).kind !== "none"
+    ? parseCommand(outcome.body, outcome.app).kind !== "none"
     : outcome.kind === "trigger" || outcome.kind === "halt";
 
-function startsRun(request: Asked): boolean {
-  if (request.kind !== "comment") return request.kind === "trigger";
-  const parsed = parseCommand(request.body);
-  const sent = { at: 0, by: request.sender };
-  return "command" in parsed && parsed.command.effect(parsed.args, sent).kind === "start";
-}
+const startsRun = (request: Asked): boolean =>
+  request.kind === "comment" ? startsRunIn(request.body, request.app) : request.kind === "trigger";
 
 async function refuse(context: TriggerContext, request: Asked, because: string) {
   const { place, sender } = request;

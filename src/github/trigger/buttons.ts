@@ -6,7 +6,8 @@ import { issueOf, runOfCheck } from "../../core/run/names.ts";
 import { atLeast } from "../api/permission.ts";
 import type { OwnChecks } from "../repository/checks.ts";
 import type { Outcome } from "../webhook/outcome.ts";
-import { reply, type TriggerContext } from "./start.ts";
+import { reply } from "./reply.ts";
+import type { TriggerContext } from "./start.ts";
 
 type Pressed = Extract<Outcome, { readonly kind: "pressed" }>;
 

@@ -1,19 +1,14 @@
-// Carries out a command from a comment and answers it in one comment of its own.
-import { parseCommand } from "../../core/command/parse.ts";
-import type { Command, Effect, Level } from "../../core/command/command.ts";
-import {
-  helpReply,
-  misusedReply,
-  notPermittedReply,
-  unknownReply,
-} from "../../core/command/replies.ts";
-import { unreachable } from "../../core/kernel.ts";
-import type { Outcome } from "../webhook/outcome.ts";
+// Carries out the commands of a comment in order, and answers with reactions and at most one reply.
+import { parseCommands, type Parsed } from "../../core/command/parse.ts";
+import type { Effect, Level } from "../../core/command/command.ts";
+import * as replies from "../../core/command/replies.ts";
+import { no, ok, unreachable, type Result } from "../../core/kernel.ts";
+import { issueOf, runOfBranch, type RunId } from "../../core/run/names.ts";
+import { OutsideError } from "../../engine/ports.ts";
 import { atLeast } from "../api/permission.ts";
-import { ageMsMax, reply, trigger, type TriggerContext } from "./start.ts";
 import { reread } from "./edited.ts";
-
-type Commented = Extract<Outcome, { readonly kind: "comment" }>;
+import { answerInThread, react, refusedMark, type Commented } from "./reply.ts";
+import { ageMsMax, request, type TriggerContext } from "./start.ts";
 
 /** Bounds the replies of deliveries that were given up. */
 const unsentMax = 1000;
@@ -31,84 +26,132 @@ export async function answer(
   unsent: Map<number, string>,
 ): Promise<string> {
   const id = comment.commentId;
-  const words = unsent.get(id);
-  const done = words === undefined ? await execute(context, comment) : { words };
-  if ("result" in done) return done.result;
-  unsent.set(id, done.words);
+  const subject = { kind: "comment", id } as const;
+  let [words, result] = [unsent.get(id), "answered"];
+  let seen = Promise.resolve();
+  if (words === undefined) {
+    const all = parseCommands(comment.body, comment.app);
+    if (all.length === 0) return "no command";
+    if (context.clock.now() - Date.parse(comment.at) > ageMsMax) return "too old";
+    const level = await context.permission(comment.place.repository, comment.sender);
+    if (!atLeast(level, "triage")) return "not permitted";
+    seen = react(context, comment, subject, "eyes");
+    ({ words, result } = await execute({ context, comment, level }, all));
+  }
+  unsent.set(id, words);
   const [oldest = id] = unsent.keys();
   if (unsent.size > unsentMax) unsent.delete(oldest);
-  const replied = await reply(context, comment, `<!-- quorum:answer ${id} -->`, done.words);
+  const replied = await answerInThread(context, comment, words).catch((error: unknown) => {
+    // The command took effect, and only an earlier refusal stays in sight.
+    if (words === "" && error instanceof OutsideError && error.lasting) return true;
+    throw error;
+  });
+  await seen;
+  if (words === "") await react(context, comment, subject, "+1");
+  if (words.includes(refusedMark)) await react(context, comment, subject, "confused");
   unsent.delete(id);
-  return replied ? "answered" : "reply limit reached";
+  return replied ? result : "reply limit reached";
 }
 
-async function execute(context: TriggerContext, comment: Commented): Promise<Done> {
-  const parsed = parseCommand(comment.body);
-  if (parsed.kind === "none") return { result: "no command" };
-  if (context.clock.now() - Date.parse(comment.at) > ageMsMax) return { result: "too old" };
-  const level = await context.permission(comment.place.repository, comment.sender);
-  if (!atLeast(level, "triage")) return { result: "not permitted" };
-  if (comment.isEdited) return { words: edited };
-  return parsed.kind === "unknown"
-    ? { words: unknownReply(parsed.word, parsed.near) }
-    : await carryOut(context, comment, parsed.command, parsed.args, level);
+interface Asked {
+  readonly context: TriggerContext;
+  readonly comment: Commented;
+  readonly level: Level;
 }
 
-/** Words to answer with, or, where somebody else has answered, what came of it for the log. */
-type Done = { readonly words: string } | { readonly result: string };
-
-async function carryOut(
-  context: TriggerContext,
-  comment: Commented,
-  command: Command,
-  args: string,
-  level: Level,
-): Promise<Done> {
-  if (!atLeast(level, command.needs)) return { words: notPermittedReply(command) };
-  const sent = { at: context.clock.now(), by: comment.sender, key: `comment:${comment.commentId}` };
-  const effect = command.effect(args, sent);
-  if (effect.kind === "misused") return { words: misusedReply(command, effect.problem) };
-  return await perform(context, comment, effect);
+/** `words` are empty for a command that took effect; `result` is for the log. */
+interface Done {
+  readonly words: string;
+  readonly result: string;
 }
 
-async function perform(context: TriggerContext, comment: Commented, effect: Effect): Promise<Done> {
+/** `error` says why the command was not carried out. */
+type Carried = Result<Done, string>;
+
+const said = (words: string): Carried => ok({ words, result: "answered" });
+
+/** What follows a refused command may rely on it, so only stops and questions still count. */
+async function execute(asked: Asked, all: readonly Parsed[]): Promise<Done> {
+  if (asked.comment.isEdited) return { words: `${refusedMark}\n${edited}`, result: "refused" };
+  const words = new Set<string>();
+  let result = "answered";
+  for (const [nth, parsed] of all.entries()) {
+    if (result === "refused" && parsed.kind === "command" && !isAlwaysSafe(parsed)) {
+      words.add(replies.skippedReply(parsed.command));
+      continue;
+    }
+    const key = `comment:${asked.comment.commentId}${nth === 0 ? "" : `:${nth}`}`;
+    const done = await carryOut(asked, parsed, key);
+    if (result !== "refused") result = done.ok ? done.value.result : "refused";
+    words.add(done.ok ? done.value.words : done.error);
+  }
+  const text = [...words].filter((one) => one !== "").join("\n\n");
+  return { words: result === "refused" ? `${refusedMark}\n${text}` : text, result };
+}
+
+const isAlwaysSafe = ({ command }: Extract<Parsed, { kind: "command" }>): boolean =>
+  command.verb === "stop" || command.needs === "triage";
+
+/** @param key the same for every delivery of this command. */
+async function carryOut(asked: Asked, parsed: Parsed, key: string): Promise<Carried> {
+  if (parsed.kind === "unknown") return no(replies.unknownReply(parsed.word, parsed.near));
+  const { command } = parsed;
+  if (!atLeast(asked.level, command.needs)) return no(replies.notPermittedReply(command));
+  if (parsed.kind === "unclear") return no(replies.misusedReply(command, parsed.problem));
+  const sent = { at: asked.context.clock.now(), by: asked.comment.sender, key };
+  const effect = command.effect(parsed.args, sent);
+  if (effect.kind === "misused") return no(replies.misusedReply(command, effect.problem));
+  return await perform(asked, effect, key);
+}
+
+async function perform(asked: Asked, effect: Effect, key: string): Promise<Carried> {
+  const { context, comment } = asked;
+  const { place, issue, sender } = comment;
   switch (effect.kind) {
     case "help":
-      return { words: helpReply(effect.verb) };
+      return said(replies.helpReply(effect.verb));
+    case "ping":
+      return said(replies.pingReply(sender.login, asked.level));
     case "start": {
-      if (comment.issue.isPull) return { words: onPull };
-      const result = await trigger(context, {
-        place: comment.place,
-        issue: comment.issue,
-        sender: comment.sender,
-        mode: effect.mode,
-        cause: `comment:${comment.commentId}`,
-        at: Date.parse(comment.at),
-      });
-      return { result };
+      if (issue.isPull) return no(startsOnIssues);
+      const wish = { ...effect, place, issue, sender, cause: key, at: Date.parse(comment.at) };
+      const started = await request(context, wish);
+      return started.ok ? ok({ words: "", result: started.value }) : started;
     }
     case "report":
     case "tell": {
-      const runs = context.runs.runsOf(comment.place.repository.id, comment.issue.number);
-      const run = runs.find((one) => one.standing !== "over") ?? runs[0];
-      if (run === undefined) return { words: nothingHere(comment) };
-      if (effect.kind === "report") return { words: context.runs.words(run.id, effect.about) };
-      if (effect.event.kind === "approved") await reread(context, run.id, comment, true);
+      const run = await runFor(context, comment);
+      if (run === null) return no(issue.isPull ? noRunOnPull : noRun);
+      if (effect.kind === "report") return said(context.runs.words(run, effect.about));
+      if (effect.event.kind === "approved") await reread(context, run, comment, true);
       const event = { ...effect.event, writtenAt: Date.parse(comment.at) };
-      const told = await context.runs.tell(run.id, event);
-      return { words: told.ok ? "Done. See the status comment for progress." : told.error };
+      const told = await context.runs.tell(run, event);
+      return told.ok ? said("") : told;
     }
     default:
       return unreachable(effect);
   }
 }
 
+/** Only its branch ties a pull request to a run: anybody can write a text or name a fork's. */
+async function runFor({ runs, ...context }: TriggerContext, { place, issue }: Commented) {
+  const { id } = place.repository;
+  if (!issue.isPull) {
+    const all = runs.runsOf(id, issue.number);
+    return (all.find((one) => one.standing !== "over") ?? all[0])?.id ?? null;
+  }
+  const branch = await context.threads(place.repository).branchOf(issue.number);
+  const run: RunId | null = runOfBranch(id, branch ?? "");
+  return run !== null && runs.runsOf(id, issueOf(run)).some((one) => one.id === run) ? run : null;
+}
+
 const edited =
   "This command was edited before Quorum read it, so nothing was done. Write it in a new comment.";
 
-const onPull = "Quorum works on issues: write the command on the issue that the run belongs to.";
+const startsOnIssues = "A run starts from an issue: write the command on the issue.";
 
-const nothingHere = ({ issue }: Commented): string =>
-  issue.isPull
-    ? onPull
-    : "No run is in progress on this issue, so nothing was done. `/quorum run` starts one.";
+const noRun = "No run is in progress on this issue, so nothing was done. `/quorum run` starts one.";
+
+const noRunOnPull =
+  "This pull request belongs to no run in progress, so nothing was done. To start one, write " +
+  "the command on the issue: `/quorum run`.";

@@ -3,9 +3,18 @@ import type { Instant } from "../../core/kernel.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
 import type { Clock } from "../../engine/ports.ts";
 
-const issueRepliesMax = 20;
-/** A quarter of the writes that Quorum allows itself in an hour. */
-const installationRepliesMax = 100;
+/**
+ * In an hour. Each kind has limits of its own, so that reactions and the notices that anybody can
+ * cause leave the replies to maintainers. Quorum allows itself 400 writes in all.
+ */
+const limits = {
+  reply: { issueMax: 20, installationMax: 100 },
+  reaction: { issueMax: 40, installationMax: 100 },
+  notice: { issueMax: 20, installationMax: 30 },
+};
+
+export type Write = keyof typeof limits;
+
 const hourMs = 3_600_000;
 
 /**
@@ -17,6 +26,7 @@ export type ReplyLimit = (
   issue: number,
   marker: string,
   words: string,
+  kind?: Write,
 ) => string | null;
 
 interface Counted {
@@ -28,21 +38,23 @@ interface Counted {
 
 /** Counts the replies of the last hour in memory, so a restart resets it. */
 export function makeReplyLimit(clock: Clock): ReplyLimit {
-  const byInstallation = new Map<number, readonly Counted[]>();
-  return ({ installation, id }, number, marker, words) => {
-    const [at, issue] = [clock.now(), `${id}/${number}`];
-    const all = (byInstallation.get(installation) ?? []).filter((one) => one.at > at - hourMs);
+  const counted = new Map<string, readonly Counted[]>();
+  return ({ installation, id }, number, marker, words, kind = "reply") => {
+    const [at, issue, key] = [clock.now(), `${id}/${number}`, `${installation} ${kind}`];
+    const all = (counted.get(key) ?? []).filter((one) => one.at > at - hourMs);
     const here = all.filter((one) => one.issue === issue);
     const before = here.find((one) => one.marker === marker);
     if (before) return words + before.notice;
-    if (here.length >= issueRepliesMax || all.length >= installationRepliesMax) return null;
-    const notice = noticeAt(here.length + 1, all.length + 1);
-    byInstallation.set(installation, [...all, { at, issue, marker, notice }]);
+    const { issueMax, installationMax } = limits[kind];
+    if (here.length >= issueMax || all.length >= installationMax) return null;
+    const notice = kind === "reply" ? noticeAt(here.length + 1, all.length + 1) : "";
+    counted.set(key, [...all, { at, issue, marker, notice }]);
     return words + notice;
   };
 }
 
 function noticeAt(onIssue: number, inInstallation: number): string {
+  const { issueMax: issueRepliesMax, installationMax: installationRepliesMax } = limits.reply;
   if (onIssue < issueRepliesMax && inInstallation < installationRepliesMax) return "";
   const limit =
     onIssue < issueRepliesMax

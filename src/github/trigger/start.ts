@@ -14,30 +14,26 @@ import type { Tree } from "../../core/tree.ts";
 import { OutsideError, type Clock, type Repository } from "../../engine/ports.ts";
 import type { Discussion } from "./discussion.ts";
 import type { Runs } from "../runs.ts";
-import type { IssueNow, IssueSeen, Labels, Outcome, Place } from "../webhook/outcome.ts";
+import type { IssueNow, IssueSeen, Labels, Place } from "../webhook/outcome.ts";
 import { atLeast } from "../api/permission.ts";
+import { byBot, isListedBot, limitRefusal, openPullQuestion } from "./admission.ts";
 import { readRules, skipsDrafts } from "./conditions.ts";
 import { readConventions } from "./conventions.ts";
 import * as refusals from "./refusals.ts";
-import type { ReplyLimit } from "./reply-limit.ts";
-import type { Turns } from "../webhook/serial.ts";
+import type { ReplyContext } from "./reply.ts";
 import { readTarget, type Target, type TargetContext } from "./target.ts";
 import { ciTerms, runRefusal } from "./terms.ts";
 
-export interface TriggerContext extends TargetContext {
+export interface TriggerContext extends ReplyContext, TargetContext {
   readonly runs: Runs;
   readonly clock: Clock;
-  readonly turns: Turns;
   readonly labels: Labels;
-  readonly replyLimit: ReplyLimit;
   /** The comments that belong to an issue, up to an instant. */
   discussion(ref: RepositoryRef, issue: IssueSeen, until: Instant): Promise<Discussion>;
   /** The checks of the latest commits up to a head. */
   recentChecks(ref: RepositoryRef, head: Sha): Promise<Checks>;
   /** An issue as it is now; null when it is gone from there. */
   issue(ref: RepositoryRef, number: number): Promise<IssueNow | null>;
-  /** Called before a reply, which may wait long for the write limit. */
-  replying?(): void;
 }
 
 interface RunRequest {
@@ -48,54 +44,28 @@ interface RunRequest {
   /** What set it off, the same text for the same webhook: the run's name is made from it. */
   readonly cause: string;
   readonly at: Instant;
+  /** The sender knows that the issue has an open pull request. */
+  readonly isConfirmed?: true;
+  readonly isBot?: true;
 }
 
 const issueBytesMax = 64 * 1024;
 /** GitHub delivers again for three days; anything older is a replay. */
 export const ageMsMax = 7 * 24 * 3_600_000;
 
+export const runOfRequest = ({ place, issue, cause }: RunRequest): RunId =>
+  runId(place.repository, issue.number, digest(cause));
+
 /**
  * Starts at most one run for one cause, and none while another is live on the issue; one that a
- * person stopped gives way. Whatever stands in the way becomes one comment. Throws OutsideError
- * when it
- * has to be tried again.
- * @returns what came of it, for the log.
+ * person stopped gives way. Throws OutsideError when it has to be tried again.
+ * @returns what came of it, for the log; `error` is what to tell the person.
  */
-export async function trigger(context: TriggerContext, wish: RunRequest): Promise<string> {
-  const { place, issue } = wish;
-  const run = runId(place.repository, issue.number, digest(wish.cause));
-  const key = `${place.repository.id}/${issue.number}`;
-  const result = await context.turns(key, () => attempt(context, wish, run));
-  if (result.ok) return result.value;
-  const replied = await reply(context, wish, `<!-- quorum:trigger ${run} -->`, result.error);
-  return replied ? "refused" : "refused; reply limit reached";
-}
+export const request = (context: TriggerContext, wish: RunRequest) =>
+  context.turns(`${wish.place.repository.id}/${wish.issue.number}`, () =>
+    attempt(context, wish, runOfRequest(wish)),
+  );
 
-/** Like trigger, for a label. */
-export function labelled(context: TriggerContext, label: Extract<Outcome, { kind: "trigger" }>) {
-  const cause = `label:${label.issue.id}:${label.label}:${label.at}`;
-  return trigger(context, { ...label, cause, at: Date.parse(label.at) });
-}
-
-/**
- * Writes one comment per marker. Call it outside the issue's turn, which a stop needs.
- * @returns false when the reply limit is reached and nothing was written.
- */
-export async function reply(
-  context: TriggerContext,
-  { place, issue }: { readonly place: Place; readonly issue: Pick<IssueSeen, "number"> },
-  marker: string,
-  words: string,
-): Promise<boolean> {
-  const text = context.replyLimit(place.repository, issue.number, marker, words);
-  if (text === null) return false;
-  context.replying?.();
-  const repository = context.repository(place.repository);
-  await context.turns(marker, () => repository.comment(issue.number, marker, text));
-  return true;
-}
-
-/** `value` is for the log, `error` is what to tell the person. */
 async function attempt(
   context: TriggerContext,
   wish: RunRequest,
@@ -106,7 +76,9 @@ async function attempt(
   if (context.clock.now() - wish.at > ageMsMax) return ok("too old");
   const runs = context.runs.runsOf(place.repository.id, issue.number);
   if (runs.some((one) => one.id === run)) return ok("exists");
-  const level = await context.permission(place.repository, sender);
+  if (wish.isBot && runs.some((one) => one.standing !== "over")) return ok("labelled by a bot");
+  // The settings decide for a bot.
+  const level = wish.isBot ? "write" : await context.permission(place.repository, sender);
   if (!atLeast(level, "triage")) return ok("not permitted");
   if (!atLeast(level, "write")) return no(refusals.notAllowed(sender.login));
   const live = runs.find((one) => one.standing === "live");
@@ -116,17 +88,29 @@ async function attempt(
   const main = await readBase(context.repository(place.repository), place.defaultBranch);
   const base = main.ok ? await readTarget(context, wish, main.value) : main;
   if (!base.ok) return no(base.error);
+  if (wish.isBot && (runs.length > 0 || !isListedBot(base.value.config, sender))) {
+    return no(byBot(sender));
+  }
+  const question = await openPullQuestion(context.threads(place.repository), wish, runs);
+  if (question !== null) return no(question);
   const rules = await readRules(context.repository(place.repository), base.value.branch, run);
   const forbidden = runRefusal(place, run, { ...base.value, rules });
   if (forbidden) return no(refusals.byRules(forbidden));
   const snapshot = await readIssue(context, wish);
   if (!snapshot.ok) return no(snapshot.error);
   const mode = await modeOf(context, wish, base.value);
-  for (const old of runs.filter((one) => one.standing === "stopped")) {
-    const because = `a new run was started in its place, ${shortName(run)}`;
-    await context.runs.tell(old.id, { kind: "failed", at: context.clock.now(), because });
-  }
-  return ok(await start(context, { ...wish, mode }, run, { ...base.value, rules }, snapshot.value));
+  // Of two requests at once, the second must see the first's run.
+  return await context.turns(`starts ${place.repository.id}`, async () => {
+    const limit = limitRefusal(context.runs, base.value.config, wish, context.clock.now());
+    if (limit !== null) return no(limit);
+    for (const old of runs.filter((one) => one.standing === "stopped")) {
+      const because = `a new run was started in its place, ${shortName(run)}`;
+      await context.runs.tell(old.id, { kind: "failed", at: context.clock.now(), because });
+    }
+    return ok(
+      await start(context, { ...wish, mode }, run, { ...base.value, rules }, snapshot.value),
+    );
+  });
 }
 
 /** `error` is what to tell the person. Throws OutsideError when it has to be tried again. */
@@ -156,7 +140,7 @@ async function modeOf(
   wish: RunRequest,
   { config, chosen }: Target,
 ): Promise<RunRequest["mode"]> {
-  if (wish.mode === "plan" || config.approval === "always") return "plan";
+  if (wish.isBot || wish.mode === "plan" || config.approval === "always") return "plan";
   if (config.merge.into !== "base") return "auto";
   if (chosen.baseChoice.needsApproval) return "plan";
   const { author } = wish.issue;

@@ -2,7 +2,7 @@
 import type { Event } from "../../core/run/event.ts";
 import { quoted } from "../../core/command/replies.ts";
 import { unreachable } from "../../core/kernel.ts";
-import type { Outcome } from "../webhook/outcome.ts";
+import { modeOfLabel, type Outcome } from "../webhook/outcome.ts";
 import { atLeast } from "../api/permission.ts";
 import type { TriggerContext } from "./start.ts";
 
@@ -36,8 +36,7 @@ async function reason(context: TriggerContext, outcome: Halt): Promise<Event | n
         ? { ...stopped, because: "the issue was closed" }
         : null;
     case "unlabelled": {
-      const labels = [context.labels.plan, context.labels.auto];
-      if (now === null || now.labels.some((one) => labels.includes(one))) return null;
+      if (now === null || now.labels.some((one) => modeOfLabel(context.labels, one))) return null;
       const level = await context.permission(place.repository, sender);
       if (!atLeast(level, "write")) return null;
       return { ...stopped, because: "its label was removed from the issue" };

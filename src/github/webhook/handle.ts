@@ -11,7 +11,8 @@ import type { Log } from "../../engine/log.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import type { Outcome, Own } from "./outcome.ts";
 import type { Event } from "./probot.ts";
-import { labelled, type TriggerContext } from "../trigger/start.ts";
+import { labelled } from "../trigger/label.ts";
+import type { TriggerContext } from "../trigger/start.ts";
 import { readWebhook } from "./parse.ts";
 import { parsePayload, repositoryOf } from "./payload.ts";
 import { edited } from "../trigger/edited.ts";
@@ -24,6 +25,8 @@ interface HandlerParts {
   /** GitHub created a check suite for the app. @returns what came of it, for the log. */
   suite(ref: RepositoryRef, head: Sha): Promise<string>;
   own(): Own;
+  /** Makes `own` know the app's login. Throws OutsideError. */
+  identify?(): Promise<unknown>;
   /** Why the outcome is not to be acted on, for the log; null if it is. Throws OutsideError. */
   excuse?(outcome: Outcome, context: TriggerContext): Promise<string | null>;
   /** Records a repository's current name and installation. */
@@ -44,6 +47,7 @@ export function makeWebhookHandler(parts: HandlerParts): (event: Event) => Promi
     const repository = repositoryOf(payload);
     if (repository) parts.learn(repository);
     if (repository && event.name === "repository") await parts.changed?.(repository.id);
+    if (payload.comment?.body?.includes("@")) await parts.identify?.();
     const outcome = readWebhook(event.name, payload, parts.own(), parts.context.labels);
     const context = { ...parts.context, replying: () => parts.replying?.(event.delivery) };
     const excuse = await parts.excuse?.(outcome, context);

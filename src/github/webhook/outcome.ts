@@ -3,6 +3,7 @@ import type { Instant, Sha } from "../../core/kernel.ts";
 import type { ButtonVerb } from "../../core/report/buttons.ts";
 import type { Actor } from "../../core/run/started.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
+import { actionsApp } from "../../core/run/workflow-token.ts";
 import type { Where } from "../runs.ts";
 
 export interface Own {
@@ -17,6 +18,15 @@ export interface Labels {
 }
 
 export const defaultLabels: Labels = { plan: "quorum", auto: "quorum:auto" };
+
+/** Null for another label. GitHub itself takes names that differ in case for one label. */
+export const modeOfLabel = (labels: Labels, name: string): "plan" | "auto" | null =>
+  (["plan", "auto"] as const).find((mode) => labels[mode].toLowerCase() === name.toLowerCase()) ??
+  null;
+
+/** The name by which people mention the app. `github-actions` is every workflow's. */
+export const appName = ({ login }: Own): string | undefined =>
+  login === null || login === actionsApp.login ? undefined : login.replace(/\[bot\]$/, "");
 
 /** An issue as the webhook carried it. */
 export interface IssueSeen {
@@ -69,6 +79,7 @@ export type Outcome =
       readonly mode: "plan" | "auto";
       /** GitHub's time of the label, ISO 8601. */
       readonly at: string;
+      readonly isBot?: true;
     }
   | {
       readonly kind: "comment";
@@ -78,6 +89,8 @@ export type Outcome =
       readonly commentId: number;
       readonly body: string;
       readonly at: string;
+      /** See `appName`. */
+      readonly app?: string;
       /** It was read later, and is no longer what the sender wrote. */
       readonly isEdited?: true;
     }

@@ -1,6 +1,6 @@
 // Decides what a webhook means to Quorum. Anything unknown is ignored, with a reason for the log.
 import { readCheckEvent } from "./check-events.ts";
-import { ignored, type Labels, type Outcome, type Own } from "./outcome.ts";
+import { appName, ignored, modeOfLabel, type Labels, type Outcome, type Own } from "./outcome.ts";
 import { isFromBot, repositoryOf, type Payload } from "./payload.ts";
 import { readWake } from "./wakes.ts";
 
@@ -11,7 +11,7 @@ export function readWebhook(event: string, payload: Payload, own: Own, labels: L
     case "issues":
       return readIssueEvent(payload, own, labels);
     case "issue_comment":
-      return action === "created" ? readComment(payload) : ignored(`a comment was ${action}`);
+      return action === "created" ? readComment(payload, own) : ignored(`a comment was ${action}`);
     case "installation":
     case "installation_repositories": {
       if (!payload.installation || !action) return ignored("not an installation");
@@ -37,13 +37,12 @@ function readIssueEvent(payload: Payload, own: Own, labels: Labels): Outcome {
   const action = payload.action ?? "";
   if (wakingActions.includes(action)) return readWake("issues", payload, own);
   const about = issueContext(payload);
-  const label = payload.label?.name;
-  const isOurs = label === labels.plan || label === labels.auto;
+  const label = payload.label?.name ?? "";
+  const mode = modeOfLabel(labels, label);
   if (action === "labeled") {
     if (!about) return ignored("not about an installed repository's issue and label");
-    if (!isOurs) return ignored("another label");
-    if (isFromBot(payload)) return ignored("labelled by a bot");
-    return { kind: "trigger", ...about, label, mode: label === labels.plan ? "plan" : "auto" };
+    if (!mode) return ignored("another label");
+    return { kind: "trigger", ...about, label, mode, ...(isFromBot(payload) && { isBot: true }) };
   }
   if (action === "edited" && about) {
     const { sender, ...edit } = about;
@@ -54,12 +53,12 @@ function readIssueEvent(payload: Payload, own: Own, labels: Labels): Outcome {
   if (!about) return ignored("not about an installed repository");
   const { place, issue, sender } = about;
   if (sender.login === own.login) return ignored("Quorum did it itself");
-  if (why === "unlabelled" && !isOurs) return ignored("another label");
+  if (why === "unlabelled" && !mode) return ignored("another label");
   if (why === "unlabelled" && isFromBot(payload)) return ignored("unlabelled by a bot");
   return { kind: "halt", place, issue, sender, why };
 }
 
-function readComment(payload: Payload): Outcome {
+function readComment(payload: Payload, own: Own): Outcome {
   const about = issueContext(payload);
   const { comment } = payload;
   if (!about || typeof comment?.body !== "string" || !comment.created_at) {
@@ -69,7 +68,8 @@ function readComment(payload: Payload): Outcome {
   if ((comment.performed_via_github_app ?? null) !== null) return ignored("written through an app");
   if (comment.user?.id !== about.sender.id) return ignored("not sent by its author");
   const { id: commentId, body, created_at: at } = comment;
-  return { kind: "comment", ...about, commentId, body, at };
+  const app = appName(own);
+  return { kind: "comment", ...about, commentId, body, at, ...(app && { app }) };
 }
 
 /** What all events on an issue have in common; null when any of it is missing. */

@@ -111,7 +111,7 @@ async function findLost(parts: SweepParts, repo: Repo, read: Labellings): Promis
       const labelled = before?.get(key) ?? (await labelling(parts, repo, issue, label));
       if (labelled === null) continue;
       found.set(key, labelled);
-      await rebuild(parts, repo, issue, label, labelled);
+      await rebuild(parts, repo, issue, labelled.label?.name ?? label, labelled);
     }
   }
 }
@@ -166,7 +166,8 @@ async function labelling(parts: SweepParts, repo: Repo, issue: Issue, label: str
   });
   return (
     events
-      .filter((one) => one.event === "labeled" && one.label?.name === label && one.actor !== null)
+      .filter((one) => one.event === "labeled" && one.actor !== null)
+      .filter((one) => one.label?.name.toLowerCase() === label.toLowerCase())
       .toSorted((a, b) => a.created_at.localeCompare(b.created_at))
       .at(-1) ?? null
   );

@@ -254,7 +254,7 @@ describe("an answer to a command", () => {
     await hear("issue_comment", commentBody("/quorum approve", 1));
     await hear("issue_comment", commentBody("/quorum why", 2));
     expect(runs.told).toMatchObject([{ event: { kind: "approved", by: { id: 9 } } }]);
-    expect(said()[1]).toContain("words about the why");
+    expect(said()).toEqual([expect.stringContaining("words about the why")]);
   });
 
   it("on a pull request points to the issue", async () => {

@@ -121,11 +121,14 @@ describe("a label", () => {
     });
   });
 
+  it.each([{ type: "Bot" }, {}])("is marked as a bot's, also by its name alone", (more) => {
+    const payload = label("Quorum", { sender: { id: 3, login: "dep[bot]", ...more } });
+    expect(read("issues", payload)).toMatchObject({ kind: "trigger", mode: "plan", isBot: true });
+  });
+
   it.each([
     ["another label", label("bug")],
-    ["a label like it", label("Quorum")],
-    ["a bot's label", label("quorum", { sender: { id: 3, login: "dep[bot]", type: "Bot" } })],
-    ["a bot by its name alone", label("quorum", { sender: { id: 3, login: "dep[bot]" } })],
+    ["a label like it", label("quorum:manual")],
     ["no installation", label("quorum", { installation: undefined })],
     ["no label", { ...base, action: "labeled" }],
   ])("%s is ignored", (_name, payload) => {
