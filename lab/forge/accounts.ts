@@ -57,7 +57,8 @@ export async function addRepository(
 ): Promise<Repository> {
   const owner = userByLogin(world.store, draft.owner);
   if (owner === null) throw notFound();
-  if (!plainName.test(draft.name)) throw new Refusal(422, `"${draft.name}" is no name`);
+  if (!plainName.test(draft.name.replace(/^\./, "")))
+    throw new Refusal(422, `"${draft.name}" is no name`);
   if (repositoryByName(world.store, draft.owner, draft.name) !== null) {
     throw new Refusal(422, `${draft.owner}/${draft.name} exists`);
   }

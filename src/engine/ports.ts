@@ -4,6 +4,7 @@ import type { Change, Tree } from "../core/tree.ts";
 import type { Draw, Prompt, Sample } from "../core/agent/prompt.ts";
 import type { Answered } from "../core/agent/reply.ts";
 import type { PastCommit } from "../core/convention/conventions.ts";
+import type { SharedFiles } from "../core/config/shared.ts";
 import type { Pass } from "../core/gate/gate.ts";
 import { noRules, type BranchRules, type Deferral } from "../core/gate/rules.ts";
 import type { Checks, Upcoming } from "../core/gate/checks.ts";
@@ -153,6 +154,8 @@ export interface Repository {
   readonly url?: string;
   /** Whether it acts with a workflow's token now, whatever a run was started with. */
   readonly usesWorkflowToken?: boolean;
+  /** Absent where the repository belongs to no account. */
+  readonly sharedFiles?: SharedFiles;
   /** Where a branch stands; null when it does not exist. */
   head(branch: string): Promise<Sha | null>;
   /** The whole tree at a commit, within the edge's limits. */

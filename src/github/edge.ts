@@ -25,6 +25,7 @@ import { makeSweep } from "./webhook/sweep.ts";
 import { makeTokens } from "./api/tokens.ts";
 import { makeNeutralGates } from "./trigger/neutral-gate.ts";
 import { recentChecks } from "./trigger/other-ci.ts";
+import { checkSettings } from "./trigger/settings-check.ts";
 import { makeSuites } from "./trigger/suites.ts";
 import { makeReplyLimit } from "./trigger/reply-limit.ts";
 import { targetReads } from "./trigger/target.ts";
@@ -74,6 +75,7 @@ export function githubEdge(
     excuse: takeovers.excuse,
     ownChecks: outside.repository,
     suite: makeSuites({ ...outside, appId: settings.appId, clock, log }),
+    settings: (pull, number) => checkSettings(outside, pull, number),
     context,
     log,
     own: () => ({ appId: settings.appId, login: outside.login() }),

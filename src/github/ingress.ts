@@ -1,11 +1,13 @@
 // The webhook endpoint: checks size and signature, stores the delivery, then responds with 202.
 import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { z } from "zod";
 import type { Clock } from "../engine/ports.ts";
 import type { Inbox } from "../engine/inbox.ts";
 import { causeOf, type Log } from "../engine/log.ts";
 import { identify, parsePayload } from "./webhook/payload.ts";
+import { packageFile } from "../package.ts";
 import { isSigned } from "./webhook/signature.ts";
 
 interface IngressParts {
@@ -56,6 +58,7 @@ export function makeIngress(parts: IngressParts): Handler {
   const keeps = (): boolean => unkeptAt === null || parts.clock.now() - unkeptAt > unkeptMs;
   return (request, response) => {
     const path = (request.url ?? "/").split("?")[0];
+    if (path === "/quorum.schema.json") return sendSchema(response);
     if (path === "/healthz") return reply(response, 200, "ok\n");
     if (path === "/readyz") {
       const ready = parts.unready() === null && keeps();
@@ -76,6 +79,15 @@ export function makeIngress(parts: IngressParts): Handler {
       },
     );
   };
+}
+
+let schema: Buffer | undefined;
+
+/** For editors, which may run in a browser. It is the same for everybody. */
+function sendSchema(response: ServerResponse): void {
+  schema ??= readFileSync(packageFile("docs/quorum.schema.json"));
+  const headers = { "content-type": "application/schema+json", "access-control-allow-origin": "*" };
+  response.writeHead(200, headers).end(schema);
 }
 
 async function receive(

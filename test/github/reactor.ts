@@ -58,6 +58,7 @@ export function reactor({ level = "write", repository: more = {}, issue = null }
     suite: unused,
     own: () => ({ appId: 77, login: "quorum[bot]" }),
     learn: () => undefined,
+    settings: async () => "settings unchanged",
     installation: () => undefined,
   });
   const hear = (name: string, payload: object) => react({ delivery: "d", name, payload });

@@ -120,6 +120,7 @@ function clientOf(routes: Routes, read: Parameters<Issues["client"]>[0]) {
     want,
     call: async (call) => ok(await want(call)),
     list: want,
+    isPermitted: () => Promise.resolve(true),
     listIfPermitted: want,
   };
   const graph: Graph = {

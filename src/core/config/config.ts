@@ -162,12 +162,21 @@ const conventions = z
   })
   .partial();
 
+const preset = z
+  .string()
+  .regex(/^(?:\.github|\w[\w-]{0,63})$/, "must be `.github` or the name of a preset")
+  .optional();
+
 export const schema = z.strictObject({
   version: z.literal(1).default(1),
   /** The base branch of issues that choose none; absent = the default branch. */
   base: branch.optional(),
   /** The projects of a monorepo, by name. */
   projects: projects.optional(),
+  /** Left in a run's settings only where the file that it names could not be read. */
+  extends: preset,
+  /** Probot's spelling. */
+  _extends: preset,
   install: install.prefault({}),
   setup: command.nullable().default(null),
   test: command.nullable().default(null),

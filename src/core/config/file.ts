@@ -3,7 +3,7 @@ import { decodeText, encodingOf } from "../encoding.ts";
 import { no, ok, type Result } from "../kernel.ts";
 import type { Entry } from "../tree.ts";
 import { defaultConfig, type Config } from "./config.ts";
-import { configBytesMax, parseConfig } from "./parse.ts";
+import { aloneConfig, configBytesMax, parseLayer, type Layer } from "./parse.ts";
 
 export const settingsPaths = [".github/quorum.yml", ".github/quorum.yaml"] as const;
 
@@ -12,20 +12,41 @@ export interface InvalidSettings {
   readonly mistakes: readonly string[];
 }
 
-/** The defaults where there is no file. */
+export interface SettingsFile {
+  readonly path: string;
+  readonly layer: Layer;
+}
+
+/** The settings of this tree alone; the defaults where there is no file. */
 export function readSettings(tree: ReadonlyMap<string, Entry>): Result<Config, InvalidSettings> {
-  const [first, second] = settingsPaths.flatMap((path) => {
+  const file = readLayer(tree, settingsPaths);
+  if (!file.ok) return file;
+  if (file.value === null) return ok(defaultConfig);
+  const config = aloneConfig(file.value.layer);
+  return config.ok ? config : no({ path: file.value.path, mistakes: config.error });
+}
+
+/** The one file that may have either of two names; null where there is none. */
+export function readLayer(
+  tree: ReadonlyMap<string, Entry>,
+  paths: readonly string[],
+): Result<SettingsFile | null, InvalidSettings> {
+  const [first, second] = paths.flatMap((path) => {
     const entry = tree.get(path);
     return entry ? { path, read: parseFile(entry) } : [];
   });
-  if (!first) return ok(defaultConfig);
+  if (!first) return ok(null);
   const { path, read } = first;
   if (!read.ok) return no({ path, mistakes: read.error });
-  if (!second || JSON.stringify(second.read) === JSON.stringify(read)) return read;
-  return no({ path, mistakes: [`${second.path} has different settings; delete one of the two`] });
+  if (second && !(second.read.ok && meaning(second.read.value) === meaning(read.value))) {
+    return no({ path, mistakes: [`${second.path} has different settings; delete one of the two`] });
+  }
+  return ok({ path, layer: read.value });
 }
 
-function parseFile({ mode, content }: Entry): Result<Config, readonly string[]> {
+const meaning = (layer: Layer): string => JSON.stringify(aloneConfig(layer));
+
+function parseFile({ mode, content }: Entry): Result<Layer, readonly string[]> {
   if (mode === "120000") return no(["it is a symbolic link; commit the file itself"]);
   if (content.length > configBytesMax) {
     return no([`the file is larger than ${configBytesMax} bytes`]);
@@ -33,8 +54,9 @@ function parseFile({ mode, content }: Entry): Result<Config, readonly string[]> 
   const text = decodeText(content);
   if (text.includes("\0"))
     return no(["it is not a text file in UTF-8 or UTF-16; save it as UTF-8"]);
-  const read = parseConfig(text);
-  const suspect = !read.ok || [read.value.test, read.value.setup].join().includes("\u00A0");
+  const read = parseLayer(text);
+  const commands = read.ok ? [read.value.values["test"], read.value.values["setup"]] : [];
+  const suspect = !read.ok || JSON.stringify(commands).includes("\u00A0");
   const pasted = suspect ? pastingMistakes(text) : [];
   if (pasted.length > 0) return no([...pasted, ...(read.ok ? [] : read.error)]);
   // Code pages cannot be told apart. That is harmless in a comment, but not in a command.

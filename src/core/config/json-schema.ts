@@ -2,10 +2,11 @@
 import { z } from "zod";
 import { retiredKeys, schema } from "./config.ts";
 
-type JsonSchema = z.core.JSONSchema.JSONSchema;
+export type JsonSchema = z.core.JSONSchema.JSONSchema;
 
 /** What a settings file may contain, retired keys included. */
-const jsonSchema = (): JsonSchema => z.toJSONSchema(schema, { io: "input", target: "draft-7" });
+export const jsonSchema = (): JsonSchema =>
+  z.toJSONSchema(schema, { io: "input", target: "draft-7" });
 
 /** The keys of the mapping at this path that have an effect; none where it is no fixed mapping. */
 export function keysAt(path: readonly (string | number)[], root = jsonSchema()): string[] {

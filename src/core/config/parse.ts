@@ -13,11 +13,30 @@ import { convertScalars } from "./scalars.ts";
 export const configBytesMax = 65_536;
 const depthMax = 20;
 
+/** The values that one file sets. Each is valid by itself; they may still contradict each other. */
+export interface Layer {
+  readonly extends: string | null;
+  readonly values: Mapping;
+}
+
+type Mapping = Readonly<Record<string, unknown>>;
+
 /**
  * Reads the YAML text. Fails with one sentence per mistake, each naming the key and, for an unknown
  * key, the nearest known one; never returns a partial configuration.
  */
 export function parseConfig(text: string): Result<Config, readonly string[]> {
+  const layer = parseLayer(text);
+  return layer.ok ? aloneConfig(layer.value) : layer;
+}
+
+/** The settings of a file whose `extends` cannot be read. The key stays, to tell people so. */
+export function aloneConfig(layer: Layer): Result<Config, readonly string[]> {
+  const config = configOf([layer]);
+  return config.ok && layer.extends ? ok({ ...config.value, extends: layer.extends }) : config;
+}
+
+export function parseLayer(text: string): Result<Layer, readonly string[]> {
   if (text.length > configBytesMax) {
     return no([`the file is larger than ${configBytesMax} characters`]);
   }
@@ -32,11 +51,20 @@ export function parseConfig(text: string): Result<Config, readonly string[]> {
     return no(["YAML anchors and aliases are not allowed"]);
   }
   convertScalars(document, schema.safeParse(value ?? {}).error?.issues ?? []);
-  const read = schema.safeParse(document.toJS() ?? {});
+  const given: Mapping = document.toJS() ?? {};
+  const read = schema.safeParse(given);
   if (!read.success) {
     const mistakes = inFileOrder(read.error.issues.flatMap(explain), document);
     return no(mistakes.map((one) => one.words));
   }
+  const { extends: _name, _extends, ...values } = given;
+  return ok({ extends: read.data.extends ?? read.data["_extends"] ?? null, values });
+}
+
+/** @param layers each overrides the next: mappings key by key, lists and other values whole. */
+export function configOf(layers: readonly Layer[]): Result<Config, readonly string[]> {
+  const read = schema.safeParse(layers.map(({ values }) => values).reduce(merged));
+  if (!read.success) return no(read.error.issues.flatMap(explain).map((one) => one.words));
   if (read.data.vote.lead < read.data.vote.unanimous) {
     return no([`vote.lead (${read.data.vote.lead}) must not be smaller than vote.unanimous`]);
   }
@@ -48,6 +76,17 @@ export function parseConfig(text: string): Result<Config, readonly string[]> {
   }
   const lenient = tooLenient(read.data.redFlags);
   return lenient.length > 0 ? no(lenient) : ok(read.data);
+}
+
+const isMapping = (value: unknown): value is Mapping =>
+  typeof value === "object" && value !== null && !Array.isArray(value);
+
+function merged(above: Mapping, below: Mapping): Mapping {
+  const entries = Object.entries(above).map(([key, value]) => {
+    const other = below[key];
+    return [key, isMapping(value) && isMapping(other) ? merged(value, other) : value] as const;
+  });
+  return { ...below, ...Object.fromEntries(entries) };
 }
 
 /** Asks the parser token by token: building the document recurses, and quotes can hide brackets. */

@@ -194,10 +194,14 @@ export function statusLine(run: Run): string {
 
 const noChangeLabels = { answer: "answered", holds: "holds already" } as const;
 
-/** One sentence on the settings that no longer do anything; none where the run has none. */
+/** Says which settings have no effect on the run. */
 export function retiredNote({ started }: Run): readonly string[] {
   const keys = retiredSettings(started.config).map((key) => `\`${key}\``);
-  if (keys.length === 0 || started.parent) return [];
+  if (started.parent) return [];
+  const unread = started.config.extends ? [localExtends] : [];
+  if (keys.length === 0) return unread;
   const lead = "These settings in `.github/quorum.yml` no longer do anything and can be removed";
-  return [`${lead}: ${keys.join(", ")}.`];
+  return [...unread, `${lead}: ${keys.join(", ")}.`];
 }
+
+const localExtends = "A local run does not read the settings that `extends` names.";

@@ -56,6 +56,8 @@ export interface Api {
   want<T>(call: Omit<Call<T>, "expected">): Promise<T>;
   /** Every page of a list. Throws OutsideError when there are more than 30 pages of 100. */
   list<T>(call: Omit<Call<readonly T[]>, "expected">): Promise<readonly T[]>;
+  /** False where the installation has not granted what the phase needs. */
+  isPermitted(phase: Phase): Promise<boolean>;
   /** Like list, but empty where the installation lacks the permission or the feature. */
   listIfPermitted<T>(call: Omit<Call<readonly T[]>, "expected">): Promise<readonly T[]>;
 }
@@ -244,15 +246,16 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
 
   const list: Api["list"] = (one) => everyPage(call, one);
 
-  const listIfPermitted = async <T>(one: Call<readonly T[]>): Promise<readonly T[]> => {
-    const granted = await rateLimit
-      .read(() => parts.tokens.grants(repository, one.phase))
+  const isPermitted = (phase: Phase): Promise<boolean> =>
+    rateLimit
+      .read(() => parts.tokens.grants(repository, phase))
       // The request itself reports any other refusal, with its cause.
       .catch((error: unknown) => error instanceof Denied || Promise.reject(error));
-    return granted ? await everyPage(call, { ...one, expected: [403, 404] }) : [];
-  };
 
-  return { repository, call, want, list, listIfPermitted };
+  const listIfPermitted = async <T>(one: Call<readonly T[]>): Promise<readonly T[]> =>
+    (await isPermitted(one.phase)) ? await everyPage(call, { ...one, expected: [403, 404] }) : [];
+
+  return { repository, call, want, list, isPermitted, listIfPermitted };
 }
 
 async function everyPage<T>(call: Api["call"], one: Call<readonly T[]>): Promise<readonly T[]> {

@@ -3,12 +3,13 @@ import { createAppAuth } from "@octokit/auth-app";
 import type { Octokit } from "@octokit/rest";
 import { z } from "zod";
 import { OutsideError, type Clock } from "../../engine/ports.ts";
+import { sharedRepository } from "../../core/config/shared.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
 import { Denied, lacking } from "./denials.ts";
 import { malformed, outsideError, readFailure, short, timeoutMs, type Failure } from "./errors.ts";
 
 /** read: look · refs: objects and branches · talk: comments, pull requests, checks · merge. */
-export type Phase = "read" | "refs" | "talk" | "merge" | "actions";
+export type Phase = "read" | "refs" | "talk" | "merge" | "actions" | "shared";
 
 /** The least that each phase needs. `list` names the repositories of an installation. */
 export const permissions = {
@@ -33,6 +34,8 @@ export const permissions = {
   merge: { metadata: "read", contents: "write", pull_requests: "write" },
   // Separate from `read`: GitHub refuses a whole token for one permission that was not accepted.
   actions: { metadata: "read", actions: "read" },
+  // For the account's `.github` repository instead of the run's.
+  shared: { metadata: "read", contents: "read" },
   list: { metadata: "read" },
 } as const;
 
@@ -73,7 +76,7 @@ const doing = "asking for an installation token";
 /** Why GitHub gives no token, in words about the installation rather than about the request. */
 function untold(failure: Failure, phase: Phase | "list", now: number): OutsideError {
   const what = `While ${doing}, GitHub answered ${failure.status} (${short(failure.message)}).`;
-  if (failure.status === 422 && /permission/i.test(failure.message)) {
+  if (failure.status === 422 && (phase === "shared" || /permission/i.test(failure.message))) {
     const needed = Object.entries(permissions[phase]).map((one) => one.join("="));
     return new NotGranted(`${what} ${lacking(needed.join(", "))}`);
   }
@@ -105,6 +108,11 @@ function unreadable(): never {
   throw malformed(doing, false);
 }
 
+function scopeOf(repository: number | null, phase: Phase | "list") {
+  if (phase === "shared") return { repositories: [sharedRepository] };
+  return repository === null ? {} : { repository_ids: [repository] };
+}
+
 const keepMs = 49 * 60_000;
 
 export function makeTokens(
@@ -127,7 +135,7 @@ export function makeTokens(
     const answer = await octokit
       .request("POST /app/installations/{installation_id}/access_tokens", {
         installation_id: installation,
-        ...(repository === null ? {} : { repository_ids: [repository] }),
+        ...scopeOf(repository, phase),
         permissions: permissions[phase],
         headers: { authorization: `bearer ${await sign()}` },
         request: { signal: AbortSignal.timeout(timeoutMs) },

@@ -8,6 +8,9 @@ import * as answers from "../api/responses.ts";
 /** The check that completes a suite which GitHub created for Quorum. */
 export const suiteCheck = { name: "quorum", externalId: "suite" } as const;
 
+/** The check on a pull request that changes the settings. */
+export const settingsCheck = { name: "quorum/settings", externalId: "settings" } as const;
+
 /** The external ids of gates that no run posts. */
 export const gateIds = { neutral: "neutral", group: "group" } as const;
 

@@ -5,6 +5,7 @@ import type { Api } from "../api/request.ts";
 import { makeChecks, type OwnChecks } from "./checks.ts";
 import { makeCommenter, type Identity } from "./comments.ts";
 import { makeCompare } from "./compare.ts";
+import { sharedFiles } from "./files.ts";
 import { gitUrl } from "./git-fetch.ts";
 import { makeGraph } from "./graph.ts";
 import { makeHistory } from "./history.ts";
@@ -44,6 +45,7 @@ export function makeRepository({
     url,
     usesWorkflowToken: usesWorkflowToken(api.repository),
     rules,
+    sharedFiles: (paths) => sharedFiles(api, paths),
     tree: makeTreeReader(api, appTreeLimits, gitUrl(apiUrl)),
     compare: makeCompare(api, identity),
     comment: makeCommenter(api, identity),

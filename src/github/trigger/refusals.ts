@@ -1,7 +1,7 @@
 // What Quorum says when a label or command starts no run, and what the person can do.
 import type { InvalidSettings } from "../../core/config/file.ts";
 import { quoted } from "../../core/command/replies.ts";
-import { fenced, flat } from "../../core/report/markdown.ts";
+import { mistakeList } from "../../core/report/settings-check.ts";
 import { shortName, type RunId } from "../../core/run/names.ts";
 import { specificationHint } from "../../core/brief/issue.ts";
 
@@ -42,13 +42,10 @@ export const malformedConfig = ({ path, mistakes }: InvalidSettings): string =>
   [
     `${quoted(path)} on the default branch has mistakes; no run was started:`,
     "",
-    fenced(mistakes.slice(0, 20).map(mistakeLine).join("\n"), 8000, "text"),
+    mistakeList(mistakes),
     "",
     `Correct them on the default branch, ${again}`,
   ].join("\n");
-
-/** Keys and values of the file are quoted in it. */
-const mistakeLine = (mistake: string): string => `- ${flat(mistake, 300)}`;
 
 export const unreadable = (because: string): string => `${because}\n\nNo run was started.`;
 

@@ -1,8 +1,7 @@
 // From a label or `/quorum run` to a started run: permission, frozen inputs, settings, way to CI.
 import { createHash } from "node:crypto";
 import { issueRefusal } from "../../core/brief/issue.ts";
-import type { Config } from "../../core/config/config.ts";
-import { readSettings } from "../../core/config/file.ts";
+import { resolveSettings, type Settings } from "../../core/config/shared.ts";
 import type { Checks } from "../../core/gate/checks.ts";
 import { otherSystems } from "../../core/gate/systems.ts";
 import type { RunRules } from "../../core/gate/rules.ts";
@@ -156,10 +155,9 @@ function unfitness(issue: IssueSeen): string | null {
   return bytes > issueBytesMax ? refusals.longIssue(bytes, issueBytesMax) : null;
 }
 
-interface Base {
+interface Base extends Settings {
   readonly head: Sha;
   readonly tree: Tree;
-  readonly config: Config;
 }
 
 /** `error` is what to tell the person. Throws OutsideError when it has to be tried again. */
@@ -171,10 +169,10 @@ export async function readBase(
     const head = await repository.head(branch);
     if (head === null) return no(refusals.noBranch(branch));
     const tree = await repository.tree(head);
-    const config = readSettings(tree);
-    return config.ok
-      ? ok({ head, tree, config: config.value })
-      : no(refusals.malformedConfig(config.error));
+    const settings = await resolveSettings(tree, repository.sharedFiles);
+    return settings.ok
+      ? ok({ head, tree, ...settings.value })
+      : no(refusals.malformedConfig(settings.error));
   } catch (error) {
     if (error instanceof OutsideError && error.lasting)
       return no(refusals.unreadable(error.message));

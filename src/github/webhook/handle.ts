@@ -9,7 +9,7 @@ import { answer } from "../trigger/command.ts";
 import { halt } from "../trigger/stop.ts";
 import type { Log } from "../../engine/log.ts";
 import { OutsideError } from "../../engine/ports.ts";
-import type { Outcome, Own } from "./outcome.ts";
+import type { Outcome, Own, PullSeen } from "./outcome.ts";
 import type { Event } from "./probot.ts";
 import { labelled } from "../trigger/label.ts";
 import type { TriggerContext } from "../trigger/start.ts";
@@ -24,6 +24,8 @@ interface HandlerParts {
   ownChecks(ref: RepositoryRef): OwnChecks;
   /** GitHub created a check suite for the app. @returns what came of it, for the log. */
   suite(ref: RepositoryRef, head: Sha): Promise<string>;
+  /** Checks the settings if the pull request changes them. @returns the same. */
+  settings(pull: PullSeen, number: number): Promise<string>;
   own(): Own;
   /** Makes `own` know the app's login. Throws OutsideError. */
   identify?(): Promise<unknown>;
@@ -77,8 +79,11 @@ async function act(
       return await halt(parts.context, outcome);
     case "wake": {
       parts.context.runs.wake(outcome.where);
-      const { pull } = outcome;
-      return pull ? `woken; ${await posting(parts, () => parts.gates.pull(pull))}` : "woken";
+      const { pull, where } = outcome;
+      if (!pull) return "woken";
+      const gate = await posting(parts, () => parts.gates.pull(pull));
+      const settings = await posting(parts, () => parts.settings(pull, where.pull ?? 0));
+      return `woken; ${gate}; ${settings}`;
     }
     case "pressed": {
       const key = `check:${digest(JSON.stringify(event.payload))}`;

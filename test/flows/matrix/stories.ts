@@ -121,6 +121,18 @@ const interrupted: Story = {
   runs: 2,
 };
 
+/** A refused check is not retried, so the author pushes until one commit has it. */
+async function tuneSettings(s: VirtualStage, people: People): Promise<void> {
+  let head = "";
+  await people.until("the settings are checked", async () => {
+    if (head && (await s.check(head, "quorum/settings"))) return true;
+    const files = { ".github/quorum.yml": `# after ${head}\n` };
+    head = await s.forge.admin.pushCommit(name, "ann", { branch: "other", message: "Tune" }, files);
+    await s.pass(10 * minute);
+    return false;
+  });
+}
+
 /** Units go into a protected base branch: one through its merge queue, one without. */
 const ruled: Story = {
   scene: () => ({
@@ -171,6 +183,7 @@ const ruled: Story = {
       "ann",
       "run",
     );
+    await tuneSettings(s, people);
   },
   pulls: ["u1 → main merged", "u2 → main merged", "other → main open"],
   runs: 1,

@@ -1,0 +1,39 @@
+// Writes docs/quorum.schema.json: the settings' schema, described by the table in docs/settings.md.
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { retiredKeys } from "../src/core/config/config.ts";
+import { jsonSchema, type JsonSchema } from "../src/core/config/json-schema.ts";
+
+const docs = join(import.meta.dirname, "../docs");
+export const schemaPath = join(docs, "quorum.schema.json");
+
+/** The last cell of each row whose first is a key, without links. */
+function meanings(): ReadonlyMap<string, string> {
+  const page = readFileSync(join(docs, "settings.md"), "utf8");
+  const rows = page.matchAll(/^\| `([\w.]+)` \| [^|]+ \| (.+) \|$/gm);
+  const unlinked = (text: string): string => text.replaceAll(/\[([^\]]+)\]\([^)]+\)/g, "$1");
+  return new Map([...rows].map(([, key = "", meaning = ""]) => [key, unlinked(meaning)]));
+}
+
+function described(node: JsonSchema, at: string, words: ReadonlyMap<string, string>): JsonSchema {
+  if (retiredKeys.includes(at)) {
+    return { ...node, deprecationMessage: "This setting no longer does anything." };
+  }
+  const entries = Object.entries(node.properties ?? {}).map(([key, inner]) => {
+    const path = at === "" ? key : `${at}.${key}`;
+    return [key, typeof inner === "object" ? described(inner, path, words) : inner] as const;
+  });
+  const description = words.get(at);
+  return {
+    ...(description && { description }),
+    ...node,
+    ...(entries.length > 0 && { properties: Object.fromEntries(entries) }),
+  };
+}
+
+export function schemaText(): string {
+  const schema = { title: "Quorum's settings", ...described(jsonSchema(), "", meanings()) };
+  return `${JSON.stringify(schema, null, 1)}\n`;
+}
+
+if (import.meta.main) writeFileSync(schemaPath, schemaText());

@@ -1,0 +1,39 @@
+// What the check on a pull request says about the settings files that it changes.
+import { retiredSettings } from "../config/config.ts";
+import type { InvalidSettings } from "../config/file.ts";
+import type { Settings } from "../config/shared.ts";
+import type { Result } from "../kernel.ts";
+import { fenced, flat } from "./markdown.ts";
+
+type Checked = Result<Settings, InvalidSettings>;
+
+export function settingsReport(results: readonly Checked[]) {
+  const mistakes = results.flatMap((one) => (one.ok ? [] : one.error.mistakes));
+  const summary = results.map(section).join("\n\n");
+  if (mistakes.length === 0) {
+    return { conclusion: "success", title: "The settings are valid", summary } as const;
+  }
+  const count = mistakes.length === 1 ? "a mistake" : `${mistakes.length} mistakes`;
+  return {
+    conclusion: "failure",
+    title: `The settings have ${count}`,
+    summary: `${summary}\n\nIf this is merged, Quorum starts no run until they are corrected.`,
+  } as const;
+}
+
+/** Keys and values of the file are quoted in the mistakes. */
+export const mistakeList = (mistakes: readonly string[]): string =>
+  fenced(mistakes.slice(0, 20).map(bullet).join("\n"), 8000, "text");
+
+const bullet = (mistake: string): string => `- ${flat(mistake, 300)}`;
+
+const named = (path: string): string => `\`${path.replace(/[^\w.:/-]/g, "?").slice(0, 120)}\``;
+
+function section(result: Checked): string {
+  if (!result.ok) return `${named(result.error.path)}:\n\n${mistakeList(result.error.mistakes)}`;
+  const { config, sources } = result.value;
+  const from = sources.map(named).join(" on top of ") || "the default settings";
+  const retired = retiredSettings(config).map(named).join(", ");
+  const note = retired && ` These no longer do anything and can be removed: ${retired}.`;
+  return `Once this is merged, new runs use ${from}.${note}`;
+}
