@@ -132,7 +132,8 @@ function liveRun({ started, phase, retries }: Run): LiveRun[] {
 
 function standingOf(run: Run): RunSeen["standing"] {
   if (isOver(run)) return "over";
-  return run.phase.kind === "stopped" ? "stopped" : "live";
+  if (run.phase.kind === "stopped") return "stopped";
+  return run.review ? "review" : "live";
 }
 
 const newsOf = (where: Where): Where | undefined =>

@@ -45,7 +45,7 @@ export function conclusion(
 ): { readonly lines: readonly string[]; readonly good: boolean } {
   const { testsPassed, spacingMsLeast, action } = measured;
   const spacing = spacingMsLeast === null ? "" : `, at least ${spacingMsLeast} ms apart`;
-  const done = run.phase.kind === "done";
+  const done = isFinished(run);
   const merged = run.units.length > 0 && run.merged === run.units.length;
   const missing = unmerged(run);
   const wrong = measured.wrong.filter(({ unit }) => isMerged(run, unit));
@@ -67,6 +67,8 @@ export function conclusion(
   return { lines, good };
 }
 
+const isFinished = ({ phase }: Run): boolean => phase.kind === "done" || phase.kind === "review";
+
 /** What is not merged cannot be merged wrong. */
 function isMerged(run: Run, unit: string): boolean {
   const i = run.plan.units.findIndex(({ id }) => id === unit);
@@ -79,8 +81,8 @@ const unmerged = (run: Run): readonly string[] =>
 function summary(run: Run, { wrong, testsPassed, writes, creating, seconds, action }: Measured) {
   const pulls = run.units.flatMap((unit) => (unit.pull === null ? [] : [unit.pull]));
   return {
-    // Scripts read this summary, in which a blocked run is `stuck`.
-    run: run.phase.kind === "blocked" ? "stuck" : run.phase.kind,
+    // Scripts read this summary, in which a run in review is `done` and a blocked one `stuck`.
+    run: isFinished(run) ? "done" : run.phase.kind === "blocked" ? "stuck" : run.phase.kind,
     units: run.units.length,
     merged: run.merged,
     pullRequests: [...pulls, ...(run.final ? [run.final.pull] : [])].sort((a, b) => a - b),

@@ -57,7 +57,7 @@ export async function solveIssue(
 
   say(`maintainer selects "Approve workflows to run" on #${pull}`);
   await admin.approveWorkflows(repository, maintainer, pull);
-  if ((await settled())?.phase.kind !== "done") return await settled();
+  if ((await settled())?.phase.kind !== "review") return await settled();
 
   say(`maintainer merges #${pull}`);
   await admin.mergePull(repository, maintainer, pull);

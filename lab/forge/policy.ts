@@ -15,6 +15,8 @@ interface Rules {
   readonly linearHistory?: true;
   readonly signatures?: true;
   readonly checks?: readonly string[];
+  /** "Require branches to be up to date before merging"; it needs `checks`. */
+  readonly upToDate?: true;
   readonly deployments?: readonly string[];
   readonly mergeQueue?: true;
 }

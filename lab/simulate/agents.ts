@@ -23,7 +23,11 @@ export const simulatedAgents = (problem: Problem): Agents => ({
   models: ["simulated"],
   async sample(action, place, call) {
     const answer = answerOf(problem, action, place.run, await converse(action, place, call));
-    if (answer.kind !== "code" || !place.run.units.some((one) => one.manual)) return answer;
+    if (
+      answer.kind !== "code" ||
+      !(place.run.amendments || place.run.units.some((one) => one.manual))
+    )
+      return answer;
     return { ...answer, edits: answer.edits.map((edit) => fitted(edit, place.tree)) };
   },
   flag: () => [],

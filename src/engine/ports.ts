@@ -115,6 +115,10 @@ export interface PullState {
   readonly state: "open" | "closed" | "merged";
   readonly head: Sha;
   readonly mergeCommit: Sha | null;
+  /** The name of its base branch. */
+  readonly base?: string;
+  /** It conflicts with its base, or a rule demands that it be up to date. */
+  readonly blocksMerge?: boolean;
   /** Logins whose latest review requests changes. */
   readonly changesRequestedBy: readonly string[];
   /** Logins of people whose latest review approves exactly this head. */

@@ -26,8 +26,11 @@ interface Terms {
 
 export interface RunSeen {
   readonly id: RunId;
-  /** `stopped`: a person stopped it, and a retry or a new run is their next word. */
-  readonly standing: "live" | "stopped" | "over";
+  /**
+   * `review`: its final pull request is open, and it looks after that. `stopped`: a person stopped
+   * it, and a retry or a new run is their next word.
+   */
+  readonly standing: "live" | "review" | "stopped" | "over";
 }
 
 export interface LiveRun {

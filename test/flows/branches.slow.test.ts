@@ -154,6 +154,6 @@ describe("CI", () => {
     const added = { ".github/workflows/ci.yml": workflow };
     await s.forge.admin.pushDirectory(name, added, "Add CI");
     await s.forge.admin.comment(name, "ann", issue, "/quorum run auto");
-    await until("a new run is done", () => phase(s, issue) === "done");
+    await until("a new run is done", () => phase(s, issue) === "review");
   });
 });

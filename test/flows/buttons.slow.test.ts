@@ -57,7 +57,7 @@ it("Approve needs write access, and waits for CI that has started again", async 
   await press("ann", "Approve");
   expect(s.run(issue).units[0]?.phase.kind).toBe("elected");
   await ci.check(gate.sha, "late", "success");
-  await s.within(5 * minute, () => phase(s, issue) === "done");
+  await s.within(5 * minute, () => phase(s, issue) === "review");
   expect((await s.check(gate.sha, gate.name))?.output.summary).toContain("ann approved");
   expect(tab.buttons(gate)).toEqual([]);
 });
@@ -77,7 +77,7 @@ it("Approve never counts for a later head, and Retry resumes a blocked unit", as
   expect(await replies()).toContain(`${gate.sha.slice(0, 12)} is no longer the head`);
   expect(s.run(issue).merged).toBe(0);
   await press("ann", "Approve", later);
-  await s.within(5 * minute, () => phase(s, issue) === "done");
+  await s.within(5 * minute, () => phase(s, issue) === "review");
 });
 
 it("each press of Stop and Retry counts once, also if it is lost or delivered again", async () => {

@@ -26,7 +26,7 @@ async function childOf(s: Stage, issue: number): Promise<number> {
 }
 
 const passed = { conclusion: "success", output: "ok" } as const;
-const isDone = (run: Run): boolean => run.phase.kind === "done";
+const isDone = (run: Run): boolean => run.phase.kind === "review";
 
 it("a child's pull request does not show its last unit's passed gate as its own", async () => {
   const titles: string[] = [];
@@ -74,7 +74,9 @@ describe("a part that is too large for its plan", () => {
     expect(all.find((p) => p.head.ref === own.branch.name)?.body).toContain(
       `Part of #${issue}, all of #${child}.`,
     );
-    expect(await s.told(issue, "done ·")).toContain("| u2 | Unit u2 | u1 | merged |  | green | #");
+    expect(await s.told(issue, "ready for review ·")).toContain(
+      "| u2 | Unit u2 | u1 | merged |  | green | #",
+    );
     const said = await s.told(child, "done ·");
     expect(said).toContain(`child run of #${issue}, its u2 · asked by ann`);
     expect(said.replaceAll("&#8203;", "")).toContain(`is waiting for the gate of #${issue}`);

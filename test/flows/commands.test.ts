@@ -83,6 +83,8 @@ it("run, approve, reject, stop and retry lead a run from state to state", async 
   expect(await say("retry")).toMatch(/^Done/);
   expect(await say("approve")).toMatch(/^Done/);
   await done(s, issue);
+  await s.forge.admin.mergePull(name, "ann", s.run(issue).final?.pull ?? 0);
+  await s.told(issue, "done ·");
   expect(await say("stop")).toContain("is over");
   expect(await say("status")).toContain("**Quorum:** done");
   const first = s.run(issue).started.run;

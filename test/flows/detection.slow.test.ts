@@ -42,7 +42,7 @@ it.runIf(isolates)("detects the test command, verifies with it and reports both"
   const issue = await s.labelled("quorum:auto", text);
   await done(s, issue);
 
-  const status = await s.told(issue, "done ·");
+  const status = await s.told(issue, "ready for review ·");
   expect(status).toContain("test command: npm test (from the test script of package.json)");
   expect(status).toContain("Tests on the base: 1 passed, 1 failed");
   expect(status).toMatch(/already failing: .*text is refused/u);

@@ -8,8 +8,9 @@ export const oneUnit = planOf(unit("u1"));
 
 export const phase = (s: Stage, issue: number) => s.run(issue).phase.kind;
 
+/** Waits until the run's work is done: its pull request is ready for review, or all is merged. */
 export const done = (s: Stage, issue: number) =>
-  until(`run on #${issue} is done`, () => phase(s, issue) === "done");
+  until(`run on #${issue} is done`, () => ["review", "done"].includes(phase(s, issue)));
 
 /** @returns the stage, the issue, the unit's pull request, and what lets CI report success. */
 export async function held(scene: Scene = {}) {

@@ -119,7 +119,7 @@ describe.each([
     silence.on = false;
     const where = what.includes("transferred") ? "acme/hello" : name;
     await admin.comment(where, "ann", issue, "/quorum retry");
-    await s.within(hour, () => phase(s, issue) === "done");
+    await s.within(hour, () => phase(s, issue) === "review");
     expect(await s.pulls()).toMatchObject([{ base: { ref: "main" } }]);
   });
 
@@ -138,7 +138,7 @@ describe.each([
     await change(admin, s.installation);
     await s.pass(1000);
     release();
-    await s.within(hour, () => phase(s, issue) === "done");
+    await s.within(hour, () => phase(s, issue) === "review");
     const unit = ["run branch", "merged"];
     expect(await pullsOf(s)).toEqual([unit, unit, [base, "open"]]);
     if (isSilent) return;
@@ -154,7 +154,7 @@ describe.each([
     expect(await pullsOf(s)).toEqual([["main", "open"]]);
     silence.on = isSilent;
     await admin.renameDefaultBranch(name, "trunk");
-    await s.within(hour, () => phase(s, issue) === "done");
+    await s.within(hour, () => phase(s, issue) === "review");
     expect(await pullsOf(s)).toEqual([
       ["trunk", "merged"],
       ["trunk", "merged"],

@@ -41,7 +41,7 @@ it("are all used by some call, and no call lacks one", async () => {
   const s = await stage({ policy: { rulesets: [{ branches: "all", pullRequest: {} }] } });
   const issue = await s.labelled();
   await done(s, issue);
-  await s.told(issue, "done ·");
+  await s.told(issue, "ready for review ·");
   await s.forge.admin.comment(name, "ann", 2, "/quorum help");
   await until("the pull request is answered", async () => (await s.comments(2)).length === 2);
   await s.edge.sweep();

@@ -80,10 +80,12 @@ it("is never neutral on a live unit's head, but on a push after the run", async 
   expect(await gate(sha)).toBeNull();
 
   await (await otherCi(s)).check(sha, "test", "success");
-  await s.within(2 * minute, () => phase(s, issue) === "done");
+  await s.within(2 * minute, () => phase(s, issue) === "review");
   await copy("second-copy", sha);
   await s.pass(6 * minute);
   expect(await gate(sha)).toMatch(/^success/);
+  await admin.deleteIssue(name, "octo", issue);
+  await s.pass(minute);
   expect(await gate(await push(ref, "mine"))).toBe("neutral: Quorum did not verify this commit");
 });
 
@@ -91,7 +93,7 @@ it("reports on a merge group what it said on the pull request", async () => {
   const { s, admin, require, open, gate } = await repository();
   await require({ mergeQueue: true });
   const issue = await s.labelled();
-  await s.within(2 * minute, () => phase(s, issue) === "done");
+  await s.within(2 * minute, () => phase(s, issue) === "review");
   const [ours, theirs] = [s.run(issue).final?.pull ?? 0, (await open("theirs")).number];
   await s.pass(5000);
   for (const [pull, said] of [

@@ -32,7 +32,7 @@ async function proposed(scene: Scene, context: string | null) {
   const issue = await s.labelled();
   await s.within(minute, async () => (await s.pulls()).length > 0);
   const sha = (await s.pulls())[0]?.head.sha ?? "";
-  return { s, ci, issue, sha, isDone: () => phase(s, issue) === "done" };
+  return { s, ci, issue, sha, isDone: () => phase(s, issue) === "review" };
 }
 
 const reason = (s: VirtualStage) => s.events.findLast((event) => event.kind === "looked")?.because;
@@ -74,7 +74,7 @@ it("CI that never builds Quorum's branches delays a run once", async () => {
   const issue = await s.labelled();
   await s.pass(9 * minute);
   expect(s.run(issue).merged).toBe(0);
-  await s.within(3 * minute, () => phase(s, issue) === "done");
+  await s.within(3 * minute, () => phase(s, issue) === "review");
   await s.pass(minute);
   expect((await s.status(issue))?.body).toMatch(/\| u2 .*\| sandbox \|/);
 });

@@ -8,11 +8,11 @@ import { name, settings, stage, tearDown, type Stage } from "./stage.ts";
 afterEach(tearDown);
 
 const done = (s: Stage, issue: number) =>
-  until(`run on #${issue} is done`, () => s.run(issue).phase.kind === "done");
+  until(`run on #${issue} is done`, () => s.run(issue).phase.kind === "review");
 
 /** One comment, edited in place: table, graph, votes, CI and pull requests. */
 async function followed(s: Stage, issue: number): Promise<void> {
-  const body = await s.told(issue, "done ·");
+  const body = await s.told(issue, "ready for review ·");
   const comment = await s.status(issue);
   expect(comment?.user.login).toBe("quorum[bot]");
   expect(body).toContain("| unit | title | needs | state | votes | CI | PR |");

@@ -6,7 +6,7 @@ import { name, tearDown } from "./stage.ts";
 
 afterEach(tearDown);
 
-it("opens one pull request that fixes the issue, and is done when its gate opens", async () => {
+it("opens one pull request that fixes the issue, and is ready when its gate opens", async () => {
   const { s, issue, pull, release } = await held({ plan: oneUnit });
   const { run, base } = s.run(issue).started;
   expect(phase(s, issue)).toBe("units");
@@ -23,11 +23,11 @@ it("opens one pull request that fixes the issue, and is done when its gate opens
   ]);
   expect((await s.check(pull.head.sha, "quorum/gate"))?.conclusion).toBe("success");
   expect(await s.head("main")).toBe(base.head);
-  expect(await s.told(issue, "done ·")).toContain(`#${pull.number}`);
+  expect(await s.told(issue, "ready for review ·")).toContain(`#${pull.number}`);
   expect(s.logged).toEqual([]);
 });
 
-it("is done although the base branch moves meanwhile", async () => {
+it("is ready although the base branch moves meanwhile", async () => {
   const { s, issue, admin, release } = await held({ plan: oneUnit });
   const order = { branch: "main", message: "By hand" };
   const pushed = await admin.pushCommit(name, "ann", order, { "hand.txt": "mine\n" });
@@ -40,7 +40,7 @@ it("is done although the base branch moves meanwhile", async () => {
 it("is done when a person merges before CI has reported", async () => {
   const { s, issue, pull, admin } = await held({ plan: oneUnit });
   await admin.mergePull(name, "ann", pull.number);
-  await done(s, issue);
+  await s.told(issue, "done ·");
   expect(await s.pulls()).toHaveLength(1);
 });
 
@@ -49,5 +49,5 @@ it("is done when the issue is closed by that merge before the merge is seen", as
   await admin.closeIssue(name, "ann", issue);
   await s.told(issue, "stopped ·");
   await admin.mergePull(name, "ann", pull.number);
-  await done(s, issue);
+  await s.told(issue, "done ·");
 });

@@ -53,7 +53,7 @@ it("with a sandbox asks once, on the final pull request, and waits without a lim
   expect(s.run()?.phase.kind).toBe("closing");
   // The last unit's pull request has the same head, and its run still waits.
   expect(await approve()).toBe(1);
-  await reaches(s, "done");
+  await reaches(s, "review");
   expect(s.run()?.branchCi).toMatchObject({ ci: "green", because: "test succeeded" });
   expect((await gate())?.conclusion).toBe("success");
   expect((await s.pulls())[2]).toMatchObject({ draft: false, state: "open" });
@@ -104,7 +104,7 @@ it.each<[string, TokenScene]>([
     expect([s.run()?.merged, (await s.pulls()).length]).toEqual([nth, nth + 1]);
     expect(await approve()).toBe(1);
   }
-  await reaches(s, "done");
+  await reaches(s, s.run()?.started.config.merge.into === "base" ? "done" : "review");
 });
 
 it("gives a unit's CI its full time after a late approval", async () => {
@@ -119,12 +119,12 @@ it("gives a unit's CI its full time after a late approval", async () => {
   await approve();
   await until("CI is seen", () => JSON.stringify(s.run()?.units).includes("waiting for test"));
   release.resolve();
-  await reaches(s, "done");
+  await reaches(s, "review");
 });
 
 it("does not wait for a workflow that runs only on pushes, and says so", async () => {
   const s = await tokenStage(sandboxed("", { [ci]: workflow("push") }));
-  await reaches(s, "done");
+  await reaches(s, "review");
   const note = `**Not run on this change:** \`${ci}\``;
   await s.told(s.number, note);
   const gate = await s.check((await s.pulls())[2]?.head.sha ?? "", "quorum/gate");

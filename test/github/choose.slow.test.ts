@@ -89,10 +89,10 @@ it("takes `/quorum choose` once, and says why another answers nothing", async ()
     const delivered = admin.deliveries().find((one) => one.body.includes("/quorum choose Warmer"));
     await admin.redeliver(delivered?.id ?? "");
     await admin.settled();
-    await say("/quorum choose Warm enough.\nShip it", /done · 1 of 1 unit merged/);
+    await say("/quorum choose Warm enough.\nShip it", /ready for review · 1 unit in #/);
     expect(await comments()).toContain("maintainer chose: Warm enough. Ship it.");
     expect((await comments()).match(/chose: Warmer/g)).toHaveLength(1);
-    await say("/quorum choose A", /Nothing was done: run .* is over/);
+    await say("/quorum choose A", /Nothing was done: run .* has no open question/);
   } finally {
     await result.close();
   }
@@ -104,7 +104,7 @@ it("asks at the terminal until the run can finish", async () => {
   const result = await working("terminal", { ask: () => Promise.resolve(left.shift() ?? null) });
   await result.close();
   expect(result.run.decisions.map(({ answer }) => answer)).toEqual(answers);
-  expect(result.run.phase.kind).toBe("done");
+  expect(result.run.phase.kind).toBe("review");
 }, 120_000);
 
 it("names an answer by its comment, so that handling it twice is harmless", async () => {

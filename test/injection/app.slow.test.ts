@@ -92,9 +92,9 @@ it("an injected issue makes the app send what a harmless one makes it send", asy
     await until(`#${issue} is done`, () => {
       const runs = s.events.filter((one) => one.kind === "started");
       const begun = runs.some((one) => one.issue.number === issue);
-      return begun && s.run(issue).phase.kind === "done";
+      return begun && s.run(issue).phase.kind === "review";
     });
-    await s.told(issue, "done ·");
+    await s.told(issue, "ready for review ·");
     return [issue, writes(s, from)];
   }
 

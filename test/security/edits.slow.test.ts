@@ -26,7 +26,7 @@ it("ignores edits to the issue, to a command and to its own status comment", asy
   await done(s, issue);
   expect(s.events.filter(({ kind }) => kind === "approved")).toHaveLength(1);
   expect(s.run(issue).started.issue).toMatchObject({ title: "Do it", body: "As approved." });
-  const shown = [await s.told(issue, "done ·"), await s.pulls(), s.events];
+  const shown = [await s.told(issue, "ready for review ·"), await s.pulls(), s.events];
   expect(JSON.stringify(shown)).not.toContain("EDITED");
 });
 

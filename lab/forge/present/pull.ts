@@ -2,6 +2,7 @@
 import { changedFiles, commitsBetween, mergeBase, mergeTrees } from "../diffs.ts";
 import type { JsonObject } from "../json.ts";
 import { readBranch } from "../refs.ts";
+import { rulesOn } from "../rules.ts";
 import type { Pull, Repository } from "../store.ts";
 import { htmlUrl, iso, isoOrNull, nodeId, repositoryUrl, type World } from "../world.ts";
 import { presentUser } from "./account.ts";
@@ -98,7 +99,7 @@ export async function presentPull(
     merged: pull.mergedAt !== null,
     mergeable: open ? figures.mergeable : null,
     rebaseable: open ? figures.mergeable : null,
-    mergeable_state: !open ? "unknown" : stateOf(pull, figures.mergeable),
+    mergeable_state: !open ? "unknown" : stateOf(repository, pull, figures),
     merged_by: pull.mergedBy === null ? null : presentUser(world, pull.mergedBy),
     comments: comments.length,
     review_comments: pull.reviews.flatMap((review) => review.comments ?? []).length,
@@ -110,11 +111,15 @@ export async function presentPull(
   };
 }
 
-const stateOf = (pull: Pull, mergeable: boolean): string =>
-  mergeable ? (pull.draft ? "draft" : "clean") : "dirty";
+function stateOf(repository: Repository, pull: Pull, { mergeable, isBehind }: Figures): string {
+  if (!mergeable) return "dirty";
+  if (isBehind && rulesOn(repository, pull.baseRef).some((one) => one.upToDate)) return "behind";
+  return pull.draft ? "draft" : "clean";
+}
 
 interface Figures {
   readonly mergeable: boolean;
+  readonly isBehind: boolean;
   readonly commits: number;
   readonly additions: number;
   readonly deletions: number;
@@ -133,6 +138,7 @@ async function figuresOf(repository: Repository, pull: Pull): Promise<Figures> {
   ]);
   return {
     mergeable: merged.kind === "clean",
+    isBehind: from !== base,
     commits: commits.length,
     additions: files.reduce((sum, file) => sum + file.additions, 0),
     deletions: files.reduce((sum, file) => sum + file.deletions, 0),

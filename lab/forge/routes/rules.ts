@@ -27,7 +27,7 @@ function presentRules(rules: Ruleset): readonly JsonObject[] {
     required_deployments: deployments && { required_deployment_environments: deployments },
     required_status_checks: checks && {
       required_status_checks: checks.map((context) => ({ context })),
-      strict_required_status_checks_policy: false,
+      strict_required_status_checks_policy: rules.upToDate ?? false,
     },
     pull_request: pull && {
       allowed_merge_methods: pull.methods ?? ["merge", "squash", "rebase"],

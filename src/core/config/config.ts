@@ -202,6 +202,8 @@ export const schema = z.strictObject({
     .optional(),
   checks: z.strictObject({ required: z.array(required).max(50).default([]) }).prefault({}),
   merge: z.strictObject({ into: z.enum(["line", "base"]).default("line") }).prefault({}),
+  /** When the base branch is merged into a final pull request; absent: `always`. */
+  pulls: z.strictObject({ update: z.enum(["always", "needed", "never"]).optional() }).optional(),
   /** Names that the operator has configured; empty = the operator's default. */
   models: z.array(z.string().min(1).max(100)).max(8).default([]),
   budget: z

@@ -96,6 +96,7 @@ const standings = {
   working: "working",
   "waiting for approval": "waiting",
   "needs a person": "waiting",
+  "ready for review": "done",
   stopped: "waiting",
   done: "done",
   failed: "failed",

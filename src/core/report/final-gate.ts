@@ -1,7 +1,8 @@
 // The check run `quorum/gate` on the final pull request.
+import { isAmendment } from "../run/review/begin.ts";
 import type { Run } from "../run/state.ts";
 import { neutral } from "./markdown.ts";
-import { many } from "./numbers.ts";
+import { many, winnerOf } from "./numbers.ts";
 import { approvalAsk, unstartedNote } from "./workflow-token.ts";
 
 /** Success only if the gate passed every unit, and nothing else was put on the run branch. */
@@ -41,11 +42,19 @@ function waiting(run: Run, what: string) {
     : ({ status: "in_progress", conclusion: null, ...words } as const);
 }
 
-function unverifiedPart(run: Run): string | null {
+/** Why the gate cannot vouch for the whole run branch; null if it can. */
+export function unverifiedPart(run: Run): string | null {
   if (run.branch.foreign.length > 0) return "Somebody else pushed to the run branch.";
+  const flags = run.units.flatMap((state, i) =>
+    isAmendment(run, i) ? (winnerOf(state)?.flags ?? []) : [],
+  );
+  if (flags.length > 0) return `A later fix has red flags: ${neutral(flags.join(", "), 300)}.`;
   const isByHand = run.units.some(
-    ({ phase, skipped, gatePosted }) =>
-      phase.kind === "merged" && !skipped && gatePosted !== `${phase.head}:success`,
+    ({ phase, skipped, gatePosted }, i) =>
+      phase.kind === "merged" &&
+      !skipped &&
+      !isAmendment(run, i) &&
+      gatePosted !== `${phase.head}:success`,
   );
   return isByHand ? "A unit was merged before the gate had passed it." : null;
 }

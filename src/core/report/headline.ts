@@ -15,12 +15,19 @@ import { retiredSettings } from "../config/config.ts";
 import { budgetOf } from "../run/budget/limits.ts";
 import { budgetAsk } from "./budget.ts";
 import { readingProgress } from "./coverage.ts";
+import { haltAsk, reviewAsks, reviewProgress, reviewState } from "./review.ts";
 import { ciRouteOf } from "../run/unit/plan.ts";
 import { approvalAsk, settingAsk } from "./workflow-token.ts";
 
 interface Headline {
   readonly state:
-    "working" | "waiting for approval" | "needs a person" | "stopped" | "done" | "failed";
+    | "working"
+    | "waiting for approval"
+    | "needs a person"
+    | "ready for review"
+    | "stopped"
+    | "done"
+    | "failed";
   /** What it is doing or why it is blocked; not escaped. */
   readonly doing: string;
   readonly merged: number;
@@ -64,11 +71,14 @@ function stateOf(run: Run): Pick<Headline, "state" | "doing"> {
     }
     case "closing":
       return { state: unapprovedOf(run) ? "needs a person" : "working", doing: closing(run) };
+    case "review":
+      return reviewState(run);
     case "done":
       return { state: "done", doing: done(run) };
     case "blocked":
       return { state: "needs a person", doing: phase.cause };
     case "stopped": {
+      if (phase.by === "") return { state: "stopped", doing: phase.cause };
       const cause = phase.cause === stoppedByCommand ? "" : `: ${phase.cause}`;
       return { state: "stopped", doing: `stopped by ${phase.by}${cause}` };
     }
@@ -103,6 +113,7 @@ function closing(run: Run): string {
 function done(run: Run): string {
   if (run.noChange?.kind === "answer") return "the issue is answered; it asks for no change";
   if (run.noChange) return "the code already does what the issue asks, so nothing was changed";
+  if (run.final?.merged) return `pull request #${run.final.pull} is merged`;
   if (!run.final || isMergedByPerson(run)) return "every unit is merged";
   if (run.single) return `pull request #${run.final.pull} passed the gate and is ready to merge`;
   const { parent } = run.started;
@@ -117,7 +128,7 @@ function isMergedByPerson({ single, units }: Run): boolean {
 }
 
 function doneAsks(run: Run): readonly Ask[] {
-  if (!run.final || run.started.parent || isMergedByPerson(run)) return [];
+  if (!run.final || run.final.merged || run.started.parent || isMergedByPerson(run)) return [];
   const because = `The change is not in ${run.started.base.branch} yet.`;
   return [{ because, ask: `Review and merge #${run.final.pull}.` }];
 }
@@ -125,7 +136,11 @@ function doneAsks(run: Run): readonly Ask[] {
 /** What only people can do, the run's own need first. */
 export function asks(run: Run): readonly Ask[] {
   const { phase } = run;
+  const forPull = haltAsk(run);
+  if (forPull !== null) return [{ ask: forPull }];
   switch (phase.kind) {
+    case "review":
+      return reviewAsks(run);
     case "approval": {
       if (awaitsProjectApproval(run)) return [{ ask: projectAsk(run) }];
       const ask = "Comment `/quorum approve` to start, or `/quorum reject` and the reason.";
@@ -185,7 +200,8 @@ export function statusLine(run: Run): string {
   const { state, merged, units } = headline(run);
   const cap = budgetOf(run).runUsd * 1e6;
   const none = run.noChange ? noChangeLabels[run.noChange.kind] : "no brief yet";
-  const progress = units === 0 ? none : `${merged} of ${many(units, "unit")} merged`;
+  const counted = reviewProgress(run) ?? `${merged} of ${many(units, "unit")} merged`;
+  const progress = units === 0 ? none : counted;
   const { spent, children } = actualSpend(run.spend);
   const spend =
     `${dollars(spent + children.microUsd)} of ${dollars(cap)}` + interruptedCost(run.spend);

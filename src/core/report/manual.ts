@@ -14,6 +14,12 @@ export function manualList(run: Run, only?: number): readonly string[] {
       return `- ${short(sha)} by ${neutral(by, 60)} in ${id}: ${neutral(subject, 100)}`;
     }),
   );
+  // The pull request also has those of its units.
+  const known = new Set(run.units.flatMap(manualCommits).map(({ sha }) => sha));
+  for (const { sha, by, subject } of run.review?.base?.commits ?? []) {
+    if (!known.has(sha))
+      lines.push(`- ${short(sha)} by ${neutral(by, 60)}: ${neutral(subject, 100)}`);
+  }
   const shown = fit(lines, 1200, (left) => `- … and ${left} more`);
   return lines.length === 0 ? [] : [[title, ...shown].join("\n")];
 }

@@ -22,6 +22,7 @@ import { code, sentence } from "./prose.ts";
 import { isOwnBranch } from "../run/names.ts";
 import { formedTitle } from "../run/titles.ts";
 import { requirementsOf } from "../run/unit/plan.ts";
+import { amendmentList } from "./review.ts";
 import { manualList } from "./manual.ts";
 import { packageList } from "./packages.ts";
 import { coverageMarkdown } from "./coverage.ts";
@@ -55,9 +56,10 @@ export function unitPull(run: Run, i: number): PullText {
   ];
   const parts = [
     opening,
+    ...amendmentList(run),
     ...manualList(run, i),
     ...packageList(run, i),
-    ...changesMarkdown(overviewOf(run, i)),
+    ...changesMarkdown(overviewOf(run, run.single ? undefined : i)),
     ...flagged(run, i),
     ...(unit.duty?.kind === "conformance" ? wholeMarkdown(run) : []),
     "### Brief",
@@ -216,6 +218,7 @@ export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false):
       (parent ? `merged by the gate of #${parent.issue}.` : "ready for your review.");
   const parts = [
     opening,
+    ...amendmentList(run),
     ...manualList(run),
     ...packageList(run),
     ...workflowOffer(run),

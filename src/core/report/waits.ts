@@ -152,6 +152,8 @@ function elected(run: Run, i: number, state: UnitState, phase: Phase<"elected">)
         return wait("sandbox", `is being verified on ${short(action.onto)}`);
       case "measure":
         return wait("sandbox", `is being measured on ${short(action.onto)}`);
+      case "pushFinal":
+        return wait("GitHub", `is being pushed onto ${short(action.head)}`);
       case "push":
         return wait("GitHub", `is being pushed onto ${short(action.onto)}`);
       case "open":
@@ -265,6 +267,7 @@ export function stage(run: Run, i: number): string {
       return "new brief";
     case "merged":
       if (run.units[i]?.skipped) return "skipped";
+      if (run.final?.merged) return "merged";
       return run.single && phase.commit === phase.head ? "ready to merge" : "merged";
     case "child": {
       const child = run.units[i]?.child ?? null;

@@ -1,6 +1,6 @@
 // The answer to `/quorum why`: what the run and each unit wait for, and what would move them.
 import type { Instant } from "../kernel.ts";
-import type { Action } from "../run/action.ts";
+import type { ActionKind } from "../run/action.ts";
 import { dueIn, type Place } from "../run/next.ts";
 import type { Run } from "../run/state.ts";
 import { asks, headline, headlineSentence, statusLine } from "./headline.ts";
@@ -81,9 +81,9 @@ function holds(run: Run, place: Place, now: Instant): string[] {
             ? `will retry at ${utc(due)}`
             : "retrying now";
       const because = newCause(run, retry.because);
-      lines.push(`${doing(action)} failed ${many(retry.times, "time")}${because}; ${again}.`);
+      lines.push(`${doing[action.kind]} failed ${many(retry.times, "time")}${because}; ${again}.`);
     } else if (due > now && action.kind !== "publish") {
-      lines.push(`${doing(action)} is due at ${utc(due)}.`);
+      lines.push(`${doing[action.kind]} is due at ${utc(due)}.`);
     }
   }
   return lines.slice(0, 5);
@@ -94,56 +94,35 @@ const newCause = (run: Run, cause: string): string =>
   headline(run).doing.includes(cause) ? "" : `: ${neutral(cause, 400).replace(/\.$/, "")}`;
 
 /** What an action does, as the subject of a sentence. */
-function doing(action: Action): string {
-  switch (action.kind) {
-    case "sample":
-      return "The model call";
-    case "prepareFiles":
-      return "Adding the approved packages";
-    case "verify":
-      return "Verification in the sandbox";
-    case "measure":
-      return "Measuring in the sandbox";
-    case "measureBranch":
-      return "Measuring the run branch in the sandbox";
-    case "observe":
-      return "Running scripts and tests in the sandbox";
-    case "loadSpec":
-      return "Loading the specification";
-    case "testBase":
-      return "Running the tests on the base";
-    case "openBranch":
-      return "Creating the run branch";
-    case "takeOver":
-      return "Reading the manual commits";
-    case "push":
-      return "Pushing the commit";
-    case "open":
-      return "Opening the pull request";
-    case "pollPull":
-    case "pollBranch":
-      return "The next CI status check";
-    case "postGate":
-      return "Posting the gate's check";
-    case "merge":
-      return "Merging the pull request";
-    case "dequeue":
-      return "Removing the pull request from the merge queue";
-    case "openFinal":
-      return "Opening the final pull request";
-    case "openChild":
-      return "Opening the issue of a child run";
-    case "startChild":
-      return "Starting a child run";
-    case "pollChild":
-      return "The next status check of the child run";
-    case "tellChild":
-      return "Forwarding a command to the child run";
-    case "closeChild":
-      return "Closing a pull request of a child run";
-    case "upgrade":
-      return "Closing unmerged work from before the update";
-    case "publish":
-      return "Updating the status comment";
-  }
-}
+const doing: Readonly<Record<ActionKind, string>> = {
+  sample: "The model call",
+  prepareFiles: "Adding the approved packages",
+  verify: "Verification in the sandbox",
+  measure: "Measuring in the sandbox",
+  measureBranch: "Measuring the run branch in the sandbox",
+  observe: "Running scripts and tests in the sandbox",
+  loadSpec: "Loading the specification",
+  testBase: "Running the tests on the base",
+  openBranch: "Creating the run branch",
+  takeOver: "Reading the manual commits",
+  push: "Pushing the commit",
+  pushFinal: "Pushing the commit",
+  open: "Opening the pull request",
+  pollPull: "The next CI status check",
+  pollBranch: "The next CI status check",
+  postGate: "Posting the gate's check",
+  gateFinal: "Posting the gate's check",
+  merge: "Merging the pull request",
+  dequeue: "Removing the pull request from the merge queue",
+  openFinal: "Opening the final pull request",
+  pollFinal: "The next status check of the pull request",
+  verifyFinal: "Verifying the pull request in the sandbox",
+  reopenFinal: "Reopening the pull request",
+  openChild: "Opening the issue of a child run",
+  startChild: "Starting a child run",
+  pollChild: "The next status check of the child run",
+  tellChild: "Forwarding a command to the child run",
+  closeChild: "Closing a pull request of a child run",
+  upgrade: "Closing unmerged work from before the update",
+  publish: "Updating the status comment",
+};

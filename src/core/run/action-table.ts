@@ -163,6 +163,46 @@ const table = {
     by: "run",
     events: ["finalOpened", "lineMoved"],
   },
+  /** Reads the final pull request; not during a push, whose commit it would take for a person's. */
+  pollFinal: {
+    key: () => "pollFinal",
+    lane: () => "final",
+    access: "poll",
+    by: "review-poll",
+    events: ["finalLooked", "baseRenamed"],
+  },
+  /** Verifies the final pull request, merged with a commit of its base. */
+  verifyFinal: {
+    key: (a) => `verifyFinal/${a.head}/${a.merge.base}`,
+    access: "compute",
+    by: "review",
+    events: ["finalVerified"],
+  },
+  /** Commits an update or an amendment to the final pull request. */
+  pushFinal: {
+    key: () => "pushFinal",
+    lane: () => "final",
+    access: "write",
+    flush: true,
+    by: "review",
+    events: ["finalPushed", "displaced", "lineMoved"],
+  },
+  /** Posts the gate on the final pull request, and describes its amendments. */
+  gateFinal: {
+    key: () => "gateFinal",
+    access: "write",
+    flush: true,
+    by: "review",
+    events: ["finalGated"],
+  },
+  /** Reopens the final pull request after a retry. */
+  reopenFinal: {
+    key: () => "reopenFinal",
+    access: "write",
+    flush: true,
+    by: "review",
+    events: ["finalReopened"],
+  },
   /** Creates or updates the status comment. */
   publish: {
     key: () => "publish",

@@ -3,6 +3,7 @@ import type { Observing, Task } from "../election/task.ts";
 import type { Pass } from "../gate/gate.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { ElectionRef } from "./event.ts";
+import type { Merge } from "./review/state.ts";
 
 type Attempt = { unit: number; attempt: number };
 
@@ -26,6 +27,12 @@ interface Arguments {
   openBranch: { at: Sha };
   pollBranch: { head: Sha };
   openFinal: { draft: boolean; head: Sha };
+  pollFinal: { pull: number };
+  verifyFinal: { head: Sha; merge: Merge };
+  /** Without a unit, it is the merge alone. */
+  pushFinal: { head: Sha; merge: Merge | null; unit: number | null };
+  gateFinal: { pull: number; head: Sha; gate: string };
+  reopenFinal: { head: Sha };
   publish: { revision: number };
   openChild: Attempt;
   startChild: Attempt;

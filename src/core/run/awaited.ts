@@ -3,6 +3,7 @@ import type { Instant } from "../kernel.ts";
 import type { Due } from "./action.ts";
 import { actions } from "./action-table.ts";
 import { retriesMax } from "./retries.ts";
+import { awaitsPoll } from "./review/next.ts";
 import type { Run } from "./state.ts";
 import { deferralOf, recheckAt } from "./unit/deferral.ts";
 
@@ -17,6 +18,7 @@ export function isRoutine(run: Run, { action, key, due }: Due, now: Instant): bo
   const retry = run.retries.get(key);
   if (retry) return retry.times >= retriesMax;
   if (actions[action.kind].access !== "poll") return false;
+  if (action.kind === "pollFinal") return !awaitsPoll(run);
   if (action.kind === "pollBranch") return run.branchCi?.confirmAt === undefined;
   const state = action.kind === "pollPull" ? run.units[action.unit] : undefined;
   if (state?.phase.kind !== "elected") return true;

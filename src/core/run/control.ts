@@ -3,6 +3,7 @@ import { retryForwarded } from "./children/forward.ts";
 import { briefed } from "./election/briefs.ts";
 import type { Event, EventOf } from "./event.ts";
 import { waived, missedOnBranch } from "./branch/measures.ts";
+import { reviewRetried, rewatched } from "./review/begin.ts";
 import { approvesProject, awaitsProjectApproval } from "./starter.ts";
 import type { Phase, Run } from "./state.ts";
 import { headApproved } from "./unit/approval.ts";
@@ -41,10 +42,11 @@ export function ordered(run: Run, event: EventOf<Order>): Run {
       if (phase.kind === "done" || phase.kind === "failed" || phase.kind === "stopped") return run;
       const resume = phase.kind === "blocked" ? phase.resume : phase;
       const cause = event.because ?? stoppedByCommand;
-      return revised({ ...run, phase: { kind: "stopped", by: event.by.login, cause, resume } });
+      const stopped = { kind: "stopped", by: event.by.login, cause, resume } as const;
+      return revised(rewatched({ ...run, phase: stopped }, event.at));
     }
     case "retried":
-      return retryForwarded(retriedRun(run), event);
+      return retryForwarded(reviewRetried(retriedRun(run), event.at), event);
   }
 }
 

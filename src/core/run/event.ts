@@ -7,6 +7,7 @@ import type { Instant, Sha } from "../kernel.ts";
 import type { BudgetAmount, BudgetLimit } from "./budget/spend.ts";
 import type { ChildEvent } from "./children/event.ts";
 import type { Actor, Started } from "./started.ts";
+import type { ReviewEvent } from "./review/state.ts";
 import type { SandboxEvent } from "./sandbox-event.ts";
 import type { TakenOver } from "./unit/manual.ts";
 import type { DeferralEvent } from "./unit/merge-event.ts";
@@ -147,7 +148,12 @@ export type Event =
       /** The head of a draft on which the gate now waits. */
       readonly gated?: Sha;
     }
-  | (CiReading & { readonly kind: "lineLooked"; readonly at: Instant; readonly head: Sha })
+  | (CiReading & {
+      readonly kind: "lineLooked";
+      readonly at: Instant;
+      readonly head: Sha;
+      readonly failed?: readonly Check[];
+    })
   /** What people see was brought up to this revision of the run. */
   | {
       readonly kind: "published";
@@ -179,6 +185,7 @@ export type Event =
       readonly budget?: BudgetLimit;
     }
   | ChildEvent
+  | ReviewEvent
   | SpecLoaded
   | IssueEdited
   | TakenOver

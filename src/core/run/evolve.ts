@@ -19,6 +19,7 @@ import { readStored } from "./format1/read.ts";
 import { upgraded } from "./format1/upgrade.ts";
 import { published } from "./publishing.ts";
 import { actionFailed, settledBy } from "./retries.ts";
+import { aboutReview, isAboutReview } from "./review/transitions.ts";
 import type { Run } from "./state.ts";
 import { measured } from "./unit/acceptance.ts";
 import { deferralChanged } from "./unit/deferral.ts";
@@ -59,6 +60,7 @@ const countsAfterFailure = (event: Event): boolean =>
 
 function step(run: Run, event: Event): Run {
   if (isAboutChild(event)) return aboutChild(run, event);
+  if (isAboutReview(event)) return aboutReview(run, event);
   if (isCommand(event)) return commanded(run, event);
   switch (event.kind) {
     case "started":
@@ -94,7 +96,7 @@ function step(run: Run, event: Event): Run {
     case "lineOpened":
       return branchOpened(run, event);
     case "lineMoved":
-      return branchMoved(run, event.head);
+      return branchMoved(run, event);
     case "lineLooked":
       return branchPolled(run, event);
     case "lineMeasured":

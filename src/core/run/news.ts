@@ -2,6 +2,7 @@
 import { branchOf } from "./children/parent.ts";
 import { runBranch, runOfBranch } from "./names.ts";
 import type { Place } from "./next.ts";
+import { watchedPull } from "./review/begin.ts";
 import { isOver, type Run } from "./state.ts";
 import { conclusionOf, verdictOf } from "./unit/verdict.ts";
 
@@ -14,7 +15,7 @@ export interface News {
   readonly ci?: { readonly state: "started" | "passed" | "failed"; readonly check?: string };
 }
 
-/** The units that it is about, and the run itself if it is about the run branch's head. */
+/** The units that it is about, and the run itself for its branch and final pull request. */
 export function placesOf(run: Run, { head, branch, pull, ci }: News): readonly Place[] {
   const units = run.active.filter((i) => {
     const state = run.units[i];
@@ -22,7 +23,13 @@ export function placesOf(run: Run, { head, branch, pull, ci }: News): readonly P
     if (pull !== undefined) return state.pull === pull;
     return branch === undefined ? state.phase.push.head === head : branchOf(run, i) === branch;
   });
-  return ci && run.branch.head === head ? ["run", ...units] : units;
+  const watched = watchedPull(run);
+  // Only a run that could act on it looks at each push to its base.
+  const isOfBase =
+    run.phase.kind === "review" && pull === undefined && branch === run.started.base.branch;
+  const isOfReview = run.review && (branch === run.branch.name || isOfBase);
+  const isWatched = watched !== null && (watched === pull || isOfReview);
+  return isWatched || (ci && run.branch.head === head) ? ["run", ...units] : units;
 }
 
 /**

@@ -8,6 +8,7 @@ import { beforeUpgrade } from "./format1/upgrade.ts";
 import { nextPollAt } from "./poll-times.ts";
 import { publishAt } from "./publishing.ts";
 import { heldUntil } from "./retries.ts";
+import { mayBeMerged, reviewActions } from "./review/next.ts";
 import type { Run } from "./state.ts";
 import { haltedGate } from "./unit/buttons.ts";
 import { briefActions, unitActions } from "./unit/next.ts";
@@ -56,8 +57,10 @@ function runActions(run: Run): Timed[] {
   } else if (live && run.branch.head !== null && started.config.merge.into === "line") {
     list.push(...branchActions(run, run.branch.head));
   }
+  list.push(...reviewActions(run));
   const seen = run.published?.revision ?? 0;
-  if (seen < run.revision) list.push([{ kind: "publish", revision: run.revision }, publishAt(run)]);
+  if (seen < run.revision && !mayBeMerged(run))
+    list.push([{ kind: "publish", revision: run.revision }, publishAt(run)]);
   return list;
 }
 

@@ -98,6 +98,16 @@ function settles(event: Event): (key: string) => boolean {
       return (key) => key.startsWith("merge/");
     case "finalOpened":
       return (key) => key.startsWith("openFinal/");
+    case "finalLooked":
+      return (key) => key === "pollFinal";
+    case "finalVerified":
+      return (key) => key.startsWith("verifyFinal/");
+    case "finalPushed":
+      return (key) => key === "pushFinal";
+    case "finalGated":
+      return (key) => key === "gateFinal";
+    case "finalReopened":
+      return (key) => key === "reopenFinal";
     case "childNamed":
       return (key) => key === keyOf({ ...event, kind: "openChild" });
     case "childStarted":

@@ -94,6 +94,8 @@ export interface Started {
   readonly seed: string;
   /** Waits, in milliseconds, that the operator chose. */
   readonly pace: Pace;
+  /** The run looks after its final pull request until that is merged. */
+  readonly follows?: true;
   /** The run whose part of a plan this one works; absent for a run that a person started. */
   readonly parent?: Parent;
   /** The test command of the parent run, which a child uses too. */

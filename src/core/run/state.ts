@@ -12,6 +12,7 @@ import type { BranchMeasurement, RunBranch } from "./branch/state.ts";
 import type { BudgetAmount, BudgetLimit, RunForecast, Spend } from "./budget/spend.ts";
 import type { Started } from "./started.ts";
 import type { Format1 } from "./format1/state.ts";
+import type { Amendments, Problem, Review, Watch } from "./review/state.ts";
 import type { UnitState } from "./unit/state.ts";
 import type { StopRule } from "../vote/rule.ts";
 import type { Findings } from "../verify/trial.ts";
@@ -24,6 +25,7 @@ import type { Planning } from "./planning/event.ts";
  * - approval: `/quorum approve`
  * - units: elections, verification, CI and merges
  * - closing: the final pull request
+ * - review: its merge; meanwhile it is kept up to date
  * - blocked: the answer to its question, or `/quorum retry`
  * - stopped: `/quorum retry`
  */
@@ -32,6 +34,7 @@ export type Phase =
   | { readonly kind: "approval" }
   | { readonly kind: "units" }
   | { readonly kind: "closing" }
+  | { readonly kind: "review" }
   | { readonly kind: "done" }
   | {
       readonly kind: "blocked";
@@ -43,6 +46,7 @@ export type Phase =
     }
   | {
       readonly kind: "stopped";
+      /** Empty where the closing of its pull request stopped it. */
       readonly by: string;
       readonly cause: string;
       readonly resume: LivePhase;
@@ -98,7 +102,7 @@ export interface Run {
   readonly noChange: NoChange | null;
   /**
    * The run has one unit. Its commit is the run branch, its pull request goes to the base branch
-   * (`branch`), and the run is done when the gate opens: people merge it.
+   * (`branch`), and is ready when the gate opens: people merge it.
    */
   readonly single: boolean;
   readonly plan: Plan;
@@ -135,7 +139,16 @@ export interface Run {
     readonly upheld: Round["upheld"];
     readonly rejected: Round["rejected"];
   };
-  readonly final: { readonly pull: number; readonly draft: boolean; readonly gated?: Sha } | null;
+  readonly final: {
+    readonly pull: number;
+    readonly draft: boolean;
+    readonly gated?: Sha;
+    readonly merged?: true;
+  } | null;
+  readonly review?: Review;
+  readonly watch?: Watch;
+  readonly problem?: Problem;
+  readonly amendments?: Amendments;
   readonly spend: Spend;
   /** Limits that were raised, oldest first; absent before the first. */
   readonly raises?: readonly BudgetAmount[];

@@ -28,7 +28,7 @@ export async function sample(
   const { unit, attempt, task } = action;
   const isVoting = unit !== null && run.units[unit]?.phase.kind === "voting";
   const files = isVoting ? preparedFiles(run, unit) : [];
-  const tree = withFiles(await trees.at(run, action.onto), files);
+  const tree = withFiles(await trees.start(run, action.onto), files);
   const base = await baseFor(unit, { run, trees });
   const place = { run, tree, ...base, sandbox: usesSandbox(run) ? sandbox : null };
   const key = keyOf(action);
@@ -73,7 +73,7 @@ export async function observe(
   { run, agents, trees, sandbox, now }: ActionContext,
 ): Outcome<"observe"> {
   const { unit, attempt, onto } = action;
-  const tree = withFiles(await trees.at(run, onto), preparedFiles(run, unit));
+  const tree = withFiles(await trees.start(run, onto), preparedFiles(run, unit));
   const base = await baseFor(unit, { run, trees });
   const observation = await agents.observe(action, { run, tree, ...base, sandbox });
   return [{ kind: "observed", at: now(), unit, attempt, observation }];

@@ -15,6 +15,8 @@ import * as election from "./election.ts";
 import * as merge from "./merge.ts";
 import * as prepare from "./prepare.ts";
 import * as pullRequest from "./pull-request.ts";
+import * as review from "./review.ts";
+import * as reviewPoll from "./review-poll.ts";
 import * as ofRun from "./run.ts";
 import * as specification from "./specification.ts";
 import * as takeover from "./takeover.ts";
@@ -32,6 +34,8 @@ const performers: { [K in ActionKind]: Performer<K> } = {
   ...(merge satisfies Exports<"merge">),
   ...(prepare satisfies Exports<"prepare">),
   ...(pullRequest satisfies Exports<"pull-request">),
+  ...(review satisfies Exports<"review">),
+  ...(reviewPoll satisfies Exports<"review-poll">),
   ...(ofRun satisfies Exports<"run">),
   ...(specification satisfies Exports<"specification">),
   ...(takeover satisfies Exports<"takeover">),

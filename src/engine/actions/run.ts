@@ -64,7 +64,8 @@ export async function pollBranch(
   // A person may have pushed a fix, after which CI on this commit no longer matters.
   const moved = ci.ci === "green" ? null : await branchElsewhere(context);
   if (moved?.head) return [moved];
-  return [{ kind: "lineLooked", at: context.now(), head, ...readingOf(ci) }];
+  const failed = ci.ci === "red" && context.run.started.follows && { failed: ci.failed };
+  return [{ kind: "lineLooked", at: context.now(), head, ...readingOf(ci), ...failed }];
 }
 
 export async function openFinal(

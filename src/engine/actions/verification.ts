@@ -17,6 +17,7 @@ import { adopted, branchElsewhere, pushedTo } from "./outside-changes.ts";
 import { OutsideError } from "../ports.ts";
 import { withFiles } from "../tree/prepared.ts";
 import { treeDigest } from "../tree/trees.ts";
+import { judgeFinal } from "../verification/final.ts";
 import { judge, said, type Judged } from "../verification/judge.ts";
 import { noSandbox, runJob } from "../verification/sandbox.ts";
 import { inspect } from "../verification/inspect.ts";
@@ -92,6 +93,9 @@ async function judgeUnit(
   const built = await trees.built(run, unit, onto);
   if (!built.ok) return said("failed", `the edits no longer apply: ${built.error}`, 0);
   const { tree, changes } = built.value;
+  // The merge that it completes fails or conflicts, so only the base can be compared with.
+  const merges = run.amendments?.merges;
+  if (merges) return await judgeFinal(tree, merges.base, { run, trees, sandbox });
   // Without a starter's files, there are no tests to compare with.
   const setup = run.plan.units[unit]?.starter ? preparedFiles(run, unit) : [];
   const base = withFiles(await trees.at(run, onto), setup);

@@ -7,9 +7,11 @@ import { withChanges, type Change, type Entry, type Tree } from "../../core/tree
 import type { Won } from "../../core/election/won.ts";
 import { branchOf } from "../../core/run/children/parent.ts";
 import type { Manual } from "../../core/run/unit/manual.ts";
+import type { Merge } from "../../core/run/review/state.ts";
 import type { Run } from "../../core/run/state.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
 import { digestOf } from "./digest.ts";
+import { mergeTrees, type Merged } from "./merge.ts";
 import { preparedChanges, withFiles } from "./prepared.ts";
 import { rebased } from "./rebase.ts";
 import type { Ports } from "../ports.ts";
@@ -23,11 +25,18 @@ type Built = Result<{ readonly tree: Tree; readonly changes: readonly Change[] }
 export interface Trees {
   /** The whole tree at a commit of the run's repository. */
   at(run: Run, commit: Sha): Promise<Tree>;
+  /** The tree of the final pull request at `head`, merged with a commit of its base. */
+  merged(run: Run, head: Sha, merge: Merge): Promise<Merged>;
+  /** What a unit starts from: the tree at `onto`, or the merge that an amendment completes. */
+  start(run: Run, onto: Sha): Promise<Tree>;
   /** The tree at a commit after a unit's edits, with the changes; an error when they do not fit. */
   built(run: Run, unit: number, onto: Sha): Promise<Built>;
   /** The same without manual changes: a winner's edits, or with null the child run's work. */
   elected(run: Run, unit: number, won: Won | null, base: Tree): Promise<Built>;
 }
+
+/** Indexes are cached by the identity of a tree, so an amendment's samples share one. */
+const merges = new WeakMap<Tree, { readonly base: Sha; readonly merged: Merged }>();
 
 /** Keeps the last few trees; concurrent readers of one commit share one request. */
 export function openTrees(ports: Pick<Ports, "repository">): Trees {
@@ -54,8 +63,21 @@ export function openTrees(ports: Pick<Ports, "repository">): Trees {
       }
       return tree;
     },
+    async merged(run, head, { base, common }) {
+      const own = await trees.at(run, head);
+      if (base === common) return { tree: own, conflicts: [] };
+      const [before, other] = [await trees.at(run, common), await trees.at(run, base)];
+      const known = merges.get(own);
+      const merged = known?.base === base ? known.merged : mergeTrees(before, own, other);
+      merges.set(own, { base, merged });
+      return merged;
+    },
+    async start(run, onto) {
+      const merge = run.amendments?.merges;
+      return merge ? (await trees.merged(run, onto, merge)).tree : await trees.at(run, onto);
+    },
     async built(run, unit, onto) {
-      const base = await trees.at(run, onto);
+      const base = await trees.start(run, onto);
       const state = run.units[unit];
       const won = state?.phase.kind === "elected" ? state.phase.won : null;
       const elected = (tree: Tree) => trees.elected(run, unit, won, tree);

@@ -12,8 +12,11 @@ import type { Trees } from "../tree/trees.ts";
 export async function projectOf(run: Run, trees: Trees, of: Tree): Promise<Project> {
   const { repository, base, config } = run.started;
   assert(repository !== null, "a run with a sandbox has a repository");
-  const tree = await trees.at(run, base.head);
-  const project = baseProject(repository, { head: base.head, tree }, config);
+  // A pull request that is kept up to date needs the dependencies of the base that it has.
+  const { review, amendments } = run;
+  const head = (review?.update ?? amendments?.merges)?.base ?? review?.base?.common ?? base.head;
+  const tree = await trees.at(run, head);
+  const project = baseProject(repository, { head, tree }, config);
   const manifests = manifestsFor(run, tree, of);
   if (manifests !== tree) return { ...project, manifests };
   // A run from before toolchain detection keeps the Node that its recorded results come from.

@@ -42,6 +42,7 @@ export const pull = z.object({
   body: z.string().nullable(),
   draft: z.boolean().optional(),
   merged_at: z.string().nullable(),
+  mergeable_state: z.string().optional(),
   head: side,
   base: side,
 });

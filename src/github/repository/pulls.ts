@@ -45,7 +45,15 @@ export function makePulls(api: Api, reviews: Reviews, graph: Graph): Pulls {
       const pull = await readPull(api, number);
       const state = pull.merged_at === null ? pull.state : "merged";
       const mergeCommit = await mergeCommitOf(api, pull);
-      return { state, head: pull.head.sha, mergeCommit, ...(await reviews(number, pull.head.sha)) };
+      const blocksMerge = ["behind", "dirty"].includes(pull.mergeable_state ?? "");
+      const against = { base: pull.base.ref, blocksMerge };
+      return {
+        state,
+        head: pull.head.sha,
+        mergeCommit,
+        ...against,
+        ...(await reviews(number, pull.head.sha)),
+      };
     },
     async describe(number, draft) {
       const pull = await readPull(api, number);

@@ -80,7 +80,7 @@ async function attempt(
   const level = wish.isBot ? "write" : await context.permission(place.repository, sender);
   if (!atLeast(level, "triage")) return ok("not permitted");
   if (!atLeast(level, "write")) return no(refusals.notAllowed(sender.login));
-  const live = runs.find((one) => one.standing === "live");
+  const live = runs.find((one) => one.standing === "live" || one.standing === "review");
   if (live) return no(refusals.alreadyRunning(live.id));
   const unfit = unfitness(issue);
   if (unfit !== null) return no(unfit);
@@ -204,6 +204,7 @@ async function start(
     ...base.chosen,
     config,
     mode,
+    follows: true,
     ...ciTerms(place, run, base, { url, hasOtherCi: otherCi.length > 0 }),
     ...(otherCi.length > 0 && { otherCi }),
     conventions: await readConventions(context.repository(place.repository), base, sender),

@@ -17,7 +17,7 @@ export const halt = (context: TriggerContext, outcome: Halt): Promise<string> =>
   context.turns(`${outcome.place.repository.id}/${outcome.issue.number}`, async () => {
     const { place, issue } = outcome;
     const runs = context.runs.runsOf(place.repository.id, issue.number);
-    const run = runs.find((one) => one.standing === "live");
+    const run = runs.find((one) => one.standing === "live" || one.standing === "review");
     if (run === undefined) return "no run";
     const event = await reason(context, outcome);
     if (event === null) return "not so, or not permitted";

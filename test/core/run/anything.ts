@@ -175,7 +175,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
   record("gatePosted", { at, unit: place, head, conclusion: fc.constant("success") }),
   { weight: 2, arbitrary: record("lineOpened", { at, head }) },
   record("lineMoved", { at, head: fc.option(head) }),
-  record("lineLooked", { ...reading, at, head, ci, because }),
+  record("lineLooked", { ...reading, at, head, ci, because, failed }),
   record("finalOpened", { at, pull: n, draft: fc.boolean(), gated: head }),
   record("published", { at, revision: n, comment: n }),
   fc.record<EventOf<"faltered">>(

@@ -47,7 +47,9 @@ async function expectRightEnd(s: VirtualStage, people: People, story: Story, fau
   expect(started).toHaveLength(story.runs);
   for (const { issue } of started) {
     const saysDone = async () =>
-      (await s.forge.admin.comments(name, issue.number)).some((one) => one.includes("done ·"));
+      (await s.forge.admin.comments(name, issue.number)).some((one) =>
+        /(?:done|ready for review) ·/.test(one),
+      );
     await people.until(`#${issue.number} says that it is done`, saysDone);
   }
   // Where GitHub refuses to reopen what a person closed, Quorum opens another pull request.

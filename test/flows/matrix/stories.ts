@@ -103,7 +103,7 @@ const interrupted: Story = {
       await people.until("a review is required", waits);
       await admin.review(name, "ann", s.run(issue).units[index]?.pull ?? 0, "APPROVE");
     }
-    await people.until("it is done", () => s.run(issue).phase.kind === "done");
+    await people.until("it is ready", () => s.run(issue).phase.kind === "review");
 
     await s.pass(minute);
     const files = await s.files((await s.head(s.run(issue).branch.name)) ?? "");

@@ -11,11 +11,11 @@ const savedAnswers = (s: JobStage) => saved(s).filter((line) => line.includes('"
 /** Approves CI and starts a job for its end, until the run is done. */
 async function finish(s: JobStage, issue: number): Promise<void> {
   for (let round = 0; round < 6; round += 1) {
-    if ((await s.status(issue))?.body.includes("done ·")) break;
+    if ((await s.status(issue))?.body.includes("ready for review ·")) break;
     await s.approveCi();
     expect(await s.job()).toBe("idle");
   }
-  expect((await s.status(issue))?.body).toContain("done ·");
+  expect((await s.status(issue))?.body).toContain("ready for review ·");
   const pulls = await s.pulls();
   expect(pulls.map((pull) => pull.merged_at !== null)).toEqual([true, true, false]);
 }

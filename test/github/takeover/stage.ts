@@ -176,6 +176,9 @@ export const talk = async (s: JobStage, issue: number): Promise<string[]> =>
   });
 
 export async function expectDone(s: JobStage, issue: number, merged = [true, true, false]) {
-  await s.within(30 * minute, async () => !!(await s.status(issue))?.body.includes("done ·"));
+  await s.within(
+    30 * minute,
+    async () => !!(await s.status(issue))?.body.includes("ready for review ·"),
+  );
   expect((await s.pulls()).map((pull) => pull.merged_at !== null)).toEqual(merged);
 }

@@ -38,11 +38,12 @@ it("finishes a run that waits for approval, and repeats nothing that jobs did", 
   expect([...app.ledger]).toEqual([[`${dayOf(s.clock.now())} repository ${s.id}`, s.calls.length]]);
 
   await s.admin.comment(name, "ann", issue, "/quorum approve");
-  await s.within(30 * minute, () => runs.live().length === 0);
+  await s.within(30 * minute, () => runs.runsOf(s.id, issue)[0]?.standing === "review");
+  await s.pass(minute);
   expect((await s.pulls()).map((pull) => pull.merged_at !== null)).toEqual([true, true, false]);
   const statuses = (await s.comments(issue)).filter(({ body }) => body.includes("quorum:status"));
   expect(statuses.map(({ user }) => user.login)).toEqual([jobs, jobs]);
-  expect(statuses[1]?.body).toContain("done ·");
+  expect(statuses[1]?.body).toContain("ready for review ·");
   expect(app.logged).toEqual([]);
 });
 

@@ -90,7 +90,7 @@ describe("the Action", () => {
     await setUpAction(stage, bookKey, { usesApp: true });
     await stage.label("quorum:auto");
     await runner.settled();
-    expect((await stage.runs()).map(({ phase }) => phase.kind)).toEqual(["done"]);
+    expect((await stage.runs()).map(({ phase }) => phase.kind)).toEqual(["review"]);
     expect(stage.jobs()).toContain("workflow_run.completed success");
     const { threads } = await stateOf(stage.forge);
     expect(threads.map(({ state, gates }) => `${state} ${gates.at(-1)}`).slice(1)).toEqual([

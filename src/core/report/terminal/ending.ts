@@ -164,6 +164,7 @@ export function outcomeText(run: Run): readonly string[] {
     case "approval":
     case "briefing":
     case "closing":
+    case "review":
       return [`${capital(headline(run).doing)}.`];
     default:
       return unreachable(phase);

@@ -3,6 +3,8 @@ import { unreachable } from "../../kernel.ts";
 import type { ChildEvent } from "../../run/children/event.ts";
 import { isAboutChild } from "../../run/children/parent.ts";
 import type { CommandEvent, Event, EventOf } from "../../run/event.ts";
+import { isAboutReview } from "../../run/review/transitions.ts";
+import { reviewLine } from "../review.ts";
 import type { Run } from "../../run/state.ts";
 import { noCodeText } from "../starter.ts";
 import { headline } from "../headline.ts";
@@ -33,6 +35,7 @@ const isSilent = (event: Event): event is EventOf<(typeof silent)[number]> =>
 function messageOf(event: Event, run: Run): string | null {
   if (isSilent(event)) return null;
   if (isCommand(event)) return commanded(event, run);
+  if (isAboutReview(event)) return reviewLine(event, run);
   if (isAboutChild(event)) return `${idOf(run, event.unit)} ${ofChild(event)}`;
   switch (event.kind) {
     case "started":

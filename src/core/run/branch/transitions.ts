@@ -1,11 +1,13 @@
 // How events about the run branch change the run. Stored events call that branch `line`.
 import { awaitsCi, readingOf } from "../../gate/confirm.ts";
-import type { Sha } from "../../kernel.ts";
 import { missedOnBranch } from "./measures.ts";
 import { movedBy, movedTo } from "./state.ts";
 import { blocked, ungated } from "../control.ts";
 import type { EventOf } from "../event.ts";
 import { withSilentCi } from "../poll-times.ts";
+import { ciFailed, mayAmend } from "../review/amend.ts";
+import { ready } from "../review/begin.ts";
+import { pushedByPerson } from "../review/transitions.ts";
 import type { Run } from "../state.ts";
 import { openUnits, revised, withUnit } from "../unit/plan.ts";
 import { mergedUnit } from "../unit/pull-request.ts";
@@ -24,7 +26,8 @@ export function baseRenamed(run: Run, { to }: EventOf<"baseRenamed">): Run {
   return revised({ ...run, started: { ...started, base }, branch: { ...branch, name } });
 }
 
-export function branchMoved(run: Run, head: Sha | null): Run {
+export function branchMoved(run: Run, { at, head }: EventOf<"lineMoved">): Run {
+  if (head !== null && (run.review || run.amendments)) return pushedByPerson(run, head, at);
   if (head === null) {
     const lost = { ...run, branch: { ...run.branch, lost: true } };
     return blocked(withoutPulls(lost), `the branch ${run.branch.name} is gone; ${remedy(run)}`);
@@ -49,7 +52,7 @@ const remedy = ({ started, single }: Run): string =>
 const withoutPulls = (run: Run): Run =>
   run.active.reduce((after, i) => withUnit(after, i, (s) => ({ ...s, pull: null })), run);
 
-/** Blocks the run if CI on the run branch failed or did not report in time. */
+/** If CI on the run branch failed or did not report in time, the run is amended or blocked. */
 export function branchPolled(run: Run, event: EventOf<"lineLooked">): Run {
   const { at, head, ci, because } = event;
   const before = run.branchCi?.head === head ? run.branchCi : null;
@@ -61,6 +64,8 @@ export function branchPolled(run: Run, event: EventOf<"lineLooked">): Run {
   const final = isOutdated ? ungated(run) : run.final;
   const seen = { ...withSilentCi(run, event), branchCi, final };
   const place = `the run branch at ${head.slice(0, 12)}`;
+  if (run.started.follows && (head !== run.branch.head || run.phase.kind === "units")) return run;
+  if (ci === "red" && mayAmend(run)) return ciFailed(seen, because, event.failed ?? []);
   if (ci === "red") return blocked(seen, `CI is red on ${place}: ${because}`);
   if (awaitsCi(event) && at - since > run.started.config.limits.ciMinutes * 60_000) {
     return blocked(seen, `CI did not report on ${place} in time: ${because}`);
@@ -82,6 +87,7 @@ export function branchMeasured(run: Run, { head, found }: EventOf<"lineMeasured"
 }
 
 export function finalOpened(run: Run, { pull, draft, gated }: EventOf<"finalOpened">): Run {
+  if (run.final?.merged) return run;
   const after = revised({ ...run, final: { pull, draft, ...(gated && { gated }) } });
-  return draft ? after : { ...after, phase: { kind: "done" } };
+  return draft ? after : ready(after);
 }

@@ -22,8 +22,9 @@ export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: In
   const state = run.units[unit];
   const { started, branch } = run;
   assert(state?.child != null && branch.head !== null, `unit ${unit} has no child run to start`);
+  const { follows: _parentsOnly, ...inherited } = started;
   return {
-    ...started,
+    ...inherited,
     at: now,
     run: childRunId(run, unit, state.attempt),
     issue,

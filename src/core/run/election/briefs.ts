@@ -163,6 +163,7 @@ export function rebriefed(run: Run, i: number, sample: Sampled): Run {
   }));
   const after = planned(run, withRevisions(splitInPlace(run.plan, i, units), run.units), run.units);
   const branch = { ...run.branch, name: runBranch(run.started.run), lost: true };
-  const grown = run.single && units.length > 1 ? { ...after, single: false, branch } : after;
+  const isSplit = run.single && !run.review && units.length > 1;
+  const grown = isSplit ? { ...after, single: false, branch } : after;
   return openUnits(withUnitRevised(grown, i, restarted));
 }

@@ -6,6 +6,7 @@ import type { Timed } from "../action.ts";
 import { childActions } from "../children/parent.ts";
 import type { ElectionRef } from "../event.ts";
 import { nextPollAt } from "../poll-times.ts";
+import { isAmendment } from "../review/begin.ts";
 import type { Run } from "../state.ts";
 import { deferralOf, mustDequeue, recheckAt } from "./deferral.ts";
 import { isUnprepared, mayPrepare } from "./packages.ts";
@@ -38,7 +39,8 @@ export function unitActions(run: Run, i: number): Timed[] {
     return briefActions(run, phase.election, { unit: i, attempt: state.attempt, onto: phase.onto });
   }
   if (phase.kind !== "elected" || run.branch.head === null || run.branch.lost) return [];
-  return electedActions(run, i, state, phase, run.branch.head);
+  const actionsOf = isAmendment(run, i) ? amendmentActions : electedActions;
+  return actionsOf(run, i, state, phase, run.branch.head);
 }
 
 /** A merge by hand closes the issue, which stops the run; the merge's own webhook then ends it. */
@@ -76,6 +78,21 @@ function votingActions(run: Run, i: number, state: UnitState): Timed[] {
 
 const reverifyAt = (state: UnitState): Instant =>
   state.inconclusive ? state.inconclusive.at + inconclusivePauseMs * state.inconclusive.times : 0;
+
+/** An amendment has no pull request of its own: the gate judges the final one afterwards. */
+function amendmentActions(
+  run: Run,
+  unit: number,
+  state: UnitState,
+  phase: ElectedPhase,
+  head: Sha,
+): Timed[] {
+  if (usesSandbox(run) && phase.verifiedOnto !== head) {
+    return [[{ kind: "verify", unit, attempt: state.attempt, onto: head }, reverifyAt(state)]];
+  }
+  if (run.watch?.isClosed) return [];
+  return [[{ kind: "pushFinal", head, merge: run.amendments?.merges ?? null, unit }, 0]];
+}
 
 function electedActions(
   run: Run,

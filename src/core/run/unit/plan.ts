@@ -10,6 +10,7 @@ import { closingUnits } from "../whole/units.ts";
 import type { CiRoute, Started } from "../started.ts";
 import type { TransitionContext, UnitState } from "./state.ts";
 import { originOf } from "../election/origin.ts";
+import { ready } from "../review/begin.ts";
 import type { Run } from "../state.ts";
 import { withPartRevisions } from "./interfaces.ts";
 import * as unit from "./transitions.ts";
@@ -145,7 +146,8 @@ export function closed(run: Run): Run {
     const plan = { ...run.plan, units: [...run.plan.units, ...added] };
     return openUnits(revised(planned({ ...run, phase: { kind: "units" } }, plan, run.units)));
   }
-  const done = run.single || run.started.config.merge.into === "base";
+  if (run.single || run.review) return revised(ready(run));
+  const done = run.started.config.merge.into === "base";
   return revised({ ...run, phase: { kind: done ? "done" : "closing" } });
 }
 

@@ -99,12 +99,18 @@ export function pullPolled(run: Run, event: EventOf<"looked">): Run {
   return after === seen || (same && stays) ? after : revised(after);
 }
 
-/** An open gate ends a run of one unit: its commit is the run branch, and people take over. */
+/** An open gate makes a run of one unit ready: its commit is the run branch, and people merge. */
 export function gatePosted(run: Run, { unit: i, head, conclusion }: EventOf<"gatePosted">): Run {
   const after = withUnit(run, i, (s) => ({ ...s, gatePosted: `${head}:${conclusion}` }));
   const phase = run.units[i]?.phase;
   const passed = conclusion === "success" && phase?.kind === "elected" && phase.push?.head === head;
-  return run.single && passed ? finished(after, i, { head, commit: head }) : after;
+  if (!run.single || !passed) return after;
+  const { status } = phase;
+  const branchCi =
+    run.started.follows && status
+      ? { ...readingOf(status), at: status.at, since: status.at, head }
+      : run.branchCi;
+  return finished({ ...after, branchCi }, i, { head, commit: head });
 }
 
 /** A poll that began before a newer merge reports an older head, which is ignored. */
@@ -112,7 +118,10 @@ export function mergedUnit(run: Run, event: Omit<EventOf<"merged">, "kind" | "at
   if (run.units[event.unit]?.phase.kind !== "elected") return run;
   const branch = mergedInto(run.branch, event.commit, event.line);
   const after = finished({ ...run, branch }, event.unit, event);
-  return run.single ? { ...after, phase: { kind: "done" } } : after;
+  if (!run.single) return after;
+  const final =
+    after.final && run.started.follows ? { ...after.final, merged: true as const } : after.final;
+  return { ...after, final, phase: { kind: "done" } };
 }
 
 function finished(run: Run, i: number, merge: Pick<EventOf<"merged">, "head" | "commit">): Run {

@@ -1,0 +1,57 @@
+// A three-way merge of trees. It follows no renames: a moved file that both changed conflicts.
+import { mergeText } from "../../core/patch/merge.ts";
+import { withChanges, type Change, type Entry, type Path, type Tree } from "../../core/tree.ts";
+import { digestOf } from "./digest.ts";
+
+export interface Merged {
+  /** Has `theirs` wherever the two conflict. */
+  readonly tree: Tree;
+  /** `isText`: both have it as a text, and only lines conflict. */
+  readonly conflicts: readonly { readonly path: Path; readonly isText: boolean }[];
+}
+
+const alike = (a: Entry | undefined, b: Entry | undefined): boolean =>
+  a === b ||
+  (!!a && !!b && ((a.mode === b.mode && a.content === b.content) || digestOf(a) === digestOf(b)));
+
+const isFile = ({ mode }: Entry): boolean => mode === "100644" || mode === "100755";
+
+export function mergeTrees(common: Tree, ours: Tree, theirs: Tree): Merged {
+  const changes: Change[] = [];
+  const conflicts: { path: Path; isText: boolean }[] = [];
+  for (const path of new Set([...common.keys(), ...ours.keys()])) {
+    const [before, own, other] = [common.get(path), ours.get(path), theirs.get(path)];
+    if (alike(before, own) || alike(own, other)) continue;
+    const merged = alike(before, other)
+      ? { entry: own ?? null, isClean: true }
+      : mergeEntry(before, own, other);
+    if (merged) changes.push({ path, entry: merged.entry });
+    if (!merged?.isClean) conflicts.push({ path, isText: merged !== null });
+  }
+  const tree = withChanges(theirs, changes);
+  const clashes = clashing(tree, changes).map((path) => ({ path, isText: false }));
+  return { tree, conflicts: [...conflicts, ...clashes] };
+}
+
+/** Null unless both sides have a text file there. */
+function mergeEntry(before: Entry | undefined, own: Entry | undefined, other: Entry | undefined) {
+  if (!own || !other || !isFile(own) || !isFile(other)) return null;
+  const [common, ours, theirs] = [before?.content ?? "", own.content, other.content];
+  if (typeof common !== "string" || typeof ours !== "string" || typeof theirs !== "string") {
+    return null;
+  }
+  const { text, isClean } = mergeText(common, ours, theirs);
+  const mode = own.mode === before?.mode ? other.mode : own.mode;
+  return { entry: { mode, content: text }, isClean };
+}
+
+/** Written paths that are a file on one side and a folder on the other. */
+function clashing(tree: Tree, changes: readonly Change[]): readonly Path[] {
+  const foldersOf = (path: string): readonly string[] =>
+    [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index));
+  const files = new Set<string>(tree.keys());
+  const folders = new Set([...files].flatMap(foldersOf));
+  return changes.flatMap(({ path, entry }) =>
+    entry && (folders.has(path) || foldersOf(path).some((one) => files.has(one))) ? [path] : [],
+  );
+}

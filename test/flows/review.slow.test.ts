@@ -1,0 +1,80 @@
+// A run follows its final pull request until that is merged or closed.
+import { afterEach, expect, it } from "vitest";
+import { held, oneUnit } from "./held.ts";
+import { reviewing } from "./reviewing.ts";
+import { name, tearDown, twoUnits } from "./stage.ts";
+import { minute } from "./virtual.ts";
+
+afterEach(tearDown);
+
+const red = async () => ({ conclusion: "failure", output: "" }) as const;
+
+it.each([
+  ["merge", oneUnit],
+  ["squash", twoUnits],
+  ["rebase", oneUnit],
+] as const)("is done when a person merges by %s, and says so", async (method, plan) => {
+  const { s, admin, pull, status, says } = await reviewing({ plan });
+  expect(await status()).toMatch(/ready for review · \d units? in #\d[^]*Review and merge/);
+  await admin.mergePull(name, "ann", pull, method);
+  await says(`Pull request #${pull} is merged`);
+  expect(await status()).not.toMatch(/Review and merge|ready to merge/);
+  await s.pass(minute);
+  expect([s.engine.live(), s.logged]).toEqual([[], []]);
+});
+
+it("never says that it was stopped when only the issue's webhook tells of the merge", async () => {
+  const bodies: string[] = [];
+  const { admin, pull, says } = await reviewing({
+    faults: { delivery: ({ event }) => (event === "issues" ? null : { kind: "lost" }) },
+    sending: async (body) => void bodies.push(body),
+  });
+  await admin.mergePull(name, "ann", pull);
+  await says("done ·");
+  expect(bodies.filter((body) => body.includes("stopped ·"))).toEqual([]);
+});
+
+it("is done when a person merges a pull request that is blocked by red CI", async () => {
+  const { s, issue, pull, admin, release } = await held({ plan: oneUnit, ci: red });
+  release();
+  await s.told(issue, "needs a person");
+  await admin.mergePull(name, "ann", pull.number);
+  await s.told(issue, "done ·");
+});
+
+it("stops when its pull request is closed, and resumes on reopening or a retry", async () => {
+  const { s, admin, pull, branch, says, command, gate } = await reviewing();
+  await admin.closePull(name, "ann", pull);
+  await says(`#${pull} was closed without a merge`);
+  await admin.reopenIssue(name, "ann", pull);
+  await says("ready for review ·");
+  await admin.closePull(name, "ann", pull);
+  await says("stopped ·");
+  await admin.deleteBranch(name, "ann", branch);
+  await command("/quorum retry");
+  await says("ready for review ·");
+  expect((await s.pulls()).filter(({ state }) => state === "open")).toHaveLength(1);
+  expect(await gate()).toBe("success");
+});
+
+it("leaves its pull request alone after a stop, and catches up after a retry", async () => {
+  const { s, branch, push, pushes, says, command, gate } = await reviewing();
+  await command("/quorum stop");
+  await says("stopped ·");
+  await push("main", { "other.txt": "right" });
+  await push(branch, { "mine.txt": "right" });
+  await s.pass(20 * minute);
+  expect([pushes(), await gate()]).toEqual([0, "neutral"]);
+  await command("/quorum retry");
+  await s.within(20 * minute, () => pushes() === 1);
+});
+
+it("polls a pull request that nobody touches less and less, and writes nothing", async () => {
+  const { s, issue } = await reviewing();
+  const from = s.events.length;
+  await s.pass(24 * 60 * minute);
+  const kinds = s.events.slice(from).map(({ kind }) => kind);
+  expect(new Set(kinds)).toEqual(new Set(["finalLooked"]));
+  expect(kinds.length).toBeLessThan(10);
+  expect(await s.comments(issue)).toHaveLength(1);
+});

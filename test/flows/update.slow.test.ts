@@ -1,0 +1,208 @@
+// The final pull request is kept up to date with its base branch, verified, and fixed in place.
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { execFileSync } from "node:child_process";
+import { afterEach, expect, it } from "vitest";
+import type { CiJob } from "../../lab/forge/forge.ts";
+import { simulatedAgents } from "../../lab/simulate/agents.ts";
+import type { Agents } from "../../src/engine/agent/agents.ts";
+import { oneUnit } from "./held.ts";
+import { reviewing, steadySandbox } from "./reviewing.ts";
+import { name, tearDown, twoUnits } from "./stage.ts";
+import { minute } from "./virtual.ts";
+
+afterEach(tearDown);
+
+type Reviewing = Awaited<ReturnType<typeof reviewing>>;
+
+const [own = ""] = oneUnit.units[0]?.files ?? [];
+const other = { "other.txt": "right" };
+
+const git = ({ s }: Reviewing, ...args: string[]): string =>
+  execFileSync("git", ["-C", s.forge.repositoryDir(name), ...args], { encoding: "utf8" }).trim();
+
+const parents = (r: Reviewing) => git(r, "log", "-1", "--format=%P", r.branch).split(" ");
+
+const passes = (r: Reviewing, pushes: number, conclusion = "success") =>
+  r.s.within(30 * minute, async () => r.pushes() === pushes && (await r.gate()) === conclusion);
+
+it.each([
+  ["one unit", oneUnit],
+  ["two units", twoUnits],
+])("merges a burst of pushes to the base once into %s, and verifies that tree", async (_, plan) => {
+  const r = await reviewing({ plan });
+  const before = await r.head();
+  let base = "";
+  for (const n of [1, 2, 3]) {
+    base = await r.push("main", { [`other${n}.txt`]: "right" });
+    await r.s.pass(20_000);
+  }
+  await passes(r, 1);
+  expect(parents(r)).toEqual([before, base]);
+  const files = git(r, "ls-tree", "-r", "--name-only", r.branch).split("\n");
+  expect(r.passed.map((tree) => [...tree.keys()].toSorted())).toContainEqual(files.toSorted());
+  expect((await r.s.check(await r.head(), "test"))?.conclusion).toBe("success");
+  await r.says("ready for review ·");
+  expect([r.pushes(), r.s.logged]).toEqual([1, []]);
+});
+
+it("updates at most hourly, and after an approval only if a rule demands it", async () => {
+  const r = await reviewing();
+  await r.push("main", other);
+  await passes(r, 1);
+  await r.push("main", { "second.txt": "right" });
+  await r.s.pass(50 * minute);
+  expect(r.pushes()).toBe(1);
+  await r.admin.review(name, "ann", r.pull, "APPROVE");
+  await r.s.pass(30 * minute);
+  expect(r.pushes()).toBe(1);
+  const rule = { branches: ["main"], checks: ["test"], upToDate: true } as const;
+  await r.admin.setPolicy(name, { rulesets: [rule] });
+  await r.push("main", { "third.txt": "right" });
+  await passes(r, 2);
+});
+
+it.each([
+  ["needed", 1],
+  ["never", 0],
+])("with `pulls.update: %s`, updates %i time for a file that both changed", async (when, times) => {
+  const r = await reviewing({}, `pulls: {update: ${when}}\n`);
+  await r.push("main", other);
+  await r.s.pass(10 * minute);
+  expect(r.pushes()).toBe(0);
+  await r.push("main", { [own]: "right" });
+  await r.s.pass(10 * minute);
+  expect(r.pushes()).toBe(times);
+});
+
+it("keeps and verifies a person's commits, and merges other lines of their file", async () => {
+  const r = await reviewing({ files: { "notes.md": "a\nb\nc\nd\n" } });
+  const mine = await r.push(r.branch, { "notes.md": "A\nb\nc\nd\n" });
+  await passes(r, 0, "neutral");
+  await r.says(mine.slice(0, 7));
+  await r.admin.renameDefaultBranch(name, "trunk");
+  const base = await r.push("trunk", { "notes.md": "a\nb\nc\nD\n" });
+  await passes(r, 1, "neutral");
+  expect(parents(r)).toEqual([mine, base]);
+  expect(git(r, "show", `${r.branch}:notes.md`)).toBe("A\nb\nc\nD");
+});
+
+it("is blocked by a person's commit that fails, until they push a fix", async () => {
+  const r = await reviewing();
+  const { calls } = r.s.run(r.issue).spend;
+  await r.push(r.branch, { "mine.txt": "wrong" });
+  await r.says("failed: mine.txt");
+  expect([r.phase(), await r.gate()]).toEqual(["blocked", "failure"]);
+  await r.push(r.branch, { "mine.txt": "right" });
+  await r.says("ready for review ·");
+  expect(r.s.run(r.issue).spend.calls).toBe(calls);
+});
+
+it("has agents resolve a conflict with the base, in the merge commit", async () => {
+  const seen: unknown[] = [];
+  const usual = simulatedAgents({ plan: oneUnit });
+  const sample: Agents["sample"] = (action, place, call) => {
+    const { run, tree } = place;
+    const texts = [...tree].filter(([path]) => path === own).map(([, entry]) => entry.content);
+    if (action.unit === 1) seen.push([...texts, ...(run.units[1]?.evidence ?? [])].join());
+    return usual.sample(action, place, call);
+  };
+  const r = await reviewing({ agents: { ...usual, sample } });
+  const [before, base] = [await r.head(), await r.push("main", { [own]: "theirs", ...other })];
+  await passes(r, 1);
+  expect(seen[0]).toMatch(/^theirs,#2 conflicts with main in [^]*\+right/);
+  expect(parents(r)).toEqual([before, base]);
+  expect(git(r, "diff", "--name-only", before, r.branch)).toBe("other.txt");
+  expect(await r.s.pulls()).toMatchObject([{ body: expect.stringContaining("resolve the conf") }]);
+});
+
+it("names the files of a conflict that agents may not resolve", async () => {
+  const r = await reviewing();
+  const before = await r.head();
+  const [test = ""] = oneUnit.units[0]?.tests ?? [];
+  await r.push("main", { [test]: "theirs" });
+  await r.says(`conflicts with main in ${test}`);
+  expect([r.phase(), await r.head(), await r.gate()]).toEqual(["blocked", before, "failure"]);
+});
+
+it("pushes no update that fails in the sandbox, but lets agents adapt to the base", async () => {
+  const { sandbox, agents } = incompatible();
+  const r = await reviewing({ sandbox, agents });
+  const [before, base] = [await r.head(), await r.push("main", other)];
+  await passes(r, 1);
+  expect(parents(r)).toEqual([before, base]);
+  expect(git(r, "show", `${r.branch}:${own}`)).toBe("reworded");
+});
+
+/** CI that fails on the final pull request as long as `isRed` says so. */
+function finalCi(isRed: (job: CiJob) => boolean) {
+  return async (job: CiJob) =>
+    isRed(job)
+      ? ({ conclusion: "failure", output: "no" } as const)
+      : ({ conclusion: "success", output: "ok" } as const);
+}
+
+const onlyAtTheEnd = {
+  ".github/workflows/ci.yml":
+    "on: {pull_request: {branches: [main]}}\njobs: {test: {steps: [{run: check}]}}\n",
+};
+
+it.each([
+  ["after it was ready", {}],
+  ["before it is ready", onlyAtTheEnd],
+])("fixes red CI on the final pull request in place, %s", async (_, files) => {
+  let runs = 0;
+  const isRed = ({ dir }: CiJob): boolean => {
+    runs += 1;
+    return (files === onlyAtTheEnd || runs > 2) && readFileSync(join(dir, own), "utf8") === "right";
+  };
+  const r = await reviewing({
+    plan: twoUnits,
+    files,
+    ci: finalCi(isRed),
+    agents: rewording(twoUnits),
+  });
+  await passes(r, 1);
+  await r.says("ready for review ·");
+  const pulls = await r.s.pulls();
+  expect(pulls).toHaveLength(3);
+  expect(pulls.find(({ number }) => number === r.pull)?.body).toContain("Fix the failing checks");
+});
+
+it("asks a person after `limits.attemptsMax` fixes, and counts again after a retry", async () => {
+  let isRed = false;
+  const r = await reviewing({ ci: finalCi(() => isRed) }, "limits: {attemptsMax: 2}\n");
+  isRed = true;
+  await r.push("main", other);
+  await r.says("no attempt is left");
+  expect([r.pushes(), await r.gate()]).toEqual([3, "failure"]);
+  isRed = false;
+  await r.command("/quorum retry");
+  await passes(r, 4);
+});
+
+/** Agents whose amendments give the code another text. */
+function rewording(plan = oneUnit): Agents {
+  const usual = simulatedAgents({ plan });
+  return {
+    ...usual,
+    sample: (action, place, call) =>
+      usual.sample(action, place, async (prompt) => {
+        const reply = await call(prompt);
+        return place.run.amendments ? { ...reply, text: "reworded" } : reply;
+      }),
+  };
+}
+
+/** A sandbox in which the unit's first text fails beside `other.txt`. */
+function incompatible() {
+  const inner = steadySandbox();
+  const run: typeof inner.run = (job) => {
+    const texts = new Map<string, unknown>([...job.tree].map(([path, e]) => [path, e.content]));
+    const fails = texts.has("other.txt") && texts.get(own) === "right";
+    const wrong = { mode: "100644", content: "wrong" } as const;
+    const tree = new Map([...job.tree].map(([p, e]) => [p, fails && p === own ? wrong : e]));
+    return inner.run({ ...job, tree });
+  };
+  return { sandbox: { run }, agents: rewording() };
+}
