@@ -13,6 +13,7 @@ import type { Event } from "../core/run/event.ts";
 import type { ManualCommit } from "../core/run/unit/manual.ts";
 import type { RepositoryRef, RunId } from "../core/run/names.ts";
 import type { Sum, BudgetLimit } from "../core/run/budget/spend.ts";
+import type { Jobs } from "./mending.ts";
 import type { DayStore } from "./day-store.ts";
 import { redact } from "./secrets.ts";
 import type { Sandbox } from "../core/verify/sandboxing.ts";
@@ -190,6 +191,8 @@ export interface Repository {
   openPulls(base: string): Promise<readonly { readonly number: number; readonly head: Sha }[]>;
   rules(branch: string): Promise<BranchRules>;
   checks(head: Sha): Promise<Checks>;
+  /** Absent where GitHub Actions does not run. */
+  readonly jobs?: Jobs;
   /** @param branch of the pull request that is asked about. */
   upcoming(head: Sha, branch: string): Promise<Upcoming>;
   /**

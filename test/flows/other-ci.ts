@@ -7,7 +7,7 @@ import { name, type Stage } from "./stage.ts";
 export interface OtherCi {
   status(sha: string, context: string, state: "pending" | "success" | "failure"): Promise<void>;
   /** Creates or updates a check run; without a conclusion it is in progress. */
-  check(sha: string, named: string, conclusion?: string): Promise<void>;
+  check(sha: string, named: string, conclusion?: string, output?: object): Promise<void>;
 }
 
 const created = z.object({ id: z.number().optional(), token: z.string().optional() });
@@ -37,8 +37,9 @@ export async function otherCi({ forge }: Stage, slug = "other-ci"): Promise<Othe
     async status(sha, context, state) {
       await write("POST", `statuses/${sha}`, { context, state });
     },
-    async check(sha, named, conclusion) {
-      const [key, body] = [sha + named, conclusion ? { conclusion } : { status: "in_progress" }];
+    async check(sha, named, conclusion, output) {
+      const key = sha + named;
+      const body = conclusion ? { conclusion, output } : { status: "in_progress" };
       const id = open.get(key);
       const run = await (id === undefined
         ? write("POST", "check-runs", { name: named, head_sha: sha, ...body })

@@ -39,6 +39,7 @@ import { unit } from "../../lab/simulate/plans.ts";
 import { planOf } from "../core/run/facts.ts";
 import { until } from "../until.ts";
 import { keys } from "../keys.ts";
+import { fastClock } from "./fast-clock.ts";
 import { makeReader, type Reader } from "./reader.ts";
 
 export const name = "octo/hello";
@@ -64,6 +65,8 @@ export interface Scene {
   /** Leaves out the default files, and so the CI workflow. */
   readonly bare?: true;
   readonly faults?: FaultPlan;
+  /** Instead of the manifest's; undefined for one that the app lacks. */
+  readonly permissions?: Readonly<Record<string, string | undefined>>;
   /** Branch rules and merge settings. */
   readonly policy?: Policy;
   /** In the machine's milliseconds. */
@@ -119,19 +122,6 @@ export async function tearDown(): Promise<void> {
   for (const clean of cleanups.splice(0).toReversed()) await clean();
 }
 
-/** Time that runs so many times faster, for waits of seconds and minutes. */
-export function fastClock(times: number): Clock {
-  const start = Date.now();
-  const now = (): number => Math.floor(start + (Date.now() - start) * times);
-  return {
-    now,
-    at(when, wake) {
-      const timer = setTimeout(wake, Math.max(0, Math.ceil((when - now()) / times)));
-      return () => clearTimeout(timer);
-    },
-  };
-}
-
 export async function openServer() {
   const made: { edge: GithubEdge | null } = { edge: null };
   const server = createServer((request, response) => made.edge?.handler(request, response));
@@ -183,6 +173,13 @@ export async function openForge(scene: Scene) {
   return { forge, id };
 }
 
+const grantedIn = (scene: Scene): Record<string, string> =>
+  Object.fromEntries(
+    Object.entries({ ...permissions, ...scene.permissions }).flatMap(([one, level]) =>
+      level ? [[one, level]] : [],
+    ),
+  );
+
 export async function stage(scene: Scene = {}): Promise<Stage> {
   const { forge, id } = await openForge(scene);
   const { admin } = forge;
@@ -193,7 +190,13 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
   });
   const receiver = await openServer();
   const hook = { webhookUrl: receiver.url, webhookSecret: secret, public: true };
-  const app = await admin.createApp({ slug: "quorum", permissions, events, keys, ...hook });
+  const app = await admin.createApp({
+    slug: "quorum",
+    events,
+    keys,
+    ...hook,
+    permissions: grantedIn(scene),
+  });
   const installation = await admin.install("quorum", [name]);
   forge.checksTab.setAutoSuites(name, app.appId, scene.autoSuites ?? "off");
   const clock = scene.time?.clock ?? fastClock(scene.speed ?? 50);

@@ -16,7 +16,8 @@ import { openRuns } from "../../src/runs.ts";
 import { openJournal } from "../../src/sqlite/journal.ts";
 import { silence } from "../github/world.ts";
 import { makeReader } from "./reader.ts";
-import { fastClock, modelOf, name, openForge, twoUnits, type Scene } from "./stage.ts";
+import { fastClock } from "./fast-clock.ts";
+import { modelOf, name, openForge, twoUnits, type Scene } from "./stage.ts";
 
 export const scopes = {
   contents: "write",

@@ -73,6 +73,7 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
   lineLooked: true,
   published: true,
   gatePosted: true,
+  jobsRerun: true,
   faltered: true,
   childNamed: true,
   childStarted: true,

@@ -19,6 +19,7 @@ import { brokenLater, later, measuring } from "../engine/measuring.ts";
 import { minute, stage, type Play, type Stage } from "../engine/stage.ts";
 import { followed } from "./followed.ts";
 import { eventsOf } from "./golden.ts";
+import { mended } from "./mended.ts";
 import { takenUp } from "./taken-up.ts";
 import { replanned } from "./planning.ts";
 
@@ -262,6 +263,7 @@ export const stories: Readonly<Record<string, Story>> = {
   conventions: () =>
     played({ terms: { conventions: { coAuthor: "ann <1+ann@example.org>", docs: true } } }),
   followed,
+  ...mended,
   imported: () => played({ terms: { imported: true } }),
   "ci-on-the-line": () => onLine(true),
   "line-is-red": () => onLine(false),

@@ -49,7 +49,6 @@ interface Start {
 
 const passing: readonly (Conclusion | null)[] = ["success", "neutral", "skipped"];
 const jobsAtOnceMax = 2;
-const shownMax = 60_000;
 const disturbances = new WeakMap<Repository, Disturbance | null>();
 
 type Track = (work: Promise<unknown>) => void;
@@ -266,15 +265,7 @@ async function perform(
     (await resultOf(scene.repository, one.tree, asked, run));
   check.log = logOf(commands, result, scene.world.now());
   const conclusion: Conclusion = result.conclusion;
-  const text = tail(result.output);
-  const output = {
-    title: `${job.name}: ${conclusion}`,
-    summary: `${job.commands.length} command(s) on ${suite.headSha.slice(0, 12)}`,
-    ...(text === "" ? {} : { text }),
-  };
-  await inTurn(scene.repository, () => editRun(scene, check, { conclusion, output }));
+  // The check run of a job has no output: that is in its log.
+  await inTurn(scene.repository, () => editRun(scene, check, { conclusion }));
   return conclusion;
 }
-
-const tail = (text: string): string =>
-  text.length <= shownMax ? text : `… (cut)\n${text.slice(-shownMax)}`;

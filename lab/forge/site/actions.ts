@@ -32,7 +32,9 @@ function run(visit: Visit): View {
     const { name, heldFor } = suite.workflow;
     const logs = [...repository.runs.values()]
       .filter((one) => one.suite === suite)
-      .map((one) => markup`<h2>${one.name}</h2>${plain(one.output.text ?? "", forge.url)}`);
+      .map(
+        (one) => markup`<h2>${one.name}</h2>${plain(one.log ?? one.output.text ?? "", forge.url)}`,
+      );
     const approve = form(`${home}/pull/${heldFor}/approve`, "Approve workflows to run");
     const body = markup`<p>${suite.conclusion ?? suite.status}</p>${heldFor ? approve : logs}`;
     return { title: name, body };

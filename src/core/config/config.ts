@@ -200,7 +200,13 @@ export const schema = z.strictObject({
       runsPerPersonHourMax: optional(1, 1000),
     })
     .optional(),
-  checks: z.strictObject({ required: z.array(required).max(50).default([]) }).prefault({}),
+  checks: z
+    .strictObject({
+      required: z.array(required).max(50).default([]),
+      /** How often failed jobs are run again on one commit, where that is permitted. Absent: 1. */
+      reruns: z.int().min(0).max(3).optional(),
+    })
+    .prefault({}),
   merge: z.strictObject({ into: z.enum(["line", "base"]).default("line") }).prefault({}),
   /** When the base branch is merged into a final pull request; absent: `always`. */
   pulls: z.strictObject({ update: z.enum(["always", "needed", "never"]).optional() }).optional(),

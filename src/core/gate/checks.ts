@@ -11,6 +11,10 @@ export interface Check {
   readonly url: string | null;
   /** The end of its output, for prompts and people; at most 4,000 characters. */
   readonly summary: string;
+  /** Its id, if it is a job of GitHub Actions. */
+  readonly job?: number;
+  /** Of a failed job: the part of its log that tells why, redacted. */
+  readonly log?: string;
 }
 
 /** Every check run and commit status of one commit, Quorum's own excluded. */

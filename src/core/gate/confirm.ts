@@ -1,5 +1,5 @@
 // Where GitHub cannot say whether more checks will come, green takes two equal readings.
-import type { Instant } from "../kernel.ts";
+import type { Instant, Sha } from "../kernel.ts";
 import type { Unapproved } from "./checks.ts";
 
 /** One reading of CI on one commit. */
@@ -14,6 +14,28 @@ export interface CiReading {
   readonly silent?: readonly string[];
   /** Set while it is pending until a person approves these workflow runs. */
   readonly unapproved?: readonly Unapproved[];
+  /** Set while it is pending because checks failed for a cause other than the change. */
+  readonly excused?: Excuse;
+  /** These checks failed, and their workflow runs are to be run again. */
+  readonly rerun?: {
+    readonly checks: readonly string[];
+    readonly attempts: readonly WorkflowAttempt[];
+  };
+}
+
+export interface Excuse {
+  /** `base`: they fail on the base branch too. `interrupted`: only another run of them can tell. */
+  readonly kind: "base" | "interrupted";
+  /** Identifies the failures, so that their logs are read once. */
+  readonly of: string;
+  /** The base branch's head, where they no longer fail, and which the change lacks. */
+  readonly fixedAt?: Sha;
+}
+
+export interface WorkflowAttempt {
+  /** Of the workflow run. */
+  readonly id: number;
+  readonly attempt: number;
 }
 
 /**
@@ -36,7 +58,7 @@ export function confirm(
 
 /** The reading within an event, without the event's other fields. */
 export function readingOf(event: CiReading): CiReading {
-  const { ci, because, confirmAt, awaited, silent, unapproved } = event;
+  const { ci, because, confirmAt, awaited, silent, unapproved, excused, rerun } = event;
   return {
     ci,
     because,
@@ -44,9 +66,15 @@ export function readingOf(event: CiReading): CiReading {
     ...(awaited && { awaited }),
     ...(silent && { silent }),
     ...(unapproved && { unapproved }),
+    ...(excused && { excused }),
+    ...(rerun && { rerun }),
   };
 }
 
+/** Whether CI has yet to be started, so that the time which it may take begins afterwards. */
+export const awaitsStart = ({ unapproved, excused, rerun }: CiReading): boolean =>
+  (unapproved ?? excused ?? rerun) !== undefined;
+
 /** Whether the wait is for CI itself, to which `limits.ciMinutes` applies. */
-export const awaitsCi = ({ ci, confirmAt, unapproved }: CiReading): boolean =>
-  ci === "pending" && confirmAt === undefined && !unapproved;
+export const awaitsCi = (reading: CiReading): boolean =>
+  reading.ci === "pending" && reading.confirmAt === undefined && !awaitsStart(reading);

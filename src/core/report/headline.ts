@@ -17,6 +17,7 @@ import { budgetAsk } from "./budget.ts";
 import { readingProgress } from "./coverage.ts";
 import { haltAsk, reviewAsks, reviewProgress, reviewState } from "./review.ts";
 import { ciRouteOf } from "../run/unit/plan.ts";
+import { finalExcuseAsks } from "./red-ci.ts";
 import { approvalAsk, settingAsk } from "./workflow-token.ts";
 
 interface Headline {
@@ -70,7 +71,7 @@ function stateOf(run: Run): Pick<Headline, "state" | "doing"> {
       return { state: "working", doing: `${many(run.active.length, "unit")} in progress` };
     }
     case "closing":
-      return { state: unapprovedOf(run) ? "needs a person" : "working", doing: closing(run) };
+      return { state: asks(run).length > 0 ? "needs a person" : "working", doing: closing(run) };
     case "review":
       return reviewState(run);
     case "done":
@@ -169,7 +170,9 @@ export function asks(run: Run): readonly Ask[] {
       return [];
     case "closing": {
       const unapproved = unapprovedOf(run);
-      return unapproved ? [{ ask: approvalAsk(run, run.final?.pull ?? null, unapproved) }] : [];
+      return unapproved
+        ? [{ ask: approvalAsk(run, run.final?.pull ?? null, unapproved) }]
+        : finalExcuseAsks(run);
     }
     case "units":
       return run.active.flatMap((i) => {

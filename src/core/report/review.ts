@@ -8,6 +8,7 @@ import { unverifiedPart } from "./final-gate.ts";
 import { flat, neutral, plain } from "./markdown.ts";
 import { many, short } from "./numbers.ts";
 import { code } from "./prose.ts";
+import { finalExcuseAsks } from "./red-ci.ts";
 import { approvalAsk } from "./workflow-token.ts";
 
 const pullOf = ({ final }: Run): string => `#${final?.pull ?? ""}`;
@@ -19,6 +20,8 @@ const unapprovedOf = ({ branchCi, branch }: Run) =>
 export function reviewState(run: Run) {
   const pull = `pull request ${pullOf(run)}`;
   if (run.watch?.isClosed) return { state: "working", doing: `reopening ${pull}` } as const;
+  const [excuse] = finalExcuseAsks(run);
+  if (excuse) return { state: "needs a person", doing: `on ${pull}, ${excuse.because}` } as const;
   if (!isFirstGate(run) && standingOf(run) === "waiting") {
     return { state: "working", doing: `${pull} has changed; waiting for ${awaited(run)}` } as const;
   }
@@ -37,6 +40,7 @@ const awaited = ({ review, branch }: Run): string =>
 
 export function reviewAsks(run: Run): readonly { because?: string; ask: string }[] {
   if (reviewState(run).state === "working") return [];
+  if (finalExcuseAsks(run).length > 0) return finalExcuseAsks(run);
   const unapproved = unapprovedOf(run);
   const because = `The change is not in ${run.started.base.branch} yet.`;
   return [

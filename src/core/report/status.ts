@@ -17,6 +17,7 @@ import { draftFolds, questionMarkdown } from "./blocked.ts";
 import { briefMarkdown, decisionList } from "./brief.ts";
 import { paragraphs, sentence } from "./prose.ts";
 import { manualList } from "./manual.ts";
+import { ciNotes } from "./red-ci.ts";
 import { rulesMarkdown } from "./rules.ts";
 import { coverageMarkdown } from "./coverage.ts";
 import { targetMarkdown } from "./target.ts";
@@ -35,6 +36,7 @@ export function statusComment(run: Run): string {
     ...tokenNotes(run),
     ...findingsMarkdown(run),
     ...work(run),
+    ...ciNotes(run),
     ...manualList(run),
     ...decisionList(run),
     ...workflowOffer(run),

@@ -19,6 +19,7 @@ import { hasManual } from "../run/unit/takeover.ts";
 import { packageText } from "../project/packages.ts";
 import { isUnprepared, preparingTurn, unapproved } from "../run/unit/packages.ts";
 import { packagesAsk } from "./packages.ts";
+import { excuseAsk } from "./red-ci.ts";
 import { approvalAsk } from "./workflow-token.ts";
 
 interface Wait {
@@ -226,6 +227,11 @@ function onCondition(
   if (open.kind === "ci" && open.unapproved) {
     const ask = approvalAsk(run, state.pull, open.unapproved);
     return wait("person", "is waiting for approval to run CI", ask);
+  }
+  const excused = state.phase.kind === "elected" ? state.phase.status?.excused : undefined;
+  if (open.kind === "ci" && excused) {
+    const ask = excuseAsk(run, excused, state.pull);
+    return wait(ask ? "person" : "CI", `is waiting because ${open.detail}`, ask);
   }
   if (open.kind === "ci") {
     const names = run.started.config.checks.required.map((check) => check.name).join(", ");

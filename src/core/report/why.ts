@@ -39,7 +39,8 @@ function evidenceOf(run: Run): string[] {
   if (phase.kind !== "blocked" && phase.kind !== "failed") return [];
   const checks = run.redChecks.slice(0, 3).map((check) => {
     const link = check.url === null ? "" : `, ${neutral(check.url, 200)}`;
-    const said = check.summary === "" ? "" : `\n${fenced(check.summary.slice(-1200))}`;
+    const output = check.log ?? check.summary;
+    const said = output === "" ? "" : `\n${fenced(output.slice(-1200))}`;
     const conclusion = neutral(check.conclusion ?? "", 40);
     return `Check ${neutral(check.name, 100)}: ${conclusion}${link}${said}`;
   });
@@ -106,6 +107,8 @@ const doing: Readonly<Record<ActionKind, string>> = {
   openBranch: "Creating the run branch",
   takeOver: "Reading the manual commits",
   push: "Pushing the commit",
+  rerunJobs: "Re-running the failed jobs",
+  mergeBase: "Merging the fixed base branch",
   pushFinal: "Pushing the commit",
   open: "Opening the pull request",
   pollPull: "The next CI status check",

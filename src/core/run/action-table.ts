@@ -2,6 +2,7 @@
 import { today, type Seat } from "../election/election.ts";
 import type { ActionKind, ActionOf } from "./action.ts";
 import type { ElectionRef, Event } from "./event.ts";
+import { mendingRows } from "./mend/action-rows.ts";
 
 interface Row<K extends ActionKind> {
   /** Identifies the action within its run. Journals store keys, so they must not change. */
@@ -133,6 +134,7 @@ const table = {
     by: "merge",
     events: ["mergeResumed"],
   },
+  ...mendingRows,
   /** Reads what people pushed to the unit's branch. */
   takeOver: {
     key: (a) => `takeOver/${a.unit}/${a.attempt}/${a.onto}`,

@@ -23,6 +23,8 @@ interface Arguments {
   postGate: { unit: number; head: Sha; conclusion: GateConclusion };
   merge: { unit: number; pass: Pass };
   dequeue: { unit: number; pull: number };
+  rerunJobs: { head: Sha; id: number; attempt: number };
+  mergeBase: { head: Sha; base: Sha };
   takeOver: Attempt & { onto: Sha };
   openBranch: { at: Sha };
   pollBranch: { head: Sha };

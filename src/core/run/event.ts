@@ -8,6 +8,7 @@ import type { BudgetAmount, BudgetLimit } from "./budget/spend.ts";
 import type { ChildEvent } from "./children/event.ts";
 import type { Actor, Started } from "./started.ts";
 import type { ReviewEvent } from "./review/state.ts";
+import type { JobsRerun } from "./mend/rerun-event.ts";
 import type { SandboxEvent } from "./sandbox-event.ts";
 import type { TakenOver } from "./unit/manual.ts";
 import type { DeferralEvent } from "./unit/merge-event.ts";
@@ -96,7 +97,13 @@ export type Event =
   /** The base branch has another name now. */
   | { readonly kind: "baseRenamed"; readonly at: Instant; readonly to: string }
   | { readonly kind: "lineOpened"; readonly at: Instant; readonly head: Sha }
-  | { readonly kind: "lineMoved"; readonly at: Instant; readonly head: Sha | null }
+  /** `own`: Quorum merged the base branch into it. */
+  | {
+      readonly kind: "lineMoved";
+      readonly at: Instant;
+      readonly head: Sha | null;
+      readonly own?: true;
+    }
   | {
       readonly kind: "pushed";
       readonly at: Instant;
@@ -189,6 +196,7 @@ export type Event =
   | SpecLoaded
   | IssueEdited
   | TakenOver
+  | JobsRerun
   | DeferralEvent
   | FilesPrepared
   | { readonly kind: "failed"; readonly at: Instant; readonly because: string };

@@ -18,6 +18,7 @@ import type { Stored } from "./format1/event.ts";
 import { readStored } from "./format1/read.ts";
 import { upgraded } from "./format1/upgrade.ts";
 import { published } from "./publishing.ts";
+import { jobsRerun, withReruns } from "./mend/reruns.ts";
 import { actionFailed, settledBy } from "./retries.ts";
 import { aboutReview, isAboutReview } from "./review/transitions.ts";
 import type { Run } from "./state.ts";
@@ -50,7 +51,7 @@ function current(run: Run | null, event: Event): Run {
     return begin(event);
   }
   if (run.phase.kind === "failed" && !countsAfterFailure(event)) return run;
-  const after = step(settledBy(run, event), event);
+  const after = step(settledBy("ci" in event ? withReruns(run, event) : run, event), event);
   return after === run || after.at >= event.at ? after : { ...after, at: event.at };
 }
 
@@ -130,6 +131,8 @@ function afterElection(run: Run, event: EventOf<AfterElection>): Run {
       return mergedUnit(run, event);
     case "gatePosted":
       return gatePosted(run, event);
+    case "jobsRerun":
+      return jobsRerun(run, event);
     case "mergeDeferred":
     case "mergeResumed":
       return deferralChanged(run, event);
@@ -148,5 +151,6 @@ type AfterElection =
   | "looked"
   | "merged"
   | "gatePosted"
+  | "jobsRerun"
   | "mergeDeferred"
   | "mergeResumed";

@@ -44,7 +44,7 @@ export function mayChange(
 ): boolean {
   const last = lastReading(run, place);
   if (!ci || ci.state === "failed" || !last || last.head !== head) return true;
-  if (last.unapproved) return true;
+  if (last.unapproved ?? last.excused) return true;
   const conclusion = place === "run" ? null : conclusionOf(verdictOf(run, place));
   // An open gate is not read again before the merge. Any other is, before it opens.
   if (last.ci === "green") return conclusion === "success";

@@ -7,6 +7,8 @@ import { childClosings, childOrders } from "./children/parent.ts";
 import { beforeUpgrade } from "./format1/upgrade.ts";
 import { nextPollAt } from "./poll-times.ts";
 import { publishAt } from "./publishing.ts";
+import { fixedBaseActions } from "./mend/fixed-base.ts";
+import { rerunActions } from "./mend/reruns.ts";
 import { heldUntil } from "./retries.ts";
 import { mayBeMerged, reviewActions } from "./review/next.ts";
 import type { Run } from "./state.ts";
@@ -50,7 +52,7 @@ function runActions(run: Run): Timed[] {
     else list.push(...briefActions(run, election, { unit: null, attempt, onto }));
   }
   if (started.repository === null) return list;
-  list.push(...childOrders(run));
+  list.push(...childOrders(run), ...rerunActions(run), ...fixedBaseActions(run));
   if (live) list.push(...childClosings(run));
   if (opens && !untried) {
     list.push([{ kind: "openBranch", at: run.branch.head ?? started.base.head }, 0]);

@@ -90,6 +90,8 @@ function settles(event: Event): (key: string) => boolean {
       return (key) => key.startsWith(`merge/${event.unit}/`);
     case "mergeResumed":
       return (key) => key === `dequeue/${event.unit}` || key.startsWith(`merge/${event.unit}/`);
+    case "jobsRerun":
+      return (key) => key.startsWith(`rerunJobs/run${event.id}/`);
     case "lineOpened":
       return (key) => key === "openLine";
     case "lineLooked":

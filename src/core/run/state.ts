@@ -13,6 +13,7 @@ import type { BudgetAmount, BudgetLimit, RunForecast, Spend } from "./budget/spe
 import type { Started } from "./started.ts";
 import type { Format1 } from "./format1/state.ts";
 import type { Amendments, Problem, Review, Watch } from "./review/state.ts";
+import type { Rerun } from "./mend/rerun-event.ts";
 import type { UnitState } from "./unit/state.ts";
 import type { StopRule } from "../vote/rule.ts";
 import type { Findings } from "../verify/trial.ts";
@@ -129,6 +130,8 @@ export interface Run {
     (CiReading & { readonly at: Instant; readonly since: Instant; readonly head: Sha }) | null;
   /** CI systems that did not report in time, so that later commits do not wait for them. */
   readonly silentCi?: readonly string[];
+  /** Absent before the first. */
+  readonly reruns?: readonly Rerun[];
   /** The newest measurement of the finished run branch; null before. */
   readonly branchMeasured: BranchMeasurement | null;
   /** The verification of the whole program; absent before its first round has ended. */

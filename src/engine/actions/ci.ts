@@ -14,6 +14,7 @@ import type { Run } from "../../core/run/state.ts";
 import { actionsApp } from "../../core/run/workflow-token.ts";
 import { usesSandbox } from "../../core/run/unit/plan.ts";
 import type { GitHubContext } from "./context.ts";
+import { triage, type Polled } from "./red-ci.ts";
 
 interface Asked {
   readonly head: Sha;
@@ -29,18 +30,23 @@ interface Asked {
   readonly isReused?: boolean;
 }
 
-type Polled = CiReading & { readonly failed: Checks };
-
 /** With GitHub's pace, another CI system has 10 minutes to post its first check. */
 const looksForFirstReport = 5;
 
 const bySandbox = { ci: "green", because: "the sandbox gates this unit", failed: [] } as const;
 
-/** Throws OutsideError when GitHub cannot be read. */
+/** Red only for a failure of the change itself. Throws OutsideError when GitHub cannot be read. */
 export async function pollCi(asked: Asked, context: GitHubContext): Promise<Polled> {
+  const { head } = asked;
+  const last = asked.last?.head === head ? asked.last : null;
+  const found = await read({ ...asked, last }, context);
+  return found.ci === "red" ? await triage(found.failed, { head, last }, context) : found;
+}
+
+async function read(asked: Asked, context: GitHubContext): Promise<Polled> {
   const { run, github } = context;
   const { config, otherCi } = run.started;
-  const last = asked.last?.head === asked.head ? asked.last : null;
+  const { last } = asked;
   const checks = await github.checks(asked.head);
   const verdict = readCi(checks, config.checks.required);
   const because = ciSummary(verdict);
@@ -53,7 +59,7 @@ export async function pollCi(asked: Asked, context: GitHubContext): Promise<Poll
   if (asked.isIdle && last?.ci === "green" && last.because === because) {
     return { ci: "green", because, failed: [] };
   }
-  return await settle(checks, { ...asked, last }, context);
+  return await settle(checks, asked, context);
 }
 
 const isNamed = (check: Checks[number], names: readonly { readonly name: string }[]): boolean =>

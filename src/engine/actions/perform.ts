@@ -17,6 +17,7 @@ import * as prepare from "./prepare.ts";
 import * as pullRequest from "./pull-request.ts";
 import * as review from "./review.ts";
 import * as reviewPoll from "./review-poll.ts";
+import * as otherFailures from "./other-failures.ts";
 import * as ofRun from "./run.ts";
 import * as specification from "./specification.ts";
 import * as takeover from "./takeover.ts";
@@ -36,6 +37,7 @@ const performers: { [K in ActionKind]: Performer<K> } = {
   ...(pullRequest satisfies Exports<"pull-request">),
   ...(review satisfies Exports<"review">),
   ...(reviewPoll satisfies Exports<"review-poll">),
+  ...(otherFailures satisfies Exports<"other-failures">),
   ...(ofRun satisfies Exports<"run">),
   ...(specification satisfies Exports<"specification">),
   ...(takeover satisfies Exports<"takeover">),

@@ -15,7 +15,14 @@ import { runsWorkflows } from "../../core/run/unit/verdict.ts";
 import { approversOf } from "../../core/run/unit/approval.ts";
 import { pollCi } from "./ci.ts";
 import type { TreeContext, GitHubContext, Outcome } from "./context.ts";
-import { adopted, displaced, lookTwice, missingBranch, pushedTo } from "./outside-changes.ts";
+import {
+  adopted,
+  branchElsewhere,
+  displaced,
+  lookTwice,
+  missingBranch,
+  pushedTo,
+} from "./outside-changes.ts";
 import { OutsideError, type PullDraft } from "../ports.ts";
 
 export async function push(action: ActionOf<"push">, context: TreeContext): Outcome<"push"> {
@@ -135,8 +142,11 @@ export async function pollPull(
     last.approvedBy.join() === reviews.approvedBy.join();
   const asked = { head, last, demanded: runsWorkflows(run), isIdle, isReused: !!state.child };
   const ci = await pollCi({ ...asked, branch: branchOf(run, unit) }, context);
+  // A re-run would test the same commits, so the unit is rebuilt on the fix.
+  const moved = ci.excused?.fixedAt ? await branchElsewhere(context) : null;
   return [
     { kind: "looked", at: now(), unit, head, ...ci, ...reviews },
+    ...(moved ? [moved] : []),
     ...(await pollDeferral(action, state, context)),
   ];
 }

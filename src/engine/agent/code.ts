@@ -15,7 +15,7 @@ import { isOutdated } from "../../core/verify/cases.ts";
 import { newTypeErrors, typeCommand } from "../../core/verify/types.ts";
 import { listed } from "../../core/verify/verdict.ts";
 import { ran, type RunSandbox } from "../verification/sandbox.ts";
-import { codeOf, evidenceSection, isLarge, share, unitSections, wordsOf } from "./job.ts";
+import { codeOf, evidenceSections, isLarge, share, unitSections, wordsOf } from "./job.ts";
 import type { Checked, Job, UnitContext } from "./job.ts";
 import { failed, patching } from "./patching.ts";
 import { cellsOf, examplesScript, harnessOf } from "./scripts.ts";
@@ -37,10 +37,12 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
   const guides = guidesIn(tree).flatMap(({ path, lines }) =>
     /agents\.md$/iu.test(path) || !lines.some((line) => line.endsWith("not shown]")) ? lines : [],
   );
+  const state = context.run.units[context.index];
   const sections = [
     ...unitSections(context),
     importSection(context.run.plan),
-    evidenceSection(context),
+    ...evidenceSections(context),
+    ["the change that CI ran on", state?.ciLog ? (state.pushedWon?.diff ?? "") : ""],
     ...(await dutySections(context)),
     ["the repository's guide", task.role === "code" ? guides.join("\n") : ""],
     ["code", code],

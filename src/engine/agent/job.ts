@@ -93,9 +93,9 @@ export function unitSections(context: UnitContext, words = wordsOf(context)): re
 }
 
 /** Why earlier attempts at the unit failed. */
-export const evidenceSection = ({ run, index }: UnitContext): Section => [
-  "why earlier attempts failed",
-  run.units[index]?.evidence.join("\n") ?? "",
+export const evidenceSections = ({ run, index }: UnitContext): readonly Section[] => [
+  ["why earlier attempts failed", run.units[index]?.evidence.join("\n") ?? ""],
+  ["log of the failed CI jobs", run.units[index]?.ciLog ?? ""],
 ];
 
 /** Whether a unit's agents get more code to read, and more replies. */

@@ -12,7 +12,7 @@ import type { TaskOf } from "../../core/election/task.ts";
 import { isTestPath } from "../../core/redflag/paths.ts";
 import { listed } from "../../core/verify/verdict.ts";
 import type { RunSandbox } from "../verification/sandbox.ts";
-import { evidenceSection, isLarge, share, unitSections, wordsOf } from "./job.ts";
+import { evidenceSections, isLarge, share, unitSections, wordsOf } from "./job.ts";
 import type { Checked, Job, UnitContext } from "./job.ts";
 import { failed, patching } from "./patching.ts";
 import { failuresIn, failuresText, reportOf, tryTests } from "./suites.ts";
@@ -52,7 +52,7 @@ export async function testsJob(
     [
       ...unitSections(context),
       importSection(context.run.plan),
-      evidenceSection(context),
+      ...evidenceSections(context),
       command,
       ...shown,
     ],

@@ -106,6 +106,7 @@ const workflowRun = z.object({
   status: z.string().nullable(),
   conclusion: z.string().nullable(),
   check_suite_id: z.number().optional(),
+  run_attempt: z.number().optional(),
   head_branch: z.string().nullish(),
   html_url: z.string().nullish(),
 });

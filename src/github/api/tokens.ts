@@ -9,7 +9,7 @@ import { Denied, lacking } from "./denials.ts";
 import { malformed, outsideError, readFailure, short, timeoutMs, type Failure } from "./errors.ts";
 
 /** read: look · refs: objects and branches · talk: comments, pull requests, checks · merge. */
-export type Phase = "read" | "refs" | "talk" | "merge" | "actions" | "shared";
+export type Phase = "read" | "refs" | "talk" | "merge" | "actions" | "shared" | "rerun";
 
 /** The least that each phase needs. `list` names the repositories of an installation. */
 export const permissions = {
@@ -36,6 +36,8 @@ export const permissions = {
   actions: { metadata: "read", actions: "read" },
   // For the account's `.github` repository instead of the run's.
   shared: { metadata: "read", contents: "read" },
+  // Not in the manifest: an operator adds it to have failed jobs run again.
+  rerun: { metadata: "read", actions: "write" },
   list: { metadata: "read" },
 } as const;
 
@@ -152,9 +154,10 @@ export function makeTokens(
     if (found && found.until > clock.now()) return found.token;
     const token = mint(installation, repository, phase).then((made) => made.token);
     kept.set(key, { token, until: clock.now() + keepMs });
-    // Only the optional permission stays refused; for the others, a retry must ask again.
+    // Only optional permissions stay refused; for the others, a retry must ask again.
     token.catch((error: unknown) => {
-      if (phase !== "actions" || !(error instanceof NotGranted)) kept.delete(key);
+      const isOptional = phase === "actions" || phase === "rerun";
+      if (!isOptional || !(error instanceof NotGranted)) kept.delete(key);
     });
     return token;
   };

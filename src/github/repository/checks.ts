@@ -1,6 +1,7 @@
 // What CI says about a commit, and the check runs that Quorum posts itself.
 import type { Check } from "../../core/gate/checks.ts";
 import type { Instant, Sha } from "../../core/kernel.ts";
+import { actionsApp } from "../../core/run/workflow-token.ts";
 import { OutsideError, type CheckDraft, type Repository } from "../../engine/ports.ts";
 import * as answers from "../api/responses.ts";
 import type { Api } from "../api/request.ts";
@@ -126,11 +127,14 @@ function newest(statuses: readonly answers.Status[]): readonly answers.Status[] 
 
 function fromRun(run: answers.CheckRun): Check {
   const { output } = run;
-  const parts = [output?.title, output?.summary, output?.text];
+  const repeats = output?.title?.toLowerCase() === `${run.name}: ${run.conclusion}`.toLowerCase();
+  const parts = [repeats ? null : output?.title, output?.summary, output?.text];
   return {
     name: run.name,
     app: run.app?.slug ?? "unknown",
     ...(run.check_suite ? { suite: run.check_suite.id } : {}),
+    // A job has the id of its check run.
+    ...(run.app?.id === actionsApp.id && { job: run.id }),
     status: run.status === "completed" || run.status === "in_progress" ? run.status : "queued",
     conclusion: run.conclusion,
     url: run.html_url ?? run.details_url ?? null,

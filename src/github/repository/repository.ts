@@ -10,6 +10,7 @@ import { gitUrl } from "./git-fetch.ts";
 import { makeGraph } from "./graph.ts";
 import { makeHistory } from "./history.ts";
 import { makeIssues } from "./issues.ts";
+import { makeJobs } from "./jobs.ts";
 import { makeMerges } from "./merge.ts";
 import { makePulls } from "./pulls.ts";
 import { makeRefs } from "./refs.ts";
@@ -56,6 +57,7 @@ export function makeRepository({
     ...makePulls(api, makeReviews(api), graph),
     ...makeMerges({ api, graph, rules }),
     ...makeChecks(api, appId, buttons),
+    jobs: makeJobs(api),
     upcoming: (head, branch) => readUpcoming(api, appId, head, branch),
   };
 }

@@ -8,7 +8,10 @@ const at = fc.integer({ min: 0, max: 10_000_000 });
 const confirmAt = fc.option(at, { nil: undefined });
 const systems = fc.option(fc.constant(["Jenkins"]), { nil: undefined });
 const unapproved = fc.option(fc.constant([{ name: "CI", url: null }]), { nil: undefined });
-const reading = { confirmAt, awaited: systems, silent: systems, unapproved };
+const excused = fc.constantFrom(undefined, undefined, { kind: "base", of: "test 1" } as const);
+const attempts = [{ id: 1, attempt: 1 }];
+const rerun = fc.constantFrom(undefined, undefined, { checks: ["test"], attempts });
+const reading = { confirmAt, awaited: systems, silent: systems, unapproved, excused, rerun };
 /** One unit more than any plan here has, and one below. */
 const place = fc.integer({ min: -1, max: 4 });
 const attempt = fc.integer({ min: 1, max: 4 });
@@ -174,7 +177,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
   ...aboutChildren,
   record("gatePosted", { at, unit: place, head, conclusion: fc.constant("success") }),
   { weight: 2, arbitrary: record("lineOpened", { at, head }) },
-  record("lineMoved", { at, head: fc.option(head) }),
+  record("lineMoved", { at, head: fc.option(head), own: fc.constant(undefined) }),
   record("lineLooked", { ...reading, at, head, ci, because, failed }),
   record("finalOpened", { at, pull: n, draft: fc.boolean(), gated: head }),
   record("published", { at, revision: n, comment: n }),

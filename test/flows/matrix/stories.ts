@@ -133,6 +133,26 @@ async function tuneSettings(s: VirtualStage, people: People): Promise<void> {
   });
 }
 
+/** A job fails on the first commit, also when it is run again. */
+const mended: Story = {
+  scene: () => ({
+    plan: planOf(unit("u1")),
+    files: { ".github/workflows/ci.yml": "on: pull_request\njobs: {job: {steps: [{run: a}]}}\n" },
+    permissions: { actions: "write" },
+  }),
+  async play(s, people) {
+    let first: string | undefined;
+    await s.forge.admin.disturbCi(name, ({ sha }) =>
+      sha === (first ??= sha) ? { conclusion: "failure", output: "not ok" } : null,
+    );
+    const issue = await labelled(s, people);
+    await people.until("it is ready", () => s.run(issue).merged === 1);
+    expect(s.run(issue).units[0]?.attempt).toBeGreaterThan(1);
+  },
+  pulls: ["run → main open"],
+  runs: 1,
+};
+
 /** Units go into a protected base branch: one through its merge queue, one without. */
 const ruled: Story = {
   scene: () => ({
@@ -189,4 +209,4 @@ const ruled: Story = {
   runs: 1,
 };
 
-export const stories = { interrupted, ruled };
+export const stories = { interrupted, ruled, mended };

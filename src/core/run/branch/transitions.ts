@@ -1,5 +1,5 @@
 // How events about the run branch change the run. Stored events call that branch `line`.
-import { awaitsCi, readingOf } from "../../gate/confirm.ts";
+import { awaitsCi, awaitsStart, readingOf } from "../../gate/confirm.ts";
 import { missedOnBranch } from "./measures.ts";
 import { movedBy, movedTo } from "./state.ts";
 import { blocked, ungated } from "../control.ts";
@@ -26,7 +26,8 @@ export function baseRenamed(run: Run, { to }: EventOf<"baseRenamed">): Run {
   return revised({ ...run, started: { ...started, base }, branch: { ...branch, name } });
 }
 
-export function branchMoved(run: Run, { at, head }: EventOf<"lineMoved">): Run {
+export function branchMoved(run: Run, { at, head, own }: EventOf<"lineMoved">): Run {
+  if (own && head !== null) return revised({ ...run, branch: movedTo(run.branch, head) });
   if (head !== null && (run.review || run.amendments)) return pushedByPerson(run, head, at);
   if (head === null) {
     const lost = { ...run, branch: { ...run.branch, lost: true } };
@@ -56,8 +57,7 @@ const withoutPulls = (run: Run): Run =>
 export function branchPolled(run: Run, event: EventOf<"lineLooked">): Run {
   const { at, head, ci, because } = event;
   const before = run.branchCi?.head === head ? run.branchCi : null;
-  // The time that CI may take begins when a person has let it start.
-  const since = before && !before.unapproved ? before.since : at;
+  const since = before && !awaitsStart(before) ? before.since : at;
   const branchCi = { at, since, head, ...readingOf(event) };
   // The gate is posted again when it has to ask for an approval, or to stop asking.
   const isOutdated = Boolean(before?.unapproved) !== Boolean(event.unapproved);

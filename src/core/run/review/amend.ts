@@ -1,6 +1,7 @@
 // Amendments: units whose commit goes straight onto the branch of the final pull request.
 import { codePathsOf, emptyLists, lastNumber, type Unit } from "../../brief/plan.ts";
 import type { Check } from "../../gate/checks.ts";
+import { logsOf } from "../../gate/job-log.ts";
 import type { Sha } from "../../kernel.ts";
 import { blocked } from "../control.ts";
 import type { Run } from "../state.ts";
@@ -17,6 +18,8 @@ export interface Feedback {
   readonly asks: string;
   /** Logs and diffs, for the authors of code and tests. */
   readonly evidence?: string;
+  /** The logs of failed jobs, for the same authors. */
+  readonly ciLog?: string;
   /** As in a unit; by default the code of the pull request. Its own tests may be named. */
   readonly files?: readonly string[];
   /** Present if the current head is at fault. The gate fails with it. */
@@ -36,7 +39,7 @@ export const mayAmend = ({ started, phase, final }: Run): boolean =>
  */
 export function amended(before: Run, feedback: Feedback): Run {
   if (!mayAmend(before)) return before;
-  const { problem, merges, evidence } = feedback;
+  const { problem, merges, evidence, ciLog } = feedback;
   const run = problem ? withProblem(before, problem) : before;
   const attempts = feedback.byPerson ? 0 : (run.amendments?.attempts ?? 0);
   const left = run.started.config.limits.attemptsMax - attempts;
@@ -45,7 +48,11 @@ export function amended(before: Run, feedback: Feedback): Run {
     return blocked(run, `${cause}; no attempt is left to fix this (\`limits.attemptsMax\`)`);
   }
   const unit = unitFor(run, feedback);
-  const state = { ...unitAtStart(unit, left), evidence: evidence ? [evidence] : [] };
+  const state = {
+    ...unitAtStart(unit, left),
+    evidence: evidence ? [evidence] : [],
+    ...(ciLog && { ciLog }),
+  };
   const from = run.amendments?.from ?? run.units.length;
   const amending: Run = {
     ...run,
@@ -94,6 +101,7 @@ export function ciFailed(run: Run, because: string, failed: readonly Check[]): R
     title: "Fix the failing checks",
     asks: "The change for the issue is made, but CI fails on it. Fix the cause, and nothing else.",
     evidence: [problem.because, ...failed.map(tailOf)].join("\n"),
+    ciLog: logsOf(failed),
     problem,
   });
 }

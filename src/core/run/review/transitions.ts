@@ -1,5 +1,5 @@
 // How events about the final pull request change a run that follows it.
-import { readingOf } from "../../gate/confirm.ts";
+import { awaitsStart, readingOf } from "../../gate/confirm.ts";
 import { unreachable, type Instant, type Sha } from "../../kernel.ts";
 import { movedBy, movedTo } from "../branch/state.ts";
 import { continued } from "../control.ts";
@@ -91,6 +91,8 @@ function seen(before: Run, found: Found, at: Instant): Run {
   const isNews =
     standingOf(read) !== standingOf(before) ||
     base.commits.length !== (known?.commits.length ?? 0) ||
+    (read.branchCi?.excused && read.branchCi.because) !==
+      (before.branchCi?.excused && before.branchCi.because) ||
     read.branchCi?.unapproved?.length !== before.branchCi?.unapproved?.length;
   const run = isNews ? revised(read) : read;
   if (run.phase.kind === "review" && found.ci?.ci === "red") {
@@ -104,7 +106,7 @@ function withCi(run: Run, { head, ci }: Found, at: Instant): Run {
   if (!ci) return run;
   const last = run.branchCi?.head === head ? run.branchCi : null;
   // The time that CI may take begins when a person has let it start, or has run it again.
-  const since = last?.ci === "pending" && !last.unapproved ? last.since : at;
+  const since = last?.ci === "pending" && !awaitsStart(last) ? last.since : at;
   const after = { ...withSilentCi(run, ci), branchCi: { at, since, head, ...readingOf(ci) } };
   const isFixed = run.problem?.kind === "ci" && ci.ci === "green";
   return isFixed ? relieved(after, "CI passed when it ran again") : after;

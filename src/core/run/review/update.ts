@@ -1,6 +1,6 @@
 // When the base branch is merged into the final pull request. Every update runs CI again and may
 // dismiss approvals, so only one that a merge depends on is made at once.
-import { awaitsCi } from "../../gate/confirm.ts";
+import { awaitsCi, type Excuse } from "../../gate/confirm.ts";
 import type { Instant } from "../../kernel.ts";
 import type { Run } from "../state.ts";
 
@@ -15,7 +15,7 @@ export function updateAt(run: Run): Instant {
   if (!review?.base || !isWanted(run)) return Infinity;
   const { base, updates } = review;
   const settled = settledAt(run);
-  if (base.blocksMerge || updates === null) return settled;
+  if (base.blocksMerge || updates === null || fixesCi(run)) return settled;
   const looks = Math.min(gapLooks * 2 ** (updates.times - 1), gapLooksMax);
   return Math.max(settled, updates.at + looks * started.pace.lookMs);
 }
@@ -36,8 +36,9 @@ function isWanted(run: Run): boolean {
   if (base.head !== branch.head || verified.head !== branch.head) return false;
   if (base.common === base.base || base.common === base.head) return false;
   if (updates?.base === base.base) return false;
+  if (fixesCi(run)) return true;
   // On a busy base, CI would never get to its end.
-  if (branch.head !== first && isCiRunning(run)) return false;
+  if (branch.head !== first && isCiRunning(run) && !excuseOf(run)) return false;
   if (base.blocksMerge) return true;
   return approvedBy.length === 0 && (setting === "always" || base.overlaps);
 }
@@ -48,3 +49,9 @@ export function isCiRunning({ branchCi: ci, branch, started }: Run): boolean {
   const isLate = awaitsCi(ci) && ci.at - ci.since > started.config.limits.ciMinutes * 60_000;
   return ci.ci === "pending" && !ci.unapproved && !isLate;
 }
+
+/** Why the checks that failed on the head are not its fault, if they are not. */
+export const excuseOf = ({ branchCi, branch }: Run): Excuse | undefined =>
+  branchCi?.head === branch.head ? branchCi?.excused : undefined;
+
+const fixesCi = (run: Run): boolean => excuseOf(run)?.fixedAt !== undefined;

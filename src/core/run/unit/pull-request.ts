@@ -1,6 +1,7 @@
 // The transitions of an elected unit: push, pull request, CI, gate and merge.
 import { isChild } from "../../brief/plan.ts";
-import { awaitsCi, readingOf } from "../../gate/confirm.ts";
+import { logsOf } from "../../gate/job-log.ts";
+import { awaitsCi, awaitsStart, readingOf } from "../../gate/confirm.ts";
 import { mergedInto } from "../branch/state.ts";
 import type { EventOf } from "../event.ts";
 import { withSilentCi } from "../poll-times.ts";
@@ -53,12 +54,14 @@ function polled(state: UnitState, event: EventOf<"looked">, context: TransitionC
     );
     const cause = `CI was red on ${event.head.slice(0, 12)}: ${tails.join(" · ")}`;
     const replaceable = isChild(context.unit) && !hasManual(state);
-    return replaceable ? child.red(state, cause) : nextAttempt(state, context, cause);
+    if (replaceable) return child.red(state, cause);
+    const { ciLog: _earlier, ...rest } = state;
+    const ciLog = logsOf(event.failed);
+    return nextAttempt({ ...rest, ...(ciLog !== "" && { ciLog }) }, context, cause);
   }
   const { at, head, because, changesRequestedBy, approvedBy } = event;
   const isRerun = phase.status?.ci === "green" && event.ci === "pending";
-  // The time that CI may take begins when a person has let it start.
-  const since = isRerun || phase.status?.unapproved ? at : phase.status?.since;
+  const since = isRerun || (phase.status && awaitsStart(phase.status)) ? at : phase.status?.since;
   if (awaitsCi(event) && at - (since ?? phase.push.at) > context.ciMs) {
     const cause = `CI did not report on ${head.slice(0, 12)} in time: ${because}`;
     return { ...state, phase: blockedPhase(cause) };

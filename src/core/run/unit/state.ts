@@ -20,6 +20,8 @@ export interface UnitState {
   readonly phase: UnitPhase;
   /** Why earlier attempts failed, newest last, at most three; goes into the prompts. */
   readonly evidence: readonly string[];
+  /** What the logs said when CI was red last; goes into the prompts. */
+  readonly ciLog?: string;
   /** Head of the unit's branch as we left it; kept over attempts. */
   readonly branch: Sha | null;
   /** The winner that was pushed last, until the unit is merged. */

@@ -40,7 +40,8 @@ function orderOf(run: Run): { turn: number | null; checking: number | null } {
     const current = onto === run.branch.head;
     // What is asked of a stale one beyond its tests is asked again, of the tree it is rebuilt into.
     const later = current ? {} : { measures: [], toAccept: [] };
-    const input = withoutApprovalOfCi(inputOf(run, j), current);
+    const isExcused = state.phase.status?.excused !== undefined;
+    const input = withoutWaitOfCi(inputOf(run, j), current, isExcused);
     const verdict = gate({ ...input, targetHead: onto, verifiedOnto: onto, ...later });
     const isOpen = verdict.kind === "open";
     if ((isOpen && current) || deferralOf(state)?.queued) return { turn: j, checking };
@@ -51,11 +52,11 @@ function orderOf(run: Run): { turn: number | null; checking: number | null } {
 }
 
 /**
- * A current unit whose CI awaits approval keeps others back like one whose CI runs, and a stale one
- * is rebuilt without it: no click is asked for a head that will be replaced.
+ * A current unit whose CI awaits approval or a fix keeps others back like one whose CI runs, and a
+ * stale one is rebuilt without it: nothing is asked of people for a head that will be replaced.
  */
-function withoutApprovalOfCi(input: GateInput, isCurrent: boolean): GateInput {
-  if (!input.status?.unapproved) return input;
+function withoutWaitOfCi(input: GateInput, isCurrent: boolean, isExcused: boolean): GateInput {
+  if (!input.status || !(input.status.unapproved ?? isExcused)) return input;
   const { unapproved: _asked, ...status } = input.status;
   return { ...input, status: { ...status, ci: isCurrent ? "pending" : "green" } };
 }

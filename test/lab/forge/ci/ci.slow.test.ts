@@ -3,7 +3,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, it } from "vitest";
 import type { CiJob, CiResult } from "../../../../lab/forge/ci/ci.ts";
-import { at, commit, propose, root, setStage, text, type Stage } from "../stage.ts";
+import { at, commit, number, propose, root, setStage, type Stage } from "../stage.ts";
 
 let stage: Stage;
 afterEach(async () => {
@@ -60,7 +60,7 @@ it("tests a pull request as merged, and not at all while it conflicts", async ()
   expect(await checks("peas")).toEqual([]);
 });
 
-it("reports failures with the end of the log, and a runner that breaks as a failure", async () => {
+it("reports failures in the log only, and a runner that breaks as a failure", async () => {
   const results: (() => Promise<CiResult>)[] = [
     async () => passed,
     async () => ({ conclusion: "failure", output: `${"x".repeat(70_000)}\nnot ok 3\n` }),
@@ -77,8 +77,10 @@ it("reports failures with the end of the log, and a runner that breaks as a fail
   ] as const) {
     await commit(stage.app, branch, { "a.txt": `${branch}\n` });
     const found = await checks(branch);
-    expect(found).toMatchObject([{ conclusion }]);
-    if (words !== null) expect(text(found, "0.output.text")).toContain(words);
+    expect(found).toMatchObject([{ conclusion, output: { title: null, text: null } }]);
+    const logs = `${root}/actions/jobs/${number(found, "0.id")}/logs`;
+    const asOwner = stage.as(await stage.forge.admin.createUserToken("mira"));
+    if (words !== null) expect((await asOwner("GET", logs)).body).toContain(words);
   }
 });
 

@@ -1,0 +1,151 @@
+// Red CI on the forge: logs reach the next attempt, and only a change's own failure buys one.
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { afterEach, expect, it } from "vitest";
+import type { CiJob, CiResult } from "../../lab/forge/forge.ts";
+import { otherCi } from "./other-ci.ts";
+import { failure, mendingStage, oneUnit } from "./mending.ts";
+import { name, settings, tearDown, twoUnits } from "./stage.ts";
+import { minute } from "./virtual.ts";
+
+afterEach(tearDown);
+
+const passed: CiResult = { conclusion: "success", output: "ok" };
+const onBoth = {
+  ".github/workflows/ci.yml":
+    "on: {push: {branches: [main]}, pull_request: {}}\njobs: {test: {steps: [{run: check}]}}\n",
+};
+
+/** CI that ends so on the first commit that it sees, in so many attempts. */
+function onFirst(result: CiResult, attempts = Infinity) {
+  let first: string | undefined;
+  return async ({ sha, attempt }: CiJob): Promise<CiResult> =>
+    sha === (first ??= sha) && attempt <= attempts ? result : passed;
+}
+
+const token = `ghp_${"a1B2".repeat(9)}`;
+const noise = "ok 1 - passes\n".repeat(50_000);
+const fault = `\u001B[31mnot ok 2 - rounds half up\u001B[0m\n  want 3, with ${token}\n`;
+const output = noise + fault + noise.slice(0, 28_000);
+
+it("gives the failing job's log to a new attempt, and says why there is one", async () => {
+  const s = await mendingStage({ plan: twoUnits, ci: onFirst(failure(output)) });
+  await s.begin();
+  await s.finished();
+  const told = s.prompts.filter(({ user }) => user.includes("<log of the failed CI jobs "));
+  expect(new Set(told.map(({ about }) => about.task.role))).toEqual(new Set(["code", "tests"]));
+  const { user = "" } = told.find(({ about }) => about.task.role === "code") ?? {};
+  expect(user).toContain("\nnot ok 2 - rounds half up\n  want 3, with ghp_[redacted]\n");
+  expect(user).toMatch(/<the change that CI ran on \S+>\n[^<]*\+right/u);
+  expect(user).not.toMatch(/\d\dT\d\d:|Runner Image|test: failure test/u);
+  expect(user.length).toBeLessThan(10_000);
+  expect(JSON.stringify(s.events)).not.toContain(token);
+  expect(await s.says("u1 needed another attempt")).toContain("not ok 2 - rounds half up");
+  expect(s.sent().filter((one) => one.includes("rerun"))).toEqual([]);
+});
+
+it.each(["has expired", "may not be read"])("makes the attempt if the log %s", async (why) => {
+  const s = await mendingStage({
+    ci: onFirst(failure("not ok")),
+    wrap: (send) => async (url, init) => {
+      if (typeof url === "string" && url.endsWith("/logs")) await s.admin.expireLogs(name);
+      // GitHub's description has no 410.
+      return await (typeof url === "string" && url.endsWith("/logs") ? fetch : send)(url, init);
+    },
+    ...(why === "may not be read" && { permissions: { actions: undefined } }),
+  });
+  await s.begin();
+  await s.finished();
+  expect(s.read("code")).toMatch(/CI was red on \w+: test: failure/u);
+  expect(s.read("code")).not.toContain("not ok");
+  const asked = s.admin.requests().filter(({ path }) => path.endsWith("/logs"));
+  expect(asked.map(({ status }) => status)).toEqual(why === "has expired" ? [410] : []);
+});
+
+const unlessFixed = async ({ dir }: CiJob): Promise<CiResult> =>
+  existsSync(join(dir, "fix")) ? passed : failure("not ok 1 - unrelated");
+
+it.each([
+  ["one unit", oneUnit],
+  ["two units", twoUnits],
+])("waits while the check fails on the base too, and takes in its fix: %s", async (_, plan) => {
+  const s = await mendingStage({ plan, files: onBoth, ci: unlessFixed });
+  await s.begin();
+  expect(await s.says("test fails on main too")).toContain("Fix the check on main");
+  await s.pass(70 * minute);
+  await s.admin.pushCommit(name, "ann", { branch: "main", message: "Fix CI" }, { fix: "1\n" });
+  await s.finished();
+  expect(s.run(1).units.map(({ attempt }) => attempt)).toEqual(plan.units.map(() => 1));
+  expect(await s.files((await s.pulls())[0]?.head.sha ?? "")).toContain("fix");
+});
+
+it("mends the final pull request with the log, but not for a base that broke", async () => {
+  const s = await mendingStage({ files: onBoth });
+  const pushToMain = (file: string) =>
+    s.admin.pushCommit(name, "ann", { branch: "main", message: "More" }, { [file]: "1\n" });
+  await s.begin();
+  await s.says("ready for review ·");
+  await s.admin.disturbCi(name, () => failure("not ok 1 - unrelated"));
+  await pushToMain("broken");
+  expect(await s.says("test fails on main too")).toContain("needs a person");
+  expect(s.run(1).units).toHaveLength(1);
+
+  let left = 1;
+  await s.admin.disturbCi(name, ({ branch }) =>
+    branch !== "main" && (left -= 1) >= 0 ? failure("a\nnot ok 2 - own") : null,
+  );
+  await pushToMain("fix");
+  await s.says("u2 is a new attempt: CI is red");
+  await s.says("ready for review ·");
+  expect(s.read("code")).toMatch(/<log of the failed CI jobs \S+>\nJob test:\nRun check\na\n/u);
+});
+
+it.each([
+  ["is cancelled", { conclusion: "cancelled", output: "" }],
+  ["loses its runner", failure("##[error]The runner has received a shutdown signal.")],
+] as const)("holds no election for a job that %s, and continues after a re-run", async (_, end) => {
+  const s = await mendingStage({ ci: onFirst(end, 1) });
+  await s.begin();
+  expect(await s.says("CI did not get to test the change")).toContain("Re-run the failed jobs");
+  const asked = s.prompts.length;
+  await s.pass(70 * minute);
+  await s.admin.rerunFailedJobs(name, "ann", (await s.pulls())[0]?.head.sha ?? "");
+  await s.within(minute, () => s.run(1).merged === 1);
+  expect(s.prompts).toHaveLength(asked);
+  expect(s.sent().filter((one) => one.endsWith("/logs"))).toHaveLength(1);
+});
+
+it("re-runs a failed job, and shows it as flaky when the same commit passes", async () => {
+  const s = await mendingStage({
+    ci: onFirst(failure("no"), 1),
+    permissions: { actions: "write" },
+  });
+  await s.begin();
+  await s.finished();
+  await s.says("Flaky: test failed on");
+  expect(s.run(1).units[0]?.attempt).toBe(1);
+});
+
+it.each([0, 2])("re-runs a job that keeps failing %i times, as set", async (reruns) => {
+  const s = await mendingStage({
+    files: { ".github/quorum.yml": `${settings}checks: {reruns: ${reruns}}\n` },
+    ci: onFirst(failure("no")),
+    permissions: { actions: "write" },
+  });
+  await s.begin();
+  await s.finished();
+  expect(s.sent().filter((one) => one.endsWith("/rerun-failed-jobs"))).toHaveLength(reruns);
+  expect(await s.says("u1 needed another attempt")).not.toContain("Flaky");
+});
+
+it("tells agents what another CI system reported, once", async () => {
+  const workflow = { ".github/workflows/ci.yml": "on: pull_request\njobs: {}\n" };
+  const s = await mendingStage({ files: workflow });
+  const ci = await otherCi(s);
+  await s.begin();
+  await s.within(10 * minute, async () => (await s.pulls()).length > 0);
+  const output = { title: "autofix: failure", summary: "2 files differ" };
+  await ci.check((await s.pulls())[0]?.head.sha ?? "", "autofix", "failure", output);
+  await s.says("u1 needed another attempt");
+  expect(s.read("code")).toContain(": autofix: failure 2 files differ");
+});
