@@ -10,14 +10,18 @@ import { approvePull, gitRepository } from "../git/repository.ts";
 import { readConventions } from "../github/trigger/conventions.ts";
 import { readBase } from "../github/trigger/start.ts";
 import type { Checkout } from "./checkout/checkout.ts";
-import { localRef } from "./checkout/project.ts";
+import { localRef, scoped } from "./checkout/project.ts";
 import type { Host } from "./local.ts";
 import { Refusal } from "./verb.ts";
 
 const by = { id: 1, login: "maintainer" };
 
 /** `dir` is the copy. Existing `--keep` folders depend on its location. */
-export function gitHost(folder: string, checkout: Checkout): Host & { readonly dir: string } {
+export function gitHost(
+  folder: string,
+  checkout: Checkout,
+  project: string | null = null,
+): Host & { readonly dir: string } {
   const ref = localRef(checkout);
   const root = resolve(folder, "forge");
   const dir = join(root, ref.owner, `${ref.name}.git`);
@@ -33,7 +37,8 @@ export function gitHost(folder: string, checkout: Checkout): Host & { readonly d
       await createCopy(dir, checkout.path, checkout.head);
       const base = await readBase(repository, baseBranch);
       if (!base.ok) throw new Refusal(`Quorum started no run. ${base.error}`);
-      const { head, config } = base.value;
+      const { head, tree } = base.value;
+      const chosen = scoped(base.value.config, tree, { project, issue });
       await runs.start({
         kind: "started",
         format: 2,
@@ -43,11 +48,11 @@ export function gitHost(folder: string, checkout: Checkout): Host & { readonly d
         issue: { number: firstIssue, ...issue },
         by,
         base: { branch: baseBranch, head },
-        config,
+        ...chosen,
         mode: "auto",
         ciRoute: "none",
         conventions: await readConventions(repository, base.value, null),
-        ...runs.terms(config),
+        ...runs.terms(chosen.config),
       });
     },
   };

@@ -13,6 +13,8 @@ const shape = z.object({
   body: z.string(),
   /** The command that judges a change. */
   judge: z.string(),
+  /** What `--project` said. */
+  project: z.string().optional(),
   models: z.array(z.string()),
   /** As in QUORUM_SEED. */
   seed: z.string(),
@@ -77,6 +79,8 @@ function difference(kept: Inputs, now: Inputs): string | null {
     return `for another issue, or another text of it: “${kept.title}”.`;
   if (kept.head !== now.head)
     return `that began at ${kept.head.slice(0, 12)}; HEAD is ${now.head.slice(0, 12)} now.`;
+  if (kept.project !== now.project)
+    return kept.project ? `with --project ${kept.project}.` : "without --project.";
   if (kept.judge !== now.judge)
     return `that is tested with: ${kept.judge}; not with: ${now.judge}.`;
   if (kept.seed !== now.seed) return `with QUORUM_SEED=${kept.seed}, not ${now.seed}.`;

@@ -1,8 +1,8 @@
 // Gives each job what its project needs: the host's toolchains and the layers of its installs.
 import { no, ok } from "../core/kernel.ts";
-import { supported } from "../core/language/table.ts";
 import type { Install } from "../core/project/tooling.ts";
 import type { Tree } from "../core/tree.ts";
+import { dependenciesOf } from "../core/verify/dependencies.ts";
 import type { Project, Sandbox, SandboxJob } from "../core/verify/sandboxing.ts";
 import { hold, layerIn } from "./install/cache.ts";
 import { environmentOf } from "./install/install.ts";
@@ -13,16 +13,15 @@ import type { InstallSettings } from "./install/settings.ts";
 import { combined, type Provision, type Workshop } from "./provision.ts";
 import { aborted } from "./supervise.ts";
 
-const detected = new WeakMap<Tree, { scripts: boolean; installs: readonly Install[] }>();
+const detected = new WeakMap<Tree, { options: string; installs: readonly Install[] }>();
 
 /** Asked for every job, so each tree is read once. */
-function installsOf({ manifests, install: { scripts } }: Project): readonly Install[] {
-  const known = detected.get(manifests);
-  if (known?.scripts === scripts) return known.installs;
-  const installs = supported.flatMap(
-    (one) => one.tooling?.installs?.(manifests, { scripts }) ?? [],
-  );
-  detected.set(manifests, { scripts, installs });
+function installsOf(project: Project): readonly Install[] {
+  const options = `${project.install.scripts} ${project.folder ?? ""}`;
+  const known = detected.get(project.manifests);
+  if (known?.options === options) return known.installs;
+  const installs = dependenciesOf(project).flatMap((one) => one.installs);
+  detected.set(project.manifests, { options, installs });
   return installs;
 }
 

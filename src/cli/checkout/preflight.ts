@@ -2,12 +2,13 @@
 import { ok } from "../../core/kernel.ts";
 import { findingLines } from "../../core/report/findings.ts";
 import { flat } from "../../core/report/markdown.ts";
+import { projectText } from "../../core/report/target.ts";
 import type { Sandbox, SandboxOutcome } from "../../core/verify/sandboxing.ts";
 import { inspect } from "../../engine/verification/inspect.ts";
 import { jobKey } from "../../engine/verification/sandbox.ts";
 import { Refusal } from "../verb.ts";
-import { settingsOf, type Checkout } from "./checkout.ts";
-import { readProject } from "./project.ts";
+import type { Checkout } from "./checkout.ts";
+import { readScoped, type Scope } from "./project.ts";
 
 /** A sandbox whose work ends when `stop` is aborted, and then rejects with its reason. */
 export function stoppable(sandbox: Sandbox, stop: AbortSignal): Sandbox {
@@ -29,14 +30,11 @@ export function stoppable(sandbox: Sandbox, stop: AbortSignal): Sandbox {
  */
 export async function preflight(
   checkout: Checkout,
-  test: string | null,
+  { test, ...scope }: Scope & { readonly test: string | null },
   sandbox: Sandbox,
   stop: AbortSignal,
 ): Promise<{ readonly lines: readonly string[]; readonly sandbox: Sandbox }> {
-  const settings = {
-    ...settingsOf(checkout),
-    ...(test !== null && { test, testSource: "--test" }),
-  };
+  const { project, settings } = await readScoped(checkout, scope, test);
   const outcomes = new Map<string, SandboxOutcome>();
   const recording: Sandbox = {
     ...sandbox,
@@ -46,7 +44,7 @@ export async function preflight(
       return outcome;
     },
   };
-  const result = await inspect(await readProject(checkout), settings, stoppable(recording, stop));
+  const result = await inspect(project, settings, stoppable(recording, stop));
   if (result.kind === "empty") return { lines: [], sandbox };
   if (result.kind !== "found") {
     const because = flat(result.because, 1500).replace(/\.$/u, "");
@@ -60,5 +58,6 @@ export async function preflight(
     outcomes.delete(key);
     return known ?? sandbox.run(job);
   };
-  return { lines: findingLines(result.findings), sandbox: { ...sandbox, run } };
+  const named = settings.project ? [`project: ${projectText(settings.project)}`] : [];
+  return { lines: [...named, ...findingLines(result.findings)], sandbox: { ...sandbox, run } };
 }

@@ -3,6 +3,10 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { sha } from "../../core/kernel.ts";
+import { projectRefusal } from "../../core/report/target.ts";
+import { chooseProject, projectNamed, settingsFor } from "../../core/target/project.ts";
+import type { Config } from "../../core/config/config.ts";
+import type { Tree } from "../../core/tree.ts";
 import type { Project } from "../../core/verify/sandboxing.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { baseProject } from "../../engine/verification/project.ts";
@@ -38,6 +42,33 @@ export async function readProject(checkout: Checkout): Promise<Project> {
   } finally {
     rmSync(dir, { recursive: true, force: true });
   }
+}
+
+/** What may choose a project of a monorepo. `--project` overrides the issue. */
+export interface Scope {
+  readonly project: string | null;
+  readonly issue?: { readonly title: string; readonly body: string };
+}
+
+/** The chosen project, if any, and the settings for it. Throws Refusal. */
+export function scoped(given: Config, tree: Tree, { project: value, issue }: Scope) {
+  const chosen =
+    value === null
+      ? chooseProject(given, tree, issue ?? { title: "", body: "" })
+      : projectNamed(given, tree, { value, by: "option" });
+  if (!chosen.ok) throw new Refusal(`${projectRefusal(chosen.error)}. Nothing was started.`);
+  const config = settingsFor(given, chosen.value);
+  return { config, ...(chosen.value && { project: chosen.value }) };
+}
+
+/** What `inspect` needs. Throws Refusal. @param test the value of `--test`. */
+export async function readScoped(checkout: Checkout, scope: Scope, test: string | null) {
+  const whole = await readProject(checkout);
+  const { config, project } = scoped(settingsOf(checkout), whole.base.tree, scope);
+  return {
+    project: { ...whole, ...(project && { folder: project.path }) },
+    settings: { ...config, project, ...(test !== null && { test, testSource: "--test" }) },
+  };
 }
 
 /** Comes before every other check: on another system, fixing anything else would not help. */

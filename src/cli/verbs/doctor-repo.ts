@@ -2,10 +2,12 @@
 import { lstatSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { settingsPaths } from "../../core/config/file.ts";
+import { subtree } from "../../core/project/folder.ts";
 import { flat, visible } from "../../core/report/markdown.ts";
 import {
   commandRows,
   limitRows,
+  projectRows,
   redRows,
   repeats,
   rowOf,
@@ -28,7 +30,7 @@ import { listed } from "../../core/verify/verdict.ts";
 import { inspect, type Inspection } from "../../engine/verification/inspect.ts";
 import { openCheckout, settingsOf, type Checkout } from "../checkout/checkout.ts";
 import { stoppable } from "../checkout/preflight.ts";
-import { needLinux, openLocalSandbox, readProject } from "../checkout/project.ts";
+import { needLinux, openLocalSandbox, readScoped } from "../checkout/project.ts";
 import { provisionsOf } from "../checkout/provisions.ts";
 import { interruptible } from "../interrupt.ts";
 import { numberOf, textOf } from "../numbers.ts";
@@ -46,15 +48,15 @@ export const doctorRepo = (repo: string, values: Values): Promise<number> =>
     const runs = numberOf(values, "runs", { min: 1, max: 100, whole: true }, 0);
     needGit();
     const checkout = openCheckout(repo);
-    const test = textOf(values, "test");
-    const settings = {
-      ...settingsOf(checkout),
-      ...(test !== null && { test, testSource: "--test" }),
-    };
+    const [test, name] = [textOf(values, "test"), textOf(values, "project")];
+    const others = name === null ? Object.keys(settingsOf(checkout).projects ?? {}) : [];
     if (values["write"]) requireNoSettings(checkout);
     const screen = openScreen(values["json"] === true);
     try {
-      const result = await examine({ checkout, settings, runs, screen }, interrupt.signal);
+      screen.show(repositoryRow(checkout));
+      const read = await readScoped(checkout, { project: name }, test);
+      screen.show(...projectRows(read.settings.project, others));
+      const result = await examine({ checkout, ...read, runs, screen }, interrupt.signal);
       const findings = result.kind === "found" ? result.findings : null;
       if (findings && values["write"]) screen.show(writeSettings(checkout, findings.test));
       const verdict =
@@ -101,20 +103,20 @@ function openScreen(isJson: boolean) {
 
 interface Examination {
   readonly checkout: Checkout;
+  readonly project: Project;
   readonly settings: TestSettings;
   /** 0: up to three, if they are quick. */
   readonly runs: number;
   readonly screen: ReturnType<typeof openScreen>;
 }
 
+const repositoryRow = ({ path, head, dirty }: Checkout): Row => ({
+  name: "repository",
+  text: `${path} at ${head.slice(0, 12)}${dirty ? ", without its uncommitted changes" : ""}`,
+});
+
 async function examine(examination: Examination, stop: AbortSignal): Promise<Inspection> {
-  const { checkout, settings, screen } = examination;
-  const dirty = checkout.dirty ? ", without its uncommitted changes" : "";
-  screen.show({
-    name: "repository",
-    text: `${checkout.path} at ${checkout.head.slice(0, 12)}${dirty}`,
-  });
-  const project = await readProject(checkout);
+  const { checkout, project, settings, screen } = examination;
   const first = testCandidates(project.base.tree, settings).slice(0, 1);
   const setup =
     settings.setup === null
@@ -124,7 +126,7 @@ async function examine(examination: Examination, stop: AbortSignal): Promise<Ins
   screen.doing("starting the sandbox");
   const sandbox = await openLocalSandbox(provisionsOf(checkout));
   try {
-    return await runTests(examination, project, stoppable(sandbox, stop));
+    return await runTests(examination, stoppable(sandbox, stop));
   } finally {
     await sandbox.close();
   }
@@ -135,8 +137,8 @@ const preparedRows = ({ lines, warnings }: Prepared): readonly Row[] => [
   ...warnings.map((text) => ({ name: "note", text })),
 ];
 
-async function runTests(examination: Examination, project: Project, sandbox: Sandbox) {
-  const { settings, screen } = examination;
+async function runTests(examination: Examination, sandbox: Sandbox) {
+  const { project, settings, screen } = examination;
   const listedTrials: Trial[] = [];
   // A candidate after one that works is shown only if it is chosen.
   const isSearching = (): boolean => listedTrials.every(({ problem }) => problem !== null);
@@ -163,7 +165,7 @@ async function runTests(examination: Examination, project: Project, sandbox: San
   const warnings = findings.warnings.filter((text) => !problems.some((one) => text.endsWith(one)));
   screen.showNew(
     ...preparedRows({ ...findings, warnings }),
-    ...limitRows(project.base.tree, findings),
+    ...limitRows(subtree(project.base.tree, project.folder ?? ""), findings),
   );
   return result;
 }

@@ -30,7 +30,8 @@ import { doctorRepo } from "./doctor-repo.ts";
 export const verb: Verb = {
   usage:
     "npm run quorum -- doctor [--for demo|run|start] [--json]\n" +
-    "npm run quorum -- doctor --repo PATH [--test CMD] [--runs N] [--write] [--json]",
+    "npm run quorum -- doctor --repo PATH [--project NAME] [--test CMD]" +
+    " [--runs N] [--write] [--json]",
   options: {
     for: {
       type: "string",
@@ -42,6 +43,7 @@ export const verb: Verb = {
       value: "PATH",
       help: "check this repository instead of the machine: install, build and tests",
     },
+    project: { type: "string", value: "NAME", help: "with --repo: one of its `projects`" },
     test: { type: "string", value: "CMD", help: "with --repo: the test command to try" },
     runs: {
       type: "string",
@@ -53,7 +55,7 @@ export const verb: Verb = {
   },
   async run(values) {
     const repo = textOf(values, "repo");
-    const stray = (repo === null ? ["test", "runs", "write"] : ["for"]).find(
+    const stray = (repo === null ? ["project", "test", "runs", "write"] : ["for"]).find(
       (name) => values[name] !== undefined,
     );
     if (stray)

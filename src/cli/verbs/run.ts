@@ -48,6 +48,11 @@ export const verb: Verb = {
       value: "CMD",
       help: "test command to use instead of the repository's own",
     },
+    project: {
+      type: "string",
+      value: "NAME",
+      help: "one of the `projects` of the settings; by default the issue chooses",
+    },
     model: {
       type: "string",
       value: "NAME",
@@ -89,7 +94,7 @@ export const verb: Verb = {
       const checkout = openCheckout(repoOf(values));
       const issue = issueOf(values);
       const config = settingsOf(checkout);
-      const test = textOf(values, "test");
+      const [test, project] = [textOf(values, "test"), textOf(values, "project")];
       const provisions = provisionsOf(checkout);
       const options = optionsOf(values, { checkout, issue, judge: test ?? config.test });
       const sandbox = await openLocalSandbox(provisions);
@@ -99,7 +104,7 @@ export const verb: Verb = {
         let ready: Pick<Work, "sandbox" | "hasShownFindings"> = { sandbox };
         const testBase = async (): Promise<void> => {
           printInputs(checkout, provisions);
-          const tested = await preflight(checkout, test, sandbox, stop);
+          const tested = await preflight(checkout, { test, project, issue }, sandbox, stop);
           tested.lines.forEach(say);
           ready = { sandbox: tested.sandbox, hasShownFindings: true };
         };
@@ -171,6 +176,7 @@ function optionsOf(
     repo,
     head,
     ...now.issue,
+    project: textOf(values, "project") ?? undefined,
     judge: now.judge ?? saved?.judge ?? "the detected command",
     seed,
   };
@@ -215,7 +221,7 @@ interface Work extends Pick<LocalWork, "sandbox" | "hasShownFindings"> {
 
 async function work({ checkout, folder, options, chosen, ...rest }: Work): Promise<number> {
   const { seed } = options.inputs;
-  const host = gitHost(folder, checkout);
+  const host = gitHost(folder, checkout, options.inputs.project);
   const approves: LocalWork["approves"] = (text, name, review) =>
     approveOnTerminal(review ? `${text}\n${diffHint(review, host.dir)}` : text, name, rest.stop);
   const local: LocalWork = {

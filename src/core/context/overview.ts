@@ -1,5 +1,6 @@
 // What the author of a brief sees first: a map, the code that an issue concerns, and its tests.
 import { supported } from "../language/table.ts";
+import { isInFolder } from "../project/folder.ts";
 import type { Path } from "../tree.ts";
 import { addCalled, type Located } from "./excerpts.ts";
 import { fileAt, folded, leavesOf, textIn, type File } from "./file.ts";
@@ -17,20 +18,27 @@ const symbolsMax = 8;
 const minorCharsMax = 2200;
 /** A symbol that scores less than this part of the best is not worth its tokens. */
 const scoreShareMin = 0.4;
+/** The weight of a file outside the project. */
+const outside = 0.1;
 
 /**
  * @param words the issue, its title on the first line.
+ * @param folder of a project: files elsewhere count less, unless the issue names them.
  * @returns at most `charsMax` of text, and up to 10 source files, the likeliest first.
  */
 export function overview(
   sources: Sources,
   words: string,
   charsMax: number,
+  folder = "",
 ): { readonly text: string; readonly paths: readonly string[] } {
   const query = keywords(`${words.split("\n", 1).join("")}\n${words}`);
-  const scores = new Map(rank(sources.index, query).map(({ path, score }) => [path, score]));
+  const weight = (path: string) => (isInFolder(folder, path) || words.includes(path) ? 1 : outside);
+  const scores = new Map(
+    rank(sources.index, query).map(({ path, score }) => [path, score * weight(path)]),
+  );
   const names = namesIn(words, sources);
-  const files = likelyFiles(sources, words, scores, names);
+  const files = likelyFiles(sources, words, { scores, names, weight });
   const symbols = likelySymbols(files, query, names);
   const ordered = [...new Set([...symbols, ...files].map(({ file }) => file))];
   const paths = ordered.map(({ path }) => path);
@@ -87,7 +95,15 @@ interface Scored {
   readonly score: number;
 }
 
-function likelyFiles(sources: Sources, words: string, scores: Scores, names: Scores): Scored[] {
+interface Clues {
+  readonly scores: Scores;
+  readonly names: Scores;
+  /** Of a file; `scores` include it. */
+  readonly weight: (path: string) => number;
+}
+
+function likelyFiles(sources: Sources, words: string, clues: Clues): Scored[] {
+  const { scores, names } = clues;
   const all = [...sources.tree.keys()].filter((path) => !sources.isTest(path));
   const pools = [
     all.filter((path) => tierOf(path, sources) === 0),
@@ -109,7 +125,7 @@ function likelyFiles(sources: Sources, words: string, scores: Scores, names: Sco
     .map((path, i) => {
       const named =
         Number(words.includes(path)) + ((defines.get(path) ?? 0) + (titled[i] ?? 0)) / 2;
-      return { path, score: (scores.get(path) ?? 0) / top + named };
+      return { path, score: (scores.get(path) ?? 0) / top + named * clues.weight(path) };
     })
     .filter(({ path }) => typeof sources.tree.get(path)?.content === "string")
     .sort((a, b) => b.score - a.score)

@@ -6,6 +6,8 @@ import type { Path, Tree } from "../tree.ts";
 export interface Tooling {
   readonly toolchains?: (tree: Tree) => readonly ToolchainNeed[];
   readonly installs?: (tree: Tree, options: InstallOptions) => readonly Install[];
+  /** Whether the install at the top is also that of a folder with a manifest of its own. */
+  readonly hasMember?: (tree: Tree, folder: string) => boolean;
   /** @param hints commands that the repository's workflows and guides run. */
   readonly testCandidates?: (tree: Tree, hints: readonly Found[]) => readonly TestCandidate[];
 }

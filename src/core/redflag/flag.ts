@@ -20,6 +20,8 @@ export interface Proposed {
   readonly patchLinesMax: number;
   /** Files that this run created and that the unit is planned to change. */
   readonly unreleased?: readonly string[];
+  /** The folder of the run's project, if it has one. */
+  readonly folder?: string | undefined;
   readonly switches: Switches;
 }
 

@@ -16,6 +16,7 @@ import { loosened } from "./tests/loosened.ts";
 import { markers } from "./files/markers.ts";
 import { mockedSubject } from "./tests/mocked-subject.ts";
 import { oracle, worldReplaced } from "./cheating/oracle.ts";
+import { outsideProject } from "./files/outside-project.ts";
 import { placeholder } from "./quality/placeholder.ts";
 import { protectedFiles } from "./files/protected.ts";
 import { namedSecret, secrets } from "./security/secrets.ts";
@@ -66,6 +67,7 @@ export const redFlags: readonly RedFlag[] = [
   unreachable,
   worldReplaced,
   licence,
+  outsideProject,
   capability,
   unparsedFile,
   large,

@@ -3,7 +3,7 @@ import { unreachable } from "../kernel.ts";
 import { nearest } from "../nearest.ts";
 import type { Run } from "../run/state.ts";
 import type { Choice, Subject } from "../target/choice.ts";
-import type { ProjectRefusal } from "../target/project.ts";
+import type { ChosenProject, ProjectRefusal } from "../target/project.ts";
 import { code } from "./prose.ts";
 
 const reasons = {
@@ -22,6 +22,10 @@ function projectLine({ started: { project } }: Run): readonly string[] {
   if (!project) return [];
   return [`**Project:** ${code(project.name)} in ${code(project.path)}, ${reasons[project.by]}.`];
 }
+
+/** For the terminal. */
+export const projectText = ({ name, path, by }: ChosenProject): string =>
+  `${name} in ${path}, ${reasons[by]}`;
 
 function baseLine(run: Run): readonly string[] {
   const { base, baseChoice: choice } = run.started;
@@ -43,8 +47,10 @@ const staysOpen = ({ started }: Run): string =>
 
 const nouns = { base: "base branch", project: "project" } as const;
 
-export const origin = ({ value, label }: Choice): string =>
-  label === undefined ? `${code(value, 100)} in the issue's text` : `the label ${code(label, 100)}`;
+export function origin({ value, label, by }: Choice): string {
+  if (label !== undefined) return `the label ${code(label, 100)}`;
+  return by === "option" ? code(`--project ${value}`) : `${code(value, 100)} in the issue's text`;
+}
 
 export const contradiction = (subject: Subject, [a, b]: readonly [Choice, Choice]): string =>
   `This issue names more than one ${nouns[subject]}: ${origin(a)} and ${origin(b)}. Remove one`;

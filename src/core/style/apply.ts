@@ -1,6 +1,7 @@
 // Formats and lints the files of a change, and leaves alone what the base already gets wrong.
 import type { Edit } from "../patch/edit.ts";
 import { rewrite } from "../patch/rewrite.ts";
+import { inFolder, pathIn } from "../project/folder.ts";
 import { shellWord } from "../project/read.ts";
 import { inSections, readSections } from "../project/sections.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
@@ -77,12 +78,13 @@ async function pass(
   paths: readonly Path[],
   execute: Execute,
 ) {
-  const word = (path: Path): string => shellWord(`./${path}`);
+  const word = (path: string): string => shellWord(`./${path}`);
   const calls = (step: "format" | "lint"): readonly string[] =>
     tools.map((tool) => {
-      const [command, files] = [tool[step], paths.filter((path) => reads(tool, path)).map(word)];
+      const { [step]: command, folder = "" } = tool;
+      const files = paths.flatMap((path) => (reads(tool, path) ? word(pathIn(folder, path)) : []));
       return command && files.length > 0
-        ? `sh -c ${shellWord(command)} sh ${files.join(" ")}`
+        ? `sh -c ${shellWord(inFolder(folder, command))} sh ${files.join(" ")}`
         : ":";
     });
   const format = calls("format").join("; ");
@@ -102,5 +104,11 @@ async function pass(
       return file?.code === 0 ? [[path, file.output] as const] : [];
     }),
   );
-  return { texts, linted: sections.slice(1, tools.length + 1).map((one) => ({ ...one, texts })) };
+  const linted = sections.slice(1, tools.length + 1).map((one, i) => {
+    const inner = [...texts].map(
+      ([path, text]) => [pathIn(tools[i]?.folder ?? "", path), text] as const,
+    );
+    return { ...one, texts: new Map([...texts, ...inner]) };
+  });
+  return { texts, linted };
 }

@@ -2,6 +2,7 @@
 import { clipped } from "../clip.ts";
 import { usedTools, type StyleCommands } from "../language/style.ts";
 import { supportAt, supported } from "../language/table.ts";
+import { inFolder, isInFolder, subtree } from "../project/folder.ts";
 import { shellWord } from "../project/read.ts";
 import { inSections, readSections } from "../project/sections.ts";
 import type { Tree } from "../tree.ts";
@@ -11,23 +12,44 @@ export interface StyleTool extends StyleCommands {
   readonly source: string;
   /** As in `StyleRow`; null for all files. */
   readonly extensions: string | null;
+  /** It runs in this folder, on the files there. Absent for the top. */
+  readonly folder?: string;
 }
 
 /** A command replaces detection, and false turns it off. */
 interface StyleSettings {
   readonly format?: string | false | null;
   readonly lint?: string | false | null;
+  readonly project?: (Pick<StyleSettings, "format" | "lint"> & { path: string }) | undefined;
 }
+
+type Step = "format" | "lint";
 
 /** Runs a command in the sandbox and returns its output. */
 export type Execute = (tree: Tree, command: string) => Promise<string>;
 
-export const reads = ({ extensions }: StyleTool, path: string): boolean =>
-  extensions?.split(" ").some((one) => path.endsWith(`.${one}`)) ?? true;
+export const reads = ({ extensions, folder = "" }: StyleTool, path: string): boolean =>
+  isInFolder(folder, path) &&
+  (extensions?.split(" ").some((one) => path.endsWith(`.${one}`)) ?? true);
 
+/** For a project, each step is the repository's unless the project sets it or has a tool for it. */
 export function styleTools(tree: Tree, settings: StyleSettings): readonly StyleTool[] {
+  const { project } = settings;
+  if (!project) return toolsAt(tree, settings);
+  const { path: folder } = project;
+  const wanted = (step: Step) => project[step] ?? (settings[step] === false ? false : null);
+  const own = toolsAt(subtree(tree, folder), { format: wanted("format"), lint: wanted("lint") });
+  const left = (step: Step) =>
+    project[step] === false || own.some((tool) => tool[step]) ? false : (settings[step] ?? null);
+  return [
+    ...own.map((tool) => ({ ...tool, folder, probe: `(${inFolder(folder, tool.probe)}\n)` })),
+    ...toolsAt(tree, { format: left("format"), lint: left("lint") }),
+  ];
+}
+
+function toolsAt(tree: Tree, settings: StyleSettings): readonly StyleTool[] {
   const rows = supported.flatMap(({ style = [] }) => style);
-  const detects = (step: keyof StyleSettings): boolean => (settings[step] ?? null) === null;
+  const detects = (step: Step): boolean => (settings[step] ?? null) === null;
   const found = usedTools(rows, tree).map(({ row, source, options }): StyleTool => {
     const { format, lint, fix, ...rest } = row.commands(options, tree);
     const fixing = settings.format === false ? lint : (fix ?? lint);

@@ -5,13 +5,13 @@ import { visibleBlocks } from "../sanitize.ts";
 export interface Choice {
   /** As it was written: not yet a branch or a project. */
   readonly value: string;
-  readonly by: "line" | "label";
+  readonly by: "line" | "label" | "option";
   /** The whole label, if it is one. */
   readonly label?: string;
 }
 
 export interface BaseChoice {
-  readonly by: "line" | "label" | "settings" | "default";
+  readonly by: Choice["by"] | "settings" | "default";
   /** GitHub closes an issue only for a merge into the default branch. */
   readonly isDefault: boolean;
   /** The run was to start by itself, but nobody with write access is known to have chosen. */

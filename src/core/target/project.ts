@@ -10,7 +10,7 @@ type ProjectSettings = NonNullable<Config["projects"]>[string];
 
 export interface ChosenProject extends ProjectSettings {
   readonly name: string;
-  readonly by: "line" | "label" | "paths" | "option";
+  readonly by: Choice["by"] | "paths";
 }
 
 type Issue = Chooser & { readonly title: string };
@@ -32,7 +32,7 @@ export function chooseProject(
   return choice.value ? projectNamed(config, tree, choice.value) : ok(byPaths(config, tree, issue));
 }
 
-function projectNamed(
+export function projectNamed(
   { projects = {} }: Config,
   tree: Tree,
   choice: Choice,
@@ -67,14 +67,14 @@ function byPaths({ projects = {} }: Config, tree: Tree, issue: Issue): ChosenPro
 
 const upTo = (path: string) => (slash: RegExpExecArray) => path.slice(0, slash.index);
 
-/** A run's settings. `test` is the project's, or detected, and is yet to be run in its folder. */
+/** A run's settings: those of the repository, except where the project has its own. */
 export function settingsFor(config: Config, project: ChosenProject | null): Config {
   if (project === null) return config;
   const { path, setup, test, budget } = project;
   return {
     ...config,
     setup: setup === undefined ? config.setup : inFolder(path, setup),
-    test: test ?? null,
+    test: test === undefined ? config.test : inFolder(path, test),
     budget: {
       ...config.budget,
       runUsd: budget?.runUsd ?? config.budget.runUsd,

@@ -1,8 +1,10 @@
 // The commands that may run a repository's tests, in the order in which they are tried.
 import type { Config } from "../config/config.ts";
 import { languageOf, supportAt, supported, supportOf, type Language } from "../language/table.ts";
+import { inFolder, subtree } from "../project/folder.ts";
 import { hintsIn } from "../project/hints.ts";
 import type { Found, TestCandidate, TestScript } from "../project/tooling.ts";
+import type { ChosenProject } from "../target/project.ts";
 import { isTestPath } from "../redflag/paths.ts";
 import { textAt, type Tree } from "../tree.ts";
 
@@ -20,6 +22,7 @@ export interface TestSettings extends Pick<
 > {
   /** Where `test` comes from, if not from the settings file. No other command is tried then. */
   readonly testSource?: string | undefined;
+  readonly project?: ChosenProject | undefined;
   /** The only candidate of a child run. */
   readonly inheritedTest?: TestCommand | undefined;
 }
@@ -62,17 +65,46 @@ export const isMainRunner = (tree: Tree, runner: string): boolean =>
 
 /** The configured command, alone and after a detected build step; then the detected ones. */
 export function testCandidates(tree: Tree, settings: TestSettings): readonly TestCommand[] {
-  const { test, setup, testSource, inheritedTest } = settings;
+  const { test, setup, testSource, inheritedTest, project } = settings;
   if (inheritedTest) return [inheritedTest];
   const source = testSource ?? "`test:` in the settings";
-  const own = test === null ? [] : [{ command: test, source, build: null }];
-  const [main = [], others = []] = ofLanguages(tree, [...own, ...hintsIn(tree)]);
-  const secondary = others.map((one): TestCommand => ({ ...one, isSecondary: true }));
-  const detected = [...main, ...secondary, ...ofMakefile(tree)];
+  const inner = project && detectedIn(tree, project.path, project.test ?? null);
+  // A project in whose folder nothing is found is tested like the whole repository.
+  const isInner = inner && (inner.detected.length > 0 || project.test !== undefined);
+  const isReplaced = isInner && project.test === undefined && !testSource;
+  const own = test === null || isReplaced ? [] : [{ command: test, source, build: null }];
+  const { main, detected } = isInner ? inner : detectedIn(tree, "", test, source);
   const build = setup === null ? (main.find((one) => one.build)?.build ?? null) : null;
   const all = [...own, ...own.map((one) => ({ ...one, build })), ...(testSource ? [] : detected)];
   const keys = all.map((one) => JSON.stringify([one.command, one.build?.command]));
   return all.filter((_, i) => keys.indexOf(keys[i] ?? "") === i).slice(0, candidatesMax);
+}
+
+function detectedIn(whole: Tree, folder: string, test: string | null, source = "the settings") {
+  const tree = subtree(whole, folder);
+  const hints = [...(test === null ? [] : [{ command: test, source }]), ...hintsIn(tree)];
+  const [main = [], others = []] = ofLanguages(tree, hints);
+  const secondary = others.map((one): TestCommand => ({ ...one, isSecondary: true }));
+  const all = [...main, ...secondary, ...ofMakefile(tree)];
+  const detected = folder === "" ? all : all.map((one) => placed(one, folder));
+  return { main: detected.slice(0, main.length), detected };
+}
+
+function placed(test: TestCommand, folder: string): TestCommand {
+  const moved = ({ command, source, shown = command }: Found): Found => ({
+    command: inFolder(folder, command),
+    source,
+    shown: `cd ${folder} && ${shown}`,
+  });
+  const { build, script } = test;
+  return {
+    ...test,
+    ...moved(test),
+    build: build && moved(build),
+    ...(script && {
+      script: { whole: script.whole && moved(script.whole), steps: script.steps.map(moved) },
+    }),
+  };
 }
 
 function byUse(tree: Tree) {

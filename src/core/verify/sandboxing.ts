@@ -29,6 +29,8 @@ export interface Project {
   readonly base: { readonly head: Sha; readonly tree: Tree };
   /** The tree to install from: the base, or one whose manifests a person approved. */
   readonly manifests: Tree;
+  /** The folder of a monorepo's project, whose dependencies alone are installed. */
+  readonly folder?: string;
   /** Jobs get Quorum's own Node, whichever version the repository or the host has. */
   readonly usesOwnNode?: true;
   /** With `enabled: false`, nothing is installed. */

@@ -29,7 +29,8 @@ export async function testBase(
 ): Outcome<"testBase"> {
   const { base, config, testSource, inheritedTest } = run.started;
   const project = await projectOf(run, trees, await trees.at(run, base.head));
-  const result = await inspect(project, { ...config, testSource, inheritedTest }, sandbox.trials);
+  const settings = { ...config, testSource, inheritedTest, project: run.started.project };
+  const result = await inspect(project, settings, sandbox.trials);
   const hasCi = mayUseCiAlone(run.started);
   const event = { kind: "rehearsed", at: now(), tests: 0 } as const;
   if (result.kind === "found") {

@@ -22,7 +22,15 @@ import { requirementsOf } from "../../core/run/unit/plan.ts";
 import { harnessFor } from "../../core/script/harness.ts";
 import { resolvePath } from "../../core/tree.ts";
 import { tryBrief } from "./examples.ts";
-import { codeOf, issueOf, malformed, share, type Context, type Job } from "./job.ts";
+import {
+  codeOf,
+  issueOf,
+  malformed,
+  projectSection,
+  share,
+  type Context,
+  type Job,
+} from "./job.ts";
 import { commandsOf } from "../../core/run/tests.ts";
 import { outlineSections, scopeOf } from "../../core/run/spec/shown.ts";
 import { withWishes } from "../../core/run/planning/wishes.ts";
@@ -34,7 +42,7 @@ export async function briefJob(task: TaskOf<"brief">, context: Context): Promise
   const bounds = { ...boundsOf(context), ...moduleBounds(context) };
   const words = unit ? `${unitText(unit)} ${unit.files.join(" ")}` : bounds.issue;
   const { text, paths } = await read(tree, (sources) =>
-    overview(sources, words, share(context, 10_000)),
+    overview(sources, words, share(context, 10_000), context.run.started.project?.path),
   );
   const harness = sandbox && harnessFor(tree, paths);
   const faults: Section = ["faults of earlier briefs", task.faults.join("\n")];
@@ -95,7 +103,7 @@ export async function approvalJob(task: TaskOf<"approval">, context: Context): P
   const code = await read(tree, (sources) =>
     refs.files.length > 0
       ? codeOf(refs, sources, words, chars)
-      : overview(sources, words, chars).text,
+      : overview(sources, words, chars, run.started.project?.path).text,
   );
   return {
     task: { ...task, briefs },
@@ -161,6 +169,7 @@ function situation(context: Context): readonly Section[] {
   const merged = run.plan.units.filter((_, i) => run.units[i]?.phase.kind === "merged");
   return [
     ["issue", issueOf(run)],
+    projectSection(run),
     ...outlineSections(run, unit),
     ["test command", run.findings?.test.shown ?? commandsOf(run).test ?? ""],
     ["what Quorum adds", index === null && verifiesWhole(run) ? wholeNote : ""],

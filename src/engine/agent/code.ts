@@ -34,7 +34,7 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
     codeOf(unit, sources, wordsOf(context), chars),
   );
   // Fragments of a long guide for people mislead more than they tell.
-  const guides = guidesIn(tree).flatMap(({ path, lines }) =>
+  const guides = guidesIn(tree, context.run.started.project?.path).flatMap(({ path, lines }) =>
     /agents\.md$/iu.test(path) || !lines.some((line) => line.endsWith("not shown]")) ? lines : [],
   );
   const state = context.run.units[context.index];

@@ -75,6 +75,14 @@ export const issueOf = ({ started, decisions, planning }: Run): string =>
     ),
   ].join("\n\n");
 
+export const projectSection = ({ started: { project } }: Run): Section => [
+  "project",
+  project
+    ? `The issue is about the project ${project.name} in ${project.path}/. Only its tests are ` +
+      "run. Change files outside that folder only if you must. Paths start at the repository's top."
+    : "",
+];
+
 /** A unit with its requirements. */
 export const wordsOf = ({ run, unit, index }: UnitContext): string =>
   `${unitText(unit)}\n${requirementsText(requirementsOf(run, index))}`;
@@ -85,6 +93,7 @@ export function unitSections(context: UnitContext, words = wordsOf(context)): re
   const others = run.plan.units.filter((_, i) => i !== index).slice(0, 12);
   return [
     ["issue", issueOf(run)],
+    projectSection(run),
     ["unit", words],
     ...interfaceSections(run, context.unit),
     specSection(run, context.unit),

@@ -21,6 +21,7 @@ export function flagManual(syntax: Syntax): Agents["flag"] {
       words: `${issueOf(run)}\n${unitSpecText(run, unit)}`,
       outdated: unit.outdated,
       patchLinesMax: limits.patchLinesMax,
+      folder: run.started.project?.path,
       switches: redFlags,
     };
     const tests = changes.filter(({ path }) => isTestPath(path, tree));

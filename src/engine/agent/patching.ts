@@ -172,6 +172,7 @@ function patchOf(
     words: `${issueOf(run)}\n${wordsOf(context)}\n${planned}\n${unitSpecText(run, unit)}`,
     outdated: unit.outdated,
     patchLinesMax: limits.patchLinesMax,
+    folder: run.started.project?.path,
     switches: redFlags,
     ...allowances(context, role),
   });

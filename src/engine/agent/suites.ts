@@ -4,6 +4,7 @@ import type { SuiteRun } from "../../core/election/election.ts";
 import { assert } from "../../core/kernel.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
 import type { Edit } from "../../core/patch/edit.ts";
+import { pathIn } from "../../core/project/folder.ts";
 import { withChanges, type Tree } from "../../core/tree.ts";
 import {
   baselineOf,
@@ -85,7 +86,8 @@ export async function tryTests(
     isExcused = baseline.flaky.some((name) => after.tests.get(name) === "failed");
   }
   // Runners report a file that does not load as one failed test of that name, or by exit code.
-  const unloaded = cases.failed.some((name) => paths.some((path) => name.endsWith(path)));
+  const named = paths.map((path) => pathIn(run.started.project?.path ?? "", path));
+  const unloaded = cases.failed.some((name) => named.some((path) => name.endsWith(path)));
   const unexplained = after.code !== 0 && cases.failed.length === 0 && !isExcused;
   const absent =
     cases.lost.length > 0 || (before.code === 0 && tests.length > 0 && cases.fresh.length === 0);

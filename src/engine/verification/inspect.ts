@@ -1,6 +1,7 @@
 // Finds out how a repository is tested: installs its dependencies and tries commands on the base.
 import { cautionsOf } from "../../core/checkout/cautions.ts";
 import { ok } from "../../core/kernel.ts";
+import { subtree } from "../../core/project/folder.ts";
 import { isTestPath } from "../../core/redflag/paths.ts";
 import {
   hasMainTests,
@@ -117,6 +118,8 @@ async function withStyle(given: Prepared, { project, settings, sandbox }: Search
   };
 }
 
+const ownTree = ({ base, folder = "" }: Project) => subtree(base.tree, folder);
+
 const works = ({ problem, counts }: Trial): boolean => problem === null && counts.passed > 0;
 const isGreen = (trial: Trial): boolean => works(trial) && trial.counts.failed === 0;
 
@@ -172,7 +175,7 @@ function hasMainSuite(trials: readonly Trial[], { project, settings }: Search): 
     .filter(({ test }) => !test.isSecondary && test.command !== settings.test)
     .some(
       ({ report, problem }) =>
-        report.tests.size > 0 || (problem !== null && hasMainTests(project.base.tree)),
+        report.tests.size > 0 || (problem !== null && hasMainTests(ownTree(project))),
     );
 }
 
@@ -209,7 +212,7 @@ function replacesMainSuite(trial: Trial, trials: readonly Trial[], search: Searc
     makefile.test(source) &&
     hasMainSuite(before, search) &&
     !before.some(({ report }) => report.runner === runner) &&
-    !isMainRunner(search.project.base.tree, runner)
+    !isMainRunner(ownTree(search.project), runner)
   );
 }
 
@@ -223,7 +226,7 @@ function chosen(trials: readonly Trial[], search: Search): Trial | undefined {
   }
   // An empty suite is accepted, unless it hides tests that another command could not run.
   if (trials.some(({ report }) => report.tests.size > 0)) return undefined;
-  const { tree } = search.project.base;
+  const tree = ownTree(search.project);
   const hasTests = [...tree.keys()].some((path) => isTestPath(path, tree));
   return trials.slice(0, hasTests ? 1 : undefined).find(({ problem }) => problem === null);
 }

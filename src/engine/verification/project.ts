@@ -10,13 +10,13 @@ import type { Trees } from "../tree/trees.ts";
 
 /** The project of every job that a run starts on a tree. */
 export async function projectOf(run: Run, trees: Trees, of: Tree): Promise<Project> {
-  const { repository, base, config } = run.started;
+  const { repository, base, config, project: chosen } = run.started;
   assert(repository !== null, "a run with a sandbox has a repository");
   // A pull request that is kept up to date needs the dependencies of the base that it has.
   const { review, amendments } = run;
   const head = (review?.update ?? amendments?.merges)?.base ?? review?.base?.common ?? base.head;
   const tree = await trees.at(run, head);
-  const project = baseProject(repository, { head, tree }, config);
+  const project = baseProject(repository, { head, tree }, config, chosen?.path);
   const manifests = manifestsFor(run, tree, of);
   if (manifests !== tree) return { ...project, manifests };
   // A run from before toolchain detection keeps the Node that its recorded results come from.
@@ -30,8 +30,10 @@ export function baseProject(
   { owner, name }: NonNullable<Started["repository"]>,
   base: Project["base"],
   config: Config,
+  folder?: string,
 ): Project {
-  return { id: `${owner}/${name}`, base, manifests: base.tree, install: installSettings(config) };
+  const [id, install] = [`${owner}/${name}`, installSettings(config)];
+  return { id, base, manifests: base.tree, install, ...(folder !== undefined && { folder }) };
 }
 
 export const withoutInstall = (project: Project): Project => ({

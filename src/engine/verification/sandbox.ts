@@ -105,6 +105,7 @@ export function jobKey({ command, setup, limitMs, tree, project }: SandboxJob): 
     project.id,
     project.base.head,
     project.install,
+    project.folder,
     treeDigest(project.manifests),
   ];
   return JSON.stringify([command, setup, limitMs, treeDigest(tree), given]);

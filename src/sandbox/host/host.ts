@@ -1,8 +1,9 @@
 // What a project gets from the host: toolchains, a `.git`, and a local checkout's own packages.
 import { decodeText } from "../../core/encoding.ts";
-import { supported, supportOf } from "../../core/language/table.ts";
+import { supportOf } from "../../core/language/table.ts";
 import type { Install } from "../../core/project/tooling.ts";
 import { parseStoredPath, type Tree } from "../../core/tree.ts";
+import { dependenciesOf } from "../../core/verify/dependencies.ts";
 import type { Project } from "../../core/verify/sandboxing.ts";
 import { insideHome, insideTree } from "../command.ts";
 import { combined, type Hosted, type Provision, type Workshop } from "../provision.ts";
@@ -75,10 +76,13 @@ export function openHost(
   async function hosted(project: Project): Promise<Hosted> {
     const parts: Part[] = [];
     const covered = new Set<string>();
-    let needs = needsOf(project);
+    const dependencies = dependenciesOf(project);
+    let needs = needsOf(project, dependencies);
     for (const one of local?.installed ?? []) {
       const { tooling } = supportOf(one.language);
-      const installs = tooling?.installs?.(project.manifests, project.install) ?? [];
+      const { folder, installs = [] } = dependencies.find((its) => its.tooling === tooling) ?? {};
+      // The checkout's packages are those of its top.
+      if (project.folder !== undefined && folder !== "") continue;
       const other = local && differing(one, installs, project, local);
       const provision = local && !other ? await provide(one, local) : null;
       if (provision === null) {
@@ -107,7 +111,7 @@ export function openHost(
   }
 
   return async (project) => {
-    const options = `${project.install.enabled} ${project.usesOwnNode}`;
+    const options = `${project.install.enabled} ${project.usesOwnNode} ${project.folder}`;
     const known = byOptions.get(options) ?? new WeakMap<Tree, Hosted>();
     byOptions.set(options, known);
     const found = known.get(project.manifests) ?? (await hosted(project));
@@ -121,11 +125,10 @@ export function openHost(
 const nameOf = ({ manager, source }: Install): string => `${manager} ${source}`;
 
 /** One for each program. */
-function needsOf({ manifests, install, usesOwnNode }: Project) {
-  const needs = supported.flatMap(({ tooling }) => {
-    const installs = install.enabled === false ? [] : tooling?.installs?.(manifests, install);
-    const hasPackages = Boolean(installs?.length);
-    return (tooling?.toolchains?.(manifests) ?? []).map((need) => ({ ...need, hasPackages }));
+function needsOf({ install, usesOwnNode }: Project, all: ReturnType<typeof dependenciesOf>) {
+  const needs = all.flatMap(({ installs, toolchains }) => {
+    const hasPackages = install.enabled !== false && installs.length > 0;
+    return toolchains.map((need) => ({ ...need, hasPackages }));
   });
   const distinct = [...new Map(needs.map((need) => [need.program, need])).values()];
   return distinct.filter(({ program }) => !usesOwnNode || program !== "node");

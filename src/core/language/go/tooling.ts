@@ -3,7 +3,12 @@ import { hasFile, readText, shellWord } from "../../project/read.ts";
 import type { Install, TestCandidate, ToolchainNeed, Tooling } from "../../project/tooling.ts";
 import type { Tree } from "../../tree.ts";
 
-export const tooling: Tooling = { toolchains, installs, testCandidates };
+export const tooling: Tooling = { toolchains, installs, hasMember, testCandidates };
+
+/** Go reads a `go.work` in any folder above. */
+function hasMember(tree: Tree): boolean {
+  return hasFile(tree, "go.work");
+}
 
 const manifestOf = (tree: Tree) => ["go.work", "go.mod"].find((name) => hasFile(tree, name));
 

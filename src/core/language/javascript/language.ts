@@ -9,6 +9,7 @@ import { javascriptHarness } from "./script.ts";
 import { starters } from "./starters.ts";
 import { style } from "./style.ts";
 import { testing } from "./testing.ts";
+import { hasMember } from "./tooling/workspace.ts";
 import { testCandidates } from "./tooling/candidates.ts";
 import { installs } from "./tooling/install.ts";
 import { toolchains } from "./tooling/node-version.ts";
@@ -52,5 +53,5 @@ export const javascript: LanguageSupport<"javascript" | "typescript" | "tsx"> = 
   packaging,
   starters,
   testing,
-  tooling: { toolchains, installs, testCandidates },
+  tooling: { toolchains, installs, hasMember, testCandidates },
 };

@@ -3,7 +3,7 @@ import { field, hasFile, readText, readToml, stringsOf } from "../../project/rea
 import type { Install, TestCandidate, ToolchainNeed, Tooling } from "../../project/tooling.ts";
 import type { Tree } from "../../tree.ts";
 
-export const tooling: Tooling = { toolchains, installs, testCandidates };
+export const tooling: Tooling = { toolchains, installs, hasMember, testCandidates };
 
 const manifest = "Cargo.toml";
 const pinned = /^(?:\d+(?:\.\d+){1,2}|(?:nightly|beta)[\d-]*)/u;
@@ -11,6 +11,12 @@ const release = /^\d+(?:\.\d+){1,2}/u;
 
 function toolchains(tree: Tree): readonly ToolchainNeed[] {
   return hasFile(tree, manifest) ? [{ program: "cargo", version: versionOf(tree) }] : [];
+}
+
+function hasMember(tree: Tree, folder: string): boolean {
+  const isWorkspace = (at: string) =>
+    field(readToml(tree, at + manifest), "workspace") !== undefined;
+  return isWorkspace("") && !isWorkspace(`${folder}/`) && !hasFile(tree, `${folder}/Cargo.lock`);
 }
 
 function versionOf(tree: Tree): ToolchainNeed["version"] {

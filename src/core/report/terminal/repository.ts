@@ -1,10 +1,13 @@
 // The output of `doctor --repo`, and the settings file that it writes.
 import { stringify } from "yaml";
 import { parseConfig } from "../../config/parse.ts";
-import { languageOf, supported, supportOf } from "../../language/table.ts";
+import { languageOf, supportOf } from "../../language/table.ts";
+import { subtree } from "../../project/folder.ts";
 import { isTestPath } from "../../redflag/paths.ts";
+import type { ChosenProject } from "../../target/project.ts";
 import type { Tree } from "../../tree.ts";
 import { languagesIn, type TestCommand } from "../../verify/candidates.ts";
+import { dependenciesOf } from "../../verify/dependencies.ts";
 import type { Project } from "../../verify/sandboxing.ts";
 import { countsText, shown, type Findings, type Trial } from "../../verify/trial.ts";
 import { listed } from "../../verify/verdict.ts";
@@ -36,11 +39,12 @@ export const repeats = (row: Row, earlier: Row): boolean =>
   row.name === earlier.name && [earlier.text, `${earlier.text} (cached)`].includes(row.text);
 
 /** What is known without running anything. */
-export function staticRows({ base: { tree }, install }: Project): readonly Row[] {
-  const languages = mainLanguages(tree).map(
+export function staticRows(project: Project): readonly Row[] {
+  const { base, install, folder = "" } = project;
+  const languages = mainLanguages(subtree(base.tree, folder)).map(
     ({ name, files }) => `${name} (${many(files, "file")})`,
   );
-  const installs = supported.flatMap(({ tooling }) => tooling?.installs?.(tree, install) ?? []);
+  const installs = dependenciesOf(project).flatMap((one) => one.installs);
   const managers = installs.map(({ manager, source }) => `${manager}, from ${source}`);
   if (managers.length === 0) managers.push("nothing to install");
   const texts = install.enabled === false ? ["turned off in the settings"] : managers;
@@ -48,6 +52,13 @@ export function staticRows({ base: { tree }, install }: Project): readonly Row[]
     { name: "language", text: languages.join(", ") || "none that Quorum parses" },
     ...texts.map((text) => ({ name: "install", text })),
   ];
+}
+
+/** @param others the projects that could have been chosen, where none was. */
+export function projectRows(chosen: ChosenProject | undefined, others: readonly string[]): Row[] {
+  if (chosen) return [{ name: "project", text: `${chosen.name} in ${chosen.path}` }];
+  const text = `${others.join(", ")}; --project NAME checks one, in place of the whole repository`;
+  return others.length > 0 ? [{ name: "projects", text }] : [];
 }
 
 function mainLanguages(tree: Tree) {

@@ -34,6 +34,9 @@ export function workspaceOf(tree: Tree): Workspace | null {
   return { root, members: members.map((folder) => packageAt(tree, folder)) };
 }
 
+export const hasMember = (tree: Tree, folder: string): boolean =>
+  workspaceOf(tree)?.members.some((one) => one.folder === `${folder}/`) === true;
+
 const dependencyKinds = [
   "dependencies",
   "devDependencies",

@@ -83,6 +83,10 @@ export function installs(tree: Tree, { scripts }: InstallOptions): readonly Inst
   ];
 }
 
+/** A member of a uv workspace has no lockfile of its own. */
+export const hasMember = (tree: Tree, folder: string): boolean =>
+  localPackages(readToml(tree, "uv.lock")).includes(folder) && !hasFile(tree, `${folder}/uv.lock`);
+
 /** Packages that requirements name by path. pip would install a copy of the base's files. */
 function requiredFolders(tree: Tree): readonly string[] {
   const { lines, files } = requirementsOf(tree);

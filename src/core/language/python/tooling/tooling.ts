@@ -1,12 +1,13 @@
 // How Python repositories are installed and tested.
 import type { Tooling } from "../../../project/tooling.ts";
 import { testCandidates } from "./candidates.ts";
-import { installs } from "./install.ts";
+import { hasMember, installs } from "./install.ts";
 import { usesPython, versionOf } from "./layout.ts";
 
 export const tooling: Tooling = {
   toolchains: (tree) =>
     usesPython(tree) ? [{ program: "python3", version: versionOf(tree) }] : [],
   installs: (tree, options) => (usesPython(tree) ? installs(tree, options) : []),
+  hasMember,
   testCandidates: (tree, hints) => (usesPython(tree) ? testCandidates(tree, hints) : []),
 };

@@ -1,0 +1,76 @@
+// The installs and toolchains of a job: the repository's, or those of one project's folder.
+import { supportAt, supported } from "../language/table.ts";
+import { inFolder, isInFolder, pathIn, subtree, upFrom } from "../project/folder.ts";
+import type { Install, ToolchainNeed, Tooling } from "../project/tooling.ts";
+import { parseStoredPath } from "../tree.ts";
+import type { Project } from "./sandboxing.ts";
+
+interface Dependencies {
+  readonly tooling: Tooling;
+  /** Where they are installed from; "" is the top. */
+  readonly folder: string;
+  /** With commands and paths for the top of the tree. */
+  readonly installs: readonly Install[];
+  readonly toolchains: readonly ToolchainNeed[];
+}
+
+/** By language. A project gets nothing of a language that it does not use. */
+export function dependenciesOf(project: Project): readonly Dependencies[] {
+  const { manifests, install, folder: own = "" } = project;
+  const trees = new Map(upFrom(own).map((folder) => [folder, subtree(manifests, folder)]));
+  return supported.flatMap((support) => {
+    const { tooling } = support;
+    if (!tooling) return [];
+    const places = [...trees].map(([folder, tree]) => ({
+      tooling,
+      tree,
+      folder,
+      installs: tooling.installs?.(tree, install) ?? [],
+      toolchains: tooling.toolchains?.(tree) ?? [],
+    }));
+    const nearest =
+      places.find(({ installs }) => installs.length > 0) ??
+      places.find(({ toolchains }) => toolchains.length > 0) ??
+      places[0];
+    const isUsed = () =>
+      [...manifests.keys()].some((path) => isInFolder(own, path) && supportAt(path) === support);
+    if (!nearest || (nearest.folder !== own && !isUsed())) return [];
+    const workspace = places.find(
+      ({ folder, tree }) =>
+        folder.length < nearest.folder.length &&
+        tooling.hasMember?.(tree, pathIn(folder, nearest.folder)),
+    );
+    const { folder, installs, toolchains } = workspace ?? nearest;
+    // A version file often stands only at the top.
+    const versioned = (need: ToolchainNeed): ToolchainNeed =>
+      [need, ...places.flatMap((place) => place.toolchains)].find(
+        ({ program, version }) => program === need.program && version !== null,
+      ) ?? need;
+    return {
+      tooling,
+      folder,
+      installs: installs.map((one) => placed(one, folder)),
+      toolchains: toolchains.map(versioned),
+    };
+  });
+}
+
+/** Where the sandbox has the tree. */
+const top = /^\/w(?=\/)/u;
+
+function placed(install: Install, folder: string): Install {
+  if (folder === "") return install;
+  const { command, precompile, refresh, source, inputs, programs, env } = install;
+  return {
+    ...install,
+    command: inFolder(folder, command),
+    ...(precompile !== undefined && { precompile: inFolder(folder, precompile) }),
+    ...(refresh !== undefined && { refresh: inFolder(folder, refresh) }),
+    source: `${folder}/${source}`,
+    inputs: inputs.flatMap((path) => parseStoredPath(`${folder}/${path}`) ?? []),
+    programs: programs.map((path) => (path.startsWith("~/") ? path : `${folder}/${path}`)),
+    env: Object.fromEntries(
+      Object.entries(env).map(([name, value]) => [name, value.replace(top, () => `/w/${folder}`)]),
+    ),
+  };
+}

@@ -1,0 +1,81 @@
+// The whole app with its real agents, whose model answers from a book of one unit.
+import { openBook } from "../../src/book/model.ts";
+import { parseBook } from "../../src/book/parse.ts";
+import { machineTurns } from "../../src/clock.ts";
+import type { Prompt } from "../../src/core/agent/prompt.ts";
+import { assert } from "../../src/core/kernel.ts";
+import { gateName } from "../../src/core/run/names.ts";
+import { openAgents } from "../../src/engine/agent/microagents.ts";
+import type { Model } from "../../src/engine/ports.ts";
+import { openSyntax } from "../../src/syntax/open.ts";
+import { until } from "../until.ts";
+import { stage, type Scene } from "./stage.ts";
+
+export const quick = "vote: {scripts: 0, unanimous: 2, lead: 2, strataMin: 1, replan: false}\n";
+export const request = "round(-2.5) should be -3.";
+export const rounding = "export function round(x) {\n  return Math.round(x);\n}\n";
+
+export const edit = (path: string, old: string, text: string): string =>
+  `@@ ${path}\n<<<<<<< old\n${old}\n=======\n${text}\n>>>>>>> new\n`;
+
+export const fix = (path: string, more = ""): string =>
+  edit(path, "  return Math.round(x);", `${more}  return Math.sign(x) * Math.round(Math.abs(x));`);
+
+export interface Script {
+  /** The unit's lines of the brief, from `files:` on. */
+  readonly unit: string;
+  readonly code: string;
+  readonly tests?: string;
+  /** What an author of code replies once it is told of a problem; by default its code again. */
+  readonly later?: string;
+}
+
+export async function scripted(script: Script, scene: Scene) {
+  const entry = (text: string) => ({ odds: { wrong: 0 }, right: [{ text }] });
+  const brief =
+    `kind: change\nunit: Round halves\ndoes: Round away from zero.\n${script.unit}\n` +
+    `must: Halves are rounded away from zero.\nquote: ${request}\n`;
+  const tests = script.tests && { tests: entry(script.tests) };
+  const units = [{ unit: "Round halves", code: entry(script.code), ...tests }];
+  const choice = { right: 1, other: 0, none: 0 };
+  const odds = { truncated: 0, overlong: 0, misformatted: 0, refusing: 0 };
+  const book = parseBook(JSON.stringify({ book: 2, choice, odds, brief: entry(brief), units }));
+  assert(book.ok, JSON.stringify(book));
+  const syntax = await openSyntax();
+  const answers = openBook({ book: book.value, seed: 1, syntax });
+  const prompts: Prompt[] = [];
+  const model: Model = {
+    ...answers,
+    async sample(prompt, draw) {
+      prompts.push(prompt);
+      const sample = await answers.sample(prompt, draw);
+      const isTold = prompt.about.task.role === "code" && prompt.turns?.length;
+      return script.later && isTold && sample.kind === "answered"
+        ? { ...sample, text: script.later }
+        : sample;
+    },
+  };
+  const agents = openAgents(syntax, machineTurns(), ["book"]);
+  const s = await stage({ speed: 20, ...scene, agents, model });
+  return {
+    ...s,
+    /** All that the agents of a role were shown. */
+    shown: (role: string) =>
+      JSON.stringify(prompts.filter(({ about }) => about.task.role === role)),
+    /** Waits for the gate's conclusion on the first pull request. */
+    async gated() {
+      const read = async () => {
+        const [pull] = await s.pulls();
+        return pull && { pull, gate: await s.check(pull.head.sha, gateName) };
+      };
+      await until("the gate concludes", async () => !!(await read())?.gate?.conclusion);
+      const found = await read();
+      assert(found !== undefined, "the pull request stays");
+      return {
+        ...found.pull,
+        conclusion: found.gate?.conclusion,
+        gate: found.gate?.output.summary ?? "",
+      };
+    },
+  };
+}
