@@ -65,6 +65,10 @@ const verbs = {
     help: "Print a journal event by event, with the result of each election",
     load: () => import("./cli/verbs/replay.ts"),
   },
+  audit: {
+    help: "Write the evidence of one run into a folder, for people and programs",
+    load: () => import("./cli/verbs/audit.ts"),
+  },
   forget: {
     help: "Delete one repository's runs and webhooks from the app's data",
     load: () => import("./cli/verbs/forget.ts"),

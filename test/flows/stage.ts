@@ -88,6 +88,8 @@ export interface Scene {
   /** Instead of agents of one mind; `plan` and `answer` say nothing then. */
   readonly agents?: Agents;
   readonly model?: Model;
+  /** In memory by default. */
+  readonly journalFile?: string;
   /** None by default: then CI alone verifies. */
   readonly sandbox?: Sandbox;
   /** How many times faster than the machine's the app's time runs; 50 by default. */
@@ -200,7 +202,7 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
   const installation = await admin.install("quorum", [name]);
   forge.checksTab.setAutoSuites(name, app.appId, scene.autoSuites ?? "off");
   const clock = scene.time?.clock ?? fastClock(scene.speed ?? 50);
-  const [journal, inbox] = [openJournal(":memory:"), openInbox(":memory:")];
+  const [journal, inbox] = [openJournal(scene.journalFile ?? ":memory:"), openInbox(":memory:")];
   const store = openTakeovers(":memory:");
   const told: Event[] = [];
   const logged: string[] = [];

@@ -207,9 +207,11 @@ export const schema = z.strictObject({
       reruns: z.int().min(0).max(3).optional(),
     })
     .prefault({}),
-  merge: z.strictObject({ into: z.enum(["line", "base"]).default("line") }).prefault({}),
   /** When the base branch is merged into a final pull request; absent: `always`. */
   pulls: z.strictObject({ update: z.enum(["always", "needed", "never"]).optional() }).optional(),
+  merge: z
+    .strictObject({ into: z.enum(["line", "base"]).default("line"), approvals: optional(0, 10) })
+    .prefault({}),
   /** Names that the operator has configured; empty = the operator's default. */
   models: z.array(z.string().min(1).max(100)).max(8).default([]),
   budget: z

@@ -30,6 +30,8 @@ export interface GateInput {
   } | null;
   /** Flags on the winners that ask for a person's approving review. */
   readonly flags: readonly string[];
+  /** People who must approve exactly `head`, whatever the flags. */
+  readonly approvalsMin?: number;
   /** Numbers that the requirements which it completes must reach; `holds` null: not measured. */
   readonly measures: readonly {
     readonly bar: string;
@@ -110,7 +112,7 @@ function conditionsOf(input: GateInput): Condition[] {
     input.sandboxed ? verified(input) : null,
     input.ciDemanded ? ci(input) : null,
     reviews(input),
-    input.flags.length > 0 ? approval(input) : null,
+    input.flags.length > 0 || input.approvalsMin ? approval(input) : null,
     input.measures.length > 0 ? measures(input) : null,
     input.toAccept.length > 0 ? acceptance(input) : null,
   ].filter((c) => c !== null);
@@ -160,11 +162,14 @@ function reviews(input: GateInput): Condition {
 
 function approval(input: GateInput): Condition {
   const kind = "approval";
-  const flags = input.flags.join(", ");
+  const { approvalsMin = 0 } = input;
+  const why = [...input.flags, ...(approvalsMin > 0 ? ["merge.approvals"] : [])].join(", ");
   const approved = approvers(input);
-  return approved.length > 0
-    ? { kind, state: "holds", detail: `${approved.join(", ")} approved (${flags})` }
-    : { kind, state: "waits", detail: `an approving review is needed: ${flags}` };
+  const needed =
+    approvalsMin > 1 ? `${approvalsMin} approving reviews are` : "an approving review is";
+  return approved.length >= Math.max(1, approvalsMin)
+    ? { kind, state: "holds", detail: `${approved.join(", ")} approved (${why})` }
+    : { kind, state: "waits", detail: `${needed} needed: ${why}` };
 }
 
 const approvers = ({ status, head }: GateInput): readonly string[] =>

@@ -1,5 +1,6 @@
 // The check run `quorum/gate` on the final pull request.
 import { isAmendment } from "../run/review/begin.ts";
+import { approvalsMissing } from "../run/review/gate.ts";
 import type { Run } from "../run/state.ts";
 import { neutral } from "./markdown.ts";
 import { many, winnerOf } from "./numbers.ts";
@@ -10,6 +11,7 @@ export function finalGate(run: Run, draft: boolean) {
   if (draft) return waiting(run, "CI on the whole change");
   if (run.started.parent)
     return waiting(run, `the gate of the run in #${run.started.parent.issue}`);
+  if (approvalsMissing(run) > 0) return unreviewedGate(run);
   const status = "completed";
   const unverified = unverifiedPart(run);
   if (unverified !== null) {
@@ -25,6 +27,16 @@ export function finalGate(run: Run, draft: boolean) {
       .map((note) => `\n\n${note}`)
       .join("");
   return { status, conclusion: "success", title: `Passed: ${units} verified`, summary } as const;
+}
+
+export function unreviewedGate(run: Run) {
+  const missing = many(approvalsMissing(run), "more approving review");
+  return {
+    status: "completed",
+    conclusion: "action_required",
+    title: `Waiting: ${missing}`,
+    summary: `\`merge.approvals\` requires ${missing} of this commit, by people with write access.`,
+  } as const;
 }
 
 function waiting(run: Run, what: string) {

@@ -24,6 +24,7 @@ import { formedTitle } from "../run/titles.ts";
 import { requirementsOf } from "../run/unit/plan.ts";
 import { amendmentList } from "./review.ts";
 import { manualList } from "./manual.ts";
+import { riskLine } from "./risk.ts";
 import { packageList } from "./packages.ts";
 import { coverageMarkdown } from "./coverage.ts";
 import { isPartial } from "../run/planning/edits.ts";
@@ -58,6 +59,7 @@ export function unitPull(run: Run, i: number): PullText {
     opening,
     ...amendmentList(run),
     ...manualList(run, i),
+    ...(run.single ? [riskLine(run)] : []),
     ...packageList(run, i),
     ...changesMarkdown(overviewOf(run, run.single ? undefined : i)),
     ...flagged(run, i),
@@ -220,6 +222,7 @@ export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false):
     opening,
     ...amendmentList(run),
     ...manualList(run),
+    ...(draft ? [] : [riskLine(run)]),
     ...packageList(run),
     ...workflowOffer(run),
     ...changesMarkdown(draft ? null : overviewOf(run)),

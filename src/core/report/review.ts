@@ -4,7 +4,7 @@ import { isFirstGate, standingOf } from "../run/review/gate.ts";
 import type { ReviewEvent } from "../run/review/state.ts";
 import type { Run } from "../run/state.ts";
 import { usesSandbox } from "../run/unit/plan.ts";
-import { unverifiedPart } from "./final-gate.ts";
+import { unreviewedGate, unverifiedPart } from "./final-gate.ts";
 import { flat, neutral, plain } from "./markdown.ts";
 import { many, short } from "./numbers.ts";
 import { code } from "./prose.ts";
@@ -73,6 +73,7 @@ export function reviewGate(run: Run) {
   const status = "completed";
   const unapproved = unapprovedOf(run);
   const standing = standingOf(run);
+  if (standing === "unreviewed") return unreviewedGate(run);
   if (standing === "failed") {
     const because = run.problem?.because ?? "";
     const summary = `${neutral(because, 2000)}\n\nComment \`/quorum why\` to see what comes next.`;

@@ -96,7 +96,7 @@ describe("a unit's pull request", () => {
     const { title, body } = unitPull(story.told([...story.single, ...story.judged(0)]), 0);
     expect(title).toBe("Add keyOf");
     expect(body).toMatch(
-      /^Fixes #7\. .*Quorum does not merge this pull request into `main`.*\n\n### What changes/,
+      /^Fixes #7\. .*Quorum does not merge this pull request into `main`.*\n\n\*\*Review risk.*\n\n### What/,
     );
   });
 
@@ -145,6 +145,8 @@ describe("the final pull request", () => {
     expect(finalPull(run).title).toBe("Join two tables");
     expect(story.undigested(finalPull(run).body)).toMatchInlineSnapshot(`
       "Fixes #7. Every unit was elected, verified and merged by the gate; this brings them to main and is ready for your review.
+
+      **Review risk 3 of 5**: results change that the issue does not ask about; some of it was not run in the sandbox.
 
       ### What changes for callers
 

@@ -8,10 +8,21 @@ import { isCiRunning } from "./update.ts";
  * - unapproved: CI waits for a person to let it start
  * - unjudged: the run is stopped, or CI did not report in time
  * - passed: by the sandbox and CI
+ * - unreviewed: one of the last two, but without the approvals that the settings require
  */
-type Standing = "failed" | "waiting" | "unapproved" | "unjudged" | "passed";
+type Standing = "failed" | "waiting" | "unapproved" | "unjudged" | "passed" | "unreviewed";
 
 export function standingOf(run: Run): Standing {
+  const standing = checked(run);
+  const allowsMerge = standing === "passed" || standing === "unjudged";
+  return allowsMerge && approvalsMissing(run) > 0 ? "unreviewed" : standing;
+}
+
+/** How many more people must approve the final pull request's head. */
+export const approvalsMissing = ({ started, review }: Run): number =>
+  Math.max(0, (started.config.merge.approvals ?? 0) - (review?.approvedBy.length ?? 0));
+
+function checked(run: Run): Standing {
   const { review, branch, branchCi, problem, phase } = run;
   if (problem?.head === branch.head) return "failed";
   const isVerified = review?.verified.head === branch.head;
@@ -23,8 +34,13 @@ export function standingOf(run: Run): Standing {
 }
 
 /** Whether the gate with which the pull request became ready still holds. */
-export const isFirstGate = (run: Run): boolean =>
-  run.review?.gate === null && run.review.first === run.branch.head && standingOf(run) !== "failed";
+export function isFirstGate(run: Run): boolean {
+  const { review, branch, started } = run;
+  if (review?.gate !== null || review.first !== branch.head) return false;
+  // Approvals come and go, so from the first poll on, the gate follows them.
+  if (started.config.merge.approvals && review.base) return false;
+  return standingOf(run) !== "failed";
+}
 
 /** The gate that is to be posted, as `head:standing`; null where the posted one holds. */
 export function gateDue(run: Run): string | null {

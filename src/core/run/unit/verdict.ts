@@ -13,6 +13,7 @@ export const verdictOf = (run: Run, i: number): Verdict => gate(inputOf(run, i))
 
 /** What the decision on a unit rests on, as the run knows it. */
 export function inputOf(run: Run, i: number): GateInput {
+  const { base, parent, config } = run.started;
   const state = run.units[i];
   const phase = state?.phase.kind === "elected" ? state.phase : null;
   const title = run.plan.units[i]?.title ?? "";
@@ -30,6 +31,7 @@ export function inputOf(run: Run, i: number): GateInput {
     ciDemanded: demandsCi(run),
     status: phase?.status ?? null,
     flags: [...(phase?.won?.flags ?? []), ...(state?.manual?.flags ?? []), ...childFlags(state)],
+    approvalsMin: run.branch.name === base.branch && !parent ? (config.merge.approvals ?? 0) : 0,
     measures: measuredOf(run, i, phase?.push?.onto ?? null),
     toAccept: toAccept(run, i),
   };

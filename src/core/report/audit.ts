@@ -1,0 +1,84 @@
+// The evidence of one run as files: a report for people, and the journal and units for programs.
+import type { Stored } from "../run/format1/event.ts";
+import type { Run } from "../run/state.ts";
+import { changesMarkdown } from "./changes.ts";
+import { overviewOf } from "./behaviour.ts";
+import { neutral } from "./markdown.ts";
+import { winnerOf } from "./numbers.ts";
+import { status } from "./status.ts";
+
+/** An event, its time in ISO 8601, and what `quorum replay` prints for it. */
+export interface Step {
+  readonly event: Stored;
+  readonly time: string;
+  readonly line: string | null;
+}
+
+/** By file name. No name comes from an issue or a model. */
+export function auditFiles(run: Run, steps: readonly Step[]): ReadonlyMap<string, string> {
+  const diffs = run.units.flatMap((state, i) => {
+    const diff = winnerOf(state)?.diff;
+    return diff ? [[diffName(i), `${diff.trimEnd()}\n`] as const] : [];
+  });
+  return new Map([
+    ["report.md", report(run, steps)],
+    ["summary.json", `${JSON.stringify(summary(run), null, 2)}\n`],
+    ["events.jsonl", steps.map(({ event }) => `${JSON.stringify(event)}\n`).join("")],
+    ...diffs,
+  ]);
+}
+
+const diffName = (i: number): string => `unit-${i + 1}.diff`;
+
+function report(run: Run, steps: readonly Step[]): string {
+  const { run: id, issue, by } = run.started;
+  const history = steps.flatMap(({ time, line }) =>
+    line === null ? [] : `- ${time} ${neutral(line, 400)}`,
+  );
+  const parts = [
+    `# Run ${id}`,
+    `Issue ${issue.number}, started by ${neutral(by.login, 40)}: ${neutral(issue.title, 200)}`,
+    "## Status",
+    status(run),
+    ...changesMarkdown(overviewOf(run)),
+    "## History",
+    history.join("\n"),
+  ];
+  return `${parts.join("\n\n")}\n`;
+}
+
+function summary({ started, phase, requirements, plan, units, final, spend }: Run) {
+  return {
+    run: started.run,
+    repository: started.repository,
+    issue: started.issue,
+    startedBy: started.by,
+    base: started.base,
+    models: started.models.map(({ name }) => name),
+    settings: started.config,
+    phase: phase.kind,
+    finalPull: final?.pull ?? null,
+    requirements,
+    units: units.map((state, i) => {
+      const won = winnerOf(state);
+      return {
+        id: plan.units[i]?.id,
+        title: plan.units[i]?.title,
+        phase: state.phase.kind,
+        attempt: state.attempt,
+        pull: state.pull,
+        head: state.branch,
+        childRun: state.child?.run ?? null,
+        verification: "proof" in state.phase ? state.phase.proof : null,
+        winner: won && {
+          votes: won.votes,
+          runnerUp: won.runnerUp,
+          flags: won.flags,
+          changed: won.changed,
+          diff: won.diff ? diffName(i) : null,
+        },
+      };
+    }),
+    spend,
+  };
+}

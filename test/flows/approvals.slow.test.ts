@@ -1,0 +1,75 @@
+// `merge.approvals`: people's approvals of the exact commit, before anything reaches the base.
+import { afterEach, expect, it } from "vitest";
+import { oneUnit } from "./held.ts";
+import { name, settings, tearDown, twoUnits, type Scene } from "./stage.ts";
+import { minute, virtualStage } from "./virtual.ts";
+
+afterEach(tearDown);
+
+async function proposed(merge: string, scene: Scene = {}) {
+  const files = { ".github/quorum.yml": `${settings}merge: {${merge}}\n` };
+  const s = await virtualStage({ plan: oneUnit, files, ...scene });
+  const { admin } = s.forge;
+  const issue = await admin.createIssue(name, "ann", { title: "Do it", body: "Please." });
+  await admin.labelIssue(name, "ann", issue, "quorum:auto");
+  await s.pass(10 * minute);
+  const pull = async () => {
+    const found = (await s.pulls()).find(({ base }) => base.ref === "main");
+    if (!found) throw new Error("no pull request into main");
+    return found;
+  };
+  const after = async (step: Promise<unknown>) => step.then(() => s.pass(10 * minute));
+  return {
+    s,
+    issue,
+    pull,
+    after,
+    gate: async () => s.check((await pull()).head.sha, "quorum/gate"),
+    approve: async (as: string) => after(admin.review(name, as, (await pull()).number, "APPROVE")),
+  };
+}
+
+it("counts only approvals of the exact commit, by different people with write access", async () => {
+  const { s, issue, pull, after, gate, approve } = await proposed("into: base, approvals: 2");
+  for (const login of ["ann", "ann", "eve"]) await approve(login);
+  expect(await gate()).toMatchObject({ conclusion: "action_required" });
+  expect((await s.status(issue))?.body).toContain("2 approving reviews are needed");
+
+  const moved = { branch: "main", message: "Other work" };
+  await after(s.forge.admin.pushCommit(name, "ann", moved, { "other.txt": "a\n" }));
+  await approve("octo");
+  await approve("octo");
+  expect((await pull()).merged_at).toBeNull();
+  await approve("ann");
+  expect((await pull()).merged_at).not.toBeNull();
+});
+
+it("enqueues a pull request once a person has approved it, and holds it on a stop", async () => {
+  const policy = { rulesets: [{ branches: ["main"], mergeQueue: true }] } as const;
+  const { s, issue, pull, after, approve } = await proposed("into: base, approvals: 1", { policy });
+  const { admin } = s.forge;
+  const isQueued = async () => (await admin.mergeGroup(name, (await pull()).number)) !== null;
+  expect(await isQueued()).toBe(false);
+  await approve("ann");
+  expect(await isQueued()).toBe(true);
+  await after(admin.comment(name, "ann", issue, "/quorum stop"));
+  expect(await isQueued()).toBe(false);
+  await after(admin.comment(name, "ann", issue, "/quorum retry"));
+  expect(await isQueued()).toBe(true);
+});
+
+it.each([
+  ["one unit", oneUnit],
+  ["several units", twoUnits],
+])("holds the gate of the pull request that people merge, with %s", async (_, plan) => {
+  const { s, pull, after, gate, approve } = await proposed("approvals: 1", { plan });
+  expect(await gate()).toMatchObject({ conclusion: "action_required" });
+  await approve("ann");
+  expect(await gate()).toMatchObject({ conclusion: "success" });
+
+  const order = { branch: (await pull()).head.ref, message: "One more thing" };
+  await after(s.forge.admin.pushCommit(name, "ann", order, { "more.txt": "a\n" }));
+  expect(await gate()).toMatchObject({ conclusion: "action_required" });
+  await approve("octo");
+  expect(await gate()).toMatchObject({ conclusion: "neutral" });
+});

@@ -1,0 +1,141 @@
+// What people get to judge a change by, on the forge: isolation, risk, the export and a dry run.
+import { execFile } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { afterEach, expect, it, onTestFinished, vi } from "vitest";
+import { openBook } from "../../src/book/model.ts";
+import { parseBook } from "../../src/book/parse.ts";
+import { machineTurns } from "../../src/clock.ts";
+import { assert } from "../../src/core/kernel.ts";
+import { openAgents } from "../../src/engine/agent/microagents.ts";
+import { openSyntax } from "../../src/syntax/open.ts";
+import { book, rightCode, issue as text } from "../cli/halves.ts";
+import { quorum } from "../cli/quorum.ts";
+import { isolates, opened } from "../sandbox/opened.ts";
+import { until } from "../until.ts";
+import { name, openForge, openServer, stage, tearDown, type Stage } from "./stage.ts";
+import { minute, virtualStage } from "./virtual.ts";
+
+afterEach(tearDown);
+
+const run = promisify(execFile);
+
+function folder(): string {
+  const dir = mkdtempSync(join(tmpdir(), "quorum-evidence-"));
+  onTestFinished(() => rmSync(dir, { recursive: true, force: true }));
+  return dir;
+}
+
+const project = (check: string) => ({
+  ".github/quorum.yml": "vote: {scripts: 0}\nlimits: {testRuns: 1}\n",
+  "package.json": JSON.stringify({ type: "module", scripts: { test: "node --test" } }),
+  "src/round.js": "export function round(x) {\n  return Math.round(x);\n}\n",
+  "test/base.test.js": `import assert from "node:assert/strict";
+import { test } from "node:test";
+test("the base", async () => { ${check} });
+`,
+});
+
+/** The issue, solved by real agents in the real sandbox, until its gate has passed. */
+async function solved(check: string, journalFile = ":memory:") {
+  const sandbox = await opened();
+  onTestFinished(() => sandbox.end());
+  const syntax = await openSyntax();
+  const answers = parseBook(book([rightCode]));
+  assert(answers.ok, "the answer book is valid");
+  const s = await stage({
+    sandbox,
+    journalFile,
+    files: project(check),
+    speed: 10,
+    agents: openAgents(syntax, machineTurns(), ["book"]),
+    model: openBook({ book: answers.value, seed: 1, syntax }),
+  });
+  const issue = await s.labelled("quorum:auto", text);
+  await until("the gate passes", () => hasPassed(s));
+  return { s, issue };
+}
+
+const hasPassed = (s: Stage): boolean =>
+  s.events.some((event) => event.kind === "gatePosted" && event.conclusion === "success");
+
+it.runIf(isolates)("runs a repository's code without the network and without secrets", async () => {
+  vi.stubEnv("OPENAI_API_KEY", "sk-only-for-the-app");
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const { made, url } = await openServer();
+  made.edge = (await stage()).edge;
+  expect((await fetch(url)).status).toBe(405);
+  const { s, issue } = await solved(
+    `await assert.rejects(fetch("${url}"));
+    assert.doesNotMatch(JSON.stringify(process.env), /only-for-the-app|ghs_/);`,
+  );
+  expect(await s.told(issue, "Tests on the base")).toMatch(/Tests on the base: 1 passed(?!, 1 f)/);
+});
+
+it.runIf(isolates)("exports a run's evidence while the App is running", async () => {
+  const dir = folder();
+  const [journal, out] = [join(dir, "journal.db"), join(dir, "out")];
+  const { s, issue } = await solved("", journal);
+  const id = s.run(issue).started.run;
+  const audit = () => quorum(["audit", "--journal", journal, "--run", id, "--out", out]);
+  expect(await audit()).toMatchObject({ code: 0, err: "" });
+
+  const read = (file: string): string => readFileSync(join(out, file), "utf8");
+  const [pull] = await s.pulls();
+  expect(JSON.parse(read("summary.json"))).toMatchObject({
+    startedBy: { login: "ann" },
+    units: [{ pull: pull?.number, head: pull?.head.sha, winner: { diff: "unit-1.diff" } }],
+  });
+  expect(read("unit-1.diff")).toContain("src/round.js");
+  expect(read("report.md")).toMatch(/started by ann[^]*## History\n\n- \d{4}-/);
+  const events = read("events.jsonl").trimEnd().split("\n");
+  expect(events.map((line): unknown => JSON.parse(line))).toEqual(s.events.slice(0, events.length));
+  expect((await run("sha256sum", ["-c", "SHA256SUMS"], { cwd: out })).stdout).toContain("md: OK");
+  expect(await audit()).toMatchObject({ code: 1, err: expect.stringContaining("not an empty") });
+});
+
+it.runIf(isolates)("scores the risk of a small verified change as the lowest", async () => {
+  const { s } = await solved("");
+  expect((await s.pulls())[0]?.body).toContain("**Review risk 1 of 5**: small, run in the sandbox");
+});
+
+it.runIf(isolates)(
+  "solves an issue in a clone as a dry run, without a request to GitHub",
+  async () => {
+    const { forge } = await openForge({ files: project("") });
+    const dir = folder();
+    const [clone, issue, answers] = [join(dir, "clone"), join(dir, "i.md"), join(dir, "book.yml")];
+    await run("git", ["clone", "--quiet", forge.repositoryDir(name), clone]);
+    await run("git", ["remote", "set-url", "origin", `${forge.url}/${name}.git`], { cwd: clone });
+    writeFileSync(issue, text);
+    writeFileSync(answers, book([rightCode]));
+    const before = forge.admin.requests().length;
+    const args = [
+      "--repo",
+      clone,
+      "--issue",
+      issue,
+      "--answers",
+      answers,
+      "--keep",
+      join(dir, "kept"),
+    ];
+    const ended = await quorum(["run", ...args], { GITHUB_API_URL: forge.url });
+    expect(ended).toMatchObject({ code: 0, out: expect.stringContaining("verified and ready to merge") });
+    expect(forge.admin.requests()).toHaveLength(before);
+    expect((await run("git", ["status", "--porcelain"], { cwd: clone })).stdout).toBe("");
+  },
+);
+
+it("explains a refusal in words that the troubleshooting page lists", async () => {
+  const page = readFileSync(join(import.meta.dirname, "../../docs/troubleshooting.md"), "utf8");
+  const s = await virtualStage({ bare: true, files: { "README.md": "no CI\n" } });
+  const issue = await s.forge.admin.createIssue(name, "ann", { title: "Do it", body: "Please." });
+  await s.forge.admin.labelIssue(name, "ann", issue, "quorum:auto");
+  await s.pass(minute);
+  const said = (await s.forge.admin.comments(name, issue)).join("\n");
+  const listed = [...page.matchAll(/^\| `([^`…]{20,})` \|/gm)].map(([, message = ""]) => message);
+  expect(listed.filter((message) => said.includes(message))).not.toEqual([]);
+});
