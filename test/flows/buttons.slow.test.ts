@@ -26,7 +26,10 @@ async function asking(scene: Scene = {}) {
     await tab.press(on, as, label);
     await s.pass(minute);
   };
-  const replies = async () => (await admin.comments(name, issue)).slice(1).join("\n");
+  const replies = async () =>
+    (await admin.comments(name, issue))
+      .filter((text) => !/quorum:(?:status|ask) /u.test(text))
+      .join("\n");
   return { s, issue, pull, tab, admin, gate, press, replies };
 }
 

@@ -59,7 +59,7 @@ it("by somebody who may only read, is not answered", async () => {
   await until("each was looked at", () => asked().length === commands.length);
   await s.command("ann", issue, "/quorum help");
   const ours = (await s.comments(issue)).filter((one) => one.user.login === "quorum[bot]");
-  expect(ours).toHaveLength(2);
+  expect(ours.filter(({ body }) => !body.includes("quorum:ask"))).toHaveLength(2);
   expect(phase(s, issue)).toBe("approval");
 });
 

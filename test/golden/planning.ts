@@ -1,4 +1,4 @@
-// Stories in which people change a plan.
+// Stories in which people are asked about a plan, and change it.
 import { maintainer } from "../core/run/facts.ts";
 import { diamond } from "../engine/eventful.ts";
 import { minute, stage, type Stage } from "../engine/stage.ts";
@@ -17,6 +17,12 @@ export async function replanned(): Promise<Stage> {
     await one.play(minute);
     void one.engine().tell(one.started.run, { ...event, at: one.time.now() });
   }
+  await one.play(minute);
+  return one;
+}
+
+export async function notified(): Promise<Stage> {
+  const one = stage({ config: { approval: "always" }, terms: { notifies: true } });
   await one.play(minute);
   return one;
 }

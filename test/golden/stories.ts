@@ -21,7 +21,7 @@ import { followed } from "./followed.ts";
 import { eventsOf } from "./golden.ts";
 import { mended } from "./mended.ts";
 import { takenUp } from "./taken-up.ts";
-import { replanned } from "./planning.ts";
+import * as planning from "./planning.ts";
 
 /** A run with the settings of its story changed, as far as it came. */
 type Story = () => Promise<Stage>;
@@ -116,7 +116,7 @@ export const stories: Readonly<Record<string, Story>> = {
     await one.play();
     return one;
   },
-  replanned,
+  ...planning,
   async "single-with-comments"() {
     const one = stage({ plan: { units: [unit("u1")] } });
     const issue = { ...one.started.issue, comments: [{ by: "ann", body: "Keep the old name." }] };

@@ -4,6 +4,7 @@ import { allQuestions } from "../run/election/question.ts";
 import type { Run } from "../run/state.ts";
 import { fenced, fit, flat, folded, neutral } from "./markdown.ts";
 import { code, exact, prose } from "./prose.ts";
+import type { OpenQuestion } from "../run/children/event.ts";
 
 /** How a question is answered on GitHub. */
 export const chooseAsk = ({ options }: Question): string =>
@@ -22,20 +23,23 @@ export function noSuchOption({ options }: Question): string {
 export function questionMarkdown(run: Run): readonly string[] {
   const open = allQuestions(run);
   const needsIds = open.length > 1 || open[0]?.issue !== run.started.issue.number;
-  const [first, ...others] = open.map(({ id, issue, unit, question: { text, options } }) => {
-    const own = unit === null || run.single ? "" : neutral(run.plan.units[unit]?.id ?? "", 12);
-    const about = issue === run.started.issue.number ? own : `#${issue}`;
-    const lines = options.map((one, i) => `- **${letterOf(i)}** ${option(one)}`);
-    return [
-      `**Question${about && ` about ${about}`}:** ${prose(text, 800)}`,
-      ...fit(lines, 3000, (left) => `- … and ${left} more`),
-      ...(needsIds
-        ? [`\nComment ${code(`/quorum choose ${id}`, 60)} followed by your answer.`]
-        : []),
-    ].join("\n");
-  });
+  const [first, ...others] = open.map((one) => questionBlock(run, one, needsIds));
   if (first === undefined) return [];
   return [first, ...fit(others, 4000, () => "More questions follow once these are answered.")];
+}
+
+/** @param needsIds whether to add the command with the question's id. */
+export function questionBlock(run: Run, open: OpenQuestion, needsIds: boolean): string {
+  const { id, issue, unit, question } = open;
+  const { text, options } = question;
+  const own = unit === null || run.single ? "" : neutral(run.plan.units[unit]?.id ?? "", 12);
+  const about = issue === run.started.issue.number ? own : `#${issue}`;
+  const lines = options.map((one, i) => `- **${letterOf(i)}** ${option(one)}`);
+  return [
+    `**Question${about && ` about ${about}`}:** ${prose(text, 800)}`,
+    ...fit(lines, 3000, (left) => `- … and ${left} more`),
+    ...(needsIds ? [`\nComment ${code(`/quorum choose ${id}`, 60)} followed by your answer.`] : []),
+  ].join("\n");
 }
 
 /** An option that is a call's result is code: two may differ in white space alone. */

@@ -7,7 +7,7 @@ import { awaitsWaiver, branchUnmeasured } from "../run/branch/measures.ts";
 import { awaitsProjectApproval } from "../run/starter.ts";
 import { projectAsk } from "./starter.ts";
 import type { Run } from "../run/state.ts";
-import { capital, interruptedCost, dollars, duration, many } from "./numbers.ts";
+import { capital, dollars, duration, many } from "./numbers.ts";
 import { unitWait } from "./waits.ts";
 import { chooseAsk } from "./blocked.ts";
 import { briefPending } from "./progress.ts";
@@ -198,7 +198,7 @@ const waiverAsk = ({ branch }: Run): string =>
   `Comment \`/quorum approve\` to accept the result, or push a fix to ` +
   `\`${branch.name}\` and comment \`/quorum retry\` to measure again.`;
 
-/** `working · 2 of 5 units merged · $0.12 of $5.00 · 3 min 12 s`. */
+/** `working · 2 of 5 units merged · $0.12 of $5.00 · 3 min 12 s`; no money where no price is known. */
 export function statusLine(run: Run): string {
   const { state, merged, units } = headline(run);
   const cap = budgetOf(run).runUsd * 1e6;
@@ -206,9 +206,9 @@ export function statusLine(run: Run): string {
   const counted = reviewProgress(run) ?? `${merged} of ${many(units, "unit")} merged`;
   const progress = units === 0 ? none : counted;
   const { spent, children } = actualSpend(run.spend);
-  const spend =
-    `${dollars(spent + children.microUsd)} of ${dollars(cap)}` + interruptedCost(run.spend);
-  return [state, progress, spend, duration(run.at - run.started.at)].join(" · ");
+  const total = spent + children.microUsd;
+  const spend = total > 0 ? [`${dollars(total)} of ${dollars(cap)}`] : [];
+  return [state, progress, ...spend, duration(run.at - run.started.at)].join(" · ");
 }
 
 const noChangeLabels = { answer: "answered", holds: "holds already" } as const;

@@ -10,7 +10,7 @@ import { workflowOffer } from "./starter.ts";
 import { findingsMarkdown } from "./findings.ts";
 import { flagLine } from "./flags.ts";
 import { folded, neutral } from "./markdown.ts";
-import { dollars, usage } from "./numbers.ts";
+import { dollars, interruptedCost, usage } from "./numbers.ts";
 import { unitGraph, unitTable } from "./table.ts";
 import { traceTable } from "./trace.ts";
 import { draftFolds, questionMarkdown } from "./blocked.ts";
@@ -126,7 +126,9 @@ function details(run: Run): string {
     ...(judged === null ? [] : [`- ${judged}`]),
     `- elections: ${spend.elections}, without agreement: ${spend.noAgreement}`,
     `- votes needed: ${rule.unanimous} unanimous, or a lead of ${rule.lead} after dissent`,
-    `- spent: ${dollars(spend.spent)} for ${spend.tokens} tokens${childSpend(run)}`,
+    `- spent: ${dollars(spend.spent)} for ${spend.tokens} tokens` +
+      interruptedCost(run.spend) +
+      childSpend(run),
     `- target branch: ${neutral(branch.name, 120)}${branch.head ? ` at ${branch.head}` : ""}`,
     `- base: ${neutral(started.base.branch, 120)} at ${started.base.head}`,
     `- inputs digest: ${inputsDigest(run)}`,

@@ -167,6 +167,8 @@ export type Event =
       readonly at: Instant;
       readonly revision: number;
       readonly comment: number;
+      /** Keys of the open questions, of each of which people have been notified. */
+      readonly asked?: readonly string[];
     }
   | {
       readonly kind: "gatePosted";

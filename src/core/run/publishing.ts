@@ -23,11 +23,14 @@ export function publishAt(run: Run): Instant {
   return run.published.at + run.started.pace.publishMs * (isProgress ? progressFactor : 1);
 }
 
-export function published(run: Run, { revision, at, comment }: EventOf<"published">): Run {
+export function published(run: Run, event: EventOf<"published">): Run {
+  const { revision, at, comment, asked: open } = event;
+  const fresh = open?.filter((key) => !run.asked?.open.includes(key)) ?? [];
   const working =
     revision === run.revision ? isWorking(run) : run.published?.working && isWorking(run);
   return {
     ...shown(run, revision, at),
+    ...(open && { asked: { open, count: (run.asked?.count ?? 0) + fresh.length } }),
     published: { revision, at, comment, ...(working && { working }) },
   };
 }

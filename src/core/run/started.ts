@@ -60,6 +60,8 @@ export interface Started {
   readonly config: Config;
   /** `plan`: wait for an approval; `auto`: go. */
   readonly mode: "plan" | "auto";
+  /** A new comment tells the person who started the run when it needs somebody. */
+  readonly notifies?: true;
   readonly ciRoute: CiRoute;
   /** The CI systems besides GitHub Actions that the base showed; absent for none. */
   readonly otherCi?: readonly string[];

@@ -172,6 +172,8 @@ export interface Run {
     /** The comment shows units in progress and asks for nothing. */
     readonly working?: true;
   } | null;
+  /** The open questions that people were notified of, and how many there were in all. */
+  readonly asked?: { readonly open: readonly string[]; readonly count: number };
   /** Failed checks of the newest red CI, for prompts and people. */
   readonly redChecks: readonly Check[];
   /** The latest instant that an event told; a machine's clock may have been set back since. */

@@ -13,6 +13,7 @@ import { pollCi } from "./ci.ts";
 import type { GitHubContext, Outcome, TreeContext } from "./context.ts";
 import { branchElsewhere, lookTwice, missingBranch } from "./outside-changes.ts";
 import { OutsideError } from "../ports.ts";
+import { notify } from "./notices.ts";
 
 export async function openBranch(
   action: ActionOf<"openBranch">,
@@ -127,11 +128,12 @@ async function closeMerged(action: ActionOf<"openFinal">, { run, github }: GitHu
 
 export async function publish(
   { revision }: ActionOf<"publish">,
-  { run, github, now }: GitHubContext,
+  context: GitHubContext,
 ): Outcome<"publish"> {
+  const { run, github, now } = context;
   const { issue, run: id } = run.started;
   const comment = await github.comment(issue.number, statusMarker(id), statusComment(run));
-  return [{ kind: "published", at: now(), revision, comment }];
+  return [{ kind: "published", at: now(), revision, comment, ...(await notify(context, comment)) }];
 }
 
 const gone = (branch: string): OutsideError =>

@@ -22,6 +22,7 @@ import * as refusals from "./refusals.ts";
 import type { ReplyContext } from "./reply.ts";
 import { readTarget, type Target, type TargetContext } from "./target.ts";
 import { ciTerms, runRefusal } from "./terms.ts";
+import { replacedBy } from "../../core/report/notices.ts";
 
 export interface TriggerContext extends ReplyContext, TargetContext {
   readonly runs: Runs;
@@ -103,7 +104,7 @@ async function attempt(
     const limit = limitRefusal(context.runs, base.value.config, wish, context.clock.now());
     if (limit !== null) return no(limit);
     for (const old of runs.filter((one) => one.standing === "stopped")) {
-      const because = `a new run was started in its place, ${shortName(run)}`;
+      const because = `${replacedBy}, ${shortName(run)}`;
       await context.runs.tell(old.id, { kind: "failed", at: context.clock.now(), because });
     }
     return ok(
@@ -205,6 +206,7 @@ async function start(
     config,
     mode,
     follows: true,
+    notifies: true,
     ...ciTerms(place, run, base, { url, hasOtherCi: otherCi.length > 0 }),
     ...(otherCi.length > 0 && { otherCi }),
     conventions: await readConventions(context.repository(place.repository), base, sender),

@@ -103,7 +103,8 @@ describe("an interrupted call", () => {
   it("counts against the budget, and is shown apart from the actual cost", () => {
     expect(run.spend.spent).toBe(700_000);
     const note = "plus up to $0.60 for 2 interrupted calls";
-    expect(statusComment(run)).toContain(`$0.10 of $5.00, ${note}`);
+    expect(statusComment(run)).toContain("· $0.10 of $5.00 · ");
+    expect(statusComment(run)).toContain(`spent: $0.10 for 10000 tokens, ${note}`);
     expect(finalPull(run).body).toContain(`$0.10 for 10,000 tokens, ${note}`);
     expect(childView(run)).toMatchObject({ microUsd: 700_000, interrupted: { microUsd: 600_000 } });
   });

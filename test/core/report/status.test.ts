@@ -33,7 +33,7 @@ describe("the status comment", () => {
     const reply = "It **does**, @mona:\n\n- call `join`\n\n```js\njoin(a, b) // <3\n```";
     const run = story.told([story.started, ...facts.briefed({ kind: "holds", reply })]);
     expect(status(run)).toMatchInlineSnapshot(`
-      "**Quorum:** done · holds already · $0.00 of $5.00 · 2 s · asked by octocat
+      "**Quorum:** done · holds already · 2 s · asked by octocat
 
       The code already does what the issue asks, so nothing was changed.
 
@@ -53,7 +53,7 @@ describe("the status comment", () => {
 
   it("says that a single unit waits for a person to merge it", () => {
     expect(status(story.told(story.passed))).toMatchInlineSnapshot(`
-      "**Quorum:** done · 1 of 1 unit merged · $0.00 of $5.00 · 13 s · asked by octocat
+      "**Quorum:** done · 1 of 1 unit merged · 13 s · asked by octocat
 
       Pull request #&#8203;12 passed the gate and is ready to merge.
 

@@ -180,7 +180,12 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
   record("lineMoved", { at, head: fc.option(head), own: fc.constant(undefined) }),
   record("lineLooked", { ...reading, at, head, ci, because, failed }),
   record("finalOpened", { at, pull: n, draft: fc.boolean(), gated: head }),
-  record("published", { at, revision: n, comment: n }),
+  record("published", {
+    at,
+    asked: fc.option(fc.array(name), { nil: undefined }),
+    revision: n,
+    comment: n,
+  }),
   fc.record<EventOf<"faltered">>(
     { kind: fc.constant("faltered"), ...falter, model: fc.nat(1), unit: place },
     { requiredKeys: ["kind", "at", "key", "because", "outcome", "retryAfterMs", "lasting"] },

@@ -3,6 +3,10 @@ import { expect, it } from "vitest";
 import { name } from "../../flows/stage.ts";
 import { minute } from "../../flows/virtual.ts";
 import { jobStage, schedule, type JobStage } from "./stage.ts";
+import type { Reader } from "../../flows/reader.ts";
+
+const kinds = async (s: Reader, issue: number) =>
+  (await s.comments(issue)).map(({ body }) => /<!-- quorum:(\w+)/u.exec(body)?.[1]);
 
 const saved = (s: JobStage): string[] =>
   s.git("grep", "-h", "", "refs/quorum/journal", "--", "runs").trim().split("\n");
@@ -60,7 +64,7 @@ it("lets one of two jobs at once work, and the other find nothing left", async (
   const both = [s.start(s.last()), s.start(s.last())];
   for (const job of both) expect(await job.ended()).toBe("idle");
   expect(new Set(s.calls.map(({ job }) => job)).size).toBe(1);
-  expect(await s.comments(issue)).toHaveLength(1);
+  expect(await kinds(s, issue)).toEqual(["status", "ask"]);
 });
 
 it("gives up waiting for a job that keeps working", async () => {
@@ -183,5 +187,5 @@ it("spends and writes nothing when the journal cannot be saved", async () => {
   expect(String(ending)).toContain("While saving the journal, GitHub answered 502");
   expect([s.calls, await s.comments(issue)]).toEqual([[], []]);
   expect(await s.job(schedule)).toBe("idle");
-  expect(await s.comments(issue)).toHaveLength(1);
+  expect(await kinds(s, issue)).toEqual(["status", "ask"]);
 });

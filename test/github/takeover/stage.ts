@@ -168,11 +168,11 @@ export async function installApp(s: JobStage, options: Options = {}) {
   };
 }
 
-/** Who wrote each comment on an issue, and the kind of its marker. */
+/** Who wrote each comment on an issue, and the kind of its marker; without notices. */
 export const talk = async (s: JobStage, issue: number): Promise<string[]> =>
   (await s.comments(issue)).flatMap(({ body, user }) => {
     const kind = /<!-- quorum[:-]([\w:]+)/.exec(body)?.[1];
-    return kind ? `${user.login} ${kind}` : [];
+    return kind && kind !== "ask" ? `${user.login} ${kind}` : [];
   });
 
 export async function expectDone(s: JobStage, issue: number, merged = [true, true, false]) {

@@ -5,7 +5,7 @@ import { branchOf } from "../../run/children/parent.ts";
 import type { Run } from "../../run/state.ts";
 import { waitsBelow, headline, statusLine } from "../headline.ts";
 import { flat, visible } from "../markdown.ts";
-import { capital, many, usage } from "../numbers.ts";
+import { interruptedCost, capital, many, usage } from "../numbers.ts";
 import { whyInapplicable } from "../inapplicable.ts";
 import { awaitsProjectApproval, projectNames } from "../../run/starter.ts";
 import { projectText, workflowOf, workflowPath } from "../starter.ts";
@@ -47,7 +47,7 @@ const unitsMax = 10;
  */
 export function ending(run: Run, place: Place): string {
   const parts = [
-    `Quorum: ${statusLine(run)}\n${usage(run.spend)}`,
+    `Quorum: ${statusLine(run)}\n${usage(run.spend)}${interruptedCost(run.spend)}`,
     ...callsText(run, changesFile(place.folder)),
     ...wholeText(run),
     ...coverageText(run, place.folder),

@@ -152,7 +152,7 @@ describe("the end of a run at the terminal", () => {
       { kind: "rehearsed", at, because, tests: 0 },
     ];
     expect(told(events)).toMatchInlineSnapshot(`
-      "Quorum: failed · no brief yet · $0.00 of $5.00 · 1 s
+      "Quorum: failed · no brief yet · 1 s
       0 model calls · 0 input tokens · 0 full test runs
 
       The run failed: the output names no tests; set the test command to one like \`pytest -v\`.
@@ -172,7 +172,7 @@ describe("the end of a run at the terminal", () => {
       { kind: "failed", at, because: "push/0: no such\u001b[2J thing." },
     ];
     expect(told(events)).toMatchInlineSnapshot(`
-      "Quorum: failed · no brief yet · $0.00 of $5.00 · 1 s
+      "Quorum: failed · no brief yet · 1 s
       0 model calls · 0 input tokens · 0 full test runs
 
       The run failed: push/0: no such[2J thing.
