@@ -34,6 +34,7 @@ import { openDays } from "./sqlite/days.ts";
 import { openInbox } from "./sqlite/inbox.ts";
 import { openJournal } from "./sqlite/journal.ts";
 import { openTakeovers } from "./sqlite/takeovers.ts";
+import { openWelcomes } from "./sqlite/welcomes.ts";
 import { openSyntax } from "./syntax/open.ts";
 
 export interface App {
@@ -154,10 +155,11 @@ function openFiles(folder: string) {
   const inbox = openInbox(join(folder, "inbox.db"));
   const days = openDays(join(folder, "days.db"));
   const takeovers = openTakeovers(join(folder, "takeovers.db"));
+  const welcomes = openWelcomes(join(folder, "welcomes.db"));
   const close = (): void => {
-    for (const file of [inbox, takeovers, days, journal]) file.close();
+    for (const file of [inbox, welcomes, takeovers, days, journal]) file.close();
   };
-  return { journal, inbox, days, takeovers, close };
+  return { journal, inbox, days, takeovers, welcomes, close };
 }
 
 interface AppSettings {
@@ -169,7 +171,7 @@ interface AppSettings {
 /** Engine and edge over their ports; nothing is started yet. */
 async function build(
   { github, models, own }: AppSettings,
-  { journal, inbox, days, takeovers: store }: ReturnType<typeof openFiles>,
+  { journal, inbox, days, takeovers: store, welcomes }: ReturnType<typeof openFiles>,
   sandbox: Awaited<ReturnType<typeof openSandbox>>,
   log: Log,
 ) {
@@ -195,7 +197,7 @@ async function build(
   const tryOut = tryOutIn(ports.sandbox);
   const home = { store, journal, days, engine, pushUnverified, pace: githubPace, tryOut };
   const waiting = pausedInbox(inbox, github.paused);
-  const edge = githubEdge(github, runs, waiting, machineClock, log, home);
+  const edge = githubEdge(github, runs, waiting, machineClock, log, home, welcomes);
   edges.github = edge;
   return { engine, edge, account };
 }

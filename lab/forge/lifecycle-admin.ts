@@ -61,6 +61,8 @@ export function lifecycleOf(stand: Stand, { act, repositoryOf, userOf }: Finding
       }),
     setArchived: (name: string, archived: boolean) =>
       act(name, null, (scene) => setArchived(scene, archived)),
+    disableIssues: (name: string) =>
+      act(name, null, ({ repository }) => void (repository.hasIssues = false)),
     renameDefaultBranch: (name: string, to: string) =>
       act(name, null, (scene) => renameBranch(scene, scene.repository.defaultBranch, to)),
     renameBranch: (name: string, from: string, to: string) =>

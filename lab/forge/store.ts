@@ -216,6 +216,7 @@ export interface Repository {
   readonly private: boolean;
   defaultBranch: string;
   archived?: boolean;
+  hasIssues?: boolean;
   /** Former names of branches, each with the name that followed. */
   renamedBranches?: Map<string, string>;
   /** The bare repository on disk. */

@@ -2,7 +2,8 @@
 import type { RepositoryRef } from "../core/run/names.ts";
 import type { Clock, Repository } from "../engine/ports.ts";
 import type { Inbox } from "../engine/inbox.ts";
-import { onlyAllowed } from "./accounts.ts";
+import type { WelcomeStore } from "../engine/welcome-store.ts";
+import { isAllowed, onlyAllowed } from "./accounts.ts";
 import { makeApi, makeOctokit, type Api } from "./api/request.ts";
 import { makeAsApp } from "./api/app.ts";
 import { makeRateLimit, type RateLimit } from "./api/rate-limit.ts";
@@ -14,6 +15,7 @@ import { makeIngress, type Handler } from "./ingress.ts";
 import { makeLifecycle, type Lifecycle } from "./lifecycle.ts";
 import { causeOf, type Log } from "../engine/log.ts";
 import { openOutbound } from "./outbound.ts";
+import { isPaused } from "./paused.ts";
 import { issueNow } from "./api/issue.ts";
 import { permissionOf } from "./api/permission.ts";
 import { makePlaces } from "./api/locations.ts";
@@ -34,6 +36,7 @@ import type { Home } from "./takeover/import.ts";
 import { readRecord } from "./takeover/record.ts";
 import { makeTakeovers, noTakeovers } from "./takeover/takeovers.ts";
 import { makeTurns } from "./webhook/serial.ts";
+import { makeWelcomes } from "./welcome/queue.ts";
 
 export interface GithubEdge {
   /** For node:http: webhooks, /healthz, /readyz. */
@@ -61,6 +64,8 @@ export function githubEdge(
   log: Log,
   /** Without it, the journals of the Action are not looked for. */
   home?: Home,
+  /** Without it, new repositories get neither labels nor a welcome issue. */
+  welcomed?: WelcomeStore,
 ): GithubEdge {
   const earlier = (id: number) => (home && readRecord(home.store, id)?.logins) ?? [];
   const outside = makeOutside(settings, runs, clock, log, earlier);
@@ -94,7 +99,12 @@ export function githubEdge(
     await sweep();
     for (const repositoryId of places.under(installation)) runs.wake({ repositoryId });
   };
-  const receive = makeReceiver(settings, onlyAllowed(settings.accounts, log, handle));
+  const welcomes = welcomed && makeWelcomes({ ...outside, store: welcomed, context, log });
+  const hear: typeof handle = async (event) => {
+    welcomes?.heard(event);
+    await handle(event);
+  };
+  const receive = makeReceiver(settings, onlyAllowed(settings.accounts, log, hear));
   const dispatcher = makeDispatcher({ inbox, clock, log, handle: receive });
   const arrived = (): void => dispatcher.wake();
   let state: "new" | "started" | "draining" = "new";
@@ -118,12 +128,13 @@ export function githubEdge(
       outside.identity().catch((error: unknown) => {
         log.warn({ because: causeOf(error) }, "GitHub does not know the app yet");
       });
+      welcomes?.start();
       dispatcher.wake();
       stopSweeping = repeat(clock, settings.sweepMs, sweep);
     },
     async drain() {
       state = "draining";
-      await Promise.all([takeovers.stop(), stopSweeping(), dispatcher.drain()]);
+      await Promise.all([takeovers.stop(), welcomes?.stop(), stopSweeping(), dispatcher.drain()]);
     },
     revokeTokens: outside.revokeTokens,
     repository: (ref) => lifecycle.following(ref, outside.repository(ref)),
@@ -228,6 +239,10 @@ function makeOutside(
     login: () => known?.login ?? null,
     api,
     repository: (ref: RepositoryRef) => clientOf(ref).repository,
+    mayWrite: ({ installation, owner }: RepositoryRef) =>
+      !isPaused(settings.paused, installation) &&
+      isAllowed(settings.accounts, owner) &&
+      rateLimitOf(installation).isIdle(),
     rateLimits: () => [...rateLimits.values()],
   };
 }

@@ -69,7 +69,7 @@ export function presentRepository(world: World, one: Repository): JsonObject {
     homepage: null,
     ...counts(open),
     language: null,
-    has_issues: true,
+    has_issues: one.hasIssues !== false,
     has_projects: false,
     has_downloads: false,
     has_wiki: false,

@@ -12,7 +12,7 @@ import {
   removeLabel,
 } from "../issues.ts";
 import { presentComment, presentIssue, presentIssueEvent, presentLabel } from "../present/issue.ts";
-import { Moved, invalid, notFound } from "../refusal.ts";
+import { Moved, Refusal, invalid, notFound } from "../refusal.ts";
 import {
   answer,
   issueIn,
@@ -67,6 +67,7 @@ const issueRoutes: readonly Route[] = [
     const all = [...repository.issues.values()]
       .filter((issue) => visible(world, issue.createdAt))
       .filter((issue) => wanted === "all" || issue.state === wanted)
+      .filter(({ author }) => same(author.user.login, query.get("creator") ?? author.user.login))
       .filter((issue) => since === null || issue.updatedAt >= Date.parse(since))
       .filter((issue) => labels.every((name) => issue.labels.some((one) => same(one.name, name))))
       .reverse();
@@ -81,6 +82,9 @@ const issueRoutes: readonly Route[] = [
     writes("issues", "read"),
     z.object({ title, body: z.string().nullable().default(null), labels: names.default([]) }),
     async (doing) => {
+      if (doing.repository.hasIssues === false) {
+        throw new Refusal(410, "Issues are disabled for this repo");
+      }
       const issue = await openIssue(doing, doing.input);
       return answer(presentIssue(doing.world, doing.repository, issue), 201);
     },

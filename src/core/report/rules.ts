@@ -14,7 +14,7 @@ const methodNames: Readonly<Record<MergeMethod, string>> = {
 };
 
 /** A workflow's token cannot be on a bypass list. */
-const exempt = (isWorkflow: boolean): string =>
+export const exempt = (isWorkflow: boolean): string =>
   "Exclude `quorum/**` from the ruleset" +
   (isWorkflow ? "" : ", or add the app to its bypass list");
 
@@ -55,7 +55,7 @@ function listed(names: readonly string[]): string {
   return shown.join(", ") + (left > 0 ? ` and ${left} more` : "");
 }
 
-function needsOf(rules: BranchRules): readonly string[] {
+export function needsOf(rules: BranchRules): readonly string[] {
   const { approvals, checks, deployments, methods, mergeQueue } = rules;
   const method = methods.map((one) => methodNames[one]).join(" or ") || "an allowed merge method";
   return [
@@ -70,7 +70,7 @@ function needsOf(rules: BranchRules): readonly string[] {
   ].filter((one) => typeof one === "string");
 }
 
-const obstaclesOf = (rules: BranchRules): readonly string[] =>
+export const obstaclesOf = (rules: BranchRules): readonly string[] =>
   [
     (rules.restrictsUpdates || rules.pullRequest || rules.checks.length > 0) &&
       "it cannot push a second commit to a branch",

@@ -30,12 +30,15 @@ export interface RateLimit {
   /** Runs the job when its turn comes. Throws OutsideError when that is too far away. */
   write<T>(job: () => Promise<T>): Promise<T>;
   read<T>(job: () => Promise<T>): Promise<T>;
+  /** Whether nothing was written just now, and at most a quarter of the hour's writes is used. */
+  isIdle(): boolean;
   /** Nothing is sent before this instant. */
   pause(until: Instant): void;
   /** How many writes were sent, and the least time between two of them; null before the second. */
   figures(): { readonly writes: number; readonly spacingMsLeast: number | null };
 }
 
+const idleMs = 3000;
 const minuteMs = 60_000;
 const hourMs = 3_600_000;
 
@@ -85,6 +88,10 @@ export function makeRateLimit(clock: Clock, pacing: Pacing): RateLimit {
       await untilDue(() => pausedUntil);
       return await reads(job);
     },
+    isIdle: () =>
+      oneAtATime.activeCount === 0 &&
+      due() <= clock.now() - idleMs &&
+      starts.length < pacing.writesPerHourMax / 4,
     pause(until) {
       pausedUntil = Math.max(pausedUntil, until);
     },

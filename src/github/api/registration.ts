@@ -3,7 +3,7 @@ import { z } from "zod";
 import { accountName, isAllowed, type Accounts } from "../accounts.ts";
 import { events, permissions } from "../manifest.ts";
 
-const grants = z.object({
+export const grants = z.object({
   permissions: z.record(z.string(), z.string()).default({}),
   events: z.array(z.string()).default([]),
 });
@@ -99,7 +99,8 @@ function* installationWarnings(one: Installation, unregistered: readonly string[
 
 const levels = ["read", "write", "admin"];
 
-function lacking(granted: z.output<typeof grants>): string[] {
+/** What app.yml asks for and is not granted, in Markdown. */
+export function lacking(granted: z.output<typeof grants>): string[] {
   const has = (name: string, level: string): boolean =>
     levels.indexOf(granted.permissions[name] ?? "") >= levels.indexOf(level);
   return [

@@ -9,7 +9,7 @@ import { Denied, lacking } from "./denials.ts";
 import { malformed, outsideError, readFailure, short, timeoutMs, type Failure } from "./errors.ts";
 
 /** read: look · refs: objects and branches · talk: comments, pull requests, checks · merge. */
-export type Phase = "read" | "refs" | "talk" | "merge" | "actions" | "shared" | "rerun";
+export type Phase = "read" | "refs" | "talk" | "merge" | "actions" | "shared" | "rerun" | "issues";
 
 /** The least that each phase needs. `list` names the repositories of an installation. */
 export const permissions = {
@@ -38,6 +38,8 @@ export const permissions = {
   shared: { metadata: "read", contents: "read" },
   // Not in the manifest: an operator adds it to have failed jobs run again.
   rerun: { metadata: "read", actions: "write" },
+  // For the welcome, which must also work where it has to report a missing permission.
+  issues: { metadata: "read", issues: "write" },
   list: { metadata: "read" },
 } as const;
 
