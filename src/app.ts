@@ -3,19 +3,23 @@ import { createPublicKey, hash } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { machineClock, machineTurns } from "./clock.ts";
+import { complaint } from "./core/config/variables.ts";
 import { no, ok, type Result } from "./core/kernel.ts";
 import { openEndpoint } from "./endpoint.ts";
 import { openAgents } from "./engine/agent/microagents.ts";
-import type { Log } from "./engine/log.ts";
+import { causeOf, type Log } from "./engine/log.ts";
 import { readRegistration } from "./github/api/credentials.ts";
 import { githubEdge, type GithubEdge } from "./github/edge.ts";
-import { webhookPath } from "./github/ingress.ts";
+import { webhookPath, type Handler } from "./github/ingress.ts";
 import { pausedInbox, pausedJournal } from "./github/paused.ts";
 import { readSettings, type GithubSettings } from "./github/settings.ts";
 import { tryOutIn } from "./github/takeover/try-out.ts";
 import { openRelay, type Relay } from "./github/webhook/relay.ts";
 import { githubPace, openRuns } from "./runs.ts";
 import { openLog } from "./log.ts";
+import { httpFetch } from "./http.ts";
+import { makeMetrics, type Metrics } from "./metrics.ts";
+import { openServer, type HttpServer } from "./server.ts";
 import { makeFolder } from "./make-folder.ts";
 import { DayLedger } from "./engine/budget/ledger.ts";
 import { openModel } from "./openai/model.ts";
@@ -26,6 +30,7 @@ import {
   cannotKeep,
   cannotListen,
   readProcess,
+  variables,
   withoutSandbox,
   type Environment,
   type ProcessSettings,
@@ -87,7 +92,11 @@ async function serve(
   let relay: Relay | null = null;
   const isConnected = (): boolean => relay?.isConnected() === true;
   const github = { ...settings.github, ...(settings.github.channel && { relay: { isConnected } }) };
-  const { engine, edge, account } = await build({ ...settings, github }, files, sandbox, log);
+  const metrics = makeMetrics();
+  const { engine, edge, account } = await build({ ...settings, github }, files, sandbox, {
+    log,
+    metrics,
+  });
   const stopWork = async (): Promise<void> => {
     await engine.stop();
     if (sandbox.ok) await sandbox.value.end();
@@ -96,13 +105,20 @@ async function serve(
   // Nothing is handled before the runs are resumed; `edge.start` then takes what has arrived.
   let isStarted = false;
   const arrived = (): void => void (isStarted && edge.arrived());
-  const server = await listen({ inbox: files.inbox, arrived }, settings, log);
+  const phases = () => engine.live().map((run) => run.phase.kind);
+  const scraped = () => metrics.handler({ phases, inbox: files.inbox });
+  const server = await listen(
+    { inbox: metrics.inbox(files.inbox), arrived },
+    scraped,
+    settings,
+    log,
+  );
   if (!server.ok) {
     await stopWork();
     files.close();
     return server;
   }
-  const { url } = server.value;
+  const { url, metricsUrl } = server.value;
   relay = relayTo(url, github, log);
   // The first sweep can only have missed deliveries repeated once the channel is listened to.
   await relay?.tried;
@@ -110,7 +126,10 @@ async function serve(
   edge.start();
   isStarted = true;
   if (github.paused !== "all") void logRegistration(github, log);
-  log.info({ url, folder: settings.own.data, sandbox: sandbox.ok }, "Quorum listens");
+  log.info(
+    { url, metrics: metricsUrl, folder: settings.own.data, sandbox: sandbox.ok },
+    "Quorum listens",
+  );
   return ok({
     url,
     async stop() {
@@ -173,14 +192,15 @@ async function build(
   { github, models, own }: AppSettings,
   { journal, inbox, days, takeovers: store, welcomes }: ReturnType<typeof openFiles>,
   sandbox: Awaited<ReturnType<typeof openSandbox>>,
-  log: Log,
+  { log, metrics }: { readonly log: Log; readonly metrics: Metrics },
 ) {
+  const names = models.models.map((m) => m.name);
   const account = new DayLedger(days, dayLimits(models), machineClock.now);
   const edges: { github: GithubEdge | null } = { github: null };
   const ports = {
     clock: machineClock,
     journal: pausedJournal(journal, github.paused),
-    model: openModel(models, machineClock, account),
+    model: metrics.model(openModel(models, machineClock, account), names),
     sandbox: sandbox.ok ? sandbox.value : null,
     days,
     repository: (ref: Parameters<GithubEdge["repository"]>[0]) => {
@@ -188,7 +208,6 @@ async function build(
       return edges.github.repository(ref);
     },
   };
-  const names = models.models.map((m) => m.name);
   const syntax = await openSyntax();
   const agents = openAgents(syntax, machineTurns(), names);
   const frame = { ports, agents, log, pace: githubPace, models: names, seed: null };
@@ -197,13 +216,15 @@ async function build(
   const tryOut = tryOutIn(ports.sandbox);
   const home = { store, journal, days, engine, pushUnverified, pace: githubPace, tryOut };
   const waiting = pausedInbox(inbox, github.paused);
-  const edge = githubEdge(github, runs, waiting, machineClock, log, home, welcomes);
+  const counted = { ...github, fetch: metrics.fetch(httpFetch) };
+  const edge = githubEdge(counted, runs, waiting, machineClock, log, home, welcomes);
   edges.github = edge;
   return { engine, edge, account };
 }
 
 async function listen(
   receiver: Parameters<typeof openEndpoint>[2],
+  scraped: () => Handler,
   { github, own }: AppSettings,
   log: Log,
 ) {
@@ -215,9 +236,19 @@ async function listen(
     path: github.webhookPath,
     folder: own.data,
   };
+  let second: HttpServer | undefined;
   try {
-    return ok(await openEndpoint(settings, log, receiver));
+    second = own.metrics && (await openServer(scraped(), own.metrics.host, own.metrics.port));
   } catch (error) {
+    const because = `${own.metrics?.port} cannot be listened on (${causeOf(error)})`;
+    return no([complaint(variables, "QUORUM_METRICS_PORT", because)]);
+  }
+  try {
+    const endpoint = await openEndpoint(settings, log, receiver);
+    const close = () => Promise.all([endpoint.close(), second?.close()]);
+    return ok({ url: endpoint.url, close, metricsUrl: second && `${second.url}/metrics` });
+  } catch (error) {
+    await second?.close();
     return no([cannotListen(error, own)]);
   }
 }

@@ -13,6 +13,8 @@ export interface ProcessSettings {
   /** 0: any free one. */
   readonly port: number;
   readonly host: string;
+  /** Where `/metrics` is served; nowhere by default. */
+  readonly metrics?: { readonly port: number; readonly host: string };
   /** The app's data folder. */
   readonly data: string;
   readonly level: Level;
@@ -36,6 +38,8 @@ export const variables = {
   HOST:
     `host name or address that the app listens on; default ${standard.host}, this machine only; ` +
     "0.0.0.0 for every network",
+  QUORUM_METRICS_PORT: "port that serves `/metrics` for Prometheus; none by default",
+  QUORUM_METRICS_HOST: `like HOST, for that port; default ${standard.host}`,
   QUORUM_DATA:
     "folder of the app's journal, inbox and money spent, for one process at a time; " +
     `default ${standard.data} in the folder it is started in`,
@@ -66,8 +70,14 @@ type Wrong = Complain<typeof variables>;
 export function readProcess(env: Environment): Result<ProcessSettings, readonly string[]> {
   const { mistakes, complain } = complaintsOn(variables);
   const settings = {
-    port: readPort(env["PORT"], complain),
-    host: readHost(env["HOST"], complain),
+    port: readPort(env, "PORT", complain),
+    host: readHost(env, "HOST", complain),
+    ...(env["QUORUM_METRICS_PORT"]?.trim() && {
+      metrics: {
+        port: readPort(env, "QUORUM_METRICS_PORT", complain),
+        host: readHost(env, "QUORUM_METRICS_HOST", complain),
+      },
+    }),
     data: dataFolder(env),
     level: readLevel(env["LOG_LEVEL"], complain),
     logStyle: readLogStyle(env),
@@ -87,15 +97,15 @@ function readLogStyle(env: Environment): LogStyle {
   };
 }
 
-function readPort(text: string | undefined, complain: Wrong): number {
-  const port = text?.trim() || String(standard.port);
-  if (!/^\d{1,5}$/.test(port) || Number(port) > 65_535) complain("PORT", "is no port number");
+function readPort(env: Environment, name: keyof typeof variables, complain: Wrong): number {
+  const port = env[name]?.trim() || String(standard.port);
+  if (!/^\d{1,5}$/.test(port) || Number(port) > 65_535) complain(name, "is no port number");
   return Number(port);
 }
 
-function readHost(text: string | undefined, complain: Wrong): string {
-  const host = text?.trim() || standard.host;
-  if (!/^[A-Za-z0-9:.%_-]{1,253}$/.test(host)) complain("HOST", "is no host name or address");
+function readHost(env: Environment, name: keyof typeof variables, complain: Wrong): string {
+  const host = env[name]?.trim() || standard.host;
+  if (!/^[A-Za-z0-9:.%_-]{1,253}$/.test(host)) complain(name, "is no host name or address");
   return host;
 }
 

@@ -15,6 +15,7 @@ import { variables as ofGithub } from "../src/github/settings.ts";
 import { variables as ofModels } from "../src/openai/settings.ts";
 import { variables as ofInstalls } from "../src/sandbox/install/settings.ts";
 import { variables as ofProcess } from "../src/settings.ts";
+import { metricTable } from "../src/metrics.ts";
 import { runners } from "../src/core/verify/runners.ts";
 import { grammarOf, languages, supportOf } from "../src/core/language/table.ts";
 import { top } from "./tidy/source.ts";
@@ -93,6 +94,10 @@ describe("the documentation", () => {
     );
     const head = ["| option | meaning |", "|---|---|"];
     expect(table(`${verb} options`, read(page))).toBe([...head, ...rows].join("\n"));
+  });
+
+  it("lists the metrics as their table does", () => {
+    expect(table("metrics", read("docs/operations.md"))).toBe(metricTable());
   });
 
   it("lists every red flag with its severities and its rule", () => {

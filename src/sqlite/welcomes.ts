@@ -1,4 +1,4 @@
-// The repositories that wait for a welcome or have had one, on node:sqlite. The latter have no body.
+// The repositories that wait for a welcome, on node:sqlite. A row without a body has had one.
 import { DatabaseSync } from "node:sqlite";
 import type { WelcomeStore } from "../engine/welcome-store.ts";
 

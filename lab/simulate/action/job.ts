@@ -146,6 +146,7 @@ function connector(own: Own, { name, payload }: Trigger): JobParts["connect"] {
         labels: [defaultLabels.plan],
       })),
     sweep: () => Promise.resolve(),
+    createLabels: () => Promise.resolve(),
     followRename: () => Promise.resolve(),
   });
 }

@@ -25,6 +25,7 @@ import { targetReads } from "../trigger/target.ts";
 import { recentChecks } from "../trigger/other-ci.ts";
 import type { Labels, Place } from "../webhook/outcome.ts";
 import { parsePayload } from "../webhook/payload.ts";
+import { createLabels } from "../welcome/labels.ts";
 import { makeFeed, outcomeOf } from "./feed.ts";
 import type { Connection, JobParts } from "./job.ts";
 
@@ -73,7 +74,11 @@ export async function connectJob(settings: JobSettings, clock: Clock, log: Log) 
     const api = makeApi({ octokit, tokens: tokens ?? given, rateLimit, clock }, repository);
     const feed = makeFeed({ ...about, api, graph: makeGraph(api, graphqlUrl(apiUrl)) });
     const self = { ...identity, earlier };
-    return { feed, ...connectionOver(api, { apiUrl, place, identity: self, clock, log }) };
+    return {
+      feed,
+      createLabels: () => createLabels(api, labels),
+      ...connectionOver(api, { apiUrl, place, identity: self, clock, log }),
+    };
   };
   const paced = makeRateLimit(clock, pacing);
   const connect: JobParts["connect"] = ({ lease, identities }) =>
@@ -108,7 +113,7 @@ interface About {
   readonly log: Log;
 }
 
-function connectionOver(api: Api, about: About): Omit<Connection, "feed"> {
+function connectionOver(api: Api, about: About): Omit<Connection, "feed" | "createLabels"> {
   const { apiUrl, place, identity, clock, log } = about;
   const repository = makeRepository({
     api,

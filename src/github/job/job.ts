@@ -32,6 +32,8 @@ export interface Connection extends Pick<
   readonly feed: Feed;
   /** Tells runs whose base branch was renamed. Never throws. */
   followRename(runs: Runs): Promise<void>;
+  /** Creates the labels that are missing. Throws OutsideError. */
+  createLabels(): Promise<void>;
   /** Posts the gates that no run owns. Throws OutsideError. */
   sweep(runs: Runs): Promise<void>;
 }
@@ -103,7 +105,7 @@ export async function runJob(parts: JobParts): Promise<Ending> {
 
 function assemble(parts: JobParts, session: Session) {
   const { clock, log, labels, times } = parts;
-  const { cursor, lease, load, identities: _, ...stores } = session;
+  const { cursor, lease, load, identities: _, isFirst: __, ...stores } = session;
   const github = parts.connect(session);
   let isOver = false;
   const maySpend = async (): Promise<boolean> => {
@@ -156,7 +158,7 @@ const notStarted = { kind: "faltered", because: "the job ended", retryAfterMs: n
 
 type Job = ReturnType<typeof assemble>;
 
-async function work(parts: JobParts, { lease }: Session, job: Job): Promise<Ending> {
+async function work(parts: JobParts, { lease, isFirst }: Session, job: Job): Promise<Ending> {
   const { clock, times, log } = parts;
   const { engine, runs, requests } = job;
   const watcher = watch(parts, job);
@@ -186,6 +188,7 @@ async function work(parts: JobParts, { lease }: Session, job: Job): Promise<Endi
   let hasSwept = false;
   void job.github
     .sweep(runs)
+    .then(() => (isFirst ? job.github.createLabels() : undefined))
     .catch((error: unknown) => log.warn({ because: causeOf(error) }, "sweep interrupted"))
     .finally(() => (hasSwept = true));
   const late = await until(() => clock.now() >= recheckAt || (isIdle() && !awaitsCi()));

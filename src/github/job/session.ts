@@ -23,6 +23,8 @@ export interface Session {
   readonly lease: Lease;
   /** All accounts that jobs have written as, this job's included. */
   readonly identities: readonly Identity[];
+  /** No job has worked in this repository before. */
+  readonly isFirst: boolean;
   /** Loads the runs of an issue that have ended. Throws OutsideError. */
   readonly load: (issue: number) => Promise<void>;
 }
@@ -112,6 +114,7 @@ async function take(parts: SessionParts, { snapshot, state }: Stored): Promise<S
     cursor,
     lease,
     identities,
+    isFirst: !state,
     load: (issue) => files.load((run) => issueOf(run) === issue),
   };
 }

@@ -22,7 +22,7 @@ interface Parts {
   mayWrite(ref: RepositoryRef): boolean;
 }
 
-export interface Welcomes {
+interface Welcomes {
   /** Queues the repositories that a webhook adds. Throws when they cannot be stored. */
   heard(event: Event): void;
   start(): void;

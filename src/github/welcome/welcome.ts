@@ -8,7 +8,7 @@ import type { TriggerContext } from "../trigger/start.ts";
 import { readFindings } from "./findings.ts";
 import { createLabels } from "./labels.ts";
 
-export interface Wish {
+interface Wish {
   readonly withIssue: boolean;
   /** The permissions and events that the installation lacks. */
   readonly lacks: readonly string[];
