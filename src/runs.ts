@@ -6,6 +6,7 @@ import type { CommandEvent, Event } from "./core/run/event.ts";
 import type { Pace } from "./core/run/started.ts";
 import { modelTerms, unitCostsOf, type CostRecord } from "./core/run/history/past.ts";
 import { judges } from "./core/run/news.ts";
+import { completingPull } from "./core/run/unit/completing.ts";
 import { isOver, type Run } from "./core/run/state.ts";
 import { refusalOf } from "./core/report/inapplicable.ts";
 import { handledBefore, isCommand } from "./core/run/commands.ts";
@@ -120,14 +121,17 @@ async function execute(engine: Engine, run: Run, event: CommandEvent) {
   return no(reply);
 }
 
-function liveRun({ started, phase, retries }: Run): LiveRun[] {
+function liveRun(run: Run): LiveRun[] {
+  const { started, phase, retries } = run;
   const { run: id, repository, issue, base } = started;
   if (repository === null) return [];
   const isWorking = ["briefing", "units", "closing"].includes(phase.kind);
   const isStalled = [...retries].some(
     ([key, one]) => one.lasting && /^(?:publish|dequeue)/.test(key),
   );
-  return [{ id, repository, issue: issue.number, base: base.branch, isWorking, isStalled }];
+  const pull = completingPull(run);
+  const about = { id, repository, issue: issue.number, base: base.branch, isWorking, isStalled };
+  return [{ ...about, ...(pull !== null && { completingPull: pull }) }];
 }
 
 function standingOf(run: Run): RunSeen["standing"] {

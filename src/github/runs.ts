@@ -43,6 +43,8 @@ export interface LiveRun {
   readonly isWorking: boolean;
   /** GitHub refused its status comment or its leaving the merge queue; a wake tries again. */
   readonly isStalled: boolean;
+  /** The open pull request of its last unit, if merging that closes the issue. */
+  readonly completingPull?: number;
 }
 
 export interface Runs {

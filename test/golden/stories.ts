@@ -101,6 +101,11 @@ export const stories: Readonly<Record<string, Story>> = {
     await one.play(1000);
     return one;
   },
+  "fixes-last": () =>
+    played({
+      config: { merge: { ...usual.merge, into: "base" } },
+      terms: { baseChoice: { by: "default", isDefault: true } },
+    }),
   plain: () => played({}),
   "under-way": () => played({ plan: diamond }, 22_000),
   "much-trouble": () => played(eventful()),

@@ -3,6 +3,7 @@ import { assert } from "../kernel.ts";
 import { conditionNames } from "../gate/gate.ts";
 import type { Unit } from "../brief/plan.ts";
 import { childIssues } from "../run/children/parent.ts";
+import { completes } from "../run/unit/completing.ts";
 import { verdictOf } from "../run/unit/verdict.ts";
 import type { Run } from "../run/state.ts";
 import { flagMeanings } from "./gate.ts";
@@ -14,6 +15,7 @@ import { wholeMarkdown } from "./whole.ts";
 import { inputsDigest } from "./status.ts";
 import { unitTable } from "./table.ts";
 import { templateAbove } from "./template.ts";
+import { staysOpen } from "./target.ts";
 import { traceTable } from "./trace.ts";
 import { overviewOf } from "./behaviour.ts";
 import { decisionList, requirementLists, unitLines } from "./brief.ts";
@@ -36,7 +38,7 @@ interface PullText {
 
 /**
  * The pull request of one unit, with its evidence; at most 60,000 characters of body. Refers to the
- * issue as `Part of`; only that of a single unit, which goes to the base branch, closes it.
+ * issue as `Part of`; only the one that completes the work on the base branch closes it.
  * @param i index of a unit of the plan.
  */
 export function unitPull(run: Run, i: number): PullText {
@@ -47,7 +49,8 @@ export function unitPull(run: Run, i: number): PullText {
   const opening = run.single
     ? `${purpose(run)} Quorum does not merge this pull request into ` +
       `${code(base.branch, 120)}. Review it, and merge it once \`quorum/gate\` has passed.`
-    : `Part of #${issue.number}. ${neutral(unit.title, 120)}: ${position(run, unit)}`;
+    : `${completes(run, i) ? purpose(run) : `Part of #${issue.number}.`} ` +
+      `${neutral(unit.title, 120)}: ${position(run, unit)}`;
   const brief = [unitLines(unit).join("\n"), ...requirementLists(requirements, 6000)];
   const details = [
     ...traced(run, unit.requirements),
@@ -261,7 +264,7 @@ function purpose(run: Run): string {
   if (parent) return `Part of #${parent.issue}, all of #${issue.number}.`;
   const closed = [...(isPartial(run) ? [] : [issue.number]), ...childIssues(run)];
   const fixes = `Fixes ${closed.map((number) => `#${number}`).join(", fixes ")}.`;
-  if (!isPartial(run)) return fixes;
+  if (!isPartial(run)) return fixes + staysOpen(run);
   const part = `Part of #${issue.number}, which stays open for what was dropped.`;
   return closed.length > 0 ? `${part} ${fixes}` : part;
 }

@@ -39,7 +39,7 @@ function baseLine(run: Run): readonly string[] {
 }
 
 /** A sentence with a space before it; empty where a merge closes the issue. */
-const staysOpen = ({ started }: Run): string =>
+export const staysOpen = ({ started }: Run): string =>
   started.baseChoice?.isDefault === false
     ? " GitHub closes issues only for merges into the default branch, so close " +
       `#${started.issue.number} yourself after the merge.`

@@ -126,7 +126,14 @@ export type Event =
       readonly head: Sha | null;
     }
   /** The unit's pull request is open and described. */
-  | { readonly kind: "opened"; readonly at: Instant; readonly unit: number; readonly pull: number }
+  | {
+      readonly kind: "opened";
+      readonly at: Instant;
+      readonly unit: number;
+      readonly pull: number;
+      /** It is described as the one that completes a run which merges into the base branch. */
+      readonly saysFixes?: true;
+    }
   /** The unit's pull request was polled. */
   | (CiReading & {
       readonly kind: "looked";

@@ -8,6 +8,7 @@ import type { ActionOf } from "../../core/run/action.ts";
 import { branchOf } from "../../core/run/children/parent.ts";
 import { gateCheckId, gateName } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
+import { completes } from "../../core/run/unit/completing.ts";
 import { deferralOf } from "../../core/run/unit/deferral.ts";
 import { draftsInto, isDraft } from "../../core/run/unit/drafts.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
@@ -93,12 +94,14 @@ export async function open(action: ActionOf<"open">, context: GitHubContext): Ou
   const state = run.units[unit];
   if (!state) return [];
   const draft = pullDraft(run, unit);
+  const fixes = completes(run, unit) && ({ saysFixes: true } as const);
+  const opened = { kind: "opened", unit, ...fixes } as const;
   if (state.pull !== null) {
     await github.describe(state.pull, draft);
-    return [{ kind: "opened", at: now(), unit, pull: state.pull }];
+    return [{ ...opened, at: now(), pull: state.pull }];
   }
   const made = await github.propose(draft);
-  if (made.ok) return [{ kind: "opened", at: now(), unit, pull: made.value }];
+  if (made.ok) return [{ ...opened, at: now(), pull: made.value }];
   if (made.error.mayLag && isJustPushed(context, state)) {
     throw new OutsideError(`GitHub does not show ${draft.head} yet`, { outcome: "none" });
   }

@@ -1,5 +1,6 @@
 // Stops or ends a run when its issue is closed, deleted, transferred or unlabelled.
 import type { Event } from "../../core/run/event.ts";
+import type { RunId } from "../../core/run/names.ts";
 import { quoted } from "../../core/command/replies.ts";
 import { unreachable } from "../../core/kernel.ts";
 import { modeOfLabel, type Outcome } from "../webhook/outcome.ts";
@@ -21,9 +22,25 @@ export const halt = (context: TriggerContext, outcome: Halt): Promise<string> =>
     if (run === undefined) return "no run";
     const event = await reason(context, outcome);
     if (event === null) return "not so, or not permitted";
+    const pull = context.runs.live().find(({ id }) => id === run.id)?.completingPull;
+    if (pull !== undefined && outcome.why === "closed") {
+      return await closedByMerge(context, outcome, { run: run.id, pull, event });
+    }
     const told = await context.runs.tell(run.id, event);
     return told.ok ? event.kind : "over";
   });
+
+/** The merge that completes a run closes its issue. That is no stop, and a poll ends the run. */
+async function closedByMerge(
+  context: TriggerContext,
+  { place }: Halt,
+  { run, pull, event }: { readonly run: RunId; readonly pull: number; readonly event: Event },
+): Promise<string> {
+  const isMerged = (await context.repository(place.repository).pull(pull)).state === "merged";
+  if (!isMerged) await context.runs.tell(run, event);
+  context.runs.wake({ repositoryId: place.repository.id, pull });
+  return isMerged ? "completed" : event.kind;
+}
 
 /** What the run is told; null where the issue is as the run wants it. */
 async function reason(context: TriggerContext, outcome: Halt): Promise<Event | null> {

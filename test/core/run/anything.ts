@@ -143,7 +143,15 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
   }),
   record("lineMeasured", { at, head, found: readings }),
   { weight: 3, arbitrary: record("pushed", { at, unit: place, attempt, head, onto: head }) },
-  { weight: 2, arbitrary: record("opened", { at, unit: place, pull: n }) },
+  {
+    weight: 2,
+    arbitrary: record("opened", {
+      at,
+      unit: place,
+      pull: n,
+      saysFixes: fc.constantFrom(true, undefined),
+    }),
+  },
   {
     weight: 3,
     arbitrary: record("looked", {

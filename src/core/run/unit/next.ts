@@ -8,6 +8,7 @@ import type { ElectionRef } from "../event.ts";
 import { nextPollAt } from "../poll-times.ts";
 import { isAmendment } from "../review/begin.ts";
 import type { Run } from "../state.ts";
+import { isMisdescribed } from "./completing.ts";
 import { deferralOf, mustDequeue, recheckAt } from "./deferral.ts";
 import { isUnprepared, mayPrepare } from "./packages.ts";
 import { unitContext, usesSandbox } from "./plan.ts";
@@ -23,7 +24,8 @@ export function unitActions(run: Run, i: number): Timed[] {
   if (state?.pull && mustDequeue(run, i, state)) {
     return [[{ kind: "dequeue", unit: i, pull: state.pull }, 0]];
   }
-  if (state && run.single && run.phase.kind === "stopped") return pollWhenWoken(i, state);
+  const isLast = run.single || state?.saysFixes;
+  if (state && isLast && run.phase.kind === "stopped") return pollWhenWoken(i, state);
   // Child runs keep working while their parent is blocked.
   const isFollowed = state?.phase.kind === "child" && state.child?.run;
   if (isFollowed && run.phase.kind === "blocked") return childActions(run, i, state);
@@ -116,7 +118,7 @@ function electedActions(
       return [[{ kind: "measure", unit: i, attempt, onto: target }, 0]];
     return [[{ kind: "push", unit: i, attempt, onto: target }, 0]];
   }
-  if (state.pull === null || state.describedAttempt !== attempt) {
+  if (state.pull === null || state.describedAttempt !== attempt || isMisdescribed(run, i)) {
     return [[{ kind: "open", unit: i, head: push.head }, 0]];
   }
   const list: Timed[] = [];

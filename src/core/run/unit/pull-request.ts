@@ -6,6 +6,7 @@ import { mergedInto } from "../branch/state.ts";
 import type { EventOf } from "../event.ts";
 import { withSilentCi } from "../poll-times.ts";
 import type { Run } from "../state.ts";
+import { completes } from "./completing.ts";
 import { released, revised, withUnit, withUnitRevised } from "./plan.ts";
 import { blockedPhase, type TransitionContext, type UnitState } from "./state.ts";
 import { awaitingTakeover, hasManual } from "./takeover.ts";
@@ -71,11 +72,10 @@ function polled(state: UnitState, event: EventOf<"looked">, context: TransitionC
 }
 
 /** The pull request is there, and its body tells of the attempt in progress. */
-export const opened = (state: UnitState, event: EventOf<"opened">): UnitState => ({
-  ...state,
-  pull: event.pull,
-  describedAttempt: state.attempt,
-});
+export function opened(state: UnitState, { pull, saysFixes }: EventOf<"opened">): UnitState {
+  const { saysFixes: _before, ...rest } = state;
+  return { ...rest, pull, describedAttempt: state.attempt, ...(saysFixes && { saysFixes }) };
+}
 
 export function merged(
   state: UnitState,
@@ -121,6 +121,8 @@ export function mergedUnit(run: Run, event: Omit<EventOf<"merged">, "kind" | "at
   if (run.units[event.unit]?.phase.kind !== "elected") return run;
   const branch = mergedInto(run.branch, event.commit, event.line);
   const after = finished({ ...run, branch }, event.unit, event);
+  // Its merge closes the issue, which may have stopped the run first.
+  if (completes(run, event.unit)) return { ...after, phase: { kind: "done" } };
   if (!run.single) return after;
   const final =
     after.final && run.started.follows ? { ...after.final, merged: true as const } : after.final;

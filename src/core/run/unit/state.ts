@@ -43,6 +43,8 @@ export interface UnitState {
   readonly pull: number | null;
   /** The attempt that the pull request's body is evidence of; 0 before there is one. */
   readonly describedAttempt: number;
+  /** As in the latest `opened`. */
+  readonly saysFixes?: true;
   readonly gatePosted: string | null;
   /** GitHub deferred the merge of this head. It outlasts the attempt, as the merge queue does. */
   readonly deferred?: Deferral & { readonly head: Sha; readonly at: Instant };
