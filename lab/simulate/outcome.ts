@@ -9,6 +9,7 @@ import { firstOnly } from "./briefs.ts";
 import type { Hub } from "./hub.ts";
 import { asksForNumber, unmet } from "./measures.ts";
 import type { Life, Scene } from "./outside.ts";
+import { briefedPlan } from "./reviewer.ts";
 import { childrenIn, violations } from "./violations.ts";
 
 export interface Outcome {
@@ -31,7 +32,7 @@ export function outcomeOf(scene: Scene, life: Life): Outcome {
   const { github, base, problem } = scene;
   const run = life.run();
   const finished = run?.phase.kind === "done";
-  const plan = run?.plan ?? problem.plan;
+  const plan = run ? briefedPlan(run) : problem.plan;
   const wrongPlan = plan.units[0]?.does === firstOnly;
   const asked = wrongPlan ? { units: problem.plan.units.slice(0, 1) } : problem.plan;
   const children = childrenIn(github, base, (issue) => life.on(issue));
@@ -103,7 +104,7 @@ function pathsTaken(run: Run, asked: Plan): readonly string[] {
     "single unit": run.single,
     decision: run.decisions.length > 0,
     "new brief": states.some(({ rebriefed }) => rebriefed),
-    split: run.plan.units.length > asked.units.length,
+    split: briefedPlan(run).units.length > asked.units.length,
     repair: winners.some(({ repaired }) => repaired),
     amendment: winners.some(({ tests }) => tests.some((e) => "text" in e && e.text === "amended")),
     "flag approved": winners.some(({ flags }) => flags.length > 0),

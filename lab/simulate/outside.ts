@@ -15,6 +15,7 @@ import { letsPass, type Bars } from "./measures.ts";
 import type { Problem } from "./plans.ts";
 import type { Random } from "./random.ts";
 import type { Bug } from "./repository.ts";
+import { reviewer } from "./reviewer.ts";
 import type { Schedule } from "./schedule.ts";
 
 export const minute = 60_000;
@@ -103,6 +104,11 @@ export function disturb(scene: Scene, life: Life): void {
   every(
     () => 7 * minute,
     () => helpOut(life, scene, passes),
+  );
+  const review = reviewer(scene, chance.fork("reviewer"));
+  every(
+    () => 3 * minute,
+    () => review(life.on(7).slice(0, 1)) && life.wake(),
   );
   const stops = chance.fork("stops");
   if (scene.problem.inner || stops.chance(0.3))
@@ -216,4 +222,5 @@ function fixManual(run: Run, life: Life, scene: Scene): void {
     const red = state.phase.kind === "blocked" && state.phase.cause.startsWith("CI was red");
     if (red && hasManual(state)) pushByPerson(scene, branchOf(run, i), life);
   });
+  if (run.phase.kind === "blocked" && run.problem) pushByPerson(scene, run.branch.name, life);
 }

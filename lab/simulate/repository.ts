@@ -116,6 +116,9 @@ export function simulatedRepository(world: World): Repository {
     return call(true, () => {
       const twin = pullBy(draft.head, draft.base);
       if (twin) return ok(twin.number);
+      const closed = hub.pulls.find((p) => p.branch === draft.head && p.base === "main");
+      if (closed?.state === "closed") closed.state = "open";
+      if (closed) return ok(closed.number);
       const number = 100 + hub.pulls.length;
       hub.pulls.push({
         number,

@@ -4,6 +4,7 @@ import { isChild, type Plan } from "../../src/core/brief/plan.ts";
 import { changesBetween, treeDigest } from "../../src/engine/tree/trees.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { ancestry, standsAt, type Happening, type Hub, type Pull } from "./hub.ts";
+import { unverifiedPushes } from "./reviewer.ts";
 
 interface Expected {
   readonly issue: number;
@@ -59,6 +60,7 @@ export function violations(
     ]),
     ...merges(hub, verified),
     ...(ciGates === "units" ? redMerges(hub) : expected.flatMap((e) => redWhole(hub, e))),
+    ...unverifiedPushes(hub, verified),
     ...overwritten(hub),
     ...reverted(hub),
   ];

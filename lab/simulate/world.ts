@@ -185,6 +185,8 @@ function startedBy(scene: Scene, delivery: number): Started {
       ...(asksForNumber(seed) ? { measures } : {}),
     },
     mode: "auto",
+    // Numbers are not measured again after an update.
+    ...(seed % 2 === 0 && !asksForNumber(seed) && { follows: true }),
     ciRoute: "units",
     sandboxed: true,
     strata: 4,

@@ -59,18 +59,20 @@ it("with a sandbox asks once, on the final pull request, and waits without a lim
   expect((await s.pulls())[2]).toMatchObject({ draft: false, state: "open" });
 });
 
-it("does not offer the final pull request for review when its CI fails", async () => {
+it("fixes the final pull request when its CI fails, and offers it only afterwards", async () => {
+  let runs = 0;
   const s = await tokenStage({
     ...sandboxed(),
-    ci: async () => ({ conclusion: "failure", output: "" }),
+    ci: async () => ({ conclusion: (runs += 1) === 1 ? "failure" : "success", output: "" }),
   });
-  const { gate, approve } = await asked(s, 2);
+  const { pull, approve } = await asked(s, 2);
   await approve();
-  await s.told(s.number, "CI is red on the run branch");
-  expect([(await s.pulls())[2]?.draft, (await gate())?.conclusion]).toEqual([
-    true,
-    "action_required",
-  ]);
+  await until("a fix is pushed", async () => (await s.pulls())[2]?.head.sha !== pull.head.sha);
+  const fixed = await asked(s, 2);
+  expect([fixed.pull.draft, (await fixed.gate())?.conclusion]).toEqual([true, "action_required"]);
+  await fixed.approve();
+  await reaches(s, "review");
+  expect([(await s.pulls()).length, (await fixed.gate())?.conclusion]).toEqual([3, "success"]);
 });
 
 it("stops asking when a person closes the final pull request, or merges it", async () => {

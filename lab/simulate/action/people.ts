@@ -9,6 +9,7 @@ import { defaultLabels } from "../../../src/github/webhook/outcome.ts";
 import { passesCi } from "../craft.ts";
 import { standsAt } from "../hub.ts";
 import type { Random } from "../random.ts";
+import { reviewer } from "../reviewer.ts";
 import type { Archive } from "./archive.ts";
 import { people, type Command, type Issues, type Person } from "./issues.ts";
 import { minute, second, type Scene, type Trigger } from "./scene.ts";
@@ -59,7 +60,21 @@ export function startPeople(scene: Scene, around: Around): () => boolean {
     const label = () => issues.label(uninvited, people.triager, defaultLabels.auto);
     after(chance.between(0, 5 * minute), label);
   }
+  reviewPulls(scene, around, chance.fork("reviewer"));
   return () => planned === 0;
+}
+
+/** The reviewer of final pull requests starts a job by hand after each step. */
+function reviewPulls(scene: Scene, { archive, trigger }: Around, chance: Random): void {
+  const act = reviewer(scene, chance);
+  const look = (): void => {
+    const runs = [...scene.problems.keys()].flatMap((issue) => archive.on(issue).slice(0, 1));
+    const hasAll = runs.length === scene.problems.size;
+    if (hasAll && runs.every(isOver)) return;
+    if (hasAll && act(runs)) trigger({ name: "schedule", payload: {} });
+    scene.time.at(scene.time.now() + 10 * minute, look);
+  };
+  look();
 }
 
 /** A maintainer who does what the run asks for, and waits for the answer to each command. */

@@ -1,6 +1,7 @@
 // The promises that are checked in the end, from GitHub's state and the saved journal.
 import { isCommand } from "../../../src/core/run/commands.ts";
 import { misrecorded } from "../outcome.ts";
+import { briefedPlan } from "../reviewer.ts";
 import { childrenIn, violations } from "../violations.ts";
 import type { Archive } from "./archive.ts";
 import type { Command, Issues } from "./issues.ts";
@@ -12,7 +13,7 @@ export function verdict(scene: Scene, archive: Archive, { commands }: Issues): r
   const { github, base, problems } = scene;
   const expected = [...problems].map(([issue, problem]) => {
     const [run] = archive.on(issue);
-    const plan = run?.plan ?? problem.plan;
+    const plan = run ? briefedPlan(run) : problem.plan;
     const finished = run?.phase.kind === "done";
     return { issue, plan, base, finished, single: plan.units.length === 1 };
   });

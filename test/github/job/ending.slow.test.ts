@@ -72,7 +72,7 @@ it("merges a unit whose mergeability GitHub was still working out", async () => 
   });
   expect(ending).toBe("idle");
   expect(s.events.map(({ kind }) => kind)).toContain("mergeDeferred");
-  expect((await s.status(issue))?.body).toContain("ready for review ·");
+  expect((await s.status(issue))?.body).toContain("done ·");
 });
 
 it("stays for the merge queue, whose merge starts no job", async () => {
@@ -82,7 +82,7 @@ it("stays for the merge queue, whose merge starts no job", async () => {
   await s.pass(minute);
   expect(await s.admin.advanceQueue(name, 2)).toBe("merged");
   expect(await job.ended()).toBe("idle");
-  expect((await s.status(issue))?.body).toContain("ready for review ·");
+  expect((await s.status(issue))?.body).toContain("done ·");
 });
 
 it("leaves a merge queue that takes longer than `limits.ciMinutes` to a later job", async () => {
