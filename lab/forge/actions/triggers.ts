@@ -9,6 +9,8 @@ const dispatches = ["repository_dispatch", "workflow_dispatch"];
 const known = [
   ...dispatches,
   ..."issues issue_comment workflow_run check_suite status schedule".split(" "),
+  // Its webhook, which starts `pull_request_target`.
+  "pull_request",
 ];
 
 const payloadSchema = z.object({
@@ -21,6 +23,10 @@ const payloadSchema = z.object({
 
 /** The workflow run that a `workflow_run` event is about. */
 export const endedRunOf = ({ payload }: Emitted) => payloadSchema.parse(payload).workflow_run?.id;
+
+/** The event of a workflow that a webhook starts. `pull_request` itself is left to CI. */
+export const eventOf = (webhook: string): string =>
+  webhook === "pull_request" ? "pull_request_target" : webhook;
 
 /** Such as `issues.labeled`. */
 export function nameOf({ name, payload }: Emitted): string {
@@ -37,7 +43,7 @@ export function canStart({ name, payload, byWorkflowToken }: Emitted): boolean {
 
 /** Whether it passes a workflow's `on:`. */
 export function isWanted(on: Triggers, { name, payload }: Emitted): boolean {
-  const filter = on[name];
+  const filter = on[eventOf(name)];
   if (filter === undefined) return false;
   const { action, workflow_run: run } = payloadSchema.parse(payload);
   if (filter?.types && !filter.types.includes(action)) return false;

@@ -100,7 +100,10 @@ function caused(inner: Repository, archive: Archive, { github, flag }: Scene): R
   return {
     ...inner,
     commit(draft) {
-      const isCause = (one: Event) => one.kind === "verified" && one.onto === draft.onto;
+      const isCause = (one: Event) =>
+        one.kind === "finalVerified"
+          ? one.base === draft.onto && one.head === draft.parents[0]
+          : one.kind === "verified" && one.onto === draft.onto;
       needs("a commit", runOf(draft.branch), isCause);
       return inner.commit(draft);
     },

@@ -58,7 +58,10 @@ export async function simulateAction(
     runner.isQuiet() &&
     arePeopleDone() &&
     [...problems.keys()].every((issue) => archive.on(issue).some(isOver)) &&
-    issues.commands.every((one) => one.by.level === "read" || repliesTo(scene, one).length > 0);
+    issues.commands.every(
+      (one) =>
+        one.by.level === "read" || one.reactions.has("+1") || repliesTo(scene, one).length > 0,
+    );
   await time.run(() => runner.jobs() >= jobsMax || isDone(), limitMs);
   return {
     seed,

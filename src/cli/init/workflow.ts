@@ -68,6 +68,8 @@ export function renderWorkflow(options: WorkflowOptions): string {
 const triggers = [
   "issues: { types: [labeled, unlabeled, closed, deleted, transferred] }",
   "issue_comment: { types: [created] }",
+  // Unlike `pull_request`, it never runs a workflow file that the pull request has changed.
+  "pull_request_target: { types: [closed] }",
   'workflow_run: { workflows: ["**"], types: [completed], branches: ["quorum/**"] }',
   "repository_dispatch: { types: [quorum] }",
   'schedule: [{ cron: "23 */6 * * *" }]',
@@ -92,7 +94,9 @@ function conditions(labels: Labels, hasOtherCi: boolean): readonly string[] {
   const names = [labels.plan, labels.auto].map((name) => `'${name.replaceAll("'", "''")}'`);
   return [
     // Also for an issue without our labels that was closed: `/quorum run` needs none.
-    ...(hasOtherCi ? otherCiConditions : [neitherLabelNorComment]),
+    ...(hasOtherCi ? otherCiConditions : [unfiltered]),
+    "startsWith(github.event.pull_request.head.ref, 'quorum/') && " +
+      "github.event.pull_request.head.repo.id == github.event.repository.id",
     // A command may be on any line. The last is for typos. All ignore letter case.
     ...["contains(BODY, '/quorum')", "contains(BODY, '@quorum')", "startsWith(BODY, '/q')"].map(
       (test) =>
@@ -102,10 +106,10 @@ function conditions(labels: Labels, hasOtherCi: boolean): readonly string[] {
   ];
 }
 
-const neitherLabelNorComment = "!github.event.label && !github.event.comment";
+const unfiltered = "!github.event.label && !github.event.comment && !github.event.pull_request";
 
 const otherCiConditions = [
-  `${neitherLabelNorComment} && !github.event.check_suite && github.event_name != 'status'`,
+  `${unfiltered} && !github.event.check_suite && github.event_name != 'status'`,
   "startsWith(github.event.check_suite.head_branch, 'quorum/')",
   "contains(join(github.event.branches.*.name), 'quorum/') && github.event.state != 'pending'",
 ];

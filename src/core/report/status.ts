@@ -45,6 +45,14 @@ export function statusComment(run: Run): string {
   ].join("\n\n");
 }
 
+/** The same comment from a job of the Action that is cancelled. */
+export const pausedComment = (run: Run): string =>
+  statusComment(run).replace(
+    /^\*\*Quorum:\*\* working( · .*)$/m,
+    "**Quorum:** paused$1\n\nIts job was cancelled. The next job continues; to start one now, " +
+      "comment `/quorum status`. To stop the run, comment `/quorum stop`.",
+  );
+
 const opening = (run: Run): readonly string[] => [
   summary(run),
   ...(run.noChange ? [paragraphs(run.noChange.reply, 30_000), "---", otherwise] : []),

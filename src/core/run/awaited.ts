@@ -2,6 +2,7 @@
 import type { Instant } from "../kernel.ts";
 import type { Due } from "./action.ts";
 import { actions } from "./action-table.ts";
+import { allDue } from "./next.ts";
 import { retriesMax } from "./retries.ts";
 import { awaitsPoll } from "./review/next.ts";
 import type { Run } from "./state.ts";
@@ -27,3 +28,9 @@ export function isRoutine(run: Run, { action, key, due }: Due, now: Instant): bo
   if (deferred?.queued && due < deferred.at + ciMs) return false;
   return state.phase.status?.confirmAt === undefined && recheckAt(run, state) === Infinity;
 }
+
+/** Whether a run that nobody works on any more had work left, other than its status comment. */
+export const isInterrupted = (run: Run, now: Instant): boolean =>
+  allDue(run).some(
+    (one) => one.action.kind !== "publish" && one.due < Infinity && !isRoutine(run, one, now),
+  );

@@ -18,6 +18,7 @@ import type { TriggerContext } from "../trigger/start.ts";
 import { wait } from "../waiting.ts";
 import type { Labels } from "../webhook/outcome.ts";
 import { makeTurns } from "../webhook/serial.ts";
+import { sayPaused } from "./cancelled.ts";
 import type { Feed } from "./feed.ts";
 import { openRequests, type Requests } from "./requests.ts";
 import { retrying } from "./retry.ts";
@@ -90,7 +91,8 @@ export async function runJob(parts: JobParts): Promise<Ending> {
     job.end();
     // A cancelled job has 7.5 s, and the engine may use 5 of them. `lost` reports failures.
     const early = lease.flush().catch(() => undefined);
-    await Promise.all([early, job.engine.stop().catch(() => undefined)]);
+    const stopped = job.engine.stop().then(() => sayIfPaused(parts, job));
+    await Promise.all([early, stopped.catch(() => undefined)]);
     job.close?.();
     await lease.release().catch(() => undefined);
   }
@@ -101,6 +103,13 @@ export async function runJob(parts: JobParts): Promise<Ending> {
   const { failures } = job.requests;
   if (failures.length > 0) throw new OutsideError(failures.join("\n"), { outcome: "none" });
   return ending;
+}
+
+/** As far as the time of a cancelled job allows. */
+async function sayIfPaused({ cancelled, clock, times }: JobParts, job: Job): Promise<void> {
+  if (!cancelled.aborted) return;
+  const said = sayPaused(job.engine, job.github.repository, clock).catch(() => undefined);
+  await Promise.race([said, wait(clock, 3 * times.idleMs)]);
 }
 
 function assemble(parts: JobParts, session: Session) {

@@ -52,7 +52,8 @@ const quorumWorkflow = /(?:^|\/)quorum\.ya?ml$/;
 
 /** Whether it is a run of Quorum's workflow, or of another that no push or pull request starts. */
 export const isOwnWorkflow = ({ event, path }: answers.WorkflowRun): boolean =>
-  quorumEvents.has(event) || (event === "workflow_dispatch" && quorumWorkflow.test(path));
+  quorumEvents.has(event) ||
+  (["workflow_dispatch", "pull_request_target"].includes(event) && quorumWorkflow.test(path));
 
 /** Empty without `actions: read`. Throws OutsideError when GitHub fails. */
 export const listWorkflowRuns = (api: Api, head: Sha): Promise<readonly answers.WorkflowRun[]> =>

@@ -30,6 +30,11 @@ const comment = (body: string, type = "User") => ({
   comment: { body },
   sender: { type },
 });
+const closed = (ref: string, id = 1) => ({
+  action: "closed",
+  pull_request: { head: { ref, repo: { id } } },
+  repository: { id: 1 },
+});
 const status = (state: string, ...names: string[]) => ({ state, branches: issue(...names).labels });
 
 it.each<[string, JsonObject, boolean]>([
@@ -43,6 +48,9 @@ it.each<[string, JsonObject, boolean]>([
   ["issues", { action: "closed", issue: issue() }, true],
   ["issue_comment", comment("Thanks!"), false],
   ["issue_comment", comment("/quorum approve", "Bot"), false],
+  ["pull_request_target", closed("quorum/1-abcd"), true],
+  ["pull_request_target", closed("feature"), false],
+  ["pull_request_target", closed("quorum/1-abcd", 2), false],
   ["workflow_run", { action: "completed", workflow_run: {} }, true],
   ["repository_dispatch", { action: "quorum" }, true],
   ["schedule", { schedule: "23 */6 * * *" }, true],
