@@ -76,6 +76,18 @@ it("signs off as the author of its commits and merges where the repository asks"
   }
 });
 
+it("signs off the commit that updates a pull request", async () => {
+  const files = {
+    DCO: "Sign off.\n",
+    ".github/quorum.yml": `${settings}pulls: {update: always}\n`,
+  };
+  const { s, pulls } = await ran({ plan, files }, [], 1);
+  await s.forge.admin.pushCommit(name, "ann", { branch: "main", message: "More" }, { "b.txt": "" });
+  const head = () => s.head(pulls[0]?.head.ref ?? "");
+  await s.within(60 * minute, async () => (await head()) !== pulls[0]?.head.sha);
+  expect((await commitAt(s, await head())).message).toMatch(/^Merge [^]*\nSigned-off-by: quorum/);
+});
+
 it("fills in the template of the pull request that people review", async () => {
   const template = "## Summary\n<!-- Say it -->\n\nCloses #999\n\n- [x] I accept the CLA\n";
   const files = { "docs/Pull_Request_Template.md": template };

@@ -33,7 +33,7 @@ const unreleased = /^(?:#{1,3} .{0,40}\bunreleased\b.*|.{0,40}\bunreleased\b.*\n
 const release = /^(?:#{1,3} \D{0,12}\d+\.\d|\D{0,12}\d+\.\d.*\n[-=~^]{3,}$)/mu;
 
 /** The heading and the text of the section for the next release; null where there is none. */
-function unreleasedIn(text: string) {
+export function unreleasedIn(text: string) {
   const found = unreleased.exec(text);
   if (!found || release.test(text.slice(0, found.index))) return null;
   const rest = text.slice(found.index + found[0].length);

@@ -78,9 +78,10 @@ export const distinct = <P extends Patch>(patches: readonly P[]): readonly P[] =
   patches.filter(({ key }, i) => patches.findIndex((one) => one.key === key) === i);
 
 /**
- * The candidate with the fewest refused results, objections and red flags; then one that ballots
- * have read; then one that changes every file that most of them change; then one that the linter
- * accepts; then the one whose results most others share, that most wrote, and that is smallest.
+ * The candidate with the fewest refused results, objections, red flags and missing documentation;
+ * then one that ballots have read; then one that changes every file that most of them change; then
+ * one that the linter accepts and whose examples ran; then the one whose results most others share,
+ * that most wrote, and that is smallest.
  */
 export function bestOf(candidates: readonly Candidate[]): Candidate | undefined {
   const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
@@ -97,9 +98,11 @@ export function bestOf(candidates: readonly Candidate[]): Candidate | undefined 
     one.refused.length,
     sum(one.findings.map(({ objections }) => objections)),
     one.patch.flags.length,
+    one.patch.docs?.lacks.length ?? 0,
     one.findings.some(({ kind, unread }) => kind === "version" && unread) ? 1 : 0,
     usual.filter((path) => !changes(one, path)).length,
     one.patch.warned.includes(lint) ? 1 : 0,
+    one.patch.docs?.unrun ?? 0,
     -sum(resultsIn(one.findings).map((result) => authors((c) => c.findings.includes(result)))),
     -one.authors,
     one.patch.lines,

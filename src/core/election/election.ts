@@ -44,7 +44,7 @@ export interface Patch {
   readonly docs?: Docs;
 }
 
-type DocPart = "changelog" | "comments" | "readme";
+export type DocPart = "changelog" | "comments" | "readme";
 
 /** How code is documented. */
 export interface Docs {

@@ -1,6 +1,7 @@
 // Everything that Quorum knows about one language. Each language folder exports one such value.
 import type { Path, Tree } from "../tree.ts";
 import type { Declaring } from "./declared.ts";
+import type { Examples } from "./examples.ts";
 import type { Harness } from "./harness.ts";
 import type { Modules } from "./modules.ts";
 import type { Starter } from "../project/starter.ts";
@@ -22,6 +23,8 @@ export interface LanguageSupport<Name extends string = string> {
   readonly errors?: (root: SyntaxNode, text: string) => readonly string[];
   /** Runs comparison scripts about a file. Without it, answers are not compared by behavior. */
   readonly harness?: (path: Path, tree: Tree) => Harness | null;
+  /** Runs the examples in documentation. Without it, they are reported as not run. */
+  readonly examples?: Examples;
   /** Finds the code that an agent is shown. */
   readonly navigation: Navigation;
   /** Finds functions, classes and their members. */

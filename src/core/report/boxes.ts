@@ -76,16 +76,29 @@ const claims: readonly (readonly [RegExp, (shown: Shown) => boolean])[] = [
 /** Only a person can agree to terms, or say what they did themselves. */
 const attests = /\b(?:agree|accept|certif|licen[cs]|cla\b|dco\b|acknowledg|confirm|sign|read\b)/iu;
 
+const wordsOf = (claim: string): string =>
+  claim
+    .toLowerCase()
+    .replace(/\([^)]*\)/gu, "")
+    .replace(/[^a-z]+/gu, " ")
+    .trim();
+
+/** A new description, in which the boxes that only a person can tick stay ticked. */
+export function withTicksOf(old: string, body: string): string {
+  const ticked = [...old.matchAll(/^[ \t]*(?:[-*+]|\d+\.) +\[[xX]\](.*)/gmu)]
+    .map(([, claim = ""]) => claim)
+    .filter((claim) => attests.test(claim) || !claims.some(([form]) => form.test(wordsOf(claim))));
+  return body.replace(/(?<=^[ \t]*(?:[-*+]|\d+\.) +)\[ \](.*)/gmu, (line, claim: string) =>
+    ticked.includes(claim) ? `[x]${claim}` : line,
+  );
+}
+
 /** @param isType the box stands in a list of types of change. */
 export function isProven(claim: string, shown: Shown, isType: boolean): boolean {
   if (attests.test(claim)) return false;
   const commands = [...claim.matchAll(/`([^`]+ [^`]+)`/gu)].map(([, command]) => command);
   if (commands.some((command) => command !== shown.command)) return false;
-  const words = claim
-    .toLowerCase()
-    .replace(/\([^)]*\)/gu, "")
-    .replace(/[^a-z]+/gu, " ")
-    .trim();
+  const words = wordsOf(claim);
   if (isType) return types[shown.type].test(words) && !(shown.mayBreak && /break/iu.test(claim));
   return claims.some(([form, holds]) => form.test(words) && holds(shown));
 }

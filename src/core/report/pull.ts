@@ -20,6 +20,7 @@ import { traceTable } from "./trace.ts";
 import { overviewOf } from "./behaviour.ts";
 import { decisionList, requirementLists, unitLines } from "./brief.ts";
 import { changesMarkdown } from "./changes.ts";
+import { documentationLines } from "./documentation.ts";
 import { code, sentence } from "./prose.ts";
 import { isOwnBranch } from "../run/names.ts";
 import { formedTitle } from "../run/titles.ts";
@@ -71,7 +72,7 @@ export function unitPull(run: Run, i: number): PullText {
     ...brief,
     ...decisionList(run),
     "### How it was checked",
-    [...voteLines(run, i), ...testLines(run, i)].join("\n"),
+    [...voteLines(run, i), ...testLines(run, i), ...documentationLines(run, i)].join("\n"),
     ...(run.single ? [costMarkdown(run)] : []),
     folded("Requirements, gate, how to undo", details.join("\n\n")),
     folded("Machine-readable summary", record(run, i)),
@@ -238,6 +239,7 @@ export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false):
       run,
       run.requirements.map((r) => r.id),
     ),
+    ...documentationLines(run),
     `**Units**\n\n${unitTable(run, 14_000)}`,
     ...(draft ? [] : [costMarkdown(run)]),
     `**Usage**\n${usage(run.spend)}; elections without agreement: ${run.spend.noAgreement}.`,

@@ -2,6 +2,7 @@
 import { isAmendment } from "../run/review/begin.ts";
 import { isFirstGate, standingOf } from "../run/review/gate.ts";
 import type { ReviewEvent } from "../run/review/state.ts";
+import { creditsOf } from "../run/titles.ts";
 import type { Run } from "../run/state.ts";
 import { usesSandbox } from "../run/unit/plan.ts";
 import { unreviewedGate, unverifiedPart } from "./final-gate.ts";
@@ -140,9 +141,9 @@ export function amendmentList(run: Run): readonly string[] {
     : [["**Changes since it was opened**", ...lines.slice(-20)].join("\n")];
 }
 
-export const updateMessage = ({ started, branch }: Run): string =>
-  `Merge branch '${plain(started.base.branch, 100)}' into ${branch.name}\n\n` +
-  `Quorum-Run: ${started.run}`;
+export const updateMessage = (run: Run): string =>
+  `Merge branch '${plain(run.started.base.branch, 100)}' into ${run.branch.name}\n\n` +
+  [`Quorum-Run: ${run.started.run}`, ...creditsOf(run)].join("\n");
 
 /** For a terminal and the log of a job; null where there is nothing to tell. */
 export function reviewLine(event: ReviewEvent, run: Run): string | null {

@@ -2,12 +2,12 @@
 import { titleIn, type Described } from "../convention/title.ts";
 import type { Run } from "./state.ts";
 
-/** Of unit `i`, or of the whole run. */
-export function describedBy({ plan, units, started }: Run, i?: number): Described {
+/** Of unit `i`, or of the whole run as it was proposed, so that its title stays. */
+export function describedBy({ plan, units, started, amendments }: Run, i?: number): Described {
   const own = plan.units.flatMap((unit, j) => {
     const phase = units[j]?.phase;
     const won = phase?.kind === "elected" || phase?.kind === "merged" ? phase.won : null;
-    return i === undefined || i === j ? [{ unit, won }] : [];
+    return (i === undefined ? j < (amendments?.from ?? Infinity) : i === j) ? [{ unit, won }] : [];
   });
   const titles = own.map(({ unit }) => unit.title);
   return {

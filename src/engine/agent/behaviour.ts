@@ -62,6 +62,8 @@ export async function scriptJob(task: TaskOf<"script">, context: UnitContext): P
   };
 }
 
+const documented = "The repository expects documentation with a change; its wording is free.";
+
 /** A ballot on results. Every other one sees the versions in reverse, so no place is favoured. */
 export function reviewJob(given: TaskOf<"review">, context: UnitContext): Job {
   const versions = given.n % 2 === 0 ? given.versions : given.versions.toReversed();
@@ -73,6 +75,7 @@ export function reviewJob(given: TaskOf<"review">, context: UnitContext): Job {
   const sections = [
     ...unitSections(context, `${unitText(context.unit)}\n${sentences}`),
     checkedSection(context),
+    ["documentation", versions.some(({ docs }) => docs?.brought.length) ? documented : ""] as const,
   ];
   const shown = { ...task, scripts: [setup, ...task.scripts] };
   return {

@@ -36,6 +36,12 @@ import { outlineSections, scopeOf } from "../../core/run/spec/shown.ts";
 import { withWishes } from "../../core/run/planning/wishes.ts";
 import type { Unit } from "../../core/brief/plan.ts";
 
+/** A requirement for it could only be read, and would make the unit wait for a person. */
+const docsSection = ({ run }: Context): Section => [
+  "done without a requirement or a unit of its own",
+  run.started.conventions?.changelog ? "Each unit's authors add its changelog entry." : "",
+];
+
 /** The job of a brief's author. */
 export async function briefJob(task: TaskOf<"brief">, context: Context): Promise<Job> {
   const { tree, sandbox, unit, read } = context;
@@ -46,7 +52,12 @@ export async function briefJob(task: TaskOf<"brief">, context: Context): Promise
   );
   const harness = sandbox && harnessFor(tree, paths);
   const faults: Section = ["faults of earlier briefs", task.faults.join("\n")];
-  const sections = [...situation(context), faults, ["repository", text] as const];
+  const sections = [
+    ...situation(context),
+    docsSection(context),
+    faults,
+    ["repository", text] as const,
+  ];
   const ran: string[] = [];
   let tried: Answer | null = null;
   return {

@@ -5,6 +5,7 @@ import { asModuleJob, comparable, typesControl } from "./modules.ts";
 import { askCode, refusedText } from "../../core/agent/code.ts";
 import { spoiled } from "../../core/agent/reply.ts";
 import { guidesIn } from "../../core/context/guides.ts";
+import { isDocument } from "../../core/convention/conventions.ts";
 import type { Patch } from "../../core/election/election.ts";
 import type { Lessons, TaskOf } from "../../core/election/task.ts";
 import { isTestPath } from "../../core/redflag/paths.ts";
@@ -17,6 +18,7 @@ import { listed } from "../../core/verify/verdict.ts";
 import { ran, type RunSandbox } from "../verification/sandbox.ts";
 import { codeOf, evidenceSections, isLarge, share, unitSections, wordsOf } from "./job.ts";
 import type { Checked, Job, UnitContext } from "./job.ts";
+import { tryDocumentation, withDocumentation } from "./documentation.ts";
 import { failed, patching } from "./patching.ts";
 import { cellsOf, examplesScript, harnessOf } from "./scripts.ts";
 import { edited, failuresIn, failuresText, isInside, tryTests } from "./suites.ts";
@@ -27,7 +29,7 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
   const { unit, tree, read } = context;
   const start = task.role === "repair" ? task.version.edits : [];
   const patches = patching(context, "code", start, async (patch) =>
-    tryDuty(await tryCode(patch, task, context), context),
+    tryDocumentation(await tryDuty(await tryCode(patch, task, context), context), context),
   );
   const chars = share(context, isLarge(unit) ? 62_000 : 20_000);
   const code = await read(patches.tree(), (sources) =>
@@ -47,7 +49,8 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
     ["the repository's guide", task.role === "code" ? guides.join("\n") : ""],
     ["code", code],
   ] as const;
-  const asked = askCode(sections, task, context.run.started.config.limits.filesPerUnitMax);
+  const { filesPerUnitMax } = context.run.started.config.limits;
+  const asked = withDocumentation(askCode(sections, task, filesPerUnitMax), context);
   const form = asked.form + moveForm(`${unit.title} ${unit.does}`);
   return asModuleJob(
     { task, asked: { ...asked, form }, effort: isLarge(unit) ? 1 : 2 / 3, ...patches },
@@ -124,7 +127,9 @@ async function typed(
   const control = typesControl(patch, after, context);
   if (control === null || context.sandbox === null) return {};
   const errors = await typeErrors(context.sandbox, after, control, patch);
-  const areRead = patch.edits.every(({ path }) => errors.some((line) => line.startsWith(path)));
+  const areRead = patch.edits.every(
+    ({ path }) => isDocument(path) || errors.some((line) => line.startsWith(path)),
+  );
   return areRead ? { typesOnly: true } : {};
 }
 

@@ -5,6 +5,7 @@ import { modulesIn } from "../../core/brief/interface.ts";
 import type { Bounds } from "../../core/brief/mistakes.ts";
 import { codePathsOf, owns, type Unit } from "../../core/brief/plan.ts";
 import { blocksOf } from "../../core/blocks.ts";
+import { isDocument } from "../../core/convention/conventions.ts";
 import type { Cell, Patch } from "../../core/election/election.ts";
 import { supportAt } from "../../core/language/table.ts";
 import { parsedAt } from "../../core/patch/place.ts";
@@ -79,11 +80,11 @@ export function comparable(cells: readonly Cell[], run: Run, unit: Unit): readon
  */
 export function typesControl({ edits }: Patch, after: Tree, { unit, syntax }: UnitContext) {
   const control = new Map(after);
-  for (const { path } of edits) {
+  for (const { path } of edits.filter((edit) => !isDocument(edit.path))) {
     const check = supportAt(path)?.testing.typeCheck;
     const parsed = unit.creates?.includes(path) ? parsedAt(after, path, syntax) : null;
     if (!parsed || !check?.declaresOnlyTypes(parsed)) return null;
     control.set(path, { mode: "100644", content: `${parsed.text}\n${check.mistake}\n` });
   }
-  return control;
+  return edits.every(({ path }) => isDocument(path)) ? null : control;
 }

@@ -9,6 +9,7 @@ import { redrafted } from "../../core/agent/draft.ts";
 import { spoiled } from "../../core/agent/reply.ts";
 import { unitText } from "../../core/brief/text.ts";
 import { clipped } from "../../core/clip.ts";
+import { isDocumentation } from "../../core/convention/documentation.ts";
 import { digest } from "../../core/digest.ts";
 import { lint, type Answer, type Patch } from "../../core/election/election.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
@@ -29,6 +30,8 @@ import { edited } from "./suites.ts";
 import { unitSpecText } from "../../core/run/spec/shown.ts";
 
 const diffCharsMax = 40_000;
+/** Documentation that may come with code, beyond the limit of files. */
+const docFilesMax = 3;
 
 const further =
   "Reply with ANSWER and only further edits, to the files as they are with yours applied; or " +
@@ -150,7 +153,10 @@ function patchOf(
   const changes = applied.value.filter(({ path, entry }) => entry?.content !== textAt(tree, path));
   const moves = movesIn(edits, tree, withChanges(tree, changes));
   const files = changes.length - moves.size;
-  if (files === 0 || files > limits.filesPerUnitMax) {
+  const { conventions } = run.started;
+  const code = changes.filter(({ path }) => !conventions || !isDocumentation(conventions, path));
+  const docs = code.length === 0 ? 0 : Math.min(docFilesMax, changes.length - code.length);
+  if (files === 0 || files - docs > limits.filesPerUnitMax) {
     const cause = `the edits change ${files} files, not 1 to ${limits.filesPerUnitMax}`;
     return failed(spoiled("format", cause), cause);
   }
@@ -188,6 +194,8 @@ function patchOf(
   // itself.
   const read =
     unit.tests.length === 0 || requirementsOf(run, context.index).some((one) => one.read);
-  const key = read ? digest(JSON.stringify(changes)) : voteKey(tree, changes, syntax);
+  const key = read
+    ? digest(JSON.stringify(changes))
+    : voteKey(tree, docs > 0 ? code : changes, syntax);
   return { key, edits, diff, lines, flags: ids(false), warned: ids(true) };
 }

@@ -1,5 +1,6 @@
 // Pull requests: opened once per head and base, described, read and closed.
 import { no, ok, type Result } from "../../core/kernel.ts";
+import { withTicksOf } from "../../core/report/boxes.ts";
 import { ownBranch } from "../../core/run/names.ts";
 import { pullsSetting, usesWorkflowToken } from "../../core/run/workflow-token.ts";
 import { OutsideError, type PullDraft, type Repository } from "../../engine/ports.ts";
@@ -58,8 +59,9 @@ export function makePulls(api: Api, reviews: Reviews, graph: Graph): Pulls {
     async describe(number, draft) {
       const pull = await readPull(api, number);
       ownBranch(pull.head.ref);
-      if (pull.title !== draft.title || (pull.body ?? "") !== draft.body) {
-        await rewrite(api, number, draft);
+      const body = withTicksOf(pull.body ?? "", draft.body);
+      if (pull.title !== draft.title || (pull.body ?? "") !== body) {
+        await rewrite(api, number, { ...draft, body });
       }
       if (!draft.draft && pull.state === "open") await markReady(graph, pull);
     },

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { conventionsIn } from "../../../src/core/convention/find.ts";
 import { commitMessage } from "../../../src/core/report/commit.ts";
-import { isProven, type Shown } from "../../../src/core/report/boxes.ts";
+import { isProven, withTicksOf, type Shown } from "../../../src/core/report/boxes.ts";
 import { finalPull, unitPull } from "../../../src/core/report/pull.ts";
 import { templateAbove } from "../../../src/core/report/template.ts";
 import { treeOf } from "../patch/trees.ts";
@@ -95,6 +95,13 @@ it.each([
   ["No AI was used", false],
 ])("ticks %j if all is shown: %s; and never without", (claim, expected) => {
   expect([all, nothing].map((shown) => isProven(claim, shown, false))).toEqual([expected, false]);
+});
+
+it("keeps what a person ticked when it rewrites the description, but no claim of its own", () => {
+  const old = "- [X] I accept the CLA\r\n- [x] All tests pass\r\n- [ ] Other";
+  expect(withTicksOf(old, "New\n- [ ] I accept the CLA\n- [ ] All tests pass\n- [ ] Other")).toBe(
+    "New\n- [x] I accept the CLA\n- [ ] All tests pass\n- [ ] Other",
+  );
 });
 
 it("wraps a commit's body for commitlint", () => {

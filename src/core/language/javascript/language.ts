@@ -1,6 +1,7 @@
 // JavaScript and TypeScript.
 import type { LanguageSupport } from "../language.ts";
 import { declarations } from "./declarations.ts";
+import { examples } from "./examples.ts";
 import { modules } from "./modules.ts";
 import { packaging } from "./packaging.ts";
 import { redFlags } from "./red-flags.ts";
@@ -47,6 +48,7 @@ export const javascript: LanguageSupport<"javascript" | "typescript" | "tsx"> = 
     lockfiles: ["package-lock.json", "npm-shrinkwrap.json", "yarn.lock", "pnpm-lock.yaml"],
   },
   declarations,
+  examples,
   modules,
   redFlags,
   style,

@@ -1,6 +1,7 @@
 // Python.
 import type { LanguageSupport } from "../language.ts";
 import { declarations } from "./declarations.ts";
+import { examples } from "./examples.ts";
 import { indentationErrors } from "./indentation.ts";
 import { modules } from "./modules.ts";
 import { packaging } from "./packaging.ts";
@@ -27,6 +28,7 @@ export const python: LanguageSupport<"python"> = {
     lockfiles: ["poetry.lock", "uv.lock"],
   },
   declarations,
+  examples,
   modules,
   redFlags,
   style,

@@ -9,7 +9,7 @@ import { codeAfter } from "../new-text.ts";
 import { breaksCallers } from "./signature.ts";
 
 /** Paths that are not published. */
-const internal = anyOf([
+export const internal = anyOf([
   /^(?:docs?|examples?|scripts|bench(?:es|marks?)?)\//,
   ...patternsOf("privatePaths"),
 ]);
@@ -39,7 +39,7 @@ export const apiBroken: RedFlag = {
   },
 };
 
-const isPublic = ({ exported, name, signature }: SymbolSpan): boolean =>
+export const isPublic = ({ exported, name, signature }: SymbolSpan): boolean =>
   exported && !/(?:^|\.)(?:#|_(?!_\w+__$))/.test(name) && !/^private\s/.test(signature);
 
 /** The file's symbols, or those of its folder where the folder exports them. */
