@@ -34,7 +34,7 @@ const ofProcess = /^(?:https?_proxy|no_proxy|QUORUM_SANDBOX_\w+|LOG_LEVEL)$/i;
 /** That of this process and its working folder. Throws Refusal. */
 export function loadServiceEnvironment(): ServiceEnvironment {
   const read = readServiceEnvironment(environment(), process.cwd());
-  if (!read.ok) throw new Refusal(`Quorum was not started:\n- ${read.error}`);
+  if (!read.ok) throw new Refusal(`${read.error}.`);
   for (const [name, value] of Object.entries(read.value.env)) {
     if (ofProcess.test(name) && value !== undefined) process.env[name] = value;
   }

@@ -1,6 +1,6 @@
 // The file in the data folder that holds what the setup page obtained, by the names of variables.
 import { randomUUID } from "node:crypto";
-import { readFileSync, realpathSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, realpathSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { z } from "zod";
 import { no, ok, type Result } from "../../core/kernel.ts";
@@ -42,6 +42,9 @@ export function readSaved(data: string): Result<Saved | null, string> {
 export function writeSaved(data: string, saved: Saved): void {
   const draft = `${savedPath(data)}.${randomUUID()}`;
   const json = `${JSON.stringify(saved, null, 2)}\n`;
+  // The data folder is inside the working folder by default, which may be a checkout.
+  const ignore = resolve(data, ".gitignore");
+  if (!existsSync(ignore)) writeFileSync(ignore, "credentials.json*\n");
   try {
     writeFileSync(draft, json, { mode: 0o600, flag: "wx", flush: true });
     renameSync(draft, savedPath(data));

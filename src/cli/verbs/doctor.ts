@@ -69,7 +69,7 @@ export const verb: Verb = {
       ...versions(),
       caged,
       ...(await model(env)),
-      await app(env),
+      await app(env, wanted.includes("start")),
       own(env, caged.state === "good"),
     ];
     const said = verdicts(findings);
@@ -137,7 +137,7 @@ async function model(env: Environment): Promise<readonly Finding[]> {
 }
 
 /** Complete settings are tried: GitHub is asked who the app is and where it is installed. */
-async function app(env: Environment): Promise<Finding> {
+async function app(env: Environment, hasReadFiles: boolean): Promise<Finding> {
   const settings = readSettings(env, (path) => readFileSync(path, "utf8"));
   if (settings.ok) {
     const { appId, apiUrl } = settings.value;
@@ -153,6 +153,7 @@ async function app(env: Environment): Promise<Finding> {
   }
   const begun = Object.keys(appVariables).some((name) => env[name]?.trim());
   const lines = [...settings.error, "only `npm start` needs them"];
+  if (!hasReadFiles) lines.push("`--for start` also reads .env and what the setup page saved");
   return { name: "GitHub App", state: begun ? "bad" : "unset", lines };
 }
 

@@ -1,10 +1,10 @@
 // The App's variables from the environment, `.env` and the saved file, and the habits of Probot.
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { readServiceEnvironment } from "../../../src/cli/service/environment.ts";
-import { writeSaved } from "../../../src/cli/service/saved.ts";
+import { isSeenBySandbox, writeSaved } from "../../../src/cli/service/saved.ts";
 import { readSettings } from "../../../src/github/settings.ts";
 import type { Environment } from "../../../src/settings.ts";
 import { keys } from "../../keys.ts";
@@ -92,6 +92,11 @@ describe("Probot's habits", () => {
     expect(read(two).isBlank).toBe(true);
   });
 
+  it("take GHE_PROTOCOL=http for a server on this machine", () => {
+    const given = { ...app, GHE_HOST: "localhost:8080", GHE_PROTOCOL: "http" };
+    expect(settingsIn(folderWith(), given).apiUrl).toBe("http://localhost:8080/api/v3");
+  });
+
   it.each([
     [{ GHE_HOST: "https://git.test" }, "GHE_HOST is not a host name"],
     [{ GHE_HOST: "git.test", GHE_PROTOCOL: "http" }, "GHE_PROTOCOL is not https"],
@@ -130,6 +135,12 @@ describe("the saved file", () => {
   it("lends its model key to no other server", () => {
     const { env } = read(saved(), { OPENAI_BASE_URL: "https://other.test/v1" });
     expect(env["OPENAI_API_KEY"]).toBeUndefined();
+  });
+
+  it.runIf(process.platform === "linux")("counts as seen by the sandbox below /usr", () => {
+    const folder = folderWith();
+    symlinkSync("/usr/bin", join(folder, "data"));
+    expect([folder, join(folder, "data")].map(isSeenBySandbox)).toEqual([false, true]);
   });
 
   it("is refused when it is damaged, without being quoted", () => {

@@ -1,12 +1,16 @@
 // `quorum start` as a process, from no settings to a run on the forge; and with Probot's settings.
 import { mkdirSync, statSync, writeFileSync } from "node:fs";
+import { connect } from "node:net";
 import { join } from "node:path";
+import { pipeline } from "node:stream";
+import { createServer } from "node:tls";
 import { afterEach, expect, it } from "vitest";
 import { openAppPages } from "../../../lab/forge/site/apps.ts";
 import { readSaved, savedPath } from "../../../src/cli/service/saved.ts";
+import { newAuthority } from "../../../src/sandbox/install/proxy/authority.ts";
 import { until } from "../../until.ts";
 import { quorum } from "../quorum.ts";
-import { name, stage, started, statusOf, tearDown, workflow } from "../verbs/app.ts";
+import { listening, name, stage, started, statusOf, tearDown, workflow } from "../verbs/app.ts";
 import { submit, visit } from "./browser.ts";
 import { openChannel } from "./channel.ts";
 
@@ -79,20 +83,40 @@ it("refuses outside a terminal, half-configured, and where it could not start la
   expect(wrong.err).toMatch(/^Quorum was not started:\n- QUORUM_DAY_USD is not a number.*\n$/);
 });
 
+/** A proxy behind which every host is the forge, with a certificate that the file vouches for. */
+async function proxyTo(forge: string, authorityPath: string) {
+  const authority = await newAuthority();
+  writeFileSync(authorityPath, authority.certificate);
+  const behind = createServer(
+    { SNICallback: (host, done) => void authority.issue(host).then((one) => done(null, one)) },
+    (socket) =>
+      pipeline(socket, connect(Number(new URL(forge).port), "127.0.0.1"), socket, () => {}),
+  );
+  const hosts = new Set<string | undefined>();
+  const { server, port } = await listening(() => undefined);
+  server.on("connect", (request, socket) => {
+    hosts.add(request.url);
+    socket.write("HTTP/1.1 200 OK\r\n\r\n");
+    behind.emit("connection", socket);
+  });
+  return { url: `http://127.0.0.1:${port}`, hosts };
+}
+
 it(
-  "runs on an Enterprise Server from a Probot user's folder, and answers health probes",
+  "works on an Enterprise Server through a proxy, with a Probot user's .env and key file",
   async () => {
     const { forge, issue, model, env, url, dir } = await stage();
     const { PRIVATE_KEY: _, GITHUB_API_URL, ...others } = env;
-    const [GHE_HOST, WEBHOOK_SECRET] = [new URL(GITHUB_API_URL).host, env.WEBHOOK_SECRET];
-    const habits = { GHE_HOST, GHE_PROTOCOL: "http", WEBHOOK_PATH: "/", LOG_FORMAT: "pretty" };
-    const lines = Object.entries({ ...others, ...habits }).map((one) => one.join("="));
-    const hook = { webhookUrl: `${url}/`, webhookSecret: WEBHOOK_SECRET };
-    const cwd = join(dir, "home");
+    const [cwd, NODE_EXTRA_CA_CERTS] = [join(dir, "home"), join(dir, "ca.crt")];
+    const proxy = await proxyTo(GITHUB_API_URL, NODE_EXTRA_CA_CERTS);
+    const habits = { GHE_HOST: "git.test", WEBHOOK_PATH: "/", LOG_FORMAT: "pretty" };
+    const all = { ...others, ...habits, HTTPS_PROXY: proxy.url };
+    const lines = Object.entries(all).map((one) => one.join("="));
+    const hook = { webhookUrl: `${url}/`, webhookSecret: env.WEBHOOK_SECRET };
     mkdirSync(cwd);
     writeFileSync(join(cwd, ".env"), lines.join("\r\n"));
     writeFileSync(join(cwd, "a.pem"), (await forge.admin.renewApp("quorum", hook)).privateKeyPem);
-    const app = started({}, { cwd });
+    const app = started({ NODE_EXTRA_CA_CERTS, no_proxy: "" }, { cwd });
     await app.listens;
     expect([await statusOf(`${url}/healthz`), await statusOf(`${url}/readyz`)]).toEqual([200, 200]);
     await forge.admin.labelIssue(name, "octo", issue, "quorum");
@@ -100,6 +124,7 @@ it(
     expect(forge.admin.deliveries().find((one) => one.action === "labeled")?.statusCode).toBe(202);
     const write = /^\S+ INFO {2}GitHub write method="POST" path="\/api\/v3\/repos/m;
     await until("a write in the log", () => write.test(app.said()));
+    expect([...proxy.hosts]).toEqual(["git.test:443"]);
   },
   busyMs,
 );

@@ -68,7 +68,7 @@ it("names each wrong field, and shows what was typed as text, except the key", a
   expect(page.html.match(/role="alert"/g)).toHaveLength(3);
   expect(page.html).not.toContain("<script>");
   expect(fieldsOf(page)).toMatchObject({ ...typed, OPENAI_API_KEY: "" });
-  expect((await submit(page)).html).toContain("OPENAI_API_KEY is missing.");
+  expect((await submit(page)).html).toContain("This is missing.");
 });
 
 it.each(["q.test", "https://q.test/", "https://q.test/api/github/webhooks"])(
@@ -94,7 +94,7 @@ it("converts a code only with its state, and once however often the page is load
   expect(pages.map(({ url }) => url)).toEqual([starts[0], starts[0]]);
   expect([starts.length, forge.admin.requests().length]).toEqual([1, 1]);
   expect(readSaved(data)).toMatchObject({ value: { model: { OPENAI_API_KEY: "model-key" } } });
-  expect(readdirSync(data)).toEqual(["credentials.json"]);
+  expect(readdirSync(data)).toEqual([".gitignore", "credentials.json"]);
 });
 
 it("loses no key when GitHub and then the disk fail: a reload continues", async () => {

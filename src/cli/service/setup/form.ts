@@ -48,7 +48,7 @@ export function readForm(fields: Fields, env: Environment): Result<Choices, Fiel
   const models = parseSettings({ ...env, ...entered });
   for (const mistake of models.ok ? [] : models.error) {
     const field = askedOfModel(env).find((one) => mistake.startsWith(one)) ?? "OPENAI_API_KEY";
-    mistakes[field] = `${mistake.split("; it is")[0]}.`;
+    mistakes[field] = mistake.replace(/^[A-Z_]+ (.*?); it is.*/, "This $1.");
   }
   if (!route.ok || Object.keys(mistakes).length > 0) {
     return no({ ...mistakes, ...(!route.ok && route.error) });

@@ -30,7 +30,7 @@ h1 { font-size: 1.6rem; margin: 0 0 .5rem }
 a { color: var(--accent) }
 fieldset, dl { background: var(--card); border: 0; border-radius: 8px; margin: 1.25rem 0;
   padding: 1rem 1.25rem; min-width: 0 }
-legend { float: left; width: 100%; font-size: 1.1rem; font-weight: 600 }
+legend { float: left; width: 100%; padding: 0; font-size: 1.1rem; font-weight: 600 }
 legend + * { clear: both }
 label, dt { display: block; padding-top: .6rem; font-weight: 600 }
 dt:first-child { padding-top: 0 }

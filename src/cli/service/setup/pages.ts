@@ -11,14 +11,14 @@ const texts = {
   ],
   name: ["Name", `It appears on Quorum's comments. At most ${nameLengthMax} characters.`],
   address: ["Address", "For example https://quorum.example.com"],
-  channel: ["Channel", "This one is new and random. You can enter another."],
+  channel: ["Channel", "Keep the random one that is suggested, or enter your own."],
   OPENAI_API_KEY: ["API key", "Not needed for a server on this machine."],
   OPENAI_BASE_URL: ["Server (optional)", "Any OpenAI-compatible address. The default is OpenAI."],
   QUORUM_MODEL: ["Model (optional)", "Its name on that server."],
 } as const;
 
 export function formPage(env: Environment, fields: Fields, mistakes: Fields = {}): Html {
-  const [firstWrong] = Object.keys(mistakes);
+  const firstWrong = Object.keys(texts).find((name) => name in mistakes);
   const wrong = (name: Field) =>
     mistakes[name] && markup`<small class="wrong" role="alert">${mistakes[name]}</small>`;
   const input = (name: Field): Html => {
