@@ -73,6 +73,8 @@ export const operations: readonly string[] = [
   ].flatMap((subject) => [`GET ${R}/${subject}/reactions`, `POST ${R}/${subject}/reactions`]),
   `GET ${R}/issues/{issue_number}/sub_issues`,
   `POST ${R}/issues/{issue_number}/sub_issues`,
+  `GET ${R}/issues/{issue_number}/dependencies/blocked_by`,
+  `POST ${R}/issues/{issue_number}/dependencies/blocked_by`,
   `GET ${R}/issues/{issue_number}/labels`,
   `POST ${R}/issues/{issue_number}/labels`,
   `DELETE ${R}/issues/{issue_number}/labels/{name}`,

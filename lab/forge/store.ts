@@ -104,6 +104,7 @@ export interface Issue {
   pull: Pull | null;
   /** The issue that this one is a sub-issue of. */
   parent: Issue | null;
+  blockedBy?: readonly Issue[];
   readonly events: IssueEvent[];
 }
 

@@ -147,6 +147,8 @@ export interface IssueDraft {
   readonly since: Instant;
   /** The issue that it is made a sub-issue of, where GitHub lets it. */
   readonly parent: number;
+  /** Issues opened like this one, on which it depends. */
+  readonly blockedBy?: readonly number[];
 }
 
 /**

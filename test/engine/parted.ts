@@ -58,3 +58,14 @@ export const planning =
       return agents.sample(action, place, call);
     },
   });
+
+/** Agents for a plan whose parts have one unit each, with files of their own. */
+export function agentsOfParts(plan: Plan): Agents {
+  const of = (part: string) =>
+    simulatedAgents({ plan, inner: planOf(unit("u1", [], 1, `in-${part}`)) });
+  return {
+    ...of(""),
+    sample: (action, place, call) =>
+      of(place.run.started.parent?.unit ?? "").sample(action, place, call),
+  };
+}

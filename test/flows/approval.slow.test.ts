@@ -99,9 +99,7 @@ describe("an approval", () => {
 
   it("may follow its author's own edit at once", async () => {
     const s = await planning();
-    await s.say("/quorum drop u3", "ann", 0);
-    await s.say("/quorum drop u2", "ann", 0);
-    await s.say("/quorum approve");
+    expect(await s.say("/quorum drop u3\n/quorum drop u2\n/quorum approve")).toBe("");
     expect(await s.finalText()).toContain("Part of #1");
   });
 });

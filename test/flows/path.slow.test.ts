@@ -8,7 +8,7 @@ import { name, settings, stage, tearDown, type Stage } from "./stage.ts";
 afterEach(tearDown);
 
 const done = (s: Stage, issue: number) =>
-  until(`run on #${issue} is done`, () => s.run(issue).phase.kind === "review");
+  until(`run on #${issue} is done`, () => ["review", "done"].includes(s.run(issue).phase.kind));
 
 /** One comment, edited in place: table, graph, votes, CI and pull requests. */
 async function followed(s: Stage, issue: number): Promise<void> {

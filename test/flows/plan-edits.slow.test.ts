@@ -18,7 +18,7 @@ describe("a rejection", () => {
     }
     expect(await s.shown()).toMatch(/waiting for approval[^]*Add cherries/u);
     const calls = s.prompts.length;
-    expect(await s.say("/quorum retry")).not.toContain("Nothing was done");
+    expect(await s.say("/quorum retry")).toBe("");
     expect([s.now().phase.kind, s.prompts.length]).toEqual(["approval", calls]);
     await s.say("/quorum approve");
     expect(await s.finalText()).toMatch(/Fixes #1\.[^]*cherries/u);

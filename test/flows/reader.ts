@@ -33,6 +33,8 @@ export type Check = z.output<typeof check>;
 export interface Reader {
   /** Numbers of an issue's sub-issues. */
   subIssues(number: number): Promise<readonly number[]>;
+  /** Numbers of the issues that it is blocked by. */
+  blockedBy(number: number): Promise<readonly number[]>;
   /** Title, text and author of an issue; null for none. */
   issue(number: number): Promise<z.output<typeof issueShape> | null>;
   comments(issue: number): Promise<readonly Comment[]>;
@@ -63,6 +65,8 @@ export function makeReader(root: string, fetcher: typeof fetch, token: string): 
   };
   const comments = async (issue: number): Promise<readonly Comment[]> =>
     (await get(`issues/${issue}/comments?per_page=100`, z.array(comment))) ?? [];
+  const numbers = async (path: string): Promise<readonly number[]> =>
+    ((await get(path, z.array(z.object({ number: z.number() })))) ?? []).map((one) => one.number);
   const status = async (issue: number): Promise<Comment | null> => {
     const all = await comments(issue);
     const [first, ...more] = all.filter((one) => one.body.includes("<!-- quorum:status "));
@@ -76,13 +80,8 @@ export function makeReader(root: string, fetcher: typeof fetch, token: string): 
     reactions,
     answer: (issue, id) => answerTo({ comments, reactions }, issue, id),
     issue: (number) => get(`issues/${number}`, issueShape),
-    async subIssues(number) {
-      const all = await get(
-        `issues/${number}/sub_issues`,
-        z.array(z.object({ number: z.number() })),
-      );
-      return (all ?? []).map((one) => one.number);
-    },
+    subIssues: (number) => numbers(`issues/${number}/sub_issues`),
+    blockedBy: (number) => numbers(`issues/${number}/dependencies/blocked_by`),
     status,
     async told(issue, words) {
       let body = "";

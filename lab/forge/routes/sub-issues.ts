@@ -1,4 +1,4 @@
-// Routes of sub-issues: issues that another one is the parent of, at most one each.
+// Routes of sub-issues, which have at most one parent each, and of dependencies between issues.
 import { z } from "zod";
 import { reads, writes } from "../access.ts";
 import { presentIssue } from "../present/issue.ts";
@@ -7,11 +7,12 @@ import { answer, issueIn, page, reading, writing, type Route } from "../route.ts
 import type { Repository } from "../store.ts";
 
 const path = "/repos/{owner}/{repo}/issues/{issue_number}/sub_issues";
+const blockers = "/repos/{owner}/{repo}/issues/{issue_number}/dependencies/blocked_by";
 
 const byId = (repository: Repository, id: number) =>
   [...repository.issues.values()].find((one) => one.id === id && one.pull === null);
 
-/** Source: GitHub docs, "REST API endpoints for sub-issues". */
+/** Source: GitHub docs, "REST API endpoints for sub-issues" and "… for issue dependencies". */
 export const subIssuesRoutes: readonly Route[] = [
   reading(path, reads("issues"), (request) => {
     const { world, repository, params } = request;
@@ -35,6 +36,26 @@ export const subIssuesRoutes: readonly Route[] = [
       }
       child.parent = parent;
       return answer(presentIssue(world, repository, parent), 201);
+    },
+  ),
+  reading(blockers, reads("issues"), (request) => {
+    const { world, repository, params } = request;
+    const { items, headers } = page(request, issueIn(repository, params).blockedBy ?? []);
+    return { status: 200, body: items.map((one) => presentIssue(world, repository, one)), headers };
+  }),
+  writing(
+    `POST ${blockers}`,
+    writes("issues", "triage"),
+    z.object({ issue_id: z.number().int() }),
+    ({ world, repository, params, input }) => {
+      const [issue, blocker] = [issueIn(repository, params), byId(repository, input.issue_id)];
+      if (blocker === undefined) throw notFound();
+      // Assumed: the documentation lists 422 without its causes.
+      if (blocker === issue || issue.blockedBy?.includes(blocker)) {
+        throw unprocessable("Target issue has already been taken");
+      }
+      issue.blockedBy = [...(issue.blockedBy ?? []), blocker];
+      return answer(presentIssue(world, repository, issue), 201);
     },
   ),
 ];

@@ -31,6 +31,11 @@ const question =
   "Only if readings of the issue differ so much that a guess would waste the work: " +
   "`kind: question`, `question: …`, and a line `option: …` for each reading.";
 
+const languageRule = (language: string): string =>
+  `Write all that people read in ${language}, whatever the issue's language: unit, does, must, ` +
+  "stays, question, option and reply. Keys, kind, check, code and paths stay as shown, and " +
+  "quotes as they are in the issue.";
+
 const packagesRule = (manifests: readonly string[], parts: boolean): string =>
   "Only if a unit cannot reasonably do without a new package, give it a line " +
   `\`package: ${packageForm}\` (${manifests.slice(0, 3).join(", ")}) for each; it then waits ` +
@@ -89,6 +94,7 @@ export function askBrief(
       ? [`Beyond ${unitsMax} units, write \`part:\` for \`unit:\`; it is split later.`]
       : []),
     question,
+    ...(bounds.language ? [languageRule(bounds.language)] : []),
   ];
   return { task, sections, form: form.join("\n") };
 }

@@ -17,6 +17,8 @@ export interface Bounds {
   /** Absent without a specification. */
   readonly spec?: Scope;
   readonly unitsMax: number;
+  /** What people read is written in it. */
+  readonly language?: string | undefined;
   /** A person asked for several units. */
   readonly splits?: boolean;
   readonly filesMax: number;

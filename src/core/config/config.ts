@@ -3,6 +3,7 @@ import { z } from "zod";
 import { parsePath } from "../tree.ts";
 import { parseBaseBranch } from "./branch.ts";
 import { retiredFlags, switches } from "./red-flags.ts";
+import { language, roles } from "./agents.ts";
 
 const count = (min: number, max: number, standard: number) =>
   z.number().int().min(min).max(max).default(standard);
@@ -214,6 +215,8 @@ export const schema = z.strictObject({
     .prefault({}),
   /** Names that the operator has configured; empty = the operator's default. */
   models: z.array(z.string().min(1).max(100)).max(8).default([]),
+  roles: roles.optional(),
+  language: language.optional(),
   budget: z
     .strictObject({
       runUsd: z.number().min(0).max(usdMax).default(5),

@@ -198,7 +198,7 @@ const waiverAsk = ({ branch }: Run): string =>
   `Comment \`/quorum approve\` to accept the result, or push a fix to ` +
   `\`${branch.name}\` and comment \`/quorum retry\` to measure again.`;
 
-/** `working · 2 of 5 units merged · $0.12 of $5.00 · 3 min 12 s`; no money where no price is known. */
+/** `working · 2 of 5 units merged · $0.12 of $5.00 · 3 min 12 s`; money only if any is spent. */
 export function statusLine(run: Run): string {
   const { state, merged, units } = headline(run);
   const cap = budgetOf(run).runUsd * 1e6;

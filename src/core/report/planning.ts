@@ -4,7 +4,8 @@ import { untrustedEditsMax } from "../run/planning/anew.ts";
 import { isUnseen } from "../run/planning/seen.ts";
 import type { Run } from "../run/state.ts";
 import { fit, neutral } from "./markdown.ts";
-import { prose, sentence } from "./prose.ts";
+import { code, prose, sentence } from "./prose.ts";
+import { unmetRoles } from "../run/election/roles.ts";
 
 const anew = "comment `/quorum stop`, then `/quorum run`";
 
@@ -72,4 +73,12 @@ export function unseenProblem(run: Run, event: CommandEvent): string | null {
     ? "Nothing was done: the brief changed, and this command was written before the status " +
         "comment showed that. Read the brief there, then repeat the command."
     : null;
+}
+
+/** One sentence on roles whose model is not there; none where all are. */
+export function rolesNote({ started }: Run): readonly string[] {
+  const keys = unmetRoles(started).map((key) => `\`roles.${key}\``);
+  if (keys.length === 0 || started.parent) return [];
+  const models = started.models.map(({ name }) => code(name, 100)).join(", ");
+  return [`**Note:** Ignored ${keys.join(", ")}: this run's models are ${models}.`];
 }

@@ -22,7 +22,7 @@ import { rulesMarkdown } from "./rules.ts";
 import { coverageMarkdown } from "./coverage.ts";
 import { targetMarkdown } from "./target.ts";
 import { tokenNotes } from "./workflow-token.ts";
-import { editHint, planningNotes } from "./planning.ts";
+import { editHint, planningNotes, rolesNote } from "./planning.ts";
 
 const asksMax = 3;
 
@@ -41,6 +41,7 @@ export function statusComment(run: Run): string {
     ...decisionList(run),
     ...workflowOffer(run),
     ...retiredNote(run),
+    ...rolesNote(run),
     folded("Usage and run details", details(run)),
   ].join("\n\n");
 }

@@ -12,6 +12,7 @@ import { childStart } from "../../core/run/children/start.ts";
 import type { Event } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { ActionContext, Outcome } from "./context.ts";
+import { issuesBefore } from "../../core/run/children/ownership.ts";
 
 export async function openChild(
   { unit, attempt }: ActionOf<"openChild">,
@@ -20,7 +21,8 @@ export async function openChild(
   if (run.units[unit]?.attempt !== attempt) return [];
   const { title, body, marker } = childIssue(run, unit);
   const { at: since, issue: parent } = run.started;
-  const issue = await github.openIssue({ title, body, marker, since, parent: parent.number });
+  const links = { parent: parent.number, blockedBy: issuesBefore(run, unit) };
+  const issue = await github.openIssue({ title, body, marker, since, ...links });
   const { promised } = loaded;
   return [{ kind: "childNamed", at: now(), unit, attempt, issue, promised, concurrent: true }];
 }

@@ -143,6 +143,7 @@ function boundsOf({ run, index, tree, sandbox }: Context): Bounds {
   const manifests = installs ? manifestsIn(tree).filter((path) => !isTestPath(path, tree)) : [];
   return {
     issue: [issueOf(run), ...run.briefing.notes].join("\n\n"),
+    language: config.language,
     splits: Boolean(run.planning?.split),
     given: index === null ? (parent?.requirements ?? []) : requirementsOf(run, index),
     unitsMax: index === null ? unitsMax : free,

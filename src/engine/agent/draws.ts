@@ -7,6 +7,7 @@ import { keyOf } from "../../core/run/action-table.ts";
 import { modelOf, modelsOf, roundOf, variantOf } from "../../core/run/election/origin.ts";
 import type { Run } from "../../core/run/state.ts";
 import { OutsideError } from "../ports.ts";
+import { modelForRole } from "../../core/run/election/roles.ts";
 
 /** Strata that samples take turns in: models × prompt variants, at most 31. */
 export const strataOf = (models: number): number => Math.min(31, models * variants);
@@ -27,8 +28,8 @@ export interface Drawn {
 }
 
 /**
- * The number's own model, or the next one after it that works: when this sample failed twice, when
- * a person has to act before the model can be used, or when it is not configured any more.
+ * The model of the role or the number, or the next one that works: when this sample failed twice,
+ * when a person has to act before the model can be used, or when it is not configured any more.
  * @param names the configured models. Throws OutsideError, lasting, when none of the run's is among
  * them.
  */
@@ -36,7 +37,8 @@ export function drawFor(run: Run, action: ActionOf<"sample">, names: readonly st
   const { started } = run;
   const { n } = action.task;
   const key = keyOf(action);
-  const model = workingModel(run, key, modelOf(started, n), names);
+  const own = modelForRole(started, action.task.role) ?? modelOf(started, n);
+  const model = workingModel(run, key, own, names);
   const rung = (variantOf(started, n) + roundOf(started, n)) % temperatures.length;
   const how = {
     model: names.indexOf(started.models[model]?.name ?? ""),

@@ -27,19 +27,20 @@ export function makeIssues(
 ): Pick<Repository, "openIssue"> {
   return {
     async openIssue(draft) {
-      const there = await find(api, await identity(), draft);
+      const ours = await ownSince(api, await identity(), draft.since);
+      const there = ours.find(({ body }) => body?.includes(draft.marker));
       const one = there ?? (await open(api, draft));
       await place(api, one, draft.parent);
+      for (const other of ours.filter(({ number }) => draft.blockedBy?.includes(number))) {
+        await link(api, one, other);
+      }
       return one.number;
     },
   };
 }
 
-async function find(
-  api: Api,
-  identity: Identity,
-  { marker, since }: IssueDraft,
-): Promise<Named | null> {
+/** Oldest first. */
+async function ownSince(api: Api, identity: Identity, since: number) {
   const all = await api.list({
     route: "GET /repos/{owner}/{repo}/issues",
     phase: "read",
@@ -47,11 +48,10 @@ async function find(
     parameters: { state: "all", since: new Date(since - skewMs).toISOString() },
     shape: z.array(issue),
   });
-  const ours = all
+  return all
     .filter((one) => (one.pull_request ?? null) === null)
     .filter((one) => isWrittenBy(identity, one))
-    .filter((one) => one.body?.includes(marker) === true);
-  return ours.toSorted((a, b) => a.number - b.number)[0] ?? null;
+    .toSorted((a, b) => a.number - b.number);
 }
 
 async function open(api: Api, { title, body }: IssueDraft): Promise<Named> {
@@ -82,6 +82,21 @@ async function place(api: Api, { id }: Named, parent: number): Promise<void> {
     phase: "talk",
     doing: `making the issue of a child run a sub-issue of #${parent}`,
     parameters: { issue_number: parent, sub_issue_id: id },
+    shape: z.unknown(),
+    expected: [403, 404, 410, 422],
+  });
+}
+
+/**
+ * Nothing is missing where GitHub refuses, because the link exists or the server has no such API.
+ * Source: GitHub docs, "REST API endpoints for issue dependencies".
+ */
+async function link(api: Api, { number }: Named, blocker: Named): Promise<void> {
+  await api.call({
+    route: "POST /repos/{owner}/{repo}/issues/{issue_number}/dependencies/blocked_by",
+    phase: "talk",
+    doing: `marking #${number} as blocked by #${blocker.number}`,
+    parameters: { issue_number: number, issue_id: blocker.id },
     shape: z.unknown(),
     expected: [403, 404, 410, 422],
   });

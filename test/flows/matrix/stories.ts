@@ -3,7 +3,7 @@ import { expect } from "vitest";
 import { unit } from "../../../lab/simulate/plans.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { planOf } from "../../core/run/facts.ts";
-import { childPart, inner } from "../../engine/parted.ts";
+import { agentsOfParts, childPart, inner } from "../../engine/parted.ts";
 import { name, settings, type Scene } from "../stage.ts";
 import { minute, type VirtualStage } from "../virtual.ts";
 import type { People } from "./people.ts";
@@ -209,4 +209,15 @@ const ruled: Story = {
   runs: 1,
 };
 
-export const stories = { interrupted, ruled, mended };
+/** A part that needs another. */
+const linked: Story = {
+  scene: () => ({ agents: agentsOfParts(planOf(childPart("u1"), childPart("u2", ["u1"]))) }),
+  async play(s, people) {
+    const issue = await labelled(s, people);
+    await people.until("it is ready", () => s.run(issue).phase.kind === "review");
+  },
+  pulls: ["run → main open", ...["run", "run", "u1", "u1"].map((id) => `${id} → run merged`)],
+  runs: 3,
+};
+
+export const stories = { linked, interrupted, ruled, mended };

@@ -85,3 +85,16 @@ export function isOthers({ started: { parent }, plan, units }: Run, path: string
       beside(plan, i).includes(part),
   );
 }
+
+/** The issues of the nearest parts that part `i` needs, directly or through ordinary units. */
+export function issuesBefore({ plan, units }: Run, i: number): readonly number[] {
+  const ids = new Set(plan.units[i]?.needs);
+  const issues: number[] = [];
+  for (const id of ids) {
+    const at = plan.units.findIndex((one) => one.id === id);
+    const issue = units[at]?.child?.issue;
+    if (issue !== undefined) issues.push(issue);
+    else for (const need of plan.units[at]?.needs ?? []) ids.add(need);
+  }
+  return issues;
+}
