@@ -13,7 +13,7 @@ import type { Event } from "../core/run/event.ts";
 import type { ManualCommit } from "../core/run/unit/manual.ts";
 import type { RepositoryRef, RunId } from "../core/run/names.ts";
 import type { Sum, BudgetLimit } from "../core/run/budget/spend.ts";
-import type { Jobs } from "./mending.ts";
+import type { Jobs, RemarkPort, Submitted } from "./mending.ts";
 import type { DayStore } from "./day-store.ts";
 import { redact } from "./secrets.ts";
 import type { Sandbox } from "../core/verify/sandboxing.ts";
@@ -124,6 +124,7 @@ export interface PullState {
   readonly changesRequestedBy: readonly string[];
   /** Logins of people whose latest review approves exactly this head. */
   readonly approvedBy: readonly string[];
+  readonly reviews?: readonly Submitted[];
 }
 
 export interface CheckDraft {
@@ -195,6 +196,8 @@ export interface Repository {
   checks(head: Sha): Promise<Checks>;
   /** Absent where GitHub Actions does not run. */
   readonly jobs?: Jobs;
+  /** Absent where nobody writes review comments. */
+  readonly remarks?: RemarkPort;
   /** @param branch of the pull request that is asked about. */
   upcoming(head: Sha, branch: string): Promise<Upcoming>;
   /**

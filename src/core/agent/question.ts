@@ -30,7 +30,8 @@ export const quoted = ([name, text]: Section, nonce: string): string =>
   `<${name} ${nonce}>\n${text.replaceAll(nonce, "…")}\n</${nonce}>`;
 
 /** Without all of these, a question cannot be answered. */
-const essential = /^(?:issue|notes|.* to split.*|unit|interface to provide|findings|brief \w+)$/u;
+const essential =
+  /^(?:issue|notes|review comments|.* to split.*|unit|interface to provide|findings|brief \w+)$/u;
 
 /** The question with its longest other sections cut, visibly, to fit so many characters. */
 export function within(asked: Asked, charsMax: number): Asked {

@@ -55,6 +55,18 @@ export const commands: readonly Command[] = [
     },
   },
   {
+    verb: "fix",
+    usage: "fix <what to change>",
+    needs: "write",
+    help: "Asks for a change to an open pull request of the run. The text can span several lines.",
+    multiline: true,
+    effect(args, sent) {
+      if (args === "") return misused("it needs the change that you want, in your own words");
+      const problem = answerProblem(args);
+      return problem ? misused(problem) : tell({ kind: "fixRequested", ...sent, text: args });
+    },
+  },
+  {
     verb: "status",
     usage: "status",
     needs: "triage",

@@ -199,6 +199,7 @@ function elected(
     diff,
     tests: suite?.edits ?? [],
     cases: suite?.cases ?? [],
+    ...(winner.patch.notes && { notes: { code: winner.patch.notes, tests: suite?.notes } }),
     lines,
     votes: count.votes,
     runnerUp: count.runnerUp,

@@ -35,6 +35,8 @@ export interface Patch {
   readonly written?: number;
   /** It declares only types, and the type check has read and accepted them. */
   readonly typesOnly?: true;
+  /** What its author says about each remark of a reviewer, by the key of the remark. */
+  readonly notes?: Readonly<Record<string, string>>;
   readonly diff: string;
   readonly lines: number;
   /** Red flags that ask for a person at the gate, and those that are only shown. */

@@ -4,6 +4,7 @@ import { clipped } from "../clip.ts";
 import type { Edit } from "../patch/edit.ts";
 import { resultsIn, type Candidate } from "./classes.ts";
 import type { Docs } from "./election.ts";
+import type { Patch } from "./election.ts";
 import { unsteady } from "./findings.ts";
 import { findingLine } from "./question.ts";
 import { isRefused, type Ruled } from "./rulings.ts";
@@ -39,6 +40,8 @@ export interface Won extends Behaviour {
   readonly tests: readonly Edit[];
   /** Names of the new tests, which every verification demands. */
   readonly cases: readonly string[];
+  /** Present if it answers remarks of reviewers. */
+  readonly notes?: { readonly code: Patch["notes"]; readonly tests: Patch["notes"] };
   /** Changed lines of code. */
   readonly lines: number;
   readonly votes: number;

@@ -28,6 +28,8 @@ export interface GateInput {
     readonly changesRequestedBy: readonly string[];
     readonly approvedBy: readonly string[];
   } | null;
+  /** Reviewers have asked for something that is not answered yet. */
+  readonly hasRemarks?: boolean;
   /** Flags on the winners that ask for a person's approving review. */
   readonly flags: readonly string[];
   /** People who must approve exactly `head`, whatever the flags. */
@@ -154,6 +156,9 @@ function reviews(input: GateInput): Condition {
   const { status } = input;
   if (status?.head !== input.head)
     return { kind, state: "waits", detail: "not checked yet", requestedBy: [] };
+  if (input.hasRemarks) {
+    return { kind, state: "waits", detail: "review comments are being read", requestedBy: [] };
+  }
   const requestedBy = status.changesRequestedBy;
   return requestedBy.length === 0
     ? { kind, state: "holds", detail: "", requestedBy }

@@ -17,6 +17,7 @@ import { awaitsApproval } from "../run/unit/buttons.ts";
 import { rejectedName } from "../run/unit/packages.ts";
 import { approvalProblem, unnamedPackages } from "./packages.ts";
 import { planEdited } from "../run/planning/edits.ts";
+import { fixProblem } from "./remarks.ts";
 import { unseenProblem } from "./planning.ts";
 
 /** The reply to a command that does not apply to the run; null if it applies. */
@@ -25,6 +26,7 @@ export function refusalOf(run: Run, event: CommandEvent): string | null {
   const unseen = unseenProblem(run, event);
   if (unseen !== null) return unseen;
   if (event.kind === "planEdited") return editProblem(run, event);
+  if (event.kind === "fixRequested") return fixProblem(run, event.pull);
   if (event.kind === "chosen") return choiceProblem(run, event.text);
   if (event.kind === "rejected" && rejectedName(run, event.because)) return null;
   if (event.kind === "approved" && event.head && !isOver(run)) return headProblem(run, event.head);

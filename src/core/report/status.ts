@@ -17,6 +17,7 @@ import { draftFolds, questionMarkdown } from "./blocked.ts";
 import { briefMarkdown, decisionList } from "./brief.ts";
 import { paragraphs, sentence } from "./prose.ts";
 import { manualList } from "./manual.ts";
+import { remarkList } from "./remarks.ts";
 import { ciNotes } from "./red-ci.ts";
 import { rulesMarkdown } from "./rules.ts";
 import { coverageMarkdown } from "./coverage.ts";
@@ -37,6 +38,7 @@ export function statusComment(run: Run): string {
     ...findingsMarkdown(run),
     ...work(run),
     ...ciNotes(run),
+    ...remarkList(run),
     ...manualList(run),
     ...decisionList(run),
     ...workflowOffer(run),

@@ -109,6 +109,8 @@ const doing: Readonly<Record<ActionKind, string>> = {
   push: "Pushing the commit",
   rerunJobs: "Re-running the failed jobs",
   mergeBase: "Merging the fixed base branch",
+  readRemarks: "Reading the review comments",
+  answerRemark: "Replying to a review comment",
   pushFinal: "Pushing the commit",
   open: "Opening the pull request",
   pollPull: "The next CI status check",

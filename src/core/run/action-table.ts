@@ -107,7 +107,7 @@ const table = {
     key: (a) => `look/${a.unit}/${a.head}`,
     access: "poll",
     by: "pull-request",
-    events: ["looked", "pushed", "merged", "mergeResumed", "displaced", "lineMoved"],
+    events: ["looked", "pushed", "merged", "mergeResumed", "displaced", "lineMoved", "reviewsSeen"],
   },
   /** Posts the gate's verdict as a check run. */
   postGate: {
@@ -171,7 +171,7 @@ const table = {
     lane: () => "final",
     access: "poll",
     by: "review-poll",
-    events: ["finalLooked", "baseRenamed"],
+    events: ["finalLooked", "baseRenamed", "reviewsSeen"],
   },
   /** Verifies the final pull request, merged with a commit of its base. */
   verifyFinal: {

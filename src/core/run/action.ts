@@ -25,6 +25,8 @@ interface Arguments {
   dequeue: { unit: number; pull: number };
   rerunJobs: { head: Sha; id: number; attempt: number };
   mergeBase: { head: Sha; base: Sha };
+  readRemarks: { pull: number };
+  answerRemark: { round: number; nth: number };
   takeOver: Attempt & { onto: Sha };
   openBranch: { at: Sha };
   pollBranch: { head: Sha };

@@ -4,11 +4,13 @@ import { budgetRaised } from "./budget/raise.ts";
 import { isOrder, ordered } from "./control.ts";
 import { chosen } from "./election/question.ts";
 import type { CommandEvent, Event } from "./event.ts";
+import { fixRequested } from "./mend/reviews.ts";
 import type { HandledCommand, Run } from "./state.ts";
 import { planEdited } from "./planning/edits.ts";
 
 export const isCommand = (event: Event): event is CommandEvent =>
-  isOrder(event) || ["chosen", "planEdited", "budgetRaised", "commandRefused"].includes(event.kind);
+  isOrder(event) ||
+  ["chosen", "fixRequested", "planEdited", "budgetRaised", "commandRefused"].includes(event.kind);
 
 /** The outcome of an earlier delivery of the same comment, if there was one. */
 export const handledBefore = (run: Run, { key }: CommandEvent): HandledCommand | undefined =>
@@ -29,6 +31,7 @@ function applied(run: Run, event: CommandEvent): Run {
     const edited = planEdited(run, event);
     return edited.ok ? edited.value : run;
   }
+  if (event.kind === "fixRequested") return fixRequested(run, event);
   if (event.kind === "chosen") {
     const isOwn = event.issue === undefined || event.issue === run.started.issue.number;
     return isOwn ? chosen(run, event) : answerForwarded(run, event);

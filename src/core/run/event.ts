@@ -8,6 +8,7 @@ import type { BudgetAmount, BudgetLimit } from "./budget/spend.ts";
 import type { ChildEvent } from "./children/event.ts";
 import type { Actor, Started } from "./started.ts";
 import type { ReviewEvent } from "./review/state.ts";
+import type { RemarkEvent } from "./mend/remarks.ts";
 import type { JobsRerun } from "./mend/rerun-event.ts";
 import type { SandboxEvent } from "./sandbox-event.ts";
 import type { TakenOver } from "./unit/manual.ts";
@@ -49,6 +50,8 @@ export type CommandEvent =
       /** The issue of the descendant that asked; absent for the run's own question. */
       readonly issue?: number;
     })
+  /** `pull`: where it was written; absent for the issue. */
+  | (Sent & { readonly kind: "fixRequested"; readonly text: string; readonly pull?: number })
   | (Sent & BudgetAmount & { readonly kind: "budgetRaised" })
   /** The command did not apply when it arrived, so it must not apply later. */
   | (Sent & { readonly kind: "commandRefused"; readonly reply: string });
@@ -206,6 +209,7 @@ export type Event =
   | IssueEdited
   | TakenOver
   | JobsRerun
+  | RemarkEvent
   | DeferralEvent
   | FilesPrepared
   | { readonly kind: "failed"; readonly at: Instant; readonly because: string };

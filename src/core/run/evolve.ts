@@ -18,6 +18,8 @@ import type { Stored } from "./format1/event.ts";
 import { readStored } from "./format1/read.ts";
 import { upgraded } from "./format1/upgrade.ts";
 import { published } from "./publishing.ts";
+import { aboutRemarks, isAboutRemarks } from "./mend/reviews.ts";
+import { withRounds } from "./mend/rounds.ts";
 import { jobsRerun, withReruns } from "./mend/reruns.ts";
 import { actionFailed, settledBy } from "./retries.ts";
 import { aboutReview, isAboutReview } from "./review/transitions.ts";
@@ -51,7 +53,8 @@ function current(run: Run | null, event: Event): Run {
     return begin(event);
   }
   if (run.phase.kind === "failed" && !countsAfterFailure(event)) return run;
-  const after = step(settledBy("ci" in event ? withReruns(run, event) : run, event), event);
+  const noted = settledBy("ci" in event ? withReruns(run, event) : run, event);
+  const after = withRounds(step(noted, event));
   return after === run || after.at >= event.at ? after : { ...after, at: event.at };
 }
 
@@ -62,6 +65,7 @@ const countsAfterFailure = (event: Event): boolean =>
 function step(run: Run, event: Event): Run {
   if (isAboutChild(event)) return aboutChild(run, event);
   if (isAboutReview(event)) return aboutReview(run, event);
+  if (isAboutRemarks(event)) return aboutRemarks(run, event);
   if (isCommand(event)) return commanded(run, event);
   switch (event.kind) {
     case "started":

@@ -8,6 +8,7 @@ import { beforeUpgrade } from "./format1/upgrade.ts";
 import { nextPollAt } from "./poll-times.ts";
 import { publishAt } from "./publishing.ts";
 import { fixedBaseActions } from "./mend/fixed-base.ts";
+import { remarkActions } from "./mend/reviews.ts";
 import { rerunActions } from "./mend/reruns.ts";
 import { heldUntil } from "./retries.ts";
 import { mayBeMerged, reviewActions } from "./review/next.ts";
@@ -53,6 +54,7 @@ function runActions(run: Run): Timed[] {
   }
   if (started.repository === null) return list;
   list.push(...childOrders(run), ...rerunActions(run), ...fixedBaseActions(run));
+  list.push(...remarkActions(run));
   if (live) list.push(...childClosings(run));
   if (opens && !untried) {
     list.push([{ kind: "openBranch", at: run.branch.head ?? started.base.head }, 0]);

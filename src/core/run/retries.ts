@@ -90,6 +90,10 @@ function settles(event: Event): (key: string) => boolean {
       return (key) => key.startsWith(`merge/${event.unit}/`);
     case "mergeResumed":
       return (key) => key === `dequeue/${event.unit}` || key.startsWith(`merge/${event.unit}/`);
+    case "remarksRead":
+      return (key) => key === keyOf({ ...event, kind: "readRemarks" });
+    case "remarkAnswered":
+      return (key) => key === keyOf({ ...event, kind: "answerRemark" });
     case "jobsRerun":
       return (key) => key.startsWith(`rerunJobs/run${event.id}/`);
     case "lineOpened":

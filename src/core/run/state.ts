@@ -13,6 +13,7 @@ import type { BudgetAmount, BudgetLimit, RunForecast, Spend } from "./budget/spe
 import type { Started } from "./started.ts";
 import type { Format1 } from "./format1/state.ts";
 import type { Amendments, Problem, Review, Watch } from "./review/state.ts";
+import type { Remarks } from "./mend/remarks.ts";
 import type { Rerun } from "./mend/rerun-event.ts";
 import type { UnitState } from "./unit/state.ts";
 import type { StopRule } from "../vote/rule.ts";
@@ -132,6 +133,8 @@ export interface Run {
   readonly silentCi?: readonly string[];
   /** Absent before the first. */
   readonly reruns?: readonly Rerun[];
+  /** What reviewers asked for; absent before the first review. */
+  readonly remarks?: Remarks;
   /** The newest measurement of the finished run branch; null before. */
   readonly branchMeasured: BranchMeasurement | null;
   /** The verification of the whole program; absent before its first round has ended. */

@@ -3,6 +3,8 @@ import { thinkingUsedUp, type Answered } from "../../core/agent/reply.ts";
 import { digest } from "../../core/digest.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { keyOf } from "../../core/run/action-table.ts";
+import { openRounds } from "../../core/run/mend/remarks.ts";
+import { isAmendment } from "../../core/run/review/begin.ts";
 import { dueIn } from "../../core/run/next.ts";
 import { preparedFiles } from "../../core/run/unit/packages.ts";
 import { usesSandbox } from "../../core/run/unit/plan.ts";
@@ -65,6 +67,11 @@ export async function sample(
 
 async function baseFor(unit: number | null, { run, trees }: Pick<ActionContext, "run" | "trees">) {
   const hasDuty = unit !== null && dutyOf(run, run.plan.units[unit]) !== undefined;
+  // Reviewers saw the whole pull request, as it differs from the base.
+  const isReviewed = unit !== null && isAmendment(run, unit) && openRounds(run, unit).length > 0;
+  if (isReviewed) {
+    return { base: await trees.at(run, run.review?.base?.common ?? run.started.base.head) };
+  }
   return hasDuty ? { base: await trees.at(run, run.started.base.head) } : {};
 }
 

@@ -60,7 +60,7 @@ async function whichMoved(action: ActionOf<"merge">, context: TreeContext): Outc
   const { run, github, now } = context;
   const { unit, pass } = action;
   const events = await pollPull({ kind: "pollPull", unit, head: pass.head }, context);
-  const changes = events.filter((event) => event.kind !== "looked");
+  const changes = events.filter((event) => event.kind !== "looked" && event.kind !== "reviewsSeen");
   if (changes.length > 0) return changes;
   const target = await github.head(run.branch.name);
   if (target === null || !run.branch.heads.includes(target)) {

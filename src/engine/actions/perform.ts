@@ -15,6 +15,7 @@ import * as election from "./election.ts";
 import * as merge from "./merge.ts";
 import * as prepare from "./prepare.ts";
 import * as pullRequest from "./pull-request.ts";
+import * as remarks from "./remarks.ts";
 import * as review from "./review.ts";
 import * as reviewPoll from "./review-poll.ts";
 import * as otherFailures from "./other-failures.ts";
@@ -35,6 +36,7 @@ const performers: { [K in ActionKind]: Performer<K> } = {
   ...(merge satisfies Exports<"merge">),
   ...(prepare satisfies Exports<"prepare">),
   ...(pullRequest satisfies Exports<"pull-request">),
+  ...(remarks satisfies Exports<"remarks">),
   ...(review satisfies Exports<"review">),
   ...(reviewPoll satisfies Exports<"review-poll">),
   ...(otherFailures satisfies Exports<"other-failures">),

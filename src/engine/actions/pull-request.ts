@@ -15,6 +15,7 @@ import type { UnitState } from "../../core/run/unit/state.ts";
 import { runsWorkflows } from "../../core/run/unit/verdict.ts";
 import { approversOf } from "../../core/run/unit/approval.ts";
 import { pollCi } from "./ci.ts";
+import { newReviews } from "./new-reviews.ts";
 import type { TreeContext, GitHubContext, Outcome } from "./context.ts";
 import {
   adopted,
@@ -148,6 +149,7 @@ export async function pollPull(
   // A re-run would test the same commits, so the unit is rebuilt on the fix.
   const moved = ci.excused?.fixedAt ? await branchElsewhere(context) : null;
   return [
+    ...(await newReviews(state.pull, pull, context)),
     { kind: "looked", at: now(), unit, head, ...ci, ...reviews },
     ...(moved ? [moved] : []),
     ...(await pollDeferral(action, state, context)),

@@ -6,6 +6,7 @@ import type { Run } from "../../core/run/state.ts";
 import { OutsideError, type PullState } from "../ports.ts";
 import { pollCi } from "./ci.ts";
 import type { GitHubContext, Outcome } from "./context.ts";
+import { newReviews } from "./new-reviews.ts";
 
 export async function pollFinal(
   { pull: number }: ActionOf<"pollFinal">,
@@ -28,7 +29,8 @@ export async function pollFinal(
     if (isOld || (await github.head(branch.name)) !== head) throw lagging(number);
   }
   const found = await read(pull, context);
-  return [{ ...looked, at: now(), ...(found && { found }) }];
+  const reviews = await newReviews(number, pull, context);
+  return [...reviews, { ...looked, at: now(), ...(found && { found }) }];
 }
 
 const lagging = (pull: number): OutsideError =>

@@ -12,7 +12,7 @@ export interface Workplace {
   readonly run: Run;
   /** The tree that the action is about. */
   readonly tree: Tree;
-  /** The tree that the run started from; only for a unit with a duty. */
+  /** The tree that the run started from; for a unit with a duty, or in answer to a review. */
   readonly base?: Tree;
   /** Null where nothing may be run. */
   readonly sandbox: RunSandbox | null;

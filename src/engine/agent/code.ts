@@ -20,6 +20,7 @@ import { codeOf, evidenceSections, isLarge, share, unitSections, wordsOf } from 
 import type { Checked, Job, UnitContext } from "./job.ts";
 import { tryDocumentation, withDocumentation } from "./documentation.ts";
 import { failed, patching } from "./patching.ts";
+import { reviewedEdits } from "./revision.ts";
 import { cellsOf, examplesScript, harnessOf } from "./scripts.ts";
 import { edited, failuresIn, failuresText, isInside, tryTests } from "./suites.ts";
 import { importSection } from "../../core/agent/starter.ts";
@@ -27,7 +28,7 @@ import { importSection } from "../../core/agent/starter.ts";
 /** The job of an author of code; a repair starts from the version that it repairs. */
 export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitContext): Promise<Job> {
   const { unit, tree, read } = context;
-  const start = task.role === "repair" ? task.version.edits : [];
+  const start = task.role === "repair" ? task.version.edits : reviewedEdits(context, "code");
   const patches = patching(context, "code", start, async (patch) =>
     tryDocumentation(await tryDuty(await tryCode(patch, task, context), context), context),
   );

@@ -21,6 +21,7 @@ import { codeJob } from "./code.ts";
 import { converse } from "./converse.ts";
 import type { Context, Job } from "./job.ts";
 import { flagManual } from "./manual.ts";
+import { withRemarks } from "./revision.ts";
 import { testsJob } from "./tests.ts";
 import { readingJob } from "./reading.ts";
 
@@ -58,8 +59,10 @@ export function openAgents(syntax: Syntax, turns: Turns, models: readonly string
       // Servers do not tell their window: what exceeds it starts over in half the room.
       for (let room = started.config.limits.contextTokensMax * charsPerToken; ; room /= 2) {
         const context = { ...place, index, unit, syntax, read, room };
-        const job = await jobOf(task, context);
-        if (job === null) return { kind: "script", text: "" };
+        const usual = await jobOf(task, context);
+        if (usual === null) return { kind: "script", text: "" };
+        const job =
+          index !== null && unit ? withRemarks(usual, { ...context, index, unit }) : usual;
         try {
           return await converse(job, context, terms, call);
         } catch (error) {

@@ -26,6 +26,7 @@ import { withChanges, textAt, type Path } from "../../core/tree.ts";
 import { isReadme } from "../../core/whole/readme.ts";
 import { ran } from "../verification/sandbox.ts";
 import { issueOf, malformed, wordsOf, type Checked, type Job, type UnitContext } from "./job.ts";
+import { isRevision } from "./revision.ts";
 import { edited } from "./suites.ts";
 import { unitSpecText } from "../../core/run/spec/shown.ts";
 
@@ -68,7 +69,7 @@ export function patching(
   return {
     tree: () => edited(first, own),
     async check({ body, mode }) {
-      const stands = mode === "as it is" && own.length + start.length > 0;
+      const stands = mode === "as it is" && (own.length + start.length > 0 || isRevision(context));
       if (stands && tried !== null) return { answer: tried };
       const read = readEdits(body, tree);
       if (!read.ok) return malformed(read.error);
@@ -156,7 +157,8 @@ function patchOf(
   const { conventions } = run.started;
   const code = changes.filter(({ path }) => !conventions || !isDocumentation(conventions, path));
   const docs = code.length === 0 ? 0 : Math.min(docFilesMax, changes.length - code.length);
-  if (files === 0 || files - docs > limits.filesPerUnitMax) {
+  const mayBeEmpty = edits.length === 0 && isRevision(context);
+  if ((files === 0 && !mayBeEmpty) || files - docs > limits.filesPerUnitMax) {
     const cause = `the edits change ${files} files, not 1 to ${limits.filesPerUnitMax}`;
     return failed(spoiled("format", cause), cause);
   }
@@ -193,7 +195,9 @@ function patchOf(
   // The vote key leaves comments out; where they are what is asked for, each text counts for
   // itself.
   const read =
-    unit.tests.length === 0 || requirementsOf(run, context.index).some((one) => one.read);
+    unit.tests.length === 0 ||
+    isRevision(context) ||
+    requirementsOf(run, context.index).some((one) => one.read);
   const key = read
     ? digest(JSON.stringify(changes))
     : voteKey(tree, docs > 0 ? code : changes, syntax);

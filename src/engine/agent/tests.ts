@@ -15,6 +15,7 @@ import type { RunSandbox } from "../verification/sandbox.ts";
 import { evidenceSections, isLarge, share, unitSections, wordsOf } from "./job.ts";
 import type { Checked, Job, UnitContext } from "./job.ts";
 import { failed, patching } from "./patching.ts";
+import { isRevision, reviewedEdits } from "./revision.ts";
 import { failuresIn, failuresText, reportOf, tryTests } from "./suites.ts";
 import { commandsOf } from "../../core/run/tests.ts";
 import { testDuties, untested } from "../../core/run/spec/shown.ts";
@@ -28,7 +29,7 @@ export async function testsJob(
   context: UnitContext,
 ): Promise<Job> {
   const { unit, sandbox, read, run } = context;
-  const start = task.role === "amend" ? task.suite.edits : [];
+  const start = task.role === "amend" ? task.suite.edits : reviewedEdits(context, "tests");
   const patches = patching(context, "tests", start, async (patch) => {
     if (sandbox === null) return { answer: { kind: "tests", ...patch, red: false, cases: [] } };
     const running = { ...context, sandbox };
@@ -81,6 +82,8 @@ async function tryNew(patch: Patch, context: Running): Promise<Checked> {
     const cause = `existing tests no longer run: ${listed(lost)}`;
     return failed(spoiled("check", cause), `With your edits, ${cause}`);
   }
+  // Reviewers may ask for a change that shows no new behaviour, or for none to the tests.
+  if (!red && isRevision(context)) return { answer };
   if (!red && fresh.length === 0) {
     const cause = "the test command runs no new case, and no changed one fails on today's code";
     return failed(spoiled("check", cause), `With your edits, ${cause}. ${await filesRun(context)}`);

@@ -57,6 +57,7 @@ export const reviews = z.array(
     user,
     state: z.string(),
     commit_id: z.string().nullable(),
+    body: z.string().nullish(),
   }),
 );
 

@@ -14,6 +14,7 @@ import { makeJobs } from "./jobs.ts";
 import { makeMerges } from "./merge.ts";
 import { makePulls } from "./pulls.ts";
 import { makeRefs } from "./refs.ts";
+import { makeRemarks } from "./remarks.ts";
 import { makeReviews } from "./reviews.ts";
 import { makeRules } from "./rules.ts";
 import { makeThreads, type Threads } from "./threads.ts";
@@ -58,6 +59,7 @@ export function makeRepository({
     ...makeMerges({ api, graph, rules }),
     ...makeChecks(api, appId, buttons),
     jobs: makeJobs(api),
+    remarks: makeRemarks({ api, graph, identity }),
     upcoming: (head, branch) => readUpcoming(api, appId, head, branch),
   };
 }

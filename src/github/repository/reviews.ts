@@ -9,7 +9,7 @@ import { atLeast, permissionOf } from "../api/permission.ts";
 export type Reviews = (
   pull: number,
   head: Sha,
-) => Promise<Pick<PullState, "changesRequestedBy" | "approvedBy">>;
+) => Promise<Pick<PullState, "changesRequestedBy" | "approvedBy" | "reviews">>;
 
 interface Latest {
   readonly by: Actor;
@@ -46,12 +46,18 @@ export function makeReviews(api: Api): Reviews {
       const approves = one.state === "APPROVED" && one.commit === head && !one.bot;
       if (approves && (await mayDecide(api, one.by))) approvedBy.push(one.by.login);
     }
-    return { changesRequestedBy, approvedBy };
+    const submitted = reviews.flatMap(({ id, user, state, body }) => {
+      if (user === null || user.type === "Bot" || !standing.has(state.toUpperCase())) return [];
+      const by = { id: user.id, login: user.login };
+      return [{ id, by, approves: state.toUpperCase() === "APPROVED", body: body ?? "" }];
+    });
+    return { ...(submitted.length > 0 && { reviews: submitted }), changesRequestedBy, approvedBy };
   };
 }
 
 /** A mere comment leaves the earlier decision standing; a dismissal takes it back. */
 const deciding = new Set(["APPROVED", "CHANGES_REQUESTED", "DISMISSED"]);
+const standing = new Set(["APPROVED", "CHANGES_REQUESTED", "COMMENTED"]);
 
 const mayDecide = async (api: Api, by: Actor): Promise<boolean> =>
   atLeast(await permissionOf(api, by), "write");

@@ -124,7 +124,9 @@ async function perform(asked: Asked, effect: Effect, key: string): Promise<Carri
       if (run === null) return no(issue.isPull ? noRunOnPull : noRun);
       if (effect.kind === "report") return said(context.runs.words(run, effect.about));
       if (effect.event.kind === "approved") await reread(context, run, comment, true);
-      const event = { ...effect.event, writtenAt: Date.parse(comment.at) };
+      const isOnPull = effect.event.kind === "fixRequested" && issue.isPull;
+      const where = isOnPull && { pull: issue.number };
+      const event = { ...effect.event, ...where, writtenAt: Date.parse(comment.at) };
       const told = await context.runs.tell(run, event);
       return told.ok ? said("") : told;
     }

@@ -68,9 +68,10 @@ const idleActions = new Set([
   "review_request_removed",
 ]);
 
-function decidesNothing(event: string, { action, changes, review }: Payload): boolean {
+function decidesNothing(event: string, { action, changes, review, sender }: Payload): boolean {
+  // A single comment on a line, and a reply to one, also submit a review.
   if (event === "pull_request_review") {
-    return action === "edited" || (action === "submitted" && review?.state === "commented");
+    return action === "edited" || (review?.state === "commented" && sender?.type === "Bot");
   }
   if (event !== "pull_request") return false;
   return action === "edited" ? !changes?.base : idleActions.has(action ?? "");

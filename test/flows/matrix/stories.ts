@@ -6,6 +6,7 @@ import { planOf } from "../../core/run/facts.ts";
 import { agentsOfParts, childPart, inner } from "../../engine/parted.ts";
 import { name, settings, type Scene } from "../stage.ts";
 import { minute, type VirtualStage } from "../virtual.ts";
+import { hesitant } from "./hesitant.ts";
 import type { People } from "./people.ts";
 
 export interface Story {
@@ -133,22 +134,30 @@ async function tuneSettings(s: VirtualStage, people: People): Promise<void> {
   });
 }
 
-/** A job fails on the first commit, also when it is run again. */
+/** A job fails, also when it is run again. A review is answered, at first without success. */
 const mended: Story = {
-  scene: () => ({
-    plan: planOf(unit("u1")),
-    files: { ".github/workflows/ci.yml": "on: pull_request\njobs: {job: {steps: [{run: a}]}}\n" },
-    permissions: { actions: "write" },
-  }),
+  scene() {
+    const plan = planOf(unit("u1"));
+    const ci = "on: pull_request\njobs: {job: {steps: [{run: a}]}}\n";
+    const files = { ".github/workflows/ci.yml": ci };
+    return { agents: hesitant(plan), files, permissions: { actions: "write" } };
+  },
   async play(s, people) {
+    const { admin } = s.forge;
     let first: string | undefined;
-    await s.forge.admin.disturbCi(name, ({ sha }) =>
+    await admin.disturbCi(name, ({ sha }) =>
       sha === (first ??= sha) ? { conclusion: "failure", output: "not ok" } : null,
     );
     const issue = await labelled(s, people);
     await people.until("it is ready", () => s.run(issue).merged === 1);
-    expect(s.run(issue).units[0]?.attempt).toBeGreaterThan(1);
+    const pull = s.run(issue).final?.pull ?? 0;
+    await admin.reviewLines(name, "ann", pull, { comments: [{ path: "u1/s1.txt", body: "More" }] });
+    const replies = async () => (await admin.threads(name, pull))[0]?.comments.slice(1) ?? [];
+    const isDone = async () => (await replies()).some(({ body }) => body.includes("new commit"));
+    await people.until("the comment is addressed", isDone);
+    expect(await replies()).toHaveLength(1);
   },
+  planned: /no agent wrote usable tests|answers failed/,
   pulls: ["run → main open"],
   runs: 1,
 };

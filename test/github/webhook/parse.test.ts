@@ -194,9 +194,14 @@ describe("a wake", () => {
       { action: "edited", changes: { title: {} }, pull_request: pull },
     ],
     [
-      "a review that only comments",
+      "a bot's review that only comments",
       "pull_request_review",
-      { action: "submitted", review: { state: "commented" }, pull_request: pull },
+      {
+        action: "submitted",
+        review: { state: "commented" },
+        pull_request: pull,
+        sender: { id: 9, login: "lint[bot]", type: "Bot" },
+      },
     ],
     ["an assignment", "issues", { action: "assigned", issue }],
   ])("is not made by %s", (_name, event, body) => {

@@ -3,6 +3,9 @@ import { unreachable } from "../../kernel.ts";
 import type { ChildEvent } from "../../run/children/event.ts";
 import { isAboutChild } from "../../run/children/parent.ts";
 import type { CommandEvent, Event, EventOf } from "../../run/event.ts";
+import type { RemarkEvent } from "../../run/mend/remarks.ts";
+import { isAboutRemarks } from "../../run/mend/reviews.ts";
+import { remarkLine } from "../remarks.ts";
 import { isAboutReview } from "../../run/review/transitions.ts";
 import { reviewLine } from "../review.ts";
 import type { Run } from "../../run/state.ts";
@@ -23,7 +26,7 @@ const lineMax = 300;
  * @returns a line without line break, or null when there is nothing to tell.
  */
 export function oneLine(event: Event, run: Run): string | null {
-  const words = messageOf(event, run);
+  const words = isAboutRemarks(event) ? remarkLine(event) : messageOf(event, run);
   return words === null ? null : flat(words, lineMax);
 }
 
@@ -32,7 +35,7 @@ const silent = ["called", "tested", "reserved", "published", "mergeResumed", "jo
 const isSilent = (event: Event): event is EventOf<(typeof silent)[number]> =>
   silent.some((kind) => kind === event.kind);
 
-function messageOf(event: Event, run: Run): string | null {
+function messageOf(event: Exclude<Event, RemarkEvent>, run: Run): string | null {
   if (isSilent(event)) return null;
   if (isCommand(event)) return commanded(event, run);
   if (isAboutReview(event)) return reviewLine(event, run);
@@ -117,6 +120,8 @@ function commanded(event: CommandEvent, run: Run): string | null {
       return `${event.by.login} edited the plan: ${event.verb} ${event.units.join(" ")}`;
     case "budgetRaised":
       return `the budget was raised to ${budgetText(event)}`;
+    case "fixRequested":
+      return `${event.by.login} asked for a change: ${event.text}`;
     case "chosen":
       return `${event.by.login} chose: ${event.text}`;
     case "approved":

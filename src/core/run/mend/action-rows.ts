@@ -19,4 +19,18 @@ export const mendingRows = {
     by: "other-failures",
     events: ["lineMoved"],
   },
+  /** Reads the reviews of a pull request, once their authors have paused. */
+  readRemarks: {
+    key: (a: ActionOf<"readRemarks">) => `readRemarks/pull${a.pull}`,
+    access: "read",
+    by: "remarks",
+    events: ["remarksRead"],
+  },
+  /** Tells a reviewer what came of one remark. */
+  answerRemark: {
+    key: (a: ActionOf<"answerRemark">) => `answerRemark/round${a.round}`,
+    ...write,
+    by: "remarks",
+    events: ["remarkAnswered"],
+  },
 } as const;

@@ -61,8 +61,11 @@ export function amended(before: Run, feedback: Feedback): Run {
     amendments: { from, attempts, ...(merges && { merges }) },
   };
   const plan = { ...run.plan, units: [...run.plan.units, unit] };
-  // A new brief could only restate a failure.
-  const states = [...run.units, { ...state, rebriefed: problem !== undefined }];
+  // A new brief could only restate a failure or a review.
+  const states = [
+    ...run.units,
+    { ...state, rebriefed: (problem ?? feedback.byPerson) !== undefined },
+  ];
   return openUnits(revised(planned(amending, plan, states)));
 }
 

@@ -11,6 +11,7 @@ import type { CiRoute, Started } from "../started.ts";
 import type { TransitionContext, UnitState } from "./state.ts";
 import { originOf } from "../election/origin.ts";
 import { ready } from "../review/begin.ts";
+import { openRounds } from "../mend/remarks.ts";
 import type { Run } from "../state.ts";
 import { withPartRevisions } from "./interfaces.ts";
 import * as unit from "./transitions.ts";
@@ -95,7 +96,7 @@ export function unitContext(run: Run, i: number): TransitionContext {
       ballots: vote.ballots,
       observes,
       isNew: isNewCode(planUnit),
-      read: requirementsOf(run, i).some(({ read }) => read),
+      read: openRounds(run, i).length > 0 || requirementsOf(run, i).some(({ read }) => read),
       examples: requirementsOf(run, i).flatMap(({ example }) => example ?? []),
       originOf: (sample) => originOf(run.started, sample),
     },

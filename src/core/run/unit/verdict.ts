@@ -4,6 +4,7 @@ import type { Sha } from "../../kernel.ts";
 import { toAccept, measuredOf } from "./acceptance.ts";
 import type { GateConclusion } from "../action.ts";
 import { childFlags } from "../children/parent.ts";
+import { awaitsRound } from "../mend/remarks.ts";
 import type { Run } from "../state.ts";
 import { creditsOf, formedTitle } from "../titles.ts";
 import { ciRouteOf, usesSandbox } from "./plan.ts";
@@ -30,6 +31,7 @@ export function inputOf(run: Run, i: number): GateInput {
     verifiedOnto: phase?.verifiedOnto ?? null,
     ciDemanded: demandsCi(run),
     status: phase?.status ?? null,
+    hasRemarks: awaitsRound(run, state?.pull ?? null),
     flags: [...(phase?.won?.flags ?? []), ...(state?.manual?.flags ?? []), ...childFlags(state)],
     approvalsMin: run.branch.name === base.branch && !parent ? (config.merge.approvals ?? 0) : 0,
     measures: measuredOf(run, i, phase?.push?.onto ?? null),
