@@ -47,6 +47,10 @@ const verbs = {
     help: "Benchmark: a tree of parts with thousands of simulated units, with crashes",
     load: () => import("../lab/scale/verb.ts"),
   },
+  month: {
+    help: "Replay a month of issues, people and faults on a local GitHub, and audit the threads",
+    load: () => import("../lab/month/verb.ts"),
+  },
   eval: {
     help:
       "Evaluation: wrong merges, questions and cost on simulated issues, " +

@@ -2,6 +2,7 @@
 import { checkAccess, reads, writes, type Demand } from "../access.ts";
 import { gitRun } from "../git.ts";
 import { repositoryOnceNamed } from "../moving.ts";
+import { unlessListed } from "../ref-lists.ts";
 import { badCredentials, notFound, Refusal } from "../refusal.ts";
 import { open, type Route } from "../route.ts";
 import { repositoryByName } from "../store.ts";
@@ -37,8 +38,10 @@ const service = (name: string, demand: Demand, settings: readonly string[]): Rou
     if (!isRequest || !(body instanceof Buffer)) throw new Refusal(415, "Unsupported Media Type");
     const args = [...settings.flatMap((one) => ["-c", one]), name, "--stateless-rpc", "."];
     const env = { GIT_PROTOCOL: String(headers["git-protocol"] ?? "") };
-    const run = () => gitRun(repository.dir, args, { input: body, env });
-    const { out } = await (demand.level === "write" ? inTurn(repository, run) : run());
+    const run = async () => (await gitRun(repository.dir, args, { input: body, env })).out;
+    const read = () =>
+      env.GIT_PROTOCOL === "version=2" ? unlessListed(repository, body, run) : run();
+    const out = await (demand.level === "write" ? inTurn(repository, run) : read());
     const type = { "content-type": `application/x-git-${name}-result` };
     return { status: 200, bytes: out, headers: type };
   });

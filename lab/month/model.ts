@@ -1,0 +1,174 @@
+// A simulated model that knows only what its prompt and the tree say, so that whatever people write
+// has to reach the agents to have an effect. It errs and takes time.
+import { editsBetween, treeAfter } from "../../src/book/edits.ts";
+import type { Prompt } from "../../src/core/agent/prompt.ts";
+import { letterOf } from "../../src/core/brief/brief.ts";
+import type { Unit } from "../../src/core/brief/plan.ts";
+import type { Finding } from "../../src/core/election/findings.ts";
+import type { Clock, Model } from "../../src/engine/ports.ts";
+import { random } from "../simulate/random.ts";
+import { demand, demandsIn, licenceHeader, pathOf, resultOf } from "./program.ts";
+import { sourceOf, testOf, textsOf, type Demands, type Texts } from "./program.ts";
+
+const usage = { inputTokens: 4000, outputTokens: 300, microUsd: 5000 };
+
+/** A call takes 5 to 40 s. 3% of the replies are unreadable, and 6% of the solutions are wrong. */
+export const monthModel = (seed: string, clock: Clock): Model => ({
+  costMax: () => usage.microUsd,
+  async sample(prompt, draw) {
+    const chance = random(`${seed}/${draw.seed}/${prompt.turns?.length ?? 0}`);
+    const waitMs = chance.between(5000, 40_000);
+    await new Promise<void>((resolve) => void clock.at(clock.now() + waitMs, resolve));
+    const luck = chance();
+    const text = luck < 0.03 ? "I am not sure." : replyTo(prompt, luck > 0.94);
+    return { kind: "answered", text, finish: "stop", usage };
+  },
+});
+
+const fenced = (text: string): string => `\`\`\`\n${text}\`\`\``;
+
+function replyTo(prompt: Prompt, errs: boolean): string {
+  const { task, unit, tree } = prompt.about;
+  const texts = textsOf(tree);
+  if (task.role === "brief") return briefFor(prompt, texts);
+  if (task.role === "approval") {
+    return `approve: ${task.briefs.map((_, i) => letterOf(i)).join(" ")}`;
+  }
+  if (unit === null) return asItIs;
+  const demands = demandsOf(prompt, unit);
+  switch (task.role) {
+    case "tests":
+    case "amend": {
+      if (isReviewed(prompt)) return asItIs;
+      const files = Object.entries(demands).map(([name, result]) => {
+        const path = unit.tests.find((one) => one.endsWith(`/${name}.test.js`)) ?? "";
+        return [path, testOf(name, result)] as const;
+      });
+      return editsTo(prompt, files);
+    }
+    case "code":
+    case "repair":
+      return editsTo(prompt, [...codeFor(prompt, unit, texts, errs), ...entryFor(prompt, demands)]);
+    case "script": {
+      const lines = Object.keys(demands).map(
+        (name) => `import { ${name} } from "./${fileOf(unit, name)}";\nshow(() => ${name}(10));\n`,
+      );
+      return fenced(lines.join(""));
+    }
+    case "review":
+      return task.findings.map((one, i) => markOn(one, i + 1, demands)).join("\n");
+    default:
+      return asItIs;
+  }
+}
+
+const asItIs = "ANSWER as it is";
+
+const isReviewed = ({ user }: Prompt): boolean => section(user, "review comments") !== "";
+
+/** A unit that amends a pull request has only the issue to go by. */
+function demandsOf({ user }: Prompt, { does, files }: Unit): Demands {
+  const all = Object.entries(demandsIn(`${section(user, "issue")}\n${does}`));
+  return Object.fromEntries(
+    all.filter(([name]) => files.some((path) => path.endsWith(`/${name}.js`))),
+  );
+}
+
+const fileOf = ({ files }: Unit, name: string): string =>
+  files.find((path) => path.endsWith(`/${name}.js`)) ?? `src/${name}.js`;
+
+function markOn(finding: Finding, number: number, demands: Demands): string {
+  if (finding.kind === "version") return `fine: ${number}`;
+  if (finding.kind === "case") return `misses: ${number} - the issue asks for another result`;
+  const wanted = demands[finding.input.replace(/\(.*/u, "")];
+  return `${wanted}` === finding.result
+    ? `asked: ${number}`
+    : `misses: ${number} - the issue asks for ${wanted}`;
+}
+
+type Files = readonly (readonly [path: string, text: string])[];
+
+/** The edits that give these files these texts, from what the agent is shown. */
+function editsTo(prompt: Prompt, files: Files): string {
+  const { task, tree } = prompt.about;
+  const start = task.role === "repair" ? task.version : task.role === "amend" ? task.suite : null;
+  const shown = treeAfter(tree, start?.edits ?? []) ?? tree;
+  const known = textsOf(shown);
+  const whole = files.map(
+    ([path, text]) =>
+      `${known.has(path) ? `@@ ${path} delete\n` : ""}@@ ${path} new\n${fenced(text)}`,
+  );
+  if (isReviewed(prompt)) return `ANSWER anew\nCOMMENT 1: Renamed it.\n${whole.join("\n")}`;
+  const edits = editsBetween(shown, treeAfter(shown, whole.join("\n")) ?? shown);
+  return edits === "" ? asItIs : `ANSWER anew\n${edits}`;
+}
+
+/** Follows what reviewers and CI logs in the prompt ask for, and keeps what they got before. */
+function codeFor(prompt: Prompt, unit: Unit, texts: Texts, errs: boolean): Files {
+  const { user } = prompt;
+  const sentence = sentenceIn(unit.does);
+  if (sentence) return [["README.md", `${texts.get("README.md")}\n${sentence}\n`]];
+  return Object.entries(demandsOf(prompt, unit)).map(([name, result]) => {
+    const path = fileOf(unit, name);
+    const old = texts.get(path) ?? "";
+    const asked = new RegExp(`parameter of ${name} \\W?(\\w+)`, "u").exec(user);
+    const parameter = (asked ?? /function \w+\((\w+)\)/u.exec(old))?.[1];
+    const isLicensed = old.includes(licenceHeader) || user.includes(`${path}: no licence header`);
+    const header = isLicensed ? `${licenceHeader}\n` : "";
+    return [path, header + sourceOf(name, errs ? result + 1 : result, parameter)];
+  });
+}
+
+function entryFor(prompt: Prompt, demands: Demands): Files {
+  const path = /Create (changelog\.d\/\S+)/u.exec(section(prompt.user, "documentation"))?.[1];
+  const text = `Changed ${Object.keys(demands).join(", ")}.\n`;
+  return path === undefined || isReviewed(prompt) ? [] : [[path, text]];
+}
+
+const sentenceIn = (text: string): string | undefined =>
+  /The README should say "(.+?)"/u.exec(text)?.[1];
+
+const section = (user: string, name: string): string =>
+  new RegExp(`^<${name} (\\S+)>\\n([^]*?)\\n</\\1>`, "mu").exec(user)?.[2] ?? "";
+
+function briefFor({ user, about }: Prompt, texts: Texts): string {
+  const issue = section(user, "issue");
+  const title = issue.split("\n", 1)[0] ?? "";
+  if (about.unit) {
+    const { title: own, does, files, tests, requirements } = about.unit;
+    const places = `files: ${files.join(", ")}\ntests: ${tests.join(", ") || "none"}`;
+    const covers = `covers: ${requirements.join(" ")}`;
+    return `kind: change\nunit: ${own}\ndoes: ${does}\n${places}\n${covers}`;
+  }
+  const sentence = sentenceIn(issue);
+  if (sentence) {
+    const must = `The README should say "${sentence}"`;
+    const unit = `unit: ${title}\ndoes: ${must}\nlines: 2\nfiles: README.md\ntests: none`;
+    return `kind: change\n${unit}\nmust: ${must}\nquote: ${sentence}\ncheck: read`;
+  }
+  const demands = Object.entries(demandsIn(`${issue}\n${section(user, "notes")}`));
+  const [, name, ...results] = /`(\w+)\(10\)` could be (\d+) or (\d+)/u.exec(issue) ?? [];
+  if (demands.length === 0 && name !== undefined) {
+    const options = results.map((result) => `option: ${demand(name, Number(result))}`);
+    return [`kind: question\nquestion: What should \`${name}(10)\` return?`, ...options].join("\n");
+  }
+  if (demands.length === 0) {
+    return "kind: answer\nreply: Amounts are whole cents everywhere; see `src/roundCents.js`.";
+  }
+  const open = demands.filter(([one, result]) => resultOf(texts, one) !== result);
+  if (open.length === 0) return "kind: holds\nreply: It returns that already.";
+  const folder = /packages\/\w+\//u.exec(issue)?.[0] ?? "";
+  const units = open.map(([one, result]) => unitText(one, result, pathOf(texts, one), folder));
+  return ["kind: change", ...units].join("\n");
+}
+
+function unitText(name: string, result: number, existing: string | undefined, folder: string) {
+  const path = existing ?? `${folder}src/${name}.js`;
+  return [
+    `unit: ${existing ? "Correct the result of" : "Add"} ${name}`,
+    `does: ${demand(name, result)}.`,
+    `lines: 3\nfiles: ${path}`,
+    `tests: ${path.replace(/src\/(\w+)/u, "test/$1.test")}`,
+    `must: ${name}(10) returns ${result}.\nquote: ${name}(10)`,
+  ].join("\n");
+}
