@@ -32,6 +32,7 @@ default_events:
   - issue_comment
   - pull_request
   - pull_request_review
+  - pull_request_review_comment
   - check_suite
   - check_run
   - workflow_run

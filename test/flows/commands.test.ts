@@ -11,12 +11,17 @@ const malformed: Readonly<Record<string, string>> = {
   run: "run at once",
   approve: "aprove",
   reject: "rejct too large",
+  drop: "drop it",
+  merge: "merge u1",
+  split: "split it",
+  reorder: "reorder",
   choose: "choose",
   status: "status u1",
   why: "why not",
   stop: "stop now",
   retry: "retry twice",
   budget: "budget lots",
+  config: "config all",
   ping: "ping pong",
   help: "help me out",
 };
@@ -71,8 +76,8 @@ it("run, approve, reject, stop and retry lead a run from state to state", async 
     (await s.comments(issue)).some((one) => one.body.includes("is already working on this issue")),
   );
   expect(await say("retry")).toContain("is neither blocked nor stopped");
-  expect(await say("reject it is too large")).toMatch(/^Done/);
-  await s.told(issue, "the brief was rejected: it is too large");
+  expect(await say("reject")).toMatch(/^Done/);
+  await s.told(issue, "the brief was rejected");
   expect(await say("approve")).toContain("is stopped");
   expect(await say("retry")).toMatch(/^Done/);
   await until("another plan waits", () => phase(s, issue) === "approval");
@@ -81,6 +86,7 @@ it("run, approve, reject, stop and retry lead a run from state to state", async 
   expect(await say("status")).toContain("**Quorum:** stopped");
   expect(await say("why")).toContain("**Next:** Comment `/quorum retry`");
   expect(await say("retry")).toMatch(/^Done/);
+  await s.told(issue, "/quorum approve");
   expect(await say("approve")).toMatch(/^Done/);
   await done(s, issue);
   await s.forge.admin.mergePull(name, "ann", s.run(issue).final?.pull ?? 0);

@@ -132,8 +132,7 @@ describe("bots", () => {
       await admin.unlabelIssue(name, bot, issue, "quorum:auto");
     }
     await admin.settled();
-    await admin.comment(name, "ann", issue, "/quorum help");
-    await until("help", async () => (await s.comments(issue)).length === 3);
+    await s.command("ann", issue, "/quorum help");
     expect(() => s.run(issue)).toThrow("no run");
   });
 });

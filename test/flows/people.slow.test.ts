@@ -81,6 +81,10 @@ describe("an issue", () => {
     await admin.unlabelIssue(name, "ann", issue, "quorum:auto");
     await s.told(issue, "Stopped by ann: its label was removed from the issue.");
     await admin.labelIssue(name, "ann", issue, "quorum");
+    await until("it asks", async () =>
+      (await admin.comments(name, issue)).join().includes("anyway"),
+    );
+    await s.command("ann", issue, "/quorum run anyway");
     await until("a new run plans", () => phase(s, issue) === "approval");
   });
 

@@ -115,5 +115,5 @@ it("names an answer by its comment, so that handling it twice is harmless", asyn
   await hear("issue_comment", payload);
   const keys = runs.told.map(({ event }) => event.kind === "chosen" && event.key);
   expect(keys).toEqual([expect.stringMatching(/^comment:\d+$/), keys[0]]);
-  expect(said()).toHaveLength(1);
+  expect(said()).toEqual([]);
 });

@@ -97,11 +97,14 @@ describe("a command", () => {
     await forge.admin.comment(name, "ann", number, "> /quorum run\n\nno");
     const edited = await forge.admin.comment(name, "ann", number, "hello");
     await forge.admin.editComment(name, "ann", edited, "/quorum run");
-    await forge.admin.comment(name, "ann", number, "/quorum help");
-    await until("something is written", () => writes().length > 0);
+    const help = await forge.admin.comment(name, "ann", number, "/quorum help");
+    await until("something is written", () => writes().length > 1);
     await forge.admin.settled();
     expect(runs.started).toEqual([]);
-    expect(writes()).toEqual([`POST /repos/octo/hello/issues/${number}/comments 201`]);
+    expect(writes()).toEqual([
+      `POST /repos/octo/hello/issues/comments/${help}/reactions 201`,
+      `POST /repos/octo/hello/issues/${number}/comments 201`,
+    ]);
     await forge.admin.comment(name, "ann", number, "/quorum run auto");
     await until("a run starts", () => runs.started.length > 0);
     expect(runs.started[0]?.mode).toBe("auto");

@@ -38,6 +38,7 @@ export function reactor({ level = "write", repository: more = {}, issue = null }
       threads: () => ({
         read: () => Promise.resolve([]),
         react: async ({ id }, reaction) => void reactions.push(`${id} ${reaction}`),
+        writeInThread: unused,
         branchOf: () => Promise.resolve(null),
         closing: () => Promise.resolve([]),
         ownPulls: () => Promise.resolve([]),

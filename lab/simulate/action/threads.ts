@@ -23,7 +23,7 @@ export function simulatedThreads(
       machine.read(() =>
         github.comments
           .filter((one) => one.issue === issue && one.createdAt + github.lagMs <= time.now())
-          .map(({ body, createdAt }) => ({ body, isOwn: true, at: createdAt })),
+          .map(({ id, body, createdAt }) => ({ id, body, isOwn: true, at: createdAt })),
       ),
     async react({ kind, id }, reaction) {
       const command = issues.commands.find((one) => kind === "comment" && one.id === id);
@@ -33,6 +33,7 @@ export function simulatedThreads(
       }
       await write(async () => void command?.reactions.add(reaction));
     },
+    writeInThread: () => Promise.reject(new Error("Nobody writes in review threads here")),
     branchOf: () => machine.read(() => null),
     closing: () => machine.read(() => []),
     ownPulls: () => machine.read(() => []),

@@ -10,6 +10,7 @@ export type Effect =
   /** `isConfirmed`: also if the issue has an open pull request. */
   | { readonly kind: "start"; readonly mode: "plan" | "auto"; readonly isConfirmed?: true }
   | { readonly kind: "ping" }
+  | { readonly kind: "config" }
   | { readonly kind: "report"; readonly about: "status" | "why" }
   | { readonly kind: "help"; readonly verb: string | null };
 

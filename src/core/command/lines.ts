@@ -26,7 +26,7 @@ export function linesOf(comment: string): readonly Line[] {
   const lines: Line[] = [];
   for (const [at, text] of texts.entries()) {
     const isPlain = open.fence === null && !open.isComment && open.elements === 0;
-    const mail = isPlain ? mailAt(texts, at) : null;
+    const mail = isPlain && text !== "" ? mailAt(texts, at) : null;
     if (mail === "unquoted") break;
     if (mail === "quoted") continue;
     const isQuote = /^ {0,3}>/.test(text);

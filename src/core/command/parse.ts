@@ -23,7 +23,7 @@ const commandsMax = 10;
 export function parseCommands(comment: string, app = "quorum"): readonly Parsed[] {
   const found: { readonly parsed: Parsed; readonly below: string[] }[] = [];
   for (const { text, isOwn } of linesOf(comment)) {
-    const parsed = isOwn ? parseLine(text.trim(), app.toLowerCase()) : null;
+    const parsed = isOwn && /^ *[/\\@]/.test(text) ? parseLine(text.trim(), app) : null;
     if (parsed === null) found.at(-1)?.below.push(text);
     else if (found.push({ parsed, below: [] }) > commandsMax) break;
   }
@@ -53,7 +53,9 @@ const nobody = { at: 0, by: { id: 0, login: "" } };
 function parseLine(line: string, app: string): Parsed | null {
   const [word, rest] = firstWord(line);
   const call = word.toLowerCase().replace(/[,:]$/, "");
-  const isMention = ["quorum", app].some((name) => [`@${name}`, `@${name}[bot]`].includes(call));
+  const isMention = ["quorum", app.toLowerCase()].some((name) =>
+    [`@${name}`, `@${name}[bot]`].includes(call),
+  );
   if (call !== "/quorum" && !isMention) return mistypedCall(line);
   const [written, args] = firstWord(rest.replace(/^please[ \t]+/i, "") || "help");
   const verb = written.toLowerCase().replace(/[.,:;!?…]{1,5}$/, "");

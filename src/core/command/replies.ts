@@ -20,7 +20,7 @@ export function helpReply(verb: string | null): string {
 
 export const pingReply = (login: string, level: Level): string =>
   `Quorum is running and receives comments here. ${quoted(login)} has ${level} access, which ` +
-  (level === "triage" ? "allows only the commands that change nothing." : "allows every command.");
+  (level === "triage" ? "allows no command that changes a run." : "allows every command.");
 
 export const skippedReply = ({ verb }: Command): string =>
   `\`/quorum ${verb}\` was not carried out, because a command before it failed.`;

@@ -107,6 +107,14 @@ export const commands: readonly Command[] = [
     },
   },
   {
+    verb: "config",
+    usage: "config",
+    // It may publish settings from a private repository of the account.
+    needs: "write",
+    help: "Shows the settings that a new run would get, and the files that they come from.",
+    effect: (args) => noArguments(args, { kind: "config" }),
+  },
+  {
     verb: "ping",
     usage: "ping",
     needs: "triage",

@@ -8,6 +8,7 @@ import type { Graph } from "../repository/graph.ts";
 import { answerMarker } from "../trigger/reply.ts";
 import {
   appName,
+  commentNumber,
   ignored,
   type Labels,
   type Outcome,
@@ -16,7 +17,13 @@ import {
 } from "../webhook/outcome.ts";
 import { readWebhook } from "../webhook/parse.ts";
 import { labelKey, parsePayload, type Payload } from "../webhook/payload.ts";
-import { readComments, readEvents, type Comment, type IssueEvent } from "./lists.ts";
+import {
+  readComments,
+  readEvents,
+  readThreadComments,
+  type Comment,
+  type IssueEvent,
+} from "./lists.ts";
 
 /** A command, or a change to an issue that starts or stops a run. */
 export interface Item {
@@ -33,7 +40,7 @@ interface Wish {
   readonly since: Instant;
   /** When the journal was created. What Quorum had answered by then is left out. */
   readonly createdAt: Instant;
-  /** False reads only the comments. */
+  /** False reads only the comments outside review threads. */
   readonly withEvents: boolean;
   /** Leaves out the job's own command while the lists lack it, and so may lack what came before. */
   readonly mayWait?: boolean;
@@ -63,15 +70,17 @@ export function makeFeed(parts: Parts): Feed {
   return async ({ since, createdAt, withEvents, mayWait }) => {
     const comments = await readComments(parts.api, since);
     const events = withEvents ? await readEvents(parts.api, since) : [];
+    const inThreads = withEvents ? await readThreadComments(parts.api, since) : [];
     const mine = events.findLast((one) => isJobEvent(parts, one));
     const isAhead =
       own.kind === "comment" &&
       Date.parse(own.at) >= since &&
-      !comments.some(({ id }) => id === own.commentId);
+      !(own.thread === undefined ? comments : inThreads).some(({ id }) => id === own.commentId);
     const items = [
       ...(isAhead && mayWait ? [] : ownItems(own)),
       ...events.flatMap((one) => eventItems(parts, one, one === mine ? own : null, events)),
       ...comments.flatMap((one) => commentItems(parts, one)),
+      ...inThreads.flatMap((one) => (one.at < createdAt ? [] : threadItems(parts, one))),
     ];
     const earlier = comments.filter((one) => isQuorums(one) && one.at < createdAt);
     const answered = new Set(
@@ -122,7 +131,7 @@ function isJobEvent({ event: { name, payload } }: Parts, one: IssueEvent): boole
 function ownItems(own: Outcome): Item[] {
   const outcome = () => Promise.resolve(own);
   if (own.kind === "comment" && parseCommand(own.body, own.app).kind !== "none") {
-    const key = commentKey(own.place, own.commentId);
+    const key = commentKey(own.place, commentNumber(own));
     return [{ key, at: Date.parse(own.at), issue: own.issue.number, isComment: true, outcome }];
   }
   if (own.kind !== "halt" || own.why !== "left") return [];
@@ -190,6 +199,18 @@ function commentItems(parts: Parts, comment: Comment): Item[] {
     return starts ? await withEdits(parts, read, issue.updated_at) : read;
   };
   return [{ key: commentKey(parts.place, id), at, issue: number, isComment: true, outcome }];
+}
+
+function threadItems(parts: Parts, comment: Comment): Item[] {
+  const { issue: number, at, user: sender } = comment;
+  const pull_request = { number, head: { ref: "", sha: "" } };
+  const fields = { action: "created", pull_request, comment, sender };
+  const read = outcomeOf(parts, "pull_request_review_comment", fields);
+  if (read.kind !== "comment") return [];
+  const isEdited = comment.updated_at !== comment.created_at;
+  const outcome = () => Promise.resolve({ ...read, ...(isEdited && { isEdited }) });
+  const key = commentKey(parts.place, commentNumber(read));
+  return [{ key, at, issue: number, isComment: true, outcome }];
 }
 
 /** Marks an issue whose title or text changed after the trigger: nobody asked for this version. */

@@ -161,6 +161,7 @@ const savedFirst = (threads: Threads, lease: Session["lease"]): Threads => ({
     if (reaction !== "eyes") await lease.flush();
     await threads.react(subject, reaction);
   },
+  writeInThread: (reply) => lease.flush().then(() => threads.writeInThread(reply)),
 });
 
 const notStarted = { kind: "faltered", because: "the job ended", retryAfterMs: null } as const;

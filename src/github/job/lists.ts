@@ -11,7 +11,10 @@ const commentShape = z
     id: z.number(),
     body: z.string().catch(""),
     user,
-    issue_url: z.string(),
+    issue_url: z.string().optional(),
+    // These two are of comments in review threads.
+    pull_request_url: z.string().optional(),
+    in_reply_to_id: z.number().nullish(),
     created_at: z.string(),
     updated_at: z.string(),
     reactions: z.object({ eyes: z.number(), "+1": z.number() }).optional().catch(undefined),
@@ -20,7 +23,7 @@ const commentShape = z
   .transform((one) => ({
     ...one,
     at: Date.parse(one.created_at),
-    issue: Number(one.issue_url.split("/").at(-1)),
+    issue: Number((one.issue_url ?? one.pull_request_url)?.split("/").at(-1)),
   }));
 
 const issueShape = z.looseObject({
@@ -54,6 +57,18 @@ export const readComments = (api: Api, since: Instant): Promise<Comment[]> =>
       route: "GET /repos/{owner}/{repo}/issues/comments",
       phase: "read",
       doing: "reading new comments",
+      parameters: { sort: "created", direction: "desc", per_page: perPage, page },
+      shape: z.array(commentShape),
+    }),
+  );
+
+/** Like readComments, for the comments in review threads. */
+export const readThreadComments = (api: Api, since: Instant): Promise<Comment[]> =>
+  newest(since, (page) =>
+    api.want({
+      route: "GET /repos/{owner}/{repo}/pulls/comments",
+      phase: "read",
+      doing: "reading new review comments",
       parameters: { sort: "created", direction: "desc", per_page: perPage, page },
       shape: z.array(commentShape),
     }),

@@ -7,8 +7,10 @@ import * as answers from "../api/responses.ts";
 import { isWrittenBy, type Identity } from "./comments.ts";
 import type { Graph } from "./graph.ts";
 import { readPull, type Pull } from "./pull-record.ts";
+import { readThread, writeInThread, type ThreadReply } from "./review-replies.ts";
 
 export interface Posted {
+  readonly id: number;
   readonly body: string;
   readonly isOwn: boolean;
   /** When it was last written, by GitHub's clock. */
@@ -16,7 +18,7 @@ export interface Posted {
 }
 
 export interface Subject {
-  readonly kind: "issue" | "comment";
+  readonly kind: "issue" | "comment" | "reviewComment";
   /** The number of an issue, the id of a comment. */
   readonly id: number;
 }
@@ -25,8 +27,9 @@ export type Reaction = "eyes" | "+1" | "confused";
 
 /** Every method throws OutsideError when GitHub fails. */
 export interface Threads {
-  /** The comments on an issue or pull request, oldest first. */
-  read(issue: number): Promise<readonly Posted[]>;
+  /** The comments on an issue or pull request, or in one of its review threads; oldest first. */
+  read(issue: number, thread?: number): Promise<readonly Posted[]>;
+  writeInThread(reply: ThreadReply): Promise<void>;
   /** GitHub keeps one reaction of a kind for each account, so it can be repeated. */
   react(subject: Subject, reaction: Reaction): Promise<void>;
   /** The head branch of a pull request; null if it is in a fork. */
@@ -40,6 +43,7 @@ export interface Threads {
 const reactionRoutes = {
   issue: ["POST /repos/{owner}/{repo}/issues/{issue_number}/reactions", "issue_number"],
   comment: ["POST /repos/{owner}/{repo}/issues/comments/{comment_id}/reactions", "comment_id"],
+  reviewComment: ["POST /repos/{owner}/{repo}/pulls/comments/{comment_id}/reactions", "comment_id"],
 } as const;
 
 const dated = answers.comments.element.extend({ updated_at: z.string() });
@@ -47,21 +51,19 @@ const dated = answers.comments.element.extend({ updated_at: z.string() });
 export function makeThreads(api: Api, graph: Graph, identity: () => Promise<Identity>): Threads {
   const branchIn = ({ head }: Pull) => (head.repo?.id === api.repository.id ? head.ref : null);
   return {
-    async read(issue) {
-      const all = await api.list({
-        route: "GET /repos/{owner}/{repo}/issues/{issue_number}/comments",
-        phase: "read",
-        doing: `looking for our last reply on #${issue}`,
-        parameters: { issue_number: issue },
-        shape: z.array(dated),
-      });
+    async read(issue, thread) {
+      const all = await (thread === undefined
+        ? readIssue(api, issue)
+        : readThread(api, issue, thread));
       const self = await identity();
       return all.map((one) => ({
+        id: one.id,
         body: one.body ?? "",
         isOwn: isWrittenBy(self, one),
         at: Date.parse(one.updated_at),
       }));
     },
+    writeInThread: (reply) => writeInThread(api, reply),
     async react({ kind, id }, content) {
       const [route, name] = reactionRoutes[kind];
       const parameters = { [name]: id, content };
@@ -85,6 +87,15 @@ export function makeThreads(api: Api, graph: Graph, identity: () => Promise<Iden
     },
   };
 }
+
+const readIssue = (api: Api, issue: number) =>
+  api.list({
+    route: "GET /repos/{owner}/{repo}/issues/{issue_number}/comments",
+    phase: "read",
+    doing: `looking for our last reply on #${issue}`,
+    parameters: { issue_number: issue },
+    shape: z.array(dated),
+  });
 
 const linked = z.object({
   number: z.number(),

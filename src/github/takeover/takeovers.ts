@@ -9,7 +9,7 @@ import type { Installed } from "../api/app.ts";
 import { atLeast } from "../api/permission.ts";
 import { reply } from "../trigger/reply.ts";
 import type { TriggerContext } from "../trigger/start.ts";
-import type { Outcome, Place } from "../webhook/outcome.ts";
+import { commentNumber, type Outcome, type Place } from "../webhook/outcome.ts";
 import { labelKey } from "../webhook/payload.ts";
 import { makeTurns } from "../webhook/serial.ts";
 import { look, mayBeJobs, type Looked, type Need, type Standing } from "./look.ts";
@@ -73,7 +73,7 @@ export function makeTakeovers(parts: TakeoverParts): Takeovers {
     if (!record || request.kind === "halt" || record.ownIssues.includes(issue.number)) return null;
     const key =
       request.kind === "comment"
-        ? `comment:${id}:${request.commentId}`
+        ? `comment:${id}:${commentNumber(request)}`
         : labelKey(id, issue.id, request.label);
     return isTaken(record, key, Date.parse(request.at)) ? "handled before the takeover" : null;
   };

@@ -3,12 +3,14 @@ import { parseCommands, type Parsed } from "../../core/command/parse.ts";
 import type { Effect, Level } from "../../core/command/command.ts";
 import * as replies from "../../core/command/replies.ts";
 import { no, ok, unreachable, type Result } from "../../core/kernel.ts";
+import { settingsInEffect } from "../../core/report/settings-in-effect.ts";
 import { issueOf, runOfBranch, type RunId } from "../../core/run/names.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { atLeast } from "../api/permission.ts";
+import { commentNumber } from "../webhook/outcome.ts";
 import { reread } from "./edited.ts";
 import { answerInThread, react, refusedMark, type Commented } from "./reply.ts";
-import { ageMsMax, request, type TriggerContext } from "./start.ts";
+import { ageMsMax, readBase, request, type TriggerContext } from "./start.ts";
 
 /** Bounds the replies of deliveries that were given up. */
 const unsentMax = 1000;
@@ -16,7 +18,7 @@ const unsentMax = 1000;
 /**
  * People below triage are not answered: on a public repository anybody may comment, and every
  * answer costs the installation's writes. Throws OutsideError when it has to be tried again.
- * @param unsent replies not written yet, by comment id. A retry only writes the reply: a command
+ * @param unsent replies not written yet, by `commentNumber`. A retry only writes the reply: a command
  * that found no open run is in no journal, and must not reach a run that started since.
  * @returns what came of it, for the log.
  */
@@ -25,8 +27,9 @@ export async function answer(
   comment: Commented,
   unsent: Map<number, string>,
 ): Promise<string> {
-  const id = comment.commentId;
-  const subject = { kind: "comment", id } as const;
+  const id = commentNumber(comment);
+  const kind = comment.thread === undefined ? "comment" : "reviewComment";
+  const subject = { kind, id: comment.commentId } as const;
   let [words, result] = [unsent.get(id), "answered"];
   let seen = Promise.resolve();
   if (words === undefined) {
@@ -80,7 +83,7 @@ async function execute(asked: Asked, all: readonly Parsed[]): Promise<Done> {
       words.add(replies.skippedReply(parsed.command));
       continue;
     }
-    const key = `comment:${asked.comment.commentId}${nth === 0 ? "" : `:${nth}`}`;
+    const key = `comment:${commentNumber(asked.comment)}${nth === 0 ? "" : `:${nth}`}`;
     const done = await carryOut(asked, parsed, key);
     if (result !== "refused") result = done.ok ? done.value.result : "refused";
     words.add(done.ok ? done.value.words : done.error);
@@ -112,6 +115,10 @@ async function perform(asked: Asked, effect: Effect, key: string): Promise<Carri
       return said(replies.helpReply(effect.verb));
     case "ping":
       return said(replies.pingReply(sender.login, asked.level));
+    case "config": {
+      const base = await readBase(context.repository(place.repository), place.defaultBranch);
+      return base.ok ? said(settingsInEffect(base.value)) : base;
+    }
     case "start": {
       if (issue.isPull) return no(startsOnIssues);
       const wish = { ...effect, place, issue, sender, cause: key, at: Date.parse(comment.at) };

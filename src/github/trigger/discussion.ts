@@ -16,7 +16,7 @@ const comment = z.object({
 });
 
 /** A verb with at most one argument says nothing about the issue. */
-const bareCommand = /^\/quorum(?:[ \t]+[\w-]+){0,2}$/;
+const bareCommand = /^[/@]quorum(?:[^\S\n]+[\w-]+){0,2}(?: anyway)?[.!]?$/i;
 
 /**
  * Oldest first, without bots and bare commands. Permission is asked live, once for each person.

@@ -74,14 +74,15 @@ const sharedCharsMax = 30_000;
  * @returns false when the limit is reached and nothing was written.
  */
 export function answerInThread(context: ReplyContext, command: Commented, words: string) {
-  const { place, issue, commentId, sender } = command;
+  const { place, issue, commentId, sender, thread } = command;
+  const threads = context.threads(place.repository);
   const [marker, at] = [answerMarker(commentId), Date.parse(command.at)];
   const limited = (text: string) =>
     context.replyLimit(place.repository, issue.number, marker, text);
   context.replying?.();
   return context.turns(`replies ${place.repository.id}/${issue.number}`, async () => {
     if (words !== "" && limited(words) === null) return false;
-    const all = await context.threads(place.repository).read(issue.number);
+    const all = await threads.read(issue.number, thread);
     if (all.some((one) => markersOf(one).includes(marker))) return true;
     const last = editable(all, at, words);
     // Its author cannot have read an answer that was written after the command.
@@ -93,7 +94,9 @@ export function answerInThread(context: ReplyContext, command: Commented, words:
     const kept = last === null || isRead ? "" : `${last.body.replace(markers, "")}\n\n---\n\n`;
     const note = last === null ? "" : `\n\n${editedFor(sender.login)}`;
     const body = [...before, marker, kept + text + note].join("\n");
-    await context.repository(place.repository).comment(issue.number, before[0] ?? marker, body);
+    await (thread === undefined
+      ? context.repository(place.repository).comment(issue.number, before[0] ?? marker, body)
+      : threads.writeInThread({ pull: issue.number, thread, id: last?.id ?? null, body }));
     return true;
   });
 }

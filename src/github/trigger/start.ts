@@ -57,8 +57,8 @@ export const runOfRequest = ({ place, issue, cause }: RunRequest): RunId =>
   runId(place.repository, issue.number, digest(cause));
 
 /**
- * Starts at most one run for one cause, and none while another is live on the issue; one that a
- * person stopped gives way. Throws OutsideError when it has to be tried again.
+ * Starts at most one run for one cause, and none while another is live on the issue; one that is
+ * stopped or in review gives way. Throws OutsideError when it has to be tried again.
  * @returns what came of it, for the log; `error` is what to tell the person.
  */
 export const request = (context: TriggerContext, wish: RunRequest) =>
@@ -81,7 +81,7 @@ async function attempt(
   const level = wish.isBot ? "write" : await context.permission(place.repository, sender);
   if (!atLeast(level, "triage")) return ok("not permitted");
   if (!atLeast(level, "write")) return no(refusals.notAllowed(sender.login));
-  const live = runs.find((one) => one.standing === "live" || one.standing === "review");
+  const live = runs.find((one) => one.standing === "live");
   if (live) return no(refusals.alreadyRunning(live.id));
   const unfit = unfitness(issue);
   if (unfit !== null) return no(unfit);
@@ -103,7 +103,7 @@ async function attempt(
   return await context.turns(`starts ${place.repository.id}`, async () => {
     const limit = limitRefusal(context.runs, base.value.config, wish, context.clock.now());
     if (limit !== null) return no(limit);
-    for (const old of runs.filter((one) => one.standing === "stopped")) {
+    for (const old of runs.filter((one) => one.standing !== "over")) {
       const because = `${replacedBy}, ${shortName(run)}`;
       await context.runs.tell(old.id, { kind: "failed", at: context.clock.now(), because });
     }

@@ -89,6 +89,8 @@ export type Outcome =
       readonly commentId: number;
       readonly body: string;
       readonly at: string;
+      /** For a comment in a review thread: the id of the thread's first comment. */
+      readonly thread?: number;
       /** See `appName`. */
       readonly app?: string;
       /** It was read later, and is no longer what the sender wrote. */
@@ -135,3 +137,7 @@ export type Outcome =
   | { readonly kind: "installation"; readonly installation: number; readonly gone: boolean };
 
 export const ignored = (why: string): Outcome => ({ kind: "ignored", why });
+
+/** Names a comment in keys. Those in review threads have ids of their own, and count down here. */
+export const commentNumber = (one: { readonly commentId: number; readonly thread?: number }) =>
+  one.thread === undefined ? one.commentId : -one.commentId;

@@ -1,4 +1,5 @@
 // Decides what a webhook means to Quorum. Anything unknown is ignored, with a reason for the log.
+import { parseCommand } from "../../core/command/parse.ts";
 import { readCheckEvent } from "./check-events.ts";
 import { appName, ignored, modeOfLabel, type Labels, type Outcome, type Own } from "./outcome.ts";
 import { isFromBot, repositoryOf, type Payload } from "./payload.ts";
@@ -12,6 +13,8 @@ export function readWebhook(event: string, payload: Payload, own: Own, labels: L
       return readIssueEvent(payload, own, labels);
     case "issue_comment":
       return action === "created" ? readComment(payload, own) : ignored(`a comment was ${action}`);
+    case "pull_request_review_comment":
+      return readThreadCommand(payload, own) ?? readWake(event, payload, own);
     case "installation":
     case "installation_repositories": {
       if (!payload.installation || !action) return ignored("not an installation");
@@ -42,6 +45,7 @@ function readIssueEvent(payload: Payload, own: Own, labels: Labels): Outcome {
   if (action === "labeled") {
     if (!about) return ignored("not about an installed repository's issue and label");
     if (!mode) return ignored("another label");
+    if (about.sender.login === `${appName(own)}[bot]`) return ignored("Quorum did it itself");
     return { kind: "trigger", ...about, label, mode, ...(isFromBot(payload) && { isBot: true }) };
   }
   if (action === "edited" && about) {
@@ -70,6 +74,16 @@ function readComment(payload: Payload, own: Own): Outcome {
   const { id: commentId, body, created_at: at } = comment;
   const app = appName(own);
   return { kind: "comment", ...about, commentId, body, at, ...(app && { app }) };
+}
+
+/** Null unless it is a new comment with a command. Of the pull request, only its number counts. */
+function readThreadCommand(payload: Payload, own: Own): Outcome | null {
+  const { action, comment, pull_request: pull } = payload;
+  if (action !== "created" || !comment || !pull) return null;
+  const issue = { id: 0, number: pull.number, title: "", pull_request: {}, updated_at: "" };
+  const read = readComment({ ...payload, issue }, own);
+  if (read.kind !== "comment" || parseCommand(read.body, read.app).kind === "none") return null;
+  return { ...read, thread: comment.in_reply_to_id ?? comment.id };
 }
 
 /** What all events on an issue have in common; null when any of it is missing. */

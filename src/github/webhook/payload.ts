@@ -28,6 +28,7 @@ const commentShape = z.object({
   body: field(text),
   user: field(user),
   created_at: field(text),
+  in_reply_to_id: field(id),
   performed_via_github_app: z.unknown().optional(),
 });
 

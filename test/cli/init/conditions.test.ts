@@ -47,6 +47,11 @@ it.each<[string, JsonObject, boolean]>([
   // A run that `/quorum run` started has no label.
   ["issues", { action: "closed", issue: issue() }, true],
   ["issue_comment", comment("Thanks!"), false],
+  ["issue_comment", comment("@tom is there a quorum? See /docs/quick."), false],
+  ["issue_comment", comment("Hi,\n/QUORUM\u00a0stop"), true],
+  ["issue_comment", comment("@Quorum stop"), true],
+  ["issue_comment", comment("/qourum stop"), true],
+  ["issues", label("labeled", labels.plan.toUpperCase()), true],
   ["issue_comment", comment("/quorum approve", "Bot"), false],
   ["pull_request_target", closed("quorum/1-abcd"), true],
   ["pull_request_target", closed("feature"), false],

@@ -8,6 +8,7 @@ import { name, settings, type Scene } from "../stage.ts";
 import { minute, type VirtualStage } from "../virtual.ts";
 import { hesitant } from "./hesitant.ts";
 import type { People } from "./people.ts";
+import { askInThread } from "./thread.ts";
 
 export interface Story {
   /** Makes a fresh scene, since its faults have state. */
@@ -201,7 +202,11 @@ const ruled: Story = {
       { a: "a" },
     );
     await s.pass(minute);
-    await admin.openPull(name, "ann", { title: "Other", head: "other", base: "main" });
+    const other = await admin.openPull(name, "ann", {
+      title: "Other",
+      head: "other",
+      base: "main",
+    });
     await people.until("it is done", () => s.run(issue).phase.kind === "done");
     await people.until(
       "the gate is neutral",
@@ -212,6 +217,7 @@ const ruled: Story = {
       "ann",
       "run",
     );
+    await askInThread(s, other);
     await tuneSettings(s, people);
   },
   pulls: ["u1 → main merged", "u2 → main merged", "other → main open"],

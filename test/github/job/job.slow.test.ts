@@ -142,15 +142,14 @@ it("stops spending within 10 s of `/quorum stop`", async () => {
   const issue = await s.labelled("quorum:auto");
   const job = s.start(s.last(), { callMs: minute });
   await s.within(5 * minute, () => s.calls.length > 0);
-  await s.admin.comment(name, "ann", issue, "/quorum stop");
+  const stop = await s.admin.comment(name, "ann", issue, "/quorum stop");
   const calls = s.calls.length;
   await s.pass(10_000);
   expect(s.events.some(({ kind }) => kind === "stopped")).toBe(true);
   expect(await job.ended()).toBe("idle");
   expect(s.calls).toHaveLength(calls);
   expect(await s.job()).toBe("idle");
-  const answers = (await s.comments(issue)).filter(({ body }) => body.includes("quorum:answer"));
-  expect(answers).toHaveLength(1);
+  expect(await s.reactions(`issues/comments/${stop}`)).toEqual(["eyes", "+1"]);
 });
 
 it("starts no model call while it cannot read new comments", async () => {

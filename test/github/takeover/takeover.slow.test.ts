@@ -94,7 +94,11 @@ it("carries out, in order, what no job saw before the App was installed", async 
   }
   (await installApp(s)).start();
   await expectDone(s, issue);
-  expect(await talk(s, issue)).toEqual([`${jobs} status`, ...Array(3).fill("quorum[bot] answer")]);
+  expect(await talk(s, issue)).toEqual([`${jobs} status`]);
+  const commands = (await s.comments(issue)).filter(({ user }) => user.login === "ann");
+  expect(await Promise.all(commands.map(({ id }) => s.answer(issue, id)))).toEqual(
+    Array(3).fill("Done"),
+  );
 });
 
 it("sends a job's unsent reply without carrying the command out again", async () => {
@@ -216,7 +220,7 @@ it("keeps one status comment when a workflow changes its token", async () => {
   await s.job(s.last(), { app: app.credentials });
   await s.admin.comment(name, "ann", issue, "/quorum stop");
   await s.job();
-  expect(await talk(s, issue)).toEqual(["quorum[bot] status", `${jobs} answer`]);
+  expect(await talk(s, issue)).toEqual(["quorum[bot] status"]);
   expect((await s.status(issue))?.body).toMatch(/stopped/i);
 });
 
@@ -243,6 +247,6 @@ it("survives its death at every step of a takeover", async () => {
   expect([...steps].toSorted()).toEqual(["a flush", "a record", "the claim", "the ledger"]);
   app.start();
   await expectDone(s, issue);
-  expect(await talk(s, issue)).toEqual([`${jobs} status`, "quorum[bot] answer"]);
+  expect(await talk(s, issue)).toEqual([`${jobs} status`]);
   expect([...app.ledger.values()]).toEqual([s.calls.length]);
 });

@@ -27,7 +27,7 @@ describe("a job", () => {
     expect(calls.aborted).toBe(calls.received);
     expect((await stage.runs()).map(({ phase }) => phase.kind)).toEqual(["stopped"]);
     const comments = await admin.comments(repository, 1);
-    expect(comments.filter((one) => one.includes("<!-- quorum:answer"))).toHaveLength(1);
+    expect(comments.filter((one) => one.includes("<!-- quorum:answer"))).toEqual([]);
   });
 
   it("starts its successor when its time is up, which continues the run", async () => {

@@ -74,9 +74,7 @@ describe("the Action", () => {
     expect(run?.phase.kind).toBe("done");
     const [mine, theirs] = [await stateOf(stage.forge), await stateOf(app)];
     expect(mine.threads.map(({ state }) => state).join(" ")).toBe("closed merged merged merged");
-    // The App's run was labelled `quorum:auto`, so it had no `/quorum approve` to answer.
-    const answer = expect.stringMatching(/^#1 <!-- quorum:answer \d+ -->$/);
-    expect(mine).toEqual({ ...theirs, markers: [...theirs.markers, answer] });
+    expect(mine).toEqual(theirs);
   });
 
   it("needs no approval of CI, and not the setting, with an App's token", async () => {

@@ -1,0 +1,180 @@
+// Commands as people type them, wherever they type them, and how Quorum answers.
+import { afterEach, expect, it } from "vitest";
+import { name, settings, tearDown, twoUnits } from "./stage.ts";
+import { talk } from "./talk.ts";
+import { minute } from "./virtual.ts";
+
+afterEach(tearDown);
+
+const [done, refused] = [
+  ["eyes", "+1"],
+  ["eyes", "confused"],
+];
+const holding = (text: string) => [expect.stringContaining(text)];
+
+it("reacts within seconds, and keeps one status comment and one reply that it edits", async () => {
+  const s = await talk();
+  const issue = await s.reach("quorum", "approval");
+  expect(await s.reactions(`issues/${issue}`)).toEqual(["eyes"]);
+  expect(await s.say(issue, "/quorum stpo")).toEqual(refused);
+  expect(await s.replies(issue)).toEqual(holding("Did you mean `/quorum stop`?"));
+  expect(await s.say(issue, "/quorum stop")).toEqual(done);
+  expect(await s.replies(issue)).toEqual(holding("was carried out"));
+  expect(await s.say(issue, "/quorum status")).toEqual(["eyes"]);
+  expect(await s.say(issue, "/quorum retry")).toEqual(done);
+  const [reply, ...more] = await s.replies(issue);
+  expect([reply, more]).toEqual([expect.stringContaining("**Quorum:** stopped"), []]);
+  expect(reply).not.toMatch(/Did you mean|carried out/);
+  expect(await s.status(issue)).not.toBeNull();
+
+  for (const { id, event } of s.admin.deliveries().toReversed()) {
+    if (event === "issue_comment") await s.admin.redeliver(id);
+  }
+  await s.pass(minute);
+  expect([await s.replies(issue), s.count("stopped")]).toEqual([[reply], 1]);
+});
+
+it("writes a new reply when its last one is old or far up the thread", async () => {
+  const s = await talk();
+  const issue = await s.file();
+  await s.say(issue, "/quorum ping");
+  await s.pass(31 * minute);
+  await s.say(issue, "/quorum ping");
+  expect(await s.replies(issue)).toHaveLength(2);
+  for (let n = 0; n < 5; n += 1) await s.say(issue, "I agree.", "eve");
+  await s.say(issue, "/quorum ping");
+  expect(await s.replies(issue)).toHaveLength(3);
+});
+
+it("loses no answer and repeats none when a response is lost", async () => {
+  let isDue = true;
+  const s = await talk({
+    wrap: (fetcher) => async (url, init) => {
+      const response = await fetcher(url, init);
+      if (!isDue || init?.method !== "PATCH") return response;
+      isDue = false;
+      throw new TypeError("fetch failed");
+    },
+  });
+  const issue = await s.file();
+  await s.say(issue, "/quorum ping");
+  await s.say(issue, "/quorum help stop");
+  await s.say(issue, "/quorum help retry");
+  await s.pass(3 * minute);
+  expect([isDue, await s.replies(issue)]).toEqual([false, holding("Resumes a blocked")]);
+  expect((await s.replies(issue)).join()).not.toContain("Stops all");
+});
+
+it("carries out commands whose reactions fail", async () => {
+  const s = await talk({
+    async sending(body) {
+      if (/^\{"content":"[\w+]+"\}$/.test(body)) throw new TypeError("fetch failed");
+    },
+  });
+  const issue = await s.reach("quorum", "approval");
+  expect(await s.say(issue, "/quorum stop")).toEqual([]);
+  expect([s.count("stopped"), s.logged]).toEqual([1, []]);
+});
+
+it("takes commands below a greeting and above a mail, but none that is explained", async () => {
+  const s = await talk();
+  const issue = await s.reach("quorum", "approval");
+  for (const text of ["/quorum stop stops it, Tom.", "Try `/quorum stop`", "@quorum thanks!"]) {
+    expect(await s.say(issue, text)).toEqual([]);
+  }
+  expect(await s.say(issue, "/quorum budget lots\n/quorum approve")).toEqual(refused);
+  expect(s.run(issue).phase.kind).toBe("approval");
+  const mail = "On Monday, quorum[bot] wrote:\r\n\r\n/quorum stop";
+  const text = `Hi,\r\n/Quorum\u00a0budget 9\r\n/QUORUM Approve!\r\n\r\n${mail}`;
+  expect(await s.say(issue, text)).toEqual(done);
+  const kinds = s.events.map(({ kind }) => kind).filter((one) => /Raised|approved|stop/.test(one));
+  expect(kinds).toEqual(["budgetRaised", "approved"]);
+});
+
+it("takes slash commands and mentions on an issue, a pull request and a review thread", async () => {
+  const s = await talk({ plan: twoUnits });
+  const issue = await s.reach("quorum:auto", "review");
+  const [unit, final] = [s.run(issue).units[0]?.pull ?? 0, s.run(issue).final?.pull ?? 0];
+  expect(await s.say(unit, "@quorum[bot] stop")).toEqual(done);
+  expect(await s.say(final, "/quorum status")).toEqual(["eyes"]);
+  expect(await s.replies(final)).toEqual(holding("**Quorum:** stopped"));
+
+  const comments = [{ path: s.run(issue).plan.units[0]?.files[0] ?? "", body: "/quorum rerty" }];
+  const [thread = 0] = await s.admin.reviewLines(name, "ann", final, { comments });
+  await s.pass(5000);
+  const inThread = async () => (await s.admin.threads(name, final))[0]?.comments ?? [];
+  expect((await inThread())[1]?.body).toContain("Did you mean `/quorum retry`?");
+  const retry = await s.admin.replyInThread(name, "ann", thread, "@quorum retry");
+  await s.pass(5000);
+  expect(await s.reactions(`pulls/comments/${retry}`)).toEqual(done);
+  expect((await inThread()).map(({ by }) => by)).toEqual(["ann", "quorum[bot]", "ann"]);
+  expect([s.run(issue).phase.kind, await s.replies(issue)]).toEqual(["review", []]);
+  expect(await s.say(issue, "@quorum stop")).toEqual(done);
+});
+
+it("lets no other pull request reach a run, whatever it is called", async () => {
+  let branch = "";
+  const s = await talk({
+    // The forge has no forks, so the pull request is shown as one's.
+    wrap: (fetcher) => async (url, init) => {
+      const response = await fetcher(url, init);
+      if (typeof url !== "string" || !url.endsWith("/pulls/2")) return response;
+      const pull = JSON.parse(await response.text());
+      return Response.json({ ...pull, head: { ...pull.head, ref: branch, repo: { id: 1 } } });
+    },
+  });
+  const issue = await s.reach("quorum", "approval");
+  branch = s.run(issue).branch.name;
+  await s.admin.pushCommit(name, "ann", { branch: "other", message: "Other" }, { a: "a" });
+  const draft = { title: branch, body: `Fixes #${issue}`, head: "other", base: "main" };
+  const pull = await s.admin.openPull(name, "ann", draft);
+  expect(await s.say(pull, "/quorum approve")).toEqual(refused);
+  expect(await s.replies(pull)).toEqual(holding("belongs to no run"));
+});
+
+it("checks write access on issues, pull requests and review threads, and ignores bots", async () => {
+  const s = await talk();
+  const hook = { webhookUrl: null, webhookSecret: "" };
+  await s.admin.createApp({ slug: "helper", permissions: {}, events: [], ...hook });
+  await s.admin.setPermission(name, "helper[bot]", "admin");
+  const issue = await s.reach("quorum:auto", "review");
+  const [pull, path] = [s.run(issue).final?.pull ?? 0, s.run(issue).plan.units[0]?.files[0] ?? ""];
+  for (const [as, reactions] of Object.entries({ tom: refused, eve: [], "helper[bot]": [] })) {
+    for (const on of [issue, pull]) expect(await s.say(on, "@quorum stop", as)).toEqual(reactions);
+    const comments = [{ path, body: "/quorum stop" }];
+    const [id] = await s.admin.reviewLines(name, as, pull, { comments });
+    await s.pass(5000);
+    expect(await s.reactions(`pulls/comments/${id}`)).toEqual(reactions);
+  }
+  expect(s.count("stopped")).toBe(0);
+});
+
+it("answers help, ping, config and status, and suggests the command for a typo", async () => {
+  const files = { ".github/quorum.yml": `${settings}budget: {runUsd: 7}\n` };
+  const s = await talk({ files });
+  const issue = await s.reach("quorum", "approval");
+  const ask = (text: string) =>
+    s.say(issue, text).then(async () => (await s.replies(issue)).at(-1));
+  expect(await ask("/quorum help")).toContain("`/quorum config`: Shows the settings");
+  expect(await ask("/quorum ping")).toContain("`ann` has write access");
+  const [changed = "", all = ""] = (await ask("/quorum config"))?.split("All settings") ?? [];
+  expect(changed).toMatch(/come from `.github\/quorum.yml`[^]*budget.runUsd: 7/);
+  expect([changed, all].map((one) => one.includes("limits.unitsMax: 40"))).toEqual([false, true]);
+  expect(await ask("/quorum status")).toContain("**Quorum:**");
+  expect(await ask("/qourum approve")).toContain("Did you mean `/quorum approve`?");
+  expect(s.count("approved")).toBe(0);
+});
+
+it("ends a loop with a script that answers each of its answers", async () => {
+  const s = await talk();
+  const issue = await s.file();
+  let rounds = 0;
+  for (let last = "none"; rounds < 50; rounds += 1) {
+    const now = (await s.replies(issue)).join();
+    if (now === last) break;
+    last = now;
+    await s.say(issue, "/quorum ping");
+  }
+  expect(rounds).toBe(21);
+  expect((await s.replies(issue)).at(-1)).toContain("20 replies an hour");
+});
