@@ -154,7 +154,7 @@ describe.each([
     expect(await pullsOf(s)).toEqual([["main", "open"]]);
     silence.on = isSilent;
     await admin.renameDefaultBranch(name, "trunk");
-    await s.within(hour, () => phase(s, issue) === "review");
+    await s.within(hour, () => phase(s, issue) === "done");
     expect(await pullsOf(s)).toEqual([
       ["trunk", "merged"],
       ["trunk", "merged"],

@@ -1,8 +1,9 @@
 // A run follows its final pull request until that is merged or closed.
+import { once } from "node:events";
 import { afterEach, expect, it } from "vitest";
 import { held, oneUnit } from "./held.ts";
 import { reviewing } from "./reviewing.ts";
-import { name, tearDown, twoUnits } from "./stage.ts";
+import { modelOf, name, tearDown, twoUnits } from "./stage.ts";
 import { minute } from "./virtual.ts";
 
 afterEach(tearDown);
@@ -40,6 +41,41 @@ it("is done when a person merges a pull request that is blocked by red CI", asyn
   await s.told(issue, "needs a person");
   await admin.mergePull(name, "ann", pull.number);
   await s.told(issue, "done ·");
+});
+
+it("is done when a person merges while agents are amending it, and drops their work", async () => {
+  let isRed = false;
+  const usual = modelOf(() => "right");
+  const { s, admin, pull, push, pushes, phase, says } = await reviewing({
+    ci: async () => ({ conclusion: isRed ? "failure" : "success", output: "" }),
+    model: {
+      ...usual,
+      async sample(prompt, draw, ended) {
+        if (isRed && ended) await once(ended, "abort");
+        return await usual.sample(prompt, draw);
+      },
+    },
+  });
+  isRed = true;
+  await push("main", { "other.txt": "right" });
+  await s.within(5 * minute, () => phase() === "units");
+  await admin.mergePull(name, "ann", pull);
+  await says("done ·");
+  expect(pushes()).toBe(1);
+});
+
+it("outlasts an outage of GitHub without asking for a retry", async () => {
+  let isDown = false;
+  const { s, admin, pull, phase, says } = await reviewing({
+    wrap: (send) => async (url, init) =>
+      isDown ? Response.json({ message: "Bad gateway" }, { status: 502 }) : await send(url, init),
+  });
+  isDown = true;
+  await s.pass(60 * minute);
+  expect(phase()).toBe("review");
+  isDown = false;
+  await admin.mergePull(name, "ann", pull);
+  await says("done ·");
 });
 
 it("stops when its pull request is closed, and resumes on reopening or a retry", async () => {

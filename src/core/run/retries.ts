@@ -34,6 +34,8 @@ export function actionFailed(run: Run, event: EventOf<"faltered">): Run {
   }
   if (modelsDown !== null) return revised({ ...after, modelsDown });
   if (lasting) return blocked(after, because, budget);
+  // A pull request may wait for weeks, and outlasts an outage without a person.
+  if (event.key === "pollFinal") return after;
   if (times < retriesMax) return times === 1 ? after : revised(after);
   return blocked(after, `gave up after ${times} tries: ${because}`, budget);
 }

@@ -1,86 +1,82 @@
-// What a person has to review before a unit is merged, and what they are shown.
-import { describe, expect, it } from "vitest";
-import { unitPull } from "../../../src/core/report/pull.ts";
+// A run in review, under any order of commands, polls and results.
+import * as fc from "fast-check";
+import { expect, it } from "vitest";
+import { statusComment } from "../../../src/core/report/status.ts";
 import type { Event } from "../../../src/core/run/event.ts";
+import { evolve } from "../../../src/core/run/evolve.ts";
+import { allDue } from "../../../src/core/run/next.ts";
+import type { ReviewEvent } from "../../../src/core/run/review/state.ts";
 import type { Run } from "../../../src/core/run/state.ts";
-import { verdictOf } from "../../../src/core/run/unit/verdict.ts";
-import {
-  briefed,
-  commit,
-  elect,
-  failing,
-  line,
-  looked,
-  opened,
-  planOf,
-  plus,
-  pulled,
-  pushed,
-  requirement,
-  sandboxed,
-  stateOf,
-  unit,
-  verified,
-} from "./facts.ts";
+import { commit, elect, maintainer, opened, planOf, plus, readyUnit, unit } from "./facts.ts";
 
-const head = commit("a");
-const plan = planOf({ ...unit("u1"), outdated: ["approved"] }, unit("u2", ["u1"]));
-const [held, free] = [
-  ["waiting", "open"],
-  ["open", "open"],
-];
-
-/** The gate of the elected first unit, without and with an approving review. */
-function gates(run: Run): readonly string[] {
-  const ready = plus(run, pushed(0, head, line, stateOf(run, 0).attempt), pulled(0));
-  return [[], ["ann"]].map(
-    (approvedBy) => verdictOf(plus(ready, looked(0, head, "green", { approvedBy })), 0).kind,
-  );
-}
-
-describe("the gate", () => {
-  it.each([
-    ["right", free],
-    ["another", held],
-  ])("with an example that expects %s is %j", (expected, kinds) => {
-    const example = { setup: "", call: "f()", expected, today: "today" };
-    expect(gates(plus(opened(plan, {}, [requirement("R1", { example })]), elect(0)))).toEqual(
-      kinds,
-    );
-  });
-
-  it.each([
-    ["approved", free],
-    ["another", held],
-  ])("after a new brief that calls the test %s outdated is %j", (name, kinds) => {
-    const brief = briefed(planOf({ ...unit("u1"), outdated: [name] }), { unit: 0 });
-    const run = plus(opened(plan, { vote: { replan: true } }), failing(0), brief, elect(0, 2));
-    expect(gates(run)).toEqual(kinds);
-  });
-
-  it("waits where no test and no result shows what was asked for", () => {
-    const events = elect(0).map((event): Event => {
-      if (event.kind !== "answered" || event.sample.answer.kind !== "review") return event;
-      const marks = event.sample.answer.marks.map((one) => ({ ...one, verdict: "fine" }) as const);
-      return { ...event, sample: { ...event.sample, answer: { kind: "review", marks } } };
-    });
-    expect(gates(plus(opened(plan), events))).toEqual(held);
-  });
+const first = commit("2");
+const ready = plus(opened(planOf(unit("u1")), { follows: true }), readyUnit(0, first), {
+  kind: "gatePosted",
+  at: 1,
+  unit: 0,
+  head: first,
+  conclusion: "success",
 });
 
-describe("a verification", () => {
-  const run = plus(opened(plan, { ...sandboxed, limits: { attemptsMax: 1 } }), elect(0));
+const sha = fc.constantFrom("2", "3", "4").map((digit) => commit(digit));
+const choice = fc.record({
+  what: fc.nat(8),
+  ci: fc.constantFrom("green", "red", "pending"),
+  verdict: fc.constantFrom("passed", "failed", "inconclusive"),
+  head: sha,
+  base: sha,
+});
 
-  it("that fails the last attempt keeps the winner as the draft", () => {
-    expect(stateOf(plus(run, verified(0, "failed")), 0).phase).toMatchObject({
-      kind: "blocked",
-      draft: "+right",
+type Choice = typeof choice extends fc.Arbitrary<infer T> ? T : never;
+
+/** What people do, what polls find, and the results of the actions that are due. */
+function eventsFor(run: Run, { what, ci, verdict, head, base }: Choice): readonly Event[] {
+  const at = run.at + 3_600_000;
+  const looked = { kind: "finalLooked", at, pull: 10, from: run.branch.head } as const;
+  if (what === 0) return [{ kind: "stopped", at, by: maintainer }];
+  if (what === 1) return [{ kind: "retried", at, by: maintainer }];
+  if (what === 2) return [{ ...looked, state: "closed" }];
+  if (what <= 5) {
+    const now = what === 3 ? head : (run.branch.head ?? head);
+    const common = commit("1");
+    const reading = { head: now, base, common, commits: [], overlaps: true, blocksMerge: true };
+    const reviews = { approvedBy: [], changesRequestedBy: [] };
+    const found = { head: now, base: reading, ci: { ci, because: "", failed: [] }, ...reviews };
+    return [{ ...looked, state: "open", found }];
+  }
+  const results = allDue(run).flatMap(({ action }): readonly ReviewEvent[] => {
+    if (action.kind === "reopenFinal") return [{ kind: "finalReopened", at, pull: 10 }];
+    if (action.kind === "pushFinal") return [{ kind: "finalPushed", at, head, unit: action.unit }];
+    if (action.kind !== "verifyFinal") return [];
+    const of = { head: action.head, base: action.merge.base };
+    return [{ kind: "finalVerified", at, ...of, verdict, because: "" }];
+  });
+  return [...results, ...run.active.flatMap((i) => elect(i))];
+}
+
+it("pushes only while it works, has one amendment at most, and ends with the merge", () => {
+  const holds = (choices: readonly Choice[]): void => {
+    let run = ready;
+    for (const one of choices) {
+      run = eventsFor(run, one).reduce(evolve, run);
+      const { kind } = run.phase;
+      const due = allDue(run).map(({ action }) => action.kind);
+      if (kind !== "review" && kind !== "units") expect(due).not.toContain("pushFinal");
+      if (kind === "review" || kind === "units")
+        expect(run.active).toHaveLength(+(kind === "units"));
+      expect(run.merged + run.active.length).toBe(run.units.length);
+      expect(due.includes("pollFinal") || due.includes("reopenFinal")).toBe(true);
+    }
+    const end = plus(run, {
+      kind: "finalLooked",
+      at: run.at,
+      pull: 10,
+      state: "merged",
+      from: null,
     });
-  });
-
-  it("names tests that are red on the base in the pull request, and not as passed", () => {
-    const { body } = unitPull(plus(run, verified(0, "passed", { red: ["needs a network"] })), 0);
-    expect(body).toContain("needs a network");
-    expect(body).not.toContain("3 named tests passed");
-  });
+    expect(allDue(end).map(({ key }) => key)).toEqual(["publish"]);
+    expect(statusComment(end)).toContain("done ·");
+  };
+  expect(ready.phase.kind).toBe("review");
+  fc.assert(fc.property(fc.array(choice, { maxLength: 40, size: "max" }), holds), { numRuns: 300 });
 });

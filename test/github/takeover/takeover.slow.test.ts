@@ -174,7 +174,7 @@ it("has the workflow say once that the App works, and lets it work again as it s
 
   const { runs } = app.start();
   await s.pass(11 * minute);
-  expect(runs.live().map((run) => run.issue)).toEqual([next]);
+  expect(runs.live().map((run) => run.issue)).toEqual([issue, next]);
   expect(await talk(s, next)).toEqual([`${jobs} status`]);
 });
 

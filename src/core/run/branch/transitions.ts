@@ -6,7 +6,7 @@ import { blocked, ungated } from "../control.ts";
 import type { EventOf } from "../event.ts";
 import { withSilentCi } from "../poll-times.ts";
 import { ciFailed, mayAmend } from "../review/amend.ts";
-import { ready } from "../review/begin.ts";
+import { ready, rewatched } from "../review/begin.ts";
 import { pushedByPerson } from "../review/transitions.ts";
 import type { Run } from "../state.ts";
 import { openUnits, revised, withUnit } from "../unit/plan.ts";
@@ -19,11 +19,12 @@ export function branchOpened(run: Run, { at: openedAt, head }: EventOf<"lineOpen
 }
 
 /** GitHub retargets the open pull requests itself. */
-export function baseRenamed(run: Run, { to }: EventOf<"baseRenamed">): Run {
+export function baseRenamed(run: Run, { at, to }: EventOf<"baseRenamed">): Run {
   const { started, branch } = run;
   const name = branch.name === started.base.branch ? to : branch.name;
   const base = { ...started.base, branch: to };
-  return revised({ ...run, started: { ...started, base }, branch: { ...branch, name } });
+  const renamed = { ...run, started: { ...started, base }, branch: { ...branch, name } };
+  return revised(rewatched(renamed, at));
 }
 
 export function branchMoved(run: Run, { at, head, own }: EventOf<"lineMoved">): Run {

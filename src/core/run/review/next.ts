@@ -47,9 +47,10 @@ function pollAt(run: Run): Instant {
   if (watch.isClosed) return Infinity;
   const waitMs = Math.min(Math.max(watch.at - watch.since, looksMin * lookMs), looksMax * lookMs);
   const isRunning = phase.kind === "review" && ci?.head === branch.head && isCiRunning(run);
-  // A poll may leave CI out, and must not be due again at once.
-  const forCi = isRunning ? Math.max(nextPollAt(run, ci, ci.since), watch.at + 1) : Infinity;
-  return Math.min(watch.at + waitMs, forCi, updateAt(run));
+  const forCi = isRunning ? nextPollAt(run, ci, ci.since) : Infinity;
+  // A poll may read no more than the state, and must not be due again at once.
+  const soonest = watch.at + Math.ceil(lookMs / 8);
+  return Math.max(soonest, Math.min(watch.at + waitMs, forCi, updateAt(run)));
 }
 
 /** Whether the next poll is near and will find something without an event telling of it. */
