@@ -35,7 +35,7 @@ it.each(passing)("a job's requests meet %s", async (_, fault) => {
   expect([...new Set(faulty.fired)].toSorted()).toEqual(operations);
   expect([...faulty.unlimited]).toEqual([]);
   expect(s.events.filter(({ kind }) => kind === "started")).toHaveLength(1);
-  expect(await s.comments(issue)).toHaveLength(3);
+  expect(await s.comments(issue)).toHaveLength(4);
   expect((await s.status(issue))?.body).toContain("/quorum approve");
 });
 

@@ -19,5 +19,5 @@ it("carries out its own command when the lists never show it", async () => {
   const issue = await s.admin.createIssue(name, "ann", { title: "Do it", body: "Please." });
   await s.admin.comment(name, "ann", issue, "/quorum help");
   expect(await s.job()).toBe("idle");
-  expect((await s.admin.comments(name, issue)).at(-1)).toContain("Write one command");
+  expect((await s.admin.comments(name, issue)).at(-1)).toContain("Write each command");
 });
