@@ -3,7 +3,9 @@ import { afterEach, expect, it } from "vitest";
 import { z } from "zod";
 import { unit } from "../../lab/simulate/plans.ts";
 import { planOf } from "../core/run/facts.ts";
+import { until } from "../until.ts";
 import { name, settings, tearDown, type Scene } from "./stage.ts";
+import { tokenStage } from "./token-stage.ts";
 import { minute, virtualStage, type VirtualStage } from "./virtual.ts";
 
 afterEach(tearDown);
@@ -34,7 +36,7 @@ const commitShape = z.object({
   verification: z.object({ verified: z.boolean() }),
 });
 
-async function commitAt({ forge }: VirtualStage, sha: string | null | undefined) {
+async function commitAt({ forge }: Pick<VirtualStage, "forge">, sha: string | null | undefined) {
   const headers = { authorization: `token ${await forge.admin.createUserToken("octo")}` };
   const answer = await fetch(`${forge.url}/repos/${name}/git/commits/${sha}`, { headers });
   return commitShape.parse(await answer.json());
@@ -86,6 +88,13 @@ it("signs off the commit that updates a pull request", async () => {
   const head = () => s.head(pulls[0]?.head.ref ?? "");
   await s.within(60 * minute, async () => (await head()) !== pulls[0]?.head.sha);
   expect((await commitAt(s, await head())).message).toMatch(/^Merge [^]*\nSigned-off-by: quorum/);
+});
+
+it("signs off as the workflow's account in the Action", async () => {
+  const s = await tokenStage({ plan, files: { DCO: "Sign off.\n" } });
+  await until("the pull request", async () => (await s.pulls()).length > 0);
+  const { message, author } = await commitAt(s, (await s.pulls())[0]?.head.sha);
+  expect(message).toContain(`Signed-off-by: github-actions[bot] <${author.email}>`);
 });
 
 it("fills in the template of the pull request that people review", async () => {

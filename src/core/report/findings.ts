@@ -1,6 +1,8 @@
 // What Quorum found out about a repository's tests, for the terminal and the status comment.
+import { pathsOf } from "../brief/plan.ts";
 import type { Found } from "../project/tooling.ts";
 import type { Run } from "../run/state.ts";
+import { concerns } from "../style/tools.ts";
 import { countsText, shown, type Findings } from "../verify/trial.ts";
 import { fit, flat, folded, neutral } from "./markdown.ts";
 
@@ -23,12 +25,14 @@ export function findingLines(findings: Findings): readonly string[] {
 }
 
 /** At most 3,000 characters. Nothing before the base was tested. */
-export function findingsMarkdown({ findings, ciOnly }: Run): readonly string[] {
+export function findingsMarkdown({ findings, ciOnly, plan }: Run): readonly string[] {
   if (ciOnly !== undefined) return [`**CI alone verifies this run:** ${neutral(ciOnly, 560)}`];
   if (findings === undefined) return [];
-  const { counts, test, warnings } = findings;
+  const { counts, test } = findings;
+  const paths = plan.units.flatMap(pathsOf);
+  const warnings = findings.warnings.filter((one) => paths.length === 0 || concerns(one, paths));
   const notes = warnings.length > 0 ? ", with notes" : "";
   const summary = `Tests on the base: ${countsText(counts)} (${neutral(shown(test), 80)})${notes}`;
-  const list = findingLines(findings).map((line) => `- ${neutral(line, 400)}`);
+  const list = findingLines({ ...findings, warnings }).map((line) => `- ${neutral(line, 400)}`);
   return [folded(summary, fit(list, 2400, (left) => `- … and ${left} more`).join("\n"))];
 }

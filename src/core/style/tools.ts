@@ -28,9 +28,19 @@ type Step = "format" | "lint";
 /** Runs a command in the sandbox and returns its output. */
 export type Execute = (tree: Tree, command: string) => Promise<string>;
 
-export const reads = ({ extensions, folder = "" }: StyleTool, path: string): boolean =>
+export const reads = (
+  { extensions, folder = "" }: Pick<StyleTool, "extensions" | "folder">,
+  path: string,
+): boolean =>
   isInFolder(folder, path) &&
   (extensions?.split(" ").some((one) => path.endsWith(`.${one}`)) ?? true);
+
+/** False for the warning about a tool that reads none of these files. */
+export function concerns(warning: string, paths: readonly string[]): boolean {
+  const rows = supported.flatMap(({ style = [] }) => style);
+  const row = rows.find(({ name }) => warning.startsWith(`${name} (from `));
+  return !row || paths.some((path) => reads(row, path));
+}
 
 /** For a project, each step is the repository's unless the project sets it or has a tool for it. */
 export function styleTools(tree: Tree, settings: StyleSettings): readonly StyleTool[] {

@@ -1,7 +1,7 @@
 // Which formatters and linters a repository uses.
 import { expect, it } from "vitest";
 import { parseConfig } from "../../../src/core/config/parse.ts";
-import { probeStyle, styleTools } from "../../../src/core/style/tools.ts";
+import { concerns, probeStyle, styleTools } from "../../../src/core/style/tools.ts";
 import { treeOf } from "../patch/trees.ts";
 
 const code = Object.fromEntries("js py go rs rb c java".split(" ").map((one) => [`a.${one}`, ""]));
@@ -58,4 +58,14 @@ it("lets the settings replace either kind or turn it off", () => {
 it("runs no job in a repository without tools", async () => {
   const found = await probeStyle(treeOf(code), {}, () => Promise.reject(new Error("ran")), String);
   expect(found).toEqual({ tools: [], lines: [], warnings: [] });
+});
+
+it("warns about a formatter that cannot run only where it reads the code", async () => {
+  const warningsFor = async (file: string) => {
+    const tree = treeOf({ ...hooks("id: prettier"), "README.md": "", [file]: "" });
+    return (await probeStyle(tree, {}, () => Promise.resolve(""), String)).warnings;
+  };
+  expect(await warningsFor("a.py")).toEqual([]);
+  const [warning = ""] = await warningsFor("a.js");
+  expect(["a.js", "a.py"].map((path) => concerns(warning, [path]))).toEqual([true, false]);
 });

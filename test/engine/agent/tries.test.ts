@@ -84,7 +84,7 @@ describe.skipIf(!isolates)("tests", () => {
   const created = (path: string, text = imports + away) => `@@ ${path} new\n${fenced(text)}`;
 
   it("may hold cases for what stays beside those that fail today", async () => {
-    const answer = { red: true, cases: ["goes away from zero", "keeps integers"] };
+    const answer = { red: true, redCases: 1, cases: ["goes away from zero", "keeps integers"] };
     expect(await ask(place, testing, append(away + keeps))).toMatchObject({ answer, told: [] });
   });
 

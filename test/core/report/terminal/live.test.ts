@@ -102,3 +102,9 @@ it("writes money, durations and times of day", () => {
   ]);
   expect([utc(0), utc(43_385_999)]).toEqual(["00:00:00 UTC", "12:03:05 UTC"]);
 });
+
+it("counts as red only the new tests that fail today", () => {
+  const tests = { ...facts.patch("t"), kind: "tests", red: true, cases: ["a", "b", "c"] } as const;
+  const event = facts.answered({ unit: 0, attempt: 1 }, "tests", 0, { ...tests, redCases: 2 });
+  expect(oneLine(event, story.told(story.planned))).toContain("3 new tests, 2 of them red on");
+});
