@@ -112,7 +112,8 @@ describe("app.yml", () => {
   it("asks for no more and no less than the tokens use", () => {
     // This one is for the `merge_group` event alone.
     const union: Record<string, string> = { merge_queues: "read" };
-    for (const phase of Object.values(permissions)) {
+    const { rerun: _optional, ...usual } = permissions;
+    for (const phase of Object.values(usual)) {
       for (const [name, level] of Object.entries(phase)) {
         if (union[name] !== "write") union[name] = level;
       }

@@ -3,6 +3,7 @@
 import { findRepository } from "../admin.ts";
 import { makeBackground } from "../background.ts";
 import { payloadOf } from "../deliveries.ts";
+import { mergeTrees } from "../diffs.ts";
 import type { Forge } from "../forge.ts";
 import type { Emitted } from "../listeners.ts";
 import { readBlob } from "../objects.ts";
@@ -16,7 +17,7 @@ import { showJob } from "./check.ts";
 import { makeGroups } from "./concurrency.ts";
 import type { Attempt } from "./context.ts";
 import { githubGraceMs } from "./process.ts";
-import { canStart, endedRunOf, isWanted } from "./triggers.ts";
+import { canStart, endedRunOf, isWanted, reviewedIn } from "./triggers.ts";
 import { readWorkflow, type Workflow } from "./workflow.ts";
 
 type Optional = "env" | "graceMs" | "printed" | "adjust";
@@ -76,7 +77,11 @@ export function openRunner(forge: Forge, options: RunnerOptions): Runner {
   const hear = (event: Emitted): void => {
     if (!canStart(event) || depthOf(event, jobs) > chainMax) return;
     const next = async (): Promise<void> => {
-      const { sha, workflows } = await workflowsOf(repositoryOf(world, event.repository), options);
+      const { sha, workflows } = await workflowsOf(
+        repositoryOf(world, event.repository),
+        event,
+        options,
+      );
       for (const workflow of workflows.filter(({ on }) => isOpen && isWanted(on, event))) {
         const number = (jobs.findLast((one) => isSame(one, event, workflow))?.number ?? 0) + 1;
         start({ id: id(world), number, attempt: 1, event, workflow, sha });
@@ -136,10 +141,24 @@ function eventOf(world: World, fullName: string, name: string): Emitted {
   return { name, repository: fullName, payload, byWorkflowToken: false };
 }
 
-/** The valid workflows on the default branch that use a local action. */
-async function workflowsOf({ dir, defaultBranch }: Repository, options: RunnerOptions) {
+/** Null for a pull request with a conflict. */
+async function treeFor(dir: string, event: Emitted, usual: string | null): Promise<string | null> {
+  const pull = reviewedIn(event);
+  if (pull === null) return usual;
+  const base = (await readBranch(dir, pull.base.ref)) ?? pull.base.sha;
+  const merged = await mergeTrees(dir, base, pull.head.sha);
+  return merged.kind === "clean" ? merged.tree : null;
+}
+
+/** The valid workflows for an event that use a local action. */
+async function workflowsOf(
+  { dir, defaultBranch }: Repository,
+  event: Emitted,
+  options: RunnerOptions,
+) {
   const sha = await readBranch(dir, defaultBranch);
-  const entries = sha === null ? null : await listTree(dir, sha, false, ".github/workflows");
+  const tree = await treeFor(dir, event, sha);
+  const entries = tree === null ? null : await listTree(dir, tree, false, ".github/workflows");
   const workflows: Workflow[] = [];
   for (const entry of (entries ?? []).filter((one) => /\.ya?ml$/.test(one.path))) {
     const text = (await readBlob(dir, entry.sha))?.toString("utf8") ?? "";

@@ -11,6 +11,8 @@ const known = [
   ..."issues issue_comment workflow_run check_suite status schedule".split(" "),
   // Its webhook, which starts `pull_request_target`.
   "pull_request",
+  // Except for this one; see reviewedIn().
+  "pull_request_review",
 ];
 
 const payloadSchema = z.object({
@@ -23,6 +25,13 @@ const payloadSchema = z.object({
 
 /** The workflow run that a `workflow_run` event is about. */
 export const endedRunOf = ({ payload }: Emitted) => payloadSchema.parse(payload).workflow_run?.id;
+
+const side = z.object({ ref: z.string(), sha: z.string() });
+const reviewSchema = z.object({ pull_request: z.object({ head: side, base: side }) });
+
+/** A review's workflow comes from the merge of its pull request, and is shown on its head. */
+export const reviewedIn = ({ name, payload }: Emitted) =>
+  name === "pull_request_review" ? reviewSchema.parse(payload).pull_request : null;
 
 /** The event of a workflow that a webhook starts. `pull_request` itself is left to CI. */
 export const eventOf = (webhook: string): string =>

@@ -70,6 +70,9 @@ const triggers = [
   "issue_comment: { types: [created] }",
   // Unlike `pull_request`, it never runs a workflow file that the pull request has changed.
   "pull_request_target: { types: [closed] }",
+  // It runs the file of the pull request's merge commit. Agents cannot change that file, and a
+  // fork's gets no secrets.
+  "pull_request_review: { types: [submitted] }",
   'workflow_run: { workflows: ["**"], types: [completed], branches: ["quorum/**"] }',
   "repository_dispatch: { types: [quorum] }",
   'schedule: [{ cron: "23 */6 * * *" }]',
@@ -96,12 +99,13 @@ function conditions(labels: Labels, hasOtherCi: boolean): readonly string[] {
     // Also for an issue without our labels that was closed: `/quorum run` needs none.
     ...(hasOtherCi ? otherCiConditions : [unfiltered]),
     "startsWith(github.event.pull_request.head.ref, 'quorum/') && " +
-      "github.event.pull_request.head.repo.id == github.event.repository.id",
+      "github.event.pull_request.head.repo.id == github.event.repository.id && " +
+      "github.event.review.user.type != 'Bot'",
     // A command may be on any line. The last is for typos. All ignore letter case.
-    ...["contains(BODY, '/quorum')", "contains(BODY, '@quorum')", "startsWith(BODY, '/q')"].map(
-      (test) =>
-        `${test.replace("BODY", "github.event.comment.body")} && github.event.sender.type != 'Bot'`,
-    ),
+    "(contains(BODY, '/quorum') || contains(BODY, '@quorum') || startsWith(BODY, '/q'))".replaceAll(
+      "BODY",
+      "github.event.comment.body",
+    ) + " && github.event.sender.type != 'Bot'",
     names.map((name) => `github.event.label.name == ${name}`).join(" || "),
   ];
 }

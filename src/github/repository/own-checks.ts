@@ -48,12 +48,13 @@ const quorumEvents = new Set([
   "schedule",
 ]);
 
+/** Other workflows use these too. */
+const sharedEvents = ["workflow_dispatch", "pull_request_target", "pull_request_review"];
 const quorumWorkflow = /(?:^|\/)quorum\.ya?ml$/;
 
 /** Whether it is a run of Quorum's workflow, or of another that no push or pull request starts. */
 export const isOwnWorkflow = ({ event, path }: answers.WorkflowRun): boolean =>
-  quorumEvents.has(event) ||
-  (["workflow_dispatch", "pull_request_target"].includes(event) && quorumWorkflow.test(path));
+  quorumEvents.has(event) || (sharedEvents.includes(event) && quorumWorkflow.test(path));
 
 /** Empty without `actions: read`. Throws OutsideError when GitHub fails. */
 export const listWorkflowRuns = (api: Api, head: Sha): Promise<readonly answers.WorkflowRun[]> =>

@@ -131,6 +131,8 @@ async function perform(asked: Asked, effect: Effect, key: string): Promise<Carri
       if (run === null) return no(issue.isPull ? noRunOnPull : noRun);
       if (effect.kind === "report") return said(context.runs.words(run, effect.about));
       if (effect.event.kind === "approved") await reread(context, run, comment, true);
+      // It is read with its review, which also tells the line that it is about.
+      if (effect.event.kind === "fixRequested" && comment.thread !== undefined) return said("");
       const isOnPull = effect.event.kind === "fixRequested" && issue.isPull;
       const where = isOnPull && { pull: issue.number };
       const event = { ...effect.event, ...where, writtenAt: Date.parse(comment.at) };

@@ -35,6 +35,7 @@ const closed = (ref: string, id = 1) => ({
   pull_request: { head: { ref, repo: { id } } },
   repository: { id: 1 },
 });
+const reviewed = (ref: string, type: string) => ({ ...closed(ref), review: { user: { type } } });
 const status = (state: string, ...names: string[]) => ({ state, branches: issue(...names).labels });
 
 it.each<[string, JsonObject, boolean]>([
@@ -56,6 +57,9 @@ it.each<[string, JsonObject, boolean]>([
   ["pull_request_target", closed("quorum/1-abcd"), true],
   ["pull_request_target", closed("feature"), false],
   ["pull_request_target", closed("quorum/1-abcd", 2), false],
+  ["pull_request_review", reviewed("quorum/1-abcd", "User"), true],
+  ["pull_request_review", reviewed("quorum/1-abcd", "Bot"), false],
+  ["pull_request_review", reviewed("feature", "User"), false],
   ["workflow_run", { action: "completed", workflow_run: {} }, true],
   ["repository_dispatch", { action: "quorum" }, true],
   ["schedule", { schedule: "23 */6 * * *" }, true],

@@ -20,7 +20,8 @@ it("has at most 25 lines, also with an App", () => {
 });
 
 it("asks for exactly the permissions that the App's tokens have", () => {
-  const needed = Object.values(permissions)
+  const { rerun: _optional, ...usual } = permissions;
+  const needed = Object.values(usual)
     .flatMap((phase) => Object.entries(phase))
     .filter(([name]) => name !== "metadata")
     .toSorted(([, a], [, b]) => a.localeCompare(b))

@@ -30,6 +30,7 @@ describe("Quorum's workflow", () => {
     ["workflow_run", ci("completed", "main"), false, false],
     ["check_suite", suite("circle"), true, false],
     ["check_suite", suite("github-actions"), false, false],
+    ["pull_request_review", { action: "submitted" }, true, false],
     ["status", {}, true, false],
     ["repository_dispatch", { action: "quorum" }, true, true],
     ["repository_dispatch", { action: "deploy" }, false, false],
