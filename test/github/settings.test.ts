@@ -127,6 +127,7 @@ describe("app.yml", () => {
       "issue_comment",
       "pull_request",
       "pull_request_review",
+      "pull_request_review_comment",
       "check_suite",
       "check_run",
       "workflow_run",

@@ -95,9 +95,10 @@ const allPermissions = [
 /** Any of these starts a runner. They only save minutes: the job checks each event itself. */
 function conditions(labels: Labels, hasOtherCi: boolean): readonly string[] {
   const names = [labels.plan, labels.auto].map((name) => `'${name.replaceAll("'", "''")}'`);
+  const labelled = names.map((name) => `github.event.label.name == ${name}`).join(" || ");
   return [
     // Also for an issue without our labels that was closed: `/quorum run` needs none.
-    ...(hasOtherCi ? otherCiConditions : [unfiltered]),
+    ...(hasOtherCi ? [...otherCiConditions, labelled] : [`${unfiltered} || ${labelled}`]),
     "startsWith(github.event.pull_request.head.ref, 'quorum/') && " +
       "github.event.pull_request.head.repo.id == github.event.repository.id && " +
       "github.event.review.user.type != 'Bot'",
@@ -106,7 +107,6 @@ function conditions(labels: Labels, hasOtherCi: boolean): readonly string[] {
       "BODY",
       "github.event.comment.body",
     ) + " && github.event.sender.type != 'Bot'",
-    names.map((name) => `github.event.label.name == ${name}`).join(" || "),
   ];
 }
 

@@ -94,17 +94,21 @@ async function withLogs(failed: Checks, { github }: GitHubContext) {
 }
 
 /** Null unless each of the checks is a job that is, or will be, run again. */
-async function rerunOf(failed: Checks, { head }: Red, context: GitHubContext) {
+async function rerunOf(failed: Checks, { head, last }: Red, context: GitHubContext) {
   const { run, github, now } = context;
   const { jobs } = github;
   const areJobs = failed.length > 0 && failed.every(({ job }) => job !== undefined);
   if (!jobs || !areJobs || !rerunsLeft(run, 1) || !(await jobs.mayRerun())) return null;
   const all = await jobs.workflowRuns(head);
   const runs = all.filter(({ suite }) => failed.some((one) => one.suite === suite));
-  if (!failed.every((one) => runs.some(({ suite }) => suite === one.suite))) return null;
   const said = namesOf(failed);
-  if (runs.some(({ isOver }) => !isOver)) return pending(`${said} failed; its workflow still runs`);
   const confirmAt = now() + Math.ceil(run.started.pace.lookMs / 4);
+  if (!failed.every((one) => runs.some(({ suite }) => suite === one.suite))) {
+    // The list may lag behind the checks, so it is read once more.
+    const because = `${said} failed; looking for its workflow run`;
+    return last?.because === because ? null : { ...pending(because), confirmAt };
+  }
+  if (runs.some(({ isOver }) => !isOver)) return pending(`${said} failed; its workflow still runs`);
   const running = { ...pending(`${said} failed, and is run again`), confirmAt };
   // A re-run may have ended between the two reads.
   const checks = runs.some(({ attempt }) => attempt > 1) ? await github.checks(head) : failed;
