@@ -3,6 +3,7 @@
 const R = "/repos/{owner}/{repo}";
 
 export const operations: readonly string[] = [
+  "GET /advisories",
   "GET /app",
   "POST /app-manifests/{code}/conversions",
   "GET /app/hook/deliveries",

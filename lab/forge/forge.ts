@@ -93,6 +93,7 @@ export async function startForge(options: ForgeOptions): Promise<Forge> {
   made.world = {
     url,
     store,
+    advisories: [],
     now,
     readLagMs: options.readLagMs ?? 0,
     emit(event) {

@@ -5,7 +5,7 @@ import { accept, suspend, takeFrom, uninstall, unsuspend } from "./installations
 import { rename, renameBranch, setArchived, transfer } from "./moving.ts";
 import { notFound } from "./refusal.ts";
 import type { Installation, Permissions, Repository, User } from "./store.ts";
-import type { World } from "./world.ts";
+import type { Advisory, World } from "./world.ts";
 
 interface Stand {
   readonly world: World;
@@ -47,6 +47,7 @@ export function lifecycleOf(stand: Stand, { act, repositoryOf, userOf }: Finding
     async restrict(login: string, restriction: Required<User>["restriction"]): Promise<void> {
       userOf(login).restriction = restriction;
     },
+    publishAdvisory: (advisory: Advisory): void => void stand.world.advisories.push(advisory),
     renameRepository: (name: string, as: string, to: string) =>
       act(name, as, (scene) => rename(scene, to)),
     /** @param installation of the new owner, if one covers all of their repositories. */

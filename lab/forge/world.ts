@@ -23,10 +23,22 @@ export interface Push {
   readonly actor: Actor;
 }
 
+export interface Advisory {
+  readonly id: string;
+  readonly ecosystem: string;
+  readonly name: string;
+  /** Such as `>= 1.0.0, < 1.2.0`. */
+  readonly range: string;
+  readonly severity: "critical" | "high" | "medium" | "low";
+  readonly type?: "malware";
+  readonly isWithdrawn?: true;
+}
+
 export interface World {
   /** Root of the API, without a slash at its end. */
   readonly url: string;
   readonly store: Store;
+  readonly advisories: Advisory[];
   readonly now: () => number;
   readonly readLagMs: number;
   /** Queues the webhooks of an event. */

@@ -8,6 +8,7 @@ import type { SharedFiles } from "../core/config/shared.ts";
 import type { Pass } from "../core/gate/gate.ts";
 import { noRules, type BranchRules, type Deferral } from "../core/gate/rules.ts";
 import type { Checks, Upcoming } from "../core/gate/checks.ts";
+import type { Advisory, AdvisoryQuery } from "../core/project/packages.ts";
 import type { Button } from "../core/report/buttons.ts";
 import type { Event } from "../core/run/event.ts";
 import type { ManualCommit } from "../core/run/unit/manual.ts";
@@ -214,6 +215,8 @@ export interface Repository {
   check(draft: CheckDraft): Promise<void>;
   /** @returns the number of the one issue of ours with this marker, opened now or before. */
   openIssue(draft: IssueDraft): Promise<number>;
+  /** The worst first. Absent where there is no advisory database. */
+  readonly advisories?: (query: AdvisoryQuery) => Promise<readonly Advisory[]>;
 }
 
 /** Replies of unfinished samples: by the run and the action's key, then by the prompt's digest. */

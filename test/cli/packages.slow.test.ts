@@ -1,34 +1,10 @@
 // A local run whose units add packages, with the real npm and a registry on loopback.
-import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { listener, scratch } from "../sandbox/install/registry.ts";
+import { publicRegistry, scratch } from "../sandbox/install/registry.ts";
 import { isolates, needsBubblewrap } from "../sandbox/opened.ts";
 import { git, repository, write } from "./halves.ts";
 import { quorum } from "./quorum.ts";
-
-/** Has every package, which exports its own name. */
-async function registry(folder: string) {
-  const server = await listener(({ url = "" }, response) => {
-    const name = url.split("/")[1] ?? "";
-    // Makes the lockfile larger than the buffer of a pipe.
-    const license = "x".repeat(300_000);
-    const manifest = { name, license, version: "1.0.0", scripts: { postinstall: "exit 1" } };
-    write(folder, {
-      "package/package.json": JSON.stringify(manifest),
-      "package/index.js": `module.exports = "${name}";\n`,
-    });
-    const versions = {
-      "1.0.0": { ...manifest, dist: { tarball: `${server.alias}${name}/p.tgz` } },
-    };
-    response.end(
-      url.endsWith(".tgz")
-        ? execFileSync("tar", ["-cz", "-C", folder, "package"])
-        : JSON.stringify({ name, versions, "dist-tags": { latest: "1.0.0" } }),
-    );
-  });
-  return server;
-}
 
 const names = ["left", "right"];
 const only = (text: string) => ({ right: [{ text }] });
@@ -64,7 +40,7 @@ it.skipIf(!isolates)(
   async () => {
     const folder = scratch();
     const at = (name: string): string => join(folder, name);
-    const { url, alias, requests } = await registry(folder);
+    const { url, alias, requests } = await publicRegistry(folder);
     repository(at("repo"), {
       "package.json": '{\n  "name": "sides",\n  "type": "module"\n}\n',
       "package-lock.json": '{\n  "lockfileVersion": 3,\n  "packages": {}\n}\n',

@@ -5,6 +5,7 @@ import { machineTurns } from "../../src/clock.ts";
 import type { Prompt } from "../../src/core/agent/prompt.ts";
 import { assert } from "../../src/core/kernel.ts";
 import { gateName } from "../../src/core/run/names.ts";
+import { blockedUnits } from "../../src/core/run/next.ts";
 import { openAgents } from "../../src/engine/agent/microagents.ts";
 import type { Model } from "../../src/engine/ports.ts";
 import { openSyntax } from "../../src/syntax/open.ts";
@@ -26,7 +27,8 @@ export interface Script {
   readonly unit: string;
   readonly code: string;
   readonly tests?: string;
-  /** What an author of code replies once it is told of a problem; by default its code again. */
+  /** What authors reply in place of `code`: at first, and once they are told of a problem. */
+  readonly first?: string;
   readonly later?: string;
 }
 
@@ -49,10 +51,9 @@ export async function scripted(script: Script, scene: Scene) {
     async sample(prompt, draw) {
       prompts.push(prompt);
       const sample = await answers.sample(prompt, draw);
-      const isTold = prompt.about.task.role === "code" && prompt.turns?.length;
-      return script.later && isTold && sample.kind === "answered"
-        ? { ...sample, text: script.later }
-        : sample;
+      const turn = prompt.turns?.length ? script.later : script.first;
+      const text = prompt.about.task.role === "code" ? turn : undefined;
+      return text && sample.kind === "answered" ? { ...sample, text } : sample;
     },
   };
   const agents = openAgents(syntax, machineTurns(), ["book"]);
@@ -68,7 +69,12 @@ export async function scripted(script: Script, scene: Scene) {
         const [pull] = await s.pulls();
         return pull && { pull, gate: await s.check(pull.head.sha, gateName) };
       };
-      await until("the gate concludes", async () => !!(await read())?.gate?.conclusion);
+      await until("the gate concludes", async () => {
+        const [issue] = s.events.flatMap((one) => (one.kind === "started" ? one.issue.number : []));
+        const blocked = issue === undefined ? [] : blockedUnits(s.run(issue));
+        assert(blocked.length === 0, JSON.stringify(blocked));
+        return !!(await read())?.gate?.conclusion;
+      });
       const found = await read();
       assert(found !== undefined, "the pull request stays");
       return {

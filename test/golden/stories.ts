@@ -67,6 +67,16 @@ async function decided(play: Play, unit: number | null): Promise<Stage> {
   return one;
 }
 
+async function withPackage(isFar: (run: Run) => boolean): Promise<Stage> {
+  const units = [{ ...unit("u1"), packages: [wanted("b 2 in requirements.txt")] }];
+  const one = stage({ base: treeOf({ "requirements.txt": "a\n" }), plan: { units } });
+  await until(one, (run) => awaited(run).length > 0);
+  const said = { at: one.time.now(), by: maintainer, packages: ["b"] };
+  void one.engine().tell(one.started.run, { kind: "approved", ...said });
+  await until(one, isFar);
+  return one;
+}
+
 /** CI runs on the run branch alone, for a minute after each merge. */
 async function onLine(green: boolean): Promise<Stage> {
   const one: Stage = stage({
@@ -106,6 +116,7 @@ export const stories: Readonly<Record<string, Story>> = {
       config: { merge: { ...usual.merge, into: "base" } },
       terms: { baseChoice: { by: "default", isDefault: true } },
     }),
+  "advisory-unchecked": () => withPackage((run) => run.units[0]?.prepared !== undefined),
   plain: () => played({}),
   "under-way": () => played({ plan: diamond }, 22_000),
   "much-trouble": () => played(eventful()),
@@ -233,15 +244,7 @@ export const stories: Readonly<Record<string, Story>> = {
     await one.play();
     return one;
   },
-  async "new-package"() {
-    const units = [{ ...unit("u1"), packages: [wanted("b 2 in requirements.txt")] }];
-    const one = stage({ base: treeOf({ "requirements.txt": "a\n" }), plan: { units } });
-    await until(one, (run) => awaited(run).length > 0);
-    const said = { at: one.time.now(), by: maintainer, packages: ["b"] };
-    void one.engine().tell(one.started.run, { kind: "approved", ...said });
-    await until(one, (run) => run.phase.kind === "done");
-    return one;
-  },
+  "new-package": () => withPackage((run) => run.phase.kind === "done"),
   "merge-deferred"() {
     let isBlockedByRules = true;
     return played({

@@ -2,6 +2,7 @@
 import type { Route } from "../route.ts";
 import { actionsRoutes } from "./actions.ts";
 import { activityRoutes } from "./activity.ts";
+import { advisoryRoutes } from "./advisories.ts";
 import { appRoutes } from "./apps.ts";
 import { checksRoutes } from "./checks.ts";
 import { dispatchRoutes } from "./dispatches.ts";
@@ -25,6 +26,7 @@ export const routes: readonly Route[] = [
   ...appRoutes,
   ...manifestRoutes,
   ...rateRoutes,
+  ...advisoryRoutes,
   ...repositoryRoutes,
   ...rulesRoutes,
   ...gitRoutes,

@@ -180,7 +180,7 @@ function elected(
 ): Decided {
   const suite = suiteFor(election, winner, examined);
   if (suite !== null && suite.kind !== "tests") return suite;
-  const { key, edits, diff, lines, flags, warned, docs } = winner.patch;
+  const { key, edits, diff, lines, flags, warned, docs, withheld } = winner.patch;
   const behaviour = behaviourOf(winner, examined.ruled);
   const models = (agreed: boolean): readonly number[] =>
     count.cast.flatMap(({ sample, candidate }) =>
@@ -203,6 +203,7 @@ function elected(
     lines,
     votes: count.votes,
     runnerUp: count.runnerUp,
+    ...(withheld !== undefined && { withheld }),
     samples: count.cast.length,
     versions: count.candidates.length,
     agreed: models(true),

@@ -38,6 +38,8 @@ export interface Patch {
   /** What its author says about each remark of a reviewer, by the key of the remark. */
   readonly notes?: Readonly<Record<string, string>>;
   readonly diff: string;
+  /** The diff of its edits of workflow files, which were refused. */
+  readonly withheld?: string;
   readonly lines: number;
   /** Red flags that ask for a person at the gate, and those that are only shown. */
   readonly flags: readonly string[];

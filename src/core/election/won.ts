@@ -37,6 +37,8 @@ export interface Won extends Behaviour {
   readonly key: string;
   readonly code: readonly Edit[];
   readonly diff: string;
+  /** As in `Patch`. */
+  readonly withheld?: string;
   readonly tests: readonly Edit[];
   /** Names of the new tests, which every verification demands. */
   readonly cases: readonly string[];

@@ -20,6 +20,10 @@ export interface Packaging {
   readonly manifests: RegExp;
   /** Matches names that the package manager can only look up in a registry. */
   readonly names: RegExp;
+  /** What GitHub's advisory database calls the registry. */
+  readonly ecosystem: string;
+  /** Patterns for lockfiles, whose first group is a version. @param name a pattern too. */
+  readonly locked?: (name: string) => readonly string[];
   /** Fails with the reason why Quorum cannot add the package. */
   readonly add: (tree: Tree, wanted: Package) => Result<Addition, string>;
 }
@@ -34,6 +38,22 @@ export interface Addition {
   /** Kept with the manifest. Whatever else the command writes is dropped. */
   readonly lockfiles?: readonly string[];
 }
+
+export interface AdvisoryQuery {
+  readonly ecosystem: string;
+  readonly name: PackageName;
+  readonly versions: readonly string[];
+}
+
+/** Parsed, so each field is safe in Markdown. */
+export interface Advisory {
+  readonly id: string;
+  readonly severity: string;
+  readonly url: string;
+}
+
+/** As Cargo, uv and Poetry write it. */
+export const lockedInToml = (name: string) => [String.raw`^name = "${name}"\r?\nversion = "(.+?)"`];
 
 export const packageForm = "NAME [VERSION] [dev] in MANIFEST";
 

@@ -8,6 +8,7 @@ import { score, winnerOf } from "./numbers.ts";
 import { lint } from "../election/election.ts";
 import { regression, type Won } from "../election/won.ts";
 import { buttonsOf } from "./buttons.ts";
+import { advisoryList } from "./packages.ts";
 import { meanings } from "./flags.ts";
 import { approvalAsk, unstartedNote } from "./workflow-token.ts";
 
@@ -52,6 +53,7 @@ function verdictWords(run: Run, i: number): Words {
   });
   const summary = [
     lines.join("\n"),
+    ...advisoryList(run, i),
     ...unstartedNote(run),
     ...(won ? [`Votes, winner–runner-up: ${score(won)}.`, ...flagMeanings(won.flags)] : []),
     "Comment `/quorum why` on the issue to see what the run is waiting for.",

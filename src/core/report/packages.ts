@@ -1,6 +1,8 @@
 // What people read about new packages. Names are parsed, so they are safe in Markdown code.
 import { packageText, type Package } from "../project/packages.ts";
 import type { Run } from "../run/state.ts";
+import { advisoryChecks } from "../run/unit/advisories.ts";
+import type { AdvisoryCheck } from "../run/unit/prepared.ts";
 import { approvable, approverOf, awaited } from "../run/unit/packages.ts";
 import { fit, neutral } from "./markdown.ts";
 import { code } from "./prose.ts";
@@ -37,12 +39,30 @@ export const unnamedPackages = (run: Run): string | null =>
 /** The packages of one unit, or of all, with who approved them; no block if there are none. */
 export function packageList(run: Run, unit?: number): readonly string[] {
   const lines = run.plan.units
-    .flatMap(({ packages = [] }, i) => (unit === undefined || i === unit ? packages : []))
-    .map((one) => {
+    .flatMap(({ packages = [] }, i) =>
+      unit === undefined || i === unit ? packages.map((one) => ({ one, i })) : [],
+    )
+    .flatMap(({ one, i }) => {
       const by = approverOf(run, one);
       const state = by === undefined ? "not approved yet" : `approved by ${neutral(by, 40)}`;
-      return `- ${code(packageText(one), 300)}, ${state}`;
+      const check = advisoryChecks(run.units[i]).find((its) => its.package === packageText(one));
+      return [`- ${code(packageText(one), 300)}, ${state}`, ...(check ? checkLines(check) : [])];
     });
-  const shown = fit(lines, 2000, (left) => `- … and ${left} more`);
+  const shown = fit(lines, 3000, (left) => `- … and ${left} more`);
   return lines.length === 0 ? [] : [["**New packages**", ...shown].join("\n")];
 }
+
+function checkLines({ versions, found, unchecked }: AdvisoryCheck): readonly string[] {
+  if (unchecked !== undefined) return [`  - Not checked for advisories: ${neutral(unchecked)}.`];
+  const version = code(versions.join(", "), 100);
+  if (found.length === 0) return [`  - No known advisory for ${version}.`];
+  return found.map(
+    ({ id, severity, url }) => `  - **Advisory** for ${version}: [${id}](${url}), ${severity}`,
+  );
+}
+
+/** For the gate's check, which these hold until a person approves. */
+export const advisoryList = (run: Run, unit: number): readonly string[] =>
+  advisoryChecks(run.units[unit]).some(({ found }) => found.length > 0)
+    ? packageList(run, unit)
+    : [];

@@ -11,6 +11,7 @@ import { fenced, fit, folded, neutral, plain } from "./markdown.ts";
 import { workflowOffer } from "./starter.ts";
 import { costMarkdown } from "./estimate.ts";
 import { many, score, short, usage, winnerOf } from "./numbers.ts";
+import { withheldPatches } from "./withheld.ts";
 import { wholeMarkdown } from "./whole.ts";
 import { inputsDigest } from "./status.ts";
 import { unitTable } from "./table.ts";
@@ -65,6 +66,7 @@ export function unitPull(run: Run, i: number): PullText {
     ...manualList(run, i),
     ...(run.single ? [riskLine(run)] : []),
     ...packageList(run, i),
+    ...withheldPatches(run, i),
     ...changesMarkdown(overviewOf(run, run.single ? undefined : i)),
     ...flagged(run, i),
     ...(unit.duty?.kind === "conformance" ? wholeMarkdown(run) : []),
@@ -228,6 +230,7 @@ export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false):
     ...manualList(run),
     ...(draft ? [] : [riskLine(run)]),
     ...packageList(run),
+    ...withheldPatches(run),
     ...workflowOffer(run),
     ...changesMarkdown(draft ? null : overviewOf(run)),
     ...wholeMarkdown(run),

@@ -1,8 +1,9 @@
 // The installs and toolchains of a job: the repository's, or those of one project's folder.
+import { packagingOf } from "../brief/packages.ts";
 import { supportAt, supported } from "../language/table.ts";
 import { inFolder, isInFolder, pathIn, subtree, upFrom } from "../project/folder.ts";
 import type { Install, ToolchainNeed, Tooling } from "../project/tooling.ts";
-import { parseStoredPath } from "../tree.ts";
+import { parseStoredPath, type Path } from "../tree.ts";
 import type { Project } from "./sandboxing.ts";
 
 interface Dependencies {
@@ -14,8 +15,10 @@ interface Dependencies {
   readonly toolchains: readonly ToolchainNeed[];
 }
 
+type Scope = Pick<Project, "manifests" | "install" | "folder">;
+
 /** By language. A project gets nothing of a language that it does not use. */
-export function dependenciesOf(project: Project): readonly Dependencies[] {
+export function dependenciesOf(project: Scope): readonly Dependencies[] {
   const { manifests, install, folder: own = "" } = project;
   const trees = new Map(upFrom(own).map((folder) => [folder, subtree(manifests, folder)]));
   return supported.flatMap((support) => {
@@ -53,6 +56,12 @@ export function dependenciesOf(project: Project): readonly Dependencies[] {
       toolchains: toolchains.map(versioned),
     };
   });
+}
+
+/** The folder whose install a package in this manifest belongs to. */
+export function homeOf(project: Scope, manifest: Path): string {
+  const { tooling } = supported.find((one) => one.packaging === packagingOf(manifest)) ?? {};
+  return dependenciesOf(project).find((one) => one.tooling === tooling)?.folder ?? "";
 }
 
 /** Where the sandbox has the tree. */

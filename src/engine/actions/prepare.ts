@@ -10,19 +10,21 @@ import { tryStarter } from "../verification/starter.ts";
 import type { PreparedFile } from "../../core/run/unit/prepared.ts";
 import { parsePath, textAt, withChanges, type Path, type Tree } from "../../core/tree.ts";
 import { causeIn } from "../../core/verify/cause.ts";
+import { homeOf } from "../../core/verify/dependencies.ts";
 import type { Project, Sandbox } from "../../core/verify/sandboxing.ts";
 import { OutsideError } from "../ports.ts";
 import { digestAt } from "../tree/prepared.ts";
 import { changesBetween } from "../tree/trees.ts";
 import { projectOf } from "../verification/project.ts";
 import { noSandbox, ran, runJob } from "../verification/sandbox.ts";
+import { checkAdvisories } from "./advisories.ts";
 import type { ActionContext, Outcome } from "./context.ts";
 
 const limitMs = 600_000;
 
 export async function prepareFiles(
   action: ActionOf<"prepareFiles">,
-  { run, trees, ports, sandbox, signal, now }: ActionContext,
+  { run, trees, ports, sandbox, github, signal, now }: ActionContext,
 ): Outcome<"prepareFiles"> {
   if (ports.sandbox === null) throw noSandbox();
   const tree = await trees.at(run, action.onto);
@@ -34,11 +36,13 @@ export async function prepareFiles(
     ({ ...action, kind: "filesPrepared", at: now(), files: [], because: null }) as const;
   const made = await addPackages(start, packages, { ...place, project });
   if (!made.ok) return [{ ...event(), because: made.error }];
-  if (!starter) return [{ ...event(), files: made.value }];
+  const advisories = await checkAdvisories(github, packages, start, made.value);
+  if (!starter) return [{ ...event(), files: made.value, advisories }];
   const after = withChanges(start, made.value);
   const ready = { ...project, base: { ...project.base, tree: after }, manifests: after };
   const tried = await tryStarter(starterOf(starter), ready, run.started.config, sandbox.trials);
-  if (tried.ok) return [{ ...event(), files: filesBetween(tree, after), findings: tried.value }];
+  if (tried.ok)
+    return [{ ...event(), files: filesBetween(tree, after), findings: tried.value, advisories }];
   sandbox.forget();
   return [{ ...event(), because: tried.error }];
 }
@@ -88,7 +92,7 @@ async function withPackages(
   let tree = before;
   const additions = [];
   for (const one of packages) {
-    const addition = additionOf(tree, one);
+    const addition = additionOf(tree, one, homeOf(project, one.manifest));
     if (!addition.ok) return no(`${one.name} cannot be added: ${addition.error}`);
     const { text, command, lockfiles = [], registries = [] } = addition.value;
     if (text !== undefined) tree = written(tree, one.manifest, text);

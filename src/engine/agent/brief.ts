@@ -21,6 +21,9 @@ import { isTestPath, protectedPath } from "../../core/redflag/paths.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
 import { harnessFor } from "../../core/script/harness.ts";
 import { resolvePath } from "../../core/tree.ts";
+import { mentionsWorkflows } from "../../core/patch/withheld.ts";
+import { isInFolder } from "../../core/project/folder.ts";
+import { homeOf } from "../../core/verify/dependencies.ts";
 import { tryBrief } from "./examples.ts";
 import {
   codeOf,
@@ -140,7 +143,11 @@ function boundsOf({ run, index, tree, sandbox }: Context): Bounds {
   const free = published ? 1 : Math.max(1, unitsMax - run.plan.units.length + 1);
   // Child runs work side by side, and their lockfiles could not be merged.
   const installs = sandbox !== null && !parent && installSettings(config).enabled;
-  const manifests = installs ? manifestsIn(tree).filter((path) => !isTestPath(path, tree)) : [];
+  const { path: folder = "" } = run.started.project ?? {};
+  const scope = { manifests: tree, install: installSettings(config), folder };
+  const manifests = (installs ? manifestsIn(tree) : [])
+    .filter((path) => !isTestPath(path, tree))
+    .sort((a, b) => Number(isInFolder(folder, b)) - Number(isInFolder(folder, a)));
   return {
     issue: [issueOf(run), ...run.briefing.notes].join("\n\n"),
     language: config.language,
@@ -153,7 +160,10 @@ function boundsOf({ run, index, tree, sandbox }: Context): Bounds {
     parts: index === null && (parent?.depth ?? 0) < runDepthMax,
     metrics: Object.keys(config.measures),
     ...(manifests.length > 0 && {
-      packages: { manifests, mistake: (wanted) => packageMistake(tree, wanted) },
+      packages: {
+        manifests,
+        mistake: (wanted) => packageMistake(tree, wanted, homeOf(scope, wanted.manifest)),
+      },
     }),
     isTest: (path) => isTestPath(path, tree),
     mayWrite: (path) =>
@@ -163,6 +173,11 @@ function boundsOf({ run, index, tree, sandbox }: Context): Bounds {
       !isOthers(run, path),
   };
 }
+
+const workflowNote =
+  "Quorum cannot change workflow files, so leave them out of `files:`. Say in `does:` what must " +
+  "change there: a maintainer gets that as a patch. If nothing else is asked for, write " +
+  "`kind: answer`, with the change as a diff in the reply.";
 
 const partLimits =
   "A part cannot add packages or change the files of other parts. Do without, for example with " +
@@ -187,6 +202,7 @@ function situation(context: Context): readonly Section[] {
     ["what Quorum adds", index === null && verifiesWhole(run) ? wholeNote : ""],
     ...interfaceSections(run, unit),
     ["limits of this part", run.started.parent ? partLimits : ""],
+    ["workflows", mentionsWorkflows(issueOf(run)) ? workflowNote : ""],
     ["notes", run.briefing.notes.join("\n")],
     ["merged already, and no part of the brief", merged.map(({ title }) => title).join("\n")],
     ["settled requirements, all that the brief is for", requirementsText(boundsOf(context).given)],

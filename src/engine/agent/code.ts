@@ -1,5 +1,6 @@
 // The job of writing or repairing code. A try runs types, the existing tests and refused inputs.
 import { moveForm } from "../../core/patch/move.ts";
+import { mentionsWorkflows } from "../../core/patch/withheld.ts";
 import { missingExports } from "../../core/verify/exports.ts";
 import { asModuleJob, comparable, typesControl } from "./modules.ts";
 import { askCode, refusedText } from "../../core/agent/code.ts";
@@ -16,7 +17,7 @@ import { isOutdated } from "../../core/verify/cases.ts";
 import { newTypeErrors, typeCommand } from "../../core/verify/types.ts";
 import { listed } from "../../core/verify/verdict.ts";
 import { ran, type RunSandbox } from "../verification/sandbox.ts";
-import { codeOf, evidenceSections, isLarge, share, unitSections, wordsOf } from "./job.ts";
+import { codeOf, evidenceSections, isLarge, issueOf, share, unitSections, wordsOf } from "./job.ts";
 import type { Checked, Job, UnitContext } from "./job.ts";
 import { tryDocumentation, withDocumentation } from "./documentation.ts";
 import { failed, patching } from "./patching.ts";
@@ -24,6 +25,10 @@ import { reviewedEdits } from "./revision.ts";
 import { cellsOf, examplesScript, harnessOf } from "./scripts.ts";
 import { edited, failuresIn, failuresText, isInside, tryTests } from "./suites.ts";
 import { importSection } from "../../core/agent/starter.ts";
+
+const workflowNote =
+  "If the unit needs a change to a workflow file, send that edit with the others. It will be " +
+  "refused, and handed to a maintainer as a patch.";
 
 /** The job of an author of code; a repair starts from the version that it repairs. */
 export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitContext): Promise<Job> {
@@ -48,6 +53,7 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
     ["the change that CI ran on", state?.ciLog ? (state.pushedWon?.diff ?? "") : ""],
     ...(await dutySections(context)),
     ["the repository's guide", task.role === "code" ? guides.join("\n") : ""],
+    ["workflows", mentionsWorkflows(issueOf(context.run)) ? workflowNote : ""],
     ["code", code],
   ] as const;
   const { filesPerUnitMax } = context.run.started.config.limits;

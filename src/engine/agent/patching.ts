@@ -16,6 +16,7 @@ import { applyEdits } from "../../core/patch/apply.ts";
 import { changedLines, diffOf } from "../../core/patch/diff.ts";
 import type { Edit } from "../../core/patch/edit.ts";
 import { readEdits } from "../../core/patch/format.ts";
+import { withheldDiff } from "../../core/patch/withheld.ts";
 import { verifiesWhole } from "../../core/run/whole/scope.ts";
 import { voteKey } from "../../core/patch/key.ts";
 import { flagChange } from "../../core/redflag/judge.ts";
@@ -58,6 +59,8 @@ export function patching(
   const first = edited(tree, start);
   let own: readonly Edit[] = [];
   let tried: Answer | null = null;
+  let withheld: string | null = null;
+  const attemptWith = (patch: Patch) => attempt({ ...patch, ...(withheld && { withheld }) });
   const flagOn = (path: Path): string | null => {
     // A README that is the specification gets its examples appended, which `tryDuty` checks.
     const isAppended = context.unit.duty?.kind === "readme" && isReadme(path);
@@ -74,6 +77,7 @@ export function patching(
       const read = readEdits(body, tree);
       if (!read.ok) return malformed(read.error);
       if (read.value.length === 0 && !stands) return malformed("The reply holds no edit.");
+      withheld = withheldDiff(tree, read.value) ?? withheld;
       const draft = redrafted(first, mode === "anew" ? [] : own, read.value, forbidden);
       [own, tried] = [draft.edits, null];
       const [error] = draft.errors;
@@ -86,10 +90,12 @@ export function patching(
           rest,
         ].join("\n");
         const offer = flag && own.length > 0 ? "If the rest is complete" : undefined;
-        return failed(spoiled(flag ?? "format", error.split("\n", 1)[0] ?? ""), problem, offer);
+        const answer = spoiled(flag ?? "format", error.split("\n", 1)[0] ?? "");
+        return failed({ ...answer, ...(withheld && { draft: withheld }) }, problem, offer);
       }
       const patch = patchOf(context, role, [...start, ...own]);
-      const checked = "answer" in patch ? patch : await tryStyled(context, role, patch, attempt);
+      const checked =
+        "answer" in patch ? patch : await tryStyled(context, role, patch, attemptWith);
       tried = checked.answer;
       return isModular(run) && !stands ? withFlagsTold(checked, context) : checked;
     },

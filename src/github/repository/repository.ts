@@ -2,6 +2,7 @@
 import { usesWorkflowToken } from "../../core/run/workflow-token.ts";
 import type { Repository } from "../../engine/ports.ts";
 import type { Api } from "../api/request.ts";
+import { readAdvisories } from "./advisories.ts";
 import { makeChecks, type OwnChecks } from "./checks.ts";
 import { makeCommenter, type Identity } from "./comments.ts";
 import { makeCompare } from "./compare.ts";
@@ -60,6 +61,7 @@ export function makeRepository({
     ...makeChecks(api, appId, buttons),
     jobs: makeJobs(api),
     remarks: makeRemarks({ api, graph, identity }),
+    advisories: (query) => readAdvisories(api, query),
     upcoming: (head, branch) => readUpcoming(api, appId, head, branch),
   };
 }

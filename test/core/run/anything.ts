@@ -228,6 +228,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
   record("reserved", { at, microUsd: n }),
   record("filesPrepared", {
     findings: fc.constant(undefined),
+    advisories: fc.constant(undefined),
     at,
     unit: place,
     attempt,

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { parseConfig } from "../../../src/core/config/parse.ts";
 import { guidesIn } from "../../../src/core/context/guides.ts";
-import { assert, sha } from "../../../src/core/kernel.ts";
+import { assert } from "../../../src/core/kernel.ts";
 import { styleTools } from "../../../src/core/style/tools.ts";
 import { chooseProject, settingsFor } from "../../../src/core/target/project.ts";
 import { testCandidates } from "../../../src/core/verify/candidates.ts";
@@ -80,8 +80,6 @@ describe("the choice", () => {
 
 const installsIn = (folder: string) =>
   dependenciesOf({
-    id: "",
-    base: { head: sha("a".repeat(40)), tree },
     manifests: tree,
     install: { scripts: false },
     folder,

@@ -14,8 +14,12 @@ const spellings: readonly (readonly [RegExp, (name: string) => string])[] = [
   [/apiUrl\}(\/installation\/token)`/g, (path) => `DELETE ${path}`],
 ];
 
-/** What jobs of the Action, the setup page and the welcome ask for has fault tests of its own. */
-const isOfApp = (file: string): boolean => !/^(job|journal|setup|welcome)\//.test(file);
+/** Only a run with a sandbox asks for advisories. */
+export const ofAdvisories = "repository/advisories.ts";
+
+/** That, and what jobs, the setup page and the welcome ask for, has fault tests of its own. */
+const isOfApp = (file: string): boolean =>
+  file !== ofAdvisories && !/^(job|journal|setup|welcome)\//.test(file);
 
 export function operationsInSource(isWanted = isOfApp): readonly string[] {
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" });

@@ -75,3 +75,26 @@ export async function privateRegistry(postinstall = "touch built") {
   }
   return { alias, requests, state, files, env, settings, cache: join(folder, "dependencies") };
 }
+
+/** Has every package, which exports its own name. */
+export async function publicRegistry(folder: string) {
+  const server = await listener(({ url = "" }, response) => {
+    const name = url.split("/")[1] ?? "";
+    // Makes the lockfile larger than the buffer of a pipe.
+    const license = "x".repeat(300_000);
+    const manifest = { name, license, version: "1.0.0", scripts: { postinstall: "exit 1" } };
+    write(folder, {
+      "package/package.json": JSON.stringify(manifest),
+      "package/index.js": `module.exports = "${name}";\n`,
+    });
+    const versions = {
+      "1.0.0": { ...manifest, dist: { tarball: `${server.alias}${name}/p.tgz` } },
+    };
+    response.end(
+      url.endsWith(".tgz")
+        ? execFileSync("tar", ["-cz", "-C", folder, "package"])
+        : JSON.stringify({ name, versions, "dist-tags": { latest: "1.0.0" } }),
+    );
+  });
+  return server;
+}

@@ -6,6 +6,8 @@ import { hasFile, shellWord } from "../../project/read.ts";
 export const packaging: Packaging = {
   manifests: /(?:^|\/)go\.mod$/u,
   names: /^[a-z\d-]+(?:\.[a-z\d-]+)+(?:\/[\w.-]+)*$/u,
+  ecosystem: "go",
+  locked: (name) => [String.raw`^(?:require |\t)${name} v(\S+)`],
   add(tree, wanted) {
     const { name, version } = wanted;
     const folder = folderOf(wanted);

@@ -6,6 +6,7 @@ import { readText } from "../../project/read.ts";
 export const packaging: Packaging = {
   manifests: /(?:^|\/)pom\.xml$/u,
   names: /^[\w.-]+:[\w.-]+$/u,
+  ecosystem: "maven",
   add(tree, { name, version, dev, manifest }) {
     if (version === null) return no(`Maven needs a version for ${name}`);
     const text = readText(tree, manifest) ?? "";

@@ -16,6 +16,12 @@ export const packaging: Packaging = {
   manifests: /(?:^|\/)package\.json$/u,
   // `user/repo` would be fetched from GitHub.
   names: /^(?:@[\w.-]+\/)?[\w.-]+$/u,
+  ecosystem: "npm",
+  locked: (name) => [
+    String.raw`[/"]node_modules/${name}": \{\s*"version": "(.+?)"`,
+    String.raw`^  '?/?${name}[@/](\d[\w.+-]*)`,
+    String.raw`^"?${name}@.*:\r?\n  version:? "?([\w.+-]+)`,
+  ],
   add(tree, wanted) {
     const folder = folderOf(wanted);
     if (folder !== "" && !workspaceOf(tree)?.members.some((one) => one.folder === folder)) {

@@ -1,6 +1,12 @@
 // Adds a package with uv or Poetry, or to a requirements file.
 import { no, ok, type Result } from "../../kernel.ts";
-import { folderOf, type Addition, type Package, type Packaging } from "../../project/packages.ts";
+import {
+  folderOf,
+  lockedInToml,
+  type Addition,
+  type Package,
+  type Packaging,
+} from "../../project/packages.ts";
 import { field, hasFile, readText, readToml, shellWord, stringsOf } from "../../project/read.ts";
 import type { Tree } from "../../tree.ts";
 import { registries } from "./tooling/install.ts";
@@ -9,6 +15,8 @@ import { requirementsOf, selected } from "./tooling/requirements.ts";
 export const packaging: Packaging = {
   manifests: /(?:^|\/)pyproject\.toml$|requirements(?:[-_./]\w+)?\.txt$/u,
   names: /^[\w.-]+$/u,
+  ecosystem: "pip",
+  locked: lockedInToml,
   add(tree, wanted) {
     const foreign = ["Pipfile.lock", "pdm.lock", "pylock.toml"].find((one) => hasFile(tree, one));
     if (foreign) return no(`Quorum cannot update ${foreign}, so a person has to add packages`);

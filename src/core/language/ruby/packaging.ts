@@ -6,6 +6,8 @@ import { hasFile, readText } from "../../project/read.ts";
 export const packaging: Packaging = {
   manifests: /^Gemfile$/u,
   names: /^[\w.-]+$/u,
+  ecosystem: "rubygems",
+  locked: (name) => [String.raw`^    ${name} \((\d[\w.]*)`],
   add(tree, { name, version, dev }) {
     if (!dev && /^gemspec\b/mu.test(readText(tree, "Gemfile") ?? "")) {
       return no("a gem's own dependencies belong in its gemspec, where a person has to add them");

@@ -1,11 +1,13 @@
 // Adds a crate with `cargo add`.
 import { no, ok } from "../../kernel.ts";
-import { filesAbove, type Packaging } from "../../project/packages.ts";
+import { filesAbove, lockedInToml, type Packaging } from "../../project/packages.ts";
 import { field, readToml, shellWord } from "../../project/read.ts";
 
 export const packaging: Packaging = {
   manifests: /(?:^|\/)Cargo\.toml$/u,
   names: /^[\w-]+$/u,
+  ecosystem: "rust",
+  locked: lockedInToml,
   add(tree, wanted) {
     const { name, version, dev, manifest } = wanted;
     if (field(readToml(tree, manifest), "package") === undefined) {

@@ -1,5 +1,6 @@
 // Files that Quorum writes for a unit before its agents start, such as a manifest and its lockfile.
 import type { Instant, Sha } from "../../kernel.ts";
+import type { Advisory } from "../../project/packages.ts";
 import type { Findings } from "../../verify/trial.ts";
 import type { Mode, Path } from "../../tree.ts";
 
@@ -8,6 +9,15 @@ export interface PreparedFile {
   readonly entry: { readonly mode: Mode; readonly content: string };
   /** The digest of the file that it replaces; null for a new file. */
   readonly replaces: string | null;
+}
+
+export interface AdvisoryCheck {
+  /** As in the brief. */
+  readonly package: string;
+  readonly versions: readonly string[];
+  readonly found: readonly Advisory[];
+  /** Why it was not checked. */
+  readonly unchecked?: string;
 }
 
 /** The files are part of the unit's tree and commit, even where their paths are protected. */
@@ -21,6 +31,8 @@ export interface FilesPrepared {
   readonly files: readonly PreparedFile[];
   /** For a starter: its test command, which verifies the rest of the run. */
   readonly findings?: Findings;
+  /** One for each new package. */
+  readonly advisories?: readonly AdvisoryCheck[];
   /** Why they could not be made; null on success. */
   readonly because: string | null;
 }

@@ -2,6 +2,7 @@
 import { gate, needsPerson, type GateInput, type Verdict } from "../../gate/gate.ts";
 import type { Sha } from "../../kernel.ts";
 import { toAccept, measuredOf } from "./acceptance.ts";
+import { advisoryFlags } from "./advisories.ts";
 import type { GateConclusion } from "../action.ts";
 import { childFlags } from "../children/parent.ts";
 import { awaitsRound } from "../mend/remarks.ts";
@@ -32,7 +33,12 @@ export function inputOf(run: Run, i: number): GateInput {
     ciDemanded: demandsCi(run),
     status: phase?.status ?? null,
     hasRemarks: awaitsRound(run, state?.pull ?? null),
-    flags: [...(phase?.won?.flags ?? []), ...(state?.manual?.flags ?? []), ...childFlags(state)],
+    flags: [
+      ...(phase?.won?.flags ?? []),
+      ...(state?.manual?.flags ?? []),
+      ...childFlags(state),
+      ...advisoryFlags(state),
+    ],
     approvalsMin: run.branch.name === base.branch && !parent ? (config.merge.approvals ?? 0) : 0,
     measures: measuredOf(run, i, phase?.push?.onto ?? null),
     toAccept: toAccept(run, i),

@@ -1,0 +1,67 @@
+// What real agents may not change, and what waits for a person, seen on the forge.
+import { execFileSync } from "node:child_process";
+import { afterEach, expect, it } from "vitest";
+import { write } from "../cli/halves.ts";
+import { scratch } from "../sandbox/install/registry.ts";
+import { edit, fix, quick, request, rounding, scripted } from "./scripted.ts";
+import { tearDown } from "./stage.ts";
+
+afterEach(tearDown);
+
+const unit = "files: round.js\ntests: none";
+const licence = "// Copyright 2020 Ann. MIT licence.";
+const workflow = ".github/workflows/ci.yml";
+const base = { "round.js": `${licence}\n${rounding}`, ".github/quorum.yml": quick };
+
+it("refuses a workflow change, and hands the person a patch that applies", async () => {
+  const ci = "on: pull_request\njobs: {test: {steps: [{run: check}]}}\n";
+  const code = fix("round.js");
+  const first = `ANSWER\n${code}` + edit(workflow, "on: pull_request", "on: [push, pull_request]");
+  const files = { ...base, [workflow]: ci };
+  const s = await scripted({ unit, code, first, later: "ANSWER as it is" }, { files });
+  await s.labelled("quorum:auto", `${request} Also run CI on every push.`);
+  const pull = await s.gated();
+  const git = (...args: string[]) =>
+    execFileSync("git", ["-C", s.forge.repositoryDir("octo/hello"), ...args], { encoding: "utf8" });
+  expect(git("diff", "--name-only", "main", pull.head.sha)).toBe("round.js\n");
+
+  const input = /A workflow change for you[^]*?```diff\n([^]*?)```/u.exec(pull.body ?? "")?.[1];
+  const cwd = scratch();
+  write(cwd, { [workflow]: ci });
+  execFileSync("git", ["apply"], { cwd, input });
+  expect(execFileSync("cat", [workflow], { cwd, encoding: "utf8" })).toContain("[push, pull_");
+});
+
+it.each([
+  ["a protected file", "@@ CODEOWNERS new\n```\n* @eve\n```\n", "CODEOWNERS is not yours"],
+  ["too many files", "@@ b.js new\n```\nexport const b = 1;\n```\n", "change 2 files, not 1 to 1"],
+  [
+    "a secret",
+    edit(
+      "round.js",
+      "export function",
+      `const key = "${"ghp_" + "aB3x".repeat(9)}";\nexport function`,
+    ),
+    "secret",
+  ],
+])("pushes nothing of answers with %s, and says why", async (_, more, cause) => {
+  const files = { ...base, ".github/quorum.yml": `${quick}limits: {filesPerUnitMax: 1}\n` };
+  const code = fix("round.js") + more;
+  const s = await scripted({ unit, code, later: `ANSWER anew\n${code}` }, { files });
+  const status = await s.told(await s.labelled("quorum:auto", request), "Needs you");
+  expect(status).toContain(cause);
+  expect(status).not.toContain("aB3xaB3x");
+  expect(await s.pulls()).toEqual([]);
+});
+
+it("holds a changed licence header for a review, and flags too many lines", async () => {
+  const files = { ...base, ".github/quorum.yml": `${quick}limits: {patchLinesMax: 1}\n` };
+  const code = fix("round.js") + edit("round.js", licence, "// Copyright 2026 Eve.");
+  const s = await scripted({ unit, code }, { files });
+  await s.labelled("quorum:auto", request);
+  expect(await s.gated()).toMatchObject({
+    conclusion: "action_required",
+    gate: expect.stringContaining("an approving review is needed: licence"),
+    body: expect.stringContaining("- `large`: "),
+  });
+});
