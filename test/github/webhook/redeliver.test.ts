@@ -9,7 +9,7 @@ import { silence } from "../world.ts";
 const hourMs = 3_600_000;
 
 /** A log with one entry a page and an hour between entries. */
-function stage(statuses: readonly number[], redelivered = 202) {
+function stage(statuses: readonly number[], redelivered = 202, relay?: { isConnected(): boolean }) {
   const clock = manualClock();
   const log: Attempt[] = [];
   const asked: string[] = [];
@@ -36,13 +36,23 @@ function stage(statuses: readonly number[], redelivered = 202) {
       add(id, redelivered);
     },
   };
-  const round = makeRedeliver({ asApp, inbox: { holds: () => false }, clock, log: silence });
+  const round = makeRedeliver({ asApp, inbox: { holds: () => false }, clock, log: silence, relay });
   return { round, asked, github, clock };
 }
 
 const times = (length: number, status: number) => Array.from({ length }, () => status);
 
 describe("redelivery", () => {
+  it("ignores a relay's 200, and spends no attempt while it is not connected", async () => {
+    let isConnected = false;
+    const { round, asked } = stage([200], 200, { isConnected: () => isConnected });
+    await round();
+    expect(asked).toEqual([]);
+    isConnected = true;
+    for (let i = 0; i < 4; i += 1) await round();
+    expect(asked).toEqual(["0", "0"]);
+  });
+
   it("reads three days of a long log over several rounds, then only what is new", async () => {
     const { round, asked, github } = stage([...times(20, 202), 503, ...times(60, 202)]);
     await round();

@@ -20,6 +20,7 @@ it("creates the labels and one welcome issue that shows what was found", async (
     permissions: Object.fromEntries(Object.entries(permissions).filter(([n]) => n !== "actions")),
   });
   await s.admin.createIssue(name, "ann", { title: "Old", labels: ["Quorum"] });
+  await s.admin.unlabelIssue(name, "ann", 1, "Quorum");
   await s.admin.install("quorum", [name]);
   await s.within(minute, () => s.issues().length === 2);
   expect(s.labels()).toEqual(["Quorum", "quorum:auto"]);
@@ -136,11 +137,10 @@ it("waits while something else is being written", async () => {
   const installation = await s.admin.install("quorum", [name]);
   const id = await s.admin.createIssue(name, "ann", { title: "A" });
   const repository = s.edge.repository({ installation, id: s.id, owner: "octo", name: "hello" });
-  const comments = Array.from({ length: 20 }, (_, i) =>
-    repository.comment(id, `<!-- ${i} -->`, "a"),
-  );
-  await s.pass(2 * minute);
-  await Promise.all(comments);
+  const write = async (): Promise<void> => {
+    for (let i = 0; i < 20; i += 1) await repository.comment(id, `<!-- ${i} -->`, "a");
+  };
+  await Promise.all([write(), s.pass(2 * minute)]);
   const posts = s.admin.requests().filter(({ method }) => method === "POST");
   const kinds = posts.flatMap(({ path }) => /\/(comments|labels)$/.exec(path)?.[1] ?? []);
   expect(kinds.slice(19)).toEqual(["comments", "labels", "labels"]);
