@@ -51,8 +51,8 @@ it("are all used by some call, and no call lacks one", async () => {
   // No call needs this one, but the `merge_group` event does.
   expect({ ...least(all.map((one) => one.sets)), merge_queues: "read" }).toEqual(granted);
   for (const [phase, levels] of Object.entries(phases)) {
-    // No run uses these.
-    if (phase === "list" || phase === "issues") continue;
+    // This run needs no welcome, no settings of its account and no second run of a job.
+    if (["list", "issues", "shared", "rerun"].includes(phase)) continue;
     const mine = all.filter((one) => JSON.stringify(one.had) === JSON.stringify(levels));
     expect([phase, least(mine.map((one) => one.sets))]).toEqual([phase, levels]);
   }
