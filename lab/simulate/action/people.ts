@@ -71,7 +71,9 @@ function reviewPulls(scene: Scene, { archive, trigger }: Around, chance: Random)
     const runs = [...scene.problems.keys()].flatMap((issue) => archive.on(issue).slice(0, 1));
     const hasAll = runs.length === scene.problems.size;
     if (hasAll && runs.every(isOver)) return;
-    if (hasAll && act(runs)) trigger({ name: "schedule", payload: {} });
+    const start = (): void => trigger({ name: "schedule", payload: {} });
+    // No event stands for the step, so the job must not come before reads show it.
+    if (hasAll && act(runs)) scene.time.at(scene.time.now() + scene.weather.lagMs, start);
     scene.time.at(scene.time.now() + 10 * minute, look);
   };
   look();

@@ -69,6 +69,7 @@ describe("the Action", () => {
       "schedule cancelled",
       "schedule success",
       "workflow_run.completed success",
+      "pull_request.closed success",
       "issues.closed success",
     ]);
     expect(run?.phase.kind).toBe("done");
