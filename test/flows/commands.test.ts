@@ -16,6 +16,7 @@ const malformed: Readonly<Record<string, string>> = {
   split: "split it",
   reorder: "reorder",
   choose: "choose",
+  fix: "fix",
   status: "status u1",
   why: "why not",
   stop: "stop now",
@@ -26,8 +27,8 @@ const malformed: Readonly<Record<string, string>> = {
   help: "help me out",
 };
 
-async function waiting(): Promise<{ readonly s: Stage; readonly issue: number }> {
-  const s = await stage({ plan: oneUnit });
+async function waiting(speed = 50): Promise<{ readonly s: Stage; readonly issue: number }> {
+  const s = await stage({ plan: oneUnit, speed });
   const issue = await s.labelled("quorum");
   await until("the plan waits", () => phase(s, issue) === "approval");
   return { s, issue };
@@ -69,7 +70,8 @@ it("by somebody who may only read, is not answered", async () => {
 });
 
 it("run, approve, reject, stop and retry lead a run from state to state", async () => {
-  const { s, issue } = await waiting();
+  // An approval's time on GitHub is compared with the app's clock.
+  const { s, issue } = await waiting(1);
   const say = (text: string) => s.command("ann", issue, `/quorum ${text}`);
   await s.forge.admin.comment(name, "ann", issue, "/quorum run");
   await until("no second run is started", async () =>
@@ -94,6 +96,7 @@ it("run, approve, reject, stop and retry lead a run from state to state", async 
   expect(await say("stop")).toContain("is over");
   expect(await say("status")).toContain("**Quorum:** done");
   const first = s.run(issue).started.run;
-  await s.forge.admin.comment(name, "ann", issue, "/quorum run anyway");
-  await until("a second run", () => s.run(issue).started.run !== first);
+  await s.forge.admin.reopenIssue(name, "ann", issue);
+  expect(await say("run")).toMatch(/^Done/);
+  expect(s.run(issue).started.run).not.toBe(first);
 });

@@ -91,7 +91,7 @@ it("takes commands below a greeting and above a mail, but none that is explained
   expect(kinds).toEqual(["budgetRaised", "approved"]);
 });
 
-it("takes slash commands and mentions on an issue, a pull request and a review thread", async () => {
+it("takes commands and mentions on an issue, a pull request and a review thread", async () => {
   const s = await talk({ plan: twoUnits });
   const issue = await s.reach("quorum:auto", "review");
   const [unit, final] = [s.run(issue).units[0]?.pull ?? 0, s.run(issue).final?.pull ?? 0];
@@ -132,7 +132,7 @@ it("lets no other pull request reach a run, whatever it is called", async () => 
   expect(await s.replies(pull)).toEqual(holding("belongs to no run"));
 });
 
-it("checks write access on issues, pull requests and review threads, and ignores bots", async () => {
+it("checks access on issues, pull requests and review threads, and ignores bots", async () => {
   const s = await talk();
   const hook = { webhookUrl: null, webhookSecret: "" };
   await s.admin.createApp({ slug: "helper", permissions: {}, events: [], ...hook });

@@ -31,6 +31,8 @@ export interface Command extends Said {
   /** What follows `/quorum`. */
   readonly words: string;
   readonly reactions: Set<string>;
+  /** Each text that was sent as its reply, which a later answer may have replaced. */
+  readonly answers: string[];
 }
 
 export interface Issues {
@@ -86,7 +88,7 @@ export function openIssues({ time, weather }: Scene): Issues {
       return { name: "issues", payload: { action: "labeled", ...about } };
     },
     command(issue, by, words) {
-      const one = { ...said(issue, by), words, reactions: new Set<string>() };
+      const one = { ...said(issue, by), words, reactions: new Set<string>(), answers: [] };
       const shown = shownComment(one);
       commands.push({ ...one, shown });
       const about = { issue: issueAt(issue), comment: shown, sender: userOf(by) };

@@ -43,7 +43,7 @@ function problemOf(scene: Scene, archive: Archive, command: Command): string | n
   if (answers !== (by.level === "read" ? 0 : 1)) return `got ${answers} answers`;
   if (by.level !== "write") return null;
   // A run that is over records nothing.
-  const mayBeMissing = replies.some((reply) => reply.includes("is over"));
+  const mayBeMissing = command.answers.some((reply) => reply.includes("is over"));
   if (records.length > 1 || (records.length === 0 && !mayBeMissing)) {
     return `was recorded ${records.length} times`;
   }

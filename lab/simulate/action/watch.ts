@@ -63,7 +63,7 @@ export function openWatch(scene: Scene, archive: Archive, issues: Issues) {
         if (isStopped(scene, issues, run)) flag("a model was called more than 10 s after a stop");
       },
       works,
-      caused: (repository) => caused(repository, archive, scene),
+      caused: (repository) => caused(repository, archive, scene, issues),
       ended(hasSaved) {
         works();
         const isLost = ({ run, event }: (typeof answers)[number]): boolean =>
@@ -87,7 +87,8 @@ function isStopped({ time, weather }: Scene, { commands }: Issues, { started }: 
   return last?.words === "stop" && time.now() > last.at + stopMsMax + weather.lagMs - second;
 }
 
-function caused(inner: Repository, archive: Archive, { github, flag }: Scene): Repository {
+function caused(inner: Repository, archive: Archive, scene: Scene, issues: Issues): Repository {
+  const { github, flag } = scene;
   const needs = (what: string, run: RunId | null, isCause: (event: Event) => boolean): void => {
     if (run === null) return;
     const [first] = archive.events(run);
@@ -125,6 +126,8 @@ function caused(inner: Repository, archive: Archive, { github, flag }: Scene): R
     comment(issue, marker, body) {
       const isEarly = marker.includes("status") && archive.on(issue).length === 0;
       if (isEarly) flag("a comment was written before its cause was saved");
+      const id = Number([...body.matchAll(/quorum:answer (\d+)/g)].at(-1)?.[1]);
+      issues.commands.find((one) => one.id === id)?.answers.push(body);
       return inner.comment(issue, marker, body);
     },
   };

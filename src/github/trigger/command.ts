@@ -18,8 +18,8 @@ const unsentMax = 1000;
 /**
  * People below triage are not answered: on a public repository anybody may comment, and every
  * answer costs the installation's writes. Throws OutsideError when it has to be tried again.
- * @param unsent replies not written yet, by `commentNumber`. A retry only writes the reply: a command
- * that found no open run is in no journal, and must not reach a run that started since.
+ * @param unsent replies not written yet, by `commentNumber`. A retry only writes the reply: a
+ * command that found no open run is in no journal, and must not reach a run that started since.
  * @returns what came of it, for the log.
  */
 export async function answer(

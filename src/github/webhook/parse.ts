@@ -14,7 +14,7 @@ export function readWebhook(event: string, payload: Payload, own: Own, labels: L
     case "issue_comment":
       return action === "created" ? readComment(payload, own) : ignored(`a comment was ${action}`);
     case "pull_request_review_comment":
-      return readThreadCommand(payload, own) ?? readWake(event, payload, own);
+      return readThreadCommand(payload, own) ?? ignored("no new command");
     case "installation":
     case "installation_repositories": {
       if (!payload.installation || !action) return ignored("not an installation");
