@@ -108,6 +108,14 @@ it("fills in the template of the pull request that people review", async () => {
   ]);
 });
 
+it("keeps a description within GitHub's size, however long its plan and template", async () => {
+  const does = "It says <a> & <b>. ".repeat(5000);
+  const files = { "pull_request_template.md": `## Summary\n${"Ask @ann. ".repeat(1100)}` };
+  const { pulls } = await ran({ plan: planOf({ ...unit("u1"), does }), files }, [], 1);
+  expect(pulls[0]?.body).toMatch(/^## Summary[^]*…[^]*### How it was checked/);
+  expect(pulls[0]?.body?.length).toBeLessThanOrEqual(60_000);
+});
+
 it("follows the settings instead of what it finds", async () => {
   const off = "conventions: {titles: plain, coAuthor: false, signOff: false, template: false}\n";
   const files = {

@@ -64,7 +64,9 @@ async function living(s: Stage, issue: number): Promise<readonly string[]> {
   const dir = s.forge.repositoryDir(name);
   const range = ["log", "-z", "--format=%B", `main..${line}`];
   const { stdout } = await git("git", ["-C", dir, ...range]);
+  const requester = `ann <${s.run(issue).started.by.id}+ann@users.noreply.github.com>`;
   const messages = stdout
+    .replaceAll(`\nCo-authored-by: ${requester}`, "")
     .split("\0")
     .map((text) =>
       text.replace(/ \(#\d+\)/g, "").replace(/^Merge pull request #\d+ from octo\/\S+/, "Merge"),
