@@ -108,7 +108,7 @@ it("fills in the template of the pull request that people review", async () => {
   ]);
 });
 
-it("keeps a description within GitHub's size, however long its plan and template", async () => {
+it("keeps a long plan and template within GitHub's size for a description", async () => {
   const does = "It says <a> & <b>. ".repeat(5000);
   const files = { "pull_request_template.md": `## Summary\n${"Ask @ann. ".repeat(1100)}` };
   const { pulls } = await ran({ plan: planOf({ ...unit("u1"), does }), files }, [], 1);
