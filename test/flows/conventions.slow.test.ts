@@ -98,12 +98,12 @@ it("signs off as the workflow's account in the Action", async () => {
 });
 
 it("fills in the template of the pull request that people review", async () => {
-  const template = "## Summary\n<!-- Say it -->\n\nCloses #999\n\n- [x] I accept the CLA\n";
+  const template = "## Summary\n<!-- Say it -->\n\nCloses #999\n\n- [x] I accept it\n";
   const files = { "docs/Pull_Request_Template.md": template };
   const { issue, pulls } = await ran({ plan: two, files }, [], 3);
   expect(pulls.map(({ body }) => body?.includes("## Summary"))).toEqual([false, false, true]);
   expect(pulls[2]?.body?.split("\n\n---\n\n")).toEqual([
-    `## Summary\n\n- Add a header\n- Correct the footer\n\nFixes #${issue}\n\n- [ ] I accept the CLA`,
+    `## Summary\n\n- Add a header\n- Correct the footer\n\nFixes #${issue}\n\n- [ ] I accept it`,
     expect.stringContaining("### How it was checked"),
   ]);
 });
