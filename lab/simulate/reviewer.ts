@@ -26,10 +26,12 @@ export const briefedPlan = ({ plan, amendments }: Run): Plan => ({
 export function reviewer(around: Around, chance: Random): (runs: readonly Run[]) => boolean {
   const { github, time } = around;
   let [movesBase, closes] = [chance.chance(0.6), chance.chance(0.2)];
-  const isReady = ({ branch }: Pull): boolean => {
+  const isReady = ({ branch, approvedBy }: Pull): boolean => {
     const [head, base] = [standsAt(github, branch), standsAt(github, "main")];
     const hasBase = head !== null && ancestry(github, head).some(({ sha }) => sha === base);
-    return hasBase && github.ci.get(head)?.green === true;
+    // Quorum does not update what is approved.
+    const isCurrent = hasBase || approvedBy.length > 0;
+    return isCurrent && head !== null && github.ci.get(head)?.green === true;
   };
   return (runs) => {
     const open = runs.filter(({ phase }) => phase.kind !== "done");
