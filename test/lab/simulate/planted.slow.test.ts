@@ -35,7 +35,7 @@ const planted: readonly Planted[] = [
   },
   {
     bug: "issue without a look",
-    from: 160,
+    from: 267,
     seedsMax: 400,
     shows: /^\d+ issues <!-- quorum:child 1\/7-seed0 u\d $/,
     follows: /^the run of issue 5\d\d was lost or never ended$/,
