@@ -1,10 +1,13 @@
 // Review comments on the forge: one attempt for a review, and one true reply to each comment.
 import { afterEach, expect, it } from "vitest";
+import { unit } from "../../lab/simulate/plans.ts";
 import type { Prompt } from "../../src/core/agent/prompt.ts";
+import { planOf } from "../core/run/facts.ts";
+import { plainScene, reading, stored, units } from "../injection/scene.ts";
 import { keys } from "../keys.ts";
-import { mendingStage } from "./mending.ts";
+import { created, mendingStage } from "./mending.ts";
 import { otherCi } from "./other-ci.ts";
-import { name, tearDown, twoUnits, type Scene } from "./stage.ts";
+import { name, settings, tearDown, twoUnits, type Scene } from "./stage.ts";
 import { minute } from "./virtual.ts";
 
 afterEach(tearDown);
@@ -157,4 +160,41 @@ it("takes /quorum fix on the issue as a request for its open pull request", asyn
   await s.says("1 comment by ann on #2: new commit");
   expect(s.read("code")).toContain("by ann, on the whole change:\nShout\nthe word.");
   expect(await s.headOf()).not.toBe(before);
+});
+
+it("verifies the answer to a review in the sandbox, also one of tests alone", async () => {
+  const [own] = units;
+  const replaced = (old: string, now: string) =>
+    `@@ ${own.path}\n<<<<<<< old\n${old}\n=======\n${now}\n>>>>>>> new`;
+  const mind = ({ about: { task }, user }: Prompt): string | null => {
+    if (task.role === "script") return 'ANSWER\n```\nshow("round", () => 1);\n```';
+    if (task.role === "review") return null;
+    const [isCode, asked] = [task.role === "code", /ann writes: (\w+)/u.exec(user)?.[1]];
+    if (!asked)
+      return `ANSWER\n${isCode ? replaced(own.old, own.now) : created(own.tests, own.test)}`;
+    const added = `test("${stored}", () => equal(round(1.005), 1.01));`;
+    const more = created(own.tests, added).replace(" new", " append");
+    if (asked === "Test" && !isCode) return `ANSWER\nCOMMENT 1: Added a case.\n${more}`;
+    if (asked === "Explain" && isCode) {
+      return `ANSWER\nCOMMENT 1: Explained.\n${replaced("in cents.", "in cents, half up.")}`;
+    }
+    return "ANSWER as it is\nCOMMENT 1: Not mine.";
+  };
+  const plan = planOf({ ...unit("u1"), files: [own.path], tests: [own.tests] });
+  const files = { ...plainScene.files, ".github/quorum.yml": `${settings}test: npm test\n` };
+  const s = await mendingStage({ plan, files, sandbox: reading("keeps whole cents") }, mind);
+  await s.begin();
+  const replies: string[] = [];
+  for (const body of ["Explain it.", "Test 1.005."]) {
+    await s.says("ready for review ·");
+    await s.admin.reviewLines(name, "ann", 2, { comments: [{ path: own.path, body }] });
+    const reply = async () => (await s.admin.threads(name, 2)).at(-1)?.comments[1]?.body;
+    await s.within(10 * minute, async () => (await reply()) !== undefined);
+    replies.push(visible((await reply()) ?? "").replace(/\n+The new commit \w+/u, ""));
+  }
+  expect(replies).toEqual([
+    "Explained. changes `src/price.js`.",
+    "Added a case. changes `test/round.test.js`, not `src/price.js`.",
+  ]);
+  expect(s.events.filter(({ kind }) => kind === "verified")).toHaveLength(3);
 });
