@@ -137,6 +137,7 @@ describe("reading checks", () => {
       {
         name: "test",
         app: "github-actions",
+        job: 2,
         suite: 1,
         status: "completed",
         conclusion: "success",
@@ -241,9 +242,10 @@ describe("reviews", () => {
     nock(host)
       .get(`${R}/collaborators/u${who}/permission`)
       .reply(200, { permission, user: { id, login: `u${who}` } });
-  const read = (reviews: readonly object[]) => {
+  const read = async (reviews: readonly object[]) => {
     nock(host).get(`${R}/pulls/3/reviews`).query(true).reply(200, reviews);
-    return makeReviews(bench().api)(3, head);
+    const { changesRequestedBy, approvedBy } = await makeReviews(bench().api)(3, head, false);
+    return { changesRequestedBy, approvedBy };
   };
 
   it("count by the latest decision of each person; a comment leaves it standing", async () => {

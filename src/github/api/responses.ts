@@ -35,6 +35,8 @@ const side = z.object({
 });
 
 export const pull = z.object({
+  /** How many there are; lists leave it out. */
+  review_comments: z.number().optional(),
   number: z.number().int(),
   node_id: z.string(),
   state: z.enum(["open", "closed"]),

@@ -53,7 +53,7 @@ export function makePulls(api: Api, reviews: Reviews, graph: Graph): Pulls {
         head: pull.head.sha,
         mergeCommit,
         ...against,
-        ...(await reviews(number, pull.head.sha)),
+        ...(await reviews(number, pull.head.sha, pull.review_comments !== 0)),
       };
     },
     async describe(number, draft) {

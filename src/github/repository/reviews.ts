@@ -1,4 +1,5 @@
 // The latest review of each person on a pull request, as far as that person may decide here.
+import { isBareSummary } from "../../core/command/courtesy.ts";
 import type { Actor } from "../../core/run/started.ts";
 import type { Sha } from "../../core/kernel.ts";
 import type { PullState } from "../../engine/ports.ts";
@@ -9,6 +10,7 @@ import { atLeast, permissionOf } from "../api/permission.ts";
 export type Reviews = (
   pull: number,
   head: Sha,
+  hasComments: boolean,
 ) => Promise<Pick<PullState, "changesRequestedBy" | "approvedBy" | "reviews">>;
 
 interface Latest {
@@ -23,7 +25,7 @@ interface Latest {
  * review. A bot's request for changes blocks, its approval does not count.
  */
 export function makeReviews(api: Api): Reviews {
-  return async (pull, head) => {
+  return async (pull, head, hasComments) => {
     const reviews = await api.list({
       route: "GET /repos/{owner}/{repo}/pulls/{pull_number}/reviews",
       phase: "read",
@@ -48,8 +50,10 @@ export function makeReviews(api: Api): Reviews {
     }
     const submitted = reviews.flatMap(({ id, user, state, body }) => {
       if (user === null || user.type === "Bot" || !standing.has(state.toUpperCase())) return [];
-      const by = { id: user.id, login: user.login };
-      return [{ id, by, approves: state.toUpperCase() === "APPROVED", body: body ?? "" }];
+      const [approves, text] = [state.toUpperCase() === "APPROVED", body ?? ""];
+      // What cannot ask for anything is left out, so that it costs no further read.
+      if (!hasComments && (approves || isBareSummary(text))) return [];
+      return [{ id, by: { id: user.id, login: user.login }, approves, body: text }];
     });
     return { ...(submitted.length > 0 && { reviews: submitted }), changesRequestedBy, approvedBy };
   };
