@@ -31,6 +31,7 @@ const outageDay = 9;
 
 /** What fails a CI job whatever the code is. @param luck from 0 to 1. */
 export function ciTrouble(day: number, luck: number): string | null {
-  if (Math.floor(day) === outageDay) return "npm error 503 Service Unavailable - GET /left-pad";
+  if (Math.floor(day) === outageDay)
+    return "npm error code E503\nnpm error 503 Service Unavailable";
   return luck < 0.05 ? "Error: read ECONNRESET\n    at TCP.onStreamRead" : null;
 }

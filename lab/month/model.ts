@@ -3,7 +3,7 @@
 import { editsBetween, treeAfter } from "../../src/book/edits.ts";
 import type { Prompt } from "../../src/core/agent/prompt.ts";
 import { letterOf } from "../../src/core/brief/brief.ts";
-import type { Unit } from "../../src/core/brief/plan.ts";
+import { codePathsOf, type Unit } from "../../src/core/brief/plan.ts";
 import type { Finding } from "../../src/core/election/findings.ts";
 import type { Clock, Model } from "../../src/engine/ports.ts";
 import { random } from "../simulate/random.ts";
@@ -67,15 +67,13 @@ const asItIs = "ANSWER as it is";
 const isReviewed = ({ user }: Prompt): boolean => section(user, "review comments") !== "";
 
 /** A unit that amends a pull request has only the issue to go by. */
-function demandsOf({ user }: Prompt, { does, files }: Unit): Demands {
-  const all = Object.entries(demandsIn(`${section(user, "issue")}\n${does}`));
-  return Object.fromEntries(
-    all.filter(([name]) => files.some((path) => path.endsWith(`/${name}.js`))),
-  );
+function demandsOf({ user }: Prompt, unit: Unit): Demands {
+  const all = Object.entries(demandsIn(`${section(user, "issue")}\n${unit.does}`));
+  return Object.fromEntries(all.filter(([name]) => codePathsOf(unit).includes(fileOf(unit, name))));
 }
 
-const fileOf = ({ files }: Unit, name: string): string =>
-  files.find((path) => path.endsWith(`/${name}.js`)) ?? `src/${name}.js`;
+const fileOf = (unit: Unit, name: string): string =>
+  codePathsOf(unit).find((path) => path.endsWith(`/${name}.js`)) ?? `src/${name}.js`;
 
 function markOn(finding: Finding, number: number, demands: Demands): string {
   if (finding.kind === "version") return `fine: ${number}`;

@@ -2,7 +2,7 @@
 import type { Case, Evidence } from "../evidence.ts";
 import { resultOf } from "../program.ts";
 import type { Ending } from "../story.ts";
-import { bot, needsIn, stateIn } from "../threads.ts";
+import { bot, isStatus, needsIn, stateIn } from "../threads.ts";
 import { excerpt, exchangesOf, nameOf, threadsOf } from "./reading.ts";
 
 export function lost(evidence: Evidence): readonly string[] {
@@ -50,9 +50,13 @@ function faultsOf(evidence: Evidence, one: Case): readonly string[] {
   });
   // GitHub closes an issue only for a merge into the default branch.
   const isFixed = !story.base && !Object.values(results).includes(null);
-  const isOpen = threadsOf(evidence, one).issue.closedAt === null;
+  const { closedAt, posts } = threadsOf(evidence, one).issue;
+  const isOpen = closedAt === null;
+  // An edit of the status notifies nobody.
+  const isTold = posts.some((post) => post.by === bot && !isStatus(post));
   return [
     ...wrong,
+    ...(["answered", "waiting"].includes(meant) && !isTold ? ["nobody was notified"] : []),
     ...(ending === "merged" ? unlogged(one) : []),
     ...texts
       .filter(({ path, text }) => ending === "merged" && !files.get(path)?.includes(text))

@@ -1,7 +1,7 @@
 // No noise: besides the status, Quorum comments once for each question, its own or a person's.
 import { minuteMs } from "../calendar.ts";
 import type { Evidence } from "../evidence.ts";
-import { bot, isStatus, needsIn, type Post, type Thread } from "../threads.ts";
+import { bot, isStatus, needsIn, stateIn, type Post, type Thread } from "../threads.ts";
 import { excerpt, exchangesOf, isAnswerIn, nameOf, threadsOf } from "./reading.ts";
 
 /** A status may be edited this much later than a comment that points to it. */
@@ -43,7 +43,9 @@ function needless(issue: Thread, own: readonly Post[], all: readonly Thread[]): 
   const isRefusal = ({ body }: Post): boolean => /<!-- quorum:(?:trigger|missed) /u.test(body);
   const labels = issue.events.filter(({ what }) => /^labeled quorum/iu.test(what));
   const commands = issue.posts.filter(({ by, body }) => by !== bot && /quorum\s+run/iu.test(body));
-  const asks = own.filter((post) => !isRefusal(post));
+  // An issue that needs no change was a question.
+  const isAnswered = all.length === 1 && stateIn(revisions.at(-1)?.body ?? "") === "done";
+  const asks = own.filter((post) => !isRefusal(post)).slice(0, isAnswered ? -1 : undefined);
   return [
     ...own.filter(isRefusal).slice(labels.length + commands.length - Math.sign(revisions.length)),
     ...asks.filter(({ at }, i) => {
