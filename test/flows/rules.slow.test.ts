@@ -115,7 +115,7 @@ describe("into the base branch", () => {
   it("waits for a required review, and merges without a retry", async () => {
     const { s, issue, admin } = await merging(onMain({ pullRequest: { approvals: 1 } }));
     for (const pull of [2, 3]) {
-      const status = await s.told(issue, `Satisfy them on #${pull}`);
+      const status = await s.told(issue, `Review and approve #${pull}`);
       expect(status).toContain("At least 1 approving review is required");
       await admin.review(name, "ann", pull, "APPROVE");
     }
@@ -133,7 +133,7 @@ describe("into the base branch", () => {
   it("waits for a conversation to be resolved", async () => {
     const policy = onMain({ pullRequest: { approvals: 1, conversations: true } });
     const { s, issue, admin } = await merging(policy);
-    await s.told(issue, "Satisfy them on #2");
+    await s.told(issue, "Review and approve #2");
     await admin.amendPull(name, 2, { unresolved: true });
     const polls = () => s.events.filter((one) => one.kind === "looked").length;
     const before = polls();

@@ -67,7 +67,8 @@ function stateOf(run: Run): Pick<Headline, "state" | "doing"> {
     case "units": {
       const waits = run.active.map((i) => unitWait(run, i));
       const held = waits.length > 0 && waits.every((w) => w.on === "person");
-      if (held) return { state: "needs a person", doing: "every active unit is waiting for you" };
+      if (held) return { state: "needs a person", doing: "the work is waiting for you" };
+      if (waits.length === 0) return { state: "working", doing: "starting the work" };
       return { state: "working", doing: `${many(run.active.length, "unit")} in progress` };
     }
     case "closing":

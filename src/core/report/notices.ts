@@ -59,7 +59,8 @@ function needsOf(run: Run): readonly Need[] {
   const said = `${headlineSentence(run, 600)} ${next}`;
   switch (phase.kind) {
     case "approval": {
-      const words = `The brief is ready, with ${many(run.plan.units.length, "unit")}. ${next}`;
+      const brief = run.planning?.note ? "A new brief" : "The brief";
+      const words = `${brief} is ready, with ${many(run.plan.units.length, "unit")}. ${next}`;
       return [{ key: `brief ${run.briefing.attempt}`, words }];
     }
     case "blocked":
@@ -67,6 +68,9 @@ function needsOf(run: Run): readonly Need[] {
       return [{ key: phase.budget ? "budget" : "blocked", words: said }, ...questions];
     case "failed":
       return phase.because.startsWith(replacedBy) ? [] : [{ key: "failed", words: said }];
+    case "done":
+      // The answer is an edit of the status comment, of which nobody would hear.
+      return run.noChange ? [{ key: "answered", words: headlineSentence(run, 600) }] : [];
     case "units":
       return [...questions, ...run.active.flatMap((i) => unitNeeds(run, i))];
     case "closing":

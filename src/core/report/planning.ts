@@ -9,8 +9,10 @@ import { unmetRoles } from "../run/election/roles.ts";
 
 const anew = "comment `/quorum stop`, then `/quorum run`";
 
+const late = "The issue was edited later, and this run does not include that.";
+
 const unread = {
-  late: `The issue was edited later, and this run does not include that. To start over, ${anew}.`,
+  late: `${late} To start over, ${anew}.`,
   held:
     `The issue was edited again. Only ${untrustedEditsMax} edits by people without write access ` +
     "get a new brief by themselves; `/quorum approve` now asks for one from the current text.",
@@ -26,7 +28,7 @@ export function planningNotes({ planning, phase, unreadEdit }: Run): readonly st
   const isPlanning = phase.kind === "briefing" || phase.kind === "approval";
   return [
     ...(isPlanning && planning?.note ? [`**Last change:** ${sentence(planning.note, 1000)}`] : []),
-    ...(unreadEdit ? [`**Note:** ${unread[unreadEdit]}`] : []),
+    ...(unreadEdit ? [`**Note:** ${phase.kind === "done" ? late : unread[unreadEdit]}`] : []),
   ];
 }
 

@@ -93,6 +93,7 @@ export function unitPull(run: Run, i: number): PullText {
 
 /** Where the unit stands in the DAG. */
 function position(run: Run, unit: Unit): string {
+  if (run.plan.units.length === 1) return "the only unit.";
   const place = `unit ${neutral(unit.id, 12)} of ${run.plan.units.length}`;
   const before = unit.needs.slice(0, 12).map((id) => named(run, id));
   const after = run.plan.units.filter((u) => u.needs.includes(unit.id)).slice(0, 12);

@@ -6,6 +6,7 @@ import type { Run } from "../run/state.ts";
 import { fit, neutral } from "./markdown.ts";
 import { many, short } from "./numbers.ts";
 import { sentence } from "./prose.ts";
+import { readable } from "./stuck.ts";
 
 /** Empty where CI has never failed. */
 export function ciNotes(run: Run): readonly string[] {
@@ -13,7 +14,7 @@ export function ciNotes(run: Run): readonly string[] {
     const id = neutral(run.plan.units[i]?.id ?? "", 12);
     const causes = evidence.filter((one) => /^CI (?:was|is) red/u.test(one));
     const lead = isAmendment(run, i) ? "is a new attempt" : "needed another attempt";
-    return causes.map((one) => `- ${id} ${lead}: ${sentence(one, 300)}`);
+    return causes.map((one) => `- ${id} ${lead}: ${sentence(readable(one), 300)}`);
   });
   const flaky = (run.reruns ?? [])
     .filter(({ state }) => state === "passed")

@@ -10,6 +10,7 @@ import { flat, neutral, plain } from "./markdown.ts";
 import { many, short } from "./numbers.ts";
 import { code } from "./prose.ts";
 import { finalExcuseAsks } from "./red-ci.ts";
+import { problemRemedy } from "./stuck.ts";
 import { approvalAsk } from "./workflow-token.ts";
 
 const pullOf = ({ final }: Run): string => `#${final?.pull ?? ""}`;
@@ -52,18 +53,13 @@ export function reviewAsks(run: Run): readonly { because?: string; ask: string }
 
 /** What to do about a run that is halted for its pull request; null for any other cause. */
 export function haltAsk(run: Run): string | null {
-  const { phase, problem, watch, branch, started } = run;
+  const { phase, problem, watch } = run;
   if (phase.kind === "stopped" && watch?.isClosed) {
     const resume = phase.by === "" ? `Reopen ${pullOf(run)} or comment` : "Comment";
     return `${resume} \`/quorum retry\` to resume, or comment \`/quorum run\` to start a new run.`;
   }
   if (phase.kind !== "blocked" || !problem || !phase.cause.startsWith(problem.because)) return null;
-  const own = code(branch.name, 120);
-  const fix = {
-    ci: `Push a fix to ${own} or run CI again`,
-    sandbox: `Push a fix to ${own}`,
-    base: `Merge ${code(started.base.branch, 120)} into ${own}`,
-  }[problem.kind];
+  const fix = problemRemedy(run, problem.kind);
   return run.review
     ? `${fix}; Quorum then continues by itself. \`/quorum retry\` tries again as it is.`
     : `${fix}, then comment \`/quorum retry\`.`;

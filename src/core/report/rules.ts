@@ -33,9 +33,9 @@ export function rulesRefusal(
   );
 }
 
-/** Paragraphs for the status comment, at most 1,500 characters. Child runs have none. */
-export function rulesMarkdown({ started }: Run): readonly string[] {
-  if (started.parent) return [];
+/** For the status comment, at most 1,500 characters. Child runs and finished work have none. */
+export function rulesMarkdown({ started, phase }: Run): readonly string[] {
+  if (started.parent || (started.follows && phase.kind === "done")) return [];
   const needs = started.rules ? needsOf(started.rules.base) : [];
   const obstacles = started.rules ? obstaclesOf(started.rules.own) : [];
   const remedy = exempt(started.workflowToken !== undefined);

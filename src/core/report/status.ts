@@ -73,7 +73,9 @@ const otherwise =
 function work(run: Run): readonly string[] {
   if (run.plan.units.length === 0) return [];
   const estimate = estimateMarkdown(run);
-  const graph = run.plan.units.length > 1 ? [folded("Graph", unitGraph(run))] : [];
+  const graph = run.plan.units.some(({ needs }) => needs.length > 0)
+    ? [folded("Graph", unitGraph(run))]
+    : [];
   if (run.phase.kind === "approval") {
     return [briefMarkdown(run, 40_000), ...editHint(run), ...estimate, ...graph];
   }
@@ -112,7 +114,9 @@ function needsYou(run: Run): string[] {
     .map((a) => (a.because ? `- ${sentence(a.because, 600)} ${a.ask}` : `- ${a.ask}`));
   const left = list.length - asksMax;
   if (left > 0) bullets.push(`- … and ${left} more: comment \`/quorum why\`.`);
-  return [`**Needs you:**\n${bullets.join("\n")}`];
+  // Who stops a run or closes its pull request is not asked to undo that.
+  const heading = run.phase.kind === "stopped" ? "To continue" : "Needs you";
+  return [`**${heading}:**\n${bullets.join("\n")}`];
 }
 
 const traceFold = (run: Run): string =>

@@ -3,7 +3,7 @@ import type { Run } from "../run/state.ts";
 import type { UnitState } from "../run/unit/state.ts";
 import { fit, neutral } from "./markdown.ts";
 import { many, score, winnerOf } from "./numbers.ts";
-import { stage } from "./waits.ts";
+import { stage } from "./stage.ts";
 import { ciHasReported } from "../run/unit/verdict.ts";
 
 const graphUnitsMax = 80;

@@ -20,6 +20,7 @@ import { packageText } from "../project/packages.ts";
 import { isUnprepared, preparingTurn, unapproved } from "../run/unit/packages.ts";
 import { packagesAsk } from "./packages.ts";
 import { excuseAsk } from "./red-ci.ts";
+import { readable, stuckOnCi } from "./stuck.ts";
 import { approvalAsk } from "./workflow-token.ts";
 
 interface Wait {
@@ -70,7 +71,7 @@ export function unitWait(run: Run, i: number): Wait {
       return wait("agents", `is waiting for ${what} for a new brief: ${phase.cause}`);
     }
     case "blocked":
-      return wait("person", `is blocked: ${phase.cause}`, askOf(run, i, state, phase));
+      return blockedWait(run, i, state, phase);
     default:
       return unreachable(phase);
   }
@@ -86,6 +87,14 @@ function unprepared(run: Run, i: number): Wait {
   if (turn === i) return wait("sandbox", "is waiting for its packages to be installed");
   const other = run.plan.units[turn]?.id ?? "";
   return wait(unitWait(run, turn).on, `is waiting for ${other}, which also adds packages`);
+}
+
+function blockedWait(run: Run, i: number, state: UnitState, phase: Phase<"blocked">): Wait {
+  const ask = askOf(run, i, state, phase);
+  const onCi = [blockedAsk, draftAsk].includes(ask) ? stuckOnCi(run, i, phase.cause) : null;
+  if (onCi) return wait("person", onCi.words, onCi.ask);
+  const cause = ask === manualAsk ? phase.cause.replace(/; `\/quorum retry` .*/u, "") : phase.cause;
+  return wait("person", `is blocked: ${readable(cause)}`, ask);
 }
 
 function askOf(run: Run, i: number, state: UnitState, phase: Phase<"blocked">): string {
@@ -179,7 +188,10 @@ function elected(run: Run, i: number, state: UnitState, phase: Phase<"elected">)
   const turn = turnOf(run);
   const first = turn === null || turn === i ? "" : `, after ${run.plan.units[turn]?.id ?? ""}`;
   if (!open && deferred) {
-    const ask = `Satisfy them on #${state.pull ?? ""}. Quorum then merges it.`;
+    const deed = /^At least \d+ approving review/u.test(deferred.because)
+      ? "Review and approve"
+      : "Satisfy them on";
+    const ask = `${deed} #${state.pull ?? ""}. Quorum then merges it.`;
     return wait(
       "person",
       `is waiting for the rules of ${run.branch.name}: ${deferred.because}`,
@@ -260,32 +272,4 @@ function onCondition(
   if (open.state === "waits")
     return wait("GitHub", `is waiting for the status of ${pull}: ${name}`);
   return wait("person", `cannot be merged: ${name}: ${open.detail}`, "Comment `/quorum why`.");
-}
-
-/** One or two words for a table: where the unit stands. */
-export function stage(run: Run, i: number): string {
-  const phase = run.units[i]?.phase;
-  if (isUnprepared(run, i)) return "new packages";
-  switch (phase?.kind) {
-    case "blocked":
-      return phase.question ? "has a question" : "blocked";
-    case "briefing":
-      return "new brief";
-    case "merged":
-      if (run.units[i]?.skipped) return "skipped";
-      if (run.final?.merged) return "merged";
-      return run.single && phase.commit === phase.head ? "ready to merge" : "merged";
-    case "child": {
-      const child = run.units[i]?.child ?? null;
-      if (child === null) return "child run";
-      const { merged = 0, units = 0, standing = "working" } = child.view ?? {};
-      const so = units > 0 ? `, ${merged} of ${units} merged` : "";
-      return `child run in #${child.issue}${so}${standing === "waiting" ? ", waiting" : ""}`;
-    }
-    case "elected":
-      if (run.units[i]?.deferred?.queued) return "in the merge queue";
-      return phase.push === null ? "elected" : "pull request";
-    default:
-      return phase?.kind ?? "";
-  }
 }

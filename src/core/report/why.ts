@@ -7,7 +7,8 @@ import { asks, headline, headlineSentence, statusLine } from "./headline.ts";
 import { flagLine } from "./flags.ts";
 import { fenced, fit, neutral } from "./markdown.ts";
 import { capital, many, utc } from "./numbers.ts";
-import { stage, unitWait } from "./waits.ts";
+import { stage } from "./stage.ts";
+import { unitWait } from "./waits.ts";
 import { draftFolds, questionMarkdown } from "./blocked.ts";
 import { prose, sentence } from "./prose.ts";
 

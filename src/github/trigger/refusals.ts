@@ -9,7 +9,7 @@ const again = "then add the label again or comment `/quorum run`.";
 
 export const notAllowed = (login: string): string =>
   `${quoted(login)} may not start a run: it needs write access to this repository. Nothing was ` +
-  "started. Ask somebody with write access to add the label.";
+  "started. Somebody with write access can comment `/quorum run`.";
 
 export const closedIssue = (): string =>
   `This issue is closed, so no run was started. Reopen it, ${again}`;

@@ -39,7 +39,7 @@ describe("an explanation", () => {
     expect(why([...story.planned, ...story.failing()])).toMatchInlineSnapshot(`
       "**Quorum:** needs a person · 0 of 2 units merged · $0.04 of $5.00 · 8 s
 
-      Every active unit is waiting for you.
+      The work is waiting for you.
 
       - **u1** is blocked: 4 of 4 answers failed because the test "sorts" fails
         **Next:** Finish its best draft yourself, comment \`/quorum retry\` for new answers, or clarify the issue and comment \`/quorum stop\`, then \`/quorum run\`.
@@ -61,7 +61,7 @@ describe("an explanation", () => {
     expect(why(story.divided)).toMatchInlineSnapshot(`
       "**Quorum:** needs a person · 0 of 2 units merged · $0.04 of $5.00 · 9 s
 
-      Every active unit is waiting for you.
+      The work is waiting for you.
 
       - **u1** is blocked: the ballots are divided
         **Next:** Comment \`/quorum choose\` with a letter, as in \`/quorum choose A\`, or with your own words.
@@ -113,7 +113,7 @@ describe("an explanation", () => {
     expect(why([...story.inReview, blocked])).toMatchInlineSnapshot(`
       "**Quorum:** needs a person · 0 of 2 units merged · $0.04 of $5.00 · 13 s
 
-      Every active unit is waiting for you.
+      The work is waiting for you.
 
       - **u1** is waiting because changes were requested by mona
         **Next:** On #12, dismiss the review or approve; or comment \`/quorum stop\`.
