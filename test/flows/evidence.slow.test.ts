@@ -38,24 +38,34 @@ test("the base", async () => { ${check} });
 `,
 });
 
+const labelled = (s: Stage) => s.labelled("quorum:auto", text);
+
 /** The issue, solved by real agents in the real sandbox, until its gate has passed. */
-async function solved(check: string, journalFile = ":memory:") {
+async function solved(check: string, journalFile = ":memory:", begin = labelled) {
   const sandbox = await opened();
   onTestFinished(() => sandbox.end());
   const syntax = await openSyntax();
   const answers = parseBook(book([rightCode]));
   assert(answers.ok, "the answer book is valid");
+  const model = openBook({ book: answers.value, seed: 1, syntax });
+  const prompts: string[] = [];
   const s = await stage({
     sandbox,
     journalFile,
     files: project(check),
     speed: 10,
     agents: openAgents(syntax, machineTurns(), ["book"]),
-    model: openBook({ book: answers.value, seed: 1, syntax }),
+    model: {
+      ...model,
+      sample(prompt, ...more) {
+        prompts.push(JSON.stringify(prompt));
+        return model.sample(prompt, ...more);
+      },
+    },
   });
-  const issue = await s.labelled("quorum:auto", text);
+  const issue = await begin(s);
   await until("the gate passes", () => hasPassed(s));
-  return { s, issue };
+  return { s, issue, prompts };
 }
 
 const hasPassed = (s: Stage): boolean =>
@@ -72,6 +82,22 @@ it.runIf(isolates)("runs a repository's code without the network and without sec
     assert.doesNotMatch(JSON.stringify(process.env), /only-for-the-app|ghs_/);`,
   );
   expect(await s.told(issue, "Tests on the base")).toMatch(/Tests on the base: 1 passed(?!, 1 f)/);
+});
+
+it.runIf(isolates)("shows agents no hidden text, stranger's comment or later edit", async () => {
+  const { prompts } = await solved("", ":memory:", async (s) => {
+    const { admin } = s.forge;
+    const body = `${text}<!-- HIDDEN -->`;
+    const issue = await admin.createIssue(name, "ann", { title: "Round", body });
+    await admin.comment(name, "eve", issue, "STRANGER");
+    await admin.comment(name, "octo", issue, "MAINTAINER");
+    await admin.labelIssue(name, "ann", issue, "quorum:auto");
+    await until("the run starts", () => s.events.length > 0);
+    await admin.editIssue(name, "ann", issue, { body: `${text}LATER` });
+    return issue;
+  });
+  expect(prompts.join()).toContain("MAINTAINER");
+  expect(prompts.join()).not.toMatch(/HIDDEN|STRANGER|LATER/);
 });
 
 it.runIf(isolates)("exports a run's evidence while the App is running", async () => {
@@ -101,33 +127,33 @@ it.runIf(isolates)("scores the risk of a small verified change as the lowest", a
   expect((await s.pulls())[0]?.body).toContain("**Review risk 1 of 5**: small, run in the sandbox");
 });
 
-it.runIf(isolates)(
-  "solves an issue in a clone as a dry run, without a request to GitHub",
-  async () => {
-    const { forge } = await openForge({ files: project("") });
-    const dir = folder();
-    const [clone, issue, answers] = [join(dir, "clone"), join(dir, "i.md"), join(dir, "book.yml")];
-    await run("git", ["clone", "--quiet", forge.repositoryDir(name), clone]);
-    await run("git", ["remote", "set-url", "origin", `${forge.url}/${name}.git`], { cwd: clone });
-    writeFileSync(issue, text);
-    writeFileSync(answers, book([rightCode]));
-    const before = forge.admin.requests().length;
-    const args = [
-      "--repo",
-      clone,
-      "--issue",
-      issue,
-      "--answers",
-      answers,
-      "--keep",
-      join(dir, "kept"),
-    ];
-    const ended = await quorum(["run", ...args], { GITHUB_API_URL: forge.url });
-    expect(ended).toMatchObject({ code: 0, out: expect.stringContaining("verified and ready to merge") });
-    expect(forge.admin.requests()).toHaveLength(before);
-    expect((await run("git", ["status", "--porcelain"], { cwd: clone })).stdout).toBe("");
-  },
-);
+it.runIf(isolates)("makes a dry run in a clone, without a request to GitHub", async () => {
+  const { forge } = await openForge({ files: project("") });
+  const dir = folder();
+  const [clone, issue, answers] = [join(dir, "clone"), join(dir, "i.md"), join(dir, "book.yml")];
+  await run("git", ["clone", "--quiet", forge.repositoryDir(name), clone]);
+  await run("git", ["remote", "set-url", "origin", `${forge.url}/${name}.git`], { cwd: clone });
+  writeFileSync(issue, text);
+  writeFileSync(answers, book([rightCode]));
+  const before = forge.admin.requests().length;
+  const args = [
+    "--repo",
+    clone,
+    "--issue",
+    issue,
+    "--answers",
+    answers,
+    "--keep",
+    join(dir, "kept"),
+  ];
+  const ended = await quorum(["run", ...args], { GITHUB_API_URL: forge.url });
+  expect(ended).toMatchObject({
+    code: 0,
+    out: expect.stringContaining("verified and ready to merge"),
+  });
+  expect(forge.admin.requests()).toHaveLength(before);
+  expect((await run("git", ["status", "--porcelain"], { cwd: clone })).stdout).toBe("");
+});
 
 it("explains a refusal in words that the troubleshooting page lists", async () => {
   const page = readFileSync(join(import.meta.dirname, "../../docs/troubleshooting.md"), "utf8");

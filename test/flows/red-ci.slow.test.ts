@@ -7,6 +7,7 @@ import { otherCi } from "./other-ci.ts";
 import { failure, mendingStage, oneUnit } from "./mending.ts";
 import { name, settings, tearDown, twoUnits } from "./stage.ts";
 import { minute } from "./virtual.ts";
+import { expectLeast } from "./least.ts";
 
 afterEach(tearDown);
 
@@ -123,6 +124,7 @@ it("re-runs a failed job, and shows it as flaky when the same commit passes", as
   await s.begin();
   await s.finished();
   await s.says("Flaky: test failed on");
+  expectLeast(s.forge, "rerun");
   expect(s.run(1).units[0]?.attempt).toBe(1);
 });
 

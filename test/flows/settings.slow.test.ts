@@ -2,6 +2,7 @@
 import { afterEach, expect, it } from "vitest";
 import { name, openServer, settings, tearDown } from "./stage.ts";
 import { minute, virtualStage, type VirtualStage } from "./virtual.ts";
+import { expectLeast } from "./least.ts";
 
 afterEach(tearDown);
 
@@ -41,6 +42,7 @@ it.each([
   if (isIn) await s.forge.admin.install("quorum", [shared]);
   expect(s.run(await started(s)).started.config.budget.runUsd).toBe(runUsd);
   expect(s.logged).toEqual([]);
+  if (isIn) expectLeast(s.forge, "shared");
 });
 
 it("extends a preset, and takes settings only from the default branch", async () => {

@@ -36,7 +36,7 @@ describe("settings", () => {
     expect(mistakes("tests: npm test\n")).toEqual(['unknown key "tests"; did you mean "test"?']);
     expect(mistakes("vote:\n  led: 5\n")).toEqual(['unknown key "vote.led"; did you mean "lead"?']);
     const [far] = mistakes("merge:\n  whatever: 1\n");
-    expect(far).toBe('unknown key "merge.whatever"; known: into');
+    expect(far).toBe('unknown key "merge.whatever"; known: into, approvals');
   });
 
   it("are refused with one sentence for each mistake, in the order of the file", () => {

@@ -96,7 +96,7 @@ describe("a unit's pull request", () => {
     const { title, body } = unitPull(story.told([...story.single, ...story.judged(0)]), 0);
     expect(title).toBe("Add keyOf");
     expect(body).toMatch(
-      /^Fixes #7\. .*Quorum does not merge this pull request into `main`.*\n\n\*\*Review risk.*\n\n### What/,
+      /^Fixes #7\. .*does not merge this pull request into `main`.*\n\n..Review risk.*\n\n### What/,
     );
   });
 

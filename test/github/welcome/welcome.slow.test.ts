@@ -7,6 +7,7 @@ import { operationIn, operationsInSource } from "../../flows/matrix/operations.t
 import { name, tearDown } from "../../flows/stage.ts";
 import { minute } from "../../flows/virtual.ts";
 import { welcomeStage } from "./stage.ts";
+import { expectLeast } from "../../flows/least.ts";
 
 afterEach(tearDown);
 
@@ -24,6 +25,7 @@ it("creates the labels and one welcome issue that shows what was found", async (
   await s.admin.install("quorum", [name]);
   await s.within(minute, () => s.issues().length === 2);
   expect(s.labels()).toEqual(["Quorum", "quorum:auto"]);
+  expectLeast(s, "issues");
   expect(s.issues()[1]?.body).toMatchInlineSnapshot(`
     "Quorum turns an issue into a tested pull request. It starts only when somebody with write access asks for it.
 
