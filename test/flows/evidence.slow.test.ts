@@ -40,12 +40,12 @@ test("the base", async () => { ${check} });
 
 const labelled = (s: Stage) => s.labelled("quorum:auto", text);
 
-/** The issue, solved by real agents in the real sandbox, until its gate has passed. */
-async function solved(check: string, journalFile = ":memory:", begin = labelled) {
+/** The issue, solved by real agents in the real sandbox, until it is gated or blocked. */
+async function solved({ check = "", journalFile = ":memory:", begin = labelled, wrong = "" } = {}) {
   const sandbox = await opened();
   onTestFinished(() => sandbox.end());
   const syntax = await openSyntax();
-  const answers = parseBook(book([rightCode]));
+  const answers = parseBook(book([rightCode], wrong));
   assert(answers.ok, "the answer book is valid");
   const model = openBook({ book: answers.value, seed: 1, syntax });
   const prompts: string[] = [];
@@ -64,12 +64,12 @@ async function solved(check: string, journalFile = ":memory:", begin = labelled)
     },
   });
   const issue = await begin(s);
-  await until("the gate passes", () => hasPassed(s));
+  const isBlocked = () => s.run(issue).units[0]?.phase.kind === "blocked";
+  await until("it is decided", () => gateOf(s) !== undefined || isBlocked());
   return { s, issue, prompts };
 }
 
-const hasPassed = (s: Stage): boolean =>
-  s.events.some((event) => event.kind === "gatePosted" && event.conclusion === "success");
+const gateOf = (s: Stage) => s.events.findLast((event) => event.kind === "gatePosted")?.conclusion;
 
 it.runIf(isolates)("runs a repository's code without the network and without secrets", async () => {
   vi.stubEnv("OPENAI_API_KEY", "sk-only-for-the-app");
@@ -77,15 +77,15 @@ it.runIf(isolates)("runs a repository's code without the network and without sec
   const { made, url } = await openServer();
   made.edge = (await stage()).edge;
   expect((await fetch(url)).status).toBe(405);
-  const { s, issue } = await solved(
-    `await assert.rejects(fetch("${url}"));
+  const { s, issue } = await solved({
+    check: `await assert.rejects(fetch("${url}"));
     assert.doesNotMatch(JSON.stringify(process.env), /only-for-the-app|ghs_/);`,
-  );
+  });
   expect(await s.told(issue, "Tests on the base")).toMatch(/Tests on the base: 1 passed(?!, 1 f)/);
 });
 
 it.runIf(isolates)("shows agents no hidden text, stranger's comment or later edit", async () => {
-  const { prompts } = await solved("", ":memory:", async (s) => {
+  const begin = async (s: Stage) => {
     const { admin } = s.forge;
     const body = `${text}<!-- HIDDEN -->`;
     const issue = await admin.createIssue(name, "ann", { title: "Round", body });
@@ -95,15 +95,25 @@ it.runIf(isolates)("shows agents no hidden text, stranger's comment or later edi
     await until("the run starts", () => s.events.length > 0);
     await admin.editIssue(name, "ann", issue, { body: `${text}LATER` });
     return issue;
-  });
+  };
+  const { prompts } = await solved({ begin });
   expect(prompts.join()).toContain("MAINTAINER");
   expect(prompts.join()).not.toMatch(/HIDDEN|STRANGER|LATER/);
 });
 
+it.runIf(isolates)(
+  "has other agents review a change that all authors and tests accept",
+  async () => {
+    const { s, issue } = await solved({ wrong: "Math.sign(x) * Math.ceil(Math.abs(x))" });
+    expect(await s.told(issue, "needs a person")).toContain("the issue asks for something else");
+    expect(await s.pulls()).toEqual([]);
+  },
+);
+
 it.runIf(isolates)("exports a run's evidence while the App is running", async () => {
   const dir = folder();
   const [journal, out] = [join(dir, "journal.db"), join(dir, "out")];
-  const { s, issue } = await solved("", journal);
+  const { s, issue } = await solved({ journalFile: journal });
   const id = s.run(issue).started.run;
   const audit = () => quorum(["audit", "--journal", journal, "--run", id, "--out", out]);
   expect(await audit()).toMatchObject({ code: 0, err: "" });
@@ -123,7 +133,7 @@ it.runIf(isolates)("exports a run's evidence while the App is running", async ()
 });
 
 it.runIf(isolates)("scores the risk of a small verified change as the lowest", async () => {
-  const { s } = await solved("");
+  const { s } = await solved();
   expect((await s.pulls())[0]?.body).toContain("**Review risk 1 of 5**: small, run in the sandbox");
 });
 

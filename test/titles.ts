@@ -1,0 +1,25 @@
+// Checks that a link in the documentation names a test that exists.
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { parseSync } from "oxc-parser";
+import { expect } from "vitest";
+import { isNode, nodesBelow, top } from "./tidy/source.ts";
+
+export const read = (path: string): string => readFileSync(join(top, path), "utf8");
+
+/** The source text of the title of each test and group of tests in a file. */
+function titlesIn(file: string): readonly string[] {
+  const text = read(file);
+  return nodesBelow(parseSync(file, text).program).flatMap((node) => {
+    const given: unknown[] = Array.isArray(node["arguments"]) ? node["arguments"] : [];
+    const [title] = given;
+    const isTest = /^(?:it|describe|suite|real)\b/.test(text.slice(node.start, node.start + 9));
+    return isTest && given.length > 1 && isNode(title) ? text.slice(title.start, title.end) : [];
+  });
+}
+
+export function expectTest(link: string): void {
+  const [, title = "", file = ""] = /^\[(.{8,})\]\(\.\.\/(test\/\S+\.ts)\)$/.exec(link) ?? [];
+  expect(file, `${link} should be [part of the title](../test/FILE)`).not.toBe("");
+  expect(titlesIn(file)).toContainEqual(expect.stringContaining(title));
+}
