@@ -69,8 +69,10 @@ it("refuses contradictions, unknown branches and its own, and names the nearest"
   for (const [body, labels, words] of [
     ["Base: main", ["base:release/1.x"], "`main` in the issue's text and the label `base:rel"],
     ["Base: relase/1.x", [], "no such branch. Did you mean `release/1.x`?"],
+    ["Base: release/next", [], "no such branch"],
+    ["Base branch: hotfix", [], "no such branch"],
     ["Do it.", ["base:1.x"], "Did you mean `release/1.x`?"],
-    ["Base: ../../tags/v1", [], "no such branch"],
+    ["Base branch: ../../tags/v1", [], "no such branch"],
     ["Base: quorum/9-abcd", [], "Quorum's own branches are no base"],
   ] as const) {
     expect(await s.said(await s.ask(body, labels))).toContain(words);
@@ -113,4 +115,27 @@ it("reads the base from a label in the Action, also when its event was dropped",
   await s.admin.labelIssue(name, "ann", issue, "base:release/1.x");
   await s.job();
   expect(await s.pulls()).toMatchObject([{ base: { ref: release } }]);
+});
+
+it("starts on the usual base where a line is about something else", async () => {
+  const s = await released();
+  for (const [body, word] of [
+    ["Base: 10\nBase: 16\nProject: parser", "10"],
+    ["### Base\n\nalpine\n\n### Project\n\nparser", "alpine"],
+    ["Target branch: whichever you like", "whichever"],
+  ] as const) {
+    const issue = await s.ask(body);
+    expect(await s.said(issue)).toContain(
+      `\`main\`, the default. No branch is called \`${word}\`.`,
+    );
+  }
+  expect(s.run(await s.ask("Base: 10\nBase: release/1.x")).started.base.branch).toBe(release);
+});
+
+it("makes a new brief after an edit of a project line that chooses nothing", async () => {
+  const s = await released({ files: withSettings("approval: always\n") });
+  const issue = await s.ask("Project: parser");
+  await s.admin.editIssue(name, "ann", issue, { body: "Project: lexer" });
+  await s.pass(minute);
+  expect(s.run(issue).started.issue.body).toBe("Project: lexer");
 });

@@ -9,6 +9,7 @@ import { code } from "./prose.ts";
 const reasons = {
   line: "named in the issue",
   label: "chosen by a label",
+  default: "the default",
   settings: "from the settings",
   paths: "which holds the paths that the issue names",
   option: "chosen by `--project`",
@@ -29,13 +30,14 @@ export const projectText = ({ name, path, by }: ChosenProject): string =>
 
 function baseLine(run: Run): readonly string[] {
   const { base, baseChoice: choice } = run.started;
-  if (!choice || choice.by === "default") return [];
+  if (!choice || (choice.by === "default" && !choice.ignored)) return [];
   const waits =
     choice.needsApproval && run.phase.kind === "approval"
       ? " The plan needs approval, because nobody with write access added that label."
       : "";
   const named = `**Base branch:** ${code(base.branch, 200)}, ${reasons[choice.by]}.`;
-  return [named + waits + staysOpen(run)];
+  const ignored = choice.ignored ? ` No branch is called ${code(choice.ignored, 100)}.` : "";
+  return [named + ignored + waits + staysOpen(run)];
 }
 
 /** A sentence with a space before it; empty where a merge closes the issue. */

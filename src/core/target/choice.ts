@@ -1,4 +1,5 @@
 // What an issue chooses by a line (`Base: release/1.x`) or a label (`base:release/1.x`).
+import { isTypo } from "../command/wording.ts";
 import { no, ok, type Result } from "../kernel.ts";
 import { visibleBlocks } from "../sanitize.ts";
 
@@ -10,12 +11,17 @@ export interface Choice {
   readonly label?: string;
 }
 
+/** A line such as `Base: 10` may be about anything. Only its value can show that it chooses. */
+type Filter = (value: string) => boolean;
+
 export interface BaseChoice {
   readonly by: Choice["by"] | "settings" | "default";
   /** GitHub closes an issue only for a merge into the default branch. */
   readonly isDefault: boolean;
   /** The run was to start by itself, but nobody with write access is known to have chosen. */
   readonly needsApproval?: true;
+  /** The value of a line that was taken to be about something else. */
+  readonly ignored?: string;
 }
 
 export interface Chooser {
@@ -38,12 +44,15 @@ const nothing = /^(?:no response|none|n\/a|-*)$/iu;
 export function choiceIn(
   subject: Subject,
   { body, labels = [] }: Chooser,
+  chooses: Filter = () => true,
 ): Result<Choice | null, readonly [Choice, Choice]> {
   const labelled = labels.flatMap((label): Choice[] => {
     const value = new RegExp(`^${subject}\\s*:\\s*(\\S.*)$`, "iu").exec(label.trim())?.[1];
     return value === undefined ? [] : [{ value, by: "label", label }];
   });
-  const written = valuesIn(subject, body).map((value): Choice => ({ value, by: "line" }));
+  const written = valuesIn(subject, body)
+    .filter(({ value, isClear }) => isClear || chooses(value))
+    .map(({ value }): Choice => ({ value, by: "line" }));
   const [first, ...rest] = [...written, ...labelled];
   if (first === undefined) return ok(null);
   // Branches differ by letter case; the names of projects do not.
@@ -52,7 +61,17 @@ export function choiceIn(
   return other ? no([first, other]) : ok(first);
 }
 
-function valuesIn(subject: Subject, body: string): readonly string[] {
+/** The values of the lines that may choose a base branch, or be about something else. */
+export const doubtfulBases = ({ body }: Chooser): readonly string[] =>
+  valuesIn("base", body).flatMap(({ value, isClear }) => (isClear ? [] : value));
+
+interface Written {
+  readonly value: string;
+  /** The line has the long key, and a name instead of a sentence. */
+  readonly isClear: boolean;
+}
+
+function valuesIn(subject: Subject, body: string): readonly Written[] {
   const { short, long } = keys[subject];
   const pattern = new RegExp(
     String.raw`^(#{1,6} |[-*+] )?[*_]{0,3}(?:(${long})|${short})[*_]{0,3} ?(:?)[*_]{0,3}(.*)$`,
@@ -65,7 +84,8 @@ function valuesIn(subject: Subject, body: string): readonly string[] {
     if (rest !== "") return colon ? valueOf(rest.trim(), isLong !== undefined) : [];
     const isHeading = marker.startsWith("#") || colon !== "" || line.startsWith("**");
     const below = lines[i + 1] ?? "";
-    return isHeading && !below.startsWith("#") ? valueOf(below, false) : [];
+    if (!isHeading || below.startsWith("#")) return [];
+    return valueOf(below, isLong !== undefined);
   });
 }
 
@@ -81,11 +101,22 @@ const proseLines = (body: string): readonly string[] =>
   });
 
 /** The first word, unless it only begins a sentence. */
-function valueOf(text: string, isMeant: boolean): readonly string[] {
+function valueOf(text: string, isLong: boolean): readonly Written[] {
   const bare = (word: string): string =>
     word.replace(/^[*_`"']+|[*_`"'.,;]+$/gu, "").replaceAll("\\_", "_");
   const [word = "", next] = text.slice(0, 300).split(" ");
   if (nothing.test(bare(text.slice(0, 300)))) return [];
   const isName = next === undefined || next.startsWith("(") || /[`/]/u.test(word);
-  return isName || isMeant ? [bare(word)] : [];
+  return isName || isLong ? [{ value: bare(word), isClear: isName && isLong }] : [];
+}
+
+/** Whether a name is this branch's, or may be a mistake for it. */
+export function resembles(name: string, branch: string): boolean {
+  const [one, other] = [name.toLowerCase(), branch.toLowerCase()];
+  const isPart = other.startsWith(one) || other.endsWith(`/${one}`);
+  return (
+    one.split("/")[0] === other.split("/")[0] ||
+    one.endsWith(`/${other}`) ||
+    (one.length > 2 && (isPart || isTypo(one, other)))
+  );
 }

@@ -7,7 +7,8 @@ import { code } from "../../core/report/prose.ts";
 import { contradiction, origin, projectRefusal, suggestion } from "../../core/report/target.ts";
 import type { Actor, Started } from "../../core/run/started.ts";
 import { parseBaseBranch } from "../../core/config/branch.ts";
-import { choiceIn, type BaseChoice, type Choice } from "../../core/target/choice.ts";
+import { choiceIn, doubtfulBases, resembles } from "../../core/target/choice.ts";
+import type { BaseChoice, Choice } from "../../core/target/choice.ts";
 import { chooseProject, settingsFor } from "../../core/target/project.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
 import type { Level } from "../../core/command/command.ts";
@@ -65,7 +66,10 @@ export async function readTarget(
 
 const targetOf: typeof readTarget = async (context, wish, main) => {
   const { place, issue } = wish;
-  const read = choiceIn("base", issue);
+  const doubtful = doubtfulBases(issue);
+  const branches = doubtful.length > 0 ? await context.branches(place.repository) : [];
+  const isBranch = (name: string): boolean => branches.some((one) => resembles(name, one));
+  const read = choiceIn("base", issue, isBranch);
   if (!read.ok) return no(contradiction("base", read.error));
   const choice = read.value;
   const usual = main.config.base ?? place.defaultBranch;
@@ -79,7 +83,9 @@ const targetOf: typeof readTarget = async (context, wish, main) => {
   const merges = wish.mode === "auto" && main.config.merge.into === "base";
   const needsApproval = merges && branch !== usual && !(await isVouched(context, wish, choice));
   const by = choice?.by ?? (main.config.base === undefined ? "default" : "settings");
-  const baseChoice = { by, isDefault, ...(needsApproval && { needsApproval }) } as const;
+  const ignored = choice === null && doubtful[0];
+  const notes = { ...(needsApproval && { needsApproval }), ...(ignored && { ignored }) };
+  const baseChoice = { by, isDefault, ...notes } as const;
   const chosen = { baseChoice, ...(project.value && { project: project.value }) };
   return ok({ branch, head, tree, config: settingsFor(main.config, project.value), chosen });
 };

@@ -69,8 +69,9 @@ export function issueEdited(run: Run, event: IssueEdited): Run {
 
 /** What a run takes from the issue only at its start. */
 function frozenBy(run: Run): string {
-  const { issue } = run.started;
-  return JSON.stringify([pointersOf(run), choiceIn("base", issue), choiceIn("project", issue)]);
+  const { issue, config } = run.started;
+  const project = config.projects && choiceIn("project", issue);
+  return JSON.stringify([pointersOf(run), choiceIn("base", issue), project]);
 }
 
 /** The edit may answer a question; other blocks and a stop stay. */
