@@ -130,7 +130,7 @@ const branch = z
   .refine((name) => parseBaseBranch(name) !== null, "not the name of a branch that can be a base");
 
 /** Commands run in the folder `path`. */
-const project = z.strictObject({
+export const projectShape = z.strictObject({
   path: z
     .string()
     .overwrite((path) => path.replace(/^\.?\/|\/$/gu, ""))
@@ -146,7 +146,7 @@ const project = z.strictObject({
 
 const projects = z.record(
   z.string().regex(/^[\w@][\w./-]{0,79}$/, "not the name of a project"),
-  project,
+  projectShape,
 );
 
 /** Absent: as the repository's files and history show. */

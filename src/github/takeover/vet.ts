@@ -2,7 +2,7 @@
 // write access can have written them, so they keep no say over anything but that repository.
 import { z } from "zod";
 import { conventionsShape } from "../../core/convention/conventions.ts";
-import { tokensMax, usdMax, type Config } from "../../core/config/config.ts";
+import { projectShape, tokensMax, usdMax, type Config } from "../../core/config/config.ts";
 import { parseConfig } from "../../core/config/parse.ts";
 import { no, ok, parseSha, type Instant, type Result } from "../../core/kernel.ts";
 import type { Event } from "../../core/run/event.ts";
@@ -40,6 +40,7 @@ const startedShape = z.object({
   issue: z.object({ number: z.number(), title: z.string(), body: z.string() }),
   base: z.object({ branch: z.string(), head: z.string().refine((text) => parseSha(text)) }),
   conventions: conventionsShape.optional(),
+  project: projectShape.extend({ name: z.string(), by: z.string() }).optional(),
   strata: z.int().min(1).max(31),
   models: z
     .array(z.object({ name: z.string(), weight: z.number().gt(0).max(1) }))
@@ -105,7 +106,8 @@ function strangerIn(id: RunId, [started, ...rest]: Events, repository: number): 
 function configOf(config: Config): Result<Config, readonly string[]> {
   const { runTokens } = config.budget;
   const required = config.checks.required.map((one) => (one.app === null ? one.name : one));
-  const file = { ...config, checks: { required }, budget: { ...config.budget, runTokens: null } };
+  const checks = { ...config.checks, required };
+  const file = { ...config, checks, budget: { ...config.budget, runTokens: null } };
   const read = parseConfig(JSON.stringify(file));
   return read.ok ? ok({ ...read.value, budget: { ...read.value.budget, runTokens } }) : read;
 }

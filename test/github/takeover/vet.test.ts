@@ -61,3 +61,20 @@ it.each([
   expect(treeUsesAction(treeOf({ ".github/workflows/bot.yaml": text }))).toBe(uses);
   expect(treeUsesAction(treeOf({ "docs/bot.yaml": text }))).toBe(false);
 });
+
+it("keeps the settings for checks", () => {
+  const { started, terms } = recorded("approved");
+  const config = { ...started.config, checks: { required: [], reruns: 0 } };
+  const vetted = vet(started.run, [{ ...started, config }], terms);
+  expect(vetted.ok && vetted.value[0].config.checks).toEqual(config.checks);
+});
+
+it.each([
+  [{ path: "web" }, true],
+  [{ path: "../../etc" }, false],
+  [{ path: "web", lint: "a\0b" }, false],
+])("holds the project %j to the limits of the settings file", (given, isValid) => {
+  const { started, terms } = recorded("approved");
+  const project = { name: "web", by: "line", format: null, lint: null, ...given } as const;
+  expect(vet(started.run, [{ ...started, project }], terms).ok).toBe(isValid);
+});
