@@ -178,3 +178,24 @@ it("ends a loop with a script that answers each of its answers", async () => {
   expect(rounds).toBe(21);
   expect((await s.replies(issue)).at(-1)).toContain("20 replies an hour");
 });
+
+it("tells who asks it to merge a pull request how that is done", async () => {
+  const s = await talk();
+  const issue = await s.reach("quorum:auto", "review");
+  const pull = s.run(issue).final?.pull ?? 0;
+  expect(await s.say(pull, "@quorum merge this please")).toEqual(refused);
+  expect(await s.replies(pull)).toEqual(holding("merge the pull request on GitHub"));
+  expect((await s.replies(pull)).join()).not.toContain("Write `/quorum merge");
+});
+
+it("replaces no answer that was meant for somebody else", async () => {
+  const s = await talk();
+  const issue = await s.reach("quorum", "approval");
+  await s.say(issue, "/quorum approve", "tom");
+  await s.say(issue, "/quorum budget 9");
+  await s.say(issue, "/quorum help stop");
+  const ann = holding("Stops all");
+  expect(await s.replies(issue)).toEqual([...holding("needs at least write access"), ...ann]);
+  await s.say(issue, "/quorum ping", "tom");
+  expect(await s.replies(issue)).toEqual([...holding("`tom` has triage"), ...ann]);
+});

@@ -21,9 +21,12 @@ export function simulatedThreads(
   return {
     read: (issue) =>
       machine.read(() =>
-        github.comments
-          .filter((one) => one.issue === issue && one.createdAt + github.lagMs <= time.now())
-          .map(({ id, body, createdAt }) => ({ id, body, isOwn: true, at: createdAt })),
+        [
+          ...github.comments.map((one) => ({ ...one, isOwn: true, by: null, at: one.createdAt })),
+          ...issues.commands.map((one) => ({ ...one, body: "", isOwn: false, by: one.by.id })),
+        ]
+          .filter((one) => one.issue === issue && one.at + github.lagMs <= time.now())
+          .toSorted((a, b) => a.at - b.at),
       ),
     async react({ kind, id }, reaction) {
       const command = issues.commands.find((one) => kind === "comment" && one.id === id);

@@ -18,6 +18,8 @@ export type Effect =
 export interface Misused {
   readonly kind: "misused";
   readonly problem: string;
+  /** What to do, where the sender probably wants something that the command is not for. */
+  readonly instead?: string;
 }
 
 export interface Command {

@@ -1,7 +1,7 @@
 // The commands that edit a plan, and the ids of units as people type them.
 import type { PlanEdit } from "../run/planning/event.ts";
 import { answerProblem } from "./arguments.ts";
-import type { Command } from "./command.ts";
+import type { Command, Misused } from "./command.ts";
 
 const leadingId = /^(?:[\s,;&+>→`*]|->|\b(?:and|with|then)\b)*(?:units? ?|u)?(\d{1,4})(?![\w-])/iu;
 
@@ -16,6 +16,14 @@ function idsIn(text: string, max = Infinity): { units: readonly string[]; rest: 
   return { units, rest: rest.replace(/^[`*]*[\s.,:;!]*/u, "") };
 }
 
+const notForPulls: Misused = {
+  kind: "misused",
+  problem: "it only joins units of a plan, as in `merge u1 u2`",
+  instead:
+    "To accept finished work, merge the pull request on GitHub. Quorum merges those of units " +
+    "by itself, and `/quorum why` shows what they wait for.",
+};
+
 const listing = (
   verb: PlanEdit["verb"],
   least: number,
@@ -28,6 +36,7 @@ const listing = (
   help,
   effect(args, sent) {
     const { units, rest } = idsIn(args);
+    if (verb === "merge" && units.length < 2) return notForPulls;
     return new Set(units).size >= least && rest === ""
       ? { kind: "tell", event: { kind: "planEdited", ...sent, verb, units } }
       : { kind: "misused", problem: `it takes only ids of units, as in \`${verb} ${example}\`` };

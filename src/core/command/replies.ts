@@ -30,9 +30,9 @@ export function unknownReply(word: string, near: string | null): string {
   return `There is no command ${quoted(word)}, so nothing was done.${hint} See \`/quorum help\`.`;
 }
 
-export function misusedReply(command: Command, problem: string): string {
+export function misusedReply(command: Command, problem: string, instead?: string): string {
   const lead = `\`/quorum ${command.verb}\` was not carried out: ${problem}.`;
-  return `${lead} Write \`/quorum ${command.usage}\`.`;
+  return `${lead} ${instead ?? `Write \`/quorum ${command.usage}\`.`}`;
 }
 
 export function notPermittedReply(command: Command): string {

@@ -1,6 +1,6 @@
 // How people word a command: with courtesies, with slips of the finger, or only to explain it.
 
-const courtesy = /^(?:please|pls|thanks|thx|thank|you)?[\p{P}\p{S}\p{M}]*$/iu;
+const courtesy = /^(?:now|please|pls|thanks|thx|thank|you)?[\p{P}\p{S}\p{M}]*$/iu;
 
 /** The arguments without the thanks, emoji and punctuation at their end. */
 export function withoutCourtesy(args: string): string {

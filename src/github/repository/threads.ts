@@ -13,6 +13,8 @@ export interface Posted {
   readonly id: number;
   readonly body: string;
   readonly isOwn: boolean;
+  /** The id of its author; null when the account is gone. */
+  readonly by: number | null;
   /** When it was last written, by GitHub's clock. */
   readonly at: Instant;
 }
@@ -60,6 +62,7 @@ export function makeThreads(api: Api, graph: Graph, identity: () => Promise<Iden
         id: one.id,
         body: one.body ?? "",
         isOwn: isWrittenBy(self, one),
+        by: one.user?.id ?? null,
         at: Date.parse(one.updated_at),
       }));
     },

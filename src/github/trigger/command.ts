@@ -103,7 +103,8 @@ async function carryOut(asked: Asked, parsed: Parsed, key: string): Promise<Carr
   if (parsed.kind === "unclear") return no(replies.misusedReply(command, parsed.problem));
   const sent = { at: asked.context.clock.now(), by: asked.comment.sender, key };
   const effect = command.effect(parsed.args, sent);
-  if (effect.kind === "misused") return no(replies.misusedReply(command, effect.problem));
+  if (effect.kind === "misused")
+    return no(replies.misusedReply(command, effect.problem, effect.instead));
   return await perform(asked, effect, key);
 }
 

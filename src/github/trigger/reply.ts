@@ -1,7 +1,6 @@
-// Quorum's replies and reactions. Answers to commands that follow each other share one comment,
+// Quorum's replies and reactions. One person's commands that follow each other share one reply,
 // which keeps the marker of each, so that none is answered twice.
 import { quoted } from "../../core/command/replies.ts";
-import type { Instant } from "../../core/kernel.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
 import type { Repository } from "../../engine/ports.ts";
 import type { Posted, Reaction, Subject, Threads } from "../repository/threads.ts";
@@ -68,7 +67,7 @@ const answersMax = 30;
 const sharedCharsMax = 30_000;
 
 /**
- * Edits Quorum's last reply while the sender can still see it, and writes a new one otherwise.
+ * Edits the last reply to the sender while they can still see it, and writes a new one otherwise.
  * Throws OutsideError when it has to be tried again.
  * @param words empty for a command that took effect, which only replaces an earlier refusal.
  * @returns false when the limit is reached and nothing was written.
@@ -84,7 +83,7 @@ export function answerInThread(context: ReplyContext, command: Commented, words:
     if (words !== "" && limited(words) === null) return false;
     const all = await threads.read(issue.number, thread);
     if (all.some((one) => markersOf(one).includes(marker))) return true;
-    const last = editable(all, at, words);
+    const last = editable(all, command, words);
     // Its author cannot have read an answer that was written after the command.
     const isRead = last !== null && last.at <= at;
     if (words === "" && !(isRead && last.body.includes(refusedMark))) return true;
@@ -104,9 +103,13 @@ export function answerInThread(context: ReplyContext, command: Commented, words:
 const markersOf = ({ isOwn, body }: Posted): readonly string[] =>
   (isOwn && markers.exec(body)?.[0].trimEnd().split("\n")) || [];
 
-function editable(all: readonly Posted[], at: Instant, words: string): Posted | null {
-  const last = all.slice(-1 - commentsBelowMax).findLast((one) => markersOf(one).length > 0);
-  if (last === undefined || last.at < at - recentMs) return null;
+/** Never a reply to somebody else, who may not have read it yet. */
+function editable(all: readonly Posted[], { sender, at }: Commented, words: string): Posted | null {
+  const own = all.flatMap(({ id, by }) => (by === sender.id ? answerMarker(id) : []));
+  const last = all
+    .slice(-1 - commentsBelowMax)
+    .findLast((one) => own.includes(markersOf(one).at(-1) ?? ""));
+  if (last === undefined || last.at < Date.parse(at) - recentMs) return null;
   const hasRoom = last.body.length + words.length <= sharedCharsMax;
   return hasRoom && markersOf(last).length < answersMax ? last : null;
 }

@@ -20,6 +20,7 @@ it.each([
   "/quorum stop!!",
   "/quorum stop, please 🙏",
   "/quorum please stop",
+  "/quorum stop now!",
   "Hi,\r\n\r\n/quorum stop\r\n\r\nThanks",
   "> Comment `/quorum approve`\n/quorum stop",
   "> <details>\n> ```\n\n/quorum stop",
