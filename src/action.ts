@@ -1,4 +1,5 @@
 // Runs one job of the GitHub Action: validates its settings and connects the engine to its ports.
+import { unsafeCheckout } from "./action/checkout-step.ts";
 import { openJobLog, type JobLog } from "./action/log.ts";
 import { readModel, type JobModel } from "./action/model.ts";
 import { endings, openOutput, type Output } from "./action/output.ts";
@@ -66,6 +67,8 @@ async function work(job: Job, github: Connected, output: Output): Promise<number
     });
     return output.end("error", problems);
   };
+  const unsafe = unsafeCheckout(env);
+  if (unsafe !== null) return await refuse([unsafe]);
   const model = await readModel(job, log);
   if (!model.ok) return await refuse(model.error);
   const opened = await openRunnerSandbox(env, log);

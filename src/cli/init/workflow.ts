@@ -71,7 +71,7 @@ const triggers = [
   // Unlike `pull_request`, it never runs a workflow file that the pull request has changed.
   "pull_request_target: { types: [closed] }",
   // It runs the file of the pull request's merge commit. Agents cannot change that file, and a
-  // fork's gets no secrets.
+  // fork's gets no secrets. A job refuses a checkout step that would take that commit.
   "pull_request_review: { types: [submitted] }",
   'workflow_run: { workflows: ["**"], types: [completed], branches: ["quorum/**"] }',
   "repository_dispatch: { types: [quorum] }",

@@ -40,7 +40,7 @@ function usesAction(text: string): boolean {
 }
 
 /** A file that does not parse starts nothing, as on GitHub. */
-function parseWorkflow(text: string) {
+export function parseWorkflow(text: string) {
   try {
     return shape.parse(JSON.parse(JSON.stringify(parse(text, { logLevel: "error" }))));
   } catch {
