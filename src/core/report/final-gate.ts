@@ -1,9 +1,9 @@
 // The check run `quorum/gate` on the final pull request.
 import { isAmendment } from "../run/review/begin.ts";
-import { approvalsMissing } from "../run/review/gate.ts";
+import { amendmentFlags, approvalsMissing } from "../run/review/gate.ts";
 import type { Run } from "../run/state.ts";
 import { neutral } from "./markdown.ts";
-import { many, winnerOf } from "./numbers.ts";
+import { many } from "./numbers.ts";
 import { approvalAsk, unstartedNote } from "./workflow-token.ts";
 
 /** Success only if the gate passed every unit, and nothing else was put on the run branch. */
@@ -31,11 +31,13 @@ export function finalGate(run: Run, draft: boolean) {
 
 export function unreviewedGate(run: Run) {
   const missing = many(approvalsMissing(run), "more approving review");
+  const flags = neutral(amendmentFlags(run).join(", "), 300);
+  const why = flags ? `A later fix has red flags (${flags}), so the gate` : "`merge.approvals`";
   return {
     status: "completed",
     conclusion: "action_required",
     title: `Waiting: ${missing}`,
-    summary: `\`merge.approvals\` requires ${missing} of this commit, by people with write access.`,
+    summary: `${why} requires ${missing} of this commit, by people with write access.`,
   } as const;
 }
 
@@ -57,10 +59,6 @@ function waiting(run: Run, what: string) {
 /** Why the gate cannot vouch for the whole run branch; null if it can. */
 export function unverifiedPart(run: Run): string | null {
   if (run.branch.foreign.length > 0) return "Somebody else pushed to the run branch.";
-  const flags = run.units.flatMap((state, i) =>
-    isAmendment(run, i) ? (winnerOf(state)?.flags ?? []) : [],
-  );
-  if (flags.length > 0) return `A later fix has red flags: ${neutral(flags.join(", "), 300)}.`;
   const isByHand = run.units.some(
     ({ phase, skipped, gatePosted }, i) =>
       phase.kind === "merged" &&

@@ -72,7 +72,7 @@ export function reviewGate(run: Run) {
   const standing = standingOf(run);
   if (standing === "unreviewed") return unreviewedGate(run);
   if (standing === "failed") {
-    const because = run.problem?.because ?? "";
+    const because = run.problem?.because ?? `CI is red: ${run.branchCi?.because ?? ""}`;
     const summary = `${neutral(because, 2000)}\n\nComment \`/quorum why\` to see what comes next.`;
     return { status, conclusion: "failure", title: flat(because, 60), summary } as const;
   }

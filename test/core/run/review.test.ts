@@ -1,11 +1,13 @@
 // A run in review, under any order of commands, polls and results.
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
+import { reviewGate } from "../../../src/core/report/review.ts";
 import { statusComment } from "../../../src/core/report/status.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
 import { allDue } from "../../../src/core/run/next.ts";
 import type { ReviewEvent } from "../../../src/core/run/review/state.ts";
+import { amended } from "../../../src/core/run/review/amend.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { commit, elect, maintainer, opened, planOf, plus, readyUnit, unit } from "./facts.ts";
 
@@ -79,4 +81,36 @@ it("pushes only while it works, has one amendment at most, and ends with the mer
   };
   expect(ready.phase.kind).toBe("review");
   fc.assert(fc.property(fc.array(choice, { maxLength: 40, size: "max" }), holds), { numRuns: 300 });
+});
+
+/** A poll of the current head, which is up to date. */
+function polled(run: Run, ci: "green" | "red", approvedBy: readonly string[] = []): Run {
+  const [head, common] = [run.branch.head ?? first, commit("1")];
+  const base = { head, base: common, common, commits: [], overlaps: false, blocksMerge: false };
+  const reading = { ci, because: "test", failed: [] };
+  const found = { head, base, ci: reading, approvedBy, changesRequestedBy: [] };
+  return plus(run, { kind: "finalLooked", at: 2, pull: 10, state: "open", from: head, found });
+}
+
+const amending = amended(ready, { title: "Rename it", asks: "Rename it.", byPerson: true });
+
+it("holds the gate for an approval of the head once an amendment has a red flag", () => {
+  const pushed = plus(amending, elect(1, 1, { flags: ["api-broken"] }), {
+    kind: "finalPushed",
+    at: 2,
+    head: commit("3"),
+    unit: 1,
+  });
+  expect(reviewGate(polled(pushed, "green"))).toMatchObject({
+    conclusion: "action_required",
+    summary: expect.stringContaining("red flags (api-broken)"),
+  });
+  expect(reviewGate(polled(pushed, "green", ["ann"])).conclusion).toBe("success");
+});
+
+it("fails the gate for red CI also while agents answer a review, or the run is stopped", () => {
+  const stopped = plus(ready, { kind: "stopped", at: 2, by: maintainer });
+  for (const run of [amending, stopped]) {
+    expect(reviewGate(polled(run, "red"))).toMatchObject({ title: "CI is red: test" });
+  }
 });

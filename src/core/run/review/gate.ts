@@ -1,5 +1,6 @@
 // What the gate says of the final pull request's head after it became ready.
 import type { Run } from "../state.ts";
+import { isAmendment } from "./begin.ts";
 import { isCiRunning } from "./update.ts";
 
 /**
@@ -8,7 +9,7 @@ import { isCiRunning } from "./update.ts";
  * - unapproved: CI waits for a person to let it start
  * - unjudged: the run is stopped, or CI did not report in time
  * - passed: by the sandbox and CI
- * - unreviewed: one of the last two, but without the approvals that the settings require
+ * - unreviewed: one of the last two, but without the approvals that settings or red flags require
  */
 type Standing = "failed" | "waiting" | "unapproved" | "unjudged" | "passed" | "unreviewed";
 
@@ -19,14 +20,26 @@ export function standingOf(run: Run): Standing {
 }
 
 /** How many more people must approve the final pull request's head. */
-export const approvalsMissing = ({ started, review }: Run): number =>
-  Math.max(0, (started.config.merge.approvals ?? 0) - (review?.approvedBy.length ?? 0));
+export function approvalsMissing(run: Run): number {
+  const forFlags = amendmentFlags(run).length > 0 ? 1 : 0;
+  const required = Math.max(run.started.config.merge.approvals ?? 0, forFlags);
+  return Math.max(0, required - (run.review?.approvedBy.length ?? 0));
+}
+
+/** The red flags of pushed amendments, which had no gate of their own to ask for a person. */
+export function amendmentFlags(run: Run): readonly string[] {
+  const flags = run.units.flatMap(({ phase }, i) =>
+    isAmendment(run, i) && phase.kind === "merged" ? (phase.won?.flags ?? []) : [],
+  );
+  return [...new Set(flags)];
+}
 
 function checked(run: Run): Standing {
   const { review, branch, branchCi, problem, phase } = run;
   if (problem?.head === branch.head) return "failed";
   const isVerified = review?.verified.head === branch.head;
   const ci = branchCi?.head === branch.head ? branchCi : null;
+  if (ci?.ci === "red") return "failed";
   if (isVerified && ci?.ci === "green") return "passed";
   if (phase.kind === "stopped") return "unjudged";
   if (ci?.unapproved) return "unapproved";
@@ -38,7 +51,8 @@ export function isFirstGate(run: Run): boolean {
   const { review, branch, started } = run;
   if (review?.gate !== null || review.first !== branch.head) return false;
   // Approvals come and go, so from the first poll on, the gate follows them.
-  if (started.config.merge.approvals && review.base) return false;
+  const countsApprovals = !!started.config.merge.approvals || amendmentFlags(run).length > 0;
+  if (countsApprovals && review.base) return false;
   return standingOf(run) !== "failed";
 }
 

@@ -116,7 +116,7 @@ function withCi(run: Run, { head, ci }: Found, at: Instant): Run {
 export function pushedByPerson(run: Run, head: Sha, at: Instant): Run {
   if (head === run.branch.head) return run;
   const moved = { ...run, branch: movedBy(run.branch, head), watch: { at: 0, since: at } };
-  const after = relieved(withReview(moved, { update: null }), "a person pushed");
+  const after = relieved(withReview(moved, { update: null, approvedBy: [] }), "a person pushed");
   return revised(afresh(after));
 }
 
