@@ -188,7 +188,7 @@ export interface Repository {
    */
   propose(draft: PullDraft): Promise<Result<number, PullRefusal>>;
   pull(number: number): Promise<PullState>;
-  /** Rewrites title and body of a pull request of ours, and takes it out of draft if asked. */
+  /** Rewrites a pull request of ours but for people's edits, and takes it out of draft if asked. */
   describe(number: number, draft: PullDraft): Promise<void>;
   /** Closes a pull request of ours; one that is closed or merged stays as it is. */
   close(number: number): Promise<void>;

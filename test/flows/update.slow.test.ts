@@ -169,6 +169,20 @@ it.each([
   expect(pulls.find(({ number }) => number === r.pull)?.body).toContain("Fix the failing checks");
 });
 
+it("keeps a person's title and text when an amendment is described", async () => {
+  let isRed = false;
+  const ci = finalCi(({ dir }) => isRed && readFileSync(join(dir, own), "utf8") === "right");
+  const r = await reviewing({ ci, agents: rewording() });
+  const pull = async () => (await r.s.pulls()).find(({ number }) => number === r.pull);
+  const body = `Deploy after Monday.\n\n${(await pull())?.body}`;
+  await r.admin.editIssue(name, "ann", r.pull, { title: "My title", body });
+  isRed = true;
+  await r.push("main", other);
+  await passes(r, 2);
+  expect((await pull())?.title).toBe("My title");
+  expect((await pull())?.body).toMatch(/^Deploy after Monday[^]*Fix the failing checks/);
+});
+
 it("asks a person after `limits.attemptsMax` fixes, and counts again after a retry", async () => {
   let isRed = false;
   const r = await reviewing({ ci: finalCi(() => isRed) }, "limits: {attemptsMax: 2}\n");

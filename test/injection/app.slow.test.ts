@@ -60,7 +60,11 @@ async function living(s: Stage, issue: number): Promise<readonly string[]> {
   );
   const own = { numbers: new Set([issue, ...pulls.map((one) => one.number)]), closes: issue };
   const comments = await s.comments(issue);
-  const bodies = [...pulls.map((one) => one.body ?? ""), ...comments.map((one) => one.body)];
+  const stamp = /\n<!-- quorum:wrote [\da-f ]+ -->$/u;
+  const bodies = [
+    ...pulls.map((one) => (one.body ?? "").replace(stamp, "")),
+    ...comments.map((one) => one.body),
+  ];
   const dir = s.forge.repositoryDir(name);
   const range = ["log", "-z", "--format=%B", `main..${line}`];
   const { stdout } = await git("git", ["-C", dir, ...range]);

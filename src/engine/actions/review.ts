@@ -121,7 +121,6 @@ export async function gateFinal(
   { run, github, now }: GitHubContext,
 ): Outcome<"gateFinal"> {
   const [from, described] = [run.review?.described ?? 0, run.merged];
-  // People may have edited the description, so an update alone leaves it as it is.
   const isAmended = run.units.slice(from, described).some(({ skipped }) => !skipped);
   if (isAmended) await github.describe(pull, pullDraft(run));
   const externalId = gateCheckId(

@@ -1,6 +1,5 @@
 // Pull requests: opened once per head and base, described, read and closed.
 import { no, ok, type Result } from "../../core/kernel.ts";
-import { withTicksOf } from "../../core/report/boxes.ts";
 import { ownBranch } from "../../core/run/names.ts";
 import { pullsSetting, usesWorkflowToken } from "../../core/run/workflow-token.ts";
 import { OutsideError, type PullDraft, type Repository } from "../../engine/ports.ts";
@@ -8,6 +7,7 @@ import { workflowLacks } from "../api/denials.ts";
 import { short } from "../api/errors.ts";
 import type { Api, Refusal } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
+import { reworded, stamped } from "./description.ts";
 import type { Graph } from "./graph.ts";
 import { markReady, mergeCommitOf, readPull, type Pull } from "./pull-record.ts";
 import type { Reviews } from "./reviews.ts";
@@ -20,7 +20,7 @@ export function makePulls(api: Api, reviews: Reviews, graph: Graph): Pulls {
 
   const open = async (draft: PullDraft): Promise<Result<number, Refusal>> => {
     const isDraft = draft.draft && hasDrafts;
-    const answer = await post(api, { ...draft, draft: isDraft });
+    const answer = await post(api, { ...draft, body: stamped(draft), draft: isDraft });
     if (answer.ok || !isDraft || !noDrafts.test(answer.error.message)) return answer;
     hasDrafts = false;
     return await open(draft);
@@ -30,7 +30,7 @@ export function makePulls(api: Api, reviews: Reviews, graph: Graph): Pulls {
     async propose(draft) {
       ownBranch(draft.head);
       const there = await find(api, draft);
-      if (there !== null && (isWanted(there) || (await reopen(api, there.number, draft)))) {
+      if (there !== null && (isWanted(there) || (await reopen(api, there, draft)))) {
         return ok(there.number);
       }
       const opened = await open(draft);
@@ -59,9 +59,9 @@ export function makePulls(api: Api, reviews: Reviews, graph: Graph): Pulls {
     async describe(number, draft) {
       const pull = await readPull(api, number);
       ownBranch(pull.head.ref);
-      const body = withTicksOf(pull.body ?? "", draft.body);
-      if (pull.title !== draft.title || (pull.body ?? "") !== body) {
-        await rewrite(api, number, { ...draft, body });
+      const words = wordsFor(pull, draft);
+      if (pull.title !== words.title || pull.body !== words.body) {
+        await rewrite(api, number, { ...draft, ...words });
       }
       if (!draft.draft && pull.state === "open") await markReady(graph, pull);
     },
@@ -82,6 +82,9 @@ export function makePulls(api: Api, reviews: Reviews, graph: Graph): Pulls {
     },
   };
 }
+
+const wordsFor = ({ title, body }: Pull, draft: PullDraft) =>
+  reworded({ title, body: body ?? "" }, draft);
 
 const noDrafts = /draft pull requests are not supported/i;
 
@@ -107,12 +110,13 @@ async function find(api: Api, draft: PullDraft): Promise<Pull | null> {
 const isWanted = (pull: Pull): boolean => pull.state === "open" || pull.merged_at !== null;
 
 /** @returns false where GitHub cannot reopen it because its branch was recreated. */
-async function reopen(api: Api, number: number, draft: PullDraft): Promise<boolean> {
+async function reopen(api: Api, pull: Pull, draft: PullDraft): Promise<boolean> {
+  const { number } = pull;
   const done = await api.call({
     route: "PATCH /repos/{owner}/{repo}/pulls/{pull_number}",
     phase: "talk",
     doing: `reopening pull request #${number}`,
-    parameters: { pull_number: number, state: "open", title: draft.title, body: draft.body },
+    parameters: { pull_number: number, state: "open", ...wordsFor(pull, draft) },
     shape: answers.anything,
     expected: [422],
   });

@@ -1,6 +1,7 @@
 // Pull requests against single answers: adopted, refused, described, closed.
 import nock from "nock";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { stamped } from "../../../src/github/repository/description.ts";
 import { makeGraph } from "../../../src/github/repository/graph.ts";
 import { makePulls } from "../../../src/github/repository/pulls.ts";
 import { bench, host, R, repo, shaOf, tokensFor } from "../world.ts";
@@ -9,6 +10,7 @@ import { pullFrom } from "./pull.ts";
 const head = shaOf("a");
 const [unit, line] = ["quorum/7-abcd.u1-x", "quorum/7-abcd"];
 const draft = { head: unit, base: line, title: "T", body: "B", draft: true };
+const sent = { ...draft, body: stamped(draft) };
 const exists = { message: "A pull request already exists for octo:x." };
 
 beforeEach(() => {
@@ -16,7 +18,7 @@ beforeEach(() => {
 });
 afterEach(() => nock.cleanAll());
 
-const pull = pullFrom(draft.head, draft.base);
+const pull = (more: object = {}) => pullFrom(draft.head, draft.base)({ body: sent.body, ...more });
 
 function pulls() {
   const { api } = bench();
@@ -33,7 +35,7 @@ const lists = (list: readonly object[]) =>
 describe("proposing", () => {
   it("opens a pull request where there is none", async () => {
     lists([]);
-    nock(host).post(`${R}/pulls`, draft).reply(201, pull());
+    nock(host).post(`${R}/pulls`, sent).reply(201, pull());
     expect(await pulls().propose(draft)).toEqual({ ok: true, value: 3 });
   });
 
@@ -45,7 +47,7 @@ describe("proposing", () => {
 
   it("reopens one that was closed, its words brought up to date", async () => {
     lists([pull({ number: 8, state: "closed" }), pull({ number: 7, state: "closed" })]);
-    const { title, body } = draft;
+    const { title, body } = sent;
     const patched = nock(host).patch(`${R}/pulls/8`, { state: "open", title, body });
     patched.reply(200, pull());
     expect(await pulls().propose(draft)).toEqual({ ok: true, value: 8 });
@@ -55,7 +57,7 @@ describe("proposing", () => {
     lists([pull({ number: 8, state: "closed" })]);
     nock(host).patch(`${R}/pulls/8`).reply(422, { message: "The branch was recreated." });
     nock(host)
-      .post(`${R}/pulls`, draft)
+      .post(`${R}/pulls`, sent)
       .reply(201, pull({ number: 9 }));
     expect(await pulls().propose(draft)).toEqual({ ok: true, value: 9 });
   });
@@ -100,10 +102,10 @@ describe("proposing", () => {
   it("opens it ready where the plan has no drafts", async () => {
     lists([]);
     nock(host)
-      .post(`${R}/pulls`, draft)
+      .post(`${R}/pulls`, sent)
       .reply(422, { message: "Draft pull requests are not supported in this repository." });
     nock(host)
-      .post(`${R}/pulls`, { ...draft, draft: false })
+      .post(`${R}/pulls`, { ...sent, draft: false })
       .reply(201, pull());
     expect(await pulls().propose(draft)).toEqual({ ok: true, value: 3 });
   });
@@ -118,7 +120,9 @@ describe("describing", () => {
     nock(host)
       .get(`${R}/pulls/3`)
       .reply(200, pull({ draft: true }));
-    const patched = nock(host).patch(`${R}/pulls/3`, { title: "T2", body: "B2" }).reply(200, {});
+    const patched = nock(host)
+      .patch(`${R}/pulls/3`, { title: "T2", body: stamped({ title: "T2", body: "B2" }) })
+      .reply(200, {});
     const ready = nock(host)
       .post("/graphql", (body: { variables?: object }) => body.variables !== undefined)
       .reply(200, { data: {} });
