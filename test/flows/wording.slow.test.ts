@@ -36,6 +36,15 @@ it("does not blame the issue when CI is red on every attempt", async () => {
   expect(status).not.toContain("clarify the issue");
 });
 
+it("notifies a person when only their re-run lets a unit continue", async () => {
+  const s = await mendingStage({ ci: async () => failure("npm error code E503") });
+  await s.begin();
+  await s.pass(20 * minute);
+  expect((await s.comments(1)).slice(1).map(({ body }) => body)).toEqual([
+    expect.stringMatching(/@ann .*E503.*Re-run the failed jobs of #2/u),
+  ]);
+});
+
 it("asks nothing of somebody who closed the pull request", async () => {
   const { admin, pull, says, status } = await reviewing();
   await admin.closePull(name, "ann", pull);

@@ -115,5 +115,6 @@ function unitNeeds(run: Run, i: number): readonly Need[] {
 /** Whether a pull request is held by something that may pass, such as a rule about checks. */
 const mayPass = (run: Run, i: number, { phase, deferred }: UnitState): boolean =>
   phase.kind === "elected" &&
+  !phase.status?.excused &&
   conclusionOf(verdictOf(run, i)) !== "action_required" &&
   !/review|approv/iu.test(deferred?.because ?? "");
