@@ -125,7 +125,8 @@ function planStories(agenda: Agenda, office: Office, stories: readonly Story[]):
       notes.story.owner,
       day + (office.chance.between(30, 240) * minuteMs) / dayMs,
     );
-    const next = notes.twists[0]?.when === "soon" ? day + minuteMs / 2 / dayMs : later;
+    const isWatching = ["soon", "working"].includes(notes.twists[0]?.when ?? "");
+    const next = isWatching ? day + minuteMs / 2 / dayMs : later;
     agenda.add(next, async () => (await visit(office, notes)) && comeBack(notes, next));
   };
   for (const story of stories) {

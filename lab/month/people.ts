@@ -58,17 +58,21 @@ export async function visit(office: Office, notes: Notes): Promise<boolean> {
   if (twist && (twist.when === "soon" || twist.when === moment)) {
     notes.twists.shift();
     await twist.play(desk);
-  } else if (notes.story.ends !== "dropped" || twist) await follow(office, desk, moment, needs);
+  } else if (twist ? twist.when !== "working" : notes.story.ends !== "dropped") {
+    await follow(office, desk, moment, needs);
+  }
   return stateIn(status) !== "done" || needs !== "";
 }
 
 function momentOf({ issue, pull }: Desk, status: string): Moment {
   const needs = needsIn(status);
   if (status === "") return issue.posts.some(({ by }) => by === bot) ? "refused" : "other";
+  if (stateIn(status) === "working") return "working";
   if (stateIn(status) === "stopped") return "stopped";
   if (stateIn(status) === "waiting for approval") return "brief";
   if (needs.includes("`/quorum choose")) return "question";
-  return pull && !/`\/quorum (?:retry|budget)|re-?run/iu.test(needs) ? "pull" : "other";
+  if (needs.includes("`/quorum budget")) return "budget";
+  return pull && !/`\/quorum retry|re-?run/iu.test(needs) ? "pull" : "other";
 }
 
 async function follow(office: Office, desk: Desk, moment: Moment, needs: string): Promise<void> {

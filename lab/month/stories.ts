@@ -107,7 +107,16 @@ const inPlatform = [
   platform(7.735, "cleo", "Sessions end too early", { ...plan, asks: { sessionMinutes: 40 } }),
   platform(7.745, "cleo", "The cache is too small", { asks: { cacheSize: 64, cacheAge: 90 } }),
   platform(8.4, "ann", "Raise all quotas", {
-    asks: { userQuota: 20, teamQuota: 50, fileQuota: 70, mailQuota: 30, jobQuota: 40 },
+    asks: {
+      userQuota: 20,
+      teamQuota: 50,
+      fileQuota: 70,
+      mailQuota: 30,
+      jobQuota: 40,
+      keyQuota: 15,
+      logQuota: 25,
+    },
+    twists: [someone.commands("budget", "budget $2")],
   }),
   platform(10.4, "bob", "Adjust the queue", {
     ...plan,
@@ -132,7 +141,7 @@ const inPlatform = [
   platform(18.4, "ann", "The pool is too small", {
     asks: { poolSize: 24 },
     twists: [
-      someone.commands("soon", "stop"),
+      someone.commands("working", "stop"),
       someone.says("stopped", "Bob, `/quorum retry` resumes it when you are ready.", "nothing"),
       someone.says("stopped", "/quorum retyr", "reply"),
     ],
@@ -153,7 +162,7 @@ const inLedger = [
   ledger(2.6, "bob", "Interest is too low", { author: stranger, asks: { interest: 14 } }),
   ledger(4.45, "bob", "The late fee is wrong", {
     asks: { lateFee: 25 },
-    twists: [someone.labels("soon", "quorum")],
+    twists: [someone.labels("working", "quorum")],
   }),
   ledger(8.5, "bob", "The wire fee is wrong", {
     asks: { wireFee: 35 },

@@ -34,8 +34,12 @@ export interface Story {
   readonly ends?: Ending;
 }
 
-/** What the owner finds. `soon` is half a minute after the last thing that they did. */
-export type Moment = "soon" | "refused" | "brief" | "question" | "pull" | "stopped" | "other";
+/**
+ * What the owner finds. `soon` is half a minute after the last thing that they did; for `working`,
+ * they keep watching the page.
+ */
+export type Moment =
+  "soon" | "working" | "refused" | "brief" | "question" | "budget" | "pull" | "stopped" | "other";
 
 export interface Twist {
   readonly what: string;

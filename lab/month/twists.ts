@@ -23,7 +23,7 @@ export const editsFirst = (when: Moment, name: string, result: number): Twist =>
 
 /** The run goes on with the text that was approved. */
 export const editsLate = (name: string, result: number): Twist =>
-  twist("soon", "edits the issue after the approval", (desk) => editTo(desk, name, result));
+  twist("working", "edits the issue after the approval", (desk) => editTo(desk, name, result));
 
 export const commands = (when: Moment, words: string, expects: Expected = "effect"): Twist =>
   twist(when, `comments the command ${words}`, (desk) => desk.command(words, expects));

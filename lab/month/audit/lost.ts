@@ -1,8 +1,9 @@
 // Nothing is lost: issues end as people meant them, comments are answered, and no commit is gone.
+import { hourMs, minuteMs } from "../calendar.ts";
 import type { Case, Evidence } from "../evidence.ts";
 import { resultOf } from "../program.ts";
 import type { Ending } from "../story.ts";
-import { bot, isStatus, needsIn, stateIn } from "../threads.ts";
+import { bot, isStatus, needsIn, stateIn, type Thread } from "../threads.ts";
 import { excerpt, exchangesOf, nameOf, threadsOf } from "./reading.ts";
 
 export function lost(evidence: Evidence): readonly string[] {
@@ -16,7 +17,8 @@ export function lost(evidence: Evidence): readonly string[] {
     .map(({ repository, sha }) => `${repository}: no branch leads to a person's commit ${sha}`);
   const issues = evidence.cases.flatMap((one) => {
     const name = nameOf(threadsOf(evidence, one).issue);
-    return faultsOf(evidence, one).map((fault) => `${name}: ${fault}`);
+    const faults = [...faultsOf(evidence, one), ...unheard(threadsOf(evidence, one).issue)];
+    return faults.map((fault) => `${name}: ${fault}`);
   });
   return [...issues, ...unanswered, ...unreachable];
 }
@@ -56,7 +58,7 @@ function faultsOf(evidence: Evidence, one: Case): readonly string[] {
   const isTold = posts.some((post) => post.by === bot && !isStatus(post));
   return [
     ...wrong,
-    ...(["answered", "waiting"].includes(meant) && !isTold ? ["nobody was notified"] : []),
+    ...(meant === "answered" && !isTold ? ["nobody was notified of the answer"] : []),
     ...(ending === "merged" ? unlogged(one) : []),
     ...texts
       .filter(({ path, text }) => ending === "merged" && !files.get(path)?.includes(text))
@@ -74,4 +76,23 @@ function unlogged({ results, files }: Case): readonly string[] {
   return Object.keys(results)
     .filter((name) => entries.length > 0 && !entries.some(([, text]) => text.includes(name)))
     .map((name) => `the changelog does not name ${name}`);
+}
+
+const isHeld = (status = ""): boolean =>
+  ["needs a person", "waiting for approval"].includes(stateIn(status));
+
+/** Work that stands still for an hour or more, for something new, of which no comment told. */
+function unheard({ posts }: Thread): readonly string[] {
+  const told = posts.filter((post) => post.by === bot && !isStatus(post)).map(({ at }) => at);
+  return posts.filter(isStatus).flatMap(({ revisions }) =>
+    revisions
+      .filter(({ at, body }, i) => {
+        const isNew = !revisions.slice(0, i).some((one) => needsIn(one.body) === needsIn(body));
+        const begins = i > 0 && isHeld(body) && !isHeld(revisions[i - 1]?.body);
+        const end = revisions.slice(i).find((one) => !isHeld(one.body))?.at ?? Infinity;
+        const isTold = told.some((when) => when >= at - minuteMs && when <= at + hourMs);
+        return isNew && begins && end - at >= hourMs && !isTold;
+      })
+      .map(({ body }) => `nobody was notified of ${excerpt(needsIn(body))}`),
+  );
 }

@@ -71,6 +71,10 @@ describe("four days in two repositories", () => {
       () => inPosts((post) => (isReply(post) ? [] : post)),
       /^lost: .*status.* was not answered/imu,
     ],
+    "a wait of which nobody is notified": [
+      () => inPosts((post) => (post.body.includes("<!-- quorum:ask ") ? [] : post)),
+      /^lost: acme\/shop#2: nobody was notified of "- Comment[^]*notified of the answer/mu,
+    ],
     "a commit that is gone": [
       () => ({ ...played, reachable: new Set() }),
       /^lost: acme\/shop: no branch leads to a person's commit/mu,
