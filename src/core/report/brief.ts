@@ -1,8 +1,10 @@
 // The brief as people read it: what must change, what must stay, and the units that do it.
+import { isQuoted, issueText } from "../brief/issue.ts";
 import { isChild, pathsOf, type Unit } from "../brief/plan.ts";
 import { measureLine, type Requirement } from "../brief/requirement.ts";
 import { around } from "../clip.ts";
 import { packageText } from "../project/packages.ts";
+import { reasonsOf } from "../run/planning/wishes.ts";
 import type { Run } from "../run/state.ts";
 import { fit, neutral } from "./markdown.ts";
 import { many } from "./numbers.ts";
@@ -22,7 +24,7 @@ export function briefMarkdown(run: Run, charsMax: number): string {
   const rest = (left: number): string => `- … and ${many(left, "more unit")}`;
   return [
     ...specSummary(run),
-    ...requirementLists(run.requirements, charsMax / 2),
+    ...requirementLists(run, run.requirements, charsMax / 2),
     ["**Units**", ...fit(units, charsMax / 2, rest)].join("\n"),
   ].join("\n\n");
 }
@@ -47,9 +49,13 @@ export function unitLines(unit: Unit): readonly string[] {
 }
 
 /** A list of what must change and one of what must stay, in about `charsMax` characters at most. */
-export function requirementLists(all: readonly Requirement[], charsMax: number): readonly string[] {
+export function requirementLists(
+  run: Run,
+  all: readonly Requirement[],
+  charsMax: number,
+): readonly string[] {
   const list = (title: string, kind: Requirement["kind"], room: number): string => {
-    const lines = all.filter((r) => r.kind === kind).map(requirementItem);
+    const lines = all.filter((r) => r.kind === kind).map((r) => requirementItem(run, r));
     const rest = (left: number): string => `- … and ${many(left, "more requirement")}`;
     return lines.length === 0 ? "" : [`**${title}**`, ...fit(lines, room, rest)].join("\n");
   };
@@ -59,12 +65,16 @@ export function requirementLists(all: readonly Requirement[], charsMax: number):
   );
 }
 
-function requirementItem(r: Requirement): string {
+function requirementItem(run: Run, r: Requirement): string {
+  const isFromReason =
+    reasonsOf(run).some((reason) => isQuoted(r.quote, reason)) &&
+    !isQuoted(r.quote, issueText(run.started.issue));
+  const source = isFromReason ? "a rejection" : "the issue";
   return [
     `- **${neutral(r.id, 12)}** ${sentence(r.says, 500)}${r.read ? " (Read, not run.)" : ""}`,
     ...exampleLine(r),
     ...(r.measure ? [`Measured: ${code(measureLine(r.measure))}`] : []),
-    ...(r.quote === "" ? [] : [`From the issue: “${prose(r.quote, 200)}”`]),
+    ...(r.quote === "" ? [] : [`From ${source}: “${prose(r.quote, 200)}”`]),
   ].join("\n  - ");
 }
 

@@ -53,7 +53,7 @@ export function unitPull(run: Run, i: number): PullText {
       `${code(base.branch, 120)}. Review it, and merge it once \`quorum/gate\` has passed.`
     : `${completes(run, i) ? purpose(run) : `Part of #${issue.number}.`} ` +
       `${neutral(unit.title, 120)}: ${position(run, unit)}`;
-  const brief = [unitLines(unit).join("\n"), ...requirementLists(requirements, 6000)];
+  const brief = [unitLines(unit).join("\n"), ...requirementLists(run, requirements, 6000)];
   const details = [
     ...traced(run, unit.requirements),
     ...earlier(run, i),
@@ -236,7 +236,7 @@ export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false):
     ...changesMarkdown(draft ? null : overviewOf(run)),
     ...wholeMarkdown(run),
     "### Brief",
-    ...requirementLists(run.requirements, 10_000),
+    ...requirementLists(run, run.requirements, 10_000),
     ...decisionList(run),
     "### How it was checked",
     ...traced(

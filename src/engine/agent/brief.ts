@@ -149,7 +149,7 @@ function boundsOf({ run, index, tree, sandbox }: Context): Bounds {
     .filter((path) => !isTestPath(path, tree))
     .sort((a, b) => Number(isInFolder(folder, b)) - Number(isInFolder(folder, a)));
   return {
-    issue: [issueOf(run), ...run.briefing.notes].join("\n\n"),
+    issue: issueOf(run),
     language: config.language,
     splits: Boolean(run.planning?.split),
     given: index === null ? (parent?.requirements ?? []) : requirementsOf(run, index),
@@ -203,7 +203,6 @@ function situation(context: Context): readonly Section[] {
     ...interfaceSections(run, unit),
     ["limits of this part", run.started.parent ? partLimits : ""],
     ["workflows", mentionsWorkflows(issueOf(run)) ? workflowNote : ""],
-    ["notes", run.briefing.notes.join("\n")],
     ["merged already, and no part of the brief", merged.map(({ title }) => title).join("\n")],
     ["settled requirements, all that the brief is for", requirementsText(boundsOf(context).given)],
     ["the unit to split", unit && run.planning?.split ? toSplit(unit) : ""],

@@ -16,7 +16,7 @@ import { requirementsOf } from "../../core/run/unit/plan.ts";
 import type { Tree } from "../../core/tree.ts";
 import type { Workplace } from "./agents.ts";
 import { specSection, unitSpecText } from "../../core/run/spec/shown.ts";
-import { droppedText } from "../../core/run/planning/wishes.ts";
+import { droppedText, reasonsText } from "../../core/run/planning/wishes.ts";
 
 export interface Context extends Workplace {
   /** The unit's index in the plan; null for the run's brief. */
@@ -66,11 +66,12 @@ export const malformed = (problem: string, flag = "format"): Checked => ({
 });
 
 /** The issue, and what people decided about it since. */
-export const issueOf = ({ started, decisions, planning }: Run): string =>
+export const issueOf = (run: Run): string =>
   [
-    issueText(started.issue),
-    ...droppedText(planning),
-    ...decisions.map(
+    issueText(run.started.issue),
+    ...reasonsText(run),
+    ...droppedText(run.planning),
+    ...run.decisions.map(
       (one) => `A maintainer was asked: ${one.question}\nTheir decision: ${one.answer}`,
     ),
   ].join("\n\n");

@@ -10,6 +10,7 @@ import { childRunId } from "./parent.ts";
 import type { IssueSnapshot, Started } from "../started.ts";
 import type { Run } from "../state.ts";
 import { ciRouteOf, requirementsOf, usesSandbox } from "../unit/plan.ts";
+import { reasonsText } from "../planning/wishes.ts";
 import { specOfPart } from "../spec/progress.ts";
 
 /**
@@ -64,11 +65,11 @@ function parentOf(run: Run, unit: number): Parent {
 }
 
 /** What every descendant reads of the runs above it, however deep it is. */
-export function topOf({ started, decisions }: Run): NonNullable<Parent["top"]> {
-  const { parent, run, issue } = started;
+export function topOf(above: Run): NonNullable<Parent["top"]> {
+  const { parent, run, issue } = above.started;
   const top = parent?.top ?? { run: parent?.run ?? run, issue: issueText(issue), decided: [] };
-  const own = decisions.map(
+  const own = above.decisions.map(
     ({ question, by, answer }) => `${question} Decided by ${by}: ${answer}`,
   );
-  return { ...top, decided: [...top.decided, ...own] };
+  return { ...top, decided: [...top.decided, ...reasonsText(above), ...own] };
 }

@@ -8,6 +8,7 @@ import { isOver, type Phase, type Run } from "../state.ts";
 import { revised } from "../unit/plan.ts";
 import type { IssueEdited } from "./event.ts";
 import { withPlanning } from "./seen.ts";
+import { rejectionNote } from "./wishes.ts";
 import { choiceIn } from "../../target/choice.ts";
 
 const resume = { kind: "briefing" } as const;
@@ -16,15 +17,12 @@ const resume = { kind: "briefing" } as const;
 export function briefRejected(run: Run, { by, because, replans }: EventOf<"rejected">): Run {
   const cause = `the brief was rejected: ${because || "no reason given"}`;
   const { requirements, plan } = run;
-  const again = withPlanning(
-    briefingAgain(run, `A maintainer read an earlier brief, and ${cause}`),
-    {
-      rejected: briefText({ kind: "change", requirements, units: plan.units }),
-      note: `${by.login} rejected the previous brief${replans ? `: ${because}` : ""}`,
-      takesRetry: replans === true,
-      isGated: replans === true || run.planning?.isGated === true,
-    },
-  );
+  const again = withPlanning(briefingAgain(run, rejectionNote(because)), {
+    rejected: briefText({ kind: "change", requirements, units: plan.units }),
+    note: `${by.login} rejected the previous brief${replans ? `: ${because}` : ""}`,
+    takesRetry: replans === true,
+    isGated: replans === true || run.planning?.isGated === true,
+  });
   if (replans) return revised({ ...withoutBrief(again), phase: resume });
   return revised({ ...again, phase: { kind: "stopped", by: by.login, cause, resume } });
 }

@@ -1,10 +1,11 @@
 // What agents are told when a person has rejected or edited a brief.
 import type { Planning } from "./event.ts";
+import type { Run } from "../state.ts";
 import type { Asked } from "../../agent/question.ts";
 
 const rejectedRule =
-  "A maintainer rejected an earlier brief. Their reasons, in the notes, count as part of the " +
-  "issue and override it: a brief must satisfy them, and may quote them.";
+  "A maintainer rejected an earlier brief. Their reasons, below the issue's text, count as part " +
+  "of the issue and override it: a brief must satisfy them, and may quote them.";
 
 const splitRule =
   "A maintainer wants one unit split into two or more, in their way if they name one. The brief " +
@@ -20,6 +21,22 @@ export function withWishes(asked: Asked, planning: Planning | undefined): Asked 
   const old = ["rejected brief", planning.rejected] as const;
   return { ...asked, task: `${asked.task} ${rejectedRule}`, sections: [...asked.sections, old] };
 }
+
+const notePrefix = "A maintainer read an earlier brief, and the brief was rejected: ";
+const noReason = "no reason given";
+
+/** What a run keeps of a rejection. */
+export const rejectionNote = (because: string): string => notePrefix + (because || noReason);
+
+/** Why people rejected the run's earlier briefs. */
+export const reasonsOf = ({ briefing }: Run): readonly string[] =>
+  briefing.notes.map((note) => note.replace(notePrefix, "")).filter((one) => one !== noReason);
+
+/** Paragraphs that follow the issue, so that no agent demands what a maintainer has overruled. */
+export const reasonsText = (run: Run): readonly string[] =>
+  reasonsOf(run).map(
+    (one) => `A maintainer rejected an earlier brief. Their reason overrides the issue: ${one}`,
+  );
 
 /** Paragraphs that follow the issue, so that no agent builds or demands what was dropped. */
 export const droppedText = (planning: Planning | undefined): readonly string[] =>
