@@ -35,9 +35,10 @@ it("gives the failing job's log to a new attempt, and says why there is one", as
   await s.finished();
   const told = s.prompts.filter(({ user }) => user.includes("<log of the failed CI jobs "));
   expect(new Set(told.map(({ about }) => about.task.role))).toEqual(new Set(["code", "tests"]));
-  const { user = "" } = told.find(({ about }) => about.task.role === "code") ?? {};
+  const { user = "", system } = told.find(({ about }) => about.task.role === "code") ?? {};
   expect(user).toContain("\nnot ok 2 - rounds half up\n  want 3, with ghp_[redacted]\n");
   expect(user).toMatch(/<the change that CI ran on \S+>\n[^<]*\+right/u);
+  expect(system).toContain("The change that CI ran on is not in the code");
   expect(user).not.toMatch(/\d\dT\d\d:|Runner Image|test: failure test/u);
   expect(user.length).toBeLessThan(10_000);
   expect(JSON.stringify(s.events)).not.toContain(token);

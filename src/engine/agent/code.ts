@@ -30,6 +30,9 @@ const workflowNote =
   "If the unit needs a change to a workflow file, send that edit with the others. It will be " +
   "refused, and handed to a maintainer as a patch.";
 
+const notApplied =
+  " The change that CI ran on is not in the code: write all of it again, with the failure fixed.";
+
 /** The job of an author of code; a repair starts from the version that it repairs. */
 export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitContext): Promise<Job> {
   const { unit, tree, read } = context;
@@ -46,11 +49,12 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
     /agents\.md$/iu.test(path) || !lines.some((line) => line.endsWith("not shown]")) ? lines : [],
   );
   const state = context.run.units[context.index];
+  const red = state?.ciLog ? (state.pushedWon?.diff ?? "") : "";
   const sections = [
     ...unitSections(context),
     importSection(context.run.plan),
     ...evidenceSections(context),
-    ["the change that CI ran on", state?.ciLog ? (state.pushedWon?.diff ?? "") : ""],
+    ["the change that CI ran on", red],
     ...(await dutySections(context)),
     ["the repository's guide", task.role === "code" ? guides.join("\n") : ""],
     ["workflows", mentionsWorkflows(issueOf(context.run)) ? workflowNote : ""],
@@ -59,8 +63,9 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
   const { filesPerUnitMax } = context.run.started.config.limits;
   const asked = withDocumentation(askCode(sections, task, filesPerUnitMax), context);
   const form = asked.form + moveForm(`${unit.title} ${unit.does}`);
+  const told = asked.task + (red !== "" && start.length === 0 ? notApplied : "");
   return asModuleJob(
-    { task, asked: { ...asked, form }, effort: isLarge(unit) ? 1 : 2 / 3, ...patches },
+    { task, asked: { ...asked, task: told, form }, effort: isLarge(unit) ? 1 : 2 / 3, ...patches },
     context,
   );
 }
