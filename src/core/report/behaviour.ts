@@ -72,11 +72,24 @@ export function overviewOf(run: Run, i?: number): Overview | null {
   };
 }
 
-/** Where a unit creates modules, the error that they are missing is no result of today's code. */
-function withAdded(won: Won, run: Run, i: number): Won {
-  if (!run.withoutCode && !run.plan.units[i]?.creates?.length) return won;
-  const changed = won.changed.map((r) => (absent.test(r.today) ? { ...r, today: noToday } : r));
-  return { ...won, changed };
+/** The error that a new module or function is missing is no result of today's code. */
+export function withAdded(won: Won, run: Run, i: number): Won {
+  const creates = Boolean(run.withoutCode || run.plan.units[i]?.creates?.length);
+  const missing = new Set(won.changed.filter(callsMissing).map(({ today }) => today));
+  const isNew = ({ today, kind }: ChangedRow): boolean =>
+    creates ? absent.test(today) : kind === "also" && missing.has(today);
+  return { ...won, changed: won.changed.map((r) => (isNew(r) ? { ...r, today: noToday } : r)) };
+}
+
+/** Whether the called function itself is missing today, and not something that it calls. */
+function callsMissing({ input, today }: ChangedRow): boolean {
+  const name = /^[\w$.]+(?=\()/u.exec(input)?.[0];
+  if (name === undefined) return false;
+  const attribute = name.slice(name.lastIndexOf(".") + 1);
+  return (
+    today.endsWith(`: ${name} is not a function`) ||
+    (today.includes(": module '") && today.endsWith(`has no attribute '${attribute}'`))
+  );
 }
 
 const names = (all: readonly { readonly id: string }[]): string =>

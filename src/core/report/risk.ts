@@ -3,7 +3,7 @@ import type { Won } from "../election/won.ts";
 import type { Run } from "../run/state.ts";
 import { usesSandbox } from "../run/unit/plan.ts";
 import { hasManual } from "../run/unit/takeover.ts";
-import { isAdded } from "./behaviour.ts";
+import { isAdded, withAdded } from "./behaviour.ts";
 import { many, winnerOf } from "./numbers.ts";
 
 interface Factor {
@@ -26,7 +26,10 @@ export function riskLine(run: Run): string {
 }
 
 function factorsOf(run: Run): readonly Factor[] {
-  const winners = run.units.flatMap((state) => winnerOf(state) ?? []);
+  const winners = run.units.flatMap((state, i) => {
+    const won = winnerOf(state);
+    return won ? withAdded(won, run, i) : [];
+  });
   const some = (is: (won: Won) => boolean): number => Number(winners.some(is));
   const lines = winners.reduce((sum, won) => sum + won.lines, 0);
   const hasParts = run.units.some(({ child }) => child !== null);

@@ -1,6 +1,7 @@
 // The review risk: each factor adds its points and is named.
 import { expect, it } from "vitest";
 import type { Won } from "../../../src/core/election/won.ts";
+import { overviewOf } from "../../../src/core/report/behaviour.ts";
 import { riskLine } from "../../../src/core/report/risk.ts";
 import { judged, planned, told } from "./story.ts";
 
@@ -29,4 +30,15 @@ it.each<[Partial<Won>, string]>([
   [{ lines: 900, flags: ["large"], runnerUp: 2 }, "5 of 5**: 900 changed lines; a red flag"],
 ])("%j: %s", (more, words) => {
   expect(riskLine(withWinner(more))).toContain(words);
+});
+
+it.each([
+  ["lib.omit(1)", "throws TypeError: lib.omit is not a function", true],
+  ["lib.omit(1)", "throws AttributeError: module 'lib' has no attribute 'omit'", true],
+  ["lib.trim(1)", "throws TypeError: text.trim is not a function", false],
+  ["lib.strip(1)", "throws AttributeError: 'int' object has no attribute 'strip'", false],
+])("%s, which %s today, is new code and no risk: %s", (input, today, isNew) => {
+  const changed = withWinner({ changed: [{ ...row, input, today }] });
+  expect(riskLine(changed).includes("does not ask about")).toBe(!isNew);
+  expect(overviewOf(changed)?.added.length).toBe(Number(isNew));
 });
