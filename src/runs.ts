@@ -4,7 +4,12 @@ import { no, ok, type Result } from "./core/kernel.ts";
 import { routed } from "./core/run/election/question.ts";
 import type { CommandEvent, Event } from "./core/run/event.ts";
 import type { Pace } from "./core/run/started.ts";
-import { modelTerms, unitCostsOf, type CostRecord } from "./core/run/history/past.ts";
+import {
+  costsInReview,
+  modelTerms,
+  unitCostsOf,
+  type CostRecord,
+} from "./core/run/history/past.ts";
 import { judges } from "./core/run/news.ts";
 import { completingPull } from "./core/run/unit/completing.ts";
 import { isOver, type Run } from "./core/run/state.ts";
@@ -53,7 +58,8 @@ export function openRuns(frame: Frame): { readonly engine: Engine; readonly runs
       const used = modelTerms(past, chosen.length > 0 ? chosen : models);
       const names = used.map(({ name }) => name);
       const sandboxed = ports.sandbox !== null;
-      const unitCosts = unitCostsOf(frame.costs ?? past, names);
+      const costs = frame.costs ?? [...costsInReview(engine.live()), ...past];
+      const unitCosts = unitCostsOf(costs, names);
       return {
         sandboxed,
         ...(sandboxed && config.test === null && { detectsTests: true }),

@@ -64,6 +64,13 @@ it("is done when a person merges while agents are amending it, and drops their w
   expect(pushes()).toBe(1);
 });
 
+it("counts towards the next run's cost estimate while it waits for its merge", async () => {
+  const { s } = await reviewing();
+  const next = await s.labelled();
+  await s.pass(minute);
+  expect(s.run(next).started.unitCosts).toHaveLength(1);
+});
+
 it("outlasts an outage of GitHub without asking for a retry", async () => {
   let isDown = false;
   const { s, admin, pull, phase, says } = await reviewing({

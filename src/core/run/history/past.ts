@@ -40,10 +40,11 @@ export function pastOf(chunks: Iterable<readonly Event[]>): Past {
 
 /**
  * What a run spent after its brief, per unit of that brief: retries and later splits are included,
- * child runs count by themselves. Null unless it is done, as abandoned work would look cheap.
+ * child runs count by themselves. Null until it is done or in review: abandoned work looks cheap.
  */
-export function unitCostOf({ phase, forecast, spend, noChange }: Run): UnitCost | null {
-  if (phase.kind !== "done" || noChange || forecast === null || forecast.units === 0) return null;
+export function unitCostOf({ phase, review, forecast, spend, noChange }: Run): UnitCost | null {
+  if ((phase.kind !== "done" && !review) || noChange || forecast === null || forecast.units === 0)
+    return null;
   const actual = actualSpend(spend);
   const microUsd = Math.round((actual.spent - forecast.before.microUsd) / forecast.units);
   const tokens = Math.round((actual.tokens - forecast.before.tokens) / forecast.units);
@@ -81,6 +82,13 @@ export function modelTerms(past: Past, names: readonly string[]): readonly Model
 }
 
 const setOf = (names: readonly string[]): string => JSON.stringify([...new Set(names)].sort());
+
+/** The costs of live runs whose pull request is ready, newest first. A merge may take weeks. */
+export const costsInReview = (live: readonly Run[]): readonly CostRecord[] =>
+  live
+    .filter(({ review, started }) => review && !started.imported)
+    .toSorted((a, b) => b.started.at - a.started.at)
+    .map((run) => ({ models: run.started.models, unitCost: unitCostOf(run) }));
 
 /** Enough to rank, and few enough to follow a change of prices. */
 const costsMax = 50;
