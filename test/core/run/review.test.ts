@@ -108,6 +108,34 @@ it("holds the gate for an approval of the head once an amendment has a red flag"
   expect(reviewGate(polled(pushed, "green", ["ann"])).conclusion).toBe("success");
 });
 
+const amendedTo = (run: Run, head = commit("3")): Run =>
+  plus(run, elect(1), { kind: "finalPushed", at: 2, head, unit: 1 });
+
+it("holds the gate when the resolution of a conflict leaves a file as the base has it", () => {
+  const [base, common] = [commit("5"), commit("1")];
+  const update = { base, common, isVerified: false };
+  const updating = { ...ready, ...(ready.review && { review: { ...ready.review, update } }) };
+  const gateAfter = (...paths: string[]) => {
+    const conflicts = paths.map((path) => ({ path, by: "code" }) as const);
+    const result = { at: 2, head: first, base, verdict: "failed", because: "", conflicts } as const;
+    const resolved = amendedTo(plus(updating, { kind: "finalVerified", ...result }));
+    return reviewGate(polled(resolved, "green"));
+  };
+  expect(gateAfter("a.txt").conclusion).toBe("success");
+  expect(gateAfter("a.txt", "b.txt")).toMatchObject({
+    conclusion: "action_required",
+    summary: expect.stringContaining("was lost in a merge"),
+  });
+});
+
+it("verifies the whole pull request after an amendment on top of a person's unverified commit", () => {
+  const dueAfter = (run: Run) =>
+    allDue(polled(amendedTo(run), "green")).map(({ action }) => action.kind);
+  const moved = plus(amending, { kind: "lineMoved", at: 2, head: commit("4") });
+  expect(dueAfter(moved)).toContain("verifyFinal");
+  expect(dueAfter(amending)).not.toContain("verifyFinal");
+});
+
 it("fails the gate for red CI also while agents answer a review, or the run is stopped", () => {
   const stopped = plus(ready, { kind: "stopped", at: 2, by: maintainer });
   for (const run of [amending, stopped]) {

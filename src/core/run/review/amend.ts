@@ -28,6 +28,8 @@ export interface Feedback {
   readonly byPerson?: true;
   /** Agents work on this merge, which is pushed with their change. */
   readonly merges?: Merge;
+  /** The files in which that merge lacks the pull request's change. */
+  readonly conflicts?: readonly string[];
 }
 
 export const mayAmend = ({ started, phase, final }: Run): boolean =>
@@ -39,7 +41,7 @@ export const mayAmend = ({ started, phase, final }: Run): boolean =>
  */
 export function amended(before: Run, feedback: Feedback): Run {
   if (!mayAmend(before)) return before;
-  const { problem, merges, evidence, ciLog } = feedback;
+  const { problem, merges, evidence, ciLog, conflicts } = feedback;
   const run = problem ? withProblem(before, problem) : before;
   const attempts = feedback.byPerson ? 0 : (run.amendments?.attempts ?? 0);
   const left = run.started.config.limits.attemptsMax - attempts;
@@ -52,6 +54,7 @@ export function amended(before: Run, feedback: Feedback): Run {
     ...unitAtStart(unit, left),
     evidence: evidence ? [evidence] : [],
     ...(ciLog && { ciLog }),
+    ...(conflicts && { conflicts }),
   };
   const from = run.amendments?.from ?? run.units.length;
   const amending: Run = {

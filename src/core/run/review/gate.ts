@@ -28,9 +28,12 @@ export function approvalsMissing(run: Run): number {
 
 /** The red flags of pushed amendments, which had no gate of their own to ask for a person. */
 export function amendmentFlags(run: Run): readonly string[] {
-  const flags = run.units.flatMap(({ phase }, i) =>
-    isAmendment(run, i) && phase.kind === "merged" ? (phase.won?.flags ?? []) : [],
-  );
+  const flags = run.units.flatMap(({ phase, conflicts = [] }, i) => {
+    if (!isAmendment(run, i) || phase.kind !== "merged" || !phase.won) return [];
+    const edited = [...phase.won.code, ...phase.won.tests].map(({ path }): string => path);
+    const lost = conflicts.filter((path) => !edited.includes(path));
+    return [...phase.won.flags, ...lost.map((path) => `the change to ${path} was lost in a merge`)];
+  });
   return [...new Set(flags)];
 }
 

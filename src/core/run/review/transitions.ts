@@ -125,7 +125,11 @@ function pushed(before: Run, { at, head, unit }: EventOf<"finalPushed">): Run {
   const merge = unit === null ? review?.update : before.amendments?.merges;
   const times = (review?.updates?.times ?? 0) + 1;
   const updates = merge ? { times, at, base: merge.base } : (review?.updates ?? null);
-  const change = { verified: { head }, update: null, updates, approvedBy: [], wroteAt: at };
+  // An amendment is only compared with the head before it, which may be a person's and failing.
+  const known = review?.verified;
+  const isWhole = !!merge || !known || (known.head === before.branch.head && !known.doubt);
+  const verified = isWhole ? { head } : known;
+  const change = { verified, update: null, updates, approvedBy: [], wroteAt: at };
   const run = revised({
     ...rest,
     ...(review && { review: { ...review, ...change }, watch: { at: 0, since: at } }),

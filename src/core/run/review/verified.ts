@@ -43,7 +43,8 @@ function failedUpdate(run: Run, merges: Merge, { because, conflicts = [] }: Veri
   const problem = { kind: "base", because: cause } as const;
   if (files.length === 0) return amended(run, { ...adapting(base, cause), problem, merges });
   if (!isForAgents(run, conflicts)) return halted(run, problem);
-  return amended(run, { ...resolving(base, `${cause}\n${because}`), files, problem, merges });
+  const feedback = resolving(base, `${cause}\n${because}`);
+  return amended(run, { ...feedback, files, conflicts: files, problem, merges });
 }
 
 /** An election needs code to write, and no more files than a unit may change. */

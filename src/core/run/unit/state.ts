@@ -22,6 +22,8 @@ export interface UnitState {
   readonly evidence: readonly string[];
   /** What the logs said when CI was red last; goes into the prompts. */
   readonly ciLog?: string;
+  /** Of an amendment that resolves a conflict: the files in which it has to redo the change. */
+  readonly conflicts?: readonly string[];
   /** Head of the unit's branch as we left it; kept over attempts. */
   readonly branch: Sha | null;
   /** The winner that was pushed last, until the unit is merged. */
