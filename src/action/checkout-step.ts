@@ -23,8 +23,8 @@ export function unsafeCheckout(env: NodeJS.ProcessEnv): string | null {
       /^actions\/checkout@/iu.test(uses) && repository === undefined && !isFixed(ref),
   );
   return isUnsafe
-    ? `The checkout step in \`${path}\` would take a pull request's code, which later steps could ` +
-        `run beside your secrets. Add \`ref: ${defaultBranch}\` under its \`with:\`.`
+    ? `The checkout step in \`${path}\` would take a pull request's code, which later steps ` +
+        `could run beside your secrets. Add \`ref: ${defaultBranch}\` under its \`with:\`.`
     : null;
 }
 

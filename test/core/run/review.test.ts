@@ -128,7 +128,7 @@ it("holds the gate when the resolution of a conflict leaves a file as the base h
   });
 });
 
-it("verifies the whole pull request after an amendment on top of a person's unverified commit", () => {
+it("verifies the whole pull request after an amendment on an unverified commit", () => {
   const dueAfter = (run: Run) =>
     allDue(polled(amendedTo(run), "green")).map(({ action }) => action.kind);
   const moved = plus(amending, { kind: "lineMoved", at: 2, head: commit("4") });
