@@ -1,5 +1,6 @@
 // Review comments on the forge: one attempt for a review, and one true reply to each comment.
 import { afterEach, expect, it } from "vitest";
+import { readCommit } from "../../lab/forge/objects.ts";
 import { unit } from "../../lab/simulate/plans.ts";
 import type { Prompt } from "../../src/core/agent/prompt.ts";
 import { planOf } from "../core/run/facts.ts";
@@ -71,6 +72,8 @@ it("answers the review of a unit with one attempt, and a reply to each comment",
   }
   const head = await s.headOf();
   expect(head).not.toBe(before);
+  const { message } = (await readCommit(s.forge.repositoryDir(name), head)) ?? {};
+  expect(message).toMatch(/^Address review comments\n\nQuorum-Run/u);
   const commit = `The new commit ${head.slice(0, 12)} changes \`${path}\`.`;
   expect(await s.replies()).toEqual([
     [`Shouted.\n\n${commit}`],

@@ -1,7 +1,10 @@
 // The message of a unit's commit: what it does, which requirements it serves, and its trailers.
 import { assert } from "../kernel.ts";
+import { openRounds } from "../run/mend/remarks.ts";
+import { isAmendment } from "../run/review/begin.ts";
 import type { Run } from "../run/state.ts";
 import { creditsOf, formedTitle } from "../run/titles.ts";
+import { ciWasRed } from "../run/unit/pull-request.ts";
 import { plain } from "./markdown.ts";
 
 const titleMax = 72;
@@ -21,11 +24,26 @@ export function commitMessage(run: Run, i: number): string {
   });
   const own = [`Quorum-Run: ${run.started.run}`, `Quorum-Unit: ${plain(unit.id, 12)}`];
   const subject = (max: number) => plain(unit.title, max) || `Unit ${plain(unit.id, 12)}`;
-  const formed = formedTitle(run, subject(120), i);
-  const body = formed === null ? served : served.map(wrapped);
-  return [formed ?? subject(titleMax), body.join("\n"), [...own, ...creditsOf(run)].join("\n")]
+  const later = laterSubject(run, i);
+  const formed = formedTitle(run, later ?? subject(120), i);
+  const lines = later === null ? served : [];
+  const body = formed === null ? lines : lines.map(wrapped);
+  return [
+    formed ?? later ?? subject(titleMax),
+    body.join("\n"),
+    [...own, ...creditsOf(run)].join("\n"),
+  ]
     .filter((part) => part !== "")
     .join("\n\n");
+}
+
+/** Why a commit follows the unit's first one; null if it is the first, or only has a new base. */
+function laterSubject(run: Run, i: number): string | null {
+  const { phase, pushedWon, evidence } = run.units[i] ?? {};
+  const won = phase?.kind === "elected" ? phase.won : null;
+  if (!won || !pushedWon || won.diff === pushedWon.diff || isAmendment(run, i)) return null;
+  if (openRounds(run, i).length > 0) return "Address review comments";
+  return evidence?.at(-1)?.startsWith(ciWasRed) ? "Fix the failing checks" : null;
 }
 
 /** commitlint limits the length of lines. Indented, no line can be taken for a trailer. */

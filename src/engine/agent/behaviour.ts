@@ -4,7 +4,7 @@ import { isNewCode } from "../../core/brief/modules.ts";
 import { fencedIn, spoiled } from "../../core/agent/reply.ts";
 import { askNewReview, askReview, numbered, readReview } from "../../core/agent/review.ts";
 import { askScript } from "../../core/agent/script.ts";
-import { requirementsText, unitText } from "../../core/brief/text.ts";
+import { requirementsText } from "../../core/brief/text.ts";
 import { today, type Observation } from "../../core/election/election.ts";
 import type { TaskOf } from "../../core/election/task.ts";
 import { assert } from "../../core/kernel.ts";
@@ -16,6 +16,7 @@ import {
   malformed,
   share,
   unitSections,
+  unitWords,
   wordsOf,
   type Job,
   type UnitContext,
@@ -73,7 +74,7 @@ export function reviewJob(given: TaskOf<"review">, context: UnitContext): Job {
   const sentences = requirementsText(requirements.map((one) => ({ ...one, example: null })));
   const setup = requirements.find(({ example }) => example)?.example?.setup ?? "";
   const sections = [
-    ...unitSections(context, `${unitText(context.unit)}\n${sentences}`),
+    ...unitSections(context, `${unitWords(context)}\n${sentences}`),
     checkedSection(context),
     ["documentation", versions.some(({ docs }) => docs?.brought.length) ? documented : ""] as const,
   ];

@@ -16,6 +16,7 @@ import { requirementsOf } from "../../core/run/unit/plan.ts";
 import type { Tree } from "../../core/tree.ts";
 import type { Workplace } from "./agents.ts";
 import { specSection, unitSpecText } from "../../core/run/spec/shown.ts";
+import { isAmendment } from "../../core/run/review/begin.ts";
 import { droppedText, reasonsText } from "../../core/run/planning/wishes.ts";
 
 export interface Context extends Workplace {
@@ -84,9 +85,16 @@ export const projectSection = ({ started: { project } }: Run): Section => [
     : "",
 ];
 
+/** An amendment lists its pull request's tests as outdated only so that they may be changed. */
+export const unitWords = ({ run, unit, index }: UnitContext): string =>
+  isAmendment(run, index) && unit.outdated.length > 0
+    ? `${unitText({ ...unit, outdated: [] })}\n` +
+      "The tests that this pull request added stay, except where what is asked for outdates them."
+    : unitText(unit);
+
 /** A unit with its requirements. */
-export const wordsOf = ({ run, unit, index }: UnitContext): string =>
-  `${unitText(unit)}\n${requirementsText(requirementsOf(run, index))}`;
+export const wordsOf = (context: UnitContext): string =>
+  `${unitWords(context)}\n${requirementsText(requirementsOf(context.run, context.index))}`;
 
 /** What every agent of a unit reads first. */
 export function unitSections(context: UnitContext, words = wordsOf(context)): readonly Section[] {

@@ -13,6 +13,9 @@ import { awaitingTakeover, hasManual } from "./takeover.ts";
 import { nextAttempt } from "./transitions.ts";
 import * as child from "../children/unit.ts";
 
+/** How the cause of an attempt after red CI begins. */
+export const ciWasRed = "CI was red on";
+
 /** The unit's commit is on its branch; for an earlier attempt only the branch is noted. */
 export function pushed(state: UnitState, event: EventOf<"pushed">): UnitState {
   const branch = event.head;
@@ -53,7 +56,7 @@ function polled(state: UnitState, event: EventOf<"looked">, context: TransitionC
     const tails = event.failed.map(
       (c) => `${c.name}: ${c.conclusion ?? ""} ${c.summary.slice(-600)}`,
     );
-    const cause = `CI was red on ${event.head.slice(0, 12)}: ${tails.join(" · ")}`;
+    const cause = `${ciWasRed} ${event.head.slice(0, 12)}: ${tails.join(" · ")}`;
     const replaceable = isChild(context.unit) && !hasManual(state);
     if (replaceable) return child.red(state, cause);
     const { ciLog: _earlier, ...rest } = state;
