@@ -97,6 +97,22 @@ describe("an approval", () => {
     expect(s.now().phase.kind).not.toBe("approval");
   });
 
+  it("that was written for an earlier run does not count for the first brief of the next", async () => {
+    let isLost = false;
+    const s = await planning(asAsked, {
+      faults: { delivery: () => (isLost ? { kind: "lost" } : null) },
+    });
+    isLost = true;
+    await s.say("/quorum approve", "ann", 5000);
+    const [lost] = s.forge.admin.deliveries();
+    isLost = false;
+    await s.say("/quorum stop\n/quorum run", "octo");
+    await s.forge.admin.redeliver(lost?.id ?? "");
+    await s.pass(minute);
+    expect(s.events.filter(({ kind }) => kind === "started")).toHaveLength(2);
+    expect(s.events.filter(({ kind }) => kind === "approved")).toEqual([]);
+  });
+
   it("may follow its author's own edit at once", async () => {
     const s = await planning();
     expect(await s.say("/quorum drop u3\n/quorum drop u2\n/quorum approve")).toBe("");

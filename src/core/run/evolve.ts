@@ -40,6 +40,7 @@ import { takenOver } from "./unit/takeover.ts";
 import { verified } from "./unit/transitions.ts";
 import { specLoaded } from "./spec/progress.ts";
 import { issueEdited } from "./planning/anew.ts";
+import { withBriefTime } from "./planning/seen.ts";
 
 /**
  * The run after the event. The first event of a run is `started`; a second `started` is ignored.
@@ -54,7 +55,7 @@ function current(run: Run | null, event: Event): Run {
   }
   if (run.phase.kind === "failed" && !countsAfterFailure(event)) return run;
   const noted = settledBy("ci" in event ? withReruns(run, event) : run, event);
-  const after = withRounds(step(noted, event));
+  const after = withBriefTime(run, withRounds(step(noted, event)), event.at);
   return after === run || after.at >= event.at ? after : { ...after, at: event.at };
 }
 

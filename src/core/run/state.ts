@@ -92,6 +92,8 @@ export interface Run {
   readonly specLoaded?: true;
   readonly briefing: Briefing;
   readonly planning?: Planning;
+  /** Since when the latest brief could be approved. */
+  readonly briefAt?: Instant;
   /**
    * Why the issue differs from what the run works from: the edit came after the approval, waits for
    * somebody with write access, cannot be read, or changes what only a new run reads.

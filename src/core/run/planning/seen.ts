@@ -28,10 +28,17 @@ export function shown(run: Run, revision: number, at: Instant): Run {
 /** GitHub gives the time of a comment in whole seconds. */
 const secondMs = 1000;
 
-/** Whether the brief changed, by others than the sender, after what the sender could see. */
-export const isUnseen = ({ planning, phase }: Run, { by, writtenAt }: Sent): boolean =>
-  phase.kind === "approval" &&
-  writtenAt !== undefined &&
-  (planning?.replacements ?? []).some(
-    (one) => one.by !== by.id && writtenAt + secondMs <= (one.shownAt ?? Infinity),
-  );
+/** Notes when a brief began to wait for approval. Runs of earlier versions keep no such time. */
+export function withBriefTime(before: Run, after: Run, at: Instant): Run {
+  if (after.phase.kind !== "approval" || !after.started.notifies) return after;
+  const { kind } = "resume" in before.phase ? before.phase.resume : before.phase;
+  return kind === "approval" ? after : { ...after, briefAt: at };
+}
+
+/** Whether the brief came, or was changed by others, after what the sender could see. */
+export function isUnseen({ planning, phase, briefAt }: Run, { by, writtenAt }: Sent): boolean {
+  if (phase.kind !== "approval" || writtenAt === undefined) return false;
+  const others = (planning?.replacements ?? []).filter((one) => one.by !== by.id);
+  const times = [briefAt ?? 0, ...others.map((one) => one.shownAt ?? Infinity)];
+  return times.some((at) => writtenAt + secondMs <= at);
+}
