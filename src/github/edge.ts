@@ -73,14 +73,14 @@ export function githubEdge(
   const { places, lifecycle } = outside;
   const gates = makeNeutralGates({ ...outside, runs, clock });
   const context = contextOf(outside, { runs, clock, labels });
-  const { apiUrl, relay } = settings;
+  const [{ apiUrl, relay }, { replyLimit }] = [settings, context];
   const takeovers = home ? makeTakeovers({ ...outside, home, context, log, apiUrl }) : noTakeovers;
   const handle = makeWebhookHandler({
     gates,
     excuse: takeovers.excuse,
     ownChecks: outside.repository,
     suite: makeSuites({ ...outside, appId: settings.appId, clock, log }),
-    settings: (pull, number) => checkSettings(outside, pull, number),
+    settings: (pull, number) => checkSettings({ ...outside, replyLimit }, pull, number),
     context,
     log,
     own: () => ({ appId: settings.appId, login: outside.login() }),

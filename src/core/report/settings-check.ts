@@ -7,9 +7,12 @@ import { fenced, flat } from "./markdown.ts";
 
 type Checked = Result<Settings, InvalidSettings>;
 
-export function settingsReport(results: readonly Checked[]) {
+const unread = "Shared settings are not read for a pull request from a fork, and may also apply.";
+
+/** @param isAlone the account's shared settings were not read. */
+export function settingsReport(results: readonly Checked[], isAlone: boolean) {
   const mistakes = results.flatMap((one) => (one.ok ? [] : one.error.mistakes));
-  const summary = results.map(section).join("\n\n");
+  const summary = [...results.map(section), ...(isAlone ? [unread] : [])].join("\n\n");
   if (mistakes.length === 0) {
     return { conclusion: "success", title: "The settings are valid", summary } as const;
   }

@@ -11,6 +11,8 @@ const limits = {
   reply: { issueMax: 20, installationMax: 100 },
   reaction: { issueMax: 40, installationMax: 100 },
   notice: { issueMax: 20, installationMax: 30 },
+  /** Of the settings, on a pull request from a fork. */
+  check: { issueMax: 10, installationMax: 30 },
 };
 
 export type Write = keyof typeof limits;

@@ -10,8 +10,10 @@ import type { OwnChecks } from "../repository/checks.ts";
 import { readFiles, sharedFiles } from "../repository/files.ts";
 import { settingsCheck } from "../repository/own-checks.ts";
 import type { PullSeen } from "../webhook/outcome.ts";
+import type { ReplyLimit } from "./reply-limit.ts";
 
 interface Parts {
+  readonly replyLimit: ReplyLimit;
   api(ref: RepositoryRef): Api;
   repository(ref: RepositoryRef): OwnChecks;
 }
@@ -33,9 +35,15 @@ export async function checkSettings(parts: Parts, pull: PullSeen, number: number
       settingsPaths.some((one) => one === path) || (isShared && isPreset(path)),
   );
   if (changed.length === 0) return "settings unchanged";
+  const isFork = pull.branch === null;
+  if (isFork && parts.replyLimit(pull.repository, number, pull.head, "", "check") === null) {
+    return "limit of settings checks reached";
+  }
   const atHead = (paths: readonly string[]) =>
     readFiles(api, paths, { phase: "read", parameters: { ref: pull.head } });
-  const shared = isShared ? atHead : (paths: readonly string[]) => sharedFiles(api, paths);
+  // Anybody could name a private preset in a fork, and read in the check what it holds.
+  const others = isFork ? undefined : (paths: readonly string[]) => sharedFiles(api, paths);
+  const shared = isShared ? atHead : others;
   const results = [];
   for (const stem of [...new Set(changed.map(stemOf))].slice(0, filesMax)) {
     const paths = [`${stem}.yml`, `${stem}.yaml`];
@@ -48,7 +56,7 @@ export async function checkSettings(parts: Parts, pull: PullSeen, number: number
     }
     results.push(await resolveSettings(files, shared, paths));
   }
-  const report = settingsReport(results);
+  const report = settingsReport(results, shared === undefined);
   const check = { ...settingsCheck, head: pull.head, status: "completed", ...report } as const;
   await parts.repository(pull.repository).checkOnce(check);
   return `settings checked: ${report.conclusion}`;
