@@ -1,5 +1,7 @@
 // Commands as people type them, wherever they type them, and how Quorum answers.
 import { afterEach, expect, it } from "vitest";
+import { jobStage } from "../github/job/stage.ts";
+import { oneUnit } from "./held.ts";
 import { name, settings, tearDown, twoUnits } from "./stage.ts";
 import { talk } from "./talk.ts";
 import { minute } from "./virtual.ts";
@@ -110,6 +112,35 @@ it("takes commands and mentions on an issue, a pull request and a review thread"
   expect((await inThread()).map(({ by }) => by)).toEqual(["ann", "quorum[bot]", "ann"]);
   expect([s.run(issue).phase.kind, await s.replies(issue)]).toEqual(["review", []]);
   expect(await s.say(issue, "@quorum stop")).toEqual(done);
+});
+
+it("carries out the commands in a review's summary once, and answers below it", async () => {
+  const s = await talk();
+  const issue = await s.reach("quorum:auto", "review");
+  const pull = s.run(issue).final?.pull ?? 0;
+  await s.admin.review(name, "eve", pull, "COMMENT", "/quorum stop");
+  await s.admin.review(name, "ann", pull, "REQUEST_CHANGES", "Wait for me.\n/quorum stop");
+  await s.pass(5000);
+  expect(s.run(issue).phase).toMatchObject({ kind: "stopped", by: "ann" });
+  expect(await s.replies(pull)).toEqual(holding("was carried out"));
+  await s.admin.review(name, "ann", pull, "APPROVE", "/quorum retry\n/quorum fix Shout.");
+  await s.pass(5000);
+  for (const { id, event } of s.admin.deliveries().toReversed()) {
+    if (event === "pull_request_review") await s.admin.redeliver(id);
+  }
+  await s.pass(5000);
+  expect(["stopped", "retried", "fixRequested"].map(s.count)).toEqual([1, 1, 1]);
+});
+
+it("carries out a command in the summary of the review that starts a job", async () => {
+  const s = await jobStage({ plan: oneUnit });
+  await s.labelled("quorum:auto");
+  await s.job();
+  await s.admin.review(name, "ann", 2, "COMMENT", "/quorum stop");
+  const event = s.last();
+  await s.job(event);
+  await s.job(event);
+  expect(s.events.filter(({ kind }) => kind === "stopped")).toHaveLength(1);
 });
 
 it("lets no other pull request reach a run, whatever it is called", async () => {

@@ -47,6 +47,10 @@ export const startsRunIn = (comment: string, app?: string): boolean =>
     (one) => one.kind === "command" && one.command.effect(one.args, nobody).kind === "start",
   );
 
+/** Whether a text in a review has a command other than `fix`, and so asks nothing of agents. */
+export const hasOrders = (text: string, app?: string): boolean =>
+  parseCommands(text, app).some((one) => one.kind !== "unknown" && one.command.verb !== "fix");
+
 /** For finding out what a command would do. */
 const nobody = { at: 0, by: { id: 0, login: "" } };
 

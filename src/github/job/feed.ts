@@ -74,6 +74,7 @@ export function makeFeed(parts: Parts): Feed {
     const mine = events.findLast((one) => isJobEvent(parts, one));
     const isAhead =
       own.kind === "comment" &&
+      !own.review &&
       Date.parse(own.at) >= since &&
       !(own.thread === undefined ? comments : inThreads).some(({ id }) => id === own.commentId);
     const items = [
@@ -127,7 +128,7 @@ function isJobEvent({ event: { name, payload } }: Parts, one: IssueEvent): boole
   return isClose && label?.name === one.label?.name && sender?.id === one.actor?.id;
 }
 
-/** What the lists may never show: a comment as it was before an edit, and a deleted issue. */
+/** What the lists may never show: a comment before its edit, a review's summary, a deleted issue. */
 function ownItems(own: Outcome): Item[] {
   const outcome = () => Promise.resolve(own);
   if (own.kind === "comment" && parseCommand(own.body, own.app).kind !== "none") {

@@ -3,7 +3,7 @@ import type { Remark } from "../../core/agent/remarks.ts";
 import { z } from "zod";
 import { clipped } from "../../core/clip.ts";
 import { isBareSummary, isCourtesy } from "../../core/command/courtesy.ts";
-import { parseCommands } from "../../core/command/parse.ts";
+import { hasOrders } from "../../core/command/parse.ts";
 import { replyMarker } from "../../core/report/remarks.ts";
 import type { Actor } from "../../core/run/started.ts";
 import { sanitize } from "../../core/sanitize.ts";
@@ -85,10 +85,7 @@ async function read({ api, graph, identity }: Parts, pull: number, given: readon
     if (isWrittenBy(self, one) || (isPerson && (await mayWrite(one.user)))) trusted.push(one);
   }
   const asks = (body: string): boolean =>
-    !isCourtesy(shown(body)) &&
-    parseCommands(body, self.login.replace("[bot]", "")).every(
-      (one) => one.kind === "unknown" || one.command.verb === "fix",
-    );
+    !isCourtesy(shown(body)) && !hasOrders(body, self.login.replace("[bot]", ""));
   const isIn = (one: Comment) => (review: Submitted) => review.id === one.pull_request_review_id;
   const comments = trusted.filter(
     (one) => reviews.some(isIn(one)) && asks(one.body) && !isAnswered(one, trusted, self),

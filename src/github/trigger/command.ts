@@ -7,6 +7,7 @@ import { settingsInEffect } from "../../core/report/settings-in-effect.ts";
 import { issueOf, runOfBranch, type RunId } from "../../core/run/names.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { atLeast } from "../api/permission.ts";
+import type { Reaction } from "../repository/threads.ts";
 import { commentNumber } from "../webhook/outcome.ts";
 import { reread } from "./edited.ts";
 import { answerInThread, react, refusedMark, type Commented } from "./reply.ts";
@@ -29,7 +30,9 @@ export async function answer(
 ): Promise<string> {
   const id = commentNumber(comment);
   const kind = comment.thread === undefined ? "comment" : "reviewComment";
-  const subject = { kind, id: comment.commentId } as const;
+  const show = async (reaction: Reaction): Promise<void> => {
+    if (!comment.review) await react(context, comment, { kind, id: comment.commentId }, reaction);
+  };
   let [words, result] = [unsent.get(id), "answered"];
   let seen = Promise.resolve();
   if (words === undefined) {
@@ -38,7 +41,7 @@ export async function answer(
     if (context.clock.now() - Date.parse(comment.at) > ageMsMax) return "too old";
     const level = await context.permission(comment.place.repository, comment.sender);
     if (!atLeast(level, "triage")) return "not permitted";
-    seen = react(context, comment, subject, "eyes");
+    seen = show("eyes");
     ({ words, result } = await execute({ context, comment, level }, all));
   }
   unsent.set(id, words);
@@ -50,8 +53,8 @@ export async function answer(
     throw error;
   });
   await seen;
-  if (words === "") await react(context, comment, subject, "+1");
-  if (words.includes(refusedMark)) await react(context, comment, subject, "confused");
+  if (words === "") await show("+1");
+  if (words.includes(refusedMark)) await show("confused");
   unsent.delete(id);
   return replied ? result : "reply limit reached";
 }

@@ -69,7 +69,8 @@ const sharedCharsMax = 30_000;
 /**
  * Edits the last reply to the sender while they can still see it, and writes a new one otherwise.
  * Throws OutsideError when it has to be tried again.
- * @param words empty for a command that took effect, which only replaces an earlier refusal.
+ * @param words empty for a command that took effect, which is said only in the place of an earlier
+ * refusal, or of a reaction to a review.
  * @returns false when the limit is reached and nothing was written.
  */
 export function answerInThread(context: ReplyContext, command: Commented, words: string) {
@@ -86,7 +87,8 @@ export function answerInThread(context: ReplyContext, command: Commented, words:
     const last = editable(all, command, words);
     // Its author cannot have read an answer that was written after the command.
     const isRead = last !== null && last.at <= at;
-    if (words === "" && !(isRead && last.body.includes(refusedMark))) return true;
+    const isNeeded = command.review !== undefined || (isRead && last.body.includes(refusedMark));
+    if (words === "" && !isNeeded) return true;
     const text = limited(words || corrected);
     if (text === null) return false;
     const before = last === null ? [] : markersOf(last);

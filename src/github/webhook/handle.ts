@@ -49,7 +49,7 @@ export function makeWebhookHandler(parts: HandlerParts): (event: Event) => Promi
     const repository = repositoryOf(payload);
     if (repository) parts.learn(repository);
     if (repository && event.name === "repository") await parts.changed?.(repository.id);
-    if (payload.comment?.body?.includes("@")) await parts.identify?.();
+    if ((payload.comment ?? payload.review)?.body?.includes("@")) await parts.identify?.();
     const outcome = readWebhook(event.name, payload, parts.own(), parts.context.labels);
     const context = { ...parts.context, replying: () => parts.replying?.(event.delivery) };
     const excuse = await parts.excuse?.(outcome, context);
@@ -72,6 +72,7 @@ async function act(
     case "trigger":
       return await labelled(parts.context, outcome);
     case "comment":
+      if (outcome.review) parts.context.runs.wake(outcome.review);
       return await answer(parts.context, outcome, unsent);
     case "edited":
       return await edited(parts.context, outcome);

@@ -91,6 +91,8 @@ export type Outcome =
       readonly at: string;
       /** For a comment in a review thread: the id of the thread's first comment. */
       readonly thread?: number;
+      /** For the summary of a review, which takes no reactions: what its submission wakes. */
+      readonly review?: Where;
       /** See `appName`. */
       readonly app?: string;
       /** It was read later, and is no longer what the sender wrote. */

@@ -1,5 +1,5 @@
 // Decides what a webhook means to Quorum. Anything unknown is ignored, with a reason for the log.
-import { parseCommand } from "../../core/command/parse.ts";
+import { hasOrders, parseCommand } from "../../core/command/parse.ts";
 import { readCheckEvent } from "./check-events.ts";
 import { appName, ignored, modeOfLabel, type Labels, type Outcome, type Own } from "./outcome.ts";
 import { isFromBot, repositoryOf, type Payload } from "./payload.ts";
@@ -15,6 +15,8 @@ export function readWebhook(event: string, payload: Payload, own: Own, labels: L
       return action === "created" ? readComment(payload, own) : ignored(`a comment was ${action}`);
     case "pull_request_review_comment":
       return readThreadCommand(payload, own) ?? ignored("no new command");
+    case "pull_request_review":
+      return readReview(payload, own);
     case "installation":
     case "installation_repositories": {
       if (!payload.installation || !action) return ignored("not an installation");
@@ -80,10 +82,32 @@ function readComment(payload: Payload, own: Own): Outcome {
 function readThreadCommand(payload: Payload, own: Own): Outcome | null {
   const { action, comment, pull_request: pull } = payload;
   if (action !== "created" || !comment || !pull) return null;
-  const issue = { id: 0, number: pull.number, title: "", pull_request: {}, updated_at: "" };
-  const read = readComment({ ...payload, issue }, own);
+  const read = readComment({ ...payload, issue: asIssue(pull) }, own);
   if (read.kind !== "comment" || parseCommand(read.body, read.app).kind === "none") return null;
   return { ...read, thread: comment.in_reply_to_id ?? comment.id };
+}
+
+const asIssue = ({ number }: { readonly number: number }) => ({
+  id: 0,
+  number,
+  title: "",
+  pull_request: {},
+  updated_at: "",
+});
+
+/** Added to the id of a review, so that in keys and markers it is no comment's. */
+const reviewIdsFrom = 2 ** 50;
+
+/** A summary that only asks for changes is read with its review, unless that approves. */
+function readReview(payload: Payload, own: Own): Outcome {
+  const { action, review, pull_request: pull } = payload;
+  const wake = readWake("pull_request_review", payload, own);
+  if (wake.kind !== "wake" || action !== "submitted" || !review?.id || !pull) return wake;
+  const comment = { ...review, id: reviewIdsFrom + review.id, created_at: review.submitted_at };
+  const read = readComment({ ...payload, issue: asIssue(pull), comment }, own);
+  if (read.kind !== "comment" || parseCommand(read.body, read.app).kind === "none") return wake;
+  const isCommand = review.state === "approved" || hasOrders(read.body, read.app);
+  return isCommand ? { ...read, review: wake.where } : wake;
 }
 
 /** What all events on an issue have in common; null when any of it is missing. */

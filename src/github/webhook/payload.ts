@@ -32,6 +32,14 @@ const commentShape = z.object({
   performed_via_github_app: z.unknown().optional(),
 });
 
+const reviewShape = z.object({
+  state: text,
+  id: field(id),
+  body: field(text),
+  user: field(user),
+  submitted_at: field(text),
+});
+
 const repositoryShape = z.object({
   id,
   name: field(text),
@@ -58,7 +66,7 @@ const schema = z.object({
   merge_group: field(z.object({ head_sha: text, head_ref: text, base_ref: text })),
   requested_action: field(z.object({ identifier: text })),
   changes: field(z.object({ base: z.unknown().optional() })),
-  review: field(z.object({ state: text })),
+  review: field(reviewShape),
   check_run: field(ciShape.extend({ app, name: field(text), external_id: field(text) })),
   check_suite: field(ciShape.extend({ app })),
   workflow_run: field(ciShape),
