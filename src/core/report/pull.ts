@@ -146,14 +146,17 @@ function voteLines(run: Run, i: number): readonly string[] {
 
 function testLines(run: Run, i: number): readonly string[] {
   const phase = run.units[i]?.phase;
-  if (phase?.kind !== "elected" || phase.verifiedOnto === null) return [];
+  if (phase?.kind !== "elected" && phase?.kind !== "merged") return [];
+  const sha = phase.kind === "elected" ? phase.verifiedOnto : phase.proof && phase.head;
+  if (sha === null) return [];
+  const where = `${phase.kind === "elected" ? "on top of" : "at"} ${short(sha)}`;
   const { tests = 0, own = [], runs = 1, red = [] } = phase.proof ?? {};
   const outcome = red.length > 0 ? "ran with no new failure" : "passed";
   const passed = tests > 0 ? `${many(tests, "named test")} ${outcome}` : outcome;
   const steady =
     own.length > 0 ? `, its ${many(own.length, "new one")} in ${many(runs, "run")}` : "";
   return [
-    `- Sandbox: ${passed}${steady}, on top of ${short(phase.verifiedOnto)}.`,
+    `- Sandbox: ${passed}${steady}, ${where}.`,
     ...fit(
       own.map((name) => `  - ${code(name, 120)}`),
       800,

@@ -41,10 +41,9 @@ function factorsOf(run: Run): readonly Factor[] {
       : { points: Number(lines > 50) + Number(lines > 200), words: many(lines, "changed line") },
     { points: 2 * some((won) => won.flags.length > 0), words: "a red flag needs a decision" },
     { points: some(isUnasked), words: "results change that the issue does not ask about" },
-    {
-      points: usesSandbox(run) ? some((won) => won.read) : 1,
-      words: "some of it was not run in the sandbox",
-    },
+    usesSandbox(run)
+      ? { points: some((won) => won.read), words: "no test or call shows some of it" }
+      : { points: 1, words: "some of it was not run in the sandbox" },
     { points: some((won) => won.runnerUp > 0), words: "agents disagreed" },
     {
       points: Number(run.plan.units.some(({ packages }) => packages !== undefined)),

@@ -25,7 +25,7 @@ it.each<[Partial<Won>, string]>([
   [{ lines: 201 }, "3 of 5**: 201 changed lines."],
   [{ flags: ["capability"] }, "3 of 5**: a red flag needs a decision."],
   [{ changed: [row] }, "2 of 5**: results change that the issue does not ask about."],
-  [{ read: true }, "2 of 5**: some of it was not run in the sandbox."],
+  [{ read: true }, "2 of 5**: no test or call shows some of it."],
   [{ runnerUp: 1 }, "2 of 5**: agents disagreed."],
   [{ lines: 900, flags: ["large"], runnerUp: 2 }, "5 of 5**: 900 changed lines; a red flag"],
 ])("%j: %s", (more, words) => {

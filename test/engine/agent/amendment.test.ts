@@ -2,7 +2,8 @@
 import { expect, it } from "vitest";
 import { commitMessage } from "../../../src/core/report/commit.ts";
 import { winnerOf } from "../../../src/core/report/numbers.ts";
-import { inReview, told } from "../../core/report/story.ts";
+import { unitPull } from "../../../src/core/report/pull.ts";
+import { commit, inReview, told } from "../../core/report/story.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import { opened, planOf, unit } from "../../core/run/facts.ts";
 import { codeTask, sampled } from "../real.ts";
@@ -29,4 +30,14 @@ it.each([
       : state;
   });
   expect(commitMessage({ ...run, units }, 0).split("\n")[0]).toBe(subject);
+});
+
+it("keeps the sandbox's result in the description when later commits follow the unit's", () => {
+  const run = told(inReview);
+  const [head, proof] = [commit("b"), { tests: 480, own: ["keeps the hash"], runs: 3 }];
+  const phase = { kind: "merged", proof, measured: null, head, commit: head } as const;
+  const units = run.units.map((state) => ({ ...state, phase: { ...phase, won: winnerOf(state) } }));
+  expect(unitPull({ ...run, units }, 0).body).toContain(
+    `Sandbox: 480 named tests passed, its 1 new one in 3 runs, at ${head.slice(0, 12)}.`,
+  );
 });
