@@ -23,3 +23,13 @@ function distance(a: string, b: string): number {
   }
   return row[b.length] ?? 0;
 }
+
+/** Whether one letter is missing, extra or wrong, or two neighbours are swapped. */
+export function isTypo(word: string, meant: string): boolean {
+  if (word === meant) return false;
+  let same = 0;
+  while (word[same] === meant[same]) same += 1;
+  const [a, b] = [word.slice(same), meant.slice(same)];
+  const swapped = a.charAt(1) + a.charAt(0) + a.slice(2);
+  return [a.slice(1), swapped].includes(b) || [a, a.slice(1)].includes(b.slice(1));
+}

@@ -97,7 +97,7 @@ describe("an approval", () => {
     expect(s.now().phase.kind).not.toBe("approval");
   });
 
-  it("that was written for an earlier run does not count for the first brief of the next", async () => {
+  it("for an earlier run does not count for the first brief of the next", async () => {
     let isLost = false;
     const s = await planning(asAsked, {
       faults: { delivery: () => (isLost ? { kind: "lost" } : null) },

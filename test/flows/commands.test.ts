@@ -19,7 +19,7 @@ const malformed: Readonly<Record<string, string>> = {
   fix: "fix",
   status: "status u1",
   why: "why not",
-  stop: "stop now",
+  stop: "stop u1",
   retry: "retry twice",
   budget: "budget lots",
   config: "config all",

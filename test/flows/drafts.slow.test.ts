@@ -162,8 +162,9 @@ it("holds the final draft's gate while CI on the run branch has not passed", asy
   };
   const s = await stage({ files, sandbox, ci });
   const issue = await s.labelled();
-  await s.told(issue, "CI is red on the run branch");
+  await s.told(issue, "no attempt is left");
   const final = (await s.pulls()).find((one) => one.base.ref === "main");
+  expect(final?.draft).toBe(true);
   expect(await s.check(final?.head.sha ?? "", "quorum/gate")).toMatchObject({
     status: "in_progress",
   });

@@ -4,7 +4,8 @@ import { nearest } from "../nearest.ts";
 import type { Command } from "./command.ts";
 import { linesOf } from "./lines.ts";
 import { commandOf, commands } from "./table.ts";
-import { explains, isTypo, withoutCourtesy } from "./wording.ts";
+import { explains, withoutCourtesy } from "./wording.ts";
+import { isTypo } from "../nearest.ts";
 
 export type Parsed =
   | { readonly kind: "unknown"; readonly word: string; readonly near: string | null }

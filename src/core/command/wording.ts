@@ -1,4 +1,4 @@
-// How people word a command: with courtesies, with slips of the finger, or only to explain it.
+// How people word a command: with courtesies, or only to explain it.
 
 const courtesy = /^(?:now|please|pls|thanks|thx|thank|you)?[\p{P}\p{S}\p{M}]*$/iu;
 
@@ -18,13 +18,3 @@ const predicate = new RegExp(
 /** Whether the command is the subject of the words after it, as in "/quorum stop stops the run". */
 export const explains = (verb: string, args: string): boolean =>
   predicate.test(args) || args.toLowerCase().startsWith(`${verb}s `);
-
-/** Whether one letter is missing, extra or wrong, or two neighbours are swapped. */
-export function isTypo(word: string, meant: string): boolean {
-  if (word === meant) return false;
-  let same = 0;
-  while (word[same] === meant[same]) same += 1;
-  const [a, b] = [word.slice(same), meant.slice(same)];
-  const swapped = a.charAt(1) + a.charAt(0) + a.slice(2);
-  return [a.slice(1), swapped].includes(b) || [a, a.slice(1)].includes(b.slice(1));
-}

@@ -1,5 +1,5 @@
 // What an issue chooses by a line (`Base: release/1.x`) or a label (`base:release/1.x`).
-import { isTypo } from "../command/wording.ts";
+import { isTypo } from "../nearest.ts";
 import { no, ok, type Result } from "../kernel.ts";
 import { visibleBlocks } from "../sanitize.ts";
 

@@ -128,7 +128,7 @@ function isJobEvent({ event: { name, payload } }: Parts, one: IssueEvent): boole
   return isClose && label?.name === one.label?.name && sender?.id === one.actor?.id;
 }
 
-/** What the lists may never show: a comment before its edit, a review's summary, a deleted issue. */
+/** What lists may never show: a comment before its edit, a review's summary, a deleted issue. */
 function ownItems(own: Outcome): Item[] {
   const outcome = () => Promise.resolve(own);
   if (own.kind === "comment" && parseCommand(own.body, own.app).kind !== "none") {
