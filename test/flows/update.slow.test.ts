@@ -114,6 +114,8 @@ it("has agents resolve a conflict with the base, in the merge commit", async () 
   expect(parents(r)).toEqual([before, base]);
   expect(git(r, "diff", "--name-only", before, r.branch)).toBe("other.txt");
   expect(await r.s.pulls()).toMatchObject([{ body: expect.stringContaining("resolve the conf") }]);
+  await r.s.forge.admin.mergePull(name, "ann", 2);
+  await r.says("done · 1 of 1 unit merged");
 });
 
 it("names the files of a conflict that agents may not resolve", async () => {

@@ -45,8 +45,9 @@ interface Ask {
 
 /** The run's state in the words that people and the dashboard read. */
 export function headline(run: Run): Headline {
-  const counts = { merged: run.merged, units: run.plan.units.length };
-  return { ...stateOf(run), ...counts };
+  // Amendments change the final pull request, and are no part of the plan that people saw.
+  const units = run.amendments?.from ?? run.plan.units.length;
+  return { ...stateOf(run), merged: Math.min(run.merged, units), units };
 }
 
 /** What the run is doing, or why it cannot continue, as one sentence of Markdown. */
