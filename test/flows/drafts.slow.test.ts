@@ -5,7 +5,7 @@ import { random } from "../../lab/simulate/random.ts";
 import { runBranch } from "../../src/core/run/names.ts";
 import { until } from "../until.ts";
 import { done, held } from "./held.ts";
-import { name, settings, stage, tearDown, type Stage } from "./stage.ts";
+import { name, realTime, settings, stage, tearDown, type Stage } from "./stage.ts";
 
 afterEach(tearDown);
 
@@ -105,7 +105,7 @@ it("does not mistake a pull request that lags behind its branch for a manual pus
 });
 
 it("starts the run branch at the base's head when its workflows have changed", async () => {
-  const s = await stage();
+  const s = await stage(realTime);
   const issue = await s.labelled("quorum");
   await s.told(issue, "/quorum approve");
   const order = { branch: "main", message: "Change CI" };

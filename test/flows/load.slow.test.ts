@@ -103,6 +103,9 @@ it("30 open units and 1,000 events cost fewer than 1,500 requests an hour", asyn
   );
   expect(s.engine.live().map((run) => run.phase.kind)).toEqual(Array(10).fill("units"));
   expect(s.logged).toEqual([]);
+  // However often CI ran again, people were asked once for each unit that waits for them.
+  const asked = (await admin.comments(name, 1)).filter((text) => text.includes("quorum:ask"));
+  expect(asked).toHaveLength(2);
 
   // The fast path still works.
   await admin.closePull(name, "ann", nth(0).pull);

@@ -6,7 +6,7 @@ import { replyTo } from "../cli/new-project.ts";
 import { agents } from "../engine/agent/workplace.ts";
 import { isolates, needsBubblewrap, opened } from "../sandbox/opened.ts";
 import { done } from "./held.ts";
-import { stage, tearDown } from "./stage.ts";
+import { realTime, stage, tearDown } from "./stage.ts";
 
 afterEach(tearDown);
 
@@ -29,7 +29,7 @@ it.skipIf(!isolates)(
     const s = await stage({
       sandbox,
       agents,
-      speed: 10,
+      ...realTime,
       model: { sample: async (one) => complete(one, reply(one)), costMax: () => 0 },
       bare: true,
       files: {

@@ -3,7 +3,7 @@ import { afterEach, describe, expect, it } from "vitest";
 import { runBranch } from "../../src/core/run/names.ts";
 import type { EventOf } from "../../src/core/run/event.ts";
 import { until } from "../until.ts";
-import { name, settings, stage, tearDown, type Stage } from "./stage.ts";
+import { name, realTime, settings, stage, tearDown, type Stage } from "./stage.ts";
 
 afterEach(tearDown);
 
@@ -86,7 +86,7 @@ describe("an issue labelled quorum:auto", () => {
 
 describe("an issue labelled quorum", () => {
   it("shows its plan and opens nothing before somebody who may write approves it", async () => {
-    const s = await stage();
+    const s = await stage(realTime);
     const issue = await s.labelled("quorum");
     await until("the plan waits", () => s.run(issue).phase.kind === "approval");
     const body = await s.told(issue, "approval ·");
@@ -105,7 +105,7 @@ describe("an issue labelled quorum", () => {
 describe("units that merge into the base", () => {
   it("go there one by one, without a line and without a final pull request", async () => {
     const into = { ".github/quorum.yml": `${settings}merge: {into: base}\n` };
-    const s = await stage({ files: into });
+    const s = await stage({ ...realTime, files: into });
     const issue = await s.labelled();
     await s.told(issue, "/quorum approve");
     await s.forge.admin.comment(name, "ann", issue, "/quorum approve");

@@ -100,6 +100,9 @@ export interface Scene {
   readonly time?: { readonly clock: Clock; send(job: () => Promise<Response>): Promise<Response> };
 }
 
+/** For approvals, whose time on the forge is compared with the brief's on the app's clock. */
+export const realTime: Scene = { speed: 1, quietMs: 100 };
+
 export interface Stage extends Reader {
   readonly forge: Forge;
   readonly edge: GithubEdge;

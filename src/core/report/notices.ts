@@ -43,7 +43,11 @@ export function noticesOf(run: Run, link: string): Notices | null {
   // What was asked before a stop or a block is still open when the run resumes.
   const { phase } = run;
   const isPaused = phase.kind === "stopped" || phase.kind === "blocked";
-  const kept = isPaused ? open.filter((key) => !isOfBlock(run, key)) : [];
+  // A unit stops asking while its CI runs again, and then asks for the same.
+  const isProposed = run.active.some((i) => run.units[i]?.phase.kind === "elected");
+  const kept = open.filter((key) =>
+    isPaused ? !isOfBlock(run, key) : isProposed && !blockKeys.includes(key),
+  );
   return { asked: [...new Set([...kept, ...needs.keys()])], comments };
 }
 

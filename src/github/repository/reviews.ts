@@ -14,6 +14,7 @@ export type Reviews = (
 ) => Promise<Pick<PullState, "changesRequestedBy" | "approvedBy" | "reviews">>;
 
 interface Latest {
+  readonly id: number;
   readonly by: Actor;
   readonly bot: boolean;
   readonly state: string;
@@ -25,6 +26,15 @@ interface Latest {
  * review. A bot's request for changes blocks, its approval does not count.
  */
 export function makeReviews(api: Api): Reviews {
+  /** Approvals that did not count. Asking again at every poll would let anybody cost requests. */
+  const refused = new Set<number>();
+  const counts = async ({ id, by }: Latest): Promise<boolean> => {
+    if (refused.has(id)) return false;
+    if (await mayDecide(api, by)) return true;
+    if (refused.size >= refusedMax) refused.clear();
+    refused.add(id);
+    return false;
+  };
   return async (pull, head, hasComments) => {
     const reviews = await api.list({
       route: "GET /repos/{owner}/{repo}/pulls/{pull_number}/reviews",
@@ -34,10 +44,10 @@ export function makeReviews(api: Api): Reviews {
       shape: answers.reviews,
     });
     const latest = new Map<number, Latest>();
-    for (const { user, state, commit_id: commit } of reviews.toSorted((a, b) => a.id - b.id)) {
+    for (const { id, user, state, commit_id: commit } of reviews.toSorted((a, b) => a.id - b.id)) {
       if (user === null || !deciding.has(state.toUpperCase())) continue;
       const by = { id: user.id, login: user.login };
-      latest.set(user.id, { by, bot: user.type === "Bot", state: state.toUpperCase(), commit });
+      latest.set(user.id, { id, by, bot: user.type === "Bot", state: state.toUpperCase(), commit });
     }
     const changesRequestedBy: string[] = [];
     const approvedBy: string[] = [];
@@ -46,7 +56,7 @@ export function makeReviews(api: Api): Reviews {
         changesRequestedBy.push(one.by.login);
       }
       const approves = one.state === "APPROVED" && one.commit === head && !one.bot;
-      if (approves && (await mayDecide(api, one.by))) approvedBy.push(one.by.login);
+      if (approves && (await counts(one))) approvedBy.push(one.by.login);
     }
     const submitted = reviews.flatMap(({ id, user, state, body }) => {
       if (user === null || user.type === "Bot" || !standing.has(state.toUpperCase())) return [];
@@ -58,6 +68,8 @@ export function makeReviews(api: Api): Reviews {
     return { ...(submitted.length > 0 && { reviews: submitted }), changesRequestedBy, approvedBy };
   };
 }
+
+const refusedMax = 1000;
 
 /** A mere comment leaves the earlier decision standing; a dismissal takes it back. */
 const deciding = new Set(["APPROVED", "CHANGES_REQUESTED", "DISMISSED"]);

@@ -31,6 +31,8 @@ it.each(passing)("a job's requests meet %s", async (_, fault) => {
   const first = s.start(schedule, { wrap, minutes: 12, callMs: 30 * minute });
   expect(await first.ended(20 * minute)).toBe("continued");
   expect(await s.job(schedule, { wrap })).toBe("idle");
+  // The test's own reads lag too.
+  await s.pass(minute);
 
   expect([...new Set(faulty.fired)].toSorted()).toEqual(operations);
   expect([...faulty.unlimited]).toEqual([]);

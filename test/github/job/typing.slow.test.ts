@@ -40,7 +40,10 @@ it("keeps both answers to commands that waited for one job", async () => {
   await s.pass(minute);
   await s.job(schedule);
   const replies = (await s.admin.comments(name, issue)).slice(2);
-  expect(replies).toEqual([expect.stringMatching(/Stops all[^]*`tom` has triage/)]);
+  expect(replies).toEqual([
+    expect.stringContaining("Stops all"),
+    expect.stringContaining("`tom` has triage"),
+  ]);
 });
 
 it("does not repeat a command that got only reactions before its journal existed", async () => {

@@ -82,6 +82,7 @@ it.runIf(isolates)("leaves each forged run out, says why, and continues the othe
   await expectDone(s, issue);
   expect(s.admin.requests().filter((one) => /other|\/99\//.test(one.path))).toEqual([]);
   expect(app.events.filter(({ at }) => at > s.clock.now())).toEqual([]);
+  await s.admin.mergePull(name, "ann", (await s.pulls()).at(-1)?.number ?? 0);
   await s.pass(minute);
   expect([app.journal.live(), openHistory(app.journal)()]).toEqual([[], []]);
 });
@@ -139,7 +140,9 @@ it("does not import a journal that was rewound over the run that it continued", 
   s.git("update-ref", journal, before);
   await s.pass(11 * minute);
   expect(s.git("show", `${journal}:state.json`)).toContain("quorum[bot]");
-  expect(app.journal.live()).toEqual([]);
   await expectDone(s, issue);
-  expect(await talk(s, issue)).toHaveLength(2);
+  expect(await talk(s, issue)).toHaveLength(1);
+  await s.admin.mergePull(name, "ann", (await s.pulls()).at(-1)?.number ?? 0);
+  await s.pass(minute);
+  expect(app.journal.live()).toEqual([]);
 });

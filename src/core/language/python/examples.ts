@@ -13,7 +13,7 @@ export const examples: Examples = {
     }),
   isDocumented(source, { start, end, signature }) {
     const text = source.slice(start, end);
-    return /^\s*:?\s*(?:#.*\s+)*[ru]?["']/u.test(
+    return /^[\s:]*(?:#[^\n]*\n\s*)*[ru]?["']/u.test(
       text.slice(text.indexOf(signature) + signature.length),
     );
   },
