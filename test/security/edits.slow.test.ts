@@ -1,17 +1,16 @@
 // What people can edit on GitHub after a run has started does not change the run.
 import { afterEach, expect, it } from "vitest";
 import { done, oneUnit, phase } from "../flows/held.ts";
-import { name, stage, tearDown } from "../flows/stage.ts";
+import { name, realTime, stage, tearDown } from "../flows/stage.ts";
 
 afterEach(tearDown);
 
 it("ignores edits to the issue, to a command and to its own status comment", async () => {
-  const s = await stage({ plan: oneUnit });
+  const s = await stage({ ...realTime, plan: oneUnit });
   const { admin } = s.forge;
   const issue = await admin.createIssue(name, "eve", { title: "Do it", body: "As approved." });
   const remark = await admin.comment(name, "ann", issue, "Looks good.");
   await admin.labelIssue(name, "ann", issue, "quorum");
-  await admin.editIssue(name, "eve", issue, { title: "EDITED", body: "EDITED" });
   await s.told(issue, "/quorum approve");
 
   const status = await s.status(issue);
@@ -23,15 +22,19 @@ it("ignores edits to the issue, to a command and to its own status comment", asy
   expect(phase(s, issue)).toBe("approval");
 
   await s.command("ann", issue, "/quorum approve");
+  // An edit before the approval gets a new brief instead.
+  await admin.editIssue(name, "eve", issue, { title: "EDITED", body: "EDITED" });
   await done(s, issue);
   expect(s.events.filter(({ kind }) => kind === "approved")).toHaveLength(1);
   expect(s.run(issue).started.issue).toMatchObject({ title: "Do it", body: "As approved." });
-  const shown = [await s.told(issue, "ready for review ·"), await s.pulls(), s.events];
+  // The journal records the edit itself, so that the status can say that it was left out.
+  const others = s.events.filter(({ kind }) => kind !== "issueEdited");
+  const shown = [await s.told(issue, "ready for review ·"), await s.pulls(), others];
   expect(JSON.stringify(shown)).not.toContain("EDITED");
 });
 
 it("reads settings from the default branch only, and only at the start", async () => {
-  const s = await stage({ plan: oneUnit });
+  const s = await stage({ ...realTime, plan: oneUnit });
   const { admin } = s.forge;
   const push = (branch: string, runUsd: number) =>
     admin.pushCommit(

@@ -75,7 +75,9 @@ describe("the Action", () => {
     expect(run?.phase.kind).toBe("done");
     const [mine, theirs] = [await stateOf(stage.forge), await stateOf(app)];
     expect(mine.threads.map(({ state }) => state).join(" ")).toBe("closed merged merged merged");
-    expect(mine).toEqual(theirs);
+    // Only the Action's run asks: for approval of its brief, and for approval of CI.
+    const asked = expect.stringContaining("#1 <!-- quorum:ask ");
+    expect(mine).toEqual({ ...theirs, markers: [...theirs.markers, asked, asked] });
   });
 
   it("needs no approval of CI, and not the setting, with an App's token", async () => {
