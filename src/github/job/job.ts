@@ -158,6 +158,8 @@ function assemble(parts: JobParts, session: Session) {
 const savedFirst = (threads: Threads, lease: Session["lease"]): Threads => ({
   ...threads,
   async react(subject, reaction) {
+    // A job's status comment comes as soon as a reaction to the label would.
+    if (subject.kind === "issue") return;
     if (reaction !== "eyes") await lease.flush();
     await threads.react(subject, reaction);
   },
@@ -196,9 +198,11 @@ async function work(parts: JobParts, { lease, isFirst }: Session, job: Job): Pro
   poll();
   const recheckAt = clock.now() + times.recheckMs;
   let hasSwept = false;
+  // Who has started a run has the label already.
+  const needsLabels = isFirst && runs.live().length === 0;
   void job.github
     .sweep(runs)
-    .then(() => (isFirst ? job.github.createLabels() : undefined))
+    .then(() => (needsLabels ? job.github.createLabels() : undefined))
     .catch((error: unknown) => log.warn({ because: causeOf(error) }, "sweep interrupted"))
     .finally(() => (hasSwept = true));
   const late = await until(() => clock.now() >= recheckAt || (isIdle() && !awaitsCi()));

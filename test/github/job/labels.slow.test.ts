@@ -14,3 +14,10 @@ it("creates the missing labels in the first job only", async () => {
   expect(await s.job(schedule)).toBe("idle");
   expect(asked()).toHaveLength(3);
 });
+
+it("spends no write on labels in a first job that starts a run", async () => {
+  const s = await jobStage();
+  await s.labelled();
+  await s.job();
+  expect(s.admin.requests().filter(({ path }) => path === `/repos/${name}/labels`)).toEqual([]);
+});

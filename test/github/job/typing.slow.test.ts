@@ -12,7 +12,7 @@ it("carries out mentions and commands on a pull request and in a review thread",
   await s.job(schedule);
   await s.admin.comment(name, "ann", issue, "Fine.\n@quorum approve.");
   await s.job(schedule);
-  expect(await s.reactions(`issues/${issue}`)).toEqual(["eyes"]);
+  expect(await s.reactions(`issues/${issue}`)).toEqual([]);
   expect(await s.reactions(`issues/comments/${asked}`)).toEqual(["eyes"]);
 
   const pull = (await s.pulls())[0]?.number ?? 0;
