@@ -1,0 +1,75 @@
+// A private PostgreSQL server in a temporary folder, from the installed programs.
+import { execFile, execFileSync } from "node:child_process";
+import { randomBytes } from "node:crypto";
+import { chownSync, globSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:net";
+import { tmpdir } from "node:os";
+import { delimiter, dirname, join } from "node:path";
+import { promisify } from "node:util";
+
+export interface PostgresServer {
+  readonly port: number;
+  /** Creates an empty database. @returns its URL. */
+  create(): Promise<string>;
+  /** Ends the server as a crash would: the next start recovers from its log. */
+  crash(): Promise<void>;
+  start(): Promise<void>;
+  /** Ends the server and deletes its folder. */
+  remove(): Promise<void>;
+}
+
+const places = ["/usr/lib/postgresql/*/bin", ...(process.env["PATH"] ?? "").split(delimiter)];
+const [initdb] = places.flatMap((folder) => globSync(join(folder, "initdb")));
+
+/** The folder of initdb, pg_dump and the others; null if no server is installed. */
+export const postgresPrograms = initdb === undefined ? null : dirname(realpathSync(initdb));
+
+export async function startPostgres(): Promise<PostgresServer> {
+  if (postgresPrograms === null) throw new Error("Install PostgreSQL: apt install postgresql");
+  const folder = mkdtempSync(join(tmpdir(), "quorum-postgres-"));
+  const [data, secret] = [join(folder, "data"), join(folder, "password")];
+  const password = randomBytes(12).toString("hex");
+  writeFileSync(secret, password);
+  const user = unprivileged();
+  if (user) chownSync(folder, user.uid, user.gid);
+  const env = { PGPASSWORD: password, LC_ALL: "C" };
+  const run = (program: string, ...args: string[]) =>
+    promisify(execFile)(join(postgresPrograms, program), args, { ...user, cwd: folder, env });
+  const port = await freePort();
+  const settings = `-h 127.0.0.1 -p ${port} -k '' -c max_connections=200`;
+  const start = () => run("pg_ctl", "-D", data, "-l", join(folder, "log"), "-o", settings, "start");
+  const crash = () => run("pg_ctl", "-D", data, "-m", "immediate", "stop");
+  await run("initdb", data, "-Uquorum", "-EUTF8", "-Ascram-sha-256", "-N", "--pwfile", secret);
+  await start();
+  return {
+    port,
+    async create() {
+      const name = `quorum_${randomBytes(6).toString("hex")}`;
+      await run("createdb", "-h", "127.0.0.1", "-p", String(port), "-Uquorum", name);
+      return `postgres://quorum:${password}@127.0.0.1:${port}/${name}`;
+    },
+    crash: async () => void (await crash()),
+    start: async () => void (await start()),
+    async remove() {
+      await crash().catch(() => {});
+      rmSync(folder, { recursive: true, force: true });
+    },
+  };
+}
+
+/** PostgreSQL refuses to run as root. */
+function unprivileged(): { readonly uid: number; readonly gid: number } | undefined {
+  if (process.getuid?.() !== 0) return undefined;
+  const id = (flag: string): number => Number(execFileSync("id", [flag, "nobody"]));
+  return { uid: id("-u"), gid: id("-g") };
+}
+
+function freePort(): Promise<number> {
+  return new Promise((resolve, reject) => {
+    const server = createServer().once("error", reject);
+    server.listen(0, "127.0.0.1", () => {
+      const address = server.address();
+      server.close(() => resolve(typeof address === "object" && address ? address.port : 0));
+    });
+  });
+}
