@@ -1,6 +1,8 @@
 // The thread behind src/endpoint.ts: it serves HTTP and appends deliveries to the spool.
 import { parentPort, workerData, type MessagePort } from "node:worker_threads";
 import { machineClock } from "./clock.ts";
+import type { Result } from "./core/kernel.ts";
+import type { Incoming } from "./engine/inbox.ts";
 import type { Log } from "./engine/log.ts";
 import { makeIngress, type Handler } from "./github/ingress.ts";
 import { openServer } from "./server.ts";
@@ -12,15 +14,21 @@ export interface EndpointSettings {
   readonly secrets: readonly string[];
   /** Takes webhooks in addition to the standard path. */
   readonly path?: string | undefined;
-  /** Where the spool's files are. */
-  readonly folder: string;
+  /** False: only probes are answered. */
+  readonly takesWebhooks?: boolean;
+  /** Where the spool's files are. Null: no spool, so a response waits for the inbox itself. */
+  readonly folder: string | null;
 }
 
-export type ToThread = "pong" | "emptied" | "close";
+type Kept = Result<"new" | "duplicate", string>;
+
+export type ToThread =
+  "pong" | "unready" | "emptied" | "close" | { readonly id: number; readonly kept: Kept };
 
 export type FromThread =
   | { readonly kind: "listening"; readonly url: string }
   | { readonly kind: "spooled"; readonly path: string }
+  | { readonly kind: "put"; readonly id: number; readonly incoming: Incoming }
   | { readonly kind: "ping" }
   | {
       readonly kind: "log";
@@ -29,13 +37,32 @@ export type FromThread =
       readonly text: string;
     };
 
+/** Stands in for the spool: each delivery goes to the main thread's inbox. */
+function passOn(main: MessagePort) {
+  const waiting = new Map<number, (kept: Kept) => void>();
+  let last = 0;
+  main.on("message", (message: ToThread) => {
+    if (typeof message !== "string") waiting.get(message.id)?.(message.kept);
+  });
+  async function put(incoming: Incoming) {
+    const id = (last += 1);
+    main.postMessage({ kind: "put", id, incoming } satisfies FromThread, []);
+    const kept = await new Promise<Kept>((resolve) => waiting.set(id, resolve));
+    waiting.delete(id);
+    if (!kept.ok) throw new Error(kept.error);
+    return kept.value;
+  }
+  return { put, swap: () => null, close: () => {} };
+}
+
 async function serve(main: MessagePort, settings: EndpointSettings): Promise<void> {
   const tell = (message: FromThread): void => main.postMessage(message, []);
   const at =
     (level: keyof Log): Log["info"] =>
     (fields, text) =>
       tell({ kind: "log", level, fields, text });
-  const spool = openSpool(settings.folder);
+  const spool = settings.folder === null ? passOn(main) : openSpool(settings.folder);
+  let isReady = true;
   let state: "idle" | "emptying" | "closing" = "idle";
   const handOver = (): void => {
     const path = state === "idle" ? spool.swap() : null;
@@ -46,12 +73,12 @@ async function serve(main: MessagePort, settings: EndpointSettings): Promise<voi
   const ingress = makeIngress({
     secrets: settings.secrets,
     path: settings.path,
-    inbox: spool,
+    inbox: settings.takesWebhooks === false ? null : spool,
     clock: machineClock,
     // The main thread logs each delivery, once it knows whether it is new.
     log: { debug: at("debug"), info: () => {}, warn: at("warn"), error: at("error") },
     arrived: handOver,
-    unready: () => null,
+    unready: () => (isReady ? null : "its storage is unavailable"),
   });
   // Probes wait for the main thread, so that they notice when it hangs.
   const probes = new Set<() => void>();
@@ -79,6 +106,8 @@ async function serve(main: MessagePort, settings: EndpointSettings): Promise<voi
       if (state === "emptying") state = "idle";
       return handOver();
     }
+    if (typeof message !== "string") return;
+    isReady = message === "pong";
     for (const answer of probes) answer();
     probes.clear();
   });

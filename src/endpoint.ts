@@ -1,7 +1,7 @@
 // The App's webhook endpoint on a thread of its own, so that no response waits for the engine.
 import { Worker } from "node:worker_threads";
 import pLimit from "p-limit";
-import { unreachable } from "./core/kernel.ts";
+import { no, ok, unreachable } from "./core/kernel.ts";
 import type { EndpointSettings, FromThread, ToThread } from "./endpoint-thread.ts";
 import type { Inbox, Incoming } from "./engine/inbox.ts";
 import { causeOf, type Log } from "./engine/log.ts";
@@ -17,6 +17,8 @@ interface Receiver {
   readonly inbox: Pick<Inbox, "put">;
   /** Called after new deliveries are durable in the inbox. */
   arrived(): void;
+  /** Absent: always. */
+  readonly isReady?: () => boolean;
 }
 
 /** Moves spooled deliveries to the inbox, one call after another. @returns false on a failure. */
@@ -46,7 +48,8 @@ export async function openEndpoint(
   receiver: Receiver,
 ): Promise<HttpServer> {
   const move = makeMover(receiver, log);
-  await move(spoolFiles(settings.folder));
+  const moveAll = async () => settings.folder === null || (await move(spoolFiles(settings.folder)));
+  await moveAll();
   const thread = new Worker(packageFile("src/endpoint-thread.ts"), {
     workerData: settings,
     // Inherited options such as --input-type would stop it, and Node 22 warns about TypeScript.
@@ -58,11 +61,20 @@ export async function openEndpoint(
   const close = async (): Promise<void> => {
     tell("close");
     await ended;
-    await move(spoolFiles(settings.folder));
+    await moveAll();
   };
   const empty = async (path: string): Promise<void> => {
     const isMoved = await move([path]);
     setTimeout(() => tell("emptied"), isMoved ? batchMs : retryMs).unref();
+  };
+  const put = async (id: number, incoming: Incoming): Promise<void> => {
+    try {
+      const kept = await receiver.inbox.put(incoming);
+      tell({ id, kept: ok(kept) });
+      log.info({ delivery: incoming.delivery, event: incoming.event, kept }, "webhook");
+    } catch (error) {
+      tell({ id, kept: no(causeOf(error)) });
+    }
   };
   return await new Promise((resolve, reject) => {
     thread.once("error", reject);
@@ -75,8 +87,10 @@ export async function openEndpoint(
           return log[message.level](message.fields, message.text);
         case "spooled":
           return void empty(message.path);
+        case "put":
+          return void put(message.id, message.incoming);
         case "ping":
-          return tell("pong");
+          return tell(receiver.isReady?.() === false ? "unready" : "pong");
         default:
           return unreachable(message);
       }

@@ -17,6 +17,10 @@ export interface ProcessSettings {
   readonly metrics?: { readonly port: number; readonly host: string };
   /** The app's data folder. */
   readonly data: string;
+  /** Absent: the SQLite files in the data folder are used. */
+  readonly databaseUrl?: string;
+  /** Absent: both. */
+  readonly role?: "web" | "worker";
   readonly level: Level;
   readonly logStyle: LogStyle;
   /** Whether code that no sandbox ran may be pushed, so that CI is the first to run it. */

@@ -15,7 +15,8 @@ interface IngressParts {
   readonly secrets: readonly string[];
   /** Takes webhooks in addition to the standard path. */
   readonly path?: string | undefined;
-  readonly inbox: Pick<Inbox, "put">;
+  /** Null: only probes are answered. */
+  readonly inbox: Pick<Inbox, "put"> | null;
   readonly clock: Clock;
   readonly log: Log;
   /** Called after a new delivery is durable. */
@@ -64,9 +65,10 @@ export function makeIngress(parts: IngressParts): Handler {
       const ready = parts.unready() === null && keeps();
       return reply(response, ready ? 200 : 503, ready ? "ready\n" : "not ready\n");
     }
-    if (path !== webhookPath && path !== parts.path) return close(response, 404);
+    const { inbox } = parts;
+    if (!inbox || (path !== webhookPath && path !== parts.path)) return close(response, 404);
     if (request.method !== "POST") return close(response, 405);
-    receive(parts, request).then(
+    receive({ ...parts, inbox }, request).then(
       (status) => {
         if (status !== 202) return close(response, status);
         unkeptAt = null;
@@ -91,7 +93,7 @@ function sendSchema(response: ServerResponse): void {
 }
 
 async function receive(
-  parts: IngressParts,
+  parts: IngressParts & { readonly inbox: Pick<Inbox, "put"> },
   request: IncomingMessage,
 ): Promise<202 | 400 | 401 | 413> {
   if (Number(request.headers["content-length"] ?? 0) > bodyBytesMax) return 413;

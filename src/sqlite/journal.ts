@@ -3,8 +3,10 @@ import { DatabaseSync } from "node:sqlite";
 import { no, ok } from "../core/kernel.ts";
 import type { Event } from "../core/run/event.ts";
 import { issuePrefix, parseRunId, type RunId } from "../core/run/names.ts";
+import type { Archive } from "../engine/journal/archive.ts";
 import { OutsideError, type Journal } from "../engine/ports.ts";
 import { redactedEvent } from "../engine/secrets.ts";
+import { archiveOf } from "./archive.ts";
 import { openDisk } from "./disk.ts";
 
 const schema = `
@@ -24,6 +26,7 @@ const commitMs = 20;
 const chunkRows = 1000;
 
 export interface SqliteJournal extends Journal {
+  readonly archive: Archive;
   close(): void;
 }
 
@@ -187,6 +190,7 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
       }
     },
     read,
+    archive: archiveOf(db),
     live() {
       commit();
       return ids("select id from run where over = 0 order by number");

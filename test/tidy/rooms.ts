@@ -53,7 +53,7 @@ export function roomOf(file: string): Room {
   if (file === "src/package.ts" || file === "src/http.ts") return { kind: "package" };
   if (file.startsWith("lab/") || file === "src/forge/forge.ts") return { kind: "lab" };
   const [, first = "", second = "", ...rest] = file.split("/");
-  if (second === "" || first === "cli" || first === "action") {
+  if (second === "" || ["cli", "action", "service"].includes(first)) {
     return { kind: "entry", loadsLab: file === "src/cli.ts" };
   }
   if (first === "engine") return { kind: "engine" };

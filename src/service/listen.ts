@@ -1,0 +1,47 @@
+// The App's two ports: webhooks and probes on one, metrics on the other.
+import { complaint } from "../core/config/variables.ts";
+import { no, ok, type Result } from "../core/kernel.ts";
+import { openEndpoint } from "../endpoint.ts";
+import { causeOf } from "../engine/log.ts";
+import { openServer, type HttpServer } from "../server.ts";
+import { cannotListen, variables } from "../settings.ts";
+import type { Backend, Service } from "./backend.ts";
+
+interface Listening {
+  readonly url: string;
+  readonly metricsUrl: string | undefined;
+  close(): Promise<unknown>;
+}
+
+export async function listen(
+  { github, own, log, metrics }: Service,
+  backend: Backend,
+): Promise<Result<Listening, readonly string[]>> {
+  let second: HttpServer | undefined;
+  try {
+    second =
+      own.metrics &&
+      (await openServer(metrics.handler(backend), own.metrics.host, own.metrics.port));
+  } catch (error) {
+    const because = `${own.metrics?.port} cannot be listened on (${causeOf(error)})`;
+    return no([complaint(variables, "QUORUM_METRICS_PORT", because)]);
+  }
+  const settings = {
+    host: own.host,
+    port: own.port,
+    secrets: github.secrets,
+    path: github.webhookPath,
+    takesWebhooks: own.role !== "worker",
+    folder: own.databaseUrl === undefined ? own.data : null,
+  };
+  const { arrived, isReady } = backend;
+  try {
+    const receiver = { inbox: metrics.inbox(backend.inbox), arrived, isReady };
+    const endpoint = await openEndpoint(settings, log, receiver);
+    const close = () => Promise.all([endpoint.close(), second?.close()]);
+    return ok({ url: endpoint.url, close, metricsUrl: second && `${second.url}/metrics` });
+  } catch (error) {
+    await second?.close();
+    return no([cannotListen(error, own)]);
+  }
+}

@@ -1,0 +1,49 @@
+// What a process that works on runs opens once: its sandbox, its parsers and the agents.
+import { machineTurns } from "../clock.ts";
+import { no, ok, type Result } from "../core/kernel.ts";
+import type { Agents } from "../engine/agent/agents.ts";
+import { openAgents } from "../engine/agent/microagents.ts";
+import { parseSettings, type OpenaiSettings } from "../openai/settings.ts";
+import { readInstallSettings, type InstallSettings } from "../sandbox/install/settings.ts";
+import { openSandbox, type OpenSandbox } from "../sandbox/sandbox.ts";
+import { withoutSandbox, type Environment } from "../settings.ts";
+import { openSyntax } from "../syntax/open.ts";
+import type { Service } from "./backend.ts";
+
+export interface MachineSettings {
+  readonly models: OpenaiSettings;
+  readonly install: InstallSettings;
+}
+
+export interface Machine {
+  readonly models: OpenaiSettings;
+  readonly agents: Agents;
+  /** Null where its self-test failed. */
+  readonly sandbox: OpenSandbox | null;
+}
+
+export function readMachine(
+  env: Environment,
+  data: string,
+): Result<MachineSettings, readonly string[]> {
+  const [models, install] = [parseSettings(env), readInstallSettings(env, data)];
+  if (models.ok && install.ok) return ok({ models: models.value, install: install.value });
+  return no([models, install].flatMap((read) => (read.ok ? [] : read.error)));
+}
+
+export async function openMachine(
+  { models, install }: MachineSettings,
+  { own, log }: Service,
+): Promise<Machine> {
+  const failed = ({ because }: { because: string }): void =>
+    log.error({ because }, "the sandbox runs no jobs until its self-test passes again");
+  const sandbox = await openSandbox({ install, retest: { failed } });
+  if (!sandbox.ok) {
+    const { because, remedy } = sandbox.error;
+    log.warn({ because }, `no sandbox: ${withoutSandbox(own)}. ${remedy}`);
+  }
+  for (const note of models.notes) log.warn({}, note);
+  const names = models.models.map(({ name }) => name);
+  const agents = openAgents(await openSyntax(), machineTurns(), names);
+  return { models, agents, sandbox: sandbox.ok ? sandbox.value : null };
+}

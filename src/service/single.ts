@@ -1,0 +1,59 @@
+// The App as one process that owns the SQLite files in its data folder.
+import { join } from "node:path";
+import { machineClock } from "../clock.ts";
+import { DayLedger } from "../engine/budget/ledger.ts";
+import { openModel } from "../openai/model.ts";
+import { dayLimits } from "../openai/settings.ts";
+import { openDays } from "../sqlite/days.ts";
+import { openInbox } from "../sqlite/inbox.ts";
+import { openJournal } from "../sqlite/journal.ts";
+import { openTakeovers } from "../sqlite/takeovers.ts";
+import { openWelcomes } from "../sqlite/welcomes.ts";
+import type { Backend, Service } from "./backend.ts";
+import { openMachine, type MachineSettings } from "./machine.ts";
+import { openWork } from "./work.ts";
+
+/** Throws OutsideError when another process has the data. */
+export async function openSingle(service: Service, settings: MachineSettings): Promise<Backend> {
+  const files = openFiles(service.own.data);
+  const { models, agents, sandbox } = await openMachine(settings, service);
+  const account = new DayLedger(files.days, dayLimits(models), machineClock.now);
+  const model = openModel(models, machineClock, account);
+  const { engine, edge } = openWork(service, { ...files, agents, model, sandbox });
+  const stopWork = async (): Promise<void> => {
+    await engine.stop();
+    await sandbox?.end();
+    account.release();
+  };
+  let isStarted = false;
+  return {
+    inbox: files.inbox,
+    archive: files.journal.archive,
+    hasSandbox: sandbox !== null,
+    arrived: () => void (isStarted && edge.arrived()),
+    phases: () => engine.live().map((run) => run.phase.kind),
+    isReady: () => true,
+    start() {
+      engine.resume();
+      edge.start();
+      isStarted = true;
+    },
+    async stop(closed) {
+      await Promise.all([stopWork(), closed.then(() => edge.drain())]);
+      files.close();
+      await edge.revokeTokens();
+    },
+  };
+}
+
+function openFiles(folder: string) {
+  const journal = openJournal(join(folder, "journal.db"));
+  const inbox = openInbox(join(folder, "inbox.db"));
+  const days = openDays(join(folder, "days.db"));
+  const takeovers = openTakeovers(join(folder, "takeovers.db"));
+  const welcomes = openWelcomes(join(folder, "welcomes.db"));
+  const close = (): void => {
+    for (const file of [inbox, welcomes, takeovers, days, journal]) file.close();
+  };
+  return { journal, inbox, days, takeovers, welcomes, close };
+}

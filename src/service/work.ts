@@ -1,0 +1,54 @@
+// Connects the engine and the GitHub edge to the given stores, model and sandbox.
+import { machineClock } from "../clock.ts";
+import type { Sandbox } from "../core/verify/sandboxing.ts";
+import type { Agents } from "../engine/agent/agents.ts";
+import type { DayStore } from "../engine/day-store.ts";
+import type { Inbox } from "../engine/inbox.ts";
+import type { Engine } from "../engine/interface.ts";
+import type { Journal, Model, Ports } from "../engine/ports.ts";
+import type { TakeoverStore } from "../engine/takeover-store.ts";
+import type { WelcomeStore } from "../engine/welcome-store.ts";
+import { githubEdge, type GithubEdge } from "../github/edge.ts";
+import { pausedInbox, pausedJournal } from "../github/paused.ts";
+import { tryOutIn } from "../github/takeover/try-out.ts";
+import { httpFetch } from "../http.ts";
+import { githubPace, openRuns } from "../runs.ts";
+import type { Service } from "./backend.ts";
+
+interface Parts {
+  readonly journal: Journal;
+  readonly inbox: Inbox;
+  readonly days: DayStore;
+  readonly takeovers: TakeoverStore;
+  readonly welcomes: WelcomeStore;
+  readonly agents: Agents;
+  readonly model: Model;
+  readonly sandbox: Sandbox | null;
+}
+
+export interface Work {
+  readonly engine: Engine;
+  readonly edge: GithubEdge;
+}
+
+/** Nothing is started yet. */
+export function openWork({ github, own, log, metrics }: Service, parts: Parts): Work {
+  const { journal, days, agents, sandbox } = parts;
+  const { pushUnverified } = own;
+  const ports: Ports = {
+    clock: machineClock,
+    journal: pausedJournal(journal, github.paused),
+    model: metrics.model(parts.model, agents.models),
+    sandbox,
+    days,
+    repository: (ref) => edge.repository(ref),
+  };
+  const frame = { ports, agents, log, pace: githubPace, models: agents.models, seed: null };
+  const { engine, runs } = openRuns({ ...frame, pushUnverified });
+  const [store, tryOut] = [parts.takeovers, tryOutIn(sandbox)];
+  const home = { store, journal, days, engine, pushUnverified, pace: githubPace, tryOut };
+  const waiting = pausedInbox(parts.inbox, github.paused);
+  const counted = { ...github, fetch: metrics.fetch(github.fetch ?? httpFetch) };
+  const edge = githubEdge(counted, runs, waiting, machineClock, log, home, parts.welcomes);
+  return { engine, edge };
+}
