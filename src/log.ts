@@ -3,10 +3,13 @@ import { pino } from "pino";
 import { visible } from "./core/report/markdown.ts";
 import type { Log } from "./engine/log.ts";
 import { redact, redactedJson } from "./engine/secrets.ts";
+import { ecsLine } from "./monitoring/ecs.ts";
 
 /** By default JSON, with the level as a number and the message in `msg`. */
 export interface LogStyle {
   readonly isPretty?: true;
+  /** Elastic Common Schema, which fixes the level's form and the message's field. */
+  readonly isEcs?: true;
   readonly namesLevel?: true;
   readonly messageKey?: string;
 }
@@ -14,8 +17,14 @@ export interface LogStyle {
 /**
  * @param level the lowest level written: trace, debug, info, warn, error, fatal or silent.
  * @param file null for standard output.
+ * @param role of this process, which the Elastic Common Schema has a field for.
  */
-export function openLog(level: string, file: string | null, style: LogStyle = {}): Log {
+export function openLog(
+  level: string,
+  file: string | null,
+  style: LogStyle = {},
+  role = "all",
+): Log {
   const out = pino.destination({ dest: file ?? 1, sync: true });
   const formatters = style.namesLevel ? { level: (label: string) => ({ level: label }) } : {};
   const logger = pino({ level, formatters, messageKey: style.messageKey ?? "msg" }, out);
@@ -23,8 +32,9 @@ export function openLog(level: string, file: string | null, style: LogStyle = {}
     (name: keyof Log): Log["info"] =>
     (fields, message) => {
       if (!logger.isLevelEnabled(name)) return;
-      const redacted: object = JSON.parse(redactedJson(fields));
+      const redacted: Record<string, unknown> = JSON.parse(redactedJson(fields));
       if (style.isPretty) out.write(prettyLine(name, redacted, redact(message)));
+      else if (style.isEcs) out.write(ecsLine(name, redacted, redact(message), role));
       else logger[name](redacted, redact(message));
     };
   return { debug: at("debug"), info: at("info"), warn: at("warn"), error: at("error") };

@@ -50,7 +50,9 @@ export const variables = {
   LOG_LEVEL:
     `how much the app logs: ${levels.join(", ")}; default ${standard.level}. ` +
     "At debug every command shows the stack of an error that nobody expected",
-  LOG_FORMAT: "`pretty` for log lines that people read; JSON otherwise",
+  LOG_FORMAT:
+    "`pretty` for log lines that people read, `ecs` for JSON in the Elastic Common Schema; " +
+    "plain JSON otherwise",
   LOG_LEVEL_IN_STRING: "`true` writes the level in JSON as a word instead of a number",
   LOG_MESSAGE_KEY: "name of the message's field in JSON; default msg",
   QUORUM_PUSH_UNVERIFIED:
@@ -96,6 +98,7 @@ function readLogStyle(env: Environment): LogStyle {
   const messageKey = env["LOG_MESSAGE_KEY"]?.trim();
   return {
     ...(env["LOG_FORMAT"]?.trim() === "pretty" && { isPretty: true }),
+    ...(env["LOG_FORMAT"]?.trim() === "ecs" && { isEcs: true }),
     ...(env["LOG_LEVEL_IN_STRING"]?.trim() === "true" && { namesLevel: true }),
     ...(messageKey && { messageKey }),
   };

@@ -104,7 +104,7 @@ export function githubEdge(
     welcomes?.heard(event);
     await handle(event);
   };
-  const receive = makeReceiver(settings, onlyAllowed(settings.accounts, log, hear));
+  const receive = makeReceiver(settings, onlyAllowed(settings.accounts, log, hear), log);
   const dispatcher = makeDispatcher({ inbox, clock, log, handle: receive });
   const arrived = (): void => dispatcher.wake();
   let state: "new" | "started" | "draining" = "new";

@@ -72,6 +72,13 @@ describe("no secret of any kind", () => {
     expectClean(lines.join());
   });
 
+  it("reaches the log in the Elastic Common Schema", () => {
+    const path = file();
+    const log = openLog("info", path, { isEcs: true });
+    for (const text of said) log.error({ because: text, stack: text, deep: [text] }, text);
+    expectClean(readFileSync(path, "utf8"));
+  });
+
   it("reaches an error text of the journal", () => {
     const path = file();
     const journal = openJournal(path);

@@ -23,6 +23,7 @@ export const edges = [
   "syntax",
   "dashboard",
   "book",
+  "monitoring",
 ] as const;
 
 /** Packages that core may import. */

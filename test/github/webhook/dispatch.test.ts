@@ -126,10 +126,14 @@ describe("Probot", () => {
 
   it("hands every event to the one handler, known to it or not", async () => {
     const seen: Event[] = [];
-    const receive = makeReceiver(settings, (event) => {
-      seen.push(event);
-      return Promise.resolve();
-    });
+    const receive = makeReceiver(
+      settings,
+      (event) => {
+        seen.push(event);
+        return Promise.resolve();
+      },
+      silence,
+    );
     await receive(delivery);
     await receive({ ...delivery, event: "never_heard_of" });
     expect(seen.map((one) => [one.delivery, one.name])).toEqual([
@@ -139,11 +143,22 @@ describe("Probot", () => {
     expect(seen[0]?.payload).toMatchObject({ action: "opened" });
   });
 
+  it("writes its own lines to Quorum's log, without the payload", async () => {
+    const lines: unknown[] = [];
+    const log = { ...silence, debug: (...line: unknown[]) => void lines.push(line) };
+    const receive = makeReceiver(settings, () => Promise.reject(new Error("broken")), log);
+    await expect(receive(delivery)).rejects.toThrow("broken");
+    expect(lines).toEqual([
+      [{ logger: "probot" }, "Webhook received"],
+      [{ logger: "probot", because: "broken" }, "Probot reports an error"],
+    ]);
+  });
+
   it("lets the dispatcher see why the handler faltered", async () => {
     const clock = standingClock();
     const inbox = await filled(1, clock.now());
     const falter = new OutsideError("gone", { outcome: "none", lasting: true });
-    const handle = makeReceiver(settings, () => Promise.reject(falter));
+    const handle = makeReceiver(settings, () => Promise.reject(falter), silence);
     makeDispatcher({ inbox, clock, log: silence, handle }).wake();
     for (let n = 0; n < 20 && inbox.figures().dead === 0; n += 1) await settled();
     expect(inbox.figures()).toEqual({ waiting: 0, dead: 1 });
