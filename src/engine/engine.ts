@@ -72,7 +72,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     const before = loaded.run;
     loaded.run = evolve(before, event);
     mark(loaded, event, before);
-    if (watch) watch(event, loaded.run);
+    if (watch) watch(event, loaded.run, before);
     const parent = loaded.run.started.parent && runs.get(loaded.run.started.parent.run);
     const moved = loaded.run.phase.kind !== before.phase.kind;
     if (moved) abortIfStopped(loaded, runs);
@@ -232,7 +232,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     await ports.journal.flush();
     const loaded = load(evolve(null, event), appended.value);
     runs.set(event.run, loaded);
-    if (watch) watch(event, loaded.run);
+    if (watch) watch(event, loaded.run, null);
     startDue(loaded);
     return "started";
   }

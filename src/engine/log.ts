@@ -1,4 +1,5 @@
 // Who listens to the engine: the log, one line per event and action, and whoever watches a run.
+import type { Action } from "../core/run/action.ts";
 import type { Event } from "../core/run/event.ts";
 import type { Run } from "../core/run/state.ts";
 import { redact } from "./secrets.ts";
@@ -12,8 +13,12 @@ export interface Log {
 }
 
 export interface Watcher {
-  (event: Event, run: Run): void;
+  /** Hears each new event once, never a replayed one. `before` is null for `started`. */
+  (event: Event, run: Run, before: Run | null): void;
 }
+
+/** Runs `work`, which performs the action, and passes on its result or error unchanged. */
+export type Around = <T>(run: Run, action: Action, work: () => Promise<T>) => Promise<T>;
 
 /** What an error says, in one line of at most 500 characters and without secrets. */
 export function causeOf(error: unknown): string {

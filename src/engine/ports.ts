@@ -16,6 +16,7 @@ import type { RepositoryRef, RunId } from "../core/run/names.ts";
 import type { Sum, BudgetLimit } from "../core/run/budget/spend.ts";
 import type { Jobs, RemarkPort, Submitted } from "./mending.ts";
 import type { DayStore } from "./day-store.ts";
+import type { Around } from "./log.ts";
 import { redact } from "./secrets.ts";
 import type { Sandbox } from "../core/verify/sandboxing.ts";
 
@@ -233,6 +234,8 @@ export interface Ports {
   readonly days?: DayStore;
   /** For an owner that saves them; absent: kept while their run is loaded. */
   readonly replies?: Replies;
+  /** For metrics and traces. */
+  readonly around?: Around | undefined;
 }
 
 /**

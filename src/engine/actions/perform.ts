@@ -1,6 +1,6 @@
 // Performs an action as its row in core/run/action.ts says. The loop records the returned events.
 import { assert, type Instant } from "../../core/kernel.ts";
-import type { ActionKind, ActionOf } from "../../core/run/action.ts";
+import type { Action, ActionKind, ActionOf } from "../../core/run/action.ts";
 import { actions, type ActionTable } from "../../core/run/action-table.ts";
 import type { Outcome, Performer, Runs } from "./context.ts";
 import type { Spending } from "../budget/model-call.ts";
@@ -55,7 +55,10 @@ export function openPerformer(ports: Ports, agents: Agents, spending: Spending, 
     projectOf(run, shared.trees, tree),
   );
 
-  return async <K extends ActionKind>(loaded: LoadedRun, action: ActionOf<K>): Outcome<K> => {
+  const perform = async <K extends ActionKind>(
+    loaded: LoadedRun,
+    action: ActionOf<K>,
+  ): Outcome<K> => {
     const { run } = loaded;
     const { signal } = loaded.work;
     let github: Repository | undefined;
@@ -73,4 +76,7 @@ export function openPerformer(ports: Ports, agents: Agents, spending: Spending, 
       },
     });
   };
+  const { around } = ports;
+  return (loaded: LoadedRun, action: Action) =>
+    around ? around(loaded.run, action, () => perform(loaded, action)) : perform(loaded, action);
 }
