@@ -180,7 +180,10 @@ function charged(model: Model, ledger: DayLedger): Model {
   return {
     ...model,
     async sample(prompt, draw) {
-      const reservation = ledger.reserve({ microUsd: model.costMax(prompt, draw), tokens: 0 });
+      const reservation = await ledger.reserve({
+        microUsd: model.costMax(prompt, draw),
+        tokens: 0,
+      });
       const sample = await model.sample(prompt, draw);
       if (reservation.kind === "reserved" && sample.kind !== "faltered") {
         reservation.settle({ microUsd: sample.usage.microUsd, tokens: 0 });

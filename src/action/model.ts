@@ -35,7 +35,7 @@ export async function readModel(
     open(days) {
       const ledger = new DayLedger(days, dayLimits(settings.value), machineClock.now);
       const model = openModel(settings.value, machineClock, ledger);
-      return { model, close: () => ledger.release() };
+      return { model, close: () => void ledger.release() };
     },
   });
 }

@@ -33,7 +33,8 @@ export function openAccount(settings: OpenaiSettings, env: Environment): Result<
     const days = openDays(file);
     const account = new DayLedger(days, limits, machineClock.now);
     const close = (): void => {
-      account.release();
+      // SQLite has written it when this returns.
+      void account.release();
       days.close();
     };
     return ok({ account, file, close });

@@ -1,20 +1,25 @@
 // Where the money spent on each day is kept, and which day an instant belongs to.
 import type { Instant } from "../core/kernel.ts";
 
-/** Where the sums are kept. Every call is synchronous, and durable when it returns. */
+/**
+ * Where the sums are kept. The changes of one process to one day apply in the order of their
+ * calls, and are durable when they resolve. Every method fails with OutsideError.
+ */
 export interface DayStore {
+  /** Whether workers share it that may be killed at any time, so that none may reserve ahead. */
+  readonly isRemote?: boolean;
   /**
    * Millionths of a dollar counted for a day such as `2026-11-24`, or for one account on a day,
-   * `2026-11-24 repository 7`; 0 for an unknown one.
+   * `2026-11-24 repository 7`; 0 for an unknown one. Includes this process's pending changes, but
+   * may lack what other machines added since its last one: only `reserve` enforces a limit.
    */
   read(day: string): number;
-  /**
-   * Adds to a day when its sum stays within the limit: one step, so that processes may share the
-   * store. @returns whether it was added. Throws OutsideError when the store cannot take it.
-   */
-  reserve(day: string, microUsd: number, limit: number): boolean;
-  /** Adds to a day, whatever its sum; a negative amount gives back. Throws OutsideError. */
-  add(day: string, microUsd: number): void;
+  /** Adds to a day, in one step, if its sum stays within the limit. @returns whether it did. */
+  reserve(day: string, microUsd: number, limit: number): Promise<boolean>;
+  /** Adds to a day, whatever its sum; a negative amount gives back. */
+  add(day: string, microUsd: number): Promise<void>;
+  /** Sets a day's sum to this amount, unless it is higher already. */
+  raise(day: string, microUsd: number): Promise<void>;
 }
 
 const dayMs = 86_400_000;
@@ -43,14 +48,15 @@ export const untilTomorrowMs = (instant: Instant): number => dayMs - (instant % 
 /** A store that forgets with the process, unless the caller saves `days`. */
 export function memoryDays(days = new Map<string, number>()): DayStore {
   const read = (day: string): number => days.get(day) ?? 0;
-  const add = (day: string, microUsd: number): void => void days.set(day, read(day) + microUsd);
+  const set = (day: string, sum: number): Promise<void> => Promise.resolve(void days.set(day, sum));
   return {
     read,
     reserve(day, microUsd, limit) {
       const fits = read(day) + microUsd <= limit;
-      if (fits) add(day, microUsd);
-      return fits;
+      if (fits) days.set(day, read(day) + microUsd);
+      return Promise.resolve(fits);
     },
-    add,
+    add: (day, microUsd) => set(day, read(day) + microUsd),
+    raise: (day, microUsd) => set(day, Math.max(read(day), microUsd)),
   };
 }

@@ -145,9 +145,12 @@ async function drawOne(
   }
   const thinking = server.thinking.estimate();
   const most = sumOf(usageMax(prompt, server));
-  const reserved = ledger && reserveOn(ledger, most);
-  if (reserved?.kind === "faltered") return sampleOf(reserved);
   const release = headroom.hold(thinking.headroom);
+  const reserved = ledger && (await reserveOn(ledger, most));
+  if (reserved?.kind === "faltered") {
+    release();
+    return sampleOf(reserved);
+  }
   const leave = await server.lane.enter(tokensGuess(prompt) + thinking.reservedTokens, ended);
   let taken = most;
   try {
@@ -174,9 +177,9 @@ function leftOn(ledger: DayLedger | null): Sum {
   }
 }
 
-function reserveOn(ledger: DayLedger, most: Sum): Reservation | Retry {
+async function reserveOn(ledger: DayLedger, most: Sum): Promise<Reservation | Retry> {
   try {
-    const result = ledger.reserve(most);
+    const result = await ledger.reserve(most);
     if (result.kind === "reserved") return result;
     const name = result.measure === "tokens" ? "QUORUM_DAY_TOKENS" : "QUORUM_DAY_USD";
     const because = `today's budget for models is used up (${name}); it resets at 00:00 UTC`;

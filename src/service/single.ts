@@ -23,7 +23,7 @@ export async function openSingle(service: Service, settings: MachineSettings): P
   const stopWork = async (): Promise<void> => {
     await engine.stop();
     await sandbox?.end();
-    account.release();
+    await account.release();
   };
   let isStarted = false;
   return {

@@ -14,6 +14,8 @@ const setUp = `
 const upsert =
   "insert into day select ?1, ?2 where ?2 <= ?3 on conflict (day) " +
   "do update set micro = micro + excluded.micro where micro + excluded.micro <= ?3";
+const highest =
+  "insert into day values (?1, ?2) on conflict (day) do update set micro = max(micro, ?2)";
 const noLimit = Number.MAX_SAFE_INTEGER;
 
 /** Opens the file, or memory with ":memory:". Throws OutsideError, as every call does. */
@@ -27,18 +29,25 @@ export function openDays(file: string): SqliteDays {
       throw new OutsideError(what, { outcome: "none", cause: error });
     }
   };
-  const { db, read, add } = guarded(() => {
+  const { db, read, add, raise } = guarded(() => {
     const opened = new DatabaseSync(file);
     opened.exec(setUp);
     const select = opened.prepare("select micro from day where day = ?");
-    return { db: opened, read: select, add: opened.prepare(upsert) };
+    return {
+      db: opened,
+      read: select,
+      add: opened.prepare(upsert),
+      raise: opened.prepare(highest),
+    };
   });
+  const promised = <T>(job: () => T): Promise<T> => new Promise((resolve) => resolve(guarded(job)));
   const write = (day: string, microUsd: number, limit: number): boolean =>
-    guarded(() => add.run(day, Math.round(microUsd), Math.floor(limit)).changes === 1);
+    add.run(day, Math.round(microUsd), Math.floor(limit)).changes === 1;
   return {
     read: (day) => guarded(() => Number(read.get(day)?.["micro"] ?? 0)),
-    reserve: write,
-    add: (day, microUsd) => void write(day, microUsd, noLimit),
+    reserve: (day, microUsd, limit) => promised(() => write(day, microUsd, limit)),
+    add: (day, microUsd) => promised(() => void write(day, microUsd, noLimit)),
+    raise: (day, microUsd) => promised(() => void raise.run(day, Math.round(microUsd))),
     close: () => db.close(),
   };
 }

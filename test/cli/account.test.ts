@@ -26,15 +26,15 @@ function opened(XDG_STATE_HOME: string, of = priced) {
 const money = (microUsd: number) => ({ microUsd, tokens: 0 });
 
 describe("the day's account", () => {
-  it("counts what an earlier process spent", () => {
+  it("counts what an earlier process spent", async () => {
     const first = opened(home);
-    expect(first.account?.reserve(money(700_000)).kind).toBe("reserved");
+    expect((await first.account?.reserve(money(700_000)))?.kind).toBe("reserved");
     first.close();
     const second = opened(home);
     expect(second.file).toBe(join(home, "quorum/days.db"));
     expect(second.account?.today("microUsd")).toBe(700_000);
-    expect(second.account?.reserve(money(300_001)).kind).toBe("overLimit");
-    expect(second.account?.reserve(money(300_000)).kind).toBe("reserved");
+    expect((await second.account?.reserve(money(300_001)))?.kind).toBe("overLimit");
+    expect((await second.account?.reserve(money(300_000)))?.kind).toBe("reserved");
     second.close();
   });
 

@@ -195,7 +195,7 @@ describe("the day's money", () => {
     const model = openModel(at(url), clock, ledger);
     const sample = await model.sample(prompt, draw);
     const most = model.costMax(prompt, draw);
-    ledger.release();
+    await ledger.release();
     return { sample, most, calls, spent: days.read("2026-11-24") };
   };
   const good: Handle = (_, response) =>
@@ -225,9 +225,7 @@ describe("the day's money", () => {
     const url = await listen(good);
     const drawnFrom = (days: DayStore) =>
       openModel(at(url), clock, accountOf(days, url, {})).sample(prompt, draw);
-    const fails = (): never => {
-      throw full;
-    };
+    const fails = () => Promise.reject(full);
     const unreserved = await drawnFrom({ ...memoryDays(), reserve: fails });
     expect(unreserved).toMatchObject({ kind: "faltered", because: "the disk is full" });
     const unsettled = await drawnFrom({ ...memoryDays(), add: fails });

@@ -28,7 +28,7 @@ const blockShare = 0.02;
 
 /**
  * Never reserves beyond a limit, even when processes share the store. After a crash or a failed
- * write, reservations stay counted. `reserve`, `today` and `left` throw the store's OutsideError.
+ * write, reservations stay counted. `reserve`, `today` and `left` can fail with OutsideError.
  */
 export class DayLedger {
   readonly #store: DayStore;
@@ -37,6 +37,11 @@ export class DayLedger {
   readonly #repository: number | null;
   /** What is left of the blocks, by store key: counted there, but not reserved for any call. */
   readonly #unused = new Map<string, number>();
+  /** Reservations take turns, so that calls that arrive together share one block. */
+  #turn: Promise<unknown> | null = null;
+  /** What the reservations that wait for their turn ask for. */
+  readonly #queued = new Set<{ readonly most: Sum }>();
+  readonly #writes = new Set<Promise<unknown>>();
 
   /**
    * @param repository null for the operator's ledger. A repository's ledger holds no blocks and
@@ -54,36 +59,53 @@ export class DayLedger {
     this.#repository = repository;
   }
 
-  /** Durably reserves a call's maximum cost in both measures, or in neither. */
-  reserve(most: Sum): Reservation | OverLimit {
+  /**
+   * Durably reserves a call's maximum cost in both measures, or in neither. `left` counts it from
+   * the moment of this call.
+   */
+  async reserve(most: Sum): Promise<Reservation | OverLimit> {
+    const place = { most };
+    this.#queued.add(place);
+    while (this.#turn) await this.#turn;
+    this.#queued.delete(place);
+    const reserving = this.#reserve(most);
+    const next = (): null => (this.#turn = null);
+    this.#turn = reserving.then(next, next);
+    return await reserving;
+  }
+
+  async #reserve(most: Sum): Promise<Reservation | OverLimit> {
     const held = new Map<keyof Sum, string>();
     const settle = (spent: Sum): void => {
       for (const [measure, key] of held) this.#refund(key, most[measure] - spent[measure]);
-      if (this.#repository !== null) this.release();
+      if (!this.#holdsBlocks()) this.#returnBlocks();
     };
-    let reserved = false;
-    try {
-      for (const measure of measures) {
-        const limit = this.#limits[measure];
-        if (limit === null) continue;
-        const key = this.#key(measure);
-        if (!this.#take(key, most[measure], limit)) {
+    const outcomes = await Promise.allSettled(
+      measures.map(async (measure): Promise<OverLimit | null> => {
+        const [key, limit] = [this.#key(measure), this.#limits[measure]];
+        if (limit === null) return null;
+        if (!(await this.#take(key, most[measure], limit))) {
           return { kind: "overLimit", measure, limit, retryAfterMs: untilTomorrowMs(this.#now()) };
         }
         held.set(measure, key);
-      }
-      reserved = true;
-      return { kind: "reserved", settle };
-    } finally {
-      if (!reserved) settle({ microUsd: 0, tokens: 0 });
+        return null;
+      }),
+    );
+    for (const outcome of outcomes) {
+      if (outcome.status === "fulfilled" && outcome.value === null) continue;
+      settle({ microUsd: 0, tokens: 0 });
+      if (outcome.status === "rejected") throw outcome.reason;
+      if (outcome.value) return outcome.value;
     }
+    return { kind: "reserved", settle };
   }
 
   /** What is spent or reserved today. */
   today(measure: keyof Sum): number {
     if (this.#limits[measure] === null) return 0;
     const key = this.#key(measure);
-    return this.#store.read(key) - (this.#unused.get(key) ?? 0);
+    const counted = this.#store.read(key) - (this.#unused.get(key) ?? 0);
+    return [...this.#queued].reduce((sum, { most }) => sum + most[measure], counted);
   }
 
   /** What can still be reserved today; Infinity without a limit. */
@@ -93,38 +115,59 @@ export class DayLedger {
   }
 
   /** Returns the unused part of every block to the store. Call it before the process ends. */
-  release(): void {
-    for (const [key, unused] of this.#unused) this.#tryAdd(key, -unused);
+  async release(): Promise<void> {
+    this.#returnBlocks();
+    await Promise.all(this.#writes);
+  }
+
+  #holdsBlocks(): boolean {
+    return this.#repository === null && !this.#store.isRemote;
+  }
+
+  #returnBlocks(): void {
+    for (const [key, unused] of this.#unused) this.#add(key, -unused);
     this.#unused.clear();
   }
 
-  #take(key: string, amount: number, limit: number): boolean {
+  async #take(key: string, amount: number, limit: number): Promise<boolean> {
     const current = measures.map((measure) => this.#key(measure));
-    if ([...this.#unused.keys()].some((held) => !current.includes(held))) this.release();
-    const lacking = amount - (this.#unused.get(key) ?? 0);
-    const block = this.#repository === null ? Math.min(amount * blockCalls, limit * blockShare) : 0;
-    const sizes = (block > lacking ? [block, lacking] : [lacking]).map(Math.ceil);
-    const taken = lacking > 0 ? sizes.find((size) => this.#store.reserve(key, size, limit)) : 0;
-    if (taken === undefined) return false;
-    this.#unused.set(key, taken - lacking);
-    return true;
+    if ([...this.#unused.keys()].some((held) => !current.includes(held))) this.#returnBlocks();
+    const own = Math.min(amount, this.#unused.get(key) ?? 0);
+    const lacking = amount - own;
+    this.#credit(key, -own);
+    if (lacking <= 0) return true;
+    const block = this.#holdsBlocks() ? Math.min(amount * blockCalls, limit * blockShare) : 0;
+    let credit = own;
+    try {
+      for (const size of (block > lacking ? [block, lacking] : [lacking]).map(Math.ceil)) {
+        if (!(await this.#store.reserve(key, size, limit))) continue;
+        credit = size - lacking;
+        return true;
+      }
+      return false;
+    } finally {
+      this.#credit(key, credit);
+    }
   }
 
   /** @param amount negative when a call cost more than its reservation. */
   #refund(key: string, amount: number): void {
-    const unused = (this.#unused.get(key) ?? 0) + amount;
-    const overrun = Math.max(0, Math.ceil(-unused));
-    if (this.#tryAdd(key, overrun)) this.#unused.set(key, unused + overrun);
+    const overrun = Math.max(0, Math.ceil(-amount - (this.#unused.get(key) ?? 0)));
+    this.#add(key, overrun);
+    this.#credit(key, amount + overrun);
   }
 
-  #tryAdd(key: string, amount: number): boolean {
-    try {
-      if (amount !== 0) this.#store.add(key, amount);
-      return true;
-    } catch (error) {
-      if (error instanceof OutsideError) return false;
-      throw error;
-    }
+  #credit(key: string, amount: number): void {
+    this.#unused.set(key, (this.#unused.get(key) ?? 0) + amount);
+  }
+
+  #add(key: string, amount: number): void {
+    if (amount === 0) return;
+    const write = this.#store
+      .add(key, amount)
+      .catch((error: unknown) => error instanceof OutsideError || Promise.reject(error))
+      .finally(() => this.#writes.delete(write));
+    this.#writes.add(write);
   }
 
   /** These keys are stored, so their format is fixed. */

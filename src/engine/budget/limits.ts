@@ -105,23 +105,25 @@ export function overBudget(
 export const usd = (microUsd: number): string => (microUsd / 1e6).toFixed(2);
 
 /**
- * Reserves a call's maximum cost in the repository's daily ledger. Throws OutsideError, which is
+ * Reserves a call's maximum cost in the repository's daily ledger. Its OutsideError is
  * retried soon while other calls of this run are in flight, and otherwise tomorrow.
  * @returns a function that settles the reservation with the actual cost.
  */
-export function reserveDay(
+export async function reserveDay(
   { run, promised }: LoadedRun,
   most: Sum,
   ports: Ports,
-): (taken: Sum) => void {
+): Promise<(taken: Sum) => void> {
   const ledger = ledgerOf(run, ports);
   if (ledger === null) return () => {};
-  const result = ledger.reserve(most);
+  // Calls that end while the store answers give their reservations back only afterwards.
+  const inFlight = { ...promised };
+  const result = await ledger.reserve(most);
   if (result.kind === "reserved") return result.settle;
   const { measure, limit, retryAfterMs } = result;
   const format = (sum: number) => (measure === "tokens" ? `${sum} tokens` : `$${usd(sum)}`);
   const name = `today's budget of this repository, ${format(limit)},`;
-  if (promised[measure] - most[measure] >= 1) {
+  if (inFlight[measure] - most[measure] >= 1) {
     throw new OutsideError(`${name} is promised to calls in flight`, { outcome: "none" });
   }
   const key = measure === "tokens" ? "repositoryDayTokens" : "repositoryDayUsd";

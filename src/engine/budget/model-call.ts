@@ -40,11 +40,9 @@ export async function call(
   let settle: (taken: Sum) => void = () => {};
   try {
     checkLimits(loaded, unit, most);
-    settle = reserveDay(loaded, most, ports);
-    if (most.microUsd > 0) {
-      cover(loaded, most.microUsd, spending);
-      await (loaded.covered ??= ports.journal.flush());
-    }
+    if (most.microUsd > 0) cover(loaded, most.microUsd, spending);
+    settle = await reserveDay(loaded, most, ports);
+    if (most.microUsd > 0) await (loaded.covered ??= ports.journal.flush());
     signal.throwIfAborted();
     const sample = await ports.model.sample(prompt, how, signal);
     if (sample.usage) {

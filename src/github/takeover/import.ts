@@ -100,10 +100,10 @@ async function readRun(files: RunFiles, id: RunId, terms: Terms): Promise<Result
 }
 
 /** Only the repository's own accounts, and only upwards. The operator did not pay for the jobs. */
-export function importSpending(days: DayStore, state: State, { repository, now }: Terms): void {
+export async function importSpending(days: DayStore, state: State, { repository, now }: Terms) {
   const account = `${dayOf(now)} repository ${repository.id}`;
   for (const key of [account, `${account} tokens`]) {
-    const more = Math.min(state.days[key] ?? 0, 1e15) - days.read(key);
-    if (more > 0) days.add(key, more);
+    const spent = Math.min(state.days[key] ?? 0, 1e15);
+    if (spent > 0) await days.raise(key, spent);
   }
 }

@@ -92,7 +92,7 @@ async function importAll(steps: Steps, before: Takeover, state: State, snapshot:
   const url = `${gitUrl(steps.apiUrl)}/${repository.owner}/${repository.name}`;
   const { pushUnverified, pace } = home;
   const terms = { repository, url, pushUnverified, pace, now: context.clock.now() };
-  importSpending(home.days, state, terms);
+  await importSpending(home.days, state, terms);
   // Otherwise one repository could add journal after journal to the App's memory.
   const isFull = before.at > 0 && live.some(({ imported }) => imported);
   const barred = isFull ? "runs from an earlier journal are still open" : null;

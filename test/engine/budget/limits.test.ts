@@ -103,8 +103,8 @@ describe("a repository's budget of a day", () => {
   it("is held over its runs, settled with what calls cost, and free the next day", async () => {
     const days = openDays(":memory:");
     const today = "2023-11-14 repository 1";
-    days.add(today, 3);
-    days.add("2023-11-14 repository 2", 1000);
+    await days.add(today, 3);
+    await days.add("2023-11-14 repository 2", 1000);
     const [one, asked] = await played({ repositoryDayUsd: (3 + 7 + 10) / 1e6 }, days);
     expect(asked).toBe(2);
     expect(days.read(today)).toBe(3 + 7 + 7);
@@ -123,7 +123,7 @@ describe("a repository's budget of a day", () => {
   it("counts tokens on an account of their own", async () => {
     const days = openDays(":memory:");
     const today = "2023-11-14 repository 1 tokens";
-    days.add(today, 5);
+    await days.add(today, 5);
     const [one, asked] = await played({ repositoryDayTokens: 5 + 11 + 78 }, days);
     expect(asked).toBe(2);
     expect(days.read(today)).toBe(5 + 11 + 11);

@@ -138,7 +138,7 @@ export async function installApp(s: JobStage, options: Options = {}) {
           flush: step("a flush", journal.flush),
           end: step("an end", journal.end),
         },
-        days: { ...days, add: step("the ledger", days.add) },
+        days: { ...days, raise: step("the ledger", days.raise) },
         engine,
         pushUnverified,
         pace: githubPace,
