@@ -11,6 +11,8 @@ export interface ModelSetting {
   /** Dollars per million tokens, which is the same as millionths of a dollar per token. */
   readonly priceIn: number;
   readonly priceOut: number;
+  /** For input that the server took from its cache; at most `priceIn`. */
+  readonly priceCached: number;
   /** Calls in progress at the same time. */
   readonly concurrency: number;
   readonly requestsPerMinute: number;
@@ -53,6 +55,8 @@ export const variables = {
   QUORUM_MODEL: `names of up to ${modelsMax} models, separated by commas; default ${standardModel}`,
   QUORUM_PRICE_IN: "dollars per million input tokens: one value, or one per model",
   QUORUM_PRICE_OUT: "dollars per million output tokens: one value, or one per model",
+  QUORUM_PRICE_CACHED:
+    "dollars per million cached input tokens, per model; default and at most the input price",
   QUORUM_MODEL_CONCURRENCY: "calls at the same time, 1 to 1000, per model; default 8",
   QUORUM_MODEL_REQUESTS_PER_MINUTE: "requests per minute, per model; default 300",
   QUORUM_MODEL_TOKENS_PER_MINUTE: "input and output tokens per minute, per model; default 200000",
@@ -82,6 +86,7 @@ export function parseSettings(env: Env): Result<OpenaiSettings, readonly string[
   const priced = env["QUORUM_PRICE_IN"]?.trim() && env["QUORUM_PRICE_OUT"]?.trim();
   const priceIn = each("QUORUM_PRICE_IN", 0, 10_000, local ? 0 : assumedPrice.in);
   const priceOut = each("QUORUM_PRICE_OUT", 0, 10_000, local ? 0 : assumedPrice.out);
+  const priceCached = each("QUORUM_PRICE_CACHED", 0, 10_000, 10_000);
   const concurrency = each("QUORUM_MODEL_CONCURRENCY", 1, 1000, 8);
   const requests = each("QUORUM_MODEL_REQUESTS_PER_MINUTE", 1, 1e6, 300);
   const tokens = each("QUORUM_MODEL_TOKENS_PER_MINUTE", 1000, 1e9, 200_000);
@@ -92,6 +97,7 @@ export function parseSettings(env: Env): Result<OpenaiSettings, readonly string[
     name,
     priceIn: priceIn[i] ?? assumedPrice.in,
     priceOut: priceOut[i] ?? assumedPrice.out,
+    priceCached: Math.min(priceCached[i] ?? Infinity, priceIn[i] ?? assumedPrice.in),
     concurrency: Math.floor(concurrency[i] ?? 1),
     requestsPerMinute: requests[i] ?? 1,
     tokensPerMinute: tokens[i] ?? 1000,

@@ -17,6 +17,7 @@ import { inner, parted, twiceRed } from "../engine/parted.ts";
 import { pushOnto } from "../engine/pushing.ts";
 import { brokenLater, later, measuring } from "../engine/measuring.ts";
 import { minute, stage, type Play, type Stage } from "../engine/stage.ts";
+import { caching } from "../engine/caching.ts";
 import { followed } from "./followed.ts";
 import { eventsOf } from "./golden.ts";
 import { mended } from "./mended.ts";
@@ -118,6 +119,7 @@ export const stories: Readonly<Record<string, Story>> = {
     }),
   "advisory-unchecked": () => withPackage((run) => run.units[0]?.prepared !== undefined),
   plain: () => played({}),
+  "cached-input": () => played({ plan: { units: [unit("u1")] }, model: caching }),
   "under-way": () => played({ plan: diamond }, 22_000),
   "much-trouble": () => played(eventful()),
   crashes: () => played({ ...eventful(), commitMs: 20, dies: (n) => (n % 41 ? null : "after") }),

@@ -63,6 +63,8 @@ export type Sample =
 
 export interface Usage {
   readonly inputTokens: number;
+  /** Of `inputTokens`, those that the server took from its cache; absent for none. */
+  readonly cachedInputTokens?: number;
   readonly outputTokens: number;
   /** Cost in millionths of a dollar. */
   readonly microUsd: number;

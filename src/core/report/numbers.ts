@@ -49,10 +49,11 @@ export function winnerOf(state: UnitState | undefined): Won | null {
   return phase && "won" in phase ? phase.won : null;
 }
 
-/** `21 model calls · 48,200 input tokens · 6 full test runs`. */
+/** `21 model calls · 48,200 input tokens (20,100 cached) · 6 full test runs`. */
 export function usage(spend: Spend): string {
-  const { calls, inputTokens, testRuns, children } = actualSpend(spend);
-  const tokens = `${inputTokens.toLocaleString("en-US")} input tokens`;
+  const { calls, inputTokens, cachedInputTokens, testRuns, children } = actualSpend(spend);
+  const cached = cachedInputTokens ? ` (${cachedInputTokens.toLocaleString("en-US")} cached)` : "";
+  const tokens = `${inputTokens.toLocaleString("en-US")} input tokens${cached}`;
   const own = [many(calls, "model call"), tokens, many(testRuns, "full test run")].join(" · ");
   if (children.tokens === 0) return own;
   return `${own}, and ${children.tokens.toLocaleString("en-US")} tokens in child runs`;

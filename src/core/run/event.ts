@@ -79,6 +79,8 @@ export type Event =
       /** Millionths of a dollar. */
       readonly microUsd: number;
       readonly inputTokens: number;
+      /** Of `inputTokens`, those that the server took from its cache; absent for none. */
+      readonly cachedInputTokens?: number;
       readonly outputTokens: number;
       /** No answer arrived, so the amounts are upper bounds. */
       readonly interrupted?: boolean;

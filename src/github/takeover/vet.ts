@@ -31,6 +31,7 @@ const eventShape = z.object({
   at: amount,
   microUsd: amount.optional(),
   inputTokens: amount.optional(),
+  cachedInputTokens: amount.optional(),
   outputTokens: amount.optional(),
 });
 

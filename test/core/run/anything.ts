@@ -212,6 +212,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     unit: fc.option(place),
     microUsd: n,
     inputTokens: n,
+    cachedInputTokens: n,
     outputTokens: n,
     interrupted: fc.boolean(),
   }),

@@ -30,6 +30,8 @@ export interface Spend {
   readonly tokens: number;
   /** Of `tokens`, those that were sent. */
   readonly inputTokens: number;
+  /** Of `inputTokens`, those that the server took from its cache; absent for none. */
+  readonly cachedInputTokens?: number;
   readonly calls: number;
   /** Runs of the whole test suite. */
   readonly testRuns: number;

@@ -11,13 +11,14 @@ import { batchRead } from "../spec/progress.ts";
 
 /** A model call is paid for, whatever becomes of its sample. */
 export function called(run: Run, event: EventOf<"called">): Run {
-  const { unit, microUsd, inputTokens, outputTokens } = event;
+  const { unit, microUsd, inputTokens, cachedInputTokens: cached, outputTokens } = event;
   const tokens = inputTokens + outputTokens;
   const spend = {
     ...run.spend,
     spent: run.spend.spent + microUsd,
     tokens: run.spend.tokens + tokens,
     inputTokens: run.spend.inputTokens + inputTokens,
+    ...(cached && { cachedInputTokens: (run.spend.cachedInputTokens ?? 0) + cached }),
     calls: run.spend.calls + 1,
     ...(event.interrupted && {
       interrupted: addInterrupted(run.spend.interrupted, {
