@@ -17,6 +17,7 @@ import type { Sum, BudgetLimit } from "../core/run/budget/spend.ts";
 import type { Jobs, RemarkPort, Submitted } from "./mending.ts";
 import type { DayStore } from "./day-store.ts";
 import type { Around } from "./log.ts";
+import type { Learned } from "./learned.ts";
 import { redact } from "./secrets.ts";
 import type { Sandbox } from "../core/verify/sandboxing.ts";
 
@@ -68,6 +69,8 @@ export interface Model {
   costMax(prompt: Prompt, draw: Draw): number;
   /** Absent where no call can take more than its prompt and its output limit. */
   thinking?(draw: Draw): Thinking;
+  /** What it knows about the draw's server, after adding what another client knows. */
+  learned?(draw: Draw, other?: Learned): Learned;
 }
 
 /** An estimate of the thinking that one call is billed for beyond its output limit. */

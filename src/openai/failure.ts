@@ -6,7 +6,8 @@ import { AnswerTooLarge } from "./fetch.ts";
 import { isQuotaUsedUp, perMinuteWords, retryAfter } from "./rate-limit.ts";
 
 /** Request fields that some models refuse; left out or renamed once a server said so. */
-export type Field = "seed" | "temperature" | "max_tokens";
+export type Field = (typeof requestFields)[number];
+export const requestFields = ["seed", "temperature", "max_tokens"] as const;
 
 /** Nothing was answered, or nobody knows what. */
 export interface Retry {

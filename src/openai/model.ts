@@ -12,6 +12,7 @@ import { recordUsage, tokensGuess, usageGuess, usageMax } from "./cost.ts";
 import { disguise } from "./disguise.ts";
 import { failureIn, failureOf, callFailure, type Field, type Retry } from "./failure.ts";
 import { cappedFetch } from "./fetch.ts";
+import { learned } from "./learned.ts";
 import { blockOf, failed, requestOf, sampleOf, serverOf } from "./server.ts";
 import type { Outcome, Server } from "./server.ts";
 import type { OpenaiSettings } from "./settings.ts";
@@ -71,6 +72,7 @@ export function openModel(settings: OpenaiSettings, clock: Clock, ledger: DayLed
   return {
     costMax: (prompt, draw) => usageMax(capped(prompt, serverFor(draw)), serverFor(draw)).microUsd,
     thinking: (draw) => serverFor(draw).thinking.estimate(),
+    learned: (draw, other) => learned(serverFor(draw), other),
     async sample(given, draw, ended) {
       const server = serverFor(draw);
       const { prompt, restore } = disguise(capped(given, server));

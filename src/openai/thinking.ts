@@ -1,5 +1,5 @@
 // Estimates the thinking tokens that a server bills beyond a request's output limit.
-import type { Instant } from "../core/kernel.ts";
+import type { Thought } from "../engine/learned.ts";
 import type { Clock, Thinking } from "../engine/ports.ts";
 
 /** Assumed possible until enough answers are known, and the most that one answer can reserve. */
@@ -12,15 +12,25 @@ const keptMs = 15 * 60_000;
 
 export interface ThinkingLog {
   record(tokens: number): void;
+  /** Adds the answers of another log that this one lacks. @returns all, oldest first. */
+  merge(others: readonly Thought[]): readonly Thought[];
   estimate(): Thinking;
 }
 
 /** @param priceOut millionths of a dollar for one output token. */
 export function thinkingLog(priceOut: number, clock: Clock): ThinkingLog {
-  let answers: readonly { readonly at: Instant; readonly tokens: number }[] = [];
+  let answers: readonly Thought[] = [];
   return {
     record(tokens) {
       answers = [...answers, { at: clock.now(), tokens }].slice(-answersMax);
+    },
+    merge(others) {
+      const isNew = ({ at, tokens }: Thought): boolean =>
+        !answers.some((one) => one.at === at && one.tokens === tokens);
+      answers = [...answers, ...others.filter(isNew)]
+        .sort((a, b) => a.at - b.at)
+        .slice(-answersMax);
+      return answers;
     },
     estimate() {
       const since = clock.now() - keptMs;

@@ -38,6 +38,25 @@ const first = `
   create table quorum.day (day text primary key, micro bigint not null);
   create table quorum.takeover (repository bigint primary key, body text not null);
   create table quorum.welcome (repository bigint primary key, body text);
+
+  create table quorum.job (
+    id uuid primary key, queue text not null, repository text not null, turn integer not null,
+    asker text references quorum.worker on delete set null,
+    performer text references quorum.worker on delete set null,
+    taken boolean not null default false, aborted boolean not null default false,
+    sent timestamptz not null default now(), request bytea not null, result bytea
+  );
+  create index on quorum.job (asker);
+  create index on quorum.job (performer);
+  create index on quorum.job (repository, queue, turn);
+  create index on quorum.job (queue, turn) where not taken;
+  create table quorum.blob (
+    repository text, hash text collate "C", bytes bytea not null,
+    used timestamptz not null default now(), primary key (repository, hash)
+  );
+  create index on quorum.blob (used);
+  create table quorum.sandbox (seen timestamptz);
+  insert into quorum.sandbox values (null);
 `;
 
 export const migrations: readonly string[] = [first];

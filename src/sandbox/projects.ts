@@ -47,7 +47,7 @@ export function openProjects(
   workshop: Workshop,
   settings: InstallSettings,
   checkout = "",
-): Required<Sandbox> {
+): Required<Pick<Sandbox, "run" | "prepare">> {
   const installer = openInstaller(workshop, settings);
 
   const routesOf = (project: Project, registries: readonly string[]) =>

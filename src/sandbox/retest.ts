@@ -19,17 +19,19 @@ const ageMsMax = 600_000;
  * @returns the sandbox, in which nothing starts from a failed self-test until one passes.
  */
 export function retested(
-  sandbox: Required<Sandbox>,
+  sandbox: Required<Pick<Sandbox, "run" | "prepare">>,
   test: () => Promise<SandboxRefusal | null>,
   { jobsMax = 100, failed }: Retest,
   end: AbortSignal,
 ): Required<Sandbox> {
   let [jobs, testedAt] = [0, performance.now()];
+  let hasPassed = true;
   let testing: Promise<string | null> | null = null;
 
   async function testAgain(): Promise<string | null> {
     try {
       const refusal = await test();
+      hasPassed = refusal === null;
       if (refusal === null) [jobs, testedAt] = [0, performance.now()];
       else if (!end.aborted) failed?.(refusal);
       return refusal?.because ?? null;
@@ -47,6 +49,7 @@ export function retested(
   }
 
   return {
+    isAvailable: () => hasPassed,
     async run(job) {
       const because = await objection();
       return because === null ? sandbox.run(job) : { kind: "unavailable", because };

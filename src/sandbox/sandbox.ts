@@ -49,6 +49,8 @@ export interface OpenSandbox extends Sandbox {
   end(): Promise<void>;
   /** Jobs that run now. */
   readonly running: number;
+  /** Jobs that can run at once. */
+  readonly slots: number;
 }
 
 /**
@@ -111,9 +113,8 @@ function assemble(
   identities: Identities,
   wanted: SandboxOptions & { readonly install: InstallSettings; readonly arch: Arch },
 ): OpenSandbox {
-  const slots = openSlots(
-    Math.min(slotsMax, Math.max(1, Math.trunc(wanted.slots ?? availableParallelism()))),
-  );
+  const count = Math.min(slotsMax, Math.max(1, Math.trunc(wanted.slots ?? availableParallelism())));
+  const slots = openSlots(count);
   const end = new AbortController();
   const { owner } = identities;
   const run = openRunner({ ...machine, end: end.signal }, stage, identities, slots);
@@ -150,6 +151,8 @@ function assemble(
         () => work.prepare(project, signal),
         (because) => no({ because, lasting: false }),
       ),
+    isAvailable: work.isAvailable,
+    slots: count,
     close,
     end() {
       end.abort();

@@ -59,6 +59,8 @@ export type Sample =
       readonly usage?: Usage;
       /** The call completed, so `usage` is the server's own count. */
       readonly completed?: true;
+      /** The worker that made the call is gone: it is made again, and counts as no failure. */
+      readonly isWorkerLost?: true;
     };
 
 export interface Usage {

@@ -84,4 +84,6 @@ export interface Sandbox {
   run(job: SandboxJob): Promise<SandboxOutcome>;
   /** Finds toolchains and installs dependencies ahead of the first job, which would do the same. */
   prepare?(project: Project, signal?: JobSignal): Promise<Result<Prepared, PrepareFailure>>;
+  /** False while it is known that no job can run. */
+  readonly isAvailable?: () => boolean;
 }

@@ -9,6 +9,7 @@ import type { Drawn } from "../agent/draws.ts";
 import { plus } from "./headroom.ts";
 import { hasRoom, checkLimits, reserveDay, overBudget, usd } from "./limits.ts";
 import { sumOf, tokensMax } from "./tokens.ts";
+import { Aborted } from "../loop/abort.ts";
 import { promise, type LoadedRun } from "../loop/loaded-run.ts";
 import { OutsideError, type Ports } from "../ports.ts";
 
@@ -53,6 +54,7 @@ export async function call(
     }
     if (sample.kind !== "faltered") return sample;
     signal.throwIfAborted();
+    if (sample.isWorkerLost) throw new Aborted();
     const { because, retryAfterMs, lasting = false } = sample;
     const cause = sample.tooLong ? tooLong : undefined;
     throw new OutsideError(because, { outcome: "none", retryAfterMs, lasting, model, cause });
