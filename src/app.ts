@@ -2,7 +2,7 @@
 import { createPublicKey, hash } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
 import { machineClock } from "./clock.ts";
-import { no, ok, type Result } from "./core/kernel.ts";
+import { assert, no, ok, type Result } from "./core/kernel.ts";
 import type { Log } from "./engine/log.ts";
 import { readRegistration } from "./github/api/credentials.ts";
 import { webhookPath } from "./github/ingress.ts";
@@ -11,7 +11,7 @@ import { openRelay, type Relay } from "./github/webhook/relay.ts";
 import { openLog } from "./log.ts";
 import { makeFolder } from "./make-folder.ts";
 import { makeMetrics } from "./metrics.ts";
-import type { Service } from "./service/backend.ts";
+import type { Backend, Service } from "./service/backend.ts";
 import { listen } from "./service/listen.ts";
 import { readMachine, type MachineSettings } from "./service/machine.ts";
 import { openSingle } from "./service/single.ts";
@@ -30,7 +30,8 @@ export interface App {
 export async function openApp(env: Environment): Promise<Result<App, readonly string[]>> {
   const github = readSettings(env, (path) => readFileSync(path, "utf8"));
   const own = readProcess(env);
-  const machine = readMachine(env, own.ok ? own.value.data : "");
+  const isWeb = own.ok && own.value.role === "web";
+  const machine = isWeb ? ok(null) : readMachine(env, own.ok ? own.value.data : "");
   const wrong = [github, machine, own].flatMap((read) => (read.ok ? [] : read.error));
   if (!github.ok || !machine.ok || !own.ok) return no(wrong);
   try {
@@ -45,15 +46,17 @@ export async function openApp(env: Environment): Promise<Result<App, readonly st
 
 async function serve(
   given: Service,
-  machine: MachineSettings,
+  machine: MachineSettings | null,
   env: Environment,
 ): Promise<Result<App, readonly string[]>> {
   const { own, log } = given;
   let relay: Relay | null = null;
-  const isConnected = (): boolean => relay?.isConnected() === true;
+  // Only the roles that take webhooks listen to the channel.
+  const isWorker = own.role === "worker";
+  const isConnected = (): boolean => isWorker || relay?.isConnected() === true;
   const github = { ...given.github, ...(given.github.channel && { relay: { isConnected } }) };
   const service = { ...given, github };
-  const backend = await openSingle(service, machine);
+  const backend = await openBackend(service, machine);
   logCredentials(github, env, log);
   const server = await listen(service, backend);
   if (!server.ok) {
@@ -61,13 +64,16 @@ async function serve(
     return server;
   }
   const { url, metricsUrl } = server.value;
-  relay = relayTo(url, github, log);
+  if (!isWorker) relay = relayTo(url, github, log);
   // The first sweep can only have missed deliveries repeated once the channel is listened to.
   await relay?.tried;
   backend.start();
   if (github.paused !== "all") void logRegistration(github, log);
   const sandbox = backend.hasSandbox;
-  log.info({ url, metrics: metricsUrl, folder: own.data, sandbox }, "Quorum listens");
+  log.info(
+    { url, metrics: metricsUrl, folder: own.data, role: own.role, sandbox },
+    "Quorum listens",
+  );
   return ok({
     url,
     async stop() {
@@ -76,6 +82,16 @@ async function serve(
       log.info({}, "stopped");
     },
   });
+}
+
+async function openBackend(service: Service, machine: MachineSettings | null): Promise<Backend> {
+  const { databaseUrl } = service.own;
+  if (databaseUrl !== undefined) {
+    const { openCluster } = await import("./service/cluster.ts");
+    return await openCluster(service, databaseUrl, machine);
+  }
+  assert(machine !== null, "the role web without a database");
+  return await openSingle(service, machine);
 }
 
 function relayTo(url: string, { channel, secrets }: GithubSettings, log: Log): Relay | null {

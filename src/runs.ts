@@ -11,6 +11,7 @@ import {
   type CostRecord,
 } from "./core/run/history/past.ts";
 import { judges } from "./core/run/news.ts";
+import type { RunId } from "./core/run/names.ts";
 import { completingPull } from "./core/run/unit/completing.ts";
 import { isOver, type Run } from "./core/run/state.ts";
 import { refusalOf } from "./core/report/inapplicable.ts";
@@ -21,6 +22,7 @@ import type { Agents } from "./engine/agent/agents.ts";
 import { openEngine } from "./engine/engine.ts";
 import type { Engine } from "./engine/interface.ts";
 import { openHistory } from "./engine/journal/history.ts";
+import { loading } from "./engine/journal/not-loaded.ts";
 import { startedBy } from "./engine/journal/starts.ts";
 import type { Log, Watcher } from "./engine/log.ts";
 import { strataOf } from "./engine/agent/draws.ts";
@@ -72,17 +74,7 @@ export function openRuns(frame: Frame): { readonly engine: Engine; readonly runs
     },
     start: (started) =>
       engine.start(pushUnverified === undefined ? started : { ...started, pushUnverified }),
-    async tell(id, event) {
-      const known = engine.read(id);
-      if (known === null) return no("There is no such run.");
-      const unreadable = engine.unreadable(id);
-      if (unreadable !== null) return no(`Nothing was done: ${unreadable}.`);
-      if (event.kind === "issueEdited" && issueEdited(known, event) === known) return ok(undefined);
-      if (!isCommand(event)) return await record(engine, known, event);
-      const earlier = earlierDelivery(engine, ports, known, event);
-      if (!earlier) return await execute(engine, known, event);
-      return earlier.refusal === null ? ok(undefined) : no(earlier.refusal);
-    },
+    tell: (id, event) => loading(() => tell(engine, ports, id, event)),
     live: () => engine.live().flatMap(liveRun),
     wake: (where) => engine.wake((run) => concerns(run, where), newsOf(where)),
     judges: (repositoryId, head, branch) =>
@@ -100,6 +92,18 @@ export function openRuns(frame: Frame): { readonly engine: Engine; readonly runs
     },
   };
   return { engine, runs };
+}
+
+async function tell(engine: Engine, ports: Ports, id: RunId, event: Event) {
+  const known = engine.read(id);
+  if (known === null) return no("There is no such run.");
+  const unreadable = engine.unreadable(id);
+  if (unreadable !== null) return no(`Nothing was done: ${unreadable}.`);
+  if (event.kind === "issueEdited" && issueEdited(known, event) === known) return ok(undefined);
+  if (!isCommand(event)) return await record(engine, known, event);
+  const earlier = earlierDelivery(engine, ports, known, event);
+  if (!earlier) return await execute(engine, known, event);
+  return earlier.refusal === null ? ok(undefined) : no(earlier.refusal);
 }
 
 async function record(engine: Engine, run: Run, event: Event): Promise<Result<void, string>> {

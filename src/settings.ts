@@ -47,6 +47,12 @@ export const variables = {
   QUORUM_DATA:
     "folder of the app's journal, inbox and money spent, for one process at a time; " +
     `default ${standard.data} in the folder it is started in`,
+  QUORUM_DATABASE_URL:
+    "`postgres://user:password@host:5432/database`, with special characters percent-encoded, " +
+    "keeps that data in PostgreSQL instead, for any number of processes; none by default",
+  QUORUM_ROLE:
+    "like `start --role`: `web` receives webhooks and serves the dashboard, `worker` works on " +
+    "runs; default `all`, which does both",
   LOG_LEVEL:
     `how much the app logs: ${levels.join(", ")}; default ${standard.level}. ` +
     "At debug every command shows the stack of an error that nobody expected",
@@ -85,6 +91,7 @@ export function readProcess(env: Environment): Result<ProcessSettings, readonly 
       },
     }),
     data: dataFolder(env),
+    ...readCluster(env, complain),
     level: readLevel(env["LOG_LEVEL"], complain),
     logStyle: readLogStyle(env),
     pushUnverified: readPush(env["QUORUM_PUSH_UNVERIFIED"], complain),
@@ -93,6 +100,21 @@ export function readProcess(env: Environment): Result<ProcessSettings, readonly 
 }
 
 export const dataFolder = (env: Environment): string => env["QUORUM_DATA"]?.trim() || standard.data;
+
+function readCluster(env: Environment, complain: Wrong) {
+  const databaseUrl = env["QUORUM_DATABASE_URL"]?.trim();
+  const wanted = env["QUORUM_ROLE"]?.trim() || "all";
+  const role = (["web", "worker"] as const).find((one) => one === wanted);
+  if (databaseUrl && !isDatabaseUrl(databaseUrl)) {
+    complain("QUORUM_DATABASE_URL", "is no PostgreSQL URL");
+  }
+  if (!role && wanted !== "all") complain("QUORUM_ROLE", "is no role");
+  if (role && !databaseUrl) complain("QUORUM_ROLE", `${role} needs QUORUM_DATABASE_URL`);
+  return { ...(databaseUrl && { databaseUrl }), ...(role && { role }) };
+}
+
+export const isDatabaseUrl = (text: string): boolean =>
+  /^postgres(?:ql)?:\/\//.test(text) && URL.canParse(text);
 
 function readLogStyle(env: Environment): LogStyle {
   const messageKey = env["LOG_MESSAGE_KEY"]?.trim();

@@ -254,6 +254,12 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
       for (const loaded of runs.values()) if (wanted(loaded.run)) wake(loaded, news);
     },
     resume: () => recovery.guarded(resume),
+    release(wanted) {
+      const all = [...runs.values()].filter(({ run }) => wanted(run.started.repository?.id ?? 0));
+      const isIdle = all.every((one) => one.inFlight.size + one.noted.length === 0);
+      if (isIdle) all.forEach(unload);
+      return isIdle;
+    },
     adopt: () => ports.journal.live().forEach((id) => adopted.add(id)),
     workAt: () => Math.min(...[...runs.values()].map((one) => workAt(one, clock.now()))),
     read,

@@ -24,13 +24,18 @@ export interface Delivery {
   readonly tries: number;
 }
 
+export interface Figures {
+  readonly waiting: number;
+  readonly dead: number;
+}
+
 export interface Inbox {
   /**
    * Resolves when the delivery survives a power cut. `duplicate` when its id or its semantic key
    * is there already; a dead letter delivered again becomes new. Rejects when it cannot be kept.
    */
   put(incoming: Incoming): Promise<"new" | "duplicate">;
-  /** The next delivery that is due and not in anybody's hands; null when there is none. */
+  /** The next delivery that is due and not claimed, from each repository in turn; or null. */
   claim(now: Instant): Delivery | null;
   done(delivery: string): void;
   /** Puts it back until `again`, at once; null makes it a dead letter. */
@@ -38,13 +43,13 @@ export interface Inbox {
   /** When the next waiting delivery becomes due; null when none waits. */
   dueAt(): Instant | null;
   /** Whether a delivery with this id was ever put. */
-  holds(delivery: string): boolean;
+  holds(delivery: string): boolean | Promise<boolean>;
   /**
    * Whether something whose semantic key starts like this was put at or after an instant; dead
    * letters do not count, for they may be handled when they come again.
    */
-  seen(semanticPrefix: string, since: Instant): boolean;
+  seen(semanticPrefix: string, since: Instant): boolean | Promise<boolean>;
   /** Forgets what came before an instant and waits no more: done, or given up. */
-  prune(before: Instant): void;
-  figures(): { readonly waiting: number; readonly dead: number };
+  prune(before: Instant): void | Promise<void>;
+  figures(): Figures | Promise<Figures>;
 }

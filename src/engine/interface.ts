@@ -17,6 +17,8 @@ export interface Engine {
   wake(wanted: (run: Run) => boolean, news?: News): void;
   /** Resumes every live run of the journal. */
   resume(): void;
+  /** Unloads the runs of these repositories, unless one is busy. @returns whether it did. */
+  release(wanted: (repository: number) => boolean): boolean;
   /** Every write of the previous owner can be read by now, so resumed runs need not wait. */
   adopt(): void;
   /** When work is due next; Infinity where only people or CI are awaited. */

@@ -44,7 +44,7 @@ export interface Journal {
   append(run: RunId, seen: Version, events: readonly Event[]): Result<Version, "stale">;
   /** Resolves when everything appended so far survives a power cut. Rejects with OutsideError. */
   flush(): Promise<void>;
-  /** The events of a run in order, in chunks, so that a long run need not fit in memory twice. */
+  /** The events of a run in order, in chunks. May throw NotLoaded for an ended run. */
   read(run: RunId): Iterable<readonly Event[]>;
   /** Runs that were not ended, oldest first. */
   live(): readonly RunId[];

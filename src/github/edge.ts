@@ -2,6 +2,7 @@
 import type { RepositoryRef } from "../core/run/names.ts";
 import type { Clock, Repository } from "../engine/ports.ts";
 import type { Inbox } from "../engine/inbox.ts";
+import { everything } from "../engine/share.ts";
 import type { WelcomeStore } from "../engine/welcome-store.ts";
 import { isAllowed, onlyAllowed } from "./accounts.ts";
 import { makeApi, makeOctokit, type Api } from "./api/request.ts";
@@ -43,6 +44,10 @@ export interface GithubEdge {
   readonly handler: Handler;
   /** For an endpoint other than `handler`: a new delivery is in the inbox. */
   readonly arrived: () => void;
+  /** The app was installed, removed, suspended or unsuspended. */
+  installation(id: number, gone: boolean): void;
+  /** The share of this process has grown. */
+  gained(): void;
   /** Processes what waits in the inbox and sweeps, now and on a timer. */
   start(): void;
   /** Takes nothing new; resolves when the deliveries in progress are finished. */
@@ -69,7 +74,7 @@ export function githubEdge(
 ): GithubEdge {
   const earlier = (id: number) => (home && readRecord(home.store, id)?.logins) ?? [];
   const outside = makeOutside(settings, runs, clock, log, earlier);
-  const { labels } = settings;
+  const { labels, share = everything } = settings;
   const { places, lifecycle } = outside;
   const gates = makeNeutralGates({ ...outside, runs, clock });
   const context = contextOf(outside, { runs, clock, labels });
@@ -88,18 +93,22 @@ export function githubEdge(
     learn: places.learn,
     replying: (delivery): void => dispatcher.release(delivery),
     installation(id, gone) {
-      outside.tokens.drop(id);
-      void (gone ? lifecycle.check((ref) => ref.installation === id) : resume(id));
+      share.announce(id, gone);
+      installation(id, gone);
     },
     changed: (id) => lifecycle.check((ref) => ref.id === id),
   });
-  /** What was refused in an installation may succeed now, for instance to say so. */
-  const resume = async (installation: number): Promise<void> => {
-    await lifecycle.check((ref) => ref.installation === installation);
-    await sweep();
-    for (const repositoryId of places.under(installation)) runs.wake({ repositoryId });
+  const installation = (id: number, gone: boolean): void => {
+    outside.tokens.drop(id);
+    void (gone ? lifecycle.check((ref) => ref.installation === id) : resume(id));
   };
-  const welcomes = welcomed && makeWelcomes({ ...outside, store: welcomed, context, log });
+  /** What was refused in an installation may succeed now, for instance to say so. */
+  const resume = async (id: number): Promise<void> => {
+    await lifecycle.check((ref) => ref.installation === id);
+    await sweep();
+    for (const repositoryId of places.under(id)) runs.wake({ repositoryId });
+  };
+  const welcomes = welcomed && makeWelcomes({ ...outside, store: welcomed, context, log, share });
   const hear: typeof handle = async (event) => {
     welcomes?.heard(event);
     await handle(event);
@@ -108,7 +117,7 @@ export function githubEdge(
   const dispatcher = makeDispatcher({ inbox, clock, log, handle: receive });
   const arrived = (): void => dispatcher.wake();
   let state: "new" | "started" | "draining" = "new";
-  const shared = { gates, takeovers, inbox, runs, clock, log, labels, arrived };
+  const shared = { gates, takeovers, inbox, runs, clock, log, labels, arrived, share };
   const findLost = makeSweep({ ...outside, ...shared, learn: places.learn, relay });
   const sweep = () => findLost().then(() => lifecycle.check(() => true));
   let stopSweeping = (): Promise<void> => Promise.resolve();
@@ -123,6 +132,8 @@ export function githubEdge(
       unready: () => (state === "started" ? null : state),
     }),
     arrived,
+    installation,
+    gained: () => void (state === "started" && welcomes?.start()),
     start() {
       state = "started";
       outside.identity().catch((error: unknown) => {

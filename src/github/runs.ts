@@ -47,6 +47,7 @@ export interface LiveRun {
   readonly completingPull?: number;
 }
 
+/** `terms`, `startedBy` and `words` read ended runs: call them through `loading`. */
 export interface Runs {
   terms(config: Config): Terms;
   /** Durable when it resolves. Throws OutsideError when the store cannot take it. */

@@ -2,6 +2,7 @@
 import { createPrivateKey } from "node:crypto";
 import { complaintsOn, type Complain } from "../core/config/variables.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
+import type { Share } from "../engine/share.ts";
 import { registerSecrets } from "../engine/secrets.ts";
 import { isLocal } from "../http.ts";
 import type { Accounts } from "./accounts.ts";
@@ -33,6 +34,8 @@ export interface GithubSettings {
   readonly sweepMs: number;
   /** For tests and the local forge; the machine's own otherwise. */
   readonly fetch?: typeof fetch;
+  /** Absent: this process owns every repository. */
+  readonly share?: Share;
 }
 
 type Environment = Readonly<Record<string, string | undefined>>;

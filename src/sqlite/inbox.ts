@@ -1,7 +1,8 @@
 // The inbox on node:sqlite: deliveries are committed by the turn, and synced off the event loop.
 import { DatabaseSync } from "node:sqlite";
 import type { Instant } from "../core/kernel.ts";
-import { parkedUntil, type Delivery, type Inbox, type Incoming } from "../engine/inbox.ts";
+import { InboxQueue, type Queued } from "../engine/inbox-queue.ts";
+import { parkedUntil, type Figures, type Inbox, type Incoming } from "../engine/inbox.ts";
 import { redact } from "../engine/secrets.ts";
 import { openDisk, type Disk } from "./disk.ts";
 
@@ -17,7 +18,16 @@ const schema = `
 /** 16 MB of log: a checkpoint holds the event loop up while it syncs, so there are few of them. */
 const checkpointPages = 4000;
 
-interface SqliteInbox extends Inbox {
+interface Pending extends Queued {
+  readonly delivery: string;
+  readonly tries: number;
+}
+
+export interface SqliteInbox extends Inbox {
+  holds(delivery: string): boolean;
+  seen(semanticPrefix: string, since: Instant): boolean;
+  prune(before: Instant): void;
+  figures(): Figures;
   /** Commits what is pending and closes the file. */
   close(): void;
 }
@@ -39,51 +49,48 @@ export function openInbox(file: string, diskOf = openDisk): SqliteInbox {
   db.exec(schema);
   db.exec(`update inbox set due = at, tries = 0 where state = 'new' and due = ${parkedUntil}`);
   const statements = prepare(db);
-  /** What the file does not know yet: until when a delivery is not to be claimed. */
-  const held = new Map<string, { readonly until: Instant }>();
+  const queue = new InboxQueue<Pending>();
+  for (const row of statements.waiting.all()) queue.add(pendingOf(row));
+  const claimed = new Map<string, Pending>();
   const disk = diskOf(file);
-  const group = makeGroup(db, disk, (one) => keep(statements, one));
-  const waiting = (now: Instant) =>
-    statements.due.all(now, held.size + 1).map((row) => {
-      const id = String(row["delivery"]);
-      return { id, due: held.get(id)?.until ?? Number(row["due"]) };
-    });
-  const mark = (delivery: string, until: Instant, write: () => void): void => {
-    const hold = { until };
-    held.set(delivery, hold);
-    group.mark({
-      write,
-      written: () => held.get(delivery) === hold && held.delete(delivery),
-    });
-  };
+  const group = makeGroup(db, disk, (one) => keep(statements, one), queue);
 
   return {
     put: group.put,
     claim(now) {
-      const id = waiting(now).find(({ due }) => due <= now)?.id;
-      const row = id === undefined ? undefined : statements.read.get(id);
-      if (row === undefined) return null;
-      const delivery = readDelivery(row);
-      held.set(delivery.delivery, { until: Infinity });
-      group.mark({ write: () => statements.tried.run(delivery.delivery) });
-      return delivery;
+      for (let one = queue.take(now); one !== null; one = queue.take(now)) {
+        const { delivery } = one;
+        const row = statements.read.get(delivery);
+        if (row === undefined) continue;
+        const [tries, at] = [one.tries + 1, Number(row["at"])];
+        claimed.set(delivery, { ...one, tries });
+        group.mark(() => statements.tried.run(delivery));
+        return {
+          delivery,
+          event: String(row["event"]),
+          payload: String(row["payload"]),
+          at,
+          tries,
+        };
+      }
+      return null;
     },
     done(delivery) {
-      mark(delivery, Infinity, () => statements.done.run(delivery));
+      claimed.delete(delivery);
+      group.mark(() => statements.done.run(delivery));
     },
     failed(delivery, because, again) {
-      const reason = redact(because).slice(0, 1000);
-      mark(delivery, again ?? Infinity, () =>
+      const [one, reason] = [claimed.get(delivery), redact(because).slice(0, 1000)];
+      claimed.delete(delivery);
+      if (one && again !== null) queue.add({ ...one, due: again });
+      group.mark(() =>
         again === null
           ? statements.dead.run(reason, delivery)
           : statements.again.run(again, reason, delivery),
       );
       group.flush();
     },
-    dueAt() {
-      const soonest = Math.min(...waiting(Number.MAX_SAFE_INTEGER).map(({ due }) => due));
-      return Number.isFinite(soonest) ? soonest : null;
-    },
+    dueAt: () => queue.dueAt(),
     holds: (delivery) => statements.holds.get(delivery) !== undefined,
     seen: (prefix, since) => statements.seen.get(prefix, `${prefix}\uffff`, since) !== undefined,
     prune(before) {
@@ -102,11 +109,7 @@ export function openInbox(file: string, diskOf = openDisk): SqliteInbox {
   };
 }
 
-interface Mark {
-  readonly write: () => void;
-  /** Called when it is committed. */
-  readonly written?: () => void;
-}
+type Mark = () => unknown;
 
 interface Group {
   readonly put: Inbox["put"];
@@ -118,8 +121,6 @@ interface Group {
 }
 
 const marksMs = 50;
-/** Every claim passes over the deliveries whose marks are not written yet. */
-const marksMax = 16;
 /** Between tries to write marks on a disk that is full. */
 const againMs = 1000;
 
@@ -127,7 +128,8 @@ const againMs = 1000;
 function makeGroup(
   db: DatabaseSync,
   disk: Disk,
-  keepOne: (one: Incoming) => "new" | "duplicate",
+  keepOne: (one: Incoming) => Pending | null,
+  queue: InboxQueue<Pending>,
 ): Group {
   let waiting: Waiting[] = [];
   let marks: Mark[] = [];
@@ -145,10 +147,10 @@ function makeGroup(
     marks = [];
     try {
       db.exec("begin immediate");
-      for (const mark of ours) mark.write();
+      for (const mark of ours) mark();
       const kept = puts.map((one) => keepOne(one.incoming));
       db.exec("commit");
-      for (const mark of ours) mark.written?.();
+      for (const one of kept) if (one) queue.add(one);
       if (puts.length > 0) settle(puts, kept);
     } catch (error) {
       if (db.isTransaction) db.exec("rollback");
@@ -158,9 +160,9 @@ function makeGroup(
     }
   };
 
-  const settle = (puts: readonly Waiting[], kept: readonly ("new" | "duplicate")[]): void => {
+  const settle = (puts: readonly Waiting[], kept: readonly (Pending | null)[]): void => {
     disk.sync().then(
-      () => puts.forEach((one, i) => one.resolve(kept[i] ?? "duplicate")),
+      () => puts.forEach((one, i) => one.resolve(kept[i] ? "new" : "duplicate")),
       (error: unknown) => puts.forEach((one) => one.reject(error)),
     );
   };
@@ -173,8 +175,8 @@ function makeGroup(
         scheduled ??= setImmediate(commit);
       }),
     mark(mark) {
-      if (marks.push(mark) === marksMax) commit();
-      else later ??= setTimeout(commit, marksMs);
+      marks.push(mark);
+      later ??= setTimeout(commit, marksMs);
     },
     flush: commit,
     close() {
@@ -184,23 +186,23 @@ function makeGroup(
   };
 }
 
+const pending =
+  "delivery, due, tries, iif(json_valid(payload), payload ->> '$.repository.id', 0) as repository";
+
 type Statements = ReturnType<typeof prepare>;
 
 function prepare(db: DatabaseSync) {
   return {
     insert: db.prepare(
       "insert into inbox (delivery, semantic, event, payload, at, due) values (?, ?, ?, ?, ?, ?) " +
-        "on conflict do nothing",
+        `on conflict do nothing returning ${pending}`,
     ),
     revive: db.prepare(
       "update inbox set state = 'new', tries = 0, due = ?, payload = ? " +
-        "where semantic = ? and state = 'dead'",
+        `where semantic = ? and state = 'dead' returning ${pending}`,
     ),
-    // SQLite compiles a statement again whenever a bare `limit ?` is bound.
-    due: db.prepare(
-      "select delivery, due from inbox where state = 'new' and due <= ? order by due limit ? + 0",
-    ),
-    read: db.prepare("select delivery, event, payload, at, tries from inbox where delivery = ?"),
+    waiting: db.prepare(`select ${pending} from inbox where state = 'new' order by due, rowid`),
+    read: db.prepare("select event, payload, at from inbox where delivery = ? and state = 'new'"),
     tried: db.prepare("update inbox set tries = tries + 1 where delivery = ?"),
     done: db.prepare("update inbox set state = 'done', payload = '' where delivery = ?"),
     again: db.prepare("update inbox set due = ?, because = ? where delivery = ?"),
@@ -217,20 +219,18 @@ function prepare(db: DatabaseSync) {
   };
 }
 
-function keep(statements: Statements, one: Incoming): "new" | "duplicate" {
+/** @returns null for a duplicate. */
+function keep(statements: Statements, one: Incoming): Pending | null {
   const { delivery, semanticKey, event, payload, at } = one;
-  const added = statements.insert.run(delivery, semanticKey, event, payload, at, at);
-  if (added.changes === 1) return "new";
-  const revived = statements.revive.run(at, payload, semanticKey);
-  return revived.changes === 1 ? "new" : "duplicate";
+  const row =
+    statements.insert.get(delivery, semanticKey, event, payload, at, at) ??
+    statements.revive.get(at, payload, semanticKey);
+  return row ? pendingOf(row) : null;
 }
 
-function readDelivery(row: Record<string, unknown>): Delivery {
-  return {
-    delivery: String(row["delivery"]),
-    event: String(row["event"]),
-    payload: String(row["payload"]),
-    at: Number(row["at"]) satisfies Instant,
-    tries: Number(row["tries"]) + 1,
-  };
-}
+const pendingOf = (row: Record<string, unknown>): Pending => ({
+  delivery: String(row["delivery"]),
+  repository: Number(row["repository"]) || 0,
+  due: Number(row["due"]),
+  tries: Number(row["tries"]),
+});

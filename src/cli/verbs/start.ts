@@ -17,9 +17,12 @@ export const verb: Verb = {
     "`npm run quorum -- doctor --for start` checks them.",
   options: {
     setup: { type: "boolean", help: "without an app, print that link even outside a terminal" },
+    role: { type: "string", help: "with QUORUM_DATABASE_URL: web, worker or all (the default)" },
   },
   async run(values, terminal) {
-    const { env, isBlank } = loadServiceEnvironment();
+    const { env: given, isBlank } = loadServiceEnvironment();
+    const { role } = values;
+    const env = typeof role === "string" ? { ...given, QUORUM_ROLE: role } : given;
     terminal.keeps(dataFolder(env));
     // A service that lost its settings must fail, not wait for somebody who never comes.
     const offersSetup = isBlank && (values["setup"] === true || process.stdout.isTTY);

@@ -5,6 +5,7 @@ import { actions, type ActionTable } from "../../core/run/action-table.ts";
 import type { Outcome, Performer, Runs } from "./context.ts";
 import type { Spending } from "../budget/model-call.ts";
 import type { Agents } from "../agent/agents.ts";
+import { loading } from "../journal/not-loaded.ts";
 import type { LoadedRun } from "../loop/loaded-run.ts";
 import type { Ports, Repository } from "../ports.ts";
 import { openTrees } from "../tree/trees.ts";
@@ -63,7 +64,7 @@ export function openPerformer(ports: Ports, agents: Agents, spending: Spending, 
     const { signal } = loaded.work;
     let github: Repository | undefined;
     if (actions[action.kind].flush) await ports.journal.flush();
-    return performers[action.kind](action, {
+    const context = {
       ...shared,
       run,
       loaded,
@@ -74,7 +75,11 @@ export function openPerformer(ports: Ports, agents: Agents, spending: Spending, 
         assert(repository !== null, `${action.kind} without a repository`);
         return (github ??= ports.repository(repository));
       },
-    });
+    };
+    const perform = () => performers[action.kind](action, context);
+    // These read child runs, which may have ended, and are safe to repeat at once.
+    const { by, access } = actions[action.kind];
+    return by === "children" && access !== "write" ? loading(perform) : perform();
   };
   const { around } = ports;
   return (loaded: LoadedRun, action: Action) =>

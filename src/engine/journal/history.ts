@@ -17,6 +17,7 @@ export function openHistory(journal: Pick<Journal, "all" | "live" | "read">): ()
       if (past.length >= runsMax) break;
       if (live.has(id)) continue;
       const one = known.get(id) ?? pastOf(journal.read(id));
+      known.set(id, one);
       newest.set(id, one);
       past = together(past, one);
     }

@@ -2,6 +2,7 @@
 import type { Instant } from "../../core/kernel.ts";
 import type { RunId } from "../../core/run/names.ts";
 import { OutsideError, type Journal } from "../ports.ts";
+import { NotLoaded } from "./not-loaded.ts";
 
 /** When a person started runs after an instant, newest first. Child runs do not count. */
 export function startedBy(
@@ -26,7 +27,7 @@ function firstEvent(journal: Pick<Journal, "read">, id: RunId) {
     const [events] = journal.read(id);
     return events?.[0];
   } catch (error) {
-    if (error instanceof OutsideError) return undefined;
+    if (error instanceof OutsideError && !(error instanceof NotLoaded)) return undefined;
     throw error;
   }
 }

@@ -5,6 +5,7 @@ import * as replies from "../../core/command/replies.ts";
 import { no, ok, unreachable, type Result } from "../../core/kernel.ts";
 import { settingsInEffect } from "../../core/report/settings-in-effect.ts";
 import { issueOf, runOfBranch, type RunId } from "../../core/run/names.ts";
+import { loading } from "../../engine/journal/not-loaded.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { atLeast } from "../api/permission.ts";
 import type { Reaction } from "../repository/threads.ts";
@@ -133,7 +134,8 @@ async function perform(asked: Asked, effect: Effect, key: string): Promise<Carri
     case "tell": {
       const run = await runFor(context, comment);
       if (run === null) return no(issue.isPull ? noRunOnPull : noRun);
-      if (effect.kind === "report") return said(context.runs.words(run, effect.about));
+      if (effect.kind === "report")
+        return said(await loading(() => context.runs.words(run, effect.about)));
       if (effect.event.kind === "approved") await reread(context, run, comment, true);
       // It is read with its review, which also tells the line that it is about.
       if (effect.event.kind === "fixRequested" && comment.thread !== undefined) return said("");

@@ -10,6 +10,7 @@ import type { Actor, IssueSnapshot } from "../../core/run/started.ts";
 import { runId, shortName } from "../../core/run/names.ts";
 import type { RepositoryRef, RunId } from "../../core/run/names.ts";
 import type { Tree } from "../../core/tree.ts";
+import { loading } from "../../engine/journal/not-loaded.ts";
 import { OutsideError, type Clock, type Repository } from "../../engine/ports.ts";
 import type { Discussion } from "./discussion.ts";
 import type { Runs } from "../runs.ts";
@@ -101,7 +102,9 @@ async function attempt(
   const mode = await modeOf(context, wish, base.value);
   // Of two requests at once, the second must see the first's run.
   return await context.turns(`starts ${place.repository.id}`, async () => {
-    const limit = limitRefusal(context.runs, base.value.config, wish, context.clock.now());
+    const limit = await loading(() =>
+      limitRefusal(context.runs, base.value.config, wish, context.clock.now()),
+    );
     if (limit !== null) return no(limit);
     for (const old of runs.filter((one) => one.standing !== "over")) {
       const because = `${replacedBy}, ${shortName(run)}`;
@@ -212,7 +215,7 @@ async function start(
     conventions: await readConventions(context.repository(place.repository), base, sender),
     ciSkipsDrafts: skipsDrafts(base.tree),
     ...(base.rules && { rules: base.rules }),
-    ...context.runs.terms(config),
+    ...(await loading(() => context.runs.terms(config))),
   });
 }
 

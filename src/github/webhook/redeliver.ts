@@ -38,7 +38,7 @@ export function makeRedeliver(parts: Parts): () => Promise<void> {
     }
     for (const one of known.values()) {
       const expired = timeOf(one) <= parts.clock.now() - reachMs;
-      if (expired || parts.inbox.holds(one.guid)) known.delete(one.id);
+      if (expired || (await parts.inbox.holds(one.guid))) known.delete(one.id);
     }
     const failed = failedAmong([...known.values()], parts.relay !== undefined);
     for (const { id, guid } of failed.slice(0, redeliveriesMax)) {

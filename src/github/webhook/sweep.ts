@@ -2,6 +2,7 @@
 import { z } from "zod";
 import type { Clock } from "../../engine/ports.ts";
 import type { Inbox } from "../../engine/inbox.ts";
+import { everything, type Share } from "../../engine/share.ts";
 import type { Api } from "../api/request.ts";
 import type { AsApp } from "../api/app.ts";
 import type { Runs } from "../runs.ts";
@@ -27,6 +28,7 @@ interface SweepParts {
   api(ref: RepositoryRef): Api;
   repository(ref: RepositoryRef): Repository;
   learn(ref: RepositoryRef): void;
+  readonly share?: Share;
   readonly arrived: () => void;
   readonly relay?: { isConnected(): boolean } | undefined;
 }
@@ -44,6 +46,7 @@ const sameMs = 2000;
  * continues from there the next time. It never throws: what fails is logged and done again later.
  */
 export function makeSweep(parts: SweepParts): () => Promise<void> {
+  const { share = everything } = parts;
   const redeliver = makeRedeliver(parts);
   const read: Labellings = new Map();
   let next = 0;
@@ -55,8 +58,10 @@ export function makeSweep(parts: SweepParts): () => Promise<void> {
     }
   };
   return async () => {
-    await guarded("the inbox", async () => parts.inbox.prune(parts.clock.now() - 10 * reachMs));
-    await guarded("deliveries", redeliver);
+    await share.ifOwned(0, async () => {
+      await guarded("the inbox", async () => parts.inbox.prune(parts.clock.now() - 10 * reachMs));
+      await guarded("deliveries", redeliver);
+    });
     await guarded("labels", async () => {
       const all = await parts.asApp.repositories();
       for (const { installation, id, owner, name } of all) {
@@ -65,9 +70,11 @@ export function makeSweep(parts: SweepParts): () => Promise<void> {
       const from = next < all.length ? next : 0;
       next = from + repositoriesMax;
       for (const repo of all.slice(from, next)) {
-        if (!(await parts.takeovers.sweep(repo))) continue;
-        await guarded(`labels in ${repo.id}`, () => findLost(parts, repo, read));
-        await guarded(`gates in ${repo.id}`, () => parts.gates.sweep(repo));
+        await share.ifOwned(repo.id, async () => {
+          if (!(await parts.takeovers.sweep(repo))) return;
+          await guarded(`labels in ${repo.id}`, () => findLost(parts, repo, read));
+          await guarded(`gates in ${repo.id}`, () => parts.gates.sweep(repo));
+        });
       }
     });
   };
@@ -128,7 +135,7 @@ async function rebuild(
   const now = parts.clock.now();
   const young = at > now - reachMs;
   const prefix = labelKey(repo.id, issue.id, label);
-  if (!young || parts.inbox.seen(prefix, at - skewMs)) return;
+  if (!young || (await parts.inbox.seen(prefix, at - skewMs))) return;
   if (parts.takeovers.seen(repo.id, prefix, at)) return;
   if (Date.parse(issue.updated_at) > at + sameMs) {
     const marker = `<!-- quorum:missed ${repo.id}/${issue.number} ${at} -->`;

@@ -6,6 +6,7 @@ import { settingsPaths } from "../../core/config/file.ts";
 import type { Findings } from "../../core/report/welcome.ts";
 import { runBranch, runId, unitBranch } from "../../core/run/names.ts";
 import { testCandidates } from "../../core/verify/candidates.ts";
+import { loading } from "../../engine/journal/not-loaded.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { readRules } from "../trigger/conditions.ts";
 import { readBase, type TriggerContext } from "../trigger/start.ts";
@@ -36,7 +37,7 @@ async function read(context: TriggerContext, place: Place): Promise<Findings> {
     settingsPath:
       [...tree.keys()].find((path) => settingsPaths.some((one) => one === path)) ?? null,
     test: testCandidates(tree, config)[0] ?? null,
-    hasSandbox: context.runs.terms(config).sandboxed,
+    hasSandbox: (await loading(() => context.runs.terms(config))).sandboxed,
     ciRoute: ciRoute(tree, config, { base: branch, line: runBranch(run), unit }),
     otherCi: otherSystems(await context.recentChecks(ref, head), [...tree.keys()]),
     rules: (await readRules(repository, branch, run)) ?? { base: noRules, own: noRules },

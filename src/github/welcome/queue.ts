@@ -2,6 +2,7 @@
 import { z } from "zod";
 import type { RepositoryRef } from "../../core/run/names.ts";
 import { causeOf, type Log } from "../../engine/log.ts";
+import { everything, type Share } from "../../engine/share.ts";
 import type { WelcomeStore } from "../../engine/welcome-store.ts";
 import { accountName } from "../accounts.ts";
 import { grants, lacking } from "../api/registration.ts";
@@ -16,6 +17,7 @@ interface Parts {
   readonly store: WelcomeStore;
   readonly context: TriggerContext;
   readonly log: Log;
+  readonly share?: Share;
   api(ref: RepositoryRef): Api;
   identity(): Promise<Identity>;
   /** Whether a few writes to this repository would be in nobody's way now. */
@@ -107,9 +109,11 @@ export function makeWelcomes(parts: Parts): Welcomes {
     if (!isStarted) return;
     cancel ??= clock.at(clock.now() + pauseMs, () => {
       cancel = null;
-      current = current.then(step).catch((error: unknown) => {
-        log.warn({ because: causeOf(error) }, "new repositories wait: their list cannot be used");
-      });
+      current = current
+        .then(() => (parts.share ?? everything).ifOwned(0, step))
+        .catch((error: unknown) => {
+          log.warn({ because: causeOf(error) }, "new repositories wait: their list cannot be used");
+        });
     });
   };
 

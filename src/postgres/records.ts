@@ -1,0 +1,68 @@
+// The statements that read and write the journal's rows.
+import type { RunId } from "../core/run/names.ts";
+import type { Database, Query } from "./database.ts";
+import { shards } from "./schema.ts";
+import { repositoryOf } from "./shards.ts";
+
+/** The events of one append. `version` counts the run's events, these included. */
+export interface Stored {
+  readonly version: number;
+  readonly body: string;
+}
+
+interface Appended extends Stored {
+  readonly run: RunId;
+  readonly hash: string;
+}
+
+interface RunRow {
+  readonly id: RunId;
+  readonly number: number;
+  readonly version: number;
+  readonly ended: boolean;
+  readonly hash: string;
+}
+
+const insertRuns = `
+  insert into quorum.run (id, repository, version, ended, hash)
+  select id, repository, version, false, hash
+  from unnest($1::text[], $2::bigint[], $3::int[], $4::text[]) as new (id, repository, version, hash)
+  on conflict (id) do update set version = excluded.version, hash = excluded.hash`;
+const insertEvents =
+  "insert into quorum.event select * from unnest($1::text[], $2::int[], $3::text[], $4::text[])";
+
+export async function storeRecords(query: Query, rows: readonly Appended[]): Promise<void> {
+  const heads = [...new Map(rows.map((row) => [row.run, row])).values()];
+  const column = (of: readonly Appended[], name: keyof Appended) => of.map((row) => row[name]);
+  const repositories = heads.map(({ run }) => repositoryOf(run));
+  const [versions, hashes] = [column(heads, "version"), column(heads, "hash")];
+  await query(insertRuns, [column(heads, "run"), repositories, versions, hashes]);
+  const names = ["run", "version", "body", "hash"] as const;
+  await query(
+    insertEvents,
+    names.map((name) => column(rows, name)),
+  );
+}
+
+/** Oldest first. */
+export const loadRuns = (db: Database, shard: number): Promise<RunRow[]> =>
+  db.query<RunRow>(
+    "select id, number, version, ended, hash from quorum.run " +
+      `where repository % ${shards} = $1 order by number`,
+    [shard],
+  );
+
+/** So that one query stays within its time limit. */
+const runsAtOnce = 50;
+
+export async function loadRecords(db: Database, runs: readonly RunId[]) {
+  const found = new Map<RunId, Stored[]>();
+  for (let from = 0; from < runs.length; from += runsAtOnce) {
+    const rows = await db.query<Stored & { run: RunId }>(
+      "select run, version, body from quorum.event where run = any($1) order by run, version",
+      [runs.slice(from, from + runsAtOnce)],
+    );
+    for (const [run, own] of Map.groupBy(rows, (row) => row.run)) found.set(run, own);
+  }
+  return found;
+}

@@ -1,0 +1,75 @@
+// The stores of one worker, and the loop that keeps its share of the repositories in them.
+import type { Log } from "../engine/log.ts";
+import type { Share } from "../engine/share.ts";
+import type { Database } from "./database.ts";
+import { openInbox } from "./inbox.ts";
+import { inboxChannel } from "./intake.ts";
+import { openJournal } from "./journal.ts";
+import type { Member } from "./member.ts";
+import { openTakeovers, openWelcomes } from "./repositories.ts";
+import { balancing, Owned, type Owner } from "./shards.ts";
+import { openWriter } from "./writer.ts";
+
+interface Listener extends Owner {
+  /** New deliveries can be claimed. */
+  arrived(): void;
+  /** Another worker was told that the app was installed, removed, suspended or unsuspended. */
+  installation(id: number, gone: boolean): void;
+}
+
+const installationChannel = "quorum_installation";
+const roundMs = 500;
+
+/** Rejects with OutsideError once the lease is lost. */
+export async function openStores(db: Database, member: Member, log: Log) {
+  const [writer, owned] = [await openWriter(db, member, log), new Owned()];
+  const parts = { db, member, writer, owned };
+  let listener: Listener | undefined;
+  const stores = {
+    journal: openJournal(parts),
+    inbox: openInbox(parts, () => listener?.arrived()),
+    takeovers: openTakeovers(parts),
+    welcomes: openWelcomes(parts),
+  };
+  const share: Share = {
+    async ifOwned(repository, job) {
+      if (!owned.has(repository)) return;
+      const release = owned.hold(repository);
+      await job().finally(release);
+    },
+    announce: (id, gone) =>
+      writer.write("select pg_notify($1, $2)", [installationChannel, `${member.id} ${id} ${gone}`]),
+  };
+
+  /** Resolves after the first round. @returns a function that ends the loop; the shards stay. */
+  async function keep(given: Listener): Promise<() => Promise<void>> {
+    listener = given;
+    const balance = balancing(parts, Object.values(stores), given, log);
+    const ends = [
+      db.listen(inboxChannel, (repository) => {
+        if (repository === null || owned.has(Number(repository))) void stores.inbox.refresh();
+      }),
+      db.listen(installationChannel, (payload) => {
+        const [sender, id, gone] = payload?.split(" ") ?? [member.id];
+        if (sender !== member.id) given.installation(Number(id), gone === "true");
+      }),
+    ];
+    let timer: NodeJS.Timeout | undefined;
+    let isOver = false;
+    const round = async (): Promise<void> => {
+      await balance();
+      await stores.inbox.refresh();
+      if (!isOver && !member.lost.aborted) timer = setTimeout(() => (current = round()), roundMs);
+    };
+    let current = round();
+    await current;
+    return () => {
+      isOver = true;
+      clearTimeout(timer);
+      for (const end of ends) end();
+      return current;
+    };
+  }
+
+  return { ...stores, share, keep };
+}

@@ -1,0 +1,96 @@
+// One worker for the time of one lease: an engine and a GitHub edge over its shards.
+import { machineClock } from "../clock.ts";
+import { DayLedger } from "../engine/budget/ledger.ts";
+import { causeOf } from "../engine/log.ts";
+import { httpFetch } from "../http.ts";
+import { openModel } from "../openai/model.ts";
+import { dayLimits } from "../openai/settings.ts";
+import type { Database } from "../postgres/database.ts";
+import { postgresDays } from "../postgres/days.ts";
+import { join, type Member } from "../postgres/member.ts";
+import { openStores } from "../postgres/stores.ts";
+import type { Service } from "./backend.ts";
+import type { Machine } from "./machine.ts";
+import { openWork } from "./work.ts";
+
+export interface Worker {
+  phases(): readonly string[];
+  /** Resolves when the lease has ended. The worker has then dropped all its work. */
+  readonly lost: Promise<void>;
+  /** Finishes what it can and frees its shards for the other workers. Never rejects. */
+  stop(): Promise<void>;
+}
+
+/** Joins the other workers and starts to work. Rejects with OutsideError. */
+export async function openWorker(service: Service, db: Database, machine: Machine) {
+  const member = await join(db, service.own.role ?? "all");
+  try {
+    return await work(service, db, member, machine);
+  } catch (error) {
+    await member.leave();
+    throw error;
+  }
+}
+
+async function work(service: Service, db: Database, member: Member, machine: Machine) {
+  const { log } = service;
+  const { models, agents, sandbox } = machine;
+  const lost = new Promise<void>((resolve) => {
+    member.lost.addEventListener("abort", () => resolve());
+  });
+  const { keep, share, ...stores } = await openStores(db, member, log);
+  const days = postgresDays(db, member);
+  const account = new DayLedger(days, dayLimits(models), machineClock.now);
+  const model = openModel(models, machineClock, account);
+  const github = { ...service.github, share, fetch: fenced(member, () => stores.journal.flush()) };
+  const parts = { ...stores, days, agents, model, sandbox };
+  const { engine, edge } = openWork({ ...service, github }, parts);
+  let isWorking = false;
+  const stopLeasing = await keep({
+    gained() {
+      engine.resume();
+      edge.gained();
+    },
+    release: (wanted) => engine.release(wanted),
+    arrived: () => void (isWorking && edge.arrived()),
+    installation: (id, gone) => edge.installation(id, gone),
+  });
+  isWorking = true;
+  edge.start();
+  log.info({ worker: member.id, database: db.name }, "joined as a worker");
+
+  let stopping: Promise<void> | undefined;
+  async function stop(): Promise<void> {
+    await stopLeasing();
+    await Promise.allSettled([engine.stop().then(() => account.release()), edge.drain()]);
+    await stores.journal.flush().catch(() => {});
+    await Promise.all([member.leave(), edge.revokeTokens()]);
+  }
+  void lost.then(() => {
+    if (stopping) return;
+    log.error({ because: causeOf(member.lost.reason) }, "other workers take over; joining again");
+    stopping = stop();
+    void member.leave();
+  });
+  return {
+    phases: () => engine.live().map((run) => run.phase.kind),
+    lost,
+    stop: () => (stopping ??= stop()),
+  } satisfies Worker;
+}
+
+/**
+ * Requests to GitHub start only under the lease, and writes only after all that the worker has
+ * stored is durable. A token may always be revoked.
+ */
+const fenced =
+  (member: Member, flush: () => Promise<void>): typeof fetch =>
+  async (url, init) => {
+    const method = init?.method ?? "GET";
+    const { pathname } = new URL(url instanceof Request ? url.url : url);
+    if (method !== "DELETE" || !pathname.endsWith("/installation/token")) {
+      if (method !== "GET") await flush();
+      member.check();
+    }
+    return await httpFetch(url, init);
+  };

@@ -1,0 +1,85 @@
+// `quorum start` in its roles, as processes that share a PostgreSQL database.
+import { afterEach, describe, expect, it } from "vitest";
+import { quorum } from "./cli/quorum.ts";
+import { name, stage, started, statusOf, tearDown } from "./cli/verbs/app.ts";
+import { connect, hasPostgres, needsPostgres, usePostgres } from "./postgres/stage.ts";
+import { until } from "./until.ts";
+
+afterEach(tearDown);
+const postgres = usePostgres();
+
+async function cluster() {
+  const scene = await stage();
+  const QUORUM_DATABASE_URL = await postgres.create();
+  const env = { ...scene.env, QUORUM_DATABASE_URL };
+  const db = await connect(QUORUM_DATABASE_URL);
+  const web = started({ ...env, OPENAI_BASE_URL: "" }, { args: ["--role", "web"] });
+  const worker = async () => {
+    const app = started({ ...env, PORT: "0" }, { args: ["--role", "worker"] });
+    await until("it has joined", () => app.said().includes("joined as a worker"));
+    const field = (key: string) => new RegExp(`"${key}":"([^"]+)"`).exec(app.said())?.[1] ?? "";
+    return { ...app, url: field("url"), id: field("worker") };
+  };
+  const kinds = async () => {
+    const rows = await db.query<{ body: string }>("select body from quorum.event order by version");
+    return rows.flatMap(({ body }) => body.match(/(?<=[[,]\{"kind":")\w+/g) ?? []);
+  };
+  await web.listens;
+  return { ...scene, env, db, web, worker, kinds };
+}
+
+describe.skipIf(!hasPostgres)(`processes on one database${needsPostgres}`, () => {
+  it("go on with a run whose worker was killed, and wait for a database that is down", async () => {
+    const { forge, issue, id, url, db, web, worker, kinds, env } = await cluster();
+    await forge.admin.labelIssue(name, "octo", issue, "quorum");
+    const workers = await Promise.all([worker(), worker()]);
+    await until("the run has started", async () => (await kinds()).includes("started"));
+    const leases = "select count(*) from quorum.shard where worker is not null group by worker";
+    await until("the shards are shared", async () =>
+      (await db.query<{ count: number }>(leases)).every(({ count }) => count === 32),
+    );
+    const ownerOf = "select worker from quorum.shard where id = $1::bigint % 64";
+    const [owner] = await db.query<{ worker: string }>(ownerOf, [id]);
+    const [killed, other] = workers.toSorted((one) => (one.id === owner?.worker ? -1 : 1));
+    if (!killed || !other) throw new Error("two workers");
+    const resumes = async () => (await kinds()).filter((kind) => kind === "resumed").length;
+    const before = await resumes();
+    killed.child.kill("SIGKILL");
+    await until("the other has resumed the run", async () => (await resumes()) > before);
+    expect(await statusOf(`${other.url}/api/github/webhooks`)).toBe(404);
+
+    await (await postgres.server()).crash();
+    await until("the lease is lost", () => other.said().includes("joining again"));
+    const probes = (path: string) => Promise.all([url, other.url].map((at) => statusOf(at + path)));
+    expect([await probes("/healthz"), await probes("/readyz")]).toEqual([
+      [200, 200],
+      [503, 503],
+    ]);
+    await (await postgres.server()).start();
+    await until("both are ready", async () => (await probes("/readyz")).every((n) => n === 200));
+    await forge.admin.comment(name, "octo", issue, "/quorum stop");
+    await until("the command is recorded", async () => (await kinds()).includes("stopped"));
+
+    expect(await Promise.all([web.stop(), other.stop()])).toEqual([0, 0]);
+    expect(await db.query("select from quorum.worker")).toEqual([]);
+    expect(web.said() + other.said()).not.toContain(new URL(env.QUORUM_DATABASE_URL).password);
+  });
+
+  it("do not start with a wrong password", async () => {
+    const { env } = await stage();
+    const QUORUM_DATABASE_URL = (await postgres.create()).replace(/:\w+@/, ":wrong@");
+    const { code, err } = await quorum(["start"], { ...env, QUORUM_DATABASE_URL });
+    expect(code).toBe(1);
+    expect(err).toContain("cannot be used: password authentication failed");
+  });
+});
+
+it.each([
+  [["--role", "worker"], {}, "QUORUM_ROLE worker needs QUORUM_DATABASE_URL"],
+  [["--role", "boss"], {}, "QUORUM_ROLE is no role"],
+  [[], { QUORUM_DATABASE_URL: "mysql://a:b@c/d" }, "QUORUM_DATABASE_URL is no PostgreSQL URL"],
+])("refuses %j with %j", async (args, env, message) => {
+  const { code, err } = await quorum(["start", ...args], env);
+  expect(code).toBe(1);
+  expect(err).toContain(message);
+});
