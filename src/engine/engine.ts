@@ -157,8 +157,12 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     const moving = allDue(loaded.run).some((one) => one.due < Infinity);
     if (loaded.inFlight.size > 0 || moving) return;
     unload(loaded);
-    recovery.guarded(() => ports.journal.end(loaded.run.started.run));
-    log.info({ run: loaded.run.started.run, phase: loaded.run.phase.kind }, "run is over");
+    const [run, phase] = [loaded.run.started.run, loaded.run.phase.kind];
+    recovery.guarded(() => {
+      const hash = ports.journal.lastHash?.(run);
+      ports.journal.end(run);
+      log.info({ run, phase, hash }, "run is over");
+    });
   }
 
   function launch(loaded: LoadedRun, action: Action, key: string): void {

@@ -50,6 +50,8 @@ export interface Journal {
   live(): readonly RunId[];
   /** Nothing will be appended to this run by itself any more. */
   end(run: RunId): void;
+  /** The end of the run's hash chain, for the log. Absent where the store keeps no chain. */
+  lastHash?(run: RunId): string | null;
   /** Every run, newest first. */
   all(): readonly RunId[];
   /**

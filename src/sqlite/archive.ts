@@ -7,7 +7,7 @@ import { OutsideError } from "../engine/ports.ts";
 
 const heads =
   "select id, over, (select max(version) from event where run = number) as version " +
-  "from run order by number desc";
+  "from run where run.version > 0 order by number desc";
 const records =
   "select body from event where run = (select number from run where id = ?) and version > ? " +
   "order by version";

@@ -4,9 +4,11 @@ import { no, ok } from "../core/kernel.ts";
 import type { Event } from "../core/run/event.ts";
 import { issuePrefix, parseRunId, type RunId } from "../core/run/names.ts";
 import type { Archive } from "../engine/journal/archive.ts";
+import { chained, chainStart } from "../engine/journal/chain.ts";
 import { OutsideError, type Journal } from "../engine/ports.ts";
 import { redactedEvent } from "../engine/secrets.ts";
 import { archiveOf } from "./archive.ts";
+import { chainOlder, chainSchema, openChains, type Link } from "./chain.ts";
 import { openDisk } from "./disk.ts";
 
 const schema = `
@@ -24,6 +26,14 @@ const schema = `
 const commitRows = 4000;
 const commitMs = 20;
 const chunkRows = 1000;
+
+interface Head {
+  readonly number: number;
+  version: number;
+  hash: string;
+  /** The records that are not committed yet. */
+  readonly links: Link[];
+}
 
 export interface SqliteJournal extends Journal {
   readonly archive: Archive;
@@ -51,7 +61,8 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
   const under = db.prepare(
     "select id, over from run where id >= ? and id < ? order by number desc",
   );
-  const known = new Map<RunId, { number: number; version: number; dirty: boolean }>();
+  const chains = openChains(db);
+  const known = new Map<RunId, Head>();
   let rows = 0;
   let timer: NodeJS.Timeout | null = null;
   let unseen: OutsideError | null = null;
@@ -61,7 +72,8 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
     if (cached) return cached;
     const row = find.get(run);
     if (!row) return null;
-    const entry = { number: Number(row["number"]), version: Number(row["version"]), dirty: false };
+    const [number, version] = [Number(row["number"]), Number(row["version"])];
+    const entry: Head = { number, version, hash: chains.end(run)?.hash ?? chainStart, links: [] };
     known.set(run, entry);
     return entry;
   }
@@ -75,8 +87,9 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
       disk.check();
       if (!db.isTransaction) return;
       for (const [run, entry] of known) {
-        if (entry.dirty) bump.run(entry.version, run);
-        entry.dirty = false;
+        if (entry.links.length === 0) continue;
+        bump.run(entry.version, run);
+        chains.extend(run, entry.links.splice(0), entry);
       }
       db.exec("commit");
       rows = 0;
@@ -110,17 +123,18 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
     if (unseen) throw forgotten(unseen);
     disk.check();
     const entry = head(run);
-    if ((entry?.version ?? 0) !== seen) return no("stale" as const);
+    // A forgotten run keeps its row, with version 0, so that its id is not used again.
+    if ((entry?.version ?? 0) !== seen || entry?.version === 0) return no("stale" as const);
     if (!db.isTransaction) db.exec("begin immediate");
     const version = seen + events.length;
-    if (!entry) {
-      create.run(run, version, 0);
-    }
+    if (!entry) create.run(run, version, 0);
     const now = head(run);
     if (!now) throw new Error("A bug in Quorum: the run was not created");
-    insert.run(now.number, version, JSON.stringify(events.map(redactedEvent)));
+    const body = JSON.stringify(events.map(redactedEvent));
+    insert.run(now.number, version, body);
     now.version = version;
-    now.dirty = true;
+    now.hash = chained(now.hash, run, version, body);
+    now.links.push({ version, hash: now.hash });
     rows += 1;
     if (rows >= commitRows) {
       commit();
@@ -197,7 +211,7 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
     },
     all() {
       commit();
-      return ids("select id from run order by number desc");
+      return ids("select id from run where version > 0 order by number desc");
     },
     ofIssue(repositoryId, issue) {
       const prefix = issuePrefix(repositoryId, issue);
@@ -211,6 +225,7 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
       close.run(run);
       known.delete(run);
     },
+    lastHash: (run) => known.get(run)?.hash ?? chains.end(run)?.hash ?? null,
     close() {
       commit();
       db.close();
@@ -229,7 +244,7 @@ const damaged = (file: string, what: string): OutsideError =>
     lasting: true,
   });
 
-/** The database, for this process alone. Throws OutsideError when another one has it. */
+/** The database, chained, for this process alone. Throws OutsideError when another one has it. */
 export function lockJournal(file: string): DatabaseSync {
   let db: DatabaseSync | null = null;
   try {
@@ -238,7 +253,8 @@ export function lockJournal(file: string): DatabaseSync {
       "pragma locking_mode = exclusive; pragma journal_mode = wal; pragma synchronous = normal",
     );
     db.exec("begin immediate; commit");
-    db.exec(schema);
+    db.exec(schema + chainSchema);
+    chainOlder(db, Date.now());
     return db;
   } catch (error) {
     db?.close();

@@ -15,9 +15,11 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import type { Event } from "../core/run/event.ts";
 import { parseRunId } from "../core/run/names.ts";
+import type { StoredRuns } from "../engine/journal/stored.ts";
 import { OutsideError, type Journal } from "../engine/ports.ts";
+import { storedRunsOf } from "./stored.ts";
 
-export interface JournalReader extends Pick<Journal, "read" | "all"> {
+export interface JournalReader extends Pick<Journal, "read" | "all">, StoredRuns {
   close(): void;
 }
 
@@ -94,6 +96,7 @@ function reader(file: string, copy: string, gone: () => void): JournalReader {
   const db = new DatabaseSync(copy);
   const { all, find, page } = prepared(db, file);
   return {
+    ...storedRunsOf(db, file),
     *read(run) {
       const number = find.get(run)?.["number"];
       if (number === undefined) return;
@@ -113,7 +116,7 @@ function reader(file: string, copy: string, gone: () => void): JournalReader {
 function prepared(db: DatabaseSync, file: string) {
   try {
     return {
-      all: db.prepare("select id from run order by number desc"),
+      all: db.prepare("select id from run where version > 0 order by number desc"),
       find: db.prepare("select number from run where id = ?"),
       page: db.prepare("select body from event where run = ? order by version"),
     };
