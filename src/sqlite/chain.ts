@@ -21,8 +21,8 @@ export const chainSchema = `
 `;
 
 const linkDigits = 16;
-/** So many fit into a row without an overflow page. */
-const linksMax = 120;
+/** Rows of this size fill their pages well. */
+export const linksMax = 48;
 const recordsPerCommit = 20_000;
 
 export type Link = Pick<StoredRecord, "version" | "hash">;

@@ -8,7 +8,7 @@ import { chained, chainStart } from "../engine/journal/chain.ts";
 import { OutsideError, type Journal } from "../engine/ports.ts";
 import { redactedEvent } from "../engine/secrets.ts";
 import { archiveOf } from "./archive.ts";
-import { chainOlder, chainSchema, openChains, type Link } from "./chain.ts";
+import { chainOlder, chainSchema, linksMax, openChains, type Link } from "./chain.ts";
 import { openDisk } from "./disk.ts";
 
 const schema = `
@@ -31,7 +31,7 @@ interface Head {
   readonly number: number;
   version: number;
   hash: string;
-  /** The records that are not committed yet. */
+  /** The records whose hashes are not written yet. */
   readonly links: Link[];
 }
 
@@ -86,16 +86,17 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
     try {
       disk.check();
       if (!db.isTransaction) return;
-      for (const [run, entry] of known) {
-        if (entry.links.length === 0) continue;
-        bump.run(entry.version, run);
-        chains.extend(run, entry.links.splice(0), entry);
-      }
+      for (const [run, entry] of known) if (entry.links.length > 0) writeHead(run, entry);
       db.exec("commit");
       rows = 0;
     } catch (error) {
       throw giveUp(error);
     }
+  }
+
+  function writeHead(run: RunId, entry: Head): void {
+    bump.run(entry.version, run);
+    chains.extend(run, entry.links.splice(0), entry);
   }
 
   function forgotten(fault: OutsideError): OutsideError {
@@ -134,7 +135,7 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
     insert.run(now.number, version, body);
     now.version = version;
     now.hash = chained(now.hash, run, version, body);
-    now.links.push({ version, hash: now.hash });
+    if (now.links.push({ version, hash: now.hash }) === linksMax) writeHead(run, now);
     rows += 1;
     if (rows >= commitRows) {
       commit();

@@ -1,10 +1,10 @@
-// Reads whole runs of a journal file with their hashes.
+// Reads whole runs of a journal file with their hashes, and copies runs into one.
 import type { DatabaseSync } from "node:sqlite";
 import type { RunId } from "../core/run/names.ts";
 import type { StoredRun, StoredRuns } from "../engine/journal/stored.ts";
 import { causeOf } from "../engine/log.ts";
 import { OutsideError } from "../engine/ports.ts";
-import { readEnd, withHashes } from "./chain.ts";
+import { openChains, readEnd, withHashes } from "./chain.ts";
 
 /** Only reads, also a file that has no chains yet. */
 export function storedRunsOf(db: DatabaseSync, file: string): StoredRuns {
@@ -46,4 +46,17 @@ export function storedRunsOf(db: DatabaseSync, file: string): StoredRuns {
       ]),
     stored: (run) => reading(() => stored(run)),
   };
+}
+
+/** Adds a run as another store holds it, within the caller's transaction. Verifies nothing. */
+export function insertRun(db: DatabaseSync, { run, version, ended, chain, records }: StoredRun) {
+  const row = db
+    .prepare(
+      "insert into run values (?, (select coalesce(max(number), 0) + 1 from run), ?, ?) " +
+        "returning number",
+    )
+    .get(run, version, Number(ended));
+  const insert = db.prepare("insert into event values (?, ?, ?)");
+  for (const one of records) insert.run(Number(row?.["number"]), one.version, one.body);
+  if (chain) openChains(db).extend(run, records, chain);
 }

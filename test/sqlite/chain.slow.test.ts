@@ -1,8 +1,7 @@
 // The hash chain of a journal file: every change is found, and older files are chained on opening.
-import { spawn } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import { hash } from "node:crypto";
-import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
@@ -12,7 +11,6 @@ import { openJournal } from "../../src/sqlite/journal.ts";
 import { openReader } from "../../src/sqlite/reader.ts";
 import { storedRunsOf } from "../../src/sqlite/stored.ts";
 import { facts, runNamed } from "../contract/journal.ts";
-import { until } from "../until.ts";
 import { appendAsOlder, execute } from "./older.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorum-chain-"));
@@ -147,16 +145,14 @@ describe("a file of an older version", () => {
   it("is chained to its end after a kill -9 in the middle", async () => {
     const file = fresh();
     const long = facts(0, 2000).map((one) => [one]);
-    const runs = Array.from({ length: 100 }, (_, n) => runNamed(n + 1));
+    const runs = Array.from({ length: 20 }, (_, n) => runNamed(n + 1));
     appendAsOlder(file, Object.fromEntries(runs.map((run) => [run, long])));
-    const child = spawn(process.execPath, [join(import.meta.dirname, "appender.ts"), file, "1"]);
-    const logged = () => statSync(`${file}-wal`, { throwIfNoEntry: false })?.size ?? 0;
-    await until("some runs are chained", () => logged() > 300_000);
-    child.kill("SIGKILL");
-    await once(child, "close");
-    expect(await verdictOf(file, runNamed(100))).toMatchObject({ kind: "intact", chainedTo: 0 });
+    const script = join(import.meta.dirname, "killed-chaining.ts");
+    expect(spawnSync(process.execPath, [script, file, runNamed(15)]).signal).toBe("SIGKILL");
+    expect(await verdictOf(file)).toMatchObject({ kind: "intact", chainedTo: 2000 });
+    expect(await verdictOf(file, runNamed(15))).toMatchObject({ kind: "intact", chainedTo: 0 });
     openJournal(file).close();
-    for (const run of runs.filter((_, n) => n % 9 === 0)) {
+    for (const run of runs) {
       const late = [{ from: 1, to: 2000 }];
       expect(await verdictOf(file, run)).toMatchObject({ chainedTo: 2000, late });
     }
