@@ -4,7 +4,10 @@ import type { Database } from "./database.ts";
 
 export const openArchive = (db: Database): Archive => ({
   heads: () =>
-    db.query<Head>("select id as run, version, ended from quorum.run " + "where forgotten_at is null order by number desc"),
+    db.query<Head>(
+      "select id as run, version, ended from quorum.run " +
+        "where forgotten_at is null order by number desc",
+    ),
   async events(run, after) {
     const sql = "select body from quorum.event where run = $1 and version > $2 order by version";
     const rows = await db.query<{ body: string }>(sql, [run, after]);

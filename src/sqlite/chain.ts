@@ -67,7 +67,7 @@ export function chainOlder(db: DatabaseSync, at: Instant): void {
   const chains = openChains(db);
   const older = db.prepare(
     "select id, number from run left join chain on chain.run = id " +
-      "where run.version > coalesce(chain.version, 0) and forgotten_at is null",
+      "where run.version > coalesce(chain.version, 0) and forgotten_at is null order by number",
   );
   const records = db.prepare(
     "select version, body from event where run = ? and version > ? order by version",
