@@ -8,12 +8,11 @@ import { readRegistration } from "./github/api/credentials.ts";
 import { webhookPath } from "./github/ingress.ts";
 import { readSettings, type GithubSettings } from "./github/settings.ts";
 import { openRelay, type Relay } from "./github/webhook/relay.ts";
-import { openLog } from "./log.ts";
 import { makeFolder } from "./make-folder.ts";
-import { makeMetrics } from "./metrics.ts";
 import type { Backend, Service } from "./service/backend.ts";
 import { listen } from "./service/listen.ts";
 import { readMachine, type MachineSettings } from "./service/machine.ts";
+import { openMonitoring } from "./service/monitoring.ts";
 import { openSingle } from "./service/single.ts";
 import { cannotKeep, readProcess, type Environment } from "./settings.ts";
 
@@ -39,8 +38,11 @@ export async function openApp(env: Environment): Promise<Result<App, readonly st
   } catch (error) {
     return no([cannotKeep(error, own.value)]);
   }
-  const log = openLog(own.value.level, null, own.value.logStyle);
-  const service = { github: github.value, own: own.value, log, metrics: makeMetrics() };
+  const service = {
+    github: github.value,
+    own: own.value,
+    ...(await openMonitoring(own.value, env)),
+  };
   return await serve(service, machine.value, env);
 }
 
@@ -79,6 +81,7 @@ async function serve(
     async stop() {
       log.info({}, "draining");
       await backend.stop(Promise.all([relay?.close(), server.value.close()]));
+      await given.traces?.close();
       log.info({}, "stopped");
     },
   });

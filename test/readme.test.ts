@@ -15,7 +15,8 @@ import { variables as ofGithub } from "../src/github/settings.ts";
 import { variables as ofModels } from "../src/openai/settings.ts";
 import { variables as ofInstalls } from "../src/sandbox/install/settings.ts";
 import { variables as ofProcess } from "../src/settings.ts";
-import { metricTable } from "../src/metrics.ts";
+import { metricTable } from "../src/monitoring/table.ts";
+import { variables as ofTraces } from "../src/monitoring/traces/settings.ts";
 import { runners } from "../src/core/verify/runners.ts";
 import { grammarOf, languages, supportOf } from "../src/core/language/table.ts";
 import { top } from "./tidy/source.ts";
@@ -81,6 +82,7 @@ describe("the documentation", () => {
     ["model variables", ofModels],
     ["install variables", ofInstalls],
     ["process variables", ofProcess],
+    ["trace variables", ofTraces],
   ])("lists the %s with their meaning", (name, variables) => {
     expect(table(name)).toBe(variableTable(variables));
   });
@@ -97,7 +99,7 @@ describe("the documentation", () => {
   });
 
   it("lists the metrics as their table does", () => {
-    expect(table("metrics", read("docs/operations.md"))).toBe(metricTable());
+    expect(table("metrics", read("docs/monitoring.md"))).toBe(metricTable());
   });
 
   it("lists every red flag with its severities and its rule", () => {

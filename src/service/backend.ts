@@ -1,9 +1,11 @@
 // What the App's HTTP side needs of its storage and work, on SQLite and on PostgreSQL alike.
+import type { Run } from "../core/run/state.ts";
 import type { Inbox } from "../engine/inbox.ts";
 import type { Archive } from "../engine/journal/archive.ts";
 import type { Log } from "../engine/log.ts";
 import type { GithubSettings } from "../github/settings.ts";
-import type { Metrics } from "../metrics.ts";
+import type { Census, Metrics } from "../monitoring/metrics.ts";
+import type { Traces } from "../monitoring/traces/traces.ts";
 import type { ProcessSettings } from "../settings.ts";
 
 /** What every part of the service is given. */
@@ -12,6 +14,8 @@ export interface Service {
   readonly own: ProcessSettings;
   readonly log: Log;
   readonly metrics: Metrics;
+  /** Null while they are off. */
+  readonly traces: Traces | null;
 }
 
 export interface Backend {
@@ -21,8 +25,10 @@ export interface Backend {
   readonly hasSandbox: boolean;
   /** New deliveries are in the inbox. */
   readonly arrived: () => void;
-  /** The phase of each open run that this process owns. */
-  readonly phases: () => readonly string[];
+  /** The open runs that this process owns. */
+  readonly runs: () => readonly Run[];
+  /** Only on PostgreSQL. */
+  readonly census?: () => Promise<Census>;
   readonly isReady: () => boolean;
   /** Resumes the runs, then handles the deliveries. */
   start(): void;

@@ -2,6 +2,7 @@
 import { causeOf, type Log } from "../engine/log.ts";
 import { OutsideError } from "../engine/ports.ts";
 import { openArchive } from "../postgres/archive.ts";
+import { takeCensus } from "../postgres/census.ts";
 import { openDatabase, type Database } from "../postgres/database.ts";
 import { openIntake } from "../postgres/intake.ts";
 import type { Backend, Service } from "./backend.ts";
@@ -30,7 +31,8 @@ export async function openCluster(
     archive: openArchive(db),
     hasSandbox: Boolean(machine?.sandbox),
     arrived: () => {},
-    phases: () => joining?.worker()?.phases() ?? [],
+    runs: () => joining?.worker()?.runs() ?? [],
+    census: () => takeCensus(db),
     isReady: () => health.isUp() && joining?.worker() !== null,
     start: () => joining?.start(),
     async stop(closed) {

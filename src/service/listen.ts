@@ -3,6 +3,7 @@ import { complaint } from "../core/config/variables.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import { openEndpoint } from "../endpoint.ts";
 import { causeOf } from "../engine/log.ts";
+import { events } from "../github/manifest.ts";
 import { openServer, type HttpServer } from "../server.ts";
 import { cannotListen, variables } from "../settings.ts";
 import type { Backend, Service } from "./backend.ts";
@@ -21,7 +22,7 @@ export async function listen(
   try {
     second =
       own.metrics &&
-      (await openServer(metrics.handler(backend), own.metrics.host, own.metrics.port));
+      (await openServer(metrics.handler(backend, own), own.metrics.host, own.metrics.port));
   } catch (error) {
     const because = `${own.metrics?.port} cannot be listened on (${causeOf(error)})`;
     return no([complaint(variables, "QUORUM_METRICS_PORT", because)]);
@@ -36,7 +37,7 @@ export async function listen(
   };
   const { arrived, isReady } = backend;
   try {
-    const receiver = { inbox: metrics.inbox(backend.inbox), arrived, isReady };
+    const receiver = { inbox: metrics.arrivals(backend.inbox, events), arrived, isReady };
     const endpoint = await openEndpoint(settings, log, receiver);
     const close = () => Promise.all([endpoint.close(), second?.close()]);
     return ok({ url: endpoint.url, close, metricsUrl: second && `${second.url}/metrics` });

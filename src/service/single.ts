@@ -31,7 +31,7 @@ export async function openSingle(service: Service, settings: MachineSettings): P
     archive: files.journal.archive,
     hasSandbox: sandbox !== null,
     arrived: () => void (isStarted && edge.arrived()),
-    phases: () => engine.live().map((run) => run.phase.kind),
+    runs: () => engine.live(),
     isReady: () => true,
     start() {
       engine.resume();

@@ -12,6 +12,7 @@ import { githubEdge, type GithubEdge } from "../github/edge.ts";
 import { pausedInbox, pausedJournal } from "../github/paused.ts";
 import { tryOutIn } from "../github/takeover/try-out.ts";
 import { httpFetch } from "../http.ts";
+import { both } from "../monitoring/observer.ts";
 import { githubPace, openRuns } from "../runs.ts";
 import type { Service } from "./backend.ts";
 
@@ -32,23 +33,25 @@ export interface Work {
 }
 
 /** Nothing is started yet. */
-export function openWork({ github, own, log, metrics }: Service, parts: Parts): Work {
+export function openWork({ github, own, log, metrics, traces }: Service, parts: Parts): Work {
   const { journal, days, agents, sandbox } = parts;
   const { pushUnverified } = own;
-  const ports: Ports = {
+  const observer = both(metrics, traces);
+  const given: Ports = {
     clock: machineClock,
     journal: pausedJournal(journal, github.paused),
-    model: metrics.model(parts.model, agents.models),
+    model: parts.model,
     sandbox,
     days,
     repository: (ref) => edge.repository(ref),
   };
+  const ports = observer.ports(given, agents.models);
   const frame = { ports, agents, log, pace: githubPace, models: agents.models, seed: null };
-  const { engine, runs } = openRuns({ ...frame, pushUnverified });
-  const [store, tryOut] = [parts.takeovers, tryOutIn(sandbox)];
+  const { engine, runs } = openRuns({ ...frame, pushUnverified, watch: observer.watch });
+  const [store, tryOut] = [parts.takeovers, tryOutIn(ports.sandbox)];
   const home = { store, journal, days, engine, pushUnverified, pace: githubPace, tryOut };
-  const waiting = pausedInbox(parts.inbox, github.paused);
-  const counted = { ...github, fetch: metrics.fetch(github.fetch ?? httpFetch) };
+  const waiting = metrics.handling(pausedInbox(parts.inbox, github.paused));
+  const counted = { ...github, fetch: observer.fetch(github.fetch ?? httpFetch) };
   const edge = githubEdge(counted, runs, waiting, machineClock, log, home, parts.welcomes);
   return { engine, edge };
 }

@@ -1,5 +1,6 @@
 // One worker for the time of one lease: an engine and a GitHub edge over its shards.
 import { machineClock } from "../clock.ts";
+import type { Run } from "../core/run/state.ts";
 import { DayLedger } from "../engine/budget/ledger.ts";
 import { causeOf } from "../engine/log.ts";
 import { httpFetch } from "../http.ts";
@@ -14,7 +15,7 @@ import type { Machine } from "./machine.ts";
 import { openWork } from "./work.ts";
 
 export interface Worker {
-  phases(): readonly string[];
+  runs(): readonly Run[];
   /** Resolves when the lease has ended. The worker has then dropped all its work. */
   readonly lost: Promise<void>;
   /** Finishes what it can and frees its shards for the other workers. Never rejects. */
@@ -68,12 +69,13 @@ async function work(service: Service, db: Database, member: Member, machine: Mac
   }
   void lost.then(() => {
     if (stopping) return;
+    service.metrics.leaseLost();
     log.error({ because: causeOf(member.lost.reason) }, "other workers take over; joining again");
     stopping = stop();
     void member.leave();
   });
   return {
-    phases: () => engine.live().map((run) => run.phase.kind),
+    runs: () => engine.live(),
     lost,
     stop: () => (stopping ??= stop()),
   } satisfies Worker;

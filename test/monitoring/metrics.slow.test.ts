@@ -1,9 +1,9 @@
 // The metrics of `quorum start` as a process, while a run works on the forge.
 import { afterEach, expect, it } from "vitest";
-import { quorum } from "./cli/quorum.ts";
-import { listening, name, stage, started, statusOf, tearDown } from "./cli/verbs/app.ts";
-import { completion, saying } from "./openai/questions.ts";
-import { until } from "./until.ts";
+import { quorum } from "../cli/quorum.ts";
+import { listening, name, stage, started, statusOf, tearDown } from "../cli/verbs/app.ts";
+import { completion, saying } from "../openai/questions.ts";
+import { until } from "../until.ts";
 
 afterEach(tearDown);
 
@@ -27,7 +27,7 @@ it("counts runs, model calls, cost, requests and webhooks for Prometheus", async
   await forge.admin.labelIssue(name, "octo", issue, "quorum");
   let text = "";
   await until("a call is counted", async () =>
-    (text = await (await fetch(address)).text()).includes('outcome="answered"'),
+    (text = await (await fetch(address)).text()).includes('outcome="answered"} 1'),
   );
   expect(text.split("\n")).toEqual(
     expect.arrayContaining([
