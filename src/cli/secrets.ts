@@ -1,6 +1,7 @@
 // Keeps secrets out of the terminal, and out of the environment that child processes inherit.
 import { redact, registerSecrets } from "../engine/secrets.ts";
 import type { Environment } from "../settings.ts";
+import { withSecretFiles } from "./secret-files.ts";
 
 const secretVariables = [
   "PRIVATE_KEY",
@@ -15,8 +16,8 @@ const secretVariables = [
 
 const taken: Record<string, string> = {};
 
-/** The variables that the process was started with, including the secret ones. */
-export const environment = (): Environment => ({ ...taken, ...process.env });
+/** The process's variables, including the secret ones. Throws Refusal for an unusable file. */
+export const environment = (): Environment => withSecretFiles({ ...taken, ...process.env });
 
 /** Call it first: afterwards only `environment` has the secrets, and no output shows one. */
 export function guardSecrets(): void {

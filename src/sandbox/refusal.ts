@@ -47,16 +47,28 @@ export const noFolder = (why: string): SandboxRefusal => ({
 
 const namespaces = /namespace|uid map|Can't mount proc|Operation not permitted|Permission/iu;
 
+const unmaskProc =
+  "The container masks parts of /proc. With Docker, set the security option " +
+  "`systempaths=unconfined`; in Kubernetes, `procMount: Unmasked` and `hostUsers: false`.";
+const allowNamespaces =
+  "Allow unprivileged user namespaces. With Docker, set the security options " +
+  "`seccomp=unconfined`, `apparmor=unconfined` and `systempaths=unconfined`; in Kubernetes, " +
+  "Unconfined seccomp and AppArmor profiles, `procMount: Unmasked` and `hostUsers: false`. The " +
+  "host needs `user.max_user_namespaces` above 0, and on Ubuntu 24.04 an AppArmor profile for " +
+  "bwrap. See docs/deployment.md.";
+
 /** Bubblewrap ran but could not create the sandbox. */
-export const notStarted = (complaint: string): SandboxRefusal => ({
-  because: complaint,
-  remedy: namespaces.test(complaint)
-    ? "Allow unprivileged user namespaces: on Ubuntu 24.04 install an AppArmor profile for " +
-      "bwrap; in a container allow clone, unshare and mount, and leave /proc unmasked."
-    : "Check that bwrap is 0.8 or newer (`bwrap --version`), then follow its message above.",
-  ...(namespaces.test(complaint) && { lacks: "namespaces" }),
-  ...(complaint.includes("Unknown option") && { lacks: "newer bubblewrap" }),
-});
+export function notStarted(because: string): SandboxRefusal {
+  if (namespaces.test(because)) {
+    const remedy = because.includes("Can't mount proc") ? unmaskProc : allowNamespaces;
+    return { because, remedy, lacks: "namespaces" };
+  }
+  return {
+    because,
+    remedy: "Check that bwrap is 0.8 or newer (`bwrap --version`), then follow its message above.",
+    ...(because.includes("Unknown option") && { lacks: "newer bubblewrap" }),
+  };
+}
 
 /** The probe inside reached what it must not reach, or did not run to its end. */
 export const notTight = (findings: readonly string[]): SandboxRefusal => ({

@@ -69,10 +69,12 @@ describe.skipIf(!isolates)(`a sandbox that cannot be built${needsBubblewrap}`, (
   it.each([
     ["bwrap: setting up uid map: Permission denied", /AppArmor/u],
     ["bwrap: Creating new namespace failed: Operation not permitted", /user namespaces/u],
+    ["bwrap: Creating new namespace failed: No space left on device", /seccomp=unconfined/u],
+    ["bwrap: Can't mount proc on /newroot/proc: Operation not permitted", /masks parts of/u],
     ["bwrap: Unknown option --disable-userns", /0\.8 or newer/u],
   ])("tells what to do about %j", async (complaint, advice) => {
     const ran = join(folder, "ran");
-    const bwrap = `[ -e ${ran} ]; echo '${complaint}' >&2; exit 1`;
+    const bwrap = `[ -e ${ran} ]; echo "${complaint}" >&2; exit 1`;
     const { because, remedy } = await refusalWith(toolsWith({ bwrap }));
     expect(because).toContain(complaint);
     expect(because).toContain("could not start");

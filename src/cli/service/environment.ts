@@ -4,6 +4,7 @@ import { resolve } from "node:path";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { readCommonSettings } from "../../github/settings.ts";
 import { dataFolder, type Environment } from "../../settings.ts";
+import { withSecretFiles } from "../secret-files.ts";
 import { environment } from "../secrets.ts";
 import { Refusal } from "../verb.ts";
 import { parseEnvFile } from "./env-file.ts";
@@ -47,7 +48,8 @@ export function readServiceEnvironment(
   folder: string,
 ): Result<ServiceEnvironment, string> {
   const warnings: string[] = [];
-  const stated = layered(given, readEnvFile(resolve(folder, ".env"), given, warnings));
+  const written = withSecretFiles(readEnvFile(resolve(folder, ".env"), given, warnings));
+  const stated = layered(given, written);
   for (const [name, instead] of Object.entries(unsupported)) {
     if (stated[name]) warnings.push(`${name} is not supported and has no effect: ${instead}`);
   }

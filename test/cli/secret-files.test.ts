@@ -1,0 +1,42 @@
+// Secrets are read from the files that `NAME_FILE` variables name.
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, it } from "vitest";
+import { fileVariables, withSecretFiles } from "../../src/cli/secret-files.ts";
+import { readServiceEnvironment } from "../../src/cli/service/environment.ts";
+import { redact } from "../../src/engine/secrets.ts";
+import { random } from "../secrets.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "quorum-secret-files-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function file(name: string, text: string): string {
+  writeFileSync(join(folder, name), text, { mode: 0o600 });
+  return join(folder, name);
+}
+
+it.each(fileVariables)("reads %s without its line break, and redacts it", (name) => {
+  const secret = random(name, 32);
+  expect(withSecretFiles({ [`${name}_FILE`]: file(name, `${secret}\n`) })[name]).toBe(secret);
+  expect(redact(`is ${secret}`)).toBe("is [redacted]");
+});
+
+it("reads a file that .env names, unless the environment has the secret", () => {
+  file(".env", `OPENAI_API_KEY_FILE=${file("key", "from-the-file")}`);
+  expect(readServiceEnvironment({}, folder)).toMatchObject({
+    value: { env: { OPENAI_API_KEY: "from-the-file" } },
+  });
+  expect(readServiceEnvironment({ OPENAI_API_KEY: "given" }, folder)).toMatchObject({
+    value: { env: { OPENAI_API_KEY: "given" } },
+  });
+});
+
+it.each([
+  [{ WEBHOOK_SECRET_FILE: file("both", "a"), WEBHOOK_SECRET: "b" }, /both set/],
+  [{ QUORUM_DATABASE_URL_FILE: file("empty", "\n") }, /QUORUM_DATABASE_URL_FILE names is empty/],
+  [{ OPENAI_API_KEY_FILE: "/usr/bin/env" }, /below \/usr/],
+  [{ OPENAI_API_KEY_FILE: "the-key-itself" }, /^(?!.*the-key-itself).*cannot be read \(.*ENOENT/],
+])("refuses %j", (env, message) => {
+  expect(() => withSecretFiles(env)).toThrow(message);
+});
