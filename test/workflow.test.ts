@@ -16,6 +16,7 @@ const shape = z.strictObject({
     z.string(),
     z.strictObject({
       name: z.string(),
+      needs: z.string().optional(),
       permissions: mapping,
       strategy: mapping.optional(),
       "runs-on": z.string(),
@@ -23,6 +24,7 @@ const shape = z.strictObject({
       steps: z.array(
         z.strictObject({
           name: z.string().optional(),
+          id: z.string().optional(),
           uses: z.string().optional(),
           run: z.string().optional(),
           with: mapping.optional(),
@@ -74,13 +76,46 @@ it("proves the sandbox on images that no step has prepared, from source and bund
   expect(text).not.toMatch(/sudo|apt-get/);
 });
 
-it("releases only by hand and after the tests, and gives its token only to the push", () => {
-  const { text, on, permissions, jobs, steps } = workflow("release.yml");
-  expect(Object.keys(on)).toEqual(["workflow_dispatch"]);
-  expect([permissions, ...jobs.map((job) => job.permissions)]).toEqual([{}, { contents: "write" }]);
-  expect(steps[0]?.with).toEqual({ "persist-credentials": false });
-  expect(steps.slice(-3, -1)).toEqual([{ run: ".ci/run" }, { run: "npm run release" }]);
-  expect(text.match(/\$\{\{.*/g)).toEqual([steps.at(-1)?.env?.["GH_TOKEN"]]);
+describe("release.yml", () => {
+  const { on, permissions, jobs, steps } = workflow("release.yml");
+  const [release, publish] = jobs;
+
+  it("releases only by hand and after the tests", () => {
+    expect(Object.keys(on)).toEqual(["workflow_dispatch"]);
+    expect(release?.steps.slice(-3, -1)).toEqual([{ run: ".ci/run" }, { run: "npm run release" }]);
+    expect(publish?.needs).toBe("release");
+  });
+
+  it("gives its tokens only to the pushes, and installs no package where it can sign", () => {
+    expect([permissions, ...jobs.map((job) => job.permissions)]).toEqual([
+      {},
+      { contents: "write" },
+      { contents: "write", packages: "write", "id-token": "write", attestations: "write" },
+    ]);
+    for (const job of jobs) expect(job.steps[0]?.with).toEqual({ "persist-credentials": false });
+    const given = steps.filter((step) => /\$\{\{(?! steps\.push\.)/.test(JSON.stringify(step)));
+    expect(given.map(({ run }) => /(git|docker) push/.exec(run ?? "")?.[1])).toEqual([
+      "git",
+      "docker",
+    ]);
+    expect(JSON.stringify(publish)).not.toMatch(/npm (ci|install|run|pack)/);
+  });
+
+  it("attests provenance and an SBOM for the image and for the tarball", () => {
+    const attested = steps.filter((step) => step.uses?.startsWith("actions/attest@"));
+    const image = "${{ steps.push.outputs.digest }}";
+    expect(
+      attested.map(({ with: to = {} }) => [
+        to["subject-digest"] ?? to["subject-path"],
+        to["sbom-path"],
+      ]),
+    ).toEqual([
+      [image, undefined],
+      [image, "release/image.spdx.json"],
+      ["release/*.tgz", undefined],
+      ["release/*.tgz", "release/tarball.spdx.json"],
+    ]);
+  });
 });
 
 it("ends with what everybody runs", () => {
