@@ -14,7 +14,7 @@ export type Answer<T> =
   /** No worker has begun it, and none will. */
   | { readonly kind: "withdrawn" };
 
-/** Never rejects. Once `signal` is aborted, it resolves within a second. */
+/** Never rejects. Once `signal` is aborted, it resolves within `abortMs`. */
 export type Ask = <T>(
   job: Pick<NewJob, "queue" | "repository">,
   request: unknown,
@@ -31,9 +31,6 @@ interface Row extends JobRef {
   readonly state: "open" | "aborting" | "done" | "lost" | "withdrawn";
 }
 
-/** An aborted performer has this long to report what its work has cost. */
-const abortMs = 1000;
-
 const mine = `
   select id, queue, case
     when result is not null then 'done' when taken and performer is null then 'lost'
@@ -45,7 +42,7 @@ const abort = `
   returning pg_notify('${channel}', performer)`;
 
 /** Values travel in V8's format, which keeps bytes, NUL characters and lone surrogates. */
-export function openAsking(queue: Queue, pollMs: number) {
+export function openAsking(queue: Queue, pollMs: number, abortMs: number) {
   const { db, member } = queue;
   const open = new Map<string, Open>();
   /** One send at a time for each repository: turns are counted, and connections stay free. */

@@ -13,7 +13,7 @@ import { sandboxPerformer, type LocalSandbox } from "./sandbox-performer.ts";
 import { queuedSandbox } from "./sandbox.ts";
 import { openTreeCache } from "./trees.ts";
 
-export interface Jobs {
+interface Jobs {
   readonly model: Model;
   readonly sandbox: Required<Sandbox>;
   /** Hands the running jobs back. Call it after the engine has stopped and before leaving. */
@@ -23,6 +23,8 @@ export interface Jobs {
 export interface JobOptions {
   /** The backstop for notifications, and how soon a lost worker is noticed. */
   readonly pollMs?: number;
+  /** How long an aborted job's performer may take to report what the work has cost. */
+  readonly abortMs?: number;
   /** How long a sandbox job waits while no worker has a sandbox. */
   readonly sandboxWaitMs?: number;
 }
@@ -35,14 +37,14 @@ const closeMs = 3000;
 export async function openJobs(
   place: Place,
   local: { readonly model: Model; readonly sandbox: LocalSandbox | null },
-  { pollMs = 1000, sandboxWaitMs = 60_000 }: JobOptions = {},
+  { pollMs = 1000, abortMs = 1000, sandboxWaitMs = 60_000 }: JobOptions = {},
 ): Promise<Jobs> {
   const { db, member } = place;
   const presence = openPresence(place, local.sandbox, sandboxWaitMs);
   await member.persist(() => presence.refresh());
   const queue = await openQueue(place);
   const trees = openTreeCache(place);
-  const { ask, stop } = openAsking(queue, pollMs);
+  const { ask, stop } = openAsking(queue, pollMs, abortMs);
   const upkeep = openLoop(place, { everyMs: pollMs }, async () => {
     await presence.refresh();
     const orphans = "select id, queue from quorum.job where asker is null limit 1000";

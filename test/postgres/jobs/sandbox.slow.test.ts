@@ -197,6 +197,18 @@ describe.skipIf(!hasPostgres)(`a queued sandbox job${needsPostgres}`, () => {
     expect((await jobWorker(url)).sandbox.isAvailable()).toBe(true);
   });
 
+  it("is given up after it has ended four workers", async () => {
+    const [url, { sandbox, jobs }] = [await postgres.create(), heldSandbox()];
+    const outcome = (await jobWorker(url)).sandbox.run(jobOf(""));
+    for (let n = 1; n <= 4; n += 1) {
+      const { member } = await jobWorker(url, { sandbox });
+      await until(() => expect(jobs).toHaveLength(n));
+      await member.leave();
+    }
+    const because = "4 workers in a row stopped before they finished the job.";
+    expect(await outcome).toEqual({ kind: "unavailable", because });
+  });
+
   it("leaves a worker whose sandbox fails its self-test", async () => {
     const [url, broken, sound] = [await postgres.create(), heldSandbox(), heldSandbox()];
     let isAvailable = true;

@@ -27,7 +27,7 @@ export async function jobWorker(url: string, setup: Setup = {}) {
   const log = { debug() {}, info() {}, warn() {}, error: (fields: unknown) => errors.push(fields) };
   const local = { model: setup.model ?? heldModel().model, sandbox: setup.sandbox ?? null };
   const place = { db: setup.through?.(db) ?? db, member, log };
-  const jobs = await openJobs(place, local, { pollMs: 200, ...setup });
+  const jobs = await openJobs(place, local, { pollMs: 200, abortMs: 30_000, ...setup });
   onTestFinished(async () => {
     await jobs.close();
     expect(errors).toEqual([]);
