@@ -132,9 +132,11 @@ describe.skipIf(!isolates)(`a wall taken away is seen${needsBubblewrap}`, () => 
       refused,
     ]);
     expect(failures).toEqual([because, because]);
+    expect(sandbox.value.isAvailable?.()).toBe(false);
 
     rmSync(hole);
     expect(await run()).toMatchObject({ kind: "finished", code: 0 });
+    expect(sandbox.value.isAvailable?.()).toBe(true);
   });
 
   it.skipIf(process.getuid?.() !== 0)("the real uid that is not 0", async () => {

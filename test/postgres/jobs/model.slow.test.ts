@@ -143,7 +143,9 @@ describe.skipIf(!hasPostgres)(`jobs${needsPostgres}`, () => {
     expect(await sample).not.toHaveProperty("isWorkerLost");
     for (const outcome of outcomes) expect(await outcome).toMatchObject({ kind: "unavailable" });
     await emptied(performer.db);
-    await until(() => expect([...calls, ...jobs].map((j) => j.signal?.aborted)).toEqual([true, true]));
+    await until(() =>
+      expect([...calls, ...jobs].map((j) => j.signal?.aborted)).toEqual([true, true]),
+    );
   });
 
   it("wait for a crashed database, and are performed once", async () => {
