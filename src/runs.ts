@@ -59,7 +59,7 @@ export function openRuns(frame: Frame): { readonly engine: Engine; readonly runs
       const past = history();
       const used = modelTerms(past, chosen.length > 0 ? chosen : models);
       const names = used.map(({ name }) => name);
-      const sandboxed = ports.sandbox !== null;
+      const sandboxed = ports.sandbox !== null && ports.sandbox.isAvailable?.() !== false;
       const costs = frame.costs ?? [...costsInReview(engine.live()), ...past];
       const unitCosts = unitCostsOf(costs, names);
       return {

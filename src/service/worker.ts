@@ -8,6 +8,7 @@ import { openModel } from "../openai/model.ts";
 import { dayLimits } from "../openai/settings.ts";
 import type { Database } from "../postgres/database.ts";
 import { postgresDays } from "../postgres/days.ts";
+import { openJobs } from "../postgres/jobs/jobs.ts";
 import { join, type Member } from "../postgres/member.ts";
 import { openStores } from "../postgres/stores.ts";
 import type { Service } from "./backend.ts";
@@ -43,8 +44,9 @@ async function work(service: Service, db: Database, member: Member, machine: Mac
   const days = postgresDays(db, member);
   const account = new DayLedger(days, dayLimits(models), machineClock.now);
   const model = openModel(models, machineClock, account);
+  const jobs = await openJobs({ db, member, log }, { model, sandbox });
   const github = { ...service.github, share, fetch: fenced(member, () => stores.journal.flush()) };
-  const parts = { ...stores, days, agents, model, sandbox };
+  const parts = { ...stores, days, agents, model: jobs.model, sandbox: jobs.sandbox };
   const { engine, edge } = openWork({ ...service, github }, parts);
   let isWorking = false;
   const stopLeasing = await keep({
@@ -63,7 +65,8 @@ async function work(service: Service, db: Database, member: Member, machine: Mac
   let stopping: Promise<void> | undefined;
   async function stop(): Promise<void> {
     await stopLeasing();
-    await Promise.allSettled([engine.stop().then(() => account.release()), edge.drain()]);
+    const idle = engine.stop().finally(() => jobs.close());
+    await Promise.allSettled([idle.then(() => account.release()), edge.drain()]);
     await stores.journal.flush().catch(() => {});
     await Promise.all([member.leave(), edge.revokeTokens()]);
   }

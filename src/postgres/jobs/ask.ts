@@ -7,7 +7,7 @@ import { causeOf } from "../../engine/log.ts";
 import { openLoop } from "./loop.ts";
 import { channel, type JobRef, type NewJob, type Queue, type Reply } from "./queue.ts";
 
-export type Answer<T> =
+type Answer<T> =
   | Reply<T>
   /** Its performer is gone or did not answer an abort in time. The work may have been done. */
   | { readonly kind: "lost" }

@@ -3,7 +3,7 @@ import { causeOf } from "../../engine/log.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { channel, type Place } from "./queue.ts";
 
-export interface Loop {
+interface Loop {
   /** The step begins once more after this call. */
   readonly wake: () => void;
   /** Resolves when the last step has ended. */

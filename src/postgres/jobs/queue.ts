@@ -4,7 +4,7 @@ import { causeOf, type Log } from "../../engine/log.ts";
 import type { Database, Query } from "../database.ts";
 import type { Member } from "../member.ts";
 
-export const queueNames = ["model", "sandbox"] as const;
+const queueNames = ["model", "sandbox"] as const;
 export type QueueName = (typeof queueNames)[number];
 
 /** Its payload is the name of a queue that has a new job, or the id of a worker that has news. */

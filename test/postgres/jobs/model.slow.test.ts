@@ -101,7 +101,7 @@ describe.skipIf(!hasPostgres)(`a queued model call${needsPostgres}`, () => {
     const client = () => openModel(settings(), machineClock, null);
     const owner = await jobWorker(url, { model: client(), through: withoutFetching });
     const first = await jobWorker(url, { model: client() });
-    onTestFinished(() => void nock.cleanAll());
+    onTestFinished(() => nock.cleanAll());
     const error = "Unrecognized request argument supplied: seed";
     nock(host).post("/v1/chat/completions").reply(400, { error });
     expect(await owner.model.sample(prompt, draw)).toMatchObject({ retryAfterMs: 0 });

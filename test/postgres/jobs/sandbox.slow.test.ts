@@ -184,7 +184,7 @@ describe.skipIf(!hasPostgres)(`a queued sandbox job${needsPostgres}`, () => {
     expect(other.jobs).toEqual([]);
   });
 
-  it("says so when no worker has a sandbox, and new runs count on one once it is seen", async () => {
+  it("says so when no worker has a sandbox; new runs count on one that was seen", async () => {
     const url = await postgres.create();
     const owner = await jobWorker(url, { sandboxWaitMs: 100 });
     expect(owner.sandbox.isAvailable()).toBe(false);
