@@ -76,8 +76,8 @@ export function githubEdge(
   const outside = makeOutside(settings, runs, clock, log, earlier);
   const { labels, share = everything } = settings;
   const { places, lifecycle } = outside;
-  const gates = makeNeutralGates({ ...outside, runs, clock });
-  const context = contextOf(outside, { runs, clock, labels });
+  const gates = makeNeutralGates({ ...outside, runs, clock }, settings.limits);
+  const context = contextOf(outside, { runs, clock, labels }, settings.limits);
   const [{ apiUrl, relay }, { replyLimit }] = [settings, context];
   const takeovers = home ? makeTakeovers({ ...outside, home, context, log, apiUrl }) : noTakeovers;
   const handle = makeWebhookHandler({
@@ -157,10 +157,11 @@ export function githubEdge(
 const contextOf = (
   outside: ReturnType<typeof makeOutside>,
   given: Pick<TriggerContext, "runs" | "clock" | "labels">,
+  limits: GithubSettings["limits"],
 ): TriggerContext => ({
   ...given,
   turns: makeTurns(),
-  replyLimit: makeReplyLimit(given.clock),
+  replyLimit: makeReplyLimit(given.clock, limits),
   repository: outside.repository,
   threads: (ref) => outside.repository(ref).threads,
   permission: (ref, actor) => permissionOf(outside.api(ref), actor),
@@ -218,7 +219,9 @@ function makeOutside(
   const identity = async (): Promise<Identity> => (known ??= await asApp.identity());
 
   const rateLimitOf = (installation: number): RateLimit => {
-    const rateLimit = rateLimits.get(installation) ?? makeRateLimit(clock, settings.pacing);
+    const rateLimit =
+      rateLimits.get(installation) ??
+      makeRateLimit(clock, settings.pacing, settings.limits, installation);
     rateLimits.set(installation, rateLimit);
     return rateLimit;
   };

@@ -7,6 +7,7 @@ import { registerSecrets } from "../engine/secrets.ts";
 import { isLocal } from "../http.ts";
 import type { Accounts } from "./accounts.ts";
 import type { Paused } from "./paused.ts";
+import type { Limits } from "../engine/limits/limits.ts";
 import { defaultPacing, type Pacing } from "./api/rate-limit.ts";
 import { defaultLabels, type Labels } from "./webhook/outcome.ts";
 import { isWeak, secretLengthMin } from "./secret.ts";
@@ -30,6 +31,8 @@ export interface GithubSettings {
   readonly apiUrl: string;
   readonly labels: Labels;
   readonly pacing: Pacing;
+  /** Shared with other workers; without it, the pacing holds within this process. */
+  readonly limits?: Limits;
   /** Between two sweeps for lost webhooks, in milliseconds. */
   readonly sweepMs: number;
   /** For tests and the local forge; the machine's own otherwise. */

@@ -1,19 +1,20 @@
 // The Model port over the openai package: one call per sample, never retried here, never rejecting.
 import OpenAI from "openai";
-import type { Draw, Prompt, Sample } from "../core/agent/prompt.ts";
+import type { Draw, Prompt } from "../core/agent/prompt.ts";
 import { assert, type Instant } from "../core/kernel.ts";
-import type { Sum } from "../core/run/budget/spend.ts";
-import { Headroom, plus } from "../engine/budget/headroom.ts";
-import type { DayLedger, Reservation } from "../engine/budget/ledger.ts";
-import { OutsideError, type Clock, type Model } from "../engine/ports.ts";
+import { Headroom } from "../engine/budget/headroom.ts";
+import type { DayLedger } from "../engine/budget/ledger.ts";
+import { localLimits } from "../engine/limits/local.ts";
+import type { Clock, Model } from "../engine/ports.ts";
 import { sumOf } from "../engine/budget/tokens.ts";
+import { inSlot, stopped, withinDay, type Asked } from "./admission.ts";
 import { readCompletion } from "./answer.ts";
-import { recordUsage, tokensGuess, usageGuess, usageMax } from "./cost.ts";
+import { recordUsage, usageGuess, usageMax } from "./cost.ts";
 import { disguise } from "./disguise.ts";
-import { failureIn, failureOf, callFailure, type Field, type Retry } from "./failure.ts";
+import { failureIn, failureOf, callFailure, type Field } from "./failure.ts";
 import { cappedFetch } from "./fetch.ts";
 import { learned } from "./learned.ts";
-import { blockOf, failed, requestOf, sampleOf, serverOf } from "./server.ts";
+import { failed, requestOf, sampleOf, serverOf } from "./server.ts";
 import type { Outcome, Server } from "./server.ts";
 import type { OpenaiSettings } from "./settings.ts";
 
@@ -21,53 +22,34 @@ const answerBytesMax = 1_048_576;
 /** The client's own limit is only a fallback for ours. */
 const clientTimeoutMs = 86_400_000;
 
-interface Asked {
-  readonly server: Server;
-  readonly prompt: Prompt;
-  readonly draw: Draw;
-  readonly ended: AbortSignal | undefined;
+export interface LimitedModel extends Model {
+  /**
+   * The same model, whose calls `remote` has other workers make. A call is sent only once it has
+   * a slot, which the worker that makes it takes over, so that no job waits for the limit.
+   */
+  sentTo(remote: Model): Model;
 }
-type Call = (asked: Asked) => Promise<Outcome>;
 
 /**
  * Every outcome is a Sample: timeouts, resets, limits, refusals, cut, empty, huge and unreadable
  * answers. A request field that a server refuses is left out from the next call on.
  * @param ledger holds the day's money and tokens; null where only the run's own caps count.
  */
-export function openModel(settings: OpenaiSettings, clock: Clock, ledger: DayLedger | null): Model {
-  const { apiKey, baseUrl, deadlineMs } = settings;
+export function openModel(
+  settings: OpenaiSettings,
+  clock: Clock,
+  ledger: DayLedger | null,
+  limits = localLimits(clock),
+): LimitedModel {
   const client = clientOf(settings);
-  const servers = settings.models.map((setting) => serverOf(setting, apiKey, clock));
-  const day = { ledger, headroom: new Headroom() };
+  const servers = settings.models.map((setting) =>
+    serverOf(setting, settings.apiKey, clock, limits),
+  );
+  const day = { ledger, headroom: new Headroom(), clock };
   const serverFor = (draw: Draw): Server => {
     const server = servers[draw.model % servers.length];
     assert(server !== undefined, `no model ${draw.model}`);
     return server;
-  };
-  const call: Call = async ({ server, prompt, draw, ended }) => {
-    const without = server.unsupported;
-    const truncated = server.truncation.predict(prompt);
-    if (truncated) return failed(truncated, server, prompt, without, clock.now());
-    const given = new AbortController();
-    const giveUp = (): void => given.abort();
-    const cancel = clock.at(clock.now() + deadlineMs, giveUp);
-    ended?.addEventListener("abort", giveUp);
-    try {
-      const body = requestOf(prompt, draw, server.setting.name, without, baseUrl);
-      const { signal } = given;
-      const asked = client.chat.completions.create(body, { signal });
-      const { data, response } = await asked.withResponse();
-      return outcomeOf(data, response.headers, server, prompt, without, clock.now());
-    } catch (error) {
-      const late = `no answer within ${deadlineMs / 1000} s (QUORUM_MODEL_TIMEOUT_SECONDS)`;
-      const failure = given.signal.aborted
-        ? callFailure(ended?.aborted ? stopped : late, { billed: "unknown" })
-        : failureOf(error, clock.now());
-      return failed(failure, server, prompt, without, clock.now());
-    } finally {
-      cancel();
-      ended?.removeEventListener("abort", giveUp);
-    }
   };
   return {
     costMax: (prompt, draw) => usageMax(capped(prompt, serverFor(draw)), serverFor(draw)).microUsd,
@@ -76,10 +58,52 @@ export function openModel(settings: OpenaiSettings, clock: Clock, ledger: DayLed
     async sample(given, draw, ended) {
       const server = serverFor(draw);
       const { prompt, restore } = disguise(capped(given, server));
-      const sample = await drawOne({ server, prompt, draw, ended }, clock, day, call);
+      const asked = { server, prompt, draw, ended };
+      const sample = await inSlot(asked, (slot) =>
+        withinDay(asked, slot, day, () => call(asked, client, settings, clock)),
+      );
       return sample.kind === "faltered" ? sample : { ...sample, text: restore(sample.text) };
     },
+    sentTo: (remote) => ({
+      ...remote,
+      sample(prompt, draw, ended) {
+        const server = serverFor(draw);
+        const asked = { server, prompt: capped(prompt, server), draw, ended };
+        return inSlot(asked, ({ id }) => remote.sample(prompt, { ...draw, slot: id }, ended));
+      },
+    }),
   };
+}
+
+async function call(
+  { server, prompt, draw, ended }: Asked,
+  client: OpenAI,
+  { baseUrl, deadlineMs }: OpenaiSettings,
+  clock: Clock,
+): Promise<Outcome> {
+  const without = server.unsupported;
+  const truncated = server.truncation.predict(prompt);
+  if (truncated) return failed(truncated, server, prompt, without, clock.now());
+  const given = new AbortController();
+  const giveUp = (): void => given.abort();
+  const cancel = clock.at(clock.now() + deadlineMs, giveUp);
+  ended?.addEventListener("abort", giveUp);
+  try {
+    const body = requestOf(prompt, draw, server.setting.name, without, baseUrl);
+    const { signal } = given;
+    const asked = client.chat.completions.create(body, { signal });
+    const { data, response } = await asked.withResponse();
+    return outcomeOf(data, response.headers, server, prompt, without, clock.now());
+  } catch (error) {
+    const late = `no answer within ${deadlineMs / 1000} s (QUORUM_MODEL_TIMEOUT_SECONDS)`;
+    const failure = given.signal.aborted
+      ? callFailure(ended?.aborted ? stopped : late, { billed: "unknown" })
+      : failureOf(error, clock.now());
+    return failed(failure, server, prompt, without, clock.now());
+  } finally {
+    cancel();
+    ended?.removeEventListener("abort", giveUp);
+  }
 }
 
 const capped = (prompt: Prompt, server: Server): Prompt => ({
@@ -125,69 +149,7 @@ const clientOf = ({ apiKey, baseUrl }: OpenaiSettings): OpenAI =>
     fetch: cappedFetch(answerBytesMax),
   });
 
-const stopped = "Quorum was stopped before an answer came";
-
 const noCompletion = callFailure(
   "the model server sent a response that is not a chat completion; check OPENAI_BASE_URL",
   { billed: "unknown" },
 );
-
-/** The day's ledger first, then a place in the queue, then the call; settled whatever happens. */
-async function drawOne(
-  asked: Asked,
-  clock: Clock,
-  { ledger, headroom }: { readonly ledger: DayLedger | null; readonly headroom: Headroom },
-  call: Call,
-): Promise<Sample> {
-  const { server, prompt, ended } = asked;
-  const need = () => plus(sumOf(usageMax(prompt, server)), server.thinking.estimate().headroom);
-  while (!headroom.allows(need(), leftOn(ledger))) {
-    if (ended?.aborted) return sampleOf(callFailure(stopped));
-    await headroom.released(ended);
-  }
-  const thinking = server.thinking.estimate();
-  const most = sumOf(usageMax(prompt, server));
-  const release = headroom.hold(thinking.headroom);
-  const reserved = ledger && (await reserveOn(ledger, most));
-  if (reserved?.kind === "faltered") {
-    release();
-    return sampleOf(reserved);
-  }
-  const leave = await server.lane.enter(tokensGuess(prompt) + thinking.reservedTokens, ended);
-  let taken = most;
-  try {
-    const none = ended?.aborted ? sampleOf(callFailure(stopped)) : blockOf(server, clock.now());
-    if (none) taken = { microUsd: 0, tokens: 0 };
-    if (none) return none;
-    const { sample, microUsd, tokens } = await call(asked);
-    taken = { microUsd, tokens };
-    return sample;
-  } finally {
-    leave(taken.tokens);
-    release();
-    reserved?.settle(taken);
-  }
-}
-
-/** Nothing is left while the ledger cannot be read. */
-function leftOn(ledger: DayLedger | null): Sum {
-  try {
-    return ledger?.left() ?? { microUsd: Infinity, tokens: Infinity };
-  } catch (error) {
-    if (error instanceof OutsideError) return { microUsd: 0, tokens: 0 };
-    throw error;
-  }
-}
-
-async function reserveOn(ledger: DayLedger, most: Sum): Promise<Reservation | Retry> {
-  try {
-    const result = await ledger.reserve(most);
-    if (result.kind === "reserved") return result;
-    const name = result.measure === "tokens" ? "QUORUM_DAY_TOKENS" : "QUORUM_DAY_USD";
-    const because = `today's budget for models is used up (${name}); it resets at 00:00 UTC`;
-    return callFailure(because, { retryAfterMs: result.retryAfterMs });
-  } catch (error) {
-    if (error instanceof OutsideError) return callFailure(error.message);
-    throw error;
-  }
-}

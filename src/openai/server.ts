@@ -2,11 +2,11 @@
 import type OpenAI from "openai";
 import type { Draw, Prompt, Sample } from "../core/agent/prompt.ts";
 import type { Instant } from "../core/kernel.ts";
+import type { Limit, Limits } from "../engine/limits/limits.ts";
 import type { Clock } from "../engine/ports.ts";
 import { messagesOf, sumOf } from "../engine/budget/tokens.ts";
 import { tokensGuess, usageMax } from "./cost.ts";
 import { callFailure, type Failure, type Retry, type Field } from "./failure.ts";
-import { Lane } from "./lane.ts";
 import { redacted } from "./redact.ts";
 import type { ModelSetting } from "./settings.ts";
 import { thinkingLog, type ThinkingLog } from "./thinking.ts";
@@ -22,7 +22,7 @@ const outputTokensMin = 1000;
 export interface Server {
   readonly setting: ModelSetting;
   readonly key: string;
-  readonly lane: Lane;
+  readonly limit: Limit;
   readonly thinking: ThinkingLog;
   readonly truncation: TruncationLog;
   /** Lowered when the server refuses an output limit. */
@@ -31,10 +31,19 @@ export interface Server {
   blocked: { readonly until: Instant; readonly retry: Retry } | null;
 }
 
-export const serverOf = (setting: ModelSetting, key: string, clock: Clock): Server => ({
+export const serverOf = (
+  setting: ModelSetting,
+  key: string,
+  clock: Clock,
+  limits: Limits,
+): Server => ({
   setting,
   key,
-  lane: new Lane(setting, clock),
+  limit: limits.open(`model ${setting.name}`, {
+    atOnceMax: setting.concurrency,
+    requestsPerMinute: setting.requestsPerMinute,
+    tokensPerMinute: setting.tokensPerMinute,
+  }),
   thinking: thinkingLog(setting.priceOut, clock),
   truncation: truncationLog(clock),
   outputTokensMax: Infinity,
@@ -123,7 +132,7 @@ export function failed(
     case "faltered": {
       const retry = { ...failure, because: `${setting.name}: ${redacted(failure.because, key)}` };
       if (retry.everybody && retry.lasting) server.blocked = { until: now + blockMs, retry };
-      else if (retry.everybody) server.lane.pauseUntil(now + (retry.retryAfterMs ?? pauseMs));
+      else if (retry.everybody) server.limit.pause(retry.retryAfterMs ?? pauseMs);
       const sample = sampleOf(retry);
       if (retry.billed !== "unknown") return { sample, ...nothing };
       const usage = usageMax(prompt, server);

@@ -38,6 +38,12 @@ const first = `
   create index on quorum.inbox ((repository % ${shards}), due) where state = 'new';
   create index on quorum.inbox (state) where state <> 'done';
 
+  create table quorum.rate_limit (name text primary key, state json not null);
+  create table quorum.slot (
+    id text primary key, name text not null,
+    worker text not null references quorum.worker on delete cascade, tokens float8 not null
+  );
+
   create table quorum.day (day text primary key, micro bigint not null);
   create table quorum.takeover (repository bigint primary key, body text not null);
   create table quorum.welcome (repository bigint primary key, body text);

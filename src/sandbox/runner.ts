@@ -31,7 +31,7 @@ export function openRunner(
     provision: Provision,
     storage: Placement["storage"],
   ): Promise<SandboxOutcome> {
-    const slot = await slots.take();
+    const slot = await slots.take(job.project?.id);
     let folder: string | null = null;
     try {
       if (job.signal?.aborted) return aborted;

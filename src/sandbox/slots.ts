@@ -1,8 +1,9 @@
-// A fixed number of slots for concurrent jobs. Further jobs wait in order.
+// A fixed number of slots for concurrent jobs. Waiting jobs are served by project in turn.
+import { Turns } from "../engine/limits/turns.ts";
 
 interface Slots {
   /** Resolves with the number of a free place, from 0. */
-  take(): Promise<number>;
+  take(project?: string): Promise<number>;
   give(slot: number): void;
   readonly taken: number;
 }
@@ -10,16 +11,16 @@ interface Slots {
 /** @param count places, at least 1. */
 export function openSlots(count: number): Slots {
   const free = Array.from({ length: count }, (_, i) => i).reverse();
-  const waiting: ((slot: number) => void)[] = [];
+  const waiting = new Turns<(slot: number) => void>();
   return {
-    take: () => {
+    take: (project) => {
       const slot = free.pop();
       if (slot !== undefined) return Promise.resolve(slot);
-      return new Promise((resolve) => waiting.push(resolve));
+      return new Promise((resolve) => waiting.add(project, resolve));
     },
     give: (slot) => {
-      const next = waiting.shift();
-      if (next) next(slot);
+      const [next] = waiting.inTurn();
+      if (next && waiting.serve(next.item)) next.item(slot);
       else free.push(slot);
     },
     get taken() {

@@ -9,6 +9,7 @@ import { dayLimits } from "../openai/settings.ts";
 import type { Database } from "../postgres/database.ts";
 import { postgresDays } from "../postgres/days.ts";
 import { openJobs } from "../postgres/jobs/jobs.ts";
+import { postgresLimits } from "../postgres/limits.ts";
 import { join, type Member } from "../postgres/member.ts";
 import { openStores } from "../postgres/stores.ts";
 import type { Service } from "./backend.ts";
@@ -43,10 +44,16 @@ async function work(service: Service, db: Database, member: Member, machine: Mac
   const { keep, share, ...stores } = await openStores(db, member, log);
   const days = postgresDays(db, member);
   const account = new DayLedger(days, dayLimits(models), machineClock.now);
-  const model = openModel(models, machineClock, account);
+  const limits = postgresLimits(db, member);
+  const model = openModel(models, machineClock, account, limits);
   const jobs = await openJobs({ db, member, log }, { model, sandbox });
-  const github = { ...service.github, share, fetch: fenced(member, () => stores.journal.flush()) };
-  const parts = { ...stores, days, agents, model: jobs.model, sandbox: jobs.sandbox };
+  const github = {
+    ...service.github,
+    share,
+    limits,
+    fetch: fenced(member, () => stores.journal.flush()),
+  };
+  const parts = { ...stores, days, agents, model: model.sentTo(jobs.model), sandbox: jobs.sandbox };
   const { engine, edge } = openWork({ ...service, github }, parts);
   let isWorking = false;
   const stopLeasing = await keep({

@@ -79,7 +79,7 @@ export async function tokenStage(scene: TokenScene = {}) {
     threads: () => github.threads,
     turns: makeTurns(),
     labels: defaultLabels,
-    replyLimit: (_ref, _issue, _marker, words) => words,
+    replyLimit: (_ref, _issue, _marker, words) => Promise.resolve(words),
     permission: async () => "write",
     discussion: async () => [],
     recentChecks: (_ref, head) => recentChecks(api, github, head),

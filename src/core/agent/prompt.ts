@@ -32,6 +32,10 @@ export interface Draw {
   readonly variant: number;
   readonly temperature: number;
   readonly seed: number;
+  /** Waiting calls are served by repository in turn. Absent in a local run. */
+  readonly repository?: number;
+  /** The slot of the model's limit that the sender of a job holds for it. */
+  readonly slot?: string;
 }
 
 /** What the model did. Everything that went wrong is a value, never an exception. */

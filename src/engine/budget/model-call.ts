@@ -45,7 +45,9 @@ export async function call(
     settle = await reserveDay(loaded, most, ports);
     if (most.microUsd > 0) await (loaded.covered ??= ports.journal.flush());
     signal.throwIfAborted();
-    const sample = await ports.model.sample(prompt, how, signal);
+    const { repository } = loaded.run.started;
+    const draw = repository === null ? how : { ...how, repository: repository.id };
+    const sample = await ports.model.sample(prompt, draw, signal);
     if (sample.usage) {
       taken = sumOf(sample.usage);
       const interrupted = sample.kind === "faltered" && !sample.completed;

@@ -1,5 +1,7 @@
 // Rate limits for one installation: writes are serial and spaced, reads run a few at a time.
 import pLimit from "p-limit";
+import type { Limit, Limits, Rule, Window } from "../../engine/limits/limits.ts";
+import { localLimits } from "../../engine/limits/local.ts";
 import { OutsideError, type Clock } from "../../engine/ports.ts";
 import type { Instant } from "../../core/kernel.ts";
 import { wait } from "../waiting.ts";
@@ -28,13 +30,13 @@ export const defaultPacing: Pacing = {
 
 export interface RateLimit {
   /** Runs the job when its turn comes. Throws OutsideError when that is too far away. */
-  write<T>(job: () => Promise<T>): Promise<T>;
+  write<T>(job: () => Promise<T>, repository?: number): Promise<T>;
   read<T>(job: () => Promise<T>): Promise<T>;
   /** Whether nothing was written just now, and at most a quarter of the hour's writes is used. */
   isIdle(): boolean;
   /** Nothing is sent before this instant. */
   pause(until: Instant): void;
-  /** How many writes were sent, and the least time between two of them; null before the second. */
+  /** How many writes this process sent, and the least time between two; null before the second. */
   figures(): { readonly writes: number; readonly spacingMsLeast: number | null };
 }
 
@@ -42,67 +44,81 @@ const idleMs = 3000;
 const minuteMs = 60_000;
 const hourMs = 3_600_000;
 
-export function makeRateLimit(clock: Clock, pacing: Pacing): RateLimit {
-  let pausedUntil: Instant = Number.NEGATIVE_INFINITY;
+/**
+ * When the hour's writes are used up, a tenth more go to repositories that have had few of them,
+ * so that one repository's backlog does not keep another's first issue waiting for an hour.
+ */
+export const hourWindow = (max: number) => ({ max, ms: hourMs, spare: Math.floor(max / 10) });
+
+const ruleOf = (pacing: Pacing): Rule => ({
+  atOnceMax: 1,
+  windows: [
+    { max: 1, ms: pacing.spacingMs },
+    { max: pacing.writesPerMinuteMax, ms: minuteMs },
+    hourWindow(pacing.writesPerHourMax),
+  ],
+  waitMsMax: pacing.waitMsMax,
+});
+
+/** Writes and pauses hold for all who share `limits`; reads are counted in this process. */
+export function makeRateLimit(
+  clock: Clock,
+  pacing: Pacing,
+  limits: Limits = localLimits(clock),
+  installation = 0,
+): RateLimit {
+  const limit = limits.open(`installation ${installation}`, ruleOf(pacing));
+  const reads = pLimit(pacing.readsAtOnceMax);
   let writes = 0;
   let spacingMsLeast: number | null = null;
-  /** Starts of the writes of the last hour, oldest first. */
-  let starts: Instant[] = [];
-  const oneAtATime = pLimit(1);
-  const reads = pLimit(pacing.readsAtOnceMax);
-
-  const due = (): Instant => {
-    const now = clock.now();
-    // Where the clock was set back, a write of the future counts as one of now.
-    starts = starts.filter((at) => at > now - hourMs).map((at) => Math.min(at, now));
-    return Math.max(
-      pausedUntil,
-      (starts.at(-1) ?? Number.NEGATIVE_INFINITY) + pacing.spacingMs,
-      windowEnd(starts, pacing.writesPerMinuteMax, minuteMs),
-      windowEnd(starts, pacing.writesPerHourMax, hourMs),
-    );
-  };
-
-  const untilDue = async (when: () => Instant): Promise<void> => {
-    for (let ms = when() - clock.now(); ms > 0; ms = when() - clock.now()) {
-      if (ms > pacing.waitMsMax) throw tooFar(ms);
-      await wait(clock, ms);
-    }
-  };
-
-  const turn = async <T>(job: () => Promise<T>): Promise<T> => {
-    await untilDue(due);
-    const now = clock.now();
-    const before = starts.at(-1);
-    if (before !== undefined) {
-      spacingMsLeast = Math.min(spacingMsLeast ?? Number.POSITIVE_INFINITY, now - before);
-    }
-    starts.push(now);
-    writes += 1;
-    return await job();
-  };
+  let latest: Instant | null = null;
 
   return {
-    write: (job) => oneAtATime(() => turn(job)),
+    async write(job, repository) {
+      const entry = await limit.enter({ repository });
+      if (entry.kind === "tooFar") throw tooFar(entry.waitMs);
+      if (entry.kind === "ended") throw new OutsideError(entry.because, { outcome: "none" });
+      const now = clock.now();
+      if (latest !== null) spacingMsLeast = Math.min(spacingMsLeast ?? Infinity, now - latest);
+      [latest, writes] = [now, writes + 1];
+      try {
+        return await job();
+      } finally {
+        entry.leave();
+      }
+    },
     async read(job) {
-      await untilDue(() => pausedUntil);
+      await limit.known;
+      for (let ms = limit.view().pausedMs; ms > 0; ms = limit.view().pausedMs) {
+        if (ms > pacing.waitMsMax) throw tooFar(Math.ceil(ms));
+        await wait(clock, Math.ceil(ms));
+      }
       return await reads(job);
     },
-    isIdle: () =>
-      oneAtATime.activeCount === 0 &&
-      due() <= clock.now() - idleMs &&
-      starts.length < pacing.writesPerHourMax / 4,
-    pause(until) {
-      pausedUntil = Math.max(pausedUntil, until);
+    isIdle() {
+      const { running, waiting, readyInMs, starts } = limit.view();
+      return (
+        running + waiting === 0 && readyInMs <= -idleMs && starts < pacing.writesPerHourMax / 4
+      );
     },
+    pause: (until) => limit.pause(until - clock.now()),
     figures: () => ({ writes, spacingMsLeast }),
   };
 }
 
-/** When a window that holds `max` starts has room again. */
-function windowEnd(starts: readonly Instant[], max: number, windowMs: number): Instant {
-  const oldest = starts.at(-max);
-  return oldest === undefined ? Number.NEGATIVE_INFINITY : oldest + windowMs;
+/** The rule of an allowance for one kind of write, which refuses instead of waiting. */
+export const allowance = (window: Window): Rule => ({
+  atOnceMax: Infinity,
+  windows: [window],
+  waitMsMax: 0,
+});
+
+/** Counts one write. @returns false if the allowance is used up. Throws OutsideError. */
+export async function spend(limit: Limit, repository: number): Promise<boolean> {
+  const entry = await limit.enter({ repository });
+  if (entry.kind === "ended") throw new OutsideError(entry.because, { outcome: "none" });
+  if (entry.kind === "slot") entry.leave();
+  return entry.kind === "slot";
 }
 
 function tooFar(ms: number): OutsideError {

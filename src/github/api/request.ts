@@ -217,7 +217,7 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
   };
 
   const once = async <T>(one: Call<T>, write: boolean): Promise<Result<T, Refusal>> => {
-    const sending = write ? rateLimit.write(() => send(one)) : read(one);
+    const sending = write ? rateLimit.write(() => send(one), repository.id) : read(one);
     const sent = await explained(parts, repository, { call: one, write }, sending);
     return interpret(one, sent, write, clock.now(), repository);
   };

@@ -9,7 +9,10 @@ import {
   runOfCheck,
   type RepositoryRef,
 } from "../../core/run/names.ts";
+import type { Limit } from "../../engine/limits/limits.ts";
+import { localLimits } from "../../engine/limits/local.ts";
 import { OutsideError, type CheckDraft, type Clock, type Repository } from "../../engine/ports.ts";
+import { allowance, spend } from "../api/rate-limit.ts";
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
 import type { OwnChecks } from "../repository/checks.ts";
@@ -41,20 +44,13 @@ const sweptMax = 10;
 /** A list that is too long to read has cost this many pages. */
 const skipsAfterRefusal = 30;
 
-export function makeNeutralGates(parts: Parts): NeutralGates {
+export function makeNeutralGates(parts: Parts, limits = localLimits(parts.clock)): NeutralGates {
   const isRequired = makeRequired(parts);
   const list = makeLister(parts);
-  /** By installation: when the neutral gates of the last hour were posted. */
-  const posts = new Map<number, readonly Instant[]>();
+  const rule = allowance({ max: postsPerHourMax, ms: 3_600_000 });
   const post = async (pull: PullSeen) => {
-    const [{ installation }, now] = [pull.repository, parts.clock.now()];
-    const recent = (posts.get(installation) ?? []).filter((at) => at > now - 3_600_000);
-    if (recent.length >= postsPerHourMax) return "later";
-    posts.set(installation, [...recent, now]);
-    const result = await neutralize(parts, pull);
-    const counted = posts.get(installation) ?? [];
-    if (result !== "neutral") posts.set(installation, counted.slice(0, -1));
-    return result;
+    const limit = limits.open(`installation ${pull.repository.installation} gate`, rule);
+    return limit.view().readyInMs > 0 ? "later" : await neutralize(parts, pull, limit);
   };
   /** By repository: the heads of open pull requests that have a gate. */
   const gated = new Map<number, ReadonlySet<Sha>>();
@@ -127,16 +123,16 @@ function makeRequired(parts: Parts) {
 const isLive = ({ runs }: Parts, { repository, head, branch }: PullSeen): boolean =>
   runs.judges(repository.id, head, branch);
 
-async function neutralize(parts: Parts, pull: PullSeen) {
-  let isUnits = false;
+async function neutralize(parts: Parts, pull: PullSeen, limit: Limit): Promise<string> {
+  let whyNot = "has a gate";
   const isWanted = async (): Promise<boolean> => {
-    isUnits = (await isOnLiveBranch(parts, pull)) || isLive(parts, pull);
-    return !isUnits;
+    const isUnits = (await isOnLiveBranch(parts, pull)) || isLive(parts, pull);
+    if (!isUnits && (await spend(limit, pull.repository.id))) return true;
+    whyNot = isUnits ? "a live run's" : "later";
+    return false;
   };
-  if (await parts.repository(pull.repository).checkOnce(neutral(parts, pull), isWanted)) {
-    return "neutral";
-  }
-  return isUnits ? "a live run's" : "has a gate";
+  const repository = parts.repository(pull.repository);
+  return (await repository.checkOnce(neutral(parts, pull), isWanted)) ? "neutral" : whyNot;
 }
 
 /** A run may not know its own branch's head yet: its push is unrecorded, or it was a person's. */

@@ -35,7 +35,7 @@ export async function reply(
   words: string,
   kind: Write = "reply",
 ): Promise<boolean> {
-  const text = context.replyLimit(place.repository, issue.number, marker, words, kind);
+  const text = await context.replyLimit(place.repository, issue.number, marker, words, kind);
   if (text === null) return false;
   context.replying?.();
   const repository = context.repository(place.repository);
@@ -47,7 +47,8 @@ export async function reply(
 export async function react(context: ReplyContext, on: On, to: Subject, reaction: Reaction) {
   const { repository } = on.place;
   const key = `${to.kind} ${to.id} ${reaction}`;
-  if (context.replyLimit(repository, on.issue.number, key, "", "reaction") === null) return;
+  const allowed = context.replyLimit(repository, on.issue.number, key, "", "reaction");
+  if ((await allowed.catch(() => null)) === null) return;
   await context
     .threads(repository)
     .react(to, reaction)
@@ -81,7 +82,7 @@ export function answerInThread(context: ReplyContext, command: Commented, words:
     context.replyLimit(place.repository, issue.number, marker, text);
   context.replying?.();
   return context.turns(`replies ${place.repository.id}/${issue.number}`, async () => {
-    if (words !== "" && limited(words) === null) return false;
+    if (words !== "" && (await limited(words)) === null) return false;
     const all = await threads.read(issue.number, thread);
     if (all.some((one) => markersOf(one).includes(marker))) return true;
     const last = editable(all, command, words);
@@ -89,7 +90,7 @@ export function answerInThread(context: ReplyContext, command: Commented, words:
     const isRead = last !== null && last.at <= at;
     const isNeeded = command.review !== undefined || (isRead && last.body.includes(refusedMark));
     if (words === "" && !isNeeded) return true;
-    const text = limited(words || corrected);
+    const text = await limited(words || corrected);
     if (text === null) return false;
     const before = last === null ? [] : markersOf(last);
     const kept = last === null || isRead ? "" : `${last.body.replace(markers, "")}\n\n---\n\n`;

@@ -36,7 +36,10 @@ export async function checkSettings(parts: Parts, pull: PullSeen, number: number
   );
   if (changed.length === 0) return "settings unchanged";
   const isFork = pull.branch === null;
-  if (isFork && parts.replyLimit(pull.repository, number, pull.head, "", "check") === null) {
+  if (
+    isFork &&
+    (await parts.replyLimit(pull.repository, number, pull.head, "", "check")) === null
+  ) {
     return "limit of settings checks reached";
   }
   const atHead = (paths: readonly string[]) =>

@@ -1,13 +1,16 @@
-// The queue before a model: order, concurrency, and never more a minute than allowed.
+// Limits in one process: order, concurrency, and never more a minute than allowed.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { Lane } from "../../src/openai/lane.ts";
-import { manualClock, type ManualClock } from "./manual-clock.ts";
+import type { Limit, Rule } from "../../../src/engine/limits/limits.ts";
+import { localLimits } from "../../../src/engine/limits/local.ts";
+import { manualClock, type ManualClock } from "../../openai/manual-clock.ts";
 
-const wide = { concurrency: 1000, requestsPerMinute: 1e6, tokensPerMinute: 1e9 };
+const wide = { atOnceMax: 1000, requestsPerMinute: 1e6, tokensPerMinute: 1e9 };
 
 /** Lets promises that are resolved already run on. */
 const settled = (): Promise<void> => new Promise((done) => setImmediate(done));
+
+const limitOf = (rule: Rule, clock: ManualClock) => localLimits(clock).open("test", rule);
 
 interface Entered {
   readonly at: number;
@@ -15,22 +18,22 @@ interface Entered {
   leave(): void;
 }
 
-function enterAll(lane: Lane, clock: ManualClock, tokens: readonly number[]): Entered[] {
+function enterAll(limit: Limit, clock: ManualClock, tokens: readonly number[]): Entered[] {
   const entered: Entered[] = [];
   for (const amount of tokens) {
-    void lane.enter(amount).then((leave) => {
-      entered.push({ at: clock.now(), tokens: amount, leave });
+    void limit.enter({ tokens: amount }).then((entry) => {
+      if (entry.kind === "slot") entered.push({ at: clock.now(), tokens: amount, ...entry });
       return null;
     });
   }
   return entered;
 }
 
-describe("Lane", () => {
+describe("a local limit", () => {
   it("lets in as many as may be under way, the next when one leaves, in order", async () => {
     const clock = manualClock();
-    const lane = new Lane({ ...wide, concurrency: 2 }, clock);
-    const entered = enterAll(lane, clock, [1, 2, 3]);
+    const limit = limitOf({ ...wide, atOnceMax: 2 }, clock);
+    const entered = enterAll(limit, clock, [1, 2, 3]);
     await settled();
     expect(entered.map((e) => e.tokens)).toEqual([1, 2]);
     entered[0]?.leave();
@@ -42,8 +45,8 @@ describe("Lane", () => {
 
   it("spreads requests beyond the first minute's worth evenly", async () => {
     const clock = manualClock(0);
-    const lane = new Lane({ ...wide, requestsPerMinute: 2 }, clock);
-    const entered = enterAll(lane, clock, [1, 1, 1, 1]);
+    const limit = limitOf({ ...wide, requestsPerMinute: 2 }, clock);
+    const entered = enterAll(limit, clock, [1, 1, 1, 1]);
     for (let i = 0; i < 10; i += 1) {
       await settled();
       clock.advance(10_000);
@@ -53,8 +56,8 @@ describe("Lane", () => {
 
   it("lets a call pass that alone is above the limit, once the minute is free", async () => {
     const clock = manualClock(0);
-    const lane = new Lane({ ...wide, tokensPerMinute: 1000 }, clock);
-    const entered = enterAll(lane, clock, [500, 5000]);
+    const limit = limitOf({ ...wide, tokensPerMinute: 1000 }, clock);
+    const entered = enterAll(limit, clock, [500, 5000]);
     await settled();
     clock.advance(30_000);
     await settled();
@@ -63,9 +66,9 @@ describe("Lane", () => {
 
   it("starts nothing during a pause", async () => {
     const clock = manualClock(0);
-    const lane = new Lane(wide, clock);
-    lane.pauseUntil(5000);
-    const entered = enterAll(lane, clock, [1]);
+    const limit = limitOf(wide, clock);
+    limit.pause(5000);
+    const entered = enterAll(limit, clock, [1]);
     await settled();
     expect(entered).toEqual([]);
     clock.advance(5000);
@@ -75,18 +78,18 @@ describe("Lane", () => {
 
   it("lets nobody wait any more who is told to leave, and starts nothing for them", async () => {
     const clock = manualClock(0);
-    const lane = new Lane({ ...wide, concurrency: 1, requestsPerMinute: 1 }, clock);
+    const limit = limitOf({ ...wide, atOnceMax: 1, requestsPerMinute: 1 }, clock);
     const ended = new AbortController();
-    const leave = await lane.enter(1);
-    const waits = [1, 2].map(() => lane.enter(1, ended.signal));
-    leave();
+    const first = await limit.enter({});
+    const waits = [1, 2].map(() => limit.enter({ signal: ended.signal }));
+    if (first.kind === "slot") first.leave();
     expect(clock.waiting()).toBe(1);
     ended.abort();
-    for (const left of await Promise.all(waits)) left();
-    (await lane.enter(1, ended.signal))();
+    const entries = await Promise.all([...waits, limit.enter({ signal: ended.signal })]);
+    expect(entries.map(({ kind }) => kind)).toEqual(["ended", "ended", "ended"]);
     expect(clock.waiting()).toBe(0);
     clock.advance(60_000);
-    expect(enterAll(lane, clock, [7])).toEqual([]);
+    expect(enterAll(limit, clock, [7])).toEqual([]);
     await settled();
     expect(clock.waiting()).toBe(0);
   });
@@ -96,8 +99,8 @@ describe("Lane", () => {
     await fc.assert(
       fc.asyncProperty(load, async (tokens) => {
         const clock = manualClock(0);
-        const lane = new Lane({ ...wide, tokensPerMinute: 1000 }, clock);
-        const entered = enterAll(lane, clock, tokens);
+        const limit = limitOf({ ...wide, tokensPerMinute: 1000 }, clock);
+        const entered = enterAll(limit, clock, tokens);
         for (let i = 0; i < 25 && entered.length < tokens.length; i += 1) {
           await settled();
           clock.advance(60_000);
