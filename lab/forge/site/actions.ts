@@ -1,8 +1,9 @@
 // The pages of workflow runs, secrets and the Actions setting.
+import { markup } from "../../../src/dashboard/html.ts";
 import type { Job } from "../actions/attempt.ts";
 import { nameOf } from "../actions/triggers.ts";
 import { notFound, unprocessable } from "../refusal.ts";
-import { area, form, line, link, list, markup, plain } from "./html.ts";
+import { area, form, line, link, list, plain } from "./parts.ts";
 import type { Pages, View, Visit } from "./page.ts";
 
 const secretsPath = "/settings/secrets/actions/new";

@@ -4,11 +4,12 @@ import { randomBytes } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { text } from "node:stream/consumers";
 import { z } from "zod";
+import { markup, type Html } from "../../../src/dashboard/html.ts";
 import type { Forge } from "../forge.ts";
 import { notFound, Refusal, unprocessable } from "../refusal.ts";
 import { keepCode } from "../routes/manifests.ts";
 import { userByLogin } from "../store.ts";
-import { form, line, markup, type Html } from "./html.ts";
+import { form, line } from "./parts.ts";
 
 const manifestShape = z.object({
   name: z.string().default(""),

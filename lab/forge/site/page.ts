@@ -1,8 +1,8 @@
 // What a page of the forge's site is, and what it works with.
+import type { Html } from "../../../src/dashboard/html.ts";
 import type { Runner } from "../actions/runner.ts";
 import type { Forge } from "../forge.ts";
 import type { Repository } from "../store.ts";
-import type { Html } from "./html.ts";
 
 export interface Visit {
   readonly forge: Forge;

@@ -3,11 +3,12 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
+import { markup } from "../../../src/dashboard/html.ts";
 import { findRepository } from "../admin.ts";
 import { notFound, Refusal, unprocessable } from "../refusal.ts";
 import { actionsPages } from "./actions.ts";
 import { serveGit } from "./git.ts";
-import { document, markup } from "./html.ts";
+import { document } from "./parts.ts";
 import type { Visit } from "./page.ts";
 import { threadPages } from "./threads.ts";
 

@@ -1,8 +1,9 @@
 // The pages of issues and pull requests.
+import { markup, type Html } from "../../../src/dashboard/html.ts";
 import { git } from "../git.ts";
 import { notFound } from "../refusal.ts";
 import type { Issue, Pull } from "../store.ts";
-import { area, form, line, link, list, markup, plain, type Html } from "./html.ts";
+import { area, form, line, link, list, plain } from "./parts.ts";
 import type { Pages, View, Visit } from "./page.ts";
 
 const pathOf = ({ pull, number }: Issue): string => `/${pull ? "pull" : "issues"}/${number}`;

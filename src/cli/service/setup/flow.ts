@@ -7,7 +7,7 @@ import { convertCode, manifestForm, type CreatedApp } from "../../../github/setu
 import type { Environment } from "../../../settings.ts";
 import { savedPath, writeSaved } from "../saved.ts";
 import { firstFields, readForm, type Choices, type Fields } from "./form.ts";
-import { markup, type Html } from "./html.ts";
+import { markup, type Html } from "../../../dashboard/html.ts";
 import { formPage, messagePage, summaryPage } from "./pages.ts";
 
 export interface FlowParts {

@@ -1,8 +1,9 @@
 // The setup pages: the form, the summary that is sent to GitHub, and what went wrong.
+import { markup, type Html } from "../../../dashboard/html.ts";
 import { permissions } from "../../../github/manifest.ts";
 import type { Environment } from "../../../settings.ts";
 import { askedOfModel, nameLengthMax, type Choices, type Field, type Fields } from "./form.ts";
-import { markup, page, type Html } from "./html.ts";
+import { page } from "./frame.ts";
 
 const texts = {
   organization: [

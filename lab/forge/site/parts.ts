@@ -1,30 +1,11 @@
-// HTML for the forge's pages. Every value is escaped unless it is markup made here.
-
-export interface Html {
-  readonly markup: string;
-}
-
-type Value = string | number | Html | readonly Html[];
-
-const escaped = (text: string): string =>
-  text.replace(/[&<>"']/g, (char) => `&#${char.charCodeAt(0)};`);
-
-function markupOf(value: Value): string {
-  if (typeof value !== "object") return escaped(String(value));
-  return "markup" in value ? value.markup : value.map((one) => one.markup).join("\n");
-}
-
-export const markup = (parts: TemplateStringsArray, ...values: readonly Value[]): Html => ({
-  markup: String.raw({ raw: parts }, ...values.map(markupOf)),
-});
+// The frame, links and forms of the forge's pages.
+import { joined, markup, type Html } from "../../../src/dashboard/html.ts";
 
 /** Markdown or a log as it was written, with the addresses of this forge as links. */
 export function plain(text: string, site: string): Html {
   const address = new RegExp(`(${site.replaceAll(".", "\\.")}/[\\w/-]*)`);
-  const pieces = text
-    .split(address)
-    .map((one, i) => (i % 2 ? link(one, one).markup : escaped(one)));
-  return { markup: `<pre>${pieces.join("")}</pre>` };
+  const pieces = text.split(address).map((one, i) => (i % 2 ? link(one, one) : one));
+  return markup`<pre>${joined(pieces)}</pre>`;
 }
 
 export const link = (href: string, text: string): Html => markup`<a href="${href}">${text}</a>`;
@@ -43,14 +24,15 @@ export const area = (name: string, label: string, value = ""): Html =>
 export const form = (action: string, button: string, ...fields: readonly Html[]): Html =>
   markup`<form method="post" action="${action}">${fields}<button>${button}</button></form>`;
 
-const style = `body { font: 16px system-ui; max-width: 60rem; margin: 1rem auto; padding: 0 1rem }
+const style = markup`
+body { font: 16px system-ui; max-width: 60rem; margin: 1rem auto; padding: 0 1rem }
 pre { white-space: pre-wrap; overflow-wrap: anywhere; padding: .7rem; border: 1px solid #8886 }
 label, textarea { display: block; width: 100%; margin: .3rem 0 } form { margin: 1rem 0 }`;
 
 /** @param home the repository's path, such as `/mira/garden`. */
 export const document = (home: string, title: string, body: Html): string =>
   markup`<!doctype html>
-<html lang="en"><meta charset="utf-8"><title>${title}</title><style>${{ markup: style }}</style>
+<html lang="en"><meta charset="utf-8"><title>${title}</title><style>${style}</style>
 <nav>${link(home, home.slice(1))} · ${link(`${home}/actions`, "Actions")} ·
 ${link(`${home}/settings/secrets/actions/new`, "Secrets")} ·
 ${link(`${home}/settings/actions`, "Settings")}</nav>

@@ -1,22 +1,5 @@
-// The frame of the setup pages. Every value is escaped unless it is markup made here.
-
-export interface Html {
-  readonly markup: string;
-}
-
-type Value = string | number | false | undefined | Html | readonly Html[];
-
-function markupOf(value: Value): string {
-  if (value === false || value === undefined) return "";
-  if (typeof value === "object") {
-    return "markup" in value ? value.markup : value.map((one) => one.markup).join("\n");
-  }
-  return String(value).replace(/[&<>"']/g, (char) => `&#${char.charCodeAt(0)};`);
-}
-
-export const markup = (parts: TemplateStringsArray, ...values: readonly Value[]): Html => ({
-  markup: String.raw({ raw: parts }, ...values.map(markupOf)),
-});
+// The frame of the setup pages.
+import { markup, type Html } from "../../../dashboard/html.ts";
 
 const style = markup`
 :root { color-scheme: light dark; --text: #1f2328; --muted: #59636e; --back: #fff;
