@@ -3,6 +3,7 @@ import { createPublicKey, hash } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
 import { machineClock } from "./clock.ts";
 import { assert, no, ok, type Result } from "./core/kernel.ts";
+import { readDashboard } from "./dashboard/settings.ts";
 import type { Log } from "./engine/log.ts";
 import { readRegistration } from "./github/api/credentials.ts";
 import { webhookPath } from "./github/ingress.ts";
@@ -31,8 +32,9 @@ export async function openApp(env: Environment): Promise<Result<App, readonly st
   const own = readProcess(env);
   const isWeb = own.ok && own.value.role === "web";
   const machine = isWeb ? ok(null) : readMachine(env, own.ok ? own.value.data : "");
-  const wrong = [github, machine, own].flatMap((read) => (read.ok ? [] : read.error));
-  if (!github.ok || !machine.ok || !own.ok) return no(wrong);
+  const dashboard = readDashboard(env);
+  const wrong = [github, machine, own, dashboard].flatMap((read) => (read.ok ? [] : read.error));
+  if (!github.ok || !machine.ok || !own.ok || !dashboard.ok) return no(wrong);
   try {
     makeFolder(own.value.data, 0o700);
   } catch (error) {
@@ -41,6 +43,7 @@ export async function openApp(env: Environment): Promise<Result<App, readonly st
   const service = {
     github: github.value,
     own: own.value,
+    dashboard: dashboard.value,
     ...(await openMonitoring(own.value, env)),
   };
   return await serve(service, machine.value, env);

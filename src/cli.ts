@@ -69,6 +69,10 @@ const verbs = {
     help: "Print a journal event by event, with the result of each election",
     load: () => import("./cli/verbs/replay.ts"),
   },
+  dashboard: {
+    help: "Show a journal's runs, elections and spending in the browser",
+    load: () => import("./cli/verbs/dashboard.ts"),
+  },
   audit: {
     help: "Write the evidence of one run into a folder, for people and programs",
     load: () => import("./cli/verbs/audit.ts"),

@@ -2,6 +2,7 @@
 import { parentPort, workerData, type MessagePort } from "node:worker_threads";
 import { machineClock } from "./clock.ts";
 import type { Result } from "./core/kernel.ts";
+import { handlerOf, isDashboardPath, type Reply, type Visit } from "./dashboard/http.ts";
 import type { Incoming } from "./engine/inbox.ts";
 import type { Log } from "./engine/log.ts";
 import { makeIngress, type Handler } from "./github/ingress.ts";
@@ -18,17 +19,24 @@ export interface EndpointSettings {
   readonly takesWebhooks?: boolean;
   /** Where the spool's files are. Null: no spool, so a response waits for the inbox itself. */
   readonly folder: string | null;
+  readonly hasDashboard?: boolean;
 }
 
 type Kept = Result<"new" | "duplicate", string>;
 
 export type ToThread =
-  "pong" | "unready" | "emptied" | "close" | { readonly id: number; readonly kept: Kept };
+  | "pong"
+  | "unready"
+  | "emptied"
+  | "close"
+  | { readonly id: number; readonly kept: Kept }
+  | { readonly id: number; readonly reply: Reply };
 
 export type FromThread =
   | { readonly kind: "listening"; readonly url: string }
   | { readonly kind: "spooled"; readonly path: string }
   | { readonly kind: "put"; readonly id: number; readonly incoming: Incoming }
+  | { readonly kind: "visit"; readonly id: number; readonly visit: Visit }
   | { readonly kind: "ping" }
   | {
       readonly kind: "log";
@@ -42,7 +50,7 @@ function passOn(main: MessagePort) {
   const waiting = new Map<number, (kept: Kept) => void>();
   let last = 0;
   main.on("message", (message: ToThread) => {
-    if (typeof message !== "string") waiting.get(message.id)?.(message.kept);
+    if (typeof message !== "string" && "kept" in message) waiting.get(message.id)?.(message.kept);
   });
   async function put(incoming: Incoming) {
     const id = (last += 1);
@@ -53,6 +61,22 @@ function passOn(main: MessagePort) {
     return kept.value;
   }
   return { put, swap: () => null, close: () => {} };
+}
+
+/** The main thread renders the dashboard's pages, so no webhook waits for one. */
+function passPages(main: MessagePort): Handler {
+  const waiting = new Map<number, (reply: Reply) => void>();
+  let last = 0;
+  main.on("message", (message: ToThread) => {
+    if (typeof message !== "string" && "reply" in message) waiting.get(message.id)?.(message.reply);
+  });
+  return handlerOf((visit) => {
+    const id = (last += 1);
+    main.postMessage({ kind: "visit", id, visit } satisfies FromThread, []);
+    return new Promise<Reply>((resolve) => waiting.set(id, resolve)).finally(() =>
+      waiting.delete(id),
+    );
+  });
 }
 
 async function serve(main: MessagePort, settings: EndpointSettings): Promise<void> {
@@ -82,7 +106,10 @@ async function serve(main: MessagePort, settings: EndpointSettings): Promise<voi
   });
   // Probes wait for the main thread, so that they notice when it hangs.
   const probes = new Set<() => void>();
+  const pages = settings.hasDashboard ? passPages(main) : null;
   const handler: Handler = (request, response) => {
+    const isPage = isDashboardPath(request.url ?? "") && request.url !== settings.path;
+    if (pages && isPage) return pages(request, response);
     if (!/^\/(?:healthz|readyz)\b/.test(request.url ?? "")) return ingress(request, response);
     const answer = (): void => ingress(request, response);
     if (probes.add(answer).size === 1) tell({ kind: "ping" });

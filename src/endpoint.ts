@@ -2,6 +2,7 @@
 import { Worker } from "node:worker_threads";
 import pLimit from "p-limit";
 import { no, ok, unreachable } from "./core/kernel.ts";
+import type { Site } from "./dashboard/http.ts";
 import type { EndpointSettings, FromThread, ToThread } from "./endpoint-thread.ts";
 import type { Inbox, Incoming } from "./engine/inbox.ts";
 import { causeOf, type Log } from "./engine/log.ts";
@@ -19,6 +20,8 @@ interface Receiver {
   arrived(): void;
   /** Absent: always. */
   readonly isReady?: () => boolean;
+  /** Absent: the dashboard is not public. */
+  readonly site?: Site | undefined;
 }
 
 /** Moves spooled deliveries to the inbox, one call after another. @returns false on a failure. */
@@ -51,7 +54,7 @@ export async function openEndpoint(
   const moveAll = async () => settings.folder === null || (await move(spoolFiles(settings.folder)));
   await moveAll();
   const thread = new Worker(packageFile("src/endpoint-thread.ts"), {
-    workerData: settings,
+    workerData: { ...settings, hasDashboard: receiver.site !== undefined },
     // Inherited options such as --input-type would stop it, and Node 22 warns about TypeScript.
     execArgv: ["--disable-warning=ExperimentalWarning"],
     resourceLimits: { maxYoungGenerationSizeMb: 16 },
@@ -89,6 +92,10 @@ export async function openEndpoint(
           return void empty(message.path);
         case "put":
           return void put(message.id, message.incoming);
+        case "visit":
+          return void receiver
+            .site?.(message.visit)
+            .then((reply) => tell({ id: message.id, reply }));
         case "ping":
           return tell(receiver.isReady?.() === false ? "unready" : "pong");
         default:

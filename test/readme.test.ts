@@ -11,6 +11,7 @@ import { oddsText } from "../lab/odds/text.ts";
 import { oddsReport } from "../lab/odds/report.ts";
 import { redFlags } from "../src/core/redflag/table.ts";
 import { variableTable } from "../src/core/config/variables.ts";
+import { variables as ofDashboard } from "../src/dashboard/settings.ts";
 import { variables as ofGithub } from "../src/github/settings.ts";
 import { variables as ofModels } from "../src/openai/settings.ts";
 import { variables as ofInstalls } from "../src/sandbox/install/settings.ts";
@@ -96,6 +97,11 @@ describe("the documentation", () => {
     );
     const head = ["| option | meaning |", "|---|---|"];
     expect(table(`${verb} options`, read(page))).toBe([...head, ...rows].join("\n"));
+  });
+
+  it("lists the dashboard's variables with their meaning", () => {
+    const listed = table("dashboard variables", read("docs/dashboard.md"));
+    expect(listed).toBe(variableTable(ofDashboard));
   });
 
   it("lists the metrics as their table does", () => {

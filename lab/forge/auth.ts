@@ -1,14 +1,17 @@
 // Who calls: an app by its signed JWT, an installation by its token, a person by theirs.
 import { randomBytes, verify } from "node:crypto";
 import { z } from "zod";
+import { oauthOf } from "./oauth.ts";
 import { Refusal, badCredentials, notFound, unprocessable } from "./refusal.ts";
 import type { App, Installation, Permissions, Repository, Store, Token, User } from "./store.ts";
 
 export type Caller =
-  | { readonly kind: "nobody" }
+  /** `client`: an app that named its client id and secret, which only its OAuth routes accept. */
+  | { readonly kind: "nobody"; readonly client?: App }
   | { readonly kind: "app"; readonly app: App }
   | { readonly kind: "installation"; readonly token: Token }
-  | { readonly kind: "user"; readonly user: User };
+  /** `app`: the one to which the person granted the token. */
+  | { readonly kind: "user"; readonly user: User; readonly app?: App };
 
 const header = z.object({ alg: z.string() });
 const claims = z.object({
@@ -30,6 +33,11 @@ const badClaim = (name: string, key: string, problem: string): Refusal =>
 /** Reads the Authorization header. Throws 401 when it names nobody that the forge knows. */
 export function callerOf(store: Store, authorization: string | undefined, now: number): Caller {
   if (authorization === undefined) return { kind: "nobody" };
+  const basic = Buffer.from(/^basic (\S+)$/i.exec(authorization)?.[1] ?? "", "base64").toString();
+  const { clients, grants } = oauthOf(store);
+  for (const [client, { secret }] of clients) {
+    if (basic === `${client.clientId}:${secret}`) return { kind: "nobody", client };
+  }
   const text = /^(?:bearer|token)\s+(\S+)$/i.exec(authorization)?.[1];
   if (text === undefined) throw badCredentials();
   if (!text.startsWith("ghs_") && text.split(".").length === 3)
@@ -40,6 +48,8 @@ export function callerOf(store: Store, authorization: string | undefined, now: n
     checkSuspended(token.installation);
     return { kind: "installation", token };
   }
+  const grant = grants.get(text);
+  if (grant && grant.expiresAt > now) return { kind: "user", user: grant.user, app: grant.app };
   const user = store.userTokens.get(text);
   if (user === undefined) throw badCredentials();
   return { kind: "user", user };

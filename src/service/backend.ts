@@ -1,5 +1,7 @@
 // What the App's HTTP side needs of its storage and work, on SQLite and on PostgreSQL alike.
 import type { Run } from "../core/run/state.ts";
+import type { DashboardSettings } from "../dashboard/settings.ts";
+import type { Health } from "../engine/health.ts";
 import type { Inbox } from "../engine/inbox.ts";
 import type { Archive } from "../engine/journal/archive.ts";
 import type { Log } from "../engine/log.ts";
@@ -12,6 +14,7 @@ import type { ProcessSettings } from "../settings.ts";
 export interface Service {
   readonly github: GithubSettings;
   readonly own: ProcessSettings;
+  readonly dashboard?: DashboardSettings;
   readonly log: Log;
   readonly metrics: Metrics;
   /** Null while they are off. */
@@ -21,6 +24,7 @@ export interface Service {
 export interface Backend {
   readonly inbox: Pick<Inbox, "put" | "figures">;
   readonly archive: Archive;
+  readonly health: () => Promise<Health>;
   /** Whether this process runs sandbox jobs. */
   readonly hasSandbox: boolean;
   /** New deliveries are in the inbox. */

@@ -1,9 +1,11 @@
 // The App as one of many processes that share a PostgreSQL database.
 import { causeOf, type Log } from "../engine/log.ts";
 import { OutsideError } from "../engine/ports.ts";
+import { dayLimits } from "../openai/settings.ts";
 import { openArchive } from "../postgres/archive.ts";
 import { takeCensus } from "../postgres/census.ts";
 import { openDatabase, type Database } from "../postgres/database.ts";
+import { readHealth } from "../postgres/health.ts";
 import { openIntake } from "../postgres/intake.ts";
 import type { Backend, Service } from "./backend.ts";
 import { openMachine, type MachineSettings } from "./machine.ts";
@@ -29,6 +31,7 @@ export async function openCluster(
   return {
     inbox: openIntake(db),
     archive: openArchive(db),
+    health: () => readHealth(db, machine && dayLimits(machine.models), Date.now()),
     hasSandbox: Boolean(machine?.sandbox),
     arrived: () => {},
     runs: () => joining?.worker()?.runs() ?? [],

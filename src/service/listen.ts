@@ -1,4 +1,4 @@
-// The App's two ports: webhooks and probes on one, metrics on the other.
+// The App's ports: for webhooks, probes and the dashboard, for metrics, and for the operator.
 import { complaint } from "../core/config/variables.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import { openEndpoint } from "../endpoint.ts";
@@ -7,6 +7,7 @@ import { events } from "../github/manifest.ts";
 import { openServer, type HttpServer } from "../server.ts";
 import { cannotListen, variables } from "../settings.ts";
 import type { Backend, Service } from "./backend.ts";
+import { openDashboard } from "./dashboard.ts";
 
 interface Listening {
   readonly url: string;
@@ -15,15 +16,20 @@ interface Listening {
 }
 
 export async function listen(
-  { github, own, log, metrics }: Service,
+  service: Service,
   backend: Backend,
 ): Promise<Result<Listening, readonly string[]>> {
+  const { github, own, log, metrics } = service;
+  const opened = await openDashboard(service, backend);
+  if (!opened.ok) return opened;
+  const dashboard = opened.value;
   let second: HttpServer | undefined;
   try {
     second =
       own.metrics &&
       (await openServer(metrics.handler(backend, own), own.metrics.host, own.metrics.port));
   } catch (error) {
+    await dashboard.close();
     const because = `${own.metrics?.port} cannot be listened on (${causeOf(error)})`;
     return no([complaint(variables, "QUORUM_METRICS_PORT", because)]);
   }
@@ -38,11 +44,11 @@ export async function listen(
   const { arrived, isReady } = backend;
   try {
     const receiver = { inbox: metrics.arrivals(backend.inbox, events), arrived, isReady };
-    const endpoint = await openEndpoint(settings, log, receiver);
-    const close = () => Promise.all([endpoint.close(), second?.close()]);
+    const endpoint = await openEndpoint(settings, log, { ...receiver, site: dashboard.site });
+    const close = () => Promise.all([endpoint.close(), second?.close(), dashboard.close()]);
     return ok({ url: endpoint.url, close, metricsUrl: second && `${second.url}/metrics` });
   } catch (error) {
-    await second?.close();
+    await Promise.all([second?.close(), dashboard.close()]);
     return no([cannotListen(error, own)]);
   }
 }

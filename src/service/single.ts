@@ -2,8 +2,10 @@
 import { join } from "node:path";
 import { machineClock } from "../clock.ts";
 import { DayLedger } from "../engine/budget/ledger.ts";
+import { dayUses } from "../engine/health.ts";
 import { openModel } from "../openai/model.ts";
 import { dayLimits } from "../openai/settings.ts";
+import { readBacklog } from "../sqlite/backlog.ts";
 import { openDays } from "../sqlite/days.ts";
 import { openInbox } from "../sqlite/inbox.ts";
 import { openJournal } from "../sqlite/journal.ts";
@@ -29,6 +31,11 @@ export async function openSingle(service: Service, settings: MachineSettings): P
   return {
     inbox: files.inbox,
     archive: files.journal.archive,
+    async health() {
+      const today = { microUsd: account.today("microUsd"), tokens: account.today("tokens") };
+      const limits = dayUses(today, dayLimits(models));
+      return { ...readBacklog(join(service.own.data, "inbox.db")), limits };
+    },
     hasSandbox: sandbox !== null,
     arrived: () => void (isStarted && edge.arrived()),
     runs: () => engine.live(),

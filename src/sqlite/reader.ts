@@ -15,12 +15,15 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import type { Event } from "../core/run/event.ts";
 import { parseRunId } from "../core/run/names.ts";
+import type { Archive } from "../engine/journal/archive.ts";
 import type { StoredRuns } from "../engine/journal/stored.ts";
 import { OutsideError, type Journal } from "../engine/ports.ts";
+import { archiveOf } from "./archive.ts";
 import { storedRunsOf } from "./stored.ts";
 
 export interface JournalReader extends Pick<Journal, "read" | "all">, StoredRuns {
   close(): void;
+  readonly archive: Archive;
 }
 
 type CopyFile = (from: string, to: string) => void;
@@ -105,6 +108,7 @@ function reader(file: string, copy: string, gone: () => void): JournalReader {
       }
     },
     all: () => all.all().flatMap((row) => parseRunId(String(row["id"])) ?? []),
+    archive: archiveOf(db),
     close() {
       db.close();
       gone();

@@ -18,6 +18,7 @@ import { repositoryRoutes } from "./repositories.ts";
 import { reviewCommentRoutes } from "./review-comments.ts";
 import { rulesRoutes } from "./rules.ts";
 import { subIssuesRoutes } from "./sub-issues.ts";
+import { userAccessRoutes } from "./user-access.ts";
 
 const literals = (route: Route): number =>
   route.path.split("/").filter((part) => part !== "" && !part.startsWith("{")).length;
@@ -25,6 +26,7 @@ const literals = (route: Route): number =>
 export const routes: readonly Route[] = [
   ...appRoutes,
   ...manifestRoutes,
+  ...userAccessRoutes,
   ...rateRoutes,
   ...advisoryRoutes,
   ...repositoryRoutes,

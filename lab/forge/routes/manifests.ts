@@ -9,6 +9,7 @@ import type { World } from "../world.ts";
 interface Created {
   readonly appId: number;
   readonly privateKeyPem: string;
+  readonly clientSecret: string;
 }
 
 const lifeMs = 3_600_000;
@@ -28,7 +29,7 @@ export const manifestRoutes: readonly Route[] = [
     const app = created && world.store.apps.get(created.appId);
     if (!app || world.now() - app.createdAt > lifeMs) throw notFound();
     const secrets = {
-      client_secret: randomBytes(20).toString("hex"),
+      client_secret: created.clientSecret,
       webhook_secret: app.webhookSecret,
       pem: created.privateKeyPem,
     };

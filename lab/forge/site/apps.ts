@@ -6,6 +6,7 @@ import { text } from "node:stream/consumers";
 import { z } from "zod";
 import { markup, type Html } from "../../../src/dashboard/html.ts";
 import type { Forge } from "../forge.ts";
+import { registerClient } from "../oauth.ts";
 import { notFound, Refusal, unprocessable } from "../refusal.ts";
 import { keepCode } from "../routes/manifests.ts";
 import { userByLogin } from "../store.ts";
@@ -16,6 +17,7 @@ const manifestShape = z.object({
   url: z.url(),
   hook_attributes: z.object({ url: z.url() }),
   redirect_url: z.url(),
+  callback_urls: z.array(z.url()).max(10).default([]),
   public: z.boolean().default(false),
   default_permissions: z.record(z.string(), z.enum(["read", "write"])).default({}),
   default_events: z.array(z.string()).default([]),
@@ -86,7 +88,8 @@ async function create(
     public: manifest.public,
     ...(owner && { owner }),
   });
-  return keepCode(world, app);
+  const { secret } = registerClient(world.store, app.appId, manifest.callback_urls);
+  return keepCode(world, { ...app, clientSecret: secret });
 }
 
 async function install({ admin, world }: Forge, slug: string, url: URL, chosen: string | null) {

@@ -14,6 +14,9 @@ const shape = z.object({
     GITHUB_API_URL: z.string(),
     WEBHOOK_PATH: text,
     WEBHOOK_PROXY_URL: text,
+    GITHUB_CLIENT_ID: text,
+    GITHUB_CLIENT_SECRET: text,
+    QUORUM_DASHBOARD_URL: text,
   }),
   model: z.object({ OPENAI_API_KEY: text, OPENAI_BASE_URL: text, QUORUM_MODEL: text }).optional(),
 });

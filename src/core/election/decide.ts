@@ -42,8 +42,22 @@ interface Repair {
   readonly patch: Patch | null;
 }
 
-/** What the election waits for, or what it has come to. Pure; the order of arrival is no input. */
-export function decideUnit(election: Election, rules: Rules): Decided {
+/** One count of an election. Each entry of `votes` is a sample of code. */
+export interface Recount {
+  readonly candidates: readonly Candidate[];
+  readonly votes: readonly Vote[];
+  readonly ruled: Examined["ruled"];
+}
+
+/**
+ * What the election waits for, or what it has come to. Pure; the order of arrival is no input.
+ * @param watch sees each count on the way, the latest last.
+ */
+export function decideUnit(
+  election: Election,
+  rules: Rules,
+  watch?: (count: Recount) => void,
+): Decided {
   const samples: Sampled[] = [];
   let examined = unexamined;
   let repair: Repair | null = null;
@@ -60,6 +74,7 @@ export function decideUnit(election: Election, rules: Rules): Decided {
     const { ruled, scripts } = examined;
     const candidates = candidatesOf(patches, ruled);
     const votes = votesOf(samples, candidates, repair);
+    watch?.({ candidates, votes, ruled });
     const now = standingOf(votes, rules);
     const best = bestOf(candidates.filter((c) => now.kind !== "elected" || c.class === now.class));
     if (best && best.refused.length > 0 && repair === null) {

@@ -14,12 +14,16 @@ export interface AppDraft {
   /** Empty for the personal account of whoever is signed in. */
   readonly organization: string;
   readonly webhookUrl: string;
+  /** Where people return to after signing in; absent without a public address. */
+  readonly callbackUrl?: string;
 }
 
 export interface CreatedApp {
   readonly appId: number;
   readonly privateKey: string;
   readonly webhookSecret: string;
+  /** Absent where GitHub did not send it. */
+  readonly client?: { readonly id: string; readonly secret: string };
   /** The page on which it is installed. */
   readonly installUrl: string;
 }
@@ -27,7 +31,7 @@ export interface CreatedApp {
 /** Where to post the form, and its field `manifest`. GitHub hands `state` back with the code. */
 export function manifestForm(
   apiUrl: string,
-  { name, organization, webhookUrl }: AppDraft,
+  { name, organization, webhookUrl, callbackUrl }: AppDraft,
   back: { readonly url: string; readonly state: string },
 ): { readonly action: string; readonly manifest: string } {
   const site = gitUrl(apiUrl);
@@ -38,6 +42,7 @@ export function manifestForm(
     url: `${site}/${organization}`,
     hook_attributes: { url: webhookUrl, active: true },
     redirect_url: back.url,
+    ...(callbackUrl && { callback_urls: [callbackUrl] }),
     public: false,
     default_permissions: permissions,
     default_events: events,
@@ -51,6 +56,8 @@ const createdShape = z.object({
   html_url: z.url({ protocol: /^https?$/ }),
   pem: z.string(),
   webhook_secret: z.string(),
+  client_id: z.string().optional(),
+  client_secret: z.string().optional(),
 });
 
 /** A code works once, within an hour. @returns the app, or a sentence about what failed. */
@@ -66,9 +73,16 @@ export async function convertCode(
     const app = createdShape.safeParse(answer.data).data;
     if (!app) return no("GitHub's response holds no private key or no webhook secret.");
     const { id: appId, pem: privateKey, webhook_secret: webhookSecret } = app;
-    registerSecrets([privateKey, webhookSecret]);
+    const { client_id: id, client_secret: secret } = app;
+    registerSecrets([privateKey, webhookSecret, secret ?? ""]);
     const installUrl = `${app.html_url}/installations/new`;
-    return ok({ appId, privateKey, webhookSecret, installUrl });
+    return ok({
+      appId,
+      privateKey,
+      webhookSecret,
+      installUrl,
+      ...(id && secret && { client: { id, secret } }),
+    });
   } catch (error) {
     const { status, code: cause, message } = readFailure(error);
     if (status === null) return no(`${apiUrl} is unreachable (${cause ?? short(message)}).`);

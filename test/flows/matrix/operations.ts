@@ -17,9 +17,9 @@ const spellings: readonly (readonly [RegExp, (name: string) => string])[] = [
 /** Only a run with a sandbox asks for advisories. */
 export const ofAdvisories = "repository/advisories.ts";
 
-/** That, and what jobs, the setup page and the welcome ask for, has fault tests of its own. */
+/** That, and what jobs, setup, sign-in and the welcome ask for, has fault tests of its own. */
 const isOfApp = (file: string): boolean =>
-  file !== ofAdvisories && !/^(job|journal|setup|welcome)\//.test(file);
+  file !== ofAdvisories && !/^(job|journal|setup|sign-in|welcome)[/.]/.test(file);
 
 export function operationsInSource(isWanted = isOfApp): readonly string[] {
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" });

@@ -103,8 +103,17 @@ developer settings and <a href="${home}">start over</a>.`;
     created.set(choices, app.value);
     const { appId, privateKey: PRIVATE_KEY, webhookSecret: WEBHOOK_SECRET, installUrl } = app.value;
     const own = { APP_ID: String(appId), PRIVATE_KEY, WEBHOOK_SECRET, GITHUB_API_URL: apiUrl };
+    const { client } = app.value;
+    const dashboard = client && {
+      GITHUB_CLIENT_ID: client.id,
+      GITHUB_CLIENT_SECRET: client.secret,
+      QUORUM_DASHBOARD_URL: choices.dashboardUrl,
+    };
     try {
-      writeSaved(data, { app: { ...own, ...choices.variables }, model: choices.model });
+      writeSaved(data, {
+        app: { ...own, ...dashboard, ...choices.variables },
+        model: choices.model,
+      });
     } catch (error) {
       const next = "Leave Quorum running, fix the cause, and reload this page.";
       return refusal(500, "The app's key could not be saved", causeOf(error), next);

@@ -1,6 +1,7 @@
 // The fields of the setup page: what they hold at first, and what a filled-in form means.
 import { randomBytes } from "node:crypto";
 import { no, ok, type Result } from "../../../core/kernel.ts";
+import { callbackPath, dashboardPath } from "../../../dashboard/http.ts";
 import { webhookPath } from "../../../github/ingress.ts";
 import { isChannel } from "../../../github/settings.ts";
 import type { AppDraft } from "../../../github/setup/conversion.ts";
@@ -16,6 +17,7 @@ export type Fields = Readonly<Partial<Record<Field, string>>>;
 export interface Choices extends AppDraft {
   readonly variables: Pick<Saved["app"], "WEBHOOK_PATH" | "WEBHOOK_PROXY_URL">;
   readonly model: Saved["model"];
+  readonly dashboardUrl?: string;
 }
 
 /** Source: GitHub docs, "Registering a GitHub App". */
@@ -62,7 +64,7 @@ export function readForm(fields: Fields, env: Environment): Result<Choices, Fiel
 function readRoute(
   { route, address = "", channel = "" }: Fields,
   env: Environment,
-): Result<Pick<Choices, "webhookUrl" | "variables">, Fields> {
+): Result<Pick<Choices, "webhookUrl" | "variables" | "dashboardUrl" | "callbackUrl">, Fields> {
   const relayed = env["WEBHOOK_PROXY_URL"]?.trim() || (route === "channel" ? channel : null);
   if (relayed !== null) {
     return isChannel(relayed)
@@ -77,5 +79,7 @@ function readRoute(
   const own = env["WEBHOOK_PATH"]?.trim();
   const [path, prefix] = [own || webhookPath, url.pathname.replace(/\/+$/, "")];
   const webhookUrl = url.origin + (prefix.endsWith(path) ? prefix : prefix + path);
-  return ok({ webhookUrl, variables: own ? { WEBHOOK_PATH: own } : {} });
+  const dashboardUrl = webhookUrl.slice(0, -path.length) + dashboardPath;
+  const dashboard = { dashboardUrl, callbackUrl: dashboardUrl + callbackPath };
+  return ok({ webhookUrl, ...dashboard, variables: own ? { WEBHOOK_PATH: own } : {} });
 }

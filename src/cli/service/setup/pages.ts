@@ -75,6 +75,7 @@ export function summaryPage(choices: Choices, { action, manifest, path, home }: 
     markup`<dl>
 <dt>App</dt><dd>${choices.name}, private to ${choices.organization || "your account"}</dd>
 <dt>Webhooks go to</dt><dd>${choices.webhookUrl}</dd>
+${choices.dashboardUrl && markup`<dt>People sign in at</dt><dd>${choices.dashboardUrl}</dd>`}
 <dt>It can write</dt><dd>${may("write")}</dd>
 <dt>It can read</dt><dd>${may("read")}</dd>
 <dt>Its keys are saved in</dt><dd>${path}</dd>

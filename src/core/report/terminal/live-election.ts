@@ -55,7 +55,8 @@ function redPart({ red, redCases, cases }: AnswerOf<"tests">): string {
   return `, ${some}red on today's code`;
 }
 
-function answerSummary(answer: Answer): string {
+/** `14 changed lines`; may quote outside text. */
+export function answerSummary(answer: Answer): string {
   switch (answer.kind) {
     case "reading":
       return `${many(answer.sections.length, "section")} read`;

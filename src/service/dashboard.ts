@@ -1,0 +1,47 @@
+// Connects the dashboard to the App's storage and to GitHub, as far as its settings turn it on.
+import { machineClock } from "../clock.ts";
+import { complaint } from "../core/config/variables.ts";
+import { no, ok, type Result } from "../core/kernel.ts";
+import { handlerOf, type Site } from "../dashboard/http.ts";
+import { loopbackSite } from "../dashboard/loopback.ts";
+import { publicSite } from "../dashboard/public.ts";
+import { guarded, makePages } from "../dashboard/routes.ts";
+import { variables } from "../dashboard/settings.ts";
+import { causeOf } from "../engine/log.ts";
+import { gitUrl } from "../github/repository/git-fetch.ts";
+import { openSignIn } from "../github/sign-in.ts";
+import { openServer } from "../server.ts";
+import type { Backend, Service } from "./backend.ts";
+
+interface Dashboard {
+  /** For the public port; absent without sign-in through GitHub. */
+  readonly site?: Site;
+  close(): Promise<void>;
+}
+
+export async function openDashboard(
+  { github, own, log, dashboard = {} }: Service,
+  { archive, health }: Backend,
+): Promise<Result<Dashboard, readonly string[]>> {
+  const { public: open, loopback } = own.role === "worker" ? {} : dashboard;
+  const { now } = machineClock;
+  const stopped = new AbortController();
+  const sources = { archive, health, github: gitUrl(github.apiUrl), clock: machineClock };
+  const pages = makePages({ ...sources, stopped: stopped.signal });
+  try {
+    const operator = loopback && guarded(loopbackSite(loopback.token, pages, now), log);
+    const server = operator && (await openServer(handlerOf(operator), "127.0.0.1", loopback.port));
+    if (open ?? server) log.info({ dashboard: open?.url, operator: server?.url }, "dashboard");
+    const signIn = open && openSignIn(github.apiUrl, open.client);
+    const site =
+      signIn && publicSite({ url: open.url, secret: open.client.secret, signIn, pages, now });
+    const close = async (): Promise<void> => {
+      stopped.abort();
+      await server?.close();
+    };
+    return ok({ ...(site && { site: guarded(site, log) }), close });
+  } catch (error) {
+    const because = `${loopback?.port} cannot be listened on (${causeOf(error)})`;
+    return no([complaint(variables, "QUORUM_DASHBOARD_PORT", because)]);
+  }
+}
