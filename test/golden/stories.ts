@@ -5,7 +5,6 @@ import type { Run } from "../../src/core/run/state.ts";
 import { noRules } from "../../src/core/gate/rules.ts";
 import { no } from "../../src/core/kernel.ts";
 import { blockedUnits } from "../../src/core/run/next.ts";
-import { OutsideError } from "../../src/engine/ports.ts";
 import { unit } from "../../lab/simulate/plans.ts";
 import { awaited } from "../../src/core/run/unit/packages.ts";
 import { treeOf } from "../core/patch/trees.ts";
@@ -22,6 +21,7 @@ import { followed } from "./followed.ts";
 import { eventsOf } from "./golden.ts";
 import { mended } from "./mended.ts";
 import { takenUp } from "./taken-up.ts";
+import * as ports from "./ports.ts";
 import * as planning from "./planning.ts";
 
 /** A run with the settings of its story changed, as far as it came. */
@@ -277,26 +277,6 @@ export const stories: Readonly<Record<string, Story>> = {
   imported: () => played({ terms: { imported: true } }),
   "ci-on-the-line": () => onLine(true),
   "line-is-red": () => onLine(false),
-  "github-is-down": () => {
-    let left = 12;
-    return played({
-      repository: (inner) => ({
-        ...inner,
-        async comment(...what) {
-          left -= 1;
-          if (left > 0) throw new OutsideError("simulated: 503", { outcome: "none" });
-          return inner.comment(...what);
-        },
-      }),
-    });
-  },
-  bug: () =>
-    played({
-      model: (inner) => ({
-        ...inner,
-        costMax: () => {
-          throw new Error("planted");
-        },
-      }),
-    }),
+  "github-is-down": () => played(ports.githubIsDown()),
+  bug: () => played(ports.bug),
 };

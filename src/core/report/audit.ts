@@ -4,7 +4,7 @@ import type { Run } from "../run/state.ts";
 import { changesMarkdown } from "./changes.ts";
 import { overviewOf } from "./behaviour.ts";
 import { neutral } from "./markdown.ts";
-import { winnerOf } from "./numbers.ts";
+import { usage, winnerOf } from "./numbers.ts";
 import { status } from "./status.ts";
 
 /** An event, its time in ISO 8601, and what `quorum replay` prints for it. */
@@ -40,6 +40,7 @@ function report(run: Run, steps: readonly Step[]): string {
     `Issue ${issue.number}, started by ${neutral(by.login, 40)}: ${neutral(issue.title, 200)}`,
     "## Status",
     status(run),
+    `Usage: ${usage(run.spend)}`,
     ...changesMarkdown(overviewOf(run)),
     "## History",
     history.join("\n"),
