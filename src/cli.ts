@@ -61,6 +61,10 @@ const verbs = {
     help: "Benchmark: signed webhooks into the durable inbox while a run votes in the same process",
     load: () => import("../lab/webhooks/verb.ts"),
   },
+  timing: {
+    help: "Benchmark: where a run's time goes, on your own issue with recorded answers",
+    load: () => import("../lab/timing/verb.ts"),
+  },
   flags: {
     help: "Say how often each red flag spoiled or marked a sample",
     load: () => import("../lab/flags/verb.ts"),

@@ -35,6 +35,7 @@ export const bundledBook = packageFile("sample/answers.yaml");
  * @param stop aborts the self-check; its reason is thrown then.
  * @param resumes the run continues with models that passed their self-check when it began.
  * @param beforeCheck runs once the settings are valid, before the first paid call.
+ * @param observed wraps a server's model, also for its self-check.
  */
 export async function chooseModel(
   values: Values,
@@ -43,6 +44,7 @@ export async function chooseModel(
   stop: AbortSignal,
   resumes = false,
   beforeCheck?: () => Promise<void>,
+  observed = (model: Model): Model => model,
 ): Promise<ChosenModel> {
   const answers = textOf(values, "answers");
   const file = answers ?? bundled;
@@ -52,7 +54,7 @@ export async function chooseModel(
     throw new Misuse(`--model is "book" or "openai", not "${kind}".`);
   if (kind === "openai") {
     if (answers !== null) throw new Misuse("--answers goes with --model book, not with openai.");
-    return openServer(stop, resumes, beforeCheck);
+    return openServer(stop, resumes, observed, beforeCheck);
   }
   if (file === null) {
     throw new Misuse(
@@ -85,6 +87,7 @@ async function openBookAt(file: string, seed: string): Promise<ChosenModel> {
 async function openServer(
   stop: AbortSignal,
   resumes: boolean,
+  observed: (model: Model) => Model,
   beforeCheck?: () => Promise<void>,
 ): Promise<ChosenModel> {
   const settings = parseSettings(environment());
@@ -93,7 +96,7 @@ async function openServer(
   const account = openAccount(settings.value, process.env);
   if (!account.ok) throw new Refusal(account.error);
   const { close } = account.value;
-  const model = openModel(settings.value, machineClock, account.value.account);
+  const model = observed(openModel(settings.value, machineClock, account.value.account));
   const models = settings.value.models.map((m) => m.name);
   const names = models.join(", ");
   const checked = resumes ? ok("as before") : await selfCheck(model, models.length, stop);

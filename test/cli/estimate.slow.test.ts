@@ -8,23 +8,9 @@ import { text } from "node:stream/consumers";
 import { expect, it, onTestFinished } from "vitest";
 import { completion, saying } from "../openai/questions.ts";
 import { isolates, needsBubblewrap } from "../sandbox/opened.ts";
+import { replyTo } from "./adding.ts";
 import * as halves from "./halves.ts";
 import { quorum } from "./quorum.ts";
-
-const file = (path: string, code: string): string => `@@ ${path} new\n\`\`\`\n${code}\n\`\`\``;
-const code = file("src/add.js", "export const add = (a, b) => a + b;");
-const replies = Object.entries({
-  "Write the brief":
-    "kind: change\nunit: Add numbers\ndoes: Export add(a, b).\nlines: 1\nfiles: src/add.js\n" +
-    "tests: test/add.test.js\nmust: add returns the sum.\nquote: add(1, 2) should be 3",
-  "Others wrote briefs": "approve: A",
-  "Judge the numbered findings": "fine: 1",
-  "You write the tests": file(
-    "test/add.test.js",
-    'import assert from "node:assert/strict";\nimport { test } from "node:test";\n' +
-      'test("adds", async () => assert.equal((await import("../src/add.js")).add(1, 2), 3));',
-  ),
-});
 
 it.skipIf(!isolates)(`estimates a run from the one before it${needsBubblewrap}`, async () => {
   const folder = mkdtempSync(join(tmpdir(), "quorum-estimate-"));
@@ -35,9 +21,8 @@ it.skipIf(!isolates)(`estimates a run from the one before it${needsBubblewrap}`,
   const usage = { prompt_tokens: 900, completion_tokens: 100, total_tokens: 1000 };
   const server = createServer((request, response) => {
     void text(request).then((prompt) => {
-      const reply = replies.find(([task]) => prompt.includes(task))?.[1] ?? code;
       response.setHeader("content-type", "application/json");
-      return response.end(JSON.stringify(completion(saying(`ANSWER ${reply}`), { usage })));
+      return response.end(JSON.stringify(completion(saying(replyTo(prompt)), { usage })));
     });
   });
   await once(server.listen(0, "127.0.0.1"), "listening");

@@ -1,9 +1,8 @@
 // `run`: an issue from a file on the user's own git repository, worked on a copy of it.
 import { randomBytes } from "node:crypto";
-import { mkdtempSync, readFileSync } from "node:fs";
+import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { issueRefusal } from "../../core/brief/issue.ts";
 import { namesIn, parseBudget } from "../../core/command/arguments.ts";
 import { diffHint, ending } from "../../core/report/terminal/ending.ts";
 import { visible } from "../../core/report/markdown.ts";
@@ -17,18 +16,17 @@ import { approveOnTerminal, askOnTerminal, confirmOnTerminal } from "../choose.t
 import { openCostHistory } from "../costs.ts";
 import { gitHost } from "../git-host.ts";
 import { interruptible } from "../interrupt.ts";
-import { decodeIssue, splitIssue } from "../issue.ts";
+import { issueOf, type splitIssue } from "../issue.ts";
 import { readInputs, requireSameInputs, writeInputs, type Inputs } from "../kept.ts";
 import { graceMs, within, workLocally, type LocalWork } from "../local.ts";
 import { chooseModel, type ChosenModel } from "../model.ts";
 import { textOf } from "../numbers.ts";
 import { provisionsOf, type Provisions } from "../checkout/provisions.ts";
 import { needGit } from "../versions.ts";
-import { Misuse, Refusal, type Values, type Verb } from "../verb.ts";
+import { Misuse, type Values, type Verb } from "../verb.ts";
 import type { PackageChoices } from "../resume.ts";
-import { specificationHint } from "../../core/brief/issue.ts";
-
-const issueBytesMax = 64 * 1024;
+import { openTiming } from "../timing.ts";
+import { commandsOf } from "../../core/run/tests.ts";
 
 const say = (line: string): void => console.log(visible(line));
 
@@ -86,6 +84,7 @@ export const verb: Verb = {
       value: "ANSWER",
       help: "with --keep: answers the run's question, by a letter or in your own words",
     },
+    timing: { type: "boolean", help: "at the end, show where the time went" },
   },
   run: (values, terminal) =>
     interruptible(async (interrupt) => {
@@ -97,7 +96,9 @@ export const verb: Verb = {
       const [test, project] = [textOf(values, "test"), textOf(values, "project")];
       const provisions = provisionsOf(checkout);
       const options = optionsOf(values, { checkout, issue, judge: test ?? config.test });
-      const sandbox = await openLocalSandbox(provisions);
+      const timing = values["timing"] === true ? openTiming() : null;
+      const opened = await openLocalSandbox(provisions);
+      const sandbox = timing?.sandbox(opened) ?? opened;
       try {
         interrupt.signal.throwIfAborted();
         const stop = interrupt.signal;
@@ -115,6 +116,7 @@ export const verb: Verb = {
           stop,
           options.saved !== null,
           testBase,
+          timing?.model,
         );
         try {
           interrupt.signal.throwIfAborted();
@@ -125,7 +127,10 @@ export const verb: Verb = {
           terminal.keeps(folder, next);
           interrupt.next(next);
           console.log(`the copy and the journal are kept in ${folder}`);
-          return await work({ checkout, issue, test, folder, options, chosen, stop, ...ready });
+          const given = { checkout, issue, test, folder, options, chosen, stop };
+          const run = await work({ ...given, ...ready });
+          if (timing) console.log(`\n${timing.report(commandsOf(run).test)}`);
+          return run.phase.kind === "done" ? 0 : 1;
         } finally {
           chosen.close();
         }
@@ -219,7 +224,7 @@ interface Work extends Pick<LocalWork, "sandbox" | "hasShownFindings"> {
   readonly stop: AbortSignal;
 }
 
-async function work({ checkout, folder, options, chosen, ...rest }: Work): Promise<number> {
+async function work({ checkout, folder, options, chosen, ...rest }: Work) {
   const { seed } = options.inputs;
   const host = gitHost(folder, checkout, options.inputs.project);
   const approves: LocalWork["approves"] = (text, name, review) =>
@@ -246,7 +251,7 @@ async function work({ checkout, folder, options, chosen, ...rest }: Work): Promi
   writeResults(run, folder);
   const place = { repo: checkout.path, git: host.dir, journal, seed, folder, kept, question };
   console.log(`\n${asInvoked(ending(run, { ...place, reviews }))}`);
-  return run.phase.kind === "done" ? 0 : 1;
+  return run;
 }
 
 /** Prints the run's inputs before the first sample. */
@@ -264,33 +269,4 @@ function repoOf(values: Values): string {
   const repo = textOf(values, "repo");
   if (repo === null) throw new Misuse("Which repository? Give --repo PATH.");
   return repo;
-}
-
-function issueOf(values: Values): ReturnType<typeof splitIssue> {
-  const file = textOf(values, "issue");
-  if (file === null)
-    throw new Misuse("Which issue? Give --issue FILE.md (its first line is the title).");
-  const text = decodeIssue(readIssue(file));
-  if (text === null) {
-    throw new Refusal(`${file} is not UTF-8 text. Save it as UTF-8; nothing was started.`);
-  }
-  if (Buffer.byteLength(text) > issueBytesMax) {
-    throw new Refusal(`${file} is larger than 64 KiB. ${specificationHint} Nothing was started.`);
-  }
-  const issue = splitIssue(text);
-  if (issue.title === "" || issue.body === "") {
-    throw new Refusal(`${file} needs a title in its first line and a text below it.`);
-  }
-  const refusal = issueRefusal(issue);
-  if (refusal !== null) throw new Refusal(`${refusal} Shorten ${file}; nothing was started.`);
-  return issue;
-}
-
-function readIssue(file: string): Uint8Array {
-  try {
-    return readFileSync(file);
-  } catch (error) {
-    const because = error instanceof Error ? error.message : String(error);
-    throw new Refusal(`The issue ${file} cannot be read (${because}). Nothing was started.`);
-  }
 }
