@@ -6,7 +6,7 @@ const letters = "abcdefghijklmnopqrstuvwxyz0123456789";
 const nonceLength = 12;
 
 /**
- * The marker of one prompt: 12 characters of [a-z0-9] (62 bits) that nobody can know without the
+ * The marker of one question: 12 characters of [a-z0-9] (62 bits) that nobody can know without the
  * run's seed; the same again in every replay.
  */
 export function nonceOf(seed: string, key: string): string {

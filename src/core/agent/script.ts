@@ -53,9 +53,8 @@ export const askScript = (
   instructions: string,
   isNew = false,
 ): Asked => ({
-  task: isNew
-    ? `${scriptTask} ${scriptAngles[n % scriptAngles.length] ?? ""}`
-    : `${task} ${angles[n % angles.length] ?? ""}`,
+  task: isNew ? scriptTask : task,
+  angle: (isNew ? scriptAngles[n % scriptAngles.length] : angles[n % angles.length]) ?? "",
   form: `the script in one fenced block. ${instructions}`,
   sections: [...sections, ...versionSections(versions, n)],
 });

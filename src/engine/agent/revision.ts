@@ -38,6 +38,7 @@ export function withRemarks(job: Job, context: UnitContext): Job {
   const isApplied = context.base !== undefined || reviewedEdits(context, "code").length > 0;
   const revises = answers && isApplied && (role === "code" || role === "tests");
   const asked = {
+    ...job.asked,
     task: [job.asked.task, remarksRule, ...(revises ? [revisionRule] : [])].join(" "),
     form: answers ? `${notesForm}\n${job.asked.form}` : job.asked.form,
     sections: [...job.asked.sections, ...sections],

@@ -52,10 +52,11 @@ describe("quoted text", () => {
     const all = Array.from({ length: variants }, (_, variant) =>
       opening(asked, { nonce, variant, replies: 3, run: null }),
     );
-    expect(new Set(all.map(({ system }) => system)).size).toBe(variants);
+    expect(new Set(all.map(({ system }) => system)).size).toBe(1);
+    expect(new Set(all.map(({ user }) => user)).size).toBe(variants);
     for (const { system, user } of all) {
       expect(system).not.toContain("zebra");
-      expect(user).toBe(quoted(["issue", "zebra"], nonce));
+      expect(user.slice(0, user.lastIndexOf("\n"))).toBe(quoted(["issue", "zebra"], nonce));
     }
   });
 });
