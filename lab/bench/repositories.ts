@@ -15,7 +15,8 @@ import { readReport } from "../../src/core/verify/report.ts";
 import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
 import { countsText, namesWith, shown } from "../../src/core/verify/trial.ts";
 import { inspect, type Inspection, type Progress } from "../../src/engine/verification/inspect.ts";
-import { judge, type Tests } from "../../src/engine/verification/judge.ts";
+import type { Tests } from "../../src/engine/verification/attempt.ts";
+import { judge } from "../../src/engine/verification/judge.ts";
 import type { ScriptCheck } from "../../src/engine/verification/script.ts";
 
 const { values, positionals } = parseArgs({

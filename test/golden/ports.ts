@@ -1,5 +1,7 @@
 // Plays in which a port fails.
 import { OutsideError } from "../../src/engine/ports.ts";
+import { unit } from "../../lab/simulate/plans.ts";
+import { pathAt, treeOf } from "../core/patch/trees.ts";
 import type { Play } from "../engine/stage.ts";
 
 export function githubIsDown(): Play {
@@ -24,3 +26,21 @@ export const bug: Play = {
     },
   }),
 };
+
+const far = "test/far.test.js";
+
+/** Every winner fails a test that it seems not to touch. */
+export function missedByTries(): Play {
+  return {
+    plan: { units: [unit("u1")] },
+    base: treeOf({ [far]: "right", "test/near.test.js": "right" }),
+    agents: (usual) => ({ ...usual, affected: async () => [pathAt("test/near.test.js")] }),
+    sandbox: (inner) => ({
+      run(job) {
+        const fails = job.tree.size > 2 && job.tree.has(pathAt(far));
+        const tree = fails ? new Map([...job.tree, ...treeOf({ [far]: "wrong" })]) : job.tree;
+        return inner.run({ ...job, tree });
+      },
+    }),
+  };
+}

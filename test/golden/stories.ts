@@ -278,5 +278,6 @@ export const stories: Readonly<Record<string, Story>> = {
   "ci-on-the-line": () => onLine(true),
   "line-is-red": () => onLine(false),
   "github-is-down": () => played(ports.githubIsDown()),
+  "missed-by-tries": () => played(ports.missedByTries()),
   bug: () => played(ports.bug),
 };

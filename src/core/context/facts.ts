@@ -16,6 +16,8 @@ export interface Facts {
   /** Names that are defined: `f`, and both parts of `Class.member`. */
   readonly defines: Uint32Array;
   readonly uses: Uint32Array;
+  /** Names of the modules that it imports. */
+  readonly imports: Uint32Array;
 }
 
 /** Beyond it a text is data or generated, and its first words say enough. */
@@ -24,9 +26,10 @@ const minifiedCharsMin = 5000;
 const minifiedLineChars = 400;
 
 /** What is kept of a text; `names` is null where no grammar knows it. Its cost is linear. */
-export function factsOf(text: string, names: Names | null): Facts {
+export function factsOf(text: string, names: Names | null, imports: readonly string[] = []): Facts {
   const { defined = [], used = [] } = names ?? {};
-  return { ...wordsOf(text), defines: hashesOf(defined), uses: hashesOf(used) };
+  const hashes = { defines: hashesOf(defined), uses: hashesOf(used), imports: hashesOf(imports) };
+  return { ...wordsOf(text), ...hashes };
 }
 
 /** The words of a text alone: what is kept of a path, and what is asked for. */
@@ -43,7 +46,7 @@ export function wordsOf(text: string): Facts {
     counts[last] = Math.min(65_535, (counts[last] ?? 0) + 1);
   });
   const kept = { words: words.slice(0, last + 1), counts: counts.slice(0, last + 1) };
-  return { ...kept, length: all.length, defines: none, uses: none };
+  return { ...kept, length: all.length, defines: none, uses: none, imports: none };
 }
 
 const none = new Uint32Array(0);
@@ -75,4 +78,6 @@ export function positionOf(value: number, ascending: Uint32Array): number {
 
 /** About how much memory facts take. */
 export const bytesOf = (facts: Facts): number =>
-  facts.words.length * 6 + (facts.defines.length + facts.uses.length) * 4 + 300;
+  facts.words.length * 6 +
+  (facts.defines.length + facts.uses.length + facts.imports.length) * 4 +
+  300;

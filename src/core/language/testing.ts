@@ -16,6 +16,8 @@ export interface Testing {
   readonly standalonePaths?: RegExp;
   /** Recognizes more such files by their content. */
   readonly isStandalone?: (path: string, text: string) => boolean;
+  /** The module names that a text imports. Absent where code is also loaded without an import. */
+  readonly importsIn?: (text: string) => readonly string[];
   /** Its runners put the file's path before the name of a test. */
   readonly namesStartWithFile?: true;
   /**
@@ -63,3 +65,10 @@ export interface Runner {
 /** A text followed by an empty line and more lines. */
 export const appended = (text: string, ...lines: readonly string[]): string =>
   [text.trimEnd(), "", ...lines, ""].join("\n");
+
+/** Among imports: a name is computed, or the file starts programs. */
+export const [anyFile, anyProgram] = ["*", "**"];
+
+/** The last part of a path or an import, without its endings. */
+export const moduleName = (path: string): string =>
+  path.slice(path.lastIndexOf("/") + 1).split(/(?<=.)\./u, 1)[0] ?? "";

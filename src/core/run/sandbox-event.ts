@@ -21,6 +21,8 @@ export type SandboxEvent =
       readonly own?: { readonly names: readonly string[]; readonly runs: number };
       /** The first tests that fail both on the base and with the unit. */
       readonly red?: readonly string[];
+      /** With `failed`: only the whole suite shows the failure, so no try could have. */
+      readonly missed?: true;
     }
   /** The settings' commands were run for the numbers that the unit must show, on its tree. */
   | {

@@ -7,6 +7,15 @@ import { textAt, type Change, type Path, type Tree } from "../tree.ts";
 /** Files that hold nothing but test cases. */
 const caseFile = anyOf(supported.flatMap(({ testing }) => testing.standalonePaths ?? []));
 
+/** The test files that a run can do without. */
+export function caseFilesIn(tree: Tree): readonly Path[] {
+  const declares = (path: Path): boolean =>
+    supportAt(path)?.testing.isStandalone?.(path, textAt(tree, path) ?? "") === true;
+  return [...tree.keys()].filter(
+    (path) => isTestPath(path, tree) && (caseFile.test(path) || declares(path)),
+  );
+}
+
 /**
  * The deletions that leave only the wanted test files, those that they or the command name, and
  * those that hold an outdated test. None where a wanted path is a fixture that any test may read.
@@ -17,11 +26,7 @@ export function narrowing(
   outdated: readonly string[],
   command: string,
 ): readonly Change[] {
-  const declares = (path: Path): boolean =>
-    supportAt(path)?.testing.isStandalone?.(path, textAt(tree, path) ?? "") === true;
-  const files = [...tree.keys()].filter(
-    (path) => isTestPath(path, tree) && (caseFile.test(path) || declares(path)),
-  );
+  const files = caseFilesIn(tree);
   if (!wanted.every((path) => caseFile.test(path) || files.some((one) => one === path))) return [];
   const holding = outdated.map((name) => {
     const title =

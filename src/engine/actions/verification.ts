@@ -10,6 +10,7 @@ import { measuresOf, type Measuring } from "../../core/run/unit/acceptance.ts";
 import { preparedFiles } from "../../core/run/unit/packages.ts";
 import type { Manual } from "../../core/run/unit/manual.ts";
 import type { Change, Path, Tree } from "../../core/tree.ts";
+import { narrowing } from "../../core/verify/narrow.ts";
 import { protect } from "../../core/verify/protect.ts";
 import type { SandboxOutcome } from "../../core/verify/sandboxing.ts";
 import type { ActionContext, Outcome } from "./context.ts";
@@ -87,7 +88,7 @@ export async function measureBranch(
 
 async function judgeUnit(
   { unit, onto }: ActionOf<"verify">,
-  { run, trees, sandbox }: ActionContext,
+  { run, trees, sandbox, agents }: ActionContext,
 ): Promise<Judged> {
   const { phase, manual } = run.units[unit] ?? {};
   if (phase?.kind !== "elected") return said("inconclusive", "the unit is not elected", 0);
@@ -107,7 +108,11 @@ async function judgeUnit(
   const runs = phase.proof === null && phase.won ? run.started.config.limits.testRuns : 1;
   const prepared = preparedFiles(run, unit);
   const script = run.findings?.test.script && { ...run.findings.test.script, run: sandbox.step };
-  const candidate = { base, prepared, tree, elected, outdated, runs, script };
+  const only = (wanted: readonly Path[]) =>
+    wanted.length === 0 ? [] : narrowing(tree, wanted, outdated, commandsOf(run).test ?? "");
+  const affected = (await agents.affected?.(base, tree)) ?? [];
+  const deletions = { unaffected: only(affected), others: only(paths) };
+  const candidate = { base, prepared, tree, elected, outdated, runs, script, deletions };
   const judged = await judge(candidate, sandbox.tests);
   if (judged.verdict === "inconclusive") sandbox.forget();
   return judged;

@@ -5,7 +5,7 @@ import type { Answer, Observation } from "../../core/election/election.ts";
 import type { Flagged } from "../../core/redflag/flag.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import type { Run } from "../../core/run/state.ts";
-import type { Change, Tree } from "../../core/tree.ts";
+import type { Change, Path, Tree } from "../../core/tree.ts";
 import type { RunSandbox } from "../verification/sandbox.ts";
 
 export interface Workplace {
@@ -31,6 +31,8 @@ export interface Agents {
   /** Whatever a model says becomes an answer, if a spoiled one. Lets errors of `call` through. */
   sample(action: ActionOf<"sample">, place: Workplace, call: Call): Promise<Answer>;
   observe(action: ActionOf<"observe">, place: Workplace): Promise<Observation>;
+  /** The test files that the change from `base` to `tree` can touch; null for all. */
+  affected?(base: Tree, tree: Tree): Promise<readonly Path[] | null>;
   /** The red flags on changes that people made to a unit's tree. */
   flag(
     unit: number,

@@ -1,4 +1,4 @@
-// The job of writing or repairing code. A try runs types, the existing tests and refused inputs.
+// The job of writing or repairing code. A try runs types, affected tests and refused inputs.
 import { moveForm } from "../../core/patch/move.ts";
 import { mentionsWorkflows } from "../../core/patch/withheld.ts";
 import { missingExports } from "../../core/verify/exports.ts";
@@ -13,6 +13,8 @@ import { isTestPath } from "../../core/redflag/paths.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
 import type { Tree } from "../../core/tree.ts";
 import { dutySections, tryDuty } from "./whole/duty.ts";
+import { affectedTests } from "../../core/verify/affected.ts";
+import { changesBetween } from "../tree/trees.ts";
 import { isOutdated } from "../../core/verify/cases.ts";
 import { newTypeErrors, typeCommand } from "../../core/verify/types.ts";
 import { listed } from "../../core/verify/verdict.ts";
@@ -33,6 +35,10 @@ const workflowNote =
 const notApplied =
   " The change that CI ran on is not in the code: write all of it again, with the failure fixed.";
 
+const missedNote =
+  " The change that failed passed the tests near it, but not the whole suite. It is not in the " +
+  "code: write all of it again, with the failure fixed.";
+
 /** The job of an author of code; a repair starts from the version that it repairs. */
 export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitContext): Promise<Job> {
   const { unit, tree, read } = context;
@@ -50,11 +56,14 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
   );
   const state = context.run.units[context.index];
   const red = state?.ciLog ? (state.pushedWon?.diff ?? "") : "";
+  const { attempt, diff = "" } = (task.role === "code" && state?.missed) || {};
+  const missed = attempt === state?.attempt ? diff : "";
   const sections = [
     ...unitSections(context),
     importSection(context.run.plan),
     ...evidenceSections(context),
     ["the change that CI ran on", red],
+    ["the change that failed", missed],
     ...(await dutySections(context)),
     ["the repository's guide", task.role === "code" ? guides.join("\n") : ""],
     ["workflows", mentionsWorkflows(issueOf(context.run)) ? workflowNote : ""],
@@ -63,7 +72,8 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
   const { filesPerUnitMax } = context.run.started.config.limits;
   const asked = withDocumentation(askCode(sections, task, filesPerUnitMax), context);
   const form = asked.form + moveForm(`${unit.title} ${unit.does}`);
-  const told = asked.task + (red !== "" && start.length === 0 ? notApplied : "");
+  const note = missed === "" ? (red === "" ? "" : notApplied) : missedNote;
+  const told = asked.task + (start.length === 0 ? note : "");
   return asModuleJob(
     { task, asked: { ...asked, task: told, form }, effort: isLarge(unit) ? 1 : 2 / 3, ...patches },
     context,
@@ -85,7 +95,13 @@ async function tryCode(patch: Patch, lessons: Lessons, context: UnitContext): Pr
     const cause = `the type check fails: ${types[0]?.replace(/\(\d+,\d+\)/u, "")}`;
     return failed(out(cause), `New type errors:\n${types.slice(0, 10).join("\n")}`);
   }
-  const tried = await tryTests({ ...context, sandbox }, unit, patch.edits, []);
+  const tried = await tryTests(
+    { ...context, sandbox },
+    unit,
+    patch.edits,
+    [],
+    await wantedFor(after, context),
+  );
   if (
     unit.tests.length > 0 &&
     patch.edits.some(({ kind }) => kind === "copy") &&
@@ -129,6 +145,13 @@ async function tryCode(patch: Patch, lessons: Lessons, context: UnitContext): Pr
     return { answer: { ...answer, ...(await typed(patch, after, context)) } };
   const problem = `Your code gives results that were refused:\n${refusedText(repeated)}`;
   return failed(answer, problem, "If that cannot be avoided");
+}
+
+/** The test files of a try. None, which means all, once an attempt at the unit has failed. */
+async function wantedFor(after: Tree, { run, index, tree, read }: UnitContext) {
+  if (run.units[index]?.evidence.length) return [];
+  const changed = changesBetween(tree, after).map(({ path }) => path);
+  return (await read(tree, (sources) => affectedTests(sources.index, after, changed))) ?? [];
 }
 
 async function typed(

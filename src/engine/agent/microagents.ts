@@ -6,6 +6,8 @@ import type { Syntax } from "../../core/patch/syntax.ts";
 import { isTestPath } from "../../core/redflag/paths.ts";
 import { keyOf } from "../../core/run/action-table.ts";
 import { variantOf } from "../../core/run/election/origin.ts";
+import { affectedTests } from "../../core/verify/affected.ts";
+import { changesBetween } from "../tree/trees.ts";
 import { tooLong, type Agents } from "./agents.ts";
 import { mayStartProject } from "../../core/run/starter.ts";
 import { starterJob } from "./starter.ts";
@@ -46,6 +48,10 @@ export function openAgents(syntax: Syntax, turns: Turns, models: readonly string
       isBranchVersion(action.observing.version?.key ?? "")
         ? observeBranch(action.observing, { ...place, read })
         : observe(action, place),
+    async affected(base, tree) {
+      const changed = changesBetween(base, tree).map(({ path }) => path);
+      return affectedTests(await indexes.of(base), tree, changed);
+    },
     flag: flagManual(syntax),
     async sample(action, place, call) {
       const { started, plan } = place.run;
@@ -53,7 +59,8 @@ export function openAgents(syntax: Syntax, turns: Turns, models: readonly string
       const index = action.unit ?? place.run.planning?.split?.unit ?? null;
       const unit = index === null ? null : (plan.units[index] ?? null);
       const terms = {
-        nonce: nonceOf(started.seed, keyOf(action)),
+        // One marker for all samples of a question, so that their prompts begin alike.
+        nonce: nonceOf(started.seed, keyOf({ ...action, task: { ...task, n: 0 } })),
         variant: variantOf(started, task.n),
       };
       // Servers do not tell their window: what exceeds it starts over in half the room.

@@ -23,7 +23,7 @@ import {
 import { narrowing } from "../../core/verify/narrow.ts";
 import { readReport } from "../../core/verify/report.ts";
 import type { Workplace } from "./agents.ts";
-import { ran, type RunSandbox } from "../verification/sandbox.ts";
+import { ran, type RunSandbox, type Scope } from "../verification/sandbox.ts";
 import { commandsOf } from "../../core/run/tests.ts";
 
 /** The tree after edits that were applied to it before. */
@@ -35,8 +35,8 @@ export function edited(tree: Tree, edits: readonly Edit[]): Tree {
 }
 
 /** The report of a tree's tests. Throws OutsideError where the sandbox cannot run them. */
-export async function reportOf(sandbox: RunSandbox, tree: Tree, time = 1, narrowed = false) {
-  const outcome = ran(await sandbox.tests(tree, time, narrowed));
+export async function reportOf(sandbox: RunSandbox, tree: Tree, time = 1, scope: Scope = "base") {
+  const outcome = ran(await sandbox.tests(tree, time, scope));
   const limit = outcome.kind === "limit" ? outcome.which : null;
   const code = outcome.kind === "finished" ? outcome.code : null;
   return { ...readReport(outcome.output), output: outcome.output, limit, code };
@@ -52,27 +52,34 @@ interface Tried extends Pick<Cases, "fresh" | "lost"> {
 }
 
 /**
- * Runs the tests with code, new tests, or both, and compares them with the unchanged tree. With new
- * tests only their files are run, where those work without the others.
+ * Runs the tests with code, new tests, or both, and compares them with the unchanged tree.
+ * @param wanted the only test files to run, where those work without the others; none for all.
  */
 export async function tryTests(
   { run, tree, sandbox }: Workplace & { readonly sandbox: RunSandbox },
   { outdated }: Pick<Unit, "outdated">,
   code: readonly Edit[],
   tests: readonly Edit[],
+  wanted: readonly string[] = tests.map(({ path }) => path),
 ): Promise<Tried> {
   const paths = tests.map(({ path }) => path);
   const command = commandsOf(run).test ?? "";
-  const others = paths.length === 0 ? [] : narrowing(edited(tree, tests), paths, outdated, command);
-  const alone =
-    others.length === 0 ? null : await reportOf(sandbox, withChanges(tree, others), 1, true);
+  const changed = edited(tree, [...code, ...tests]);
+  const others =
+    wanted.length === 0 ? [] : narrowing(edited(tree, tests), wanted, outdated, command);
+  const part = (of: Tree, time = 1) => reportOf(sandbox, withChanges(of, others), time, "part");
+  if (others.length > 0 && tests.length === 0) {
+    const clean = asOnBase(await reportOf(sandbox, tree), await part(changed));
+    if (clean) return clean;
+  }
+  const alone = others.length === 0 ? null : await part(tree);
   const narrowed =
     alone?.complete === true &&
+    alone.tests.size + tests.length > 0 &&
     casesOf(baselineOf(await reportOf(sandbox, tree)), alone).failed.length === 0;
   const report = (of: Tree, time: number) =>
-    reportOf(sandbox, narrowed ? withChanges(of, others) : of, time, narrowed);
+    narrowed ? part(of, time) : reportOf(sandbox, of, time, of === tree ? "base" : "change");
   const before = await report(tree, 1);
-  const changed = edited(tree, [...code, ...tests]);
   let after = await report(changed, 1);
   const retired = tests.length === 0 ? [] : retiredIn(before, after, outdated);
   let cases = casesOf(baselineOf(before), after, retired);
@@ -102,6 +109,15 @@ export async function tryTests(
     objects: unexplained && before.code === 0 && !narrowed,
     tail: tailOf(after.output),
   };
+}
+
+type Reported = Awaited<ReturnType<typeof reportOf>>;
+
+/** A part of the suite in which every test ends as on the base needs no run of that part there. */
+function asOnBase(base: Reported, part: Reported): Tried | null {
+  const same = [...part.tests].every(([name, status]) => base.tests.get(name) === status);
+  if (!same || !part.complete || part.code !== 0 || part.tests.size === 0) return null;
+  return { fresh: [], lost: [], failed: [], broken: null, objects: false, tail: "" };
 }
 
 /** Whether a test belongs to a group. */

@@ -8,13 +8,11 @@ import {
 import { controlTree, seesFailure, type Ran } from "../../core/verify/control.ts";
 import { casesOf, retiredIn, tailOf } from "../../core/verify/cases.ts";
 import { protect } from "../../core/verify/protect.ts";
-import { readReport } from "../../core/verify/report.ts";
-import type { SandboxOutcome } from "../../core/verify/sandboxing.ts";
-import { limitText } from "../../core/verify/trial.ts";
 import { listed, verdict, type Verdict } from "../../core/verify/verdict.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
 import { citedIn, firstCiting } from "../../core/spec/citations.ts";
+import { attempt, without, type Attempt, type Tests } from "./attempt.ts";
 import { brokenStep, type ScriptCheck } from "./script.ts";
 import { many } from "../../core/report/numbers.ts";
 
@@ -31,10 +29,9 @@ export interface Candidate {
   /** How often its own tests must pass before they are trusted; at least 1. */
   readonly runs: number;
   readonly script?: ScriptCheck | undefined;
+  /** Deletions of the test files that it cannot touch, and of all but the elected ones. */
+  readonly deletions?: Readonly<Record<"unaffected" | "others", readonly Change[]>>;
 }
-
-/** Runs the test command on a tree, for the first time (1) or again. */
-export type Tests = (tree: Tree, time: number) => Promise<SandboxOutcome>;
 
 export type Said = Pick<EventOf<"verified">, "verdict" | "because" | "tests">;
 
@@ -42,6 +39,7 @@ export interface Judged extends Said {
   /** With `passed`: its own new tests, and in how many runs each of them passed. */
   readonly own?: NonNullable<EventOf<"verified">["own"]>;
   readonly red?: readonly string[];
+  readonly missed?: true;
 }
 
 export const said = (verdict: Said["verdict"], because: string, tests: number): Said => ({
@@ -52,42 +50,33 @@ export const said = (verdict: Said["verdict"], because: string, tests: number): 
 
 /**
  * Judges a candidate by the base's tests and its own elected ones; protected files come from the
- * base. If the comparison fails, the base is run again to exclude flaky tests. A pass is checked
- * twice more: the report must change when failing tests are added, and the elected tests must pass
- * in every further run. Last, the rest of the test script must pass as it does on the base.
+ * base. The tests that it can touch run first, and can only refuse it: a pass needs the whole
+ * suite. A pass is checked twice more: the elected tests must pass in every further run, and the
+ * report must change when failing tests are added. Last, the rest of the test script must pass as
+ * it does on the base.
  */
-export async function judge(candidate: Candidate, tests: Tests): Promise<Judged> {
-  const { base, prepared = [] } = candidate;
+export async function judge(candidate: Candidate, given: Tests): Promise<Judged> {
+  const { base, prepared = [], deletions } = candidate;
   const trusted = prepared.length === 0 ? base : withChanges(base, prepared);
   const { tree, restored } = protect(trusted, candidate.tree, candidate.elected.paths);
+  const tests: Tests = (of, time) => given(of, time, of === base ? "base" : "change");
   const before = await attempt(tests, base, 1);
   if (before.kind !== "ran") return said("inconclusive", `on the base, ${before.because}`, 0);
-  const after = await attempt(tests, tree, 1);
-  if (after.kind === "limit") return said("failed", after.because, 0);
-  if (after.kind === "unavailable") return said("inconclusive", after.because, 0);
-  let baseline = baselineOf(before.ran);
-  let result = compared(candidate, baseline, after);
-  if (result.kind !== "passed" && baseline.complete) {
-    const again = await attempt(tests, base, 2);
-    if (again.kind !== "ran") return said("inconclusive", `on the base, ${again.because}`, 0);
-    baseline = steadyBaseline(before.ran, again.ran);
-    const rechecked = await recheck(base, tree, { before, after, baseline }, tests);
-    if ("verdict" in rechecked) return rechecked;
-    baseline = rechecked;
-    result = compared(candidate, baseline, after);
-  }
+  const near = restored.length > 0 ? null : without(given, deletions?.unaffected);
+  const early = near && (await failsEarly(candidate, tree, before, near));
+  if (early) return early;
+  const runs = await compare(candidate, tree, before, tests);
+  const missed = (judged: Said): Judged =>
+    near && judged.verdict === "failed" ? { ...judged, missed: true } : judged;
+  if ("verdict" in runs) return missed(runs);
+  const { after, baseline, result } = runs;
   if (restored.length > 0) return touched(restored, result, after);
-  if (result.kind !== "passed") return refused(result, baseline, after);
+  if (result.kind !== "passed") return missed(refused(result, baseline, after));
   const { fresh } = casesOf(baseline, after.ran);
-  for (let time = 2; fresh.length > 0 && time <= candidate.runs; time += 1) {
-    const next = await attempt(tests, tree, time);
-    if (next.kind !== "ran") return said("inconclusive", `in run ${time}, ${next.because}`, 0);
-    const differing = fresh.filter((name) => next.ran.tests.get(name) !== "passed");
-    if (differing.length === 0) continue;
-    const because = `runs of the same tree differ in its own tests: ${listed(differing)}`;
-    return said("failed", because, after.ran.tests.size);
-  }
-  const all = await controlled(base, tree, { before, after, baseline }, tests);
+  const unsteady = await repeat(candidate, tree, fresh, tests, without(given, deletions?.others));
+  if (unsteady)
+    return { ...unsteady, tests: unsteady.verdict === "failed" ? after.ran.tests.size : 0 };
+  const all = await controlled(base, tree, runs, tests, near);
   if (all.verdict !== "passed") return all;
   const broken = candidate.script && (await brokenStep(candidate.script, base, tree));
   if (broken) return said("failed", broken, all.tests);
@@ -99,6 +88,63 @@ export async function judge(candidate: Candidate, tests: Tests): Promise<Judged>
     ...(fresh.length > 0 && { own: { names: bounded(fresh), runs: candidate.runs } }),
     ...(red.length > 0 && { red: bounded(red) }),
   };
+}
+
+/** If the comparison fails, the base is run again to exclude flaky tests. */
+async function compare(
+  candidate: Candidate,
+  tree: Tree,
+  before: Attempt,
+  tests: Tests,
+): Promise<Said | (Runs & { readonly result: Verdict })> {
+  const after = await attempt(tests, tree, 1);
+  if (after.kind === "limit") return said("failed", after.because, 0);
+  if (after.kind === "unavailable") return said("inconclusive", after.because, 0);
+  const first = { before, after, baseline: baselineOf(before.ran) };
+  const result = compared(candidate, first.baseline, after);
+  if (result.kind === "passed" || !before.ran.complete) return { ...first, result };
+  const again = await attempt(tests, candidate.base, 2);
+  if (again.kind !== "ran") return said("inconclusive", `on the base, ${again.because}`, 0);
+  const steady = { ...first, baseline: steadyBaseline(before.ran, again.ran) };
+  const baseline = await recheck(candidate.base, tree, steady, tests);
+  if ("verdict" in baseline) return baseline;
+  return { ...first, baseline, result: compared(candidate, baseline, after) };
+}
+
+/** Refuses a change that breaks a test which passes on the base, with and without the others. */
+async function failsEarly(candidate: Candidate, tree: Tree, whole: Attempt, near: Tests) {
+  const first = await attempt(near, tree, 1);
+  const breaks = ({ tests }: Ran, { ran }: Attempt): boolean =>
+    [...ran.tests].some(([name, is]) => is === "failed" && tests.get(name) === "passed");
+  if (first.kind !== "ran" || !breaks(whole.ran, first)) return null;
+  const before = await attempt(near, candidate.base, 1);
+  if (before.kind !== "ran") return null;
+  const runs = await compare(candidate, tree, before, near);
+  if ("verdict" in runs || runs.result.kind !== "failed") return null;
+  const { result, baseline, after } = runs;
+  return breaks({ ...baseline, code: 0 }, after) ? refused(result, baseline, after) : null;
+}
+
+/** Runs the new tests again: only their files, where they pass without the others. */
+async function repeat(
+  { runs }: Candidate,
+  tree: Tree,
+  fresh: readonly string[],
+  whole: Tests,
+  own: Tests | null,
+): Promise<Said | null> {
+  if (fresh.length === 0 || runs < 2) return null;
+  const failingIn = ({ ran }: Attempt) => fresh.filter((name) => ran.tests.get(name) !== "passed");
+  const alone = own && (await attempt(own, tree, 1));
+  const tests = own && alone?.kind === "ran" && failingIn(alone).length === 0 ? own : whole;
+  for (let time = 2; time <= runs; time += 1) {
+    const next = await attempt(tests, tree, time);
+    if (next.kind !== "ran") return said("inconclusive", `in run ${time}, ${next.because}`, 0);
+    const differing = listed(failingIn(next));
+    if (differing !== "")
+      return said("failed", `runs of the same tree differ in its own tests: ${differing}`, 0);
+  }
+  return null;
 }
 
 const baseRunsMax = 6;
@@ -141,31 +187,6 @@ function compared({ elected, outdated }: Candidate, base: Baseline, { ran }: Att
   return verdict(base, ran, elected.names, retired);
 }
 
-interface Attempt {
-  readonly kind: "ran";
-  readonly ran: Ran;
-  readonly output: string;
-}
-
-type Attempted =
-  | Attempt
-  | { readonly kind: "limit"; readonly because: string }
-  | Extract<SandboxOutcome, { readonly kind: "unavailable" }>;
-
-async function attempt(tests: Tests, tree: Tree, time: number): Promise<Attempted> {
-  const outcome = await tests(tree, time);
-  switch (outcome.kind) {
-    case "unavailable":
-      return outcome;
-    case "limit":
-      return { kind: "limit", because: limitText(outcome) };
-    case "finished": {
-      const ran = { ...readReport(outcome.output), code: outcome.code };
-      return { kind: "ran", ran, output: outcome.output };
-    }
-  }
-}
-
 const flakyNote = ({ flaky }: Baseline): string =>
   flaky.length === 0
     ? ""
@@ -194,12 +215,19 @@ interface Runs {
 }
 
 /** The control: a report that stays the same whatever the tests are does not come from them. */
-async function controlled(base: Tree, tree: Tree, runs: Runs, tests: Tests): Promise<Said> {
+async function controlled(
+  base: Tree,
+  tree: Tree,
+  runs: Runs,
+  tests: Tests,
+  near: Tests | null,
+): Promise<Said> {
   const { before, after, baseline } = runs;
   const size = after.ran.tests.size;
   const passed = said("passed", `${many(size, "named test")}${flakyNote(baseline)}`, size);
   const control = controlTree(tree);
-  if (control === null) return passed;
+  if (control === null || (near && (await isControlledIn(near, tree, control, after))))
+    return passed;
   const own = await attempt(tests, control, 1);
   if (own.kind === "unavailable") return said("inconclusive", own.because, 0);
   if (own.kind === "limit" || seesFailure(after.ran, own.ran)) return passed;
@@ -210,4 +238,15 @@ async function controlled(base: Tree, tree: Tree, runs: Runs, tests: Tests): Pro
   if (other?.kind === "ran" && !seesFailure(before.ran, other.ran)) return passed;
   const because = "its report is the same when failing tests are added: it does not come from them";
   return said("failed", because, size);
+}
+
+/** The affected tests load the change, so they suffice if they report a true part of the whole. */
+async function isControlledIn(near: Tests, tree: Tree, control: Tree, { ran: whole }: Attempt) {
+  const part = await attempt(near, tree, 1);
+  if (part.kind !== "ran" || !part.ran.complete) return false;
+  const { tests } = part.ran;
+  const agrees = [...tests].every(([name, status]) => whole.tests.get(name) === status);
+  if (!agrees || tests.size === 0 || tests.size >= whole.tests.size) return false;
+  const failing = await attempt(near, control, 1);
+  return failing.kind === "ran" && seesFailure(part.ran, failing.ran);
 }

@@ -7,16 +7,22 @@ import type { Project, Sandbox, SandboxJob, SandboxOutcome } from "../../core/ve
 import { Aborted } from "../loop/abort.ts";
 import { OutsideError } from "../ports.ts";
 import { treeDigest } from "../tree/trees.ts";
+import { openOutcomes, type Kept } from "./outcomes.ts";
 
-const outcomesMax = 128;
+/** The whole suite on a commit or on a change of it, or a part of the suite on either. */
+export type Scope = "base" | "change" | "part";
+
+interface Use extends Pick<Kept, "owner"> {
+  readonly scope: Scope;
+  readonly tested: () => void;
+}
 
 /** `time` counts the runs of the same thing from 1. Both throw OutsideError without a sandbox. */
 export interface RunSandbox {
-  /** @param narrowed most test files were left out of the tree. */
-  tests(tree: Tree, time: number, narrowed?: boolean): Promise<SandboxOutcome>;
+  tests(tree: Tree, time: number, scope?: Scope): Promise<SandboxOutcome>;
   /** A command of Quorum's own: a script's, or a type check. */
   command(job: Pick<SandboxJob, "tree" | "command">, time: number): Promise<SandboxOutcome>;
-  /** The next runs find no earlier outcome. */
+  /** The repository's next jobs find no earlier outcome. */
   forget(): void;
 }
 
@@ -40,32 +46,29 @@ export function openRunSandboxes(
   sandbox: Sandbox | null,
   projectOf?: (run: Run, tree: Tree) => Promise<Project>,
 ): (run: Run, tested: () => void, signal?: AbortSignal) => ActionSandbox {
-  const outcomes = new Map<string, Promise<SandboxOutcome>>();
+  const outcomes = openOutcomes();
 
-  function once(job: SandboxJob, time: number, started?: () => void): Promise<SandboxOutcome> {
+  function once(job: SandboxJob, time: number, use: Use): Promise<SandboxOutcome> {
     if (sandbox === null) return Promise.reject(noSandbox());
     if (job.signal?.aborted) return Promise.reject(new Aborted());
-    const key = `${time} ${jobKey(job)}`;
-    const known = outcomes.get(key);
-    const outcome = known ?? runJob(sandbox, job);
-    outcomes.delete(key);
-    outcomes.set(key, outcome);
+    const [key, isBase] = [`${time} ${jobKey(job)}`, use.scope === "base"];
+    const known = outcomes.find(key, isBase);
     if (known) {
       // The job may belong to another run, whose stop does not concern this one.
       return known.catch((error: unknown) => {
-        if (error instanceof Aborted) return once(job, time, started);
+        if (error instanceof Aborted) return once(job, time, use);
         throw error;
       });
     }
-    started?.();
-    const forget = (): void => void outcomes.delete(key);
-    outcome.then(({ kind }) => (kind === "unavailable" ? forget() : undefined), forget);
-    const [oldest = ""] = outcomes.keys();
-    if (outcomes.size > outcomesMax) outcomes.delete(oldest);
+    const outcome = runJob(sandbox, job);
+    outcomes.keep(key, { outcome, owner: use.owner }, isBase);
+    if (use.scope !== "part") use.tested();
     return outcome;
   }
 
   return (run, tested, signal) => {
+    const owner = run.started.repository?.id ?? null;
+    const of = (scope: Scope): Use => ({ owner, scope, tested });
     const { test: command, setup } = commandsOf(run);
     const { limits } = run.started.config;
     const shared = async (tree: Tree) => ({
@@ -75,26 +78,26 @@ export function openRunSandboxes(
       ...(projectOf && { project: await projectOf(run, tree) }),
     });
     return {
-      async tests(tree, time, narrowed = false) {
+      async tests(tree, time, scope = "change") {
         if (command === null) throw noSandbox();
         const job = { ...(await shared(tree)), command, limitMs: limits.testSeconds * 1000 };
-        return once(job, time, narrowed ? undefined : tested);
+        return once(job, time, of(scope));
       },
       async command(job, time) {
         const limitMs = limits.scriptSeconds * 1000 + 2 * (run.findings?.buildMs ?? 0);
-        return once({ ...job, ...(await shared(job.tree)), limitMs }, time);
+        return once({ ...job, ...(await shared(job.tree)), limitMs }, time, of("part"));
       },
       async step(command, tree, time) {
         const job = { ...(await shared(tree)), command, setup: run.started.config.setup };
-        return once({ ...job, limitMs: limits.testSeconds * 1000 }, time);
+        return once({ ...job, limitMs: limits.testSeconds * 1000 }, time, of("part"));
       },
       trials: {
-        run: (job) => once({ ...job, signal }, 1, tested),
-        probe: (job) => once({ ...job, signal }, 1),
+        run: (job) => once({ ...job, signal }, 1, of("base")),
+        probe: (job) => once({ ...job, signal }, 1, of("part")),
         prepare: async (project) =>
           (await sandbox?.prepare?.(project, signal)) ?? ok({ lines: [], warnings: [] }),
       },
-      forget: () => outcomes.clear(),
+      forget: () => outcomes.forget(owner),
     };
   };
 }

@@ -130,6 +130,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
       because,
       tests: n,
       red: fc.constantFrom(["red"], undefined),
+      missed: fc.constantFrom(true, undefined),
       own: fc.constantFrom({ names: ["t"], runs: 3 }, undefined),
     }),
   },

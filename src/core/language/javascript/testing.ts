@@ -2,6 +2,7 @@
 import { readTap, whyTap } from "../../runner/tap.ts";
 import type { Tree } from "../../tree.ts";
 import { appended, type Testing } from "../testing.ts";
+import { importsIn } from "./imports.ts";
 import { readAva, whyAva } from "./runners/ava.ts";
 import { readJest, whyJest } from "./runners/jest.ts";
 import { readMocha, whyMocha } from "./runners/mocha.ts";
@@ -55,6 +56,7 @@ export const testing: Testing = {
     { id: "ava", name: "ava", command: "ava --tap", read: readAva, why: whyAva },
   ],
   withFailingTest,
+  importsIn,
   standalonePaths: /[._](?:test|spec)\.[cm]?[jt]sx?$/,
   isStandalone: (path, text) =>
     /\.[cm]?[jt]s$/u.test(path) && /^(?:describe|it|test)\(/mu.test(text),

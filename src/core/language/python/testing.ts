@@ -1,5 +1,6 @@
 // How tests in Python are found, run and read.
 import { appended, type Testing } from "../testing.ts";
+import { importsIn } from "./imports.ts";
 import { readPytest, whyPytest } from "./pytest.ts";
 import { readUnittest, whyUnittest } from "./unittest.ts";
 
@@ -23,6 +24,7 @@ export const testing: Testing = {
     },
   ],
   withFailingTest,
+  importsIn,
   standalonePaths: /(?:[._](?:test|spec)|(?:^|\/)test_[^/]*)\.py$/,
   namesStartWithFile: true,
   fileNames: [/^(?:tests?|test_.*|conftest)\.py$/i],

@@ -20,6 +20,8 @@ export interface UnitState {
   readonly phase: UnitPhase;
   /** Why earlier attempts failed, newest last, at most three; goes into the prompts. */
   readonly evidence: readonly string[];
+  /** The last winner that failed only in the whole suite, and the attempt that is shown it. */
+  readonly missed?: { readonly diff: string; readonly attempt: number };
   /** What the logs said when CI was red last; goes into the prompts. */
   readonly ciLog?: string;
   /** Of an amendment that resolves a conflict: the files in which it has to redo the change. */

@@ -152,7 +152,8 @@ export function verified(
   const { verdict, because, onto, tests, own, red } = event;
   if (verdict === "inconclusive") return inconclusive(state, event.at, because);
   if (verdict === "failed") {
-    return nextAttempt(state, context, `verification on ${onto.slice(0, 12)}: ${because}`);
+    const known = event.missed && phase.won ? returned(state, phase.won) : state;
+    return nextAttempt(known, context, `verification on ${onto.slice(0, 12)}: ${because}`);
   }
   // A slow verification on an older head must not replace the one on the current head.
   if (phase.verifiedOnto === context.target && onto !== context.target) return state;
@@ -160,6 +161,13 @@ export function verified(
   const proof = { tests, own: own?.names ?? [], runs, ...(red && { red }) };
   return { ...state, inconclusive: null, phase: { ...phase, verifiedOnto: onto, proof } };
 }
+
+/** Its authors never saw this failure, so the first one of its kind costs no attempt. */
+const returned = (state: UnitState, { diff }: Won): UnitState => ({
+  ...state,
+  attemptsMax: state.attemptsMax + (state.missed ? 0 : 1),
+  missed: { diff, attempt: state.attempt + 1 },
+});
 
 function inconclusive(state: UnitState, at: Instant, because: string): UnitState {
   const times = (state.inconclusive?.times ?? 0) + 1;

@@ -1,0 +1,71 @@
+// Which test files a change can touch, by the imports in the engine's index.
+import { expect, it } from "vitest";
+import { affectedTests } from "../../../src/core/verify/affected.ts";
+import { openIndexes } from "../../../src/engine/tree/indexes.ts";
+import { alone } from "../../../src/engine/tree/turns.ts";
+import { pathOf, syntax, treeOf } from "../context/repository.ts";
+
+type Files = Readonly<Record<string, string>>;
+
+async function affected(files: Files, ...changed: string[]) {
+  const tree = treeOf({ ...Object.fromEntries(changed.map((path) => [path, ""])), ...files });
+  const index = await openIndexes(syntax, alone).of(treeOf(files));
+  return affectedTests(index, tree, changed.map(pathOf))?.toSorted() ?? null;
+}
+
+const js = {
+  "package.json": '{ "name": "@acme/shop" }',
+  "src/round.ts": "export const round = 1;",
+  "src/price/index.ts": 'import {\n  round,\n} from "../round.js";',
+  "src/names.ts": "export const names = [];",
+  "test/round.test.ts": 'import { round } from "../src/round";',
+  "test/price.test.ts": 'const price = require("../src/price");',
+  "test/names.test.ts": 'import { it } from "vitest";\nimport "@/names";',
+};
+
+it("follows imports through other files, folders and aliases", async () => {
+  expect(await affected(js, "src/round.ts")).toEqual(["test/price.test.ts", "test/round.test.ts"]);
+  expect(await affected(js, "src/names.ts", "CHANGELOG.md")).toEqual(["test/names.test.ts"]);
+});
+
+it("includes a test file that is new or changed", async () => {
+  const tests = ["test/new.test.ts", "test/round.test.ts"];
+  expect(await affected(js, ...tests)).toEqual(tests);
+});
+
+it.each([
+  'import "../src/names"; import "@acme/shop";',
+  'import "../src/names"; require("..");',
+  'import "../src/names"; import "../dist/bundle.js";',
+  'import "../src/names"; await import(`../src/${name}`);',
+  'import "../src/names"; require("../src/" + name);',
+  'import "../src/names"; import "node:child_process";',
+  'import "node:fs";',
+])("includes a test whose reach is unknown: %s", async (text) => {
+  const files = { ...js, "test/other.test.ts": text };
+  expect(await affected(files, "src/round.ts")).toContain("test/other.test.ts");
+});
+
+const py = {
+  "shop/__init__.py": "",
+  "shop/rounding.py": "",
+  "shop/price.py": "from . import (\n    rounding,\n)\n",
+  "shop/names.py": "",
+  "tests/test_price.py": "def test_a():\n    from shop.price import total\n",
+  "tests/test_names.py": "import shop.names as n\n",
+};
+
+it("follows Python's imports, and a package's own file", async () => {
+  expect(await affected(py, "shop/rounding.py")).toEqual(["tests/test_price.py"]);
+  expect(await affected(py, "shop/__init__.py")).toHaveLength(2);
+});
+
+it.each([
+  ["a data file changes", js, ["src/round.ts", "src/rates.json"]],
+  ["only documentation changes", js, ["README.md"]],
+  ["no test imports the change", js, ["src/spare.ts"]],
+  ["a fixture imports it", { ...py, "tests/conftest.py": "import shop.names" }, ["shop/names.py"]],
+  ["code loads without imports", { "test/a_test.rb": 'require "a"' }, ["lib/a.rb"]],
+])("knows nothing where %s", async (_, files, changed) => {
+  expect(await affected(files, ...changed)).toBeNull();
+});
