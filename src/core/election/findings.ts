@@ -32,7 +32,20 @@ export const unsteady = "(differs from run to run)";
 /** Matches the result of calling code that does not exist yet. */
 export const absent = /find module|module named|is not a function|^does not compile|^\(the script/u;
 
-const idOf = (...parts: readonly string[]): string => digest(JSON.stringify(parts)).slice(0, 12);
+type IdOf = (...parts: readonly string[]) => string;
+
+const digestOf: IdOf = (...parts) => digest(JSON.stringify(parts)).slice(0, 12);
+
+interface Memo {
+  readonly ids: Map<string, string>;
+  readonly found: { readonly given: readonly unknown[]; readonly findings: readonly Finding[] }[];
+}
+
+/**
+ * An election is decided from its start at each event, so reading a journal would find the same
+ * again and again. Kept with the election's observation of today's code.
+ */
+const memos = new WeakMap<object, Memo>();
 
 /** An error without what differs between versions that fail alike: frames, lines, addresses. */
 const withoutPlaces = (error: string): string =>
@@ -47,7 +60,27 @@ export function findingsOf(
   versions: readonly Patch[],
   read: boolean,
 ): readonly Finding[] {
-  const results = resultsOf(election, versions);
+  const base = observationOf(election, today);
+  if (!base) return find(election, versions, read, digestOf);
+  const memo = memos.get(base) ?? { ids: new Map<string, string>(), found: [] };
+  memos.set(base, memo);
+  const given = [read, ...versions.map(({ key }) => observationOf(election, key) ?? key)];
+  const known = memo.found.find(
+    (one) => one.given.length === given.length && one.given.every((part, i) => part === given[i]),
+  );
+  if (known) return known.findings;
+  const findings = find(election, versions, read, (...parts) => {
+    const text = JSON.stringify(parts);
+    const id = memo.ids.get(text) ?? digestOf(...parts);
+    memo.ids.set(text, id);
+    return id;
+  });
+  memo.found.push({ given, findings });
+  return findings;
+}
+
+function find(election: Election, versions: readonly Patch[], read: boolean, idOf: IdOf) {
+  const results = resultsOf(election, versions, idOf);
   const cases = versions.flatMap(({ key }) =>
     (observationOf(election, key)?.suites ?? []).flatMap(({ suite, failed }) =>
       failed.map(({ name, error }): Finding => {
@@ -71,7 +104,7 @@ export function findingsOf(
   );
 }
 
-function resultsOf(election: Election, versions: readonly Patch[]): readonly ResultFinding[] {
+function resultsOf(election: Election, versions: readonly Patch[], idOf: IdOf): ResultFinding[] {
   const placeOf = ({ script, input }: Cell): string => `${script} ${input}`;
   const cellsOf = (key: string): ReadonlyMap<string, Cell> =>
     new Map(observationOf(election, key)?.cells.map((cell) => [placeOf(cell), cell]));

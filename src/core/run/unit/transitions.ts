@@ -1,5 +1,6 @@
 // The transitions of a unit until it is verified.
 import { isChild, type Unit } from "../../brief/plan.ts";
+import { isMidBatch, noteAwaited } from "../../election/awaited.ts";
 import { decideUnit, type Decided } from "../../election/decide.ts";
 import {
   emptyElection,
@@ -109,9 +110,13 @@ export function counted(
   const { phase } = state;
   if (phase.kind !== "voting") return state;
   const election = recorded(phase.election, entry);
+  if (!context.decide && isMidBatch(phase.election, entry, election)) {
+    return { ...state, phase: { ...phase, election } };
+  }
   const result = resultOf(election, context);
   switch (result.kind) {
     case "open":
+      if (election !== emptyElection) noteAwaited(election, result);
       return election === phase.election ? state : { ...state, phase: { ...phase, election } };
     case "blocked": {
       const { cause, question } = result;
