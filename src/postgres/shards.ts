@@ -53,9 +53,13 @@ export interface Owner {
   release(wanted: (repository: number) => boolean): boolean;
 }
 
-/** One statement, whose result is all that the worker holds, so that a lost answer is harmless. */
+/**
+ * One statement, whose result is all that the worker holds, so that a lost answer is harmless.
+ * Workers that have stopped renewing get no share: nobody would take the shards left for them.
+ */
 const lease = `
-  with share as (select ceil(${shards}.0 / greatest(count(*), 1))::int as size from quorum.worker),
+  with share as (select ceil(${shards}.0 / greatest(count(*), 1))::int as size from quorum.worker
+    where until > (select until from quorum.worker where id = $1) - interval '3 seconds'),
   held as (select id from quorum.shard where worker = $1),
   taken as (
     update quorum.shard set worker = $1 where id in (
