@@ -25,6 +25,7 @@ export interface ProcessSettings {
   readonly logStyle: LogStyle;
   /** Whether code that no sandbox ran may be pushed, so that CI is the first to run it. */
   readonly pushUnverified: boolean;
+  readonly repositoriesAtOnce: number;
 }
 
 const standard: ProcessSettings = {
@@ -34,6 +35,7 @@ const standard: ProcessSettings = {
   level: "info",
   logStyle: {},
   pushUnverified: false,
+  repositoriesAtOnce: 16,
 };
 
 /** What each variable means; the table in docs/settings.md is made from it. */
@@ -64,6 +66,9 @@ export const variables = {
   QUORUM_PUSH_UNVERIFIED:
     "1 lets the app push code that no sandbox ran, so that CI is the first to run it, with " +
     "whatever secrets it holds; 0, the default, refuses a run where no sandbox verifies",
+  QUORUM_REPOSITORIES_AT_ONCE:
+    "repositories for which one process calls models and runs tests at the same time, with their " +
+    `files in memory, 1 to 9999; default ${standard.repositoriesAtOnce}`,
   QUORUM_SANDBOX_MEMORY_MB:
     "memory of one sandbox job in MiB; default 4096, less on a small machine",
   QUORUM_SANDBOX_SPACE_MB:
@@ -95,6 +100,7 @@ export function readProcess(env: Environment): Result<ProcessSettings, readonly 
     level: readLevel(env["LOG_LEVEL"], complain),
     logStyle: readLogStyle(env),
     pushUnverified: readPush(env["QUORUM_PUSH_UNVERIFIED"], complain),
+    repositoriesAtOnce: readAtOnce(env["QUORUM_REPOSITORIES_AT_ONCE"], complain),
   };
   return mistakes.length > 0 ? no(mistakes) : ok(settings);
 }
@@ -149,6 +155,12 @@ function readPush(text: string | undefined, complain: Wrong): boolean {
   const wanted = text?.trim() || "0";
   if (wanted !== "0" && wanted !== "1") complain("QUORUM_PUSH_UNVERIFIED", "is neither 0 nor 1");
   return wanted === "1";
+}
+
+function readAtOnce(text: string | undefined, complain: Wrong): number {
+  const count = text?.trim() || String(standard.repositoriesAtOnce);
+  if (!/^[1-9]\d{0,3}$/.test(count)) complain("QUORUM_REPOSITORIES_AT_ONCE", "is out of range");
+  return Number(count);
 }
 
 /** Why the app cannot listen, as a line that names the setting. */

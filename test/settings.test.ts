@@ -10,6 +10,7 @@ const standard = {
   level: "info",
   logStyle: {},
   pushUnverified: false,
+  repositoriesAtOnce: 16,
 } as const;
 
 describe("the process's settings", () => {
@@ -28,6 +29,7 @@ describe("the process's settings", () => {
     [{ QUORUM_DATA: "/srv/quorum" }, { data: "/srv/quorum" }],
     [{ QUORUM_PUSH_UNVERIFIED: "1" }, { pushUnverified: true }],
     [{ QUORUM_PUSH_UNVERIFIED: "0" }, { pushUnverified: false }],
+    [{ QUORUM_REPOSITORIES_AT_ONCE: "4" }, { repositoriesAtOnce: 4 }],
   ])("take %j", (env, value) => {
     expect(readProcess(env)).toMatchObject({ ok: true, value });
   });
@@ -40,6 +42,7 @@ describe("the process's settings", () => {
     [{ HOST: "http://x" }, "HOST is no host name or address"],
     [{ LOG_LEVEL: "loud" }, "LOG_LEVEL is no level"],
     [{ QUORUM_PUSH_UNVERIFIED: "yes" }, "QUORUM_PUSH_UNVERIFIED is neither 0 nor 1"],
+    [{ QUORUM_REPOSITORIES_AT_ONCE: "0" }, "QUORUM_REPOSITORIES_AT_ONCE is out of range"],
   ])("refuse %j in one line", (env, words) => {
     const read = readProcess(env);
     expect(read.ok ? [] : read.error).toEqual([expect.stringContaining(words)]);

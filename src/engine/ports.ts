@@ -239,6 +239,8 @@ export interface Ports {
   readonly days?: DayStore;
   /** For an owner that saves them; absent: kept while their run is loaded. */
   readonly replies?: Replies;
+  /** How many repositories are worked on, and how many polled, at once; absent: all. */
+  readonly repositoriesAtOnce?: number;
   /** For metrics and traces. */
   readonly around?: Around | undefined;
 }

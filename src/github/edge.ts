@@ -22,6 +22,7 @@ import { permissionOf } from "./api/permission.ts";
 import { makePlaces } from "./api/locations.ts";
 import { makeWebhookHandler } from "./webhook/handle.ts";
 import { makeReceiver } from "./webhook/probot.ts";
+import { keepRecentTrees } from "./repository/recent-trees.ts";
 import { makeRepository } from "./repository/repository.ts";
 import type { GithubSettings } from "./settings.ts";
 import { makeSweep } from "./webhook/sweep.ts";
@@ -209,7 +210,7 @@ function makeOutside(
     settings.appId,
   );
   const rateLimits = new Map<number, RateLimit>();
-  const places = makePlaces();
+  const [places, keepTree] = [makePlaces(), keepRecentTrees()];
   const apis = new Map<
     string,
     { readonly api: Api; readonly repository: ReturnType<typeof makeRepository> }
@@ -235,7 +236,8 @@ function makeOutside(
     const api = makeApi({ octokit, tokens, rateLimit, clock, explain: lifecycle.explain }, ref);
     const { appId, apiUrl } = settings;
     const self = async () => ({ ...(await identity()), earlier: earlier(ref.id) });
-    const client = { api, repository: makeRepository({ api, appId, identity: self, apiUrl }) };
+    const repository = makeRepository({ api, appId, identity: self, apiUrl, keepTree });
+    const client = { api, repository };
     apis.set(key, client);
     return client;
   };

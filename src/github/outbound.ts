@@ -40,7 +40,10 @@ export function openOutbound(settings: Settings, log: Log): Outbound {
   const remember = async (response: Response, installation: number): Promise<void> => {
     const read = issued.safeParse(await response.json().catch(() => null));
     const at = performance.now();
-    for (const [token, one] of tokens) if (one.at < at - tokenLifeMs) tokens.delete(token);
+    for (const [token, one] of tokens) {
+      if (one.at >= at - tokenLifeMs) break;
+      tokens.delete(token);
+    }
     if (!read.success) return;
     tokens.set(read.data.token, {
       scope: { installation, permissions: read.data.permissions },

@@ -43,6 +43,7 @@ export function openWork({ github, own, log, metrics, traces }: Service, parts: 
     model: parts.model,
     sandbox,
     days,
+    repositoriesAtOnce: own.repositoriesAtOnce,
     repository: (ref) => edge.repository(ref),
   };
   const ports = observer.ports(given, agents.models);

@@ -4,6 +4,7 @@ import { deadline, onSignals } from "../interrupt.ts";
 import { loadServiceEnvironment } from "../service/environment.ts";
 import { setUp } from "../service/setup/offer.ts";
 import { Refusal, type Verb } from "../verb.ts";
+import { keepHeapSmall } from "../../service/heap.ts";
 import { dataFolder } from "../../settings.ts";
 
 const hint =
@@ -20,6 +21,7 @@ export const verb: Verb = {
     role: { type: "string", help: "with QUORUM_DATABASE_URL: web, worker or all (the default)" },
   },
   async run(values, terminal) {
+    keepHeapSmall();
     const { env: given, isBlank } = loadServiceEnvironment();
     const { role } = values;
     const env = typeof role === "string" ? { ...given, QUORUM_ROLE: role } : given;

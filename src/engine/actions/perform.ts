@@ -2,11 +2,13 @@
 import { assert, type Instant } from "../../core/kernel.ts";
 import type { Action, ActionKind, ActionOf } from "../../core/run/action.ts";
 import { actions, type ActionTable } from "../../core/run/action-table.ts";
+import type { Run } from "../../core/run/state.ts";
 import type { Outcome, Performer, Runs } from "./context.ts";
 import type { Spending } from "../budget/model-call.ts";
 import type { Agents } from "../agent/agents.ts";
 import { loading } from "../journal/not-loaded.ts";
 import type { LoadedRun } from "../loop/loaded-run.ts";
+import { openRepositorySlots } from "../loop/repository-slots.ts";
 import type { Ports, Repository } from "../ports.ts";
 import { openTrees } from "../tree/trees.ts";
 import { projectOf } from "../verification/project.ts";
@@ -59,9 +61,8 @@ export function openPerformer(ports: Ports, agents: Agents, spending: Spending, 
   const perform = async <K extends ActionKind>(
     loaded: LoadedRun,
     action: ActionOf<K>,
+    { run, signal }: { readonly run: Run; readonly signal: AbortSignal },
   ): Outcome<K> => {
-    const { run } = loaded;
-    const { signal } = loaded.work;
     let github: Repository | undefined;
     if (actions[action.kind].flush) await ports.journal.flush();
     const context = {
@@ -82,6 +83,14 @@ export function openPerformer(ports: Ports, agents: Agents, spending: Spending, 
     return by === "children" && access !== "write" ? loading(perform) : perform();
   };
   const { around } = ports;
-  return (loaded: LoadedRun, action: Action) =>
-    around ? around(loaded.run, action, () => perform(loaded, action)) : perform(loaded, action);
+  const open = () => openRepositorySlots(ports.repositoriesAtOnce ?? Infinity, ports.clock);
+  // After a downtime every poll is due, and commands would wait behind their requests.
+  const slots = { compute: open(), poll: open(), read: null, write: null };
+  return (loaded: LoadedRun, action: Action) => {
+    const [{ run }, { signal }] = [loaded, loaded.work];
+    const own = () => perform(loaded, action, { run, signal });
+    const observed = () => (around ? around(run, action, own) : own());
+    const inSlot = slots[actions[action.kind].access];
+    return inSlot ? inSlot(run.started.repository?.id ?? 0, signal, observed) : observed();
+  };
 }

@@ -1,9 +1,12 @@
 // Conditional requests: a response is reused only after GitHub confirms it with a 304.
 // Source: GitHub docs, "Best practices for using the REST API", conditional requests.
+import { deflateRawSync, inflateRawSync } from "node:zlib";
 
 interface Kept {
   readonly etag: string;
-  readonly text: string;
+  /** In Latin-1, since a small Buffer holds a larger one. */
+  readonly deflated: string;
+  readonly characters: number;
   readonly link: string | null;
 }
 
@@ -17,16 +20,16 @@ export function conditional(fetcher: typeof fetch, charactersMax = 16_000_000): 
   let characters = 0;
 
   const forget = (url: string): void => {
-    characters -= kept.get(url)?.text.length ?? 0;
+    characters -= kept.get(url)?.characters ?? 0;
     kept.delete(url);
   };
 
   const keep = (url: string, one: Kept): void => {
     forget(url);
     // One large tree or file must not push out everything that is polled.
-    if (one.text.length > charactersMax / 16) return;
+    if (one.characters > charactersMax / 16) return;
     kept.set(url, one);
-    characters += one.text.length;
+    characters += one.characters;
     for (const oldest of kept.keys()) {
       if (characters <= charactersMax) return;
       forget(oldest);
@@ -41,23 +44,26 @@ export function conditional(fetcher: typeof fetch, charactersMax = 16_000_000): 
     const response = await fetcher(url, { ...init, headers: Object.fromEntries(headers) });
     if (known && response.status === 304) {
       keep(url, known);
-      return replay(known, response);
+      return replay(inflateRawSync(Buffer.from(known.deflated, "latin1")), known.link, response);
     }
     const etag = response.headers.get("etag");
     const isJson = response.headers.get("content-type")?.includes("json") === true;
     if (response.status !== 200 || etag === null || !isJson) return response;
-    const fresh = { etag, text: await response.text(), link: response.headers.get("link") };
-    if (isWhole(fresh.text)) keep(url, fresh);
-    return replay(fresh, response);
+    const [text, link] = [await response.text(), response.headers.get("link")];
+    if (isWhole(text)) {
+      const deflated = deflateRawSync(text, { level: 1 }).toString("latin1");
+      keep(url, { etag, link, deflated, characters: text.length });
+    }
+    return replay(text, link, response);
   };
 }
 
 /** The kept body under the newest headers, which carry the rate limit. */
-function replay({ text, link }: Kept, response: Response): Response {
+function replay(body: string | Buffer, link: string | null, response: Response): Response {
   const headers = new Headers(response.headers);
   headers.set("content-type", "application/json");
   if (link !== null && !headers.has("link")) headers.set("link", link);
-  return new Response(text, { headers });
+  return new Response(body, { headers });
 }
 
 /** A truncated body under a valid ETag would otherwise be confirmed for ever. */

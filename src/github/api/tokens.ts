@@ -118,6 +118,8 @@ function scopeOf(repository: number | null, phase: Phase | "list") {
 }
 
 const keepMs = 49 * 60_000;
+/** Signing costs more than a request, and a JSON web token is valid for over nine minutes. */
+const signatureKeepMs = 10_000;
 
 export function makeTokens(
   app: { readonly appId: number; readonly privateKey: string },
@@ -127,9 +129,13 @@ export function makeTokens(
   const auth = createAppAuth({ ...app, request: octokit.request });
   const kept = new Map<string, { readonly token: Promise<string>; readonly until: number }>();
 
+  let signed = { token: "", at: -Infinity };
+
   const sign = async (): Promise<string> => {
+    const at = Date.now();
+    if (Math.abs(at - signed.at) < signatureKeepMs) return signed.token;
     try {
-      return (await auth({ type: "app" })).token;
+      return (signed = { token: (await auth({ type: "app" })).token, at }).token;
     } catch (error) {
       throw outsideError(readFailure(error), "signing as the app", false, clock.now());
     }

@@ -1,4 +1,5 @@
 // Creates or updates the comment that has a marker, and handles duplicates.
+import { hash } from "node:crypto";
 import { usesWorkflowToken } from "../../core/run/workflow-token.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { workflowLacks } from "../api/denials.ts";
@@ -37,7 +38,7 @@ type Commenter = (issue: number, marker: string, body: string) => Promise<number
 
 /** Only comments of our own are looked at: the marker in anybody else's comment means nothing. */
 export function makeCommenter(api: Api, identity: () => Promise<Identity>): Commenter {
-  const known = new Map<string, { readonly id: number; readonly body: string }>();
+  const known = new Map<string, { readonly id: number; readonly digest: string }>();
 
   const place = async (issue: number, marker: string, body: string): Promise<number> => {
     const own = await findOwn(api, await identity(), issue, marker);
@@ -54,12 +55,12 @@ export function makeCommenter(api: Api, identity: () => Promise<Identity>): Comm
   return async (issue, marker, text) => {
     const key = `${issue} ${marker}`;
     const body = bodyWith(marker, text);
-    const before = known.get(key);
-    if (before?.body === body) return before.id;
+    const [before, digest] = [known.get(key), hash("sha256", body)];
+    if (before?.digest === digest) return before.id;
     known.delete(key);
     const there = before !== undefined && (await rewrite(api, before.id, body));
     const id = there ? before.id : await place(issue, marker, body);
-    known.set(key, { id, body });
+    known.set(key, { id, digest });
     return id;
   };
 }

@@ -14,6 +14,7 @@ import { makeIssues } from "./issues.ts";
 import { makeJobs } from "./jobs.ts";
 import { makeMerges } from "./merge.ts";
 import { makePulls } from "./pulls.ts";
+import type { KeepTree } from "./recent-trees.ts";
 import { makeRefs } from "./refs.ts";
 import { makeRemarks } from "./remarks.ts";
 import { makeReviews } from "./reviews.ts";
@@ -31,6 +32,8 @@ interface RepositoryParts {
   readonly apiUrl: string;
   /** Whether check runs get buttons, which need webhooks. By default, an App's do. */
   readonly buttons?: boolean;
+  /** Shared by the repositories of a process. */
+  readonly keepTree?: KeepTree;
 }
 
 /** Every method throws OutsideError when GitHub fails; only refs under `quorum/` are written. */
@@ -39,6 +42,7 @@ export function makeRepository({
   appId,
   identity,
   apiUrl,
+  keepTree,
   buttons = !usesWorkflowToken(api.repository),
 }: RepositoryParts): Repository & OwnChecks & { readonly threads: Threads } {
   const graph = makeGraph(api, graphqlUrl(apiUrl));
@@ -49,7 +53,7 @@ export function makeRepository({
     usesWorkflowToken: usesWorkflowToken(api.repository),
     rules,
     sharedFiles: (paths) => sharedFiles(api, paths),
-    tree: makeTreeReader(api, appTreeLimits, gitUrl(apiUrl)),
+    tree: makeTreeReader(api, appTreeLimits, gitUrl(apiUrl), keepTree),
     compare: makeCompare(api, identity),
     comment: makeCommenter(api, identity),
     ...makeHistory(api, identity, url),

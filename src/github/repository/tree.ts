@@ -13,9 +13,12 @@ import {
 import type { Api } from "../api/request.ts";
 import { gitFetch } from "./git-fetch.ts";
 import { listFiles, notSent, type Listed } from "./listing.ts";
+import { keepRecentTrees, type KeepTree } from "./recent-trees.ts";
 
 /** By object id; the size is in bytes. */
 type Blobs = Map<string, { readonly content: Entry["content"]; readonly size: number }>;
+
+const blobsOf = new WeakMap<Tree, Blobs>();
 
 interface Source {
   readonly api: Api;
@@ -32,6 +35,7 @@ const listingBytesPerFile = 2048;
 /**
  * Each tree costs at most two fetches: its folders, then the files that no recent tree had.
  * @param url where the server serves Git, without a slash at its end.
+ * @param keep holds trees in memory; the reader finds its last ones for as long as anybody does.
  * @returns a function from a commit to its tree. Files whose path git would refuse to check out
  * are left out: they stay in the repository untouched. The function throws OutsideError, lasting
  * when the tree is beyond the limits.
@@ -40,16 +44,26 @@ export function makeTreeReader(
   api: Api,
   limits: TreeLimits,
   url: string,
+  keep: KeepTree = keepRecentTrees(),
 ): (at: Sha) => Promise<Tree> {
   const source = { api, url, limits };
-  const kept = new Map<Sha, { readonly tree: Tree; readonly blobs: Blobs }>();
+  const kept = new Map<Sha, { readonly tree: WeakRef<Tree>; readonly bytes: number }>();
+
+  const find = (at: Sha): Tree | undefined => {
+    const found = kept.get(at);
+    const tree = found?.tree.deref();
+    if (found && tree) keep(tree, found.bytes);
+    return tree;
+  };
 
   const read = async (at: Sha): Promise<Tree> => {
-    const found = kept.get(at);
-    if (found) return found.tree;
+    const found = find(at);
+    if (found) return found;
     const files = await list(source, at);
     const blobs: Blobs = new Map();
-    const known = [...kept.values()].map((one) => one.blobs);
+    const known = [...kept.values()]
+      .flatMap((one) => one.tree.deref() ?? [])
+      .flatMap((tree) => blobsOf.get(tree) ?? []);
     const missing = new Map<string, Path>();
     for (const { path, mode, id } of files) {
       const blob = known.find((one) => one.has(id))?.get(id);
@@ -60,14 +74,18 @@ export function makeTreeReader(
     const sizes = files.map(({ path, id }) => ({ path, size: blobs.get(id)?.size ?? 0 }));
     requireWithin(sizes, limits);
     const tree = assemble(files, blobs);
-    kept.set(at, { tree, blobs });
+    const bytes = sizes.reduce((sum, { size }) => sum + size, 0);
+    blobsOf.set(tree, blobs);
+    keep(tree, bytes);
+    kept.delete(at);
+    kept.set(at, { tree: new WeakRef(tree), bytes });
     for (const old of kept.keys()) if (kept.size > treesKept) kept.delete(old);
     return tree;
   };
 
   // One at a time: commits share most files, which reads side by side would each download and hold.
   const inTurn = pLimit(1);
-  return async (at) => kept.get(at)?.tree ?? (await inTurn(read, at));
+  return async (at) => find(at) ?? (await inTurn(read, at));
 }
 
 async function list({ api, url, limits }: Source, at: Sha): Promise<Listed[]> {

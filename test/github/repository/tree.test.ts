@@ -5,6 +5,9 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ReadableStream } from "node:stream/web";
+import { setImmediate } from "node:timers/promises";
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
 import { deflateSync } from "node:zlib";
 import { afterAll, describe, expect, it } from "vitest";
 import { sha } from "../../../src/core/kernel.ts";
@@ -12,6 +15,7 @@ import { appTreeLimits, treeLimits, type TreeLimits } from "../../../src/engine/
 import type { Api } from "../../../src/github/api/request.ts";
 import { gitUrl } from "../../../src/github/repository/git-fetch.ts";
 import { readPack } from "../../../src/github/repository/pack.ts";
+import { keepRecentTrees, type KeepTree } from "../../../src/github/repository/recent-trees.ts";
 import { makeTreeReader } from "../../../src/github/repository/tree.ts";
 import { bench } from "../world.ts";
 
@@ -54,7 +58,11 @@ const inPieces = (bytes: Buffer, size: number): ReadableStream<Buffer> =>
     ),
   );
 
-function reader(limits: Partial<TreeLimits> = {}, spoil = (bytes: Buffer) => bytes) {
+function reader(
+  limits: Partial<TreeLimits> = {},
+  spoil = (bytes: Buffer) => bytes,
+  keep?: KeepTree,
+) {
   const asked: string[] = [];
   const want: Api["want"] = async ({ parameters, shape }) => {
     const data = String(parameters?.["data"]);
@@ -64,7 +72,7 @@ function reader(limits: Partial<TreeLimits> = {}, spoil = (bytes: Buffer) => byt
   };
   return {
     asked,
-    read: makeTreeReader({ ...bench().api, want }, { ...treeLimits, ...limits }, ""),
+    read: makeTreeReader({ ...bench().api, want }, { ...treeLimits, ...limits }, "", keep),
   };
 }
 
@@ -103,6 +111,21 @@ describe("the tree of a commit", () => {
     const next = await read(commitOf({ a: "a", b: "changed" }));
     expect([...next.values()].map((one) => one.content)).toEqual(["a", "changed"]);
     expect(asked[3]?.match(/want \w+/g)).toEqual([`want ${store("blob", "changed")}`]);
+  });
+
+  it("leaves memory when other repositories need the room, unless it is in use", async () => {
+    const keep = keepRecentTrees(1500, 1);
+    const open = () => reader({}, undefined, keep);
+    const [used, old, recent] = [open(), open(), open()];
+    const at = commitOf({ a: "a".repeat(1000) });
+    const held = await used.read(at);
+    for (const { read } of [old, recent]) await read(at).then(() => {});
+    await setImmediate();
+    setFlagsFromString("--expose-gc");
+    runInNewContext("gc()");
+    for (const { read } of [recent, old]) await read(at);
+    expect(await used.read(at)).toBe(held);
+    expect([used, old, recent].map(({ asked }) => asked.length)).toEqual([2, 4, 2]);
   });
 
   it("is downloaded once by reads that start together", async () => {
