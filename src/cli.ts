@@ -65,6 +65,14 @@ const verbs = {
     help: "Benchmark: where a run's time goes, on your own issue with recorded answers",
     load: () => import("../lab/timing/verb.ts"),
   },
+  cluster: {
+    help: "Benchmark: web and worker processes on PostgreSQL, with kills, crashes and a partition",
+    load: () => import("../lab/cluster/verb.ts"),
+  },
+  "open-runs": {
+    help: "Benchmark: memory and start-up time of the app with thousands of open runs",
+    load: () => import("../lab/open-runs/verb.ts"),
+  },
   flags: {
     help: "Say how often each red flag spoiled or marked a sample",
     load: () => import("../lab/flags/verb.ts"),

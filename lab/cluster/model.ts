@@ -1,0 +1,87 @@
+// A model server that answers the cluster's issues correctly after a set time, and logs each call.
+import { hash } from "node:crypto";
+import { createServer } from "node:http";
+import { json } from "node:stream/consumers";
+import { z } from "zod";
+import { demand, demandsIn, sourceOf, testOf } from "../month/program.ts";
+import { listen } from "./ports.ts";
+
+export interface Call {
+  /** Equal for the same turn of the same sample. */
+  readonly key: string;
+  /** The API key, which names a worker. */
+  readonly by: string;
+  readonly from: number;
+  readonly to: number;
+  readonly isAnswered: boolean;
+  readonly tokens: number;
+}
+
+const requestShape = z.object({
+  seed: z.number(),
+  messages: z.array(z.object({ content: z.string() })),
+});
+
+/** @param onCall is told the worker when a call arrives. */
+export async function openModelServer(latencyMs: number, onCall: (by: string) => void) {
+  const calls: Call[] = [];
+  const server = createServer((request, response) => {
+    const by = request.headers.authorization?.replace("Bearer ", "") ?? "";
+    const answer = ({ seed, messages }: z.output<typeof requestShape>): void => {
+      if (response.destroyed) return;
+      const prompt = messages.map(({ content }) => content).join("\n");
+      const message = { role: "assistant", content: replyTo(prompt) };
+      const [input, output] = [prompt, message.content].map((one) => Math.ceil(one.length / 4));
+      const usage = { prompt_tokens: input, completion_tokens: output };
+      const key = hash("sha256", `${seed} ${prompt}`).slice(0, 12);
+      const call = { key, by, from: Date.now(), tokens: (input ?? 0) + (output ?? 0) };
+      const timer = setTimeout(() => {
+        response.off("close", abandon);
+        calls.push({ ...call, to: Date.now(), isAnswered: true });
+        response.setHeader("content-type", "application/json");
+        response.end(JSON.stringify({ choices: [{ finish_reason: "stop", message }], usage }));
+      }, latencyMs);
+      const abandon = (): void => {
+        clearTimeout(timer);
+        calls.push({ ...call, to: Date.now(), isAnswered: false });
+      };
+      response.once("close", abandon);
+      onCall(by);
+    };
+    json(request)
+      .then((body) => answer(requestShape.parse(body)))
+      .catch(() => response.writeHead(400).end());
+  });
+  const url = `http://127.0.0.1:${await listen(server)}/v1`;
+  return { url, calls, close: () => server.close().closeAllConnections() };
+}
+
+const fenced = (text: string): string => `\`\`\`\n${text}\`\`\``;
+
+/** A server gets no `prompt.about`, so the role is told by the form that the answer must have. */
+function replyTo(prompt: string): string {
+  const [name, result] = Object.entries(demandsIn(prompt))[0] ?? ["", 0];
+  const [code, test] = [`src/${name}.js`, `test/${name}.test.js`];
+  if (prompt.includes("\napprove: ")) {
+    const letters = [...prompt.matchAll(/^<brief (\w+) /gmu)].map(([, letter]) => letter);
+    return `ANSWER\napprove: ${letters.join(" ")}`;
+  }
+  if (prompt.includes("\nkind: change\n")) {
+    return (
+      `ANSWER\nkind: change\nunit: Add ${name}\ndoes: ${demand(name, result)}.\nlines: 3\n` +
+      `files: ${code}\ntests: ${test}\nmust: ${name}(10) returns ${result}.\nquote: ${name}(10)`
+    );
+  }
+  if (prompt.includes("\nbreaks: ")) {
+    const findings = /^<findings [^]*?^<\//mu.exec(prompt)?.[0] ?? "";
+    return `ANSWER\nasked: ${[...findings.matchAll(/\[(\d+)\]/gu)].map(([, n]) => n).join(" ")}`;
+  }
+  if (prompt.includes("Write one script")) {
+    return `ANSWER\n${fenced(`import { ${name} } from "./${code}";\nshow(() => ${name}(10));\n`)}`;
+  }
+  if (prompt.includes("You write the tests")) {
+    return `ANSWER\n@@ ${test} new\n${fenced(testOf(name, result))}`;
+  }
+  if (!prompt.includes("You write the code")) return "ANSWER as it is";
+  return `ANSWER\n@@ ${code} new\n${fenced(sourceOf(name, result))}`;
+}
