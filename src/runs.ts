@@ -46,6 +46,9 @@ interface Frame {
   readonly costs?: readonly CostRecord[];
 }
 
+const noSuchRun =
+  "There is no such run, or its data was deleted. `/quorum run` on the issue starts a new one.";
+
 /** Waits that suit GitHub: reads may lag, and people do not need an edit a second. */
 export const githubPace: Pace = { quietMs: 60_000, lookMs: 120_000, publishMs: 10_000 };
 
@@ -87,7 +90,7 @@ export function openRuns(frame: Frame): { readonly engine: Engine; readonly runs
     startedBy: (...all) => startedBy(ports.journal, ...all),
     words(id, about) {
       const run = engine.read(id);
-      if (run === null) return "There is no such run.";
+      if (run === null) return noSuchRun;
       return about === "status" ? status(run) : explain(run, ports.clock.now());
     },
   };
@@ -96,7 +99,7 @@ export function openRuns(frame: Frame): { readonly engine: Engine; readonly runs
 
 async function tell(engine: Engine, ports: Ports, id: RunId, event: Event) {
   const known = engine.read(id);
-  if (known === null) return no("There is no such run.");
+  if (known === null) return no(noSuchRun);
   const unreadable = engine.unreadable(id);
   if (unreadable !== null) return no(`Nothing was done: ${unreadable}.`);
   if (event.kind === "issueEdited" && issueEdited(known, event) === known) return ok(undefined);

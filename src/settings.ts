@@ -3,13 +3,14 @@ import { isAbsolute, join } from "node:path";
 import { complaint, complaintsOn, type Complain } from "./core/config/variables.ts";
 import { no, ok, type Result } from "./core/kernel.ts";
 import type { LogStyle } from "./log.ts";
+import { readStorage, storageVariables, type StorageSettings } from "./service/storage-settings.ts";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
 const levels = ["trace", "debug", "info", "warn", "error", "fatal", "silent"] as const;
 type Level = (typeof levels)[number];
 
-export interface ProcessSettings {
+export interface ProcessSettings extends StorageSettings {
   /** 0: any free one. */
   readonly port: number;
   readonly host: string;
@@ -55,6 +56,7 @@ export const variables = {
   QUORUM_ROLE:
     "like `start --role`: `web` receives webhooks and serves the dashboard, `worker` works on " +
     "runs; default `all`, which does both",
+  ...storageVariables,
   LOG_LEVEL:
     `how much the app logs: ${levels.join(", ")}; default ${standard.level}. ` +
     "At debug every command shows the stack of an error that nobody expected",
@@ -97,6 +99,7 @@ export function readProcess(env: Environment): Result<ProcessSettings, readonly 
     }),
     data: dataFolder(env),
     ...readCluster(env, complain),
+    ...readStorage(env, complain),
     level: readLevel(env["LOG_LEVEL"], complain),
     logStyle: readLogStyle(env),
     pushUnverified: readPush(env["QUORUM_PUSH_UNVERIFIED"], complain),

@@ -49,6 +49,8 @@ export interface LiveRun {
 
 /** `terms`, `startedBy` and `words` read ended runs: call them through `loading`. */
 export interface Runs {
+  /** Whether the storage has room for a new run; absent where it has no limits. */
+  readonly hasRoom?: () => Promise<boolean>;
   terms(config: Config): Terms;
   /** Durable when it resolves. Throws OutsideError when the store cannot take it. */
   start(started: Started): Promise<"started" | "exists">;

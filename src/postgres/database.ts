@@ -34,6 +34,8 @@ export interface Database {
 interface Options {
   /** For commands whose statements may take long: no time limits. */
   readonly isPatient?: boolean;
+  /** For commands that must not create or migrate the tables. */
+  readonly isGuest?: boolean;
 }
 
 const connectionsMax = 6;
@@ -74,7 +76,7 @@ export async function openDatabase(url: string, options: Options = {}): Promise<
     close: () => Promise.all([listener.close(), pool.end(), own.end()]).then(() => undefined),
   };
   try {
-    await database.transaction((query) => migrate(query, name));
+    await database.transaction((query) => migrate(query, name, options));
   } catch (error) {
     await database.close();
     throw error;
@@ -113,7 +115,7 @@ const queryOn =
     }
   };
 
-async function migrate(query: Query, name: string): Promise<void> {
+async function migrate(query: Query, name: string, { isGuest }: Options): Promise<void> {
   await query("select pg_advisory_xact_lock($1)", [migrationLock]);
   const [found] = await query<{ table: string | null; encoding: string }>(
     "select to_regclass('quorum.migration')::text as table, " +
@@ -123,6 +125,7 @@ async function migrate(query: Query, name: string): Promise<void> {
     throw unusable(name, `its encoding is ${found?.encoding}. Create it with ENCODING 'UTF8'`);
   }
   if (found.table === null) {
+    if (isGuest) throw unusable(name, "it holds no data of Quorum. Check QUORUM_DATABASE_URL");
     await query("create schema if not exists quorum");
     await query("create table quorum.migration (number integer primary key)");
   }
@@ -132,6 +135,7 @@ async function migrate(query: Query, name: string): Promise<void> {
   }
   for (const [index, sql] of migrations.entries()) {
     if (index < applied) continue;
+    if (isGuest) throw unusable(name, "it is of an older version. Start this version of the app");
     await query(sql);
     await query("insert into quorum.migration values ($1)", [index + 1]);
   }

@@ -35,7 +35,7 @@ export function openJournal(parts: ShardParts): Journal & Sharded {
   async function fetchRecords(entry: Entry): Promise<void> {
     const records = await member.persist(() => loadRecords(db, [entry.id]));
     // The run was forgotten since its shard was loaded.
-    if (!records.has(entry.id)) return index.remove((id) => id === entry.id);
+    if (!records.has(entry.id)) entry.version = 0;
     entry.records ??= records.get(entry.id) ?? [];
     expire(entry);
   }
@@ -45,7 +45,8 @@ export function openJournal(parts: ShardParts): Journal & Sharded {
       member.check();
       owned.demand(repositoryOf(run));
       const known = index.get(run);
-      if ((known?.version ?? 0) !== seen) return no("stale");
+      // A forgotten run stays in the index, with version 0, so that its id is not used again.
+      if ((known?.version ?? 0) !== seen || known?.version === 0) return no("stale");
       const entry = known ?? index.create(run);
       const [version, body] = [seen + events.length, JSON.stringify(events.map(redactedEvent))];
       entry.hash = chained(entry.hash, run, version, body);
@@ -58,7 +59,7 @@ export function openJournal(parts: ShardParts): Journal & Sharded {
     *read(run) {
       owned.demand(repositoryOf(run));
       const entry = index.get(run);
-      if (!entry) return;
+      if (!entry || entry.version === 0) return;
       if (!entry.records) throw new NotLoaded(run, fetchRecords(entry));
       yield* whole(entry, entry.records, db.name);
     },
@@ -66,7 +67,7 @@ export function openJournal(parts: ShardParts): Journal & Sharded {
     all: () =>
       index
         .all()
-        .map(({ id }) => id)
+        .flatMap(({ id, version }) => (version === 0 ? [] : id))
         .reverse(),
     ofIssue(repository, issue) {
       owned.demand(repository);
@@ -81,6 +82,7 @@ export function openJournal(parts: ShardParts): Journal & Sharded {
       writer.write("update quorum.run set ended = true where id = $1", [run]);
       expire(entry);
     },
+    lastHash: (run) => index.get(run)?.hash ?? null,
     async load(shard) {
       const runs = await loadRuns(db, shard);
       const open = runs.flatMap(({ id, ended }) => (ended ? [] : id));

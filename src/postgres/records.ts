@@ -1,5 +1,6 @@
 // The statements that read and write the journal's rows.
 import type { RunId } from "../core/run/names.ts";
+import { OutsideError } from "../engine/ports.ts";
 import type { Database, Query } from "./database.ts";
 import { shards } from "./schema.ts";
 import { repositoryOf } from "./shards.ts";
@@ -27,7 +28,8 @@ const insertRuns = `
   insert into quorum.run (id, repository, version, ended, hash)
   select id, repository, version, false, hash
   from unnest($1::text[], $2::bigint[], $3::int[], $4::text[]) as new (id, repository, version, hash)
-  on conflict (id) do update set version = excluded.version, hash = excluded.hash`;
+  on conflict (id) do update set version = excluded.version, hash = excluded.hash
+  where run.forgotten_at is null returning id`;
 const insertEvents =
   "insert into quorum.event select * from unnest($1::text[], $2::int[], $3::text[], $4::text[])";
 
@@ -36,7 +38,10 @@ export async function storeRecords(query: Query, rows: readonly Appended[]): Pro
   const column = (of: readonly Appended[], name: keyof Appended) => of.map((row) => row[name]);
   const repositories = heads.map(({ run }) => repositoryOf(run));
   const [versions, hashes] = [column(heads, "version"), column(heads, "hash")];
-  await query(insertRuns, [column(heads, "run"), repositories, versions, hashes]);
+  const written = await query(insertRuns, [column(heads, "run"), repositories, versions, hashes]);
+  if (written.length < heads.length) {
+    throw new OutsideError("an open run was forgotten", { outcome: "none", lasting: true });
+  }
   const names = ["run", "version", "body", "hash"] as const;
   await query(
     insertEvents,
@@ -44,10 +49,11 @@ export async function storeRecords(query: Query, rows: readonly Appended[]): Pro
   );
 }
 
-/** Oldest first. */
+/** Oldest first. A forgotten run has version 0. */
 export const loadRuns = (db: Database, shard: number): Promise<RunRow[]> =>
   db.query<RunRow>(
-    "select id, number, version, ended, hash from quorum.run " +
+    "select id, number, case when forgotten_at is null then version else 0 end as version, " +
+      "ended, hash from quorum.run " +
       `where repository % ${shards} = $1 order by number`,
     [shard],
   );

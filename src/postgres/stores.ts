@@ -2,6 +2,7 @@
 import type { Log } from "../engine/log.ts";
 import type { Share } from "../engine/share.ts";
 import type { Database } from "./database.ts";
+import { eraserOf, forgottenChannel } from "./forget.ts";
 import { openInbox } from "./inbox.ts";
 import { inboxChannel } from "./intake.ts";
 import { openJournal } from "./journal.ts";
@@ -49,6 +50,12 @@ export async function openStores(db: Database, member: Member, log: Log) {
       db.listen(inboxChannel, (repository) => {
         if (repository === null || owned.has(Number(repository))) void stores.inbox.refresh();
       }),
+      // A worker that misses this is stopped by its next write to a forgotten run.
+      db.listen(forgottenChannel, (repository) => {
+        if (repository === null || !owned.has(Number(repository))) return;
+        log.warn({ repository }, "`quorum forget` deleted data in use; loading the shards again");
+        void member.leave();
+      }),
       db.listen(installationChannel, (payload) => {
         const [sender, id, gone] = payload?.split(" ") ?? [member.id];
         if (sender !== member.id) given.installation(Number(id), gone === "true");
@@ -71,5 +78,9 @@ export async function openStores(db: Database, member: Member, log: Log) {
     };
   }
 
-  return { ...stores, share, keep };
+  const storedBytes = async (): Promise<number> => {
+    const sql = "select pg_database_size(current_database()) as bytes";
+    return (await db.query<{ bytes: number }>(sql))[0]?.bytes ?? 0;
+  };
+  return { ...stores, share, keep, eraser: eraserOf(db), storedBytes };
 }

@@ -7,8 +7,10 @@ import { openModel } from "../openai/model.ts";
 import { dayLimits } from "../openai/settings.ts";
 import { readBacklog } from "../sqlite/backlog.ts";
 import { openDays } from "../sqlite/days.ts";
+import { eraserOf } from "../sqlite/forget.ts";
 import { openInbox } from "../sqlite/inbox.ts";
 import { openJournal } from "../sqlite/journal.ts";
+import { storedBytes } from "../sqlite/size.ts";
 import { openTakeovers } from "../sqlite/takeovers.ts";
 import { openWelcomes } from "../sqlite/welcomes.ts";
 import type { Backend, Service } from "./backend.ts";
@@ -21,8 +23,10 @@ export async function openSingle(service: Service, settings: MachineSettings): P
   const { models, agents, sandbox } = await openMachine(settings, service);
   const account = new DayLedger(files.days, dayLimits(models), machineClock.now);
   const model = openModel(models, machineClock, account);
-  const { engine, edge } = openWork(service, { ...files, agents, model, sandbox });
+  const { engine, edge, maintain } = openWork(service, { ...files, agents, model, sandbox });
+  let stopMaintenance = (): void => {};
   const stopWork = async (): Promise<void> => {
+    stopMaintenance();
     await engine.stop();
     await sandbox?.end();
     await account.release();
@@ -43,6 +47,7 @@ export async function openSingle(service: Service, settings: MachineSettings): P
     start() {
       engine.resume();
       edge.start();
+      stopMaintenance = maintain();
       isStarted = true;
     },
     async stop(closed) {
@@ -62,5 +67,9 @@ function openFiles(folder: string) {
   const close = (): void => {
     for (const file of [inbox, welcomes, takeovers, days, journal]) file.close();
   };
-  return { journal, inbox, days, takeovers, welcomes, close };
+  const storage = {
+    eraser: eraserOf(journal, folder),
+    storedBytes: () => storedBytes(journal, folder),
+  };
+  return { journal, inbox, days, takeovers, welcomes, ...storage, close };
 }

@@ -5,6 +5,7 @@ import type { Agents } from "../engine/agent/agents.ts";
 import type { DayStore } from "../engine/day-store.ts";
 import type { Inbox } from "../engine/inbox.ts";
 import type { Engine } from "../engine/interface.ts";
+import type { RunEraser } from "../engine/journal/forgetting.ts";
 import type { Journal, Model, Ports } from "../engine/ports.ts";
 import type { TakeoverStore } from "../engine/takeover-store.ts";
 import type { WelcomeStore } from "../engine/welcome-store.ts";
@@ -15,6 +16,8 @@ import { httpFetch } from "../http.ts";
 import { both } from "../monitoring/observer.ts";
 import { githubPace, openRuns } from "../runs.ts";
 import type { Service } from "./backend.ts";
+import { startMaintenance } from "./maintenance.ts";
+import { roomIn } from "./room.ts";
 
 interface Parts {
   readonly journal: Journal;
@@ -22,6 +25,8 @@ interface Parts {
   readonly days: DayStore;
   readonly takeovers: TakeoverStore;
   readonly welcomes: WelcomeStore;
+  readonly eraser: RunEraser;
+  readonly storedBytes: () => number | Promise<number>;
   readonly agents: Agents;
   readonly model: Model;
   readonly sandbox: Sandbox | null;
@@ -30,6 +35,8 @@ interface Parts {
 export interface Work {
   readonly engine: Engine;
   readonly edge: GithubEdge;
+  /** Starts the retention and the watch on the disk. @returns a function that ends them. */
+  readonly maintain: () => () => void;
 }
 
 /** Nothing is started yet. */
@@ -53,6 +60,10 @@ export function openWork({ github, own, log, metrics, traces }: Service, parts: 
   const home = { store, journal, days, engine, pushUnverified, pace: githubPace, tryOut };
   const waiting = metrics.handling(pausedInbox(parts.inbox, github.paused));
   const counted = { ...github, fetch: observer.fetch(github.fetch ?? httpFetch) };
-  const edge = githubEdge(counted, runs, waiting, machineClock, log, home, parts.welcomes);
-  return { engine, edge };
+  const hasRoom = roomIn(own, parts.storedBytes, log);
+  const limited = { ...runs, hasRoom };
+  const edge = githubEdge(counted, limited, waiting, machineClock, log, home, parts.welcomes);
+  const { share, paused } = github;
+  const upkeep = { retention: own.retention, eraser: parts.eraser, share, paused, hasRoom, log };
+  return { engine, edge, maintain: () => startMaintenance({ ...upkeep, clock: machineClock }) };
 }

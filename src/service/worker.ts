@@ -54,7 +54,7 @@ async function work(service: Service, db: Database, member: Member, machine: Mac
     fetch: fenced(member, () => stores.journal.flush()),
   };
   const parts = { ...stores, days, agents, model: model.sentTo(jobs.model), sandbox: jobs.sandbox };
-  const { engine, edge } = openWork({ ...service, github }, parts);
+  const { engine, edge, maintain } = openWork({ ...service, github }, parts);
   let isWorking = false;
   const stopLeasing = await keep({
     gained() {
@@ -67,6 +67,7 @@ async function work(service: Service, db: Database, member: Member, machine: Mac
   });
   isWorking = true;
   edge.start();
+  void lost.then(maintain());
   log.info({ worker: member.id, database: db.name }, "joined as a worker");
 
   let stopping: Promise<void> | undefined;

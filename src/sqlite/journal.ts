@@ -37,6 +37,8 @@ interface Head {
 
 export interface SqliteJournal extends Journal {
   readonly archive: Archive;
+  /** Commits, then lends the connection. What `work` leaves uncommitted by throwing is undone. */
+  maintain<T>(work: (db: DatabaseSync) => T): T;
   close(): void;
 }
 
@@ -225,6 +227,15 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
       commit();
       close.run(run);
       known.delete(run);
+    },
+    maintain(work) {
+      commit();
+      known.clear();
+      try {
+        return work(db);
+      } catch (error) {
+        throw giveUp(error);
+      }
     },
     lastHash: (run) => known.get(run)?.hash ?? chains.end(run)?.hash ?? null,
     close() {

@@ -5,32 +5,35 @@ import { join } from "node:path";
 import { auditFiles, type Step } from "../../core/report/audit.ts";
 import { capital } from "../../core/report/numbers.ts";
 import { storedLine } from "../../core/report/terminal/replay.ts";
-import { parseRunId, type RunId } from "../../core/run/names.ts";
-import { fold } from "../../engine/journal/fold.ts";
+import type { StoredRun } from "../../engine/journal/stored.ts";
 import { makeFolder } from "../../make-folder.ts";
-import { openReader } from "../../sqlite/reader.ts";
+import { chainLines, changedWords, examine, lastHashOf } from "../examine.ts";
+import { expectedHash, hashOption, hashProblem } from "../examine.ts";
 import { textOf } from "../numbers.ts";
+import { journalOption, reading, runOption } from "../store.ts";
 import { Misuse, Refusal, type Verb } from "../verb.ts";
 
 export const verb: Verb = {
   usage:
-    "npm run quorum -- audit --journal FILE --run ID --out DIR\n\n" +
+    "npm run quorum -- audit [--journal FILE] --run ID --out DIR [--hash HASH]\n\n" +
     "The journal is only read, so the app can keep running.",
   options: {
-    journal: { type: "string", value: "FILE", help: "the journal, `journal.db` in its folder" },
+    journal: journalOption,
     run: { type: "string", value: "ID", help: "the run, such as 1007/1-k3fa" },
     out: { type: "string", value: "DIR", help: "a new or empty folder for the files" },
+    hash: hashOption,
   },
   async run(values) {
-    const [file, text, out] = ["journal", "run", "out"].map((name) => textOf(values, name));
-    if (!file || !text || !out) throw new Misuse("Give --journal FILE, --run ID and --out DIR.");
-    const id = parseRunId(text);
-    if (id === null) throw new Misuse(`--run is an id such as 1007/1-k3fa, not "${text}".`);
-    if (!existsSync(file)) throw new Refusal(`There is no file ${file}. Nothing was read.`);
+    const [id, out, hash] = [runOption(values), textOf(values, "out"), expectedHash(values)];
+    if (id === null || out === null) throw new Misuse("Give --run ID and --out DIR.");
     if (existsSync(out) && (!statSync(out).isDirectory() || readdirSync(out).length > 0)) {
       throw new Refusal(`${out} is not an empty folder. Nothing was written.`);
     }
-    const files = evidence(file, id);
+    const files = await reading(values, async (runs, name) => {
+      const stored = await runs.stored(id);
+      if (stored === null) throw new Refusal(`There is no run ${id} in ${name}.`);
+      return evidence(stored, hash);
+    });
     const sums = [...files].map(([name, content]) => `${sha256(content)}  ${name}\n`).join("");
     // The files quote the repository's code.
     makeFolder(out, 0o700);
@@ -42,18 +45,31 @@ export const verb: Verb = {
 };
 
 const sha256 = (text: string): string => createHash("sha256").update(text).digest("hex");
+const time = (at: number): string => new Date(at).toISOString();
 
-function evidence(file: string, id: RunId): ReadonlyMap<string, string> {
-  const journal = openReader(file);
-  try {
-    const steps: Step[] = [];
-    const { run, unreadable } = fold(journal, id, (event, after) => {
-      steps.push({ event, time: new Date(event.at).toISOString(), line: storedLine(event, after) });
-    });
-    if (unreadable !== null) throw new Refusal(`${capital(unreadable)}.`);
-    if (run === null) throw new Refusal(`There is no run ${id} in ${file}.`);
-    return auditFiles(run, steps);
-  } finally {
-    journal.close();
-  }
+function evidence(stored: StoredRun, hash: string | null): ReadonlyMap<string, string> {
+  const [id, steps]: [StoredRun["run"], Step[]] = [stored.run, []];
+  const { verdict, run, unreadable } = examine(stored, (event, after) => {
+    steps.push({ event, time: time(event.at), line: storedLine(event, after) });
+  });
+  const refusal = (words: string) => new Refusal(`${words} Nothing was written.`);
+  if (verdict.kind === "changed") throw refusal(changedWords(id, verdict));
+  const problem = hashProblem(id, verdict, hash);
+  if (problem !== null) throw refusal(problem);
+  if (unreadable !== null) throw new Refusal(`${capital(unreadable)}.`);
+  const details =
+    verdict.kind === "forgotten"
+      ? { events: verdict.version, forgottenAt: time(verdict.at) }
+      : {
+          events: stored.version,
+          chainedTo: verdict.chainedTo,
+          chainedLate: verdict.late.map((note) => ({ ...note, at: time(note.at) })),
+          records: verdict.hashes,
+        };
+  const chain = { run: id, lastHash: lastHashOf(verdict), ...details };
+  const files = new Map(run === null ? [] : auditFiles(run, steps));
+  const report = files.get("report.md") ?? `# Run ${id}\n`;
+  return files
+    .set("report.md", `${report}\n## Hash chain\n\n${chainLines(id, verdict).join("\n\n")}\n`)
+    .set("chain.json", `${JSON.stringify(chain, null, 2)}\n`);
 }

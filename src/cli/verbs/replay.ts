@@ -1,53 +1,57 @@
-// `replay`: prints a journal's events and the resulting status of each run.
-import { existsSync } from "node:fs";
-import { parseRunId, type RunId } from "../../core/run/names.ts";
-import { storedLine } from "../../core/report/terminal/replay.ts";
+// `replay`: prints the events and the status of each run, and checks its hash chain.
 import { statusLine } from "../../core/report/headline.ts";
+import { flat } from "../../core/report/markdown.ts";
 import { capital } from "../../core/report/numbers.ts";
-import { fold } from "../../engine/journal/fold.ts";
-import { openReader, type JournalReader } from "../../sqlite/reader.ts";
-import { textOf } from "../numbers.ts";
+import { storedLine } from "../../core/report/terminal/replay.ts";
+import { parseRunId } from "../../core/run/names.ts";
+import type { StoredRun } from "../../engine/journal/stored.ts";
+import { chainLines, changedWords, examine } from "../examine.ts";
+import { expectedHash, hashOption, hashProblem } from "../examine.ts";
+import { journalOption, reading, runOption } from "../store.ts";
 import { Misuse, Refusal, type Verb } from "../verb.ts";
 
 export const verb: Verb = {
   usage:
-    "npm run quorum -- replay --journal FILE [--run ID]\n\n" +
-    "The file is only read, so the app can keep running.",
+    "npm run quorum -- replay [--journal FILE] [--run ID [--hash HASH]] [--check]\n\n" +
+    "The journal is only read, so the app can keep running. The exit code is 1 if it was changed.",
   options: {
-    journal: { type: "string", value: "FILE", help: "the journal, `journal.db` in its folder" },
+    journal: journalOption,
     run: { type: "string", value: "ID", help: "one run, such as 1007/1-k3fa; all by default" },
+    hash: hashOption,
+    check: { type: "boolean", help: "print only the result of checking the hash chain" },
   },
   async run(values) {
-    const file = textOf(values, "journal");
-    if (file === null) throw new Misuse("Which journal? Give --journal FILE.");
-    if (!existsSync(file)) throw new Refusal(`There is no file ${file}. Nothing was read.`);
-    const ids = wantedOf(textOf(values, "run"));
-    const journal = openReader(file);
-    try {
-      const found = ids ?? journal.all();
-      if (found.length === 0) throw new Refusal(`There is no run in ${file}.`);
-      for (const id of [...found].reverse()) tell(journal, id, file);
+    const [wanted, hash] = [runOption(values), expectedHash(values)];
+    if (hash !== null && wanted === null) throw new Misuse("--hash needs --run ID.");
+    return await reading(values, async (runs, name) => {
+      const ids = wanted === null ? await runs.ids() : [wanted];
+      if (ids.length === 0) throw new Refusal(`There is no run in ${name}.`);
+      const problems: string[] = [];
+      for (const text of ids) {
+        const id = parseRunId(text);
+        const stored = id && (await runs.stored(id));
+        const problem = stored
+          ? tell(stored, hash, values["check"] === true)
+          : wanted
+            ? `There is no run ${wanted} in ${name}.`
+            : `The journal was changed: it lists "${flat(text, 60)}", which is no run.`;
+        if (problem !== null) problems.push(problem);
+      }
+      if (problems.length > 0) throw new Refusal(problems.join("\n"));
       return 0;
-    } finally {
-      journal.close();
-    }
+    });
   },
 };
 
-/** @returns the run that is asked for, or null for all. Throws Misuse. */
-function wantedOf(text: string | null): readonly RunId[] | null {
-  if (text === null) return null;
-  const id = parseRunId(text);
-  if (id === null) throw new Misuse(`--run is an id such as 1007/1-k3fa, not "${text}".`);
-  return [id];
-}
-
-function tell(journal: JournalReader, id: RunId, file: string): void {
-  const { run, unreadable } = fold(journal, id, (event, after) => {
-    const line = storedLine(event, after);
+/** @returns what is wrong with the run, or null. */
+function tell(stored: StoredRun, hash: string | null, isQuiet: boolean): string | null {
+  const { verdict, run, unreadable } = examine(stored, (event, after) => {
+    const line = isQuiet ? null : storedLine(event, after);
     if (line !== null) console.log(`${new Date(event.at).toISOString()} ${line}`);
   });
-  if (unreadable !== null) throw new Refusal(`${capital(unreadable)}.`);
-  if (run === null) throw new Refusal(`There is no run ${id} in ${file}.`);
-  console.log(statusLine(run));
+  if (verdict.kind === "changed") return changedWords(stored.run, verdict);
+  if (run !== null && unreadable === null && !isQuiet) console.log(statusLine(run));
+  for (const line of chainLines(stored.run, verdict)) console.log(line);
+  const problem = hashProblem(stored.run, verdict, hash);
+  return problem ?? (unreadable === null ? null : `${capital(unreadable)}.`);
 }

@@ -11,6 +11,10 @@ export const notAllowed = (login: string): string =>
   `${quoted(login)} may not start a run: it needs write access to this repository. Nothing was ` +
   "started. Somebody with write access can comment `/quorum run`.";
 
+export const noRoom = (): string =>
+  "No run was started: the server that Quorum runs on is low on storage. Runs that have started " +
+  "continue. Ask the person who operates Quorum to free up space, then comment `/quorum run`.";
+
 export const closedIssue = (): string =>
   `This issue is closed, so no run was started. Reopen it, ${again}`;
 

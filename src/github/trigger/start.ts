@@ -86,6 +86,7 @@ async function attempt(
   if (live) return no(refusals.alreadyRunning(live.id));
   const unfit = unfitness(issue);
   if (unfit !== null) return no(unfit);
+  if ((await context.runs.hasRoom?.()) === false) return no(refusals.noRoom());
   const main = await readBase(context.repository(place.repository), place.defaultBranch);
   const base = main.ok ? await readTarget(context, wish, main.value) : main;
   if (!base.ok) return no(base.error);
