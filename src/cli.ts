@@ -78,7 +78,7 @@ const verbs = {
     load: () => import("../lab/flags/verb.ts"),
   },
   replay: {
-    help: "Print a journal event by event, with the result of each election",
+    help: "Print a journal event by event, and check its hash chain",
     load: () => import("./cli/verbs/replay.ts"),
   },
   dashboard: {
@@ -90,7 +90,7 @@ const verbs = {
     load: () => import("./cli/verbs/audit.ts"),
   },
   forget: {
-    help: "Delete one repository's runs and webhooks from the app's data",
+    help: "Delete runs and webhooks from the app's data, by repository, installation or age",
     load: () => import("./cli/verbs/forget.ts"),
   },
   doctor: {
