@@ -1,5 +1,5 @@
 // The engine of a local run, with the settings that the command line overrides.
-import { machineClock, machineTurns } from "../clock.ts";
+import { machineClock } from "../clock.ts";
 import type { Pace, Started } from "../core/run/started.ts";
 import type { BudgetAmount } from "../core/run/budget/spend.ts";
 import type { Sandbox } from "../core/verify/sandboxing.ts";
@@ -8,8 +8,8 @@ import type { Log, Watcher } from "../engine/log.ts";
 import type { Model, Ports } from "../engine/ports.ts";
 import { openRuns } from "../runs.ts";
 import type { SqliteJournal } from "../sqlite/journal.ts";
-import { openSyntax } from "../syntax/open.ts";
 import type { CostHistory } from "./costs.ts";
+import { openReading, type Reading } from "./reading.ts";
 import { terminalLog } from "./terminal.ts";
 
 export interface LocalSettings {
@@ -19,6 +19,8 @@ export interface LocalSettings {
   readonly models: readonly string[];
   readonly sandbox: Sandbox | null;
   readonly seed: string;
+  /** Where the base has been read already. */
+  readonly reading?: Reading;
   /** Absent for the demo and for answer books, whose runs say nothing about real costs. */
   readonly costs?: CostHistory;
   /** The test command in place of the repository's own; null = as configured there. */
@@ -50,7 +52,7 @@ export async function openLocalEngine(
   };
   const journal = reportingFailures(own, broken);
 
-  const syntax = await openSyntax();
+  const { syntax, turns, indexes } = work.reading ?? (await openReading());
   const ports = {
     clock: machineClock,
     journal,
@@ -58,7 +60,7 @@ export async function openLocalEngine(
     sandbox: work.sandbox,
     repository,
   };
-  const agents = openAgents(syntax, machineTurns(), work.models);
+  const agents = openAgents(syntax, turns, work.models, indexes);
   const { models, seed } = work;
   const log = quietAfterFailure(terminalLog("error"), () => failed);
   const frame = { ports, agents, log, pace: localPace, models, seed, watch };

@@ -3,6 +3,7 @@ import { ok } from "../../core/kernel.ts";
 import { findingLines } from "../../core/report/findings.ts";
 import { flat } from "../../core/report/markdown.ts";
 import { projectText } from "../../core/report/target.ts";
+import type { Tree } from "../../core/tree.ts";
 import type { Sandbox, SandboxOutcome } from "../../core/verify/sandboxing.ts";
 import { inspect } from "../../engine/verification/inspect.ts";
 import { jobKey } from "../../engine/verification/sandbox.ts";
@@ -25,6 +26,7 @@ export function stoppable(sandbox: Sandbox, stop: AbortSignal): Sandbox {
 /**
  * Throws Refusal if no command can verify changes.
  * @param test the value of `--test`.
+ * @param meanwhile is called when tests start.
  * @returns what was found, and a sandbox that gives the run these outcomes instead of repeating the
  * jobs.
  */
@@ -33,6 +35,7 @@ export async function preflight(
   { test, ...scope }: Scope & { readonly test: string | null },
   sandbox: Sandbox,
   stop: AbortSignal,
+  meanwhile: (base: Tree) => void,
 ): Promise<{ readonly lines: readonly string[]; readonly sandbox: Sandbox }> {
   const { project, settings } = await readScoped(checkout, scope, test);
   const outcomes = new Map<string, SandboxOutcome>();
@@ -44,7 +47,9 @@ export async function preflight(
       return outcome;
     },
   };
-  const result = await inspect(project, settings, stoppable(recording, stop));
+  const result = await inspect(project, settings, stoppable(recording, stop), {
+    trying: () => meanwhile(project.base.tree),
+  });
   if (result.kind === "empty") return { lines: [], sandbox };
   if (result.kind !== "found") {
     const because = flat(result.because, 1500).replace(/\.$/u, "");

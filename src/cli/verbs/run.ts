@@ -8,6 +8,7 @@ import { diffHint, ending } from "../../core/report/terminal/ending.ts";
 import { visible } from "../../core/report/markdown.ts";
 import type { BudgetAmount } from "../../core/run/budget/spend.ts";
 import { asInvoked } from "../invocation.ts";
+import { readAhead } from "../reading.ts";
 import { writeResults } from "../results.ts";
 import { preflight } from "../checkout/preflight.ts";
 import { needLinux, openLocalSandbox } from "../checkout/project.ts";
@@ -99,13 +100,16 @@ export const verb: Verb = {
       const timing = values["timing"] === true ? openTiming() : null;
       const opened = await openLocalSandbox(provisions);
       const sandbox = timing?.sandbox(opened) ?? opened;
+      const ended = new AbortController();
+      const ahead = readAhead(ended.signal);
       try {
         interrupt.signal.throwIfAborted();
         const stop = interrupt.signal;
         let ready: Pick<Work, "sandbox" | "hasShownFindings"> = { sandbox };
         const testBase = async (): Promise<void> => {
           printInputs(checkout, provisions);
-          const tested = await preflight(checkout, { test, project, issue }, sandbox, stop);
+          const scope = { test, project, issue };
+          const tested = await preflight(checkout, scope, sandbox, stop, ahead.start);
           tested.lines.forEach(say);
           ready = { sandbox: tested.sandbox, hasShownFindings: true };
         };
@@ -128,13 +132,14 @@ export const verb: Verb = {
           interrupt.next(next);
           console.log(`the copy and the journal are kept in ${folder}`);
           const given = { checkout, issue, test, folder, options, chosen, stop };
-          const run = await work({ ...given, ...ready });
+          const run = await work({ ...given, ...ready, reading: await ahead.open() });
           if (timing) console.log(`\n${timing.report(commandsOf(run).test)}`);
           return run.phase.kind === "done" ? 0 : 1;
         } finally {
           chosen.close();
         }
       } finally {
+        ended.abort();
         await within(graceMs, sandbox.close());
       }
     }),
@@ -214,7 +219,7 @@ const resumeHint = (folder: string, kept: boolean): string =>
     ? `The same command resumes the run, in ${folder}.`
     : `The same command with --keep ${folder} resumes the run.`;
 
-interface Work extends Pick<LocalWork, "sandbox" | "hasShownFindings"> {
+interface Work extends Pick<LocalWork, "sandbox" | "hasShownFindings" | "reading"> {
   readonly checkout: Checkout;
   readonly issue: ReturnType<typeof splitIssue>;
   readonly test: string | null;

@@ -101,17 +101,16 @@ export async function observe(action: ActionOf<"observe">, place: Workplace): Pr
   const code = version?.edits ?? [];
   const harness = harnessOf(tree, unit);
   const examples = harness ? examplesScript(harness, requirementsOf(run, action.unit)) : "";
-  const cells = harness
-    ? comparable(
-        await cellsOf(sandbox, harness, edited(tree, code), [examples, ...scripts]),
-        run,
-        unit,
-      )
-    : [];
+  const shown = harness && cellsOf(sandbox, harness, edited(tree, code), [examples, ...scripts]);
   const runs = suites.map(async ({ key, edits }) => {
     const tried = await tryTests({ ...place, sandbox }, unit, code, edits);
     const passed = tried.fresh.filter((name) => !tried.failed.some((one) => one.name === name));
     return { suite: key, passed, failed: failuresIn(tried) };
   });
-  return { of: version?.key ?? today, cells, suites: await Promise.all(runs) };
+  const [cells, tried] = await Promise.all([shown, Promise.all(runs)]);
+  return {
+    of: version?.key ?? today,
+    cells: cells ? comparable(cells, run, unit) : [],
+    suites: tried,
+  };
 }

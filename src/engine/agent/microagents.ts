@@ -35,8 +35,12 @@ const roomMin = 5000;
  * @param turns when others have theirs while code is read.
  * @param models names of the configured models, at least one, in the order of their indices.
  */
-export function openAgents(syntax: Syntax, turns: Turns, models: readonly string[]): Agents {
-  const indexes = openIndexes(syntax, turns);
+export function openAgents(
+  syntax: Syntax,
+  turns: Turns,
+  models: readonly string[],
+  indexes = openIndexes(syntax, turns),
+): Agents {
   const read: Context["read"] = async (tree, make) => {
     const index = await indexes.of(tree);
     const isTest = (path: string): boolean => isTestPath(path, tree);

@@ -71,9 +71,11 @@ export async function inspect(
       ...prepared.value,
       warnings: [...prepared.value.warnings, ...cautionsOf(project.base.tree)],
     };
-    const styled = await withStyle(given, search);
-    progress.prepared?.(styled);
-    return tryAll(candidates, styled, search);
+    // Formatters and linters are probed while the tests run, unless they are to be shown first.
+    const styled = withStyle(given, search);
+    if (progress.prepared) progress.prepared(await styled);
+    const [result] = await Promise.all([tryAll(candidates, styled, search), styled]);
+    return result;
   }
   // The packages may serve only tools that the tests do not use. After a lasting failure, the
   // sandbox provides the installs that succeeded.
@@ -133,7 +135,7 @@ const jobOf = ({ command, build }: TestCommand, { project, settings }: Search): 
 
 async function tryAll(
   candidates: readonly TestCommand[],
-  prepared: Styled,
+  styled: Styled | Promise<Styled>,
   search: Search,
 ): Promise<Inspection> {
   const trials: Trial[] = [];
@@ -150,7 +152,7 @@ async function tryAll(
     trials.push(trial);
     search.progress.tried?.(trial);
   }
-  const trial = chosen(trials, search);
+  const [trial, prepared] = [chosen(trials, search), await styled];
   if (trial === undefined) {
     const failed = trials.filter(({ problem }) => problem !== null);
     const telling = failed.find(({ report }) => report.tests.size > 0) ?? failed[0];

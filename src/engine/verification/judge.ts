@@ -31,6 +31,8 @@ export interface Candidate {
   readonly script?: ScriptCheck | undefined;
   /** Deletions of the test files that it cannot touch, and of all but the elected ones. */
   readonly deletions?: Readonly<Record<"unaffected" | "others", readonly Change[]>>;
+  /** The elected tests are known to load all changed code, so they suffice for the control. */
+  readonly isLoadedByOwn?: boolean;
 }
 
 export type Said = Pick<EventOf<"verified">, "verdict" | "because" | "tests">;
@@ -73,10 +75,11 @@ export async function judge(candidate: Candidate, given: Tests): Promise<Judged>
   if (restored.length > 0) return touched(restored, result, after);
   if (result.kind !== "passed") return missed(refused(result, baseline, after));
   const { fresh } = casesOf(baseline, after.ran);
-  const unsteady = await repeat(candidate, tree, fresh, tests, without(given, deletions?.others));
+  const own = without(given, deletions?.others);
+  const unsteady = await repeat(candidate, tree, fresh, tests, own);
   if (unsteady)
     return { ...unsteady, tests: unsteady.verdict === "failed" ? after.ran.tests.size : 0 };
-  const all = await controlled(base, tree, runs, tests, near);
+  const all = await controlled(base, tree, runs, tests, (candidate.isLoadedByOwn && own) || near);
   if (all.verdict !== "passed") return all;
   const broken = candidate.script && (await brokenStep(candidate.script, base, tree));
   if (broken) return said("failed", broken, all.tests);
@@ -240,7 +243,7 @@ async function controlled(
   return said("failed", because, size);
 }
 
-/** The affected tests load the change, so they suffice if they report a true part of the whole. */
+/** Tests that load the change suffice if they report a true part of the whole. */
 async function isControlledIn(near: Tests, tree: Tree, control: Tree, { ran: whole }: Attempt) {
   const part = await attempt(near, tree, 1);
   if (part.kind !== "ran" || !part.ran.complete) return false;

@@ -15,7 +15,7 @@ const base = treeOf({ "src/a.js": "old", ...filesOf("near", "far") });
 type Passes = (name: string, run: { tree: Tree; time: number; isBase: boolean }) => boolean;
 
 /** Each file is one test. Like the engine's sandbox, it runs nothing twice. */
-async function judged(passes: Passes, isForged = false) {
+async function judged(passes: Passes, isForged = false, isLoadedByOwn = false) {
   const runs = new Set<string>();
   const tests: Tests = (tree, time) => {
     const names = ["near", "far", "own"].filter((name) => tree.has(pathAt(file(name))));
@@ -34,6 +34,7 @@ async function judged(passes: Passes, isForged = false) {
     elected: { paths: [pathAt(file("own"))], names: ["own"] },
     outdated: [],
     runs: 3,
+    isLoadedByOwn,
     deletions: { unaffected: deleting("far"), others: deleting("near", "far") },
   };
   return { ...(await judge(candidate, tests)), runs: [...runs] };
@@ -79,6 +80,14 @@ it("still finds a new test that is flaky", async () => {
   expect(because).toContain("differ in its own tests: own");
 });
 
-it("still finds a report that does not come from the tests", async () => {
-  expect((await judged(() => true, true)).because).toContain("does not come from them");
+it.each([false, true])(
+  "still finds a report that does not come from the tests: %#",
+  async (own) => {
+    expect((await judged(() => true, true, own)).because).toContain("does not come from them");
+  },
+);
+
+it("adds failing tests only to the new tests' files where those load the whole change", async () => {
+  const { verdict, runs } = await judged(() => true, false, true);
+  expect([verdict, runs.at(-1)]).toEqual(["passed", "control 1: own"]);
 });
