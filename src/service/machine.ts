@@ -40,8 +40,8 @@ export async function openMachine(
   const sandbox = await openSandbox({ install, retest: { failed } });
   if (!sandbox.ok) {
     const { because, remedy } = sandbox.error;
-    const unless = own.databaseUrl ? "unless another worker has one, " : "";
-    log.warn({ because }, `no sandbox: ${unless}${withoutSandbox(own)}. ${remedy}`);
+    const others = own.databaseUrl ? "other workers run its jobs. If none has a sandbox, " : "";
+    log.warn({ because }, `no sandbox: ${others}${withoutSandbox(own)}. ${remedy}`);
   }
   for (const note of models.notes) log.warn({}, note);
   const names = models.models.map(({ name }) => name);
