@@ -49,7 +49,10 @@ it.skipIf(!hasPostgres || !isolates)(
       // The first worker keeps the lowest shards.
       const [name = ""] = [...github.repositories].find(([, id]) => shardOf(id) < 16) ?? [];
       const { admin } = github.forge;
-      const issue = await admin.createIssue(name, "ann", { title: "Add", body: demand("add1", 11) });
+      const issue = await admin.createIssue(name, "ann", {
+        title: "Add",
+        body: demand("add1", 11),
+      });
       await admin.labelIssue(name, "ann", issue, defaultLabels.auto);
       await killed.ended;
       const last = helper("last");
