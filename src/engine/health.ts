@@ -21,6 +21,9 @@ export interface LimitUse {
   /** Null where there is none, or this process does not know it. */
   readonly limit: number | null;
   readonly unit: "microUsd" | "tokens" | "slots";
+  readonly waiting?: number;
+  /** What is left of a pause that the server asked for. */
+  readonly pausedMs?: number;
 }
 
 export interface WorkerState {
@@ -49,3 +52,20 @@ export const dayUses = (today: Sum, limits: DayLimits | null): readonly LimitUse
     const name = "Spent or reserved today in all repositories";
     return used === 0 && limit === null ? [] : { name, used, limit, unit };
   });
+
+interface Slots extends Pick<LimitUse, "name" | "waiting"> {
+  readonly running: number;
+  readonly atOnceMax?: number | undefined;
+  readonly pausedMs: number;
+}
+
+/** Every model, and the writes of each installation that is busy; paused ones first. */
+export const slotUses = (all: readonly Slots[]): readonly LimitUse[] =>
+  all
+    .toSorted((a, b) => b.pausedMs - a.pausedMs)
+    .flatMap(({ name, running: used, atOnceMax: limit = null, waiting = 0, pausedMs }) => {
+      const isBusy = /^installation \d+$/.test(name) && used + waiting + pausedMs > 0;
+      if (!isBusy && !name.startsWith("model ")) return [];
+      const what = `${isBusy ? "GitHub writes of" : "Calls to"} ${name}`;
+      return { name: what, used, limit, unit: "slots", waiting, pausedMs };
+    });

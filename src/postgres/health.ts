@@ -2,7 +2,8 @@
 import type { Instant } from "../core/kernel.ts";
 import { dayOf } from "../engine/day-store.ts";
 import type { DayLimits } from "../engine/budget/ledger.ts";
-import { dayUses, type Backlog, type Health, type WorkerState } from "../engine/health.ts";
+import { dayUses, slotUses } from "../engine/health.ts";
+import type { Backlog, Health, LimitUse, WorkerState } from "../engine/health.ts";
 import type { Database } from "./database.ts";
 
 const sql = {
@@ -17,6 +18,17 @@ const sql = {
       coalesce((select micro from quorum.day where day = $1 || ' tokens'), 0) as tokens,
       (select count(*) from quorum.shard s left join quorum.worker w on w.id = s.worker
         where w.until is null or w.until < now()) as orphans`,
+  slots: `
+    select name, coalesce(running, 0) as running,
+      greatest(0, (state ->> 'pausedUntil')::float8 - extract(epoch from now())::float8 * 1000)
+        as "pausedMs"
+    from quorum.rate_limit
+      left join (select name, count(*) as running from quorum.slot group by name) s using (name)`,
+  jobs: `
+    select initcap(queue) || ' jobs' as name, 'slots' as unit, null as "limit",
+      count(*) filter (where taken and result is null) as used,
+      count(*) filter (where not taken) as waiting
+    from quorum.job group by queue order by queue`,
   workers: `
     select id, role, host, until > now() as "isAlive",
       (select count(*) from quorum.shard where worker = w.id) as shards
@@ -40,5 +52,10 @@ export async function readHealth(
   const workers = await db.query<WorkerState>(sql.workers);
   const [totals] = await db.query<Totals>(sql.totals, [dayOf(now)]);
   const { deliveredAt = null, microUsd = 0, tokens = 0, orphans = 0 } = totals ?? {};
-  return { backlog, deliveredAt, workers, orphans, limits: dayUses({ microUsd, tokens }, day) };
+  const limits = [
+    ...dayUses({ microUsd, tokens }, day),
+    ...(await db.query<LimitUse>(sql.jobs)),
+    ...slotUses(await db.query<{ name: string; running: number; pausedMs: number }>(sql.slots)),
+  ];
+  return { backlog, deliveredAt, workers, orphans, limits };
 }

@@ -2,7 +2,8 @@
 import { join } from "node:path";
 import { machineClock } from "../clock.ts";
 import { DayLedger } from "../engine/budget/ledger.ts";
-import { dayUses } from "../engine/health.ts";
+import { dayUses, slotUses } from "../engine/health.ts";
+import { localLimits } from "../engine/limits/local.ts";
 import { openModel } from "../openai/model.ts";
 import { dayLimits } from "../openai/settings.ts";
 import { readBacklog } from "../sqlite/backlog.ts";
@@ -22,8 +23,10 @@ export async function openSingle(service: Service, settings: MachineSettings): P
   const files = openFiles(service.own.data);
   const { models, agents, sandbox } = await openMachine(settings, service);
   const account = new DayLedger(files.days, dayLimits(models), machineClock.now);
-  const model = openModel(models, machineClock, account);
-  const { engine, edge, maintain } = openWork(service, { ...files, agents, model, sandbox });
+  const limits = localLimits(machineClock);
+  const model = openModel(models, machineClock, account, limits);
+  const limited = { ...service, github: { ...service.github, limits } };
+  const { engine, edge, maintain } = openWork(limited, { ...files, agents, model, sandbox });
   let stopMaintenance = (): void => {};
   const stopWork = async (): Promise<void> => {
     stopMaintenance();
@@ -37,8 +40,8 @@ export async function openSingle(service: Service, settings: MachineSettings): P
     archive: files.journal.archive,
     async health() {
       const today = { microUsd: account.today("microUsd"), tokens: account.today("tokens") };
-      const limits = dayUses(today, dayLimits(models));
-      return { ...readBacklog(join(service.own.data, "inbox.db")), limits };
+      const uses = [...dayUses(today, dayLimits(models)), ...slotUses(limits.views())];
+      return { ...readBacklog(join(service.own.data, "inbox.db")), limits: uses };
     },
     hasSandbox: sandbox !== null,
     arrived: () => void (isStarted && edge.arrived()),

@@ -9,6 +9,7 @@ import {
   type Finding,
   type Purpose,
 } from "../../core/report/terminal/doctor.ts";
+import { readDashboard } from "../../dashboard/settings.ts";
 import { readRegistration } from "../../github/api/credentials.ts";
 import { someOf } from "../../github/api/registration.ts";
 import { readSettings, variables as appVariables } from "../../github/settings.ts";
@@ -161,6 +162,8 @@ async function app(env: Environment, hasReadFiles: boolean): Promise<Finding> {
 function own(env: Environment, caged: boolean): Finding {
   const settings = readProcess(env);
   if (!settings.ok) return { name: "process", state: "bad", lines: settings.error };
+  const dashboard = readDashboard(env);
+  if (!dashboard.ok) return { name: "process", state: "bad", lines: dashboard.error };
   const { host, port, data } = settings.value;
   const lines = [`\`npm start\` listens on ${host}, port ${port}, and keeps its data in ${data}`];
   if (!caged) lines.push(`no sandbox: ${withoutSandbox(settings.value)}`);

@@ -1,6 +1,6 @@
 // Whether webhooks, models and limits let the runs proceed. Whatever adds up the repositories of
 // others is shown to the operator only.
-import { capital, dollars, many } from "../../core/report/numbers.ts";
+import { capital, dollars, duration, many } from "../../core/report/numbers.ts";
 import { dayOf } from "../../engine/day-store.ts";
 import type { Health, LimitUse } from "../../engine/health.ts";
 import { yesterdayOf, type View } from "../catalog.ts";
@@ -112,17 +112,19 @@ function models({ now }: Context, view: View): Html {
 
 function limitRow(
   name: Value,
-  { used, limit, unit }: Omit<LimitUse, "name">,
+  { used, limit, unit, waiting = 0, pausedMs = 0 }: Omit<LimitUse, "name">,
   isReached = false,
 ): Html {
   const format = (n: number): string => (unit === "microUsd" ? dollars(n) : count(n));
   const noun = { microUsd: "", tokens: " tokens", slots: " in use" }[unit];
-  if (limit === null) return row(name, null, facts(format(used) + noun));
+  const paused = pausedMs > 0 && pill("warn", `Paused for ${duration(pausedMs)}`);
+  const queue = waiting > 0 && `${count(waiting)} waiting`;
+  if (limit === null) return row(name, paused, facts(format(used) + noun, queue));
   const isFull = isReached || used >= limit;
   const tone = isFull && unit !== "slots" ? "bad" : used >= 0.8 * limit ? "warn" : "good";
   const share = isFull ? "Reached" : `${Math.floor((100 * used) / limit)}%`;
   const amount = markup`${bar(used, limit, tone)}${format(used)} of ${format(limit)}${noun}`;
-  return row(name, pill(tone, share), facts(amount));
+  return row(name, paused || pill(tone, share), facts(amount, queue));
 }
 
 /** Of a limit in dollars and one in tokens, the one that is closer. */

@@ -32,7 +32,7 @@ ${state === chosen && markup` aria-current="true"`}>${name} ${count(groups[state
     tab: "Runs",
     title: "Runs",
     body: markup`<div class="top"><h1>Runs${only && markup` in ${only}`}</h1>
-<nav class="wrap" aria-label="Filter">${filter("all", "All")}${filter("open", "Open")}
+<nav class="wrap" aria-label="Filter">${filter("all", "All")} ${filter("open", "Open")}
 ${filter("ended", "Ended")}
 ${repository && markup`<a href="${base}">All repositories</a>`}</nav></div>
 ${list(rows, none)}${pager}`,

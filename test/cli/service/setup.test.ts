@@ -78,10 +78,20 @@ it.each(["q.test", "https://q.test/", "https://q.test/api/github/webhooks"])(
     const summary = await submit(await form(), { ...typed, route: "address", address });
     expect(JSON.parse(fieldsOf(summary)["manifest"] ?? "")).toMatchObject({
       hook_attributes: { url: "https://q.test/api/github/webhooks" },
+      callback_urls: ["https://q.test/dashboard/callback"],
       public: false,
     });
   },
 );
+
+it("saves the client for the dashboard, which stays off without a public address", async () => {
+  const { data, typed, confirmed } = await stage();
+  await visit(await confirmed());
+  const read = readSaved(data);
+  const app = read.ok ? read.value?.app : undefined;
+  expect([app?.GITHUB_CLIENT_ID, app?.GITHUB_CLIENT_SECRET]).not.toContain(undefined);
+  expect([typed.route, app?.QUORUM_DASHBOARD_URL]).toEqual(["channel", undefined]);
+});
 
 it("converts a code only with its state, and once however often the page is loaded", async () => {
   const { forge, data, starts, confirmed } = await stage();
