@@ -13,6 +13,7 @@ import type { Engine } from "../../src/engine/interface.ts";
 import type { Log } from "../../src/engine/log.ts";
 import type { Clock, Journal, Model, Ports, Repository } from "../../src/engine/ports.ts";
 import { treeDigest } from "../../src/engine/tree/trees.ts";
+import type { Observer } from "../../src/monitoring/observer.ts";
 import { simulatedAgents } from "../../lab/simulate/agents.ts";
 import { simulatedModel, simulatedSandbox, type Odds } from "../../lab/simulate/craft.ts";
 import { hub, standsAt, type Hub } from "../../lab/simulate/hub.ts";
@@ -52,6 +53,8 @@ export interface Play extends Partial<Problem> {
   /** Appends become durable by themselves so long after; only by a flush when absent. */
   readonly commitMs?: number;
   readonly watch?: (event: Event, run: Run) => void;
+  /** Is asked once for each process. */
+  readonly observer?: () => Observer;
 }
 
 export interface Stage {
@@ -121,13 +124,14 @@ export function stage(play: Play = {}): Stage {
 
   function born(): Engine {
     life = { alive: true };
-    const watch = play.watch ?? (() => {});
+    const observer = play.observer?.();
     const usual = {
       ...simulatedAgents({ ...play, plan }),
       models: started.models.map((m) => m.name),
     };
     const agents = play.agents?.(usual) ?? usual;
-    return openEngine(portsOf(life), agents, logInto(logged), watch);
+    const ports = observer?.ports(portsOf(life), agents.models) ?? portsOf(life);
+    return openEngine(ports, agents, logInto(logged), observer?.watch ?? play.watch);
   }
 
   /** A start that was lost with the process is delivered again. */
