@@ -36,13 +36,18 @@ interface Interrupt {
  * From now on the first of these signals is told, and a later one ends the process at once.
  * @returns what ends that.
  */
-export function onSignals(signals: readonly Signal[], told: (signal: Signal) => void): () => void {
+export function onSignals(
+  signals: readonly Signal[],
+  told: (signal: Signal) => void,
+  isQuiet = false,
+): () => void {
   let at: number | null = null;
   const hear = (signal: Signal): void => {
     const now = performance.now();
     if (at === null) {
       at = now;
-      console.error("Ending: saving work in progress. Interrupt again to exit immediately.");
+      if (!isQuiet)
+        console.error("Ending: saving work in progress. Interrupt again to exit immediately.");
       told(signal);
     } else if (now - at > sameMs) process.exit(128 + constants.signals[signal]);
   };

@@ -57,7 +57,10 @@ describe("a run", () => {
   });
 
   it("shows elections without agreement, and the units that they block", async () => {
-    const { s, text } = await played({ troubles: { "Unit u1": "ambiguous" }, config: { vote: defaultConfig.vote } });
+    const { s, text } = await played({
+      troubles: { "Unit u1": "ambiguous" },
+      config: { vote: defaultConfig.vote },
+    });
     expect(sumOf(text, "quorum_elections_total", { outcome: "no_agreement" })).toBe(1);
     const gauges = await scraped(makeMetrics(), { runs: () => [s.run()] });
     expect(sumOf(gauges, "quorum_units", { phase: "blocked" })).toBe(1);

@@ -29,8 +29,10 @@ export const verb: Verb = {
     // A service that lost its settings must fail, not wait for somebody who never comes.
     const offersSetup = isBlank && (values["setup"] === true || process.stdout.isTTY);
     const told = Promise.withResolvers<void>();
+    // A log collector expects only log lines, and those say that the app is draining.
+    const isLogged = !process.stderr.isTTY;
     // Before the sandbox is tried, which takes seconds: a signal in between is not lost.
-    const stopListening = onSignals(["SIGTERM", "SIGINT"], () => told.resolve());
+    const stopListening = onSignals(["SIGTERM", "SIGINT"], () => told.resolve(), isLogged);
     try {
       const app = offersSetup ? await setUp(env, told.promise) : await openApp(env);
       if (app === null) return 0;

@@ -63,11 +63,13 @@ describe("a run's trace", () => {
       ]),
     );
     const own = spans.filter(({ name }) => name === "run" || name === "unit");
-    expect(own.map((one) => [one.name, one.attributes["quorum.outcome"], one.status.code])).toEqual([
-      ["unit", "merged", 0],
-      ["unit", "unfinished", 0],
-      ["run", "failed", 2],
-    ]);
+    expect(own.map((one) => [one.name, one.attributes["quorum.outcome"], one.status.code])).toEqual(
+      [
+        ["unit", "merged", 0],
+        ["unit", "unfinished", 0],
+        ["run", "failed", 2],
+      ],
+    );
     expect(JSON.stringify(collector.requests)).not.toContain("its text");
   });
 
@@ -125,7 +127,10 @@ describe("the exporter", () => {
     await until("it was sent", () => collector.requests.length >= (n === 0 ? 1 : 3));
     await exporter.close();
     expect(collector.spans()).toHaveLength(n);
-    expect(warned).toEqual(["spans were dropped: their queue was full", "traces cannot be exported"]);
+    expect(warned).toEqual([
+      "spans were dropped: their queue was full",
+      "traces cannot be exported",
+    ]);
   });
 });
 
