@@ -1,7 +1,7 @@
 // HTML that is escaped by construction: only the literal parts of a template become markup.
 
 /** A class, so that no parsed data can pass for markup. */
-class Markup {
+class Html {
   readonly #text: string;
 
   constructor(text: string) {
@@ -13,14 +13,14 @@ class Markup {
   }
 }
 
-export type Html = Markup;
+export type { Html };
 
 /** `false`, null and undefined are left out. The items of a list each get a line. */
 export type Value = string | number | false | null | undefined | Html | readonly Value[];
 
 function markupOf(value: Value): string {
   if (value === false || value === null || value === undefined) return "";
-  if (value instanceof Markup) return value.markup;
+  if (value instanceof Html) return value.markup;
   if (Array.isArray(value)) return value.map(markupOf).join("\n");
   const text = typeof value === "object" ? JSON.stringify(value) : String(value);
   return text.replace(/[&<>"']/g, (char) => `&#${char.charCodeAt(0)};`);
@@ -28,7 +28,7 @@ function markupOf(value: Value): string {
 
 /** Values are safe as content and in quoted attributes. An address must come from our own code. */
 export const markup = (parts: TemplateStringsArray, ...values: readonly Value[]): Html =>
-  new Markup(String.raw({ raw: parts }, ...values.map(markupOf)));
+  new Html(String.raw({ raw: parts }, ...values.map(markupOf)));
 
 export const joined = (values: readonly Value[], separator = ""): Html =>
-  new Markup(values.map(markupOf).join(markupOf(separator)));
+  new Html(values.map(markupOf).join(markupOf(separator)));
