@@ -1,5 +1,6 @@
 // Secrets that a container gets as files: `NAME_FILE` names the file that holds `NAME`.
 import { readFileSync } from "node:fs";
+import { unescape } from "node:querystring";
 import { causeOf } from "../engine/log.ts";
 import { registerSecrets } from "../engine/secrets.ts";
 import type { Environment } from "../settings.ts";
@@ -11,6 +12,8 @@ export const fileVariables: readonly string[] = [
   "WEBHOOK_SECRET_PREVIOUS",
   "OPENAI_API_KEY",
   "QUORUM_DATABASE_URL",
+  "GITHUB_CLIENT_SECRET",
+  "QUORUM_DASHBOARD_TOKEN",
 ];
 
 /** Adds each file's text, without surrounding whitespace. Throws Refusal. */
@@ -21,8 +24,17 @@ export function withSecretFiles(env: Environment): Environment {
     if (env[name]?.trim()) throw new Refusal(`${name} and ${name}_FILE are both set. Remove one.`);
     return [[name, secretIn(path, `${name}_FILE`)] as const];
   });
-  registerSecrets(read.map(([, secret]) => secret));
+  registerSecrets(read.flatMap(secretsOf));
   return { ...env, ...Object.fromEntries(read) };
+}
+
+/** Of the database's URL only the password is secret: messages name its host and database. */
+export function secretsOf([name, value]: readonly [string, string]): readonly string[] {
+  const url = name === "QUORUM_DATABASE_URL" ? URL.parse(value) : null;
+  // An `@` after the host means that a password with `/`, `?` or `#` was not encoded.
+  if (url === null || `${url.pathname}${url.search}${url.hash}`.includes("@"))
+    return [value.trim()];
+  return [url.password, unescape(url.password), ...url.searchParams.getAll("password")];
 }
 
 /** Messages leave out the path, which may be the secret itself, set by mistake. */

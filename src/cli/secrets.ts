@@ -1,7 +1,7 @@
 // Keeps secrets out of the terminal, and out of the environment that child processes inherit.
 import { redact, registerSecrets } from "../engine/secrets.ts";
 import type { Environment } from "../settings.ts";
-import { withSecretFiles } from "./secret-files.ts";
+import { secretsOf, withSecretFiles } from "./secret-files.ts";
 
 const secretVariables = [
   "PRIVATE_KEY",
@@ -30,7 +30,7 @@ export function guardSecrets(): void {
     if (value !== undefined) taken[name] = value;
     delete process.env[name];
   }
-  registerSecrets(Object.values(taken).map((value) => value.trim()));
+  registerSecrets(Object.entries(taken).flatMap(secretsOf));
   for (const stream of [process.stdout, process.stderr]) {
     const write = stream.write.bind(stream);
     stream.write = (chunk: string | Uint8Array, ...rest: unknown[]): boolean =>

@@ -22,6 +22,18 @@ it.each(fileVariables)("reads %s without its line break, and redacts it", (name)
   expect(redact(`is ${secret}`)).toBe("is [redacted]");
 });
 
+it.each([
+  "postgres://quorum:SECRET@db.example.com:5432/quorum",
+  "postgres://db.example.com:5432/quorum?password=SECRET",
+  "postgres://quorum:12/SECRET@elsewhere/quorum",
+])("redacts the password in %s, but not the database's name", (url) => {
+  const password = random(url, 24);
+  withSecretFiles({ QUORUM_DATABASE_URL_FILE: file("url", url.replace("SECRET", password)) });
+  expect(redact(`db.example.com:5432/quorum refuses ${password}`)).toBe(
+    "db.example.com:5432/quorum refuses [redacted]",
+  );
+});
+
 it("reads a file that .env names, unless the environment has the secret", () => {
   file(".env", `OPENAI_API_KEY_FILE=${file("key", "from-the-file")}`);
   expect(readServiceEnvironment({}, folder)).toMatchObject({
