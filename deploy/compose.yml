@@ -27,7 +27,6 @@ services:
     environment: *environment
     secrets: [private-key, webhook-secret, database-url]
     ports: ["127.0.0.1:3000:3000"]
-    volumes: ["web:/data"]
     tmpfs: [/tmp]
     security_opt: [no-new-privileges=true]
 
@@ -81,6 +80,5 @@ secrets:
   database-url: { file: secrets/database-url }
 
 volumes:
-  web:
   postgres:
   prometheus:
