@@ -23,6 +23,7 @@ describe.each(stores)("on %s", (store) => {
       { run: "2/1-soon", daysAgo: 20, installation: 2 },
       { run: "3/1-kept", daysAgo: 40, installation: 3 },
       { run: "4/1-held", daysAgo: 40, installation: 4 },
+      { run: "5/1-ends", isEnding: true },
     ]);
     const url = store === "PostgreSQL" ? await postgres.create() : "";
     if (url) await copyRuns(data, url);
@@ -34,7 +35,9 @@ describe.each(stores)("on %s", (store) => {
     await until("the log says it", () => full.said().includes("new runs are refused"));
     await forge.admin.labelIssue(name, "octo", issue, "quorum");
     await until("the person is told", async () => (await refusals()).length > 0);
+    await until("a run has ended", () => full.said().includes("run is over"));
     await full.stop();
+    const [, logged] = /"hash":"(\w+)".*"run is over"/.exec(full.said()) ?? [];
     expect(full.said().match(/storage is low/g)).toHaveLength(1);
     expect(full.said()).not.toContain("was forgotten");
 
@@ -49,7 +52,8 @@ describe.each(stores)("on %s", (store) => {
     );
     const { out } = await quorum(["replay", "--check"], env);
     const intact = out.match(/(?<=of run )\d\/\S+(?= is intact)/g);
-    expect(intact).toEqual(["1/1-anew", "3/1-kept", "4/1-held"]);
+    expect(intact).toEqual(["1/1-anew", "3/1-kept", "4/1-held", "5/1-ends"]);
+    expect(out).toMatch(new RegExp(`5/1-ends is intact: .* last hash ${logged}\\.`));
     expect(out.match(/was forgotten/g)).toHaveLength(101);
     expect(await refusals()).toHaveLength(1);
   });
@@ -67,9 +71,6 @@ it.runIf(hasPostgres)(
       until("it has joined", () => app.said().match(/joined as a worker/g)?.length === n);
     await forge.admin.labelIssue(name, "octo", issue, "quorum");
     await until("a run has started", async () => (await runs()) === 1);
-    const label =
-      "select delivery, semantic from quorum.inbox where event = 'issues' order by number";
-    const before = await db.query(label);
     const { out } = await quorum(["forget", "--repository", String(id)], env);
     expect(out).toMatch(/^Deleted 1 run /);
     await joins(2);
@@ -77,7 +78,12 @@ it.runIf(hasPostgres)(
     await until("the answer", async () =>
       (await forge.admin.comments(name, issue)).join().includes("its data was deleted"),
     );
-    expect([await runs(), await db.query(label)]).toEqual([0, before]);
+    // Even an inbox that no longer knows the label does not start its run again.
+    await db.query("delete from quorum.inbox");
+    const label = forge.admin.deliveries().find(({ action }) => action === "labeled");
+    await forge.admin.redeliver(label?.id ?? "");
+    await until("the label is handled", () => app.said().includes('"exists"'));
+    expect(await runs()).toBe(0);
 
     // The notification is lost: the next write is refused.
     await forge.admin.comment(name, "octo", issue, "/quorum run");

@@ -30,6 +30,8 @@ export interface Sample {
   readonly parent?: string;
   readonly daysAgo?: number;
   readonly isOpen?: true;
+  /** It has all its events, but the App has yet to end it. */
+  readonly isEnding?: true;
 }
 
 /** A recorded run under another name; an open one has only its first five events. */
@@ -53,7 +55,7 @@ export function fill(data: string, samples: readonly Sample[]): ReadonlyMap<stri
   const hashes = samples.map((one) => {
     const run = idOf(one.run);
     eventsFor(one).forEach((event, seen) => journal.append(run, seen, [event]));
-    if (!one.isOpen) journal.end(run);
+    if (!one.isOpen && !one.isEnding) journal.end(run);
     return [run, journal.lastHash?.(run) ?? ""] as const;
   });
   journal.close();
