@@ -35,7 +35,7 @@ export interface Eraser extends RunEraser {
   eraseTexts(scope: Scope, repositories: readonly Named[]): Promise<void>;
 }
 
-export interface Named {
+interface Named {
   readonly id: number;
   /** `owner/name` as a run knew it; empty where none says it. */
   readonly name: string;

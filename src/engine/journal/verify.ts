@@ -4,7 +4,7 @@ import type { Version } from "../ports.ts";
 import { chained, chainStart, parseLate, type Late } from "./chain.ts";
 import type { StoredRun } from "./stored.ts";
 
-export interface Intact {
+interface Intact {
   readonly kind: "intact";
   /** One for each record, computed from its bytes. */
   readonly hashes: readonly { readonly version: Version; readonly hash: string }[];
