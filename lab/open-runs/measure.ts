@@ -1,31 +1,38 @@
 // Starts the App on a journal of many open runs, and measures it until all have done what is due.
+import { execFile } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { statSync } from "node:fs";
 import { createServer, type ServerResponse } from "node:http";
 import { join } from "node:path";
+import { promisify } from "node:util";
 import { Refusal } from "../../src/cli/verb.ts";
 import { webhookPath } from "../../src/github/ingress.ts";
+import { packageFile } from "../../src/package.ts";
 import { freePort, listen } from "../cluster/ports.ts";
 import { startQuorum, textAt, totalOf, until, type Quorum } from "../cluster/process.ts";
 import type { Scope } from "../cluster/scope.ts";
 import { startForge, type Forge } from "../forge/forge.ts";
+import { postgresPrograms, startPostgres } from "../postgres/server.ts";
 import { copyJournals, copyRepositories, type Copy } from "./copies.ts";
 import type { Template } from "./template.ts";
 
 interface Setting {
   readonly runs: number;
   readonly template: Template;
+  readonly isOnPostgres: boolean;
 }
 
 const limitMs = 900_000;
 
-export async function measure({ runs, template }: Setting, { folder, stop, atEnd }: Scope) {
+export async function measure({ runs, template, isOnPostgres }: Setting, scope: Scope) {
+  const { folder, stop, atEnd } = scope;
   const forge = await startForge({ dir: join(folder, "forge") });
   atEnd(() => forge.close());
   const copies = copyRepositories(forge, template, runs);
   const data = join(folder, "app", "data");
   const events = copyJournals(data, template, copies);
   const journalMb = Math.round(statSync(join(data, "journal.db")).size / 1e6);
+  const database = isOnPostgres ? { QUORUM_DATABASE_URL: await move(data, scope) } : {};
   const model = await openHeldModel();
   atEnd(model.close);
   const [port, metricsPort] = [await freePort(), await freePort()];
@@ -33,6 +40,7 @@ export async function measure({ runs, template }: Setting, { folder, stop, atEnd
   const webhookUrl = `http://127.0.0.1:${port}${webhookPath}`;
   const app = await forge.admin.renewApp("quorum", { webhookUrl, webhookSecret });
   const quorum = startQuorum(join(folder, "app"), {
+    ...database,
     APP_ID: String(app.appId),
     PRIVATE_KEY: app.privateKeyPem,
     WEBHOOK_SECRET: webhookSecret,
@@ -45,6 +53,18 @@ export async function measure({ runs, template }: Setting, { folder, stop, atEnd
   atEnd(quorum.kill);
   const stages = await watch({ forge, quorum, copies, metricsPort, model, stop });
   return { runs, events, journalMb, stages };
+}
+
+/** @returns the URL of a new database with the folder's data. */
+async function move(data: string, { folder, atEnd, stop }: Scope): Promise<string> {
+  if (postgresPrograms === null) throw new Refusal("Install PostgreSQL: apt install postgresql");
+  const server = await startPostgres();
+  atEnd(() => server.remove());
+  const url = await server.create();
+  const args = [packageFile("bin/quorum.js"), "move", "--from", data, "--to", "postgres"];
+  const options = { cwd: folder, env: { QUORUM_DATABASE_URL: url }, signal: stop };
+  await promisify(execFile)(process.execPath, args, options);
+  return url;
 }
 
 interface Watched {
@@ -63,6 +83,7 @@ async function watch({ forge: { admin }, quorum, copies, metricsPort, model, sto
     if (!isReached) throw new Refusal(`Not reached within ${limitMs / 1000} s: ${stage}.`);
     const { cpuMs, peakBytes } = quorum.usage();
     const seconds = Math.round((performance.now() - began) / 100) / 10;
+    console.error(`${stage} after ${seconds} s, in ${Math.round(peakBytes / 1e6)} MB`);
     return { stage, seconds, cpuSeconds: cpuMs / 1000, peakMb: Math.round(peakBytes / 1e6) };
   };
   const namesIn = (...phases: readonly string[]): readonly string[] =>
