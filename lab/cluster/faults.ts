@@ -99,9 +99,10 @@ async function keepAway(kind: "partition" | "freeze", worker: Worker, stage: Sta
   if (kind === "partition") worker.database.mend();
   else worker.process().signal("SIGCONT");
   // It must find out by itself that its lease is over.
-  const hasRejoined = () => worker.members().at(-1) !== member;
+  const hasRejoined = async () => (await worker.isReady()) && worker.members().at(-1) !== member;
   if (await until(hasRejoined, startLimitMs, stage.stop)) return;
-  throw new Refusal(`The ${worker.name} did not join again after the ${kind}.`);
+  const state = worker.process().state();
+  throw new Refusal(`The ${worker.name} did not join again after the ${kind}: ${state}.`);
 }
 
 async function restart(ms: number, { cluster, faults, stop }: Stage): Promise<void> {

@@ -36,14 +36,15 @@ export function startQuorum(folder: string, variables: Variables, core?: number)
     stream.on("data", (chunk: Buffer) => (said += chunk.toString()));
   }
   const ended = once(child, "close");
-  const hasEnded = (): boolean => child.exitCode !== null || child.signalCode !== null;
   const read = (file: string): string => {
-    if (hasEnded()) throw new Refusal(`Quorum has ended by itself:\n${said.slice(-2000)}`);
+    const end = child.exitCode ?? child.signalCode;
+    if (end !== null) throw new Refusal(`Quorum has ended with ${end}:\n${said.slice(-2000)}`);
     return readFileSync(`/proc/${child.pid}/${file}`, "utf8");
   };
   return {
     said: () => said,
-    hasEnded,
+    /** What the kernel says that it is doing. */
+    state: () => `${/^State:\s*(.*)/mu.exec(read("status"))?.[1]} in ${read("wchan")}`,
     signal: (signal: NodeJS.Signals): void => void child.kill(signal),
     async kill(): Promise<void> {
       child.kill("SIGKILL");
