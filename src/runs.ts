@@ -78,7 +78,11 @@ export function openRuns(frame: Frame): { readonly engine: Engine; readonly runs
     start: (started) =>
       engine.start(pushUnverified === undefined ? started : { ...started, pushUnverified }),
     tell: (id, event) => loading(() => tell(engine, ports, id, event)),
-    live: () => engine.live().flatMap(liveRun),
+    live: (repositoryId) =>
+      engine
+        .live()
+        .filter((run) => repositoryId === undefined || concerns(run, { repositoryId }))
+        .flatMap(liveRun),
     wake: (where) => engine.wake((run) => concerns(run, where), newsOf(where)),
     judges: (repositoryId, head, branch) =>
       engine.live().some((run) => concerns(run, { repositoryId }) && judges(run, head, branch)),

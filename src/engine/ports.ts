@@ -52,8 +52,8 @@ export interface Journal {
   end(run: RunId): void;
   /** The end of the run's hash chain, for the log. Absent where the store keeps no chain. */
   lastHash?(run: RunId): string | null;
-  /** Every run, newest first. */
-  all(): readonly RunId[];
+  /** Every run, newest first. A store may leave out those that the caller does not need. */
+  all(needed?: { readonly repositoryId?: number; readonly countMax?: number }): readonly RunId[];
   /**
    * The runs of one issue, newest first, and whether each was ended. Costs what the issue has of
    * them, however many runs the journal holds: every label and every comment asks.

@@ -84,8 +84,7 @@ const retried = (what: string): OutsideError =>
     retryAfterMs: 1000,
   });
 
-const runsIn = ({ runs }: Parts, { id }: RepositoryRef): readonly LiveRun[] =>
-  runs.live().filter((run) => run.repository.id === id);
+const runsIn = ({ runs }: Parts, { id }: RepositoryRef): readonly LiveRun[] => runs.live(id);
 
 /** Without access, every run of the repository is blocked, so that none calls a model in vain. */
 async function locateOrBlock(parts: Parts, ref: RepositoryRef): Promise<Result<Installed, Denied>> {

@@ -57,8 +57,8 @@ export interface Runs {
   /** `error` is a sentence for the person who asked. The `unit` of `chosen` is filled in here. */
   tell(run: RunId, event: Event): Promise<Result<void, string>>;
   wake(where: Where): void;
-  /** The runs in GitHub repositories that are not over. */
-  live(): readonly LiveRun[];
+  /** The runs in GitHub repositories that are not over: of one repository, or of all. */
+  live(repositoryId?: number): readonly LiveRun[];
   /** Whether the gate on this commit, or on this branch of the repository, is a live run's. */
   judges(repositoryId: number, head: string, branch: string | null): boolean;
   /** Newest first. */

@@ -212,9 +212,12 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
       commit();
       return ids("select id from run where over = 0 order by number");
     },
-    all() {
+    all({ repositoryId, countMax = -1 } = {}) {
       commit();
-      return ids("select id from run where version > 0 order by number desc");
+      const own = repositoryId === undefined ? "" : `and id glob '${repositoryId}/*'`;
+      return ids(
+        `select id from run where version > 0 ${own} order by number desc limit ${countMax}`,
+      );
     },
     ofIssue(repositoryId, issue) {
       const prefix = issuePrefix(repositoryId, issue);

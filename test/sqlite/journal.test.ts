@@ -4,6 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
+import { parseRunId } from "../../src/core/run/names.ts";
 import { openJournal } from "../../src/sqlite/journal.ts";
 import { isolates, needsBubblewrap } from "../sandbox/opened.ts";
 import { isOpen, slowDisk } from "./slow-disk.ts";
@@ -170,4 +171,13 @@ describe("a file that is no journal", () => {
     expect(() => openJournal(file)).toThrow(/the journal .* cannot be opened: .*Check the folder/);
     expect(() => openJournal(join(folder, "absent", "j.db"))).toThrow(/cannot be opened/);
   });
+});
+
+it("lists only the runs that are needed", () => {
+  const journal = openJournal(":memory:");
+  const ids = ["1/7-aaaa", "11/7-aaaa", "1/8-aaaa"].flatMap((id) => parseRunId(id) ?? []);
+  for (const id of ids) journal.append(id, 0, [{ kind: "resumed", at: 0 }]);
+  expect(journal.all({ repositoryId: 1 })).toEqual([ids[2], ids[0]]);
+  expect(journal.all({ countMax: 2 })).toEqual([ids[2], ids[1]]);
+  journal.close();
 });

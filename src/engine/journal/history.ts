@@ -5,6 +5,8 @@ import type { Journal } from "../ports.ts";
 
 /** Older runs say little about today's models, and reading them costs time. */
 const runsMax = 200;
+/** Not every run that has ended has statistics. */
+const endedMax = 10 * runsMax;
 
 /** @returns a function that reads what was added since it was called last. Throws OutsideError. */
 export function openHistory(journal: Pick<Journal, "all" | "live" | "read">): () => Past {
@@ -13,7 +15,7 @@ export function openHistory(journal: Pick<Journal, "all" | "live" | "read">): ()
     const live = new Set(journal.live());
     const newest = new Map<RunId, Past>();
     let past = noPast;
-    for (const id of journal.all()) {
+    for (const id of journal.all({ countMax: live.size + endedMax })) {
       if (past.length >= runsMax) break;
       if (live.has(id)) continue;
       const one = known.get(id) ?? pastOf(journal.read(id));

@@ -12,7 +12,7 @@ export function startedBy(
   since: Instant,
 ): readonly Instant[] {
   const times: Instant[] = [];
-  for (const id of journal.all()) {
+  for (const id of journal.all({ repositoryId })) {
     const first = id.startsWith(`${repositoryId}/`) ? firstEvent(journal, id) : undefined;
     if (first?.kind !== "started") continue;
     if (first.at <= since) break;

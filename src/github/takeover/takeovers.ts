@@ -91,7 +91,7 @@ export function makeTakeovers(parts: TakeoverParts): Takeovers {
         : null;
     },
     async sweep({ defaultBranch, installation, id, owner, name }) {
-      const hasRuns = runs.live().some((run) => run.repository.id === id);
+      const hasRuns = runs.live(id).length > 0;
       const place = { repository: { installation, id, owner, name }, defaultBranch };
       const standing = await attempt(place, hasRuns ? "workflows" : "journal");
       if (standing?.kind === "denied") {

@@ -47,8 +47,8 @@ export function limitRefusal(runs: Runs, config: Config, wish: Wish, now: Instan
   const [repository, by] = [wish.place.repository.id, wish.sender];
   const atOnceMax = config.trigger?.runsAtOnceMax ?? defaults.runsAtOnceMax;
   const working = runs
-    .live()
-    .filter((one) => one.repository.id === repository && one.isWorking)
+    .live(repository)
+    .filter((one) => one.isWorking)
     .filter((one) => !one.base.startsWith("quorum/"));
   if (working.length >= atOnceMax) {
     const issues = working.slice(0, pullsShownMax).map((one) => `#${one.issue}`);

@@ -137,7 +137,7 @@ async function neutralize(parts: Parts, pull: PullSeen, limit: Limit): Promise<s
 
 /** A run may not know its own branch's head yet: its push is unrecorded, or it was a person's. */
 async function isOnLiveBranch(parts: Parts, { repository, head }: PullSeen): Promise<boolean> {
-  if (!parts.runs.live().some((run) => run.repository.id === repository.id)) return false;
+  if (parts.runs.live(repository.id).length === 0) return false;
   const refs = await parts.api(repository).want({
     route: "GET /repos/{owner}/{repo}/git/matching-refs/{ref}",
     phase: "read",
