@@ -29,8 +29,8 @@ export function faultsReport(evidence: Evidence): string {
     ["Jobs; model calls; GitHub writes", `${jobs.length}; ${calls.length}; ${writes.length}`],
     ...peaksOf(evidence).map(([what, most, limit]) => [`Most ${what}`, `${most} of ${limit}`]),
   ];
-  const nameOf = ({ of, fault, hadOutage }: Delay): string =>
-    `A ${of} after a ${fault.kind}${hadOutage ? ", with the database down meanwhile" : ""}`;
+  const nameOf = ({ of, fault, otherCause }: Delay): string =>
+    `A ${of} after a ${fault.kind}${otherCause ? `, with ${otherCause} meanwhile` : ""}`;
   const delays = [...Map.groupBy(delaysOf(evidence), nameOf)].map(([name, all]) => {
     const seconds = all.map(({ ms }) => ms / 1000).toSorted((a, b) => a - b);
     return [name, all.length, seconds[all.length >> 1] ?? 0, seconds.at(-1) ?? 0];

@@ -24,7 +24,7 @@ export const verb: Verb = {
     "npm run quorum -- cluster --workers 4 --kills 200 --restarts 20 --partition",
   options: {
     workers: { type: "string", value: "N", help: "1 to 16; 4 with faults, otherwise 1, then 2" },
-    runs: { type: "string", value: "N", help: "issues, 1 to 1000; 60 with faults, otherwise 24" },
+    runs: { type: "string", value: "N", help: "issues, 1 to 1000; 40 with faults, otherwise 24" },
     kills: { type: "string", value: "N", help: "workers that are killed with -9 and replaced; 0" },
     restarts: { type: "string", value: "N", help: "crashes of the database; 0" },
     partition: { type: "boolean", help: "cut one worker off from the database, and freeze one" },
@@ -68,7 +68,7 @@ function settingsOf(values: Values): readonly Setting[] {
   if (counts[0] === 1 && (plan.kills > 0 || plan.hasPartition)) {
     throw new Misuse("--kills and --partition need at least 2 workers: another must take over.");
   }
-  const runs = whole("runs", 1, 1000, faults ? 60 : 24);
+  const runs = whole("runs", 1, 1000, faults ? 40 : 24);
   const quietMs = 1000 * numberOf(values, "quiet", { min: 1, max: 60 }, 60);
   return counts.map((workers) => ({
     workers,

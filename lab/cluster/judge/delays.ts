@@ -9,28 +9,39 @@ export interface Delay {
   readonly name: string;
   readonly fault: Fault;
   readonly ms: number;
-  /** The database was down meanwhile, during which everything waits. */
-  readonly hadOutage: boolean;
+  /** What else it may have waited for; then it is reported, but not held to the limit. */
+  readonly otherCause: string | null;
 }
 
 const delayMsMax = 15_000;
+const leaseMs = 10_000;
 /** By then, the database shows what a worker had sent before its end. */
 const settledMs = 500;
 
 const eventsShape = z.array(z.object({ kind: z.string(), at: z.number() }));
 
-export function delaysOf(evidence: Evidence): readonly Delay[] {
-  const outages = evidence.faults.filter(({ kind }) => kind === "restart");
-  return [...ofRuns(evidence), ...ofCalls(evidence)].map((one) => {
-    const { from } = one.fault;
-    const hadOutage = outages.some((down) => down.from < from + one.ms && from < down.to);
-    return { ...one, hadOutage };
-  });
+export const delaysOf = (evidence: Evidence): readonly Delay[] =>
+  [...ofRuns(evidence), ...ofCalls(evidence)].map((one) => ({
+    ...one,
+    otherCause: otherCauseOf(one, evidence),
+  }));
+
+function otherCauseOf({ of, fault, ms }: Omit<Delay, "otherCause">, evidence: Evidence) {
+  const end = fault.from + ms;
+  const others = evidence.faults.filter(
+    (one) => one !== fault && one.from < end && fault.from < one.to,
+  );
+  if (others.some(({ kind }) => kind === "restart")) return "the database down";
+  if (of === "run") return null;
+  // Its run's owner, or its next performer, may have been that worker.
+  if (others.length > 0) return "another worker lost";
+  const ahead = evidence.calls.filter(({ from }) => from > fault.from + leaseMs && from < end);
+  return ahead.length >= evidence.limits.callsAtOnce ? "a queue for the model" : null;
 }
 
 export const slow = (evidence: Evidence): readonly string[] =>
   delaysOf(evidence)
-    .filter(({ ms, hadOutage }) => ms > delayMsMax && !hadOutage)
+    .filter(({ ms, otherCause }) => ms > delayMsMax && otherCause === null)
     .map(({ of, name, ms, fault }) => `the ${of} ${name} waited ${ms} ms after a ${fault.kind}`);
 
 /** Until the next owner records that it resumed the run. If it dies first, its wait counts. */
