@@ -51,8 +51,8 @@ export async function inflict(plan: FaultPlan, stage: Stage, pace: (share: numbe
       else if (isAbsenceDue()) await keepAway(left.absences.shift() ?? "freeze", worker, stage);
       else if (left.kills > 0) {
         left.kills -= 1;
-        await kill(worker, stage, chance);
         await pace(share());
+        await kill(worker, stage, chance);
       }
     }
   };
