@@ -89,6 +89,10 @@ const verbs = {
     help: "Write the evidence of one run into a folder, for people and programs",
     load: () => import("./cli/verbs/audit.ts"),
   },
+  move: {
+    help: "Move the app's data from its SQLite folder to PostgreSQL, or back",
+    load: () => import("./cli/verbs/move.ts"),
+  },
   forget: {
     help: "Delete runs and webhooks from the app's data, by repository, installation or age",
     load: () => import("./cli/verbs/forget.ts"),

@@ -89,7 +89,7 @@ function configOf(url: string, ms: number): ClientConfig {
   parsers.setTypeParser(types.builtins.INT8, Number);
   return {
     connectionString: url,
-    application_name: "quorum",
+    application_name: ms === 0 ? "quorum command" : "quorum",
     connectionTimeoutMillis: ms || queryMs,
     query_timeout: ms,
     // Frees the locks of a worker that was cut off in a transaction.

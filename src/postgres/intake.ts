@@ -33,7 +33,7 @@ const figures =
 export const storable = (text: string): string => text.replaceAll("\0", "\uFFFD");
 
 const about = z.object({ repository: z.object({ id: z.int().nonnegative() }) });
-const repositoryIn = (payload: string): number =>
+export const repositoryIn = (payload: string): number =>
   about.safeParse(JSON.parse(payload)).data?.repository.id ?? 0;
 
 export function openIntake(db: Database): Intake {

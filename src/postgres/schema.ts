@@ -47,6 +47,7 @@ const first = `
   create table quorum.day (day text primary key, micro bigint not null);
   create table quorum.takeover (repository bigint primary key, body text not null);
   create table quorum.welcome (repository bigint primary key, body text);
+  create table quorum.moved (folder text not null);
 
   create table quorum.job (
     id uuid primary key, queue text not null, repository text not null, turn integer not null,

@@ -7,6 +7,8 @@ import { takeCensus } from "../postgres/census.ts";
 import { openDatabase, type Database } from "../postgres/database.ts";
 import { readHealth } from "../postgres/health.ts";
 import { openIntake } from "../postgres/intake.ts";
+import { checkCurrent } from "../postgres/move.ts";
+import { holdsData } from "../sqlite/folder.ts";
 import type { Backend, Service } from "./backend.ts";
 import { openMachine, type MachineSettings } from "./machine.ts";
 import { openWorker, type Worker } from "./worker.ts";
@@ -25,6 +27,11 @@ export async function openCluster(
   settings: MachineSettings | null,
 ): Promise<Backend> {
   const db = await connect(url, service.log);
+  await checkCurrent(db).catch((error: unknown) => db.close().then(() => Promise.reject(error)));
+  if (holdsData(service.own.data)) {
+    const fields = { folder: service.own.data, remedy: "`quorum move` brings it over" };
+    service.log.warn(fields, "the SQLite data in this folder is not used");
+  }
   const machine = settings && (await openMachine(settings, service));
   const joining = machine && keepJoined(() => openWorker(service, db, machine), service.log);
   const health = watch(db, service.log);

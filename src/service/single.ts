@@ -7,20 +7,14 @@ import { localLimits } from "../engine/limits/local.ts";
 import { openModel } from "../openai/model.ts";
 import { dayLimits } from "../openai/settings.ts";
 import { readBacklog } from "../sqlite/backlog.ts";
-import { openDays } from "../sqlite/days.ts";
-import { eraserOf } from "../sqlite/forget.ts";
-import { openInbox } from "../sqlite/inbox.ts";
-import { openJournal } from "../sqlite/journal.ts";
-import { storedBytes } from "../sqlite/size.ts";
-import { openTakeovers } from "../sqlite/takeovers.ts";
-import { openWelcomes } from "../sqlite/welcomes.ts";
+import { openFolder } from "../sqlite/folder.ts";
 import type { Backend, Service } from "./backend.ts";
 import { openMachine, type MachineSettings } from "./machine.ts";
 import { openWork } from "./work.ts";
 
 /** Throws OutsideError when another process has the data. */
 export async function openSingle(service: Service, settings: MachineSettings): Promise<Backend> {
-  const files = openFiles(service.own.data);
+  const files = openFolder(service.own.data);
   const { models, agents, sandbox } = await openMachine(settings, service);
   const account = new DayLedger(files.days, dayLimits(models), machineClock.now);
   const limits = localLimits(machineClock);
@@ -59,20 +53,4 @@ export async function openSingle(service: Service, settings: MachineSettings): P
       await edge.revokeTokens();
     },
   };
-}
-
-function openFiles(folder: string) {
-  const journal = openJournal(join(folder, "journal.db"));
-  const inbox = openInbox(join(folder, "inbox.db"));
-  const days = openDays(join(folder, "days.db"));
-  const takeovers = openTakeovers(join(folder, "takeovers.db"));
-  const welcomes = openWelcomes(join(folder, "welcomes.db"));
-  const close = (): void => {
-    for (const file of [inbox, welcomes, takeovers, days, journal]) file.close();
-  };
-  const storage = {
-    eraser: eraserOf(journal, folder),
-    storedBytes: () => storedBytes(journal, folder),
-  };
-  return { journal, inbox, days, takeovers, welcomes, ...storage, close };
 }

@@ -3,13 +3,14 @@ import * as fc from "fast-check";
 import { beforeEach, describe, expect, it } from "vitest";
 import type { Event } from "../../src/core/run/event.ts";
 import { parseRunId, type RunId } from "../../src/core/run/names.ts";
+import { loading } from "../../src/engine/journal/not-loaded.ts";
 import type { Journal } from "../../src/engine/ports.ts";
 
 export interface Kept {
   readonly journal: Journal;
   /** The same store as a process finds it that starts after this one died. */
-  reopened(): Kept;
-  close(): void;
+  reopened(): Kept | Promise<Kept>;
+  close(): void | Promise<void>;
 }
 
 export function runNamed(n: number): RunId {
@@ -29,11 +30,11 @@ const b = runNamed(2);
 const c = runNamed(3);
 
 /** @param open an empty store. */
-export function journalContract(name: string, open: () => Kept): void {
+export function journalContract(name: string, open: () => Kept | Promise<Kept>): void {
   describe(name, () => {
     let kept: Kept;
-    beforeEach(() => {
-      kept = open();
+    beforeEach(async () => {
+      kept = await open();
       return () => kept.close();
     });
 
@@ -104,9 +105,9 @@ export function journalContract(name: string, open: () => Kept): void {
       kept.journal.append(b, 0, facts(5, 1));
       await kept.journal.flush();
       kept.journal.end(b);
-      kept = kept.reopened();
+      kept = await kept.reopened();
       expect(told(kept.journal, a)).toEqual(facts(0, 2));
-      expect(told(kept.journal, b)).toEqual(facts(5, 1));
+      expect(await loading(() => told(kept.journal, b))).toEqual(facts(5, 1));
       expect(kept.journal.live()).toEqual([a]);
       expect(kept.journal.append(a, 2, facts(2, 1)).ok).toBe(true);
     });
@@ -118,7 +119,7 @@ export function journalContract(name: string, open: () => Kept): void {
       );
       await fc.assert(
         fc.asyncProperty(fc.array(step, { maxLength: 25 }), async (steps) => {
-          let one = open();
+          let one = await open();
           const lists = new Map<RunId, Event[]>();
           let at = 0;
           for (const { do: what, run, off } of steps) {
@@ -131,12 +132,12 @@ export function journalContract(name: string, open: () => Kept): void {
               if (done.ok) lists.set(id, [...list, ...events]);
             } else {
               await one.journal.flush();
-              if (what === "reopen") one = one.reopened();
+              if (what === "reopen") one = await one.reopened();
             }
           }
           for (const [id, list] of lists) expect(told(one.journal, id)).toEqual(list);
           expect([...one.journal.all()].toReversed()).toEqual([...lists.keys()]);
-          one.close();
+          await one.close();
         }),
         { numRuns: 40 },
       );
