@@ -71,6 +71,8 @@ describe.skipIf(!hasPostgres)(`processes on one database${needsPostgres}`, () =>
     const { code, err } = await quorum(["start"], { ...env, QUORUM_DATABASE_URL });
     expect(code).toBe(1);
     expect(err).toContain("cannot be used: password authentication failed");
+    const doctor = await quorum(["doctor", "--for", "start"], { ...env, QUORUM_DATABASE_URL });
+    expect(doctor.out).toContain("password authentication failed");
   });
 });
 

@@ -36,6 +36,8 @@ interface Options {
   readonly isPatient?: boolean;
   /** For commands that must not create or migrate the tables. */
   readonly isGuest?: boolean;
+  /** Only connects: the tables may be missing or of another version. */
+  readonly skipsMigration?: boolean;
 }
 
 const connectionsMax = 6;
@@ -76,7 +78,9 @@ export async function openDatabase(url: string, options: Options = {}): Promise<
     close: () => Promise.all([listener.close(), pool.end(), own.end()]).then(() => undefined),
   };
   try {
-    await database.transaction((query) => migrate(query, name, options));
+    await database.transaction(
+      async (query) => options.skipsMigration === true || migrate(query, name, options),
+    );
   } catch (error) {
     await database.close();
     throw error;

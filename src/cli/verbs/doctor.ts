@@ -1,6 +1,7 @@
 // `doctor`: versions, sandbox, model and settings; what each is good for, and what to do.
 import { readFileSync } from "node:fs";
 import { machineClock } from "../../clock.ts";
+import { no, ok, type Result } from "../../core/kernel.ts";
 import { dollars } from "../../core/report/numbers.ts";
 import {
   isPurpose,
@@ -10,6 +11,7 @@ import {
   type Purpose,
 } from "../../core/report/terminal/doctor.ts";
 import { readDashboard } from "../../dashboard/settings.ts";
+import { causeOf } from "../../engine/log.ts";
 import { readRegistration } from "../../github/api/credentials.ts";
 import { someOf } from "../../github/api/registration.ts";
 import { readSettings, variables as appVariables } from "../../github/settings.ts";
@@ -71,7 +73,7 @@ export const verb: Verb = {
       caged,
       ...(await model(env)),
       await app(env, wanted.includes("start")),
-      own(env, caged.state === "good"),
+      await own(env, caged.state === "good"),
     ];
     const said = verdicts(findings);
     if (values["json"]) console.log(JSON.stringify({ findings, verdicts: said }));
@@ -159,14 +161,28 @@ async function app(env: Environment, hasReadFiles: boolean): Promise<Finding> {
 }
 
 /** @param caged whether a sandbox opens; without one the operator must let CI alone verify. */
-function own(env: Environment, caged: boolean): Finding {
+async function own(env: Environment, caged: boolean): Promise<Finding> {
   const settings = readProcess(env);
   if (!settings.ok) return { name: "process", state: "bad", lines: settings.error };
   const dashboard = readDashboard(env);
   if (!dashboard.ok) return { name: "process", state: "bad", lines: dashboard.error };
-  const { host, port, data } = settings.value;
+  const { host, port, databaseUrl } = settings.value;
+  const place = databaseUrl ? await reach(databaseUrl) : ok(settings.value.data);
+  if (!place.ok) return { name: "process", state: "bad", lines: [place.error] };
+  const data = place.value;
   const lines = [`\`npm start\` listens on ${host}, port ${port}, and keeps its data in ${data}`];
   if (!caged) lines.push(`no sandbox: ${withoutSandbox(settings.value)}`);
   const works = caged || settings.value.pushUnverified;
   return { name: "process", state: works ? "good" : "unset", lines };
+}
+
+async function reach(url: string): Promise<Result<string, string>> {
+  const { openDatabase } = await import("../../postgres/database.ts");
+  try {
+    const db = await openDatabase(url, { isPatient: true, skipsMigration: true });
+    await db.close();
+    return ok(`the database ${db.name}`);
+  } catch (error) {
+    return no(causeOf(error));
+  }
 }
