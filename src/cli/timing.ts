@@ -1,4 +1,6 @@
 // Where the time of a local run goes. Each moment counts once: for the model, if a call is waiting.
+import type { Run } from "../core/run/state.ts";
+import { commandsOf } from "../core/run/tests.ts";
 import type { Sandbox } from "../core/verify/sandboxing.ts";
 import type { Model } from "../engine/ports.ts";
 
@@ -31,10 +33,10 @@ export function openTiming(now: () => number = () => performance.now()) {
         return outcome;
       },
     }),
-    /** The table for the time so far. @param test the command that runs the tests. */
-    report(test: string | null): string {
+    /** The table for the time so far. @param testing the commands that run tests. */
+    report(testing: readonly (string | null)[]): string {
       const total = now();
-      const tests = jobs.filter(({ command }) => command === test);
+      const tests = jobs.filter(({ command }) => testing.includes(command));
       const [model, tested, busy] = [
         covered(calls),
         covered([...calls, ...tests]),
@@ -52,6 +54,12 @@ export function openTiming(now: () => number = () => performance.now()) {
       ].join("\n");
     },
   };
+}
+
+/** The test command, and the repository's test script where that does more. */
+export function testCommands(run: Run): readonly (string | null)[] {
+  const { whole, steps = [] } = run.findings?.test.script ?? {};
+  return [commandsOf(run).test, whole?.command ?? null, ...steps.map(({ command }) => command)];
 }
 
 /** The time during which at least one of the spans lasted. */

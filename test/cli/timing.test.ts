@@ -27,7 +27,7 @@ it("counts overlapping time once, and a job's setup as neither model nor tests",
   await ends("npm test", 5000, 8000);
   await ends("tsc", 7000, 9000);
   now = 10_000;
-  expect(timing.report("npm test")).toMatchInlineSnapshot(`
+  expect(timing.report(["npm test"])).toMatchInlineSnapshot(`
     "Time: 10.0 s
       waiting for a model                           5.0 s   50.0%
       running tests                                 2.0 s   20.0%

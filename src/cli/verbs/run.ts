@@ -26,8 +26,7 @@ import { provisionsOf, type Provisions } from "../checkout/provisions.ts";
 import { needGit } from "../versions.ts";
 import { Misuse, type Values, type Verb } from "../verb.ts";
 import type { PackageChoices } from "../resume.ts";
-import { openTiming } from "../timing.ts";
-import { commandsOf } from "../../core/run/tests.ts";
+import { openTiming, testCommands } from "../timing.ts";
 
 const say = (line: string): void => console.log(visible(line));
 
@@ -133,7 +132,7 @@ export const verb: Verb = {
           console.log(`the copy and the journal are kept in ${folder}`);
           const given = { checkout, issue, test, folder, options, chosen, stop };
           const run = await work({ ...given, ...ready, reading: await ahead.open() });
-          if (timing) console.log(`\n${timing.report(commandsOf(run).test)}`);
+          if (timing) console.log(`\n${timing.report(testCommands(run))}`);
           return run.phase.kind === "done" ? 0 : 1;
         } finally {
           chosen.close();
