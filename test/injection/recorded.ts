@@ -1,5 +1,6 @@
 // What a run asked of the world: every write to GitHub, every sandbox job and every text it sent.
-import type { Tree } from "../../src/core/tree.ts";
+import { supportAt } from "../../src/core/language/table.ts";
+import { textAt, type Entry, type Path, type Tree } from "../../src/core/tree.ts";
 import type { SandboxJob } from "../../src/core/verify/sandboxing.ts";
 import type { Model, Repository } from "../../src/engine/ports.ts";
 import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
@@ -107,11 +108,19 @@ export function recordedSandbox(inner: Sandbox, into: Recorded, base: Tree): San
       const fields = Object.entries({ ...rest, project: given }).map((one) => JSON.stringify(one));
       // Which other test files a try leaves out depends on the text of the new tests.
       const gone = [...base.keys()].filter((path) => !tree.has(path) && !path.startsWith("test/"));
-      const paths = [...changed(tree), ...gone];
+      // Those that remain get Quorum's own failing test in a control, and nothing else.
+      const written = [...tree].filter(([path, entry]) => !isControl(path, entry, base));
+      const paths = [...changed(new Map(written)), ...gone];
       into.kept.add(`job ${fields.toSorted().join()} ${paths.toSorted().join(" ")}`);
       return inner.run(job);
     },
   };
+}
+
+function isControl(path: Path, { content }: Entry, base: Tree): boolean {
+  const text = textAt(base, path);
+  const add = supportAt(path)?.testing.withFailingTest;
+  return text !== null && [1, 2, 3, 4].some((n) => add?.(text, n) === content);
 }
 
 export const recordedModel = (inner: Model, into: Recorded): Model => ({
