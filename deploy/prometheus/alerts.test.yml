@@ -373,6 +373,25 @@ tests:
       - { series: 'quorum_disk_size_bytes{instance="a"}', values: 100x60 }
     alert_rule_test: [{ eval_time: 1h, alertname: QuorumDiskLow, exp_alerts: [] }]
 
+  - name: QuorumStorageLow fires
+    interval: 1m
+    input_series:
+      - { series: 'quorum_storage_low{instance="a"}', values: 1x60 }
+      - { series: 'quorum_storage_low{instance="b"}', values: 0x60 }
+    alert_rule_test:
+      - eval_time: 1h
+        alertname: QuorumStorageLow
+        exp_alerts:
+          - exp_labels: { severity: critical }
+            exp_annotations:
+              summary: A disk limit refuses new runs
+              runbook: docs/monitoring.md#quorumstoragelow
+  - name: QuorumStorageLow is quiet
+    interval: 1m
+    input_series:
+      - { series: 'quorum_storage_low', values: 1x50 0x10 }
+    alert_rule_test: [{ eval_time: 1h, alertname: QuorumStorageLow, exp_alerts: [] }]
+
   - name: QuorumBug fires
     interval: 1m
     input_series:

@@ -164,6 +164,13 @@ groups:
           summary: Less than 10% of the disk of {{ $labels.instance }} is free
           runbook: docs/monitoring.md#quorumdisklow
 
+      - alert: QuorumStorageLow
+        expr: max(quorum_storage_low) == 1
+        labels: { severity: critical }
+        annotations:
+          summary: A disk limit refuses new runs
+          runbook: docs/monitoring.md#quorumstoragelow
+
       - alert: QuorumBug
         expr: sum(increase(quorum_actions_total{outcome="bug"}[1h])) > 0
         labels: { severity: warning }

@@ -43,6 +43,7 @@ export interface Metrics extends Observer {
   log(log: Log): Log;
   arrivals(inbox: Pick<Inbox, "put">, events: readonly string[]): Pick<Inbox, "put">;
   handling(inbox: Inbox): Inbox;
+  room(hasRoom: () => Promise<boolean>): () => Promise<boolean>;
   leaseLost(): void;
   /** Answers `/metrics`, with Node's standard metrics as well. */
   handler(sources: Sources, about: About): RequestListener;
@@ -56,6 +57,7 @@ export function makeMetrics(): Metrics {
   const meter = openMeter();
   const { add } = meter;
   const requests = countRequests(meter);
+  let hadRoom = true;
 
   async function scrape(sources: Sources, { role = "all", data }: About): Promise<string> {
     const [disk, inbox, census] = await Promise.all([
@@ -68,6 +70,7 @@ export function makeMetrics(): Metrics {
       if (role !== "web") add("quorum_sandbox_available", {}, Number(sources.hasSandbox));
       if (disk) add("quorum_disk_free_bytes", {}, disk.bavail * disk.bsize);
       if (disk) add("quorum_disk_size_bytes", {}, disk.blocks * disk.bsize);
+      add("quorum_storage_low", {}, Number(!hadRoom));
       for (const [state, count] of Object.entries(inbox ?? {})) {
         add("quorum_inbox_webhooks", { state }, count);
       }
@@ -91,6 +94,7 @@ export function makeMetrics(): Metrics {
     log: (log) => ({ ...log, warn: counted(log, "warn"), error: counted(log, "error") }),
     arrivals: (inbox, events) => countArrivals(meter, inbox, events),
     handling: (inbox) => countHandling(meter, inbox),
+    room: (hasRoom) => async () => (hadRoom = await hasRoom()),
     leaseLost: () => add("quorum_leases_lost_total", {}),
     handler:
       (sources, about) =>

@@ -101,6 +101,7 @@ export const table = {
   }),
   quorum_disk_free_bytes: gauge("Free space on the disk of `QUORUM_DATA`", {}),
   quorum_disk_size_bytes: gauge("Size of that disk", {}),
+  quorum_storage_low: gauge("1 while a disk limit refuses new runs", {}),
 
   quorum_database_up: gauge("PostgreSQL: 1 if it answered this scrape", {}),
   quorum_workers: shared("PostgreSQL: workers that hold a lease", {}),

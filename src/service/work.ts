@@ -60,7 +60,7 @@ export function openWork({ github, own, log, metrics, traces }: Service, parts: 
   const home = { store, journal, days, engine, pushUnverified, pace: githubPace, tryOut };
   const waiting = metrics.handling(pausedInbox(parts.inbox, github.paused));
   const counted = { ...github, fetch: observer.fetch(github.fetch ?? httpFetch) };
-  const hasRoom = roomIn(own, parts.storedBytes, log);
+  const hasRoom = metrics.room(roomIn(own, parts.storedBytes, log));
   const limited = { ...runs, hasRoom };
   const edge = githubEdge(counted, limited, waiting, machineClock, log, home, parts.welcomes);
   const { share, paused } = github;

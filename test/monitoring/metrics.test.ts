@@ -133,6 +133,14 @@ it("measures the lag of a webhook once, and counts each attempt", async () => {
   );
 });
 
+it("shows the latest result of the disk limits", async () => {
+  const metrics = makeMetrics();
+  for (const hasRoom of [false, true]) {
+    expect(await metrics.room(async () => hasRoom)()).toBe(hasRoom);
+    expect(await scraped(metrics)).toContain(`\nquorum_storage_low ${Number(!hasRoom)}\n`);
+  }
+});
+
 it("is scraped while the database is down, without figures that it does not have", async () => {
   const down = () => Promise.reject(new Error("down"));
   const text = await scraped(makeMetrics(), { census: down, inbox: { figures: down } });
