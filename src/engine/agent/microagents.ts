@@ -11,7 +11,7 @@ import { changesBetween } from "../tree/trees.ts";
 import { tooLong, type Agents } from "./agents.ts";
 import { mayStartProject } from "../../core/run/starter.ts";
 import { starterJob } from "./starter.ts";
-import { openIndexes } from "../tree/indexes.ts";
+import { openIndexes, type Indexes } from "../tree/indexes.ts";
 import { isBranchVersion } from "../../core/whole/round.ts";
 import { observeBranch } from "./whole/checks.ts";
 import { conformanceJob } from "./whole/conformance.ts";
@@ -39,7 +39,7 @@ export function openAgents(
   syntax: Syntax,
   turns: Turns,
   models: readonly string[],
-  indexes = openIndexes(syntax, turns),
+  indexes: Indexes = openIndexes(syntax, turns),
 ): Agents {
   const read: Context["read"] = async (tree, make) => {
     const index = await indexes.of(tree);

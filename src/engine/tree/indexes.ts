@@ -13,7 +13,7 @@ const bytesMaxUsual = 64 * 1024 * 1024;
 /** Of one tree, half a minute's work: of the files beyond it nothing but the path is known. */
 const charsMaxUsual = 100_000_000;
 
-interface Indexes {
+export interface Indexes {
   /** Costs about 0.3 s a megabyte that was never seen, and milliseconds where all were. */
   of(tree: Tree): Promise<Index>;
 }
