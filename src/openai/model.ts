@@ -22,7 +22,7 @@ const answerBytesMax = 1_048_576;
 /** The client's own limit is only a fallback for ours. */
 const clientTimeoutMs = 86_400_000;
 
-export interface LimitedModel extends Model {
+interface LimitedModel extends Model {
   /**
    * The same model, whose calls `remote` has other workers make. A call is sent only once it has
    * a slot, which the worker that makes it takes over, so that no job waits for the limit.

@@ -81,6 +81,7 @@ export interface Scene {
   readonly answer?: (place: string) => string;
   /** Instead of GitHub's own. */
   readonly rateLimit?: ForgeOptions["rateLimit"];
+  readonly edge?: Pick<Parameters<typeof githubEdge>[0], "pacing" | "limits">;
   /** Sees the body of each request of the app first, and may delay or fail it. */
   readonly sending?: (body: string) => Promise<void>;
   /** Wraps the fetch of the app, to replace what it sends or receives. */
@@ -242,6 +243,7 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
       labels: defaultLabels,
       pacing: { ...defaultPacing, spacingMs: 0, writesPerMinuteMax: 10_000 },
       sweepMs: scene.time ? 300_000 : 3_600_000,
+      ...scene.edge,
       async fetch(url, init) {
         if (typeof init?.body === "string") await scene.sending?.(init.body);
         return scene.time?.send(() => send(url, init)) ?? send(url, init);

@@ -1,8 +1,10 @@
 // No loop or flood of comments and labels gets more replies than the limit allows.
 import { expect, it } from "vitest";
 import { OutsideError } from "../../src/engine/ports.ts";
+import { makeReplyLimit } from "../../src/github/trigger/reply-limit.ts";
 import { ann, commentBody, labelBody } from "../github/memory.ts";
 import { reactor } from "../github/reactor.ts";
+import { standingClock } from "../github/world.ts";
 
 const upTo = (count: number): number[] => Array.from({ length: count }, (_, n) => n + 1);
 
@@ -33,6 +35,16 @@ it("limits a flood across issues for its own installation only", async () => {
   expect(said().at(-1)).toContain("100 replies an hour in this installation");
   await hear("issue_comment", commentBody("/quorum", 1001, {}, { installation: { id: 6 } }));
   expect(said()).toHaveLength(101);
+});
+
+it("still replies in another repository of a flooded installation, a few times", async () => {
+  const limit = makeReplyLimit(standingClock());
+  const replies = async (id: number): Promise<number> => {
+    const repository = { installation: 1, id, owner: "octo", name: `r${id}` };
+    const texts = await Promise.all(upTo(200).map((issue) => limit(repository, issue, "m", "Hi")));
+    return texts.filter((text) => text !== null).length;
+  };
+  expect([await replies(1), await replies(2)]).toEqual([100, 5]);
 });
 
 it("carries out a stop beyond the limit, and replies again after an hour", async () => {

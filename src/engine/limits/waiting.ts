@@ -8,7 +8,7 @@ export interface Waiter extends Ask {
   readonly resolve: (entry: Entry) => void;
 }
 
-export interface Decision {
+interface Decision {
   readonly admitted: Waiter[];
   readonly refused: { readonly waiter: Waiter; readonly waitMs: number }[];
   /** Since when the repository that is next has waited for its turn; null if none is next. */
