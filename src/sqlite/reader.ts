@@ -21,7 +21,7 @@ import { OutsideError, type Journal } from "../engine/ports.ts";
 import { archiveOf } from "./archive.ts";
 import { storedRunsOf } from "./stored.ts";
 
-export interface JournalReader extends Pick<Journal, "read" | "all">, StoredRuns {
+interface JournalReader extends Pick<Journal, "read" | "all">, StoredRuns {
   close(): void;
   readonly archive: Archive;
 }
