@@ -51,7 +51,8 @@ const form = (isWrong: boolean): Reply =>
  aria-describedby="hint">
 <p id="hint" class="muted">
 ${isWrong && markup`<b class="bad" role="alert">This token is wrong.</b>`}
-Enter QUORUM_DASHBOARD_TOKEN, or the token that <code>quorum dashboard</code> printed.</p>
+It is set in <code>QUORUM_DASHBOARD_TOKEN</code>, or printed by <code>quorum dashboard</code>.
+</p>
 <button class="button primary">Sign in</button>
 </form>`,
   );

@@ -18,10 +18,7 @@ export const code = (text: string, max = 300): Html =>
 /** What stands between backticks is code; no other Markdown is rendered. */
 export function prose(text: string, max = 1200): Html {
   const parts = visible(clipped(redact(text), max)).split(/`([^`\n]+)`/u);
-  const shown = parts.map((part, i) => {
-    if (i % 2 === 0) return part;
-    return markup`<code${part.startsWith("/quorum") && markup` class="command"`}>${part}</code>`;
-  });
+  const shown = parts.map((part, i) => (i % 2 === 0 ? part : markup`<code>${part}</code>`));
   return markup`<span class="prose">${joined(shown)}</span>`;
 }
 

@@ -9,7 +9,7 @@ const colours = markup`
 @media (prefers-color-scheme: dark) { :root { --back: #111118; --card: #1a1a24; --soft: #252532;
   --line: #30303f; --text: #ececf4; --muted: #a4a5b8; --accent: #aea4ff; --on-accent: #111118;
   --good: #6edc9b; --good-back: #15301f; --busy: #bcb4ff; --busy-back: #292550;
-  --warn: #f5c468; --warn-back: #382a0e; --bad: #ff9aa4; --bad-back: #3f1a20 } }
+  --warn: #f5c468; --warn-back: #2f2818; --bad: #ff9aa4; --bad-back: #3f1a20 } }
 .plain { --tone: var(--muted); --tint: var(--soft) }
 .good { --tone: var(--good); --tint: var(--good-back) }
 .busy { --tone: var(--busy); --tint: var(--busy-back) }
@@ -33,13 +33,13 @@ main:focus-visible { outline: 0 }
 code, pre { font: .85rem/1.55 ui-monospace, "SF Mono", Menlo, Consolas, monospace;
   white-space: pre-wrap; background: var(--soft); border-radius: 5px }
 code { padding: .1em .35em; box-decoration-break: clone; -webkit-box-decoration-break: clone }
-code.command { user-select: all; font-weight: 600; color: var(--busy);
+.ask code { display: inline-block; user-select: all; font-weight: 600; color: var(--busy);
   background: var(--busy-back) }
 pre { padding: .75rem 1rem; border-radius: 8px; tab-size: 2 }
 .diff { padding: .5rem 0 } .diff span { display: block; padding: 0 1rem }
 .added { color: var(--good); background: var(--good-back) }
 .removed { color: var(--bad); background: var(--bad-back) }
-.prose { white-space: pre-line }
+.prose { white-space: pre-wrap }
 .muted, .note, .aside, .head, small, dt, .crumbs { color: var(--muted) }
 .note { margin: -.4rem 0 .75rem; font-size: .9rem }
 .aside { font-size: .875rem } .aside code { color: var(--text) }
@@ -124,9 +124,11 @@ section > details { margin-top: .6rem }
   padding-top: .5rem; align-items: baseline; border-top: 1px dashed var(--line) }
 .named { display: grid; grid-template-columns: 12rem 1fr; gap: 0 1rem; color: var(--muted) }
 .named b { color: var(--text); font-weight: 600 }
-table { width: 100%; border-collapse: collapse }
-th, td { padding: .6rem 1.25rem; text-align: right; font-weight: 400 }
-td { white-space: nowrap } th:first-child { text-align: left } tbody th { font-weight: 500 }
+table { width: 100%; border-collapse: collapse } thead th:first-child { width: 26% }
+td progress { width: 3.5rem }
+th, td { padding: .6rem 1.25rem .6rem 0; text-align: right; font-weight: 400 }
+td { white-space: nowrap } th:first-child { text-align: left; padding-left: 1.25rem }
+tbody th { font-weight: 500 }
 thead th { color: var(--muted); font-size: .8rem; white-space: nowrap }
 tbody tr { border-top: 1px solid var(--line) }
 .chart { padding: 1rem 1.25rem } .chart svg { display: block; width: 100%; height: 8rem;
@@ -141,12 +143,16 @@ const phone = markup`
   main { padding-top: 1.25rem } h1 { font-size: 1.35rem }
   .rows > li, .figures div, .chart { padding-inline: 1rem } dd { font-size: 1.2rem }
   .figures { grid-template-columns: 1fr 1fr }
+  .figures :nth-child(3):last-child { grid-column: span 2 }
+  .spread > .beside, .spread > .named { flex: 1 1 9rem }
+  .spread { flex-wrap: wrap } .spread > .pill { max-width: 100% } progress { width: 3rem }
   .result { grid-template-columns: 1fr auto } .result > :nth-child(2) { grid-area: 2 / 1 / 3 / -1 }
   .named { grid-template-columns: 1fr }
   thead { display: none } table, tbody { display: block } tbody tr:first-child { border: 0 }
   tbody tr { display: grid; grid-template-columns: repeat(3, 1fr); gap: .3rem .5rem;
     padding: .8rem 1rem }
-  th, td { padding: 0; text-align: left; white-space: normal } tbody th { grid-column: 1 / -1 }
+  th:first-child, td { padding: 0; text-align: left; white-space: normal }
+  tbody th { grid-column: 1 / -1 } td:nth-of-type(4) { grid-column: span 2 }
   td::before { content: attr(data-name); display: block; color: var(--muted); font-size: .75rem }
   td progress { display: none }
 }`;

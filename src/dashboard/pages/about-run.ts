@@ -60,7 +60,7 @@ ${options.length > 0 && markup`<ul class="stack">${options}</ul>`}`;
   });
   const asks = run.asks.map(({ because, ask }) => {
     const cause = because && prose(/[.!?]$/u.test(because) ? because : `${because}.`);
-    return markup`<p>${cause} ${prose(ask)}</p>`;
+    return markup`<p>${cause} <span class="ask">${prose(ask)}</span></p>`;
   });
   const issue = issueOf(run.id);
   const link = onGithub(context, run, ["issues", issue], `Open issue #${issue} on GitHub`);

@@ -32,7 +32,7 @@ export function healthPage(context: Context, view: View, health: Health | null):
   const scope = isOperator ? "all repositories" : "the repositories that you can read";
   const near = "A run is listed from 80% of its budget.";
   const body = [
-    markup`<div class="top"><h1>Health</h1><p class="muted">Of ${scope}.</p></div>`,
+    markup`<div class="top"><h1>Health</h1><p class="muted">For ${scope}.</p></div>`,
     health && section("webhooks", "Webhooks", webhooks(context, view, health)),
     section("models", "Models", models(context, view), "Today and yesterday, in UTC."),
     section("limits", "Limits", list(limits, "No limit is in use."), near),

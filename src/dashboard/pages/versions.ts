@@ -95,13 +95,15 @@ function versionRow(election: Election, standing: Standing, patch: Patch): Html 
   const passed = suites.flatMap((suite) => suite.passed).length;
   const tests = passed + suites.flatMap(({ failed }) => failed).length;
   const refused = own?.refused[0];
+  const isFix = authors.some(({ role }) => role === "repair");
   const counts = own?.class != null;
   return markup`<li id="version-${key}"><div class="spread">
 <h3 class="beside">${letter(standing, key)}Version ${key.slice(-7)}</h3>${status}</div>
 ${facts(
   counts && markup`${bar(pooled, votes.length, "good")}${pooled} of ${many(votes.length, "vote")}`,
   counts && alike.length > 0 && `Pooled with ${alike.join(", ")}`,
-  solutions > 0 ? `Written by ${many(solutions, "agent")}` : "A fix of another version",
+  solutions > 0 && `Written by ${many(solutions, "agent")}`,
+  isFix && `${solutions > 0 ? "Also a" : "A"} fix of another version`,
   tests > 0 && `${passed} of ${many(tests, "new test")} passed`,
 )}
 ${refused && markup`<p><b class="bad">Refused:</b> ${prose(findingLine(refused))}</p>`}

@@ -93,6 +93,16 @@ it("saves the client for the dashboard, which stays off without a public address
   expect([typed.route, app?.QUORUM_DASHBOARD_URL]).toEqual(["channel", undefined]);
 });
 
+it("saves the dashboard's address where there is a public one", async () => {
+  const { data, typed, confirmed } = await stage();
+  // The forge sends its ping there.
+  const address = new URL(typed.channel).host;
+  Object.assign(typed, { route: "address", address });
+  await visit(await confirmed());
+  const app = { QUORUM_DASHBOARD_URL: `https://${address}/dashboard` };
+  expect(readSaved(data)).toMatchObject({ value: { app } });
+});
+
 it("converts a code only with its state, and once however often the page is loaded", async () => {
   const { forge, data, starts, confirmed } = await stage();
   const back = await confirmed();
