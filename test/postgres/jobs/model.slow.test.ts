@@ -124,12 +124,11 @@ describe.skipIf(!hasPostgres)(`jobs${needsPostgres}`, () => {
     await until(() => expect([calls.length, first.jobs.length]).toEqual([1, 1]));
     const run = () => Promise.resolve(passed(`first aborted: ${first.jobs[0]?.signal?.aborted}`));
     await jobWorker(url, { sandbox: { ...second.sandbox, run }, leaseMs: 4000 });
-    Object.assign(performer.db, { urgent: () => new Promise(() => {}) });
+    Object.assign(performer.db, { urgent: () => Promise.reject(new Error("cut off")) });
     expect(await outcome).toEqual(passed("first aborted: true"));
     expect(await sample).toMatchObject({ kind: "faltered", usage: most, isWorkerLost: true });
     expect(calls[0]?.signal?.aborted).toBe(true);
     await emptied(owner.db);
-    Object.assign(performer.db, { urgent: performer.db.query });
   });
 
   it("of an asker that is gone are aborted or never begun, and deleted", async () => {
