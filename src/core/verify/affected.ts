@@ -12,7 +12,7 @@ import { textAt, type Path, type Tree } from "../tree.ts";
 import { caseFilesIn } from "./narrow.ts";
 
 /** Runners load these files before every test, without an import. */
-const sharedSetup = /(?:^|\/)(?:conftest\.py|[^/]*setup[^/]*\.[cm]?[jt]sx?)$/iu;
+const sharedSetup = /(?:^|\/)(?:conftest\.py|[^/]{0,40}setup[^/]{0,40}\.[cm]?[jt]sx?)$/iu;
 
 const hasImports = (path: string): boolean => supportAt(path)?.testing.importsIn !== undefined;
 
