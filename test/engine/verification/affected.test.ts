@@ -87,7 +87,7 @@ it.each([false, true])(
   },
 );
 
-it("adds failing tests only to the new tests' files where those load the whole change", async () => {
+it("adds failing tests only to the new tests where those load the whole change", async () => {
   const { verdict, runs } = await judged(() => true, false, true);
   expect([verdict, runs.at(-1)]).toEqual(["passed", "control 1: own"]);
 });
