@@ -11,7 +11,7 @@ export const columns = {
   welcome: ["repository", "body"],
 } as const;
 
-export type Table = keyof typeof columns;
+type Table = keyof typeof columns;
 export const tables = ["inbox", "day", "takeover", "welcome"] as const satisfies Table[];
 
 export type Row = Readonly<Record<string, string | number | null>>;

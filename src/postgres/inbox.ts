@@ -8,7 +8,7 @@ import type { Sharded, ShardParts } from "./shards.ts";
 
 type Fetched = Delivery & Queued;
 
-export interface WorkerInbox extends Inbox, Sharded {
+interface WorkerInbox extends Inbox, Sharded {
   /** Fetches what has arrived, then calls `arrived` if there was something. Never rejects. */
   refresh(): Promise<void>;
 }
@@ -25,7 +25,8 @@ const next = `
       from quorum.inbox where ${inShards} and due < ${parkedUntil} and delivery <> all($2)
     ) as waiting where place <= ${aheadMax} and delivery <> all($3)
   ) order by due, number`;
-const unpark = `update quorum.inbox set due = at, tries = 0 where ${inShards} and due = ${parkedUntil}`;
+const unpark = `
+  update quorum.inbox set due = at, tries = 0 where ${inShards} and due = ${parkedUntil}`;
 
 export function openInbox(parts: ShardParts, arrived: () => void): WorkerInbox {
   const { db, writer, owned } = parts;

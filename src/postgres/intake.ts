@@ -4,7 +4,7 @@ import type { Inbox, Incoming } from "../engine/inbox.ts";
 import { OutsideError } from "../engine/ports.ts";
 import type { Database } from "./database.ts";
 
-export type Intake = Pick<Inbox, "put" | "holds" | "seen" | "prune" | "figures">;
+type Intake = Pick<Inbox, "put" | "holds" | "seen" | "prune" | "figures">;
 
 export const inboxChannel = "quorum_inbox";
 

@@ -27,7 +27,8 @@ interface RunRow {
 const insertRuns = `
   insert into quorum.run (id, repository, version, ended, hash)
   select id, repository, version, false, hash
-  from unnest($1::text[], $2::bigint[], $3::int[], $4::text[]) as new (id, repository, version, hash)
+  from unnest($1::text[], $2::bigint[], $3::int[], $4::text[])
+    as new (id, repository, version, hash)
   on conflict (id) do update set version = excluded.version, hash = excluded.hash
   where run.forgotten_at is null returning id`;
 const insertEvents =

@@ -32,7 +32,7 @@ interface Parts {
   readonly sandbox: Sandbox | null;
 }
 
-export interface Work {
+interface Work {
   readonly engine: Engine;
   readonly edge: GithubEdge;
   /** Starts the retention and the watch on the disk. @returns a function that ends them. */

@@ -61,7 +61,7 @@ function openFiles(folder: string) {
   return { journal, inbox, days, takeovers, welcomes, ...storage, close };
 }
 
-/** Plain connections to files that `openFiles` has created. The journal's lock keeps the App out. */
+/** Plain connections to the files that `openFiles` made. The journal's lock keeps the App out. */
 async function withFiles<T>(
   folder: string,
   work: (open: Record<keyof typeof files, DatabaseSync>) => Promise<T>,
@@ -76,7 +76,7 @@ async function withFiles<T>(
   }
 }
 
-/** Lets `work` copy the folder, which `openFolder` has brought up to date, and marks it as moved. */
+/** Lets `work` copy a folder that `openFolder` has brought up to date, and marks it as moved. */
 export function leaveFolder<T>(folder: string, to: string, work: (source: Source) => Promise<T>) {
   return withFiles(folder, async (open) => {
     const result = await work({

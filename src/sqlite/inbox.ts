@@ -23,7 +23,7 @@ interface Pending extends Queued {
   readonly tries: number;
 }
 
-export interface SqliteInbox extends Inbox {
+interface SqliteInbox extends Inbox {
   holds(delivery: string): boolean;
   seen(semanticPrefix: string, since: Instant): boolean;
   prune(before: Instant): void;
