@@ -80,7 +80,7 @@ function cutsOf(events: readonly Event[]) {
   };
 }
 
-/** The events up to the first state that is wanted, at the pace of a run on GitHub. */
+/** The events up to the first state that is wanted and its status comment, at GitHub's pace. */
 function cut(
   events: readonly Event[],
   mode: "plan" | "auto",
@@ -92,7 +92,9 @@ function cut(
   let run: Run | null = null;
   for (const [index, event] of own.entries()) {
     run = evolve(run, event);
-    if (isWanted(run, index === own.length - 1)) return own.slice(0, index + 1);
+    if (!isWanted(run, index === own.length - 1)) continue;
+    const { at, revision } = run;
+    return [...own.slice(0, index + 1), { kind: "published", at, revision, comment: 1 }];
   }
   throw new Refusal("The demo's run missed a phase. Check it with `npm run demo`.");
 }
