@@ -26,8 +26,13 @@ const awayMs = 18_000;
 /** Every fifth time, the database is down for longer than a lease. */
 const downMs = { short: 1000, long: 12_000 };
 const lifeMsMax = 4000;
-/** One worker is spared for so many kills, so that its runs get past their quiet time. */
-const killsInTurn = 30;
+
+/**
+ * One worker at a time is spared, and the runs gather there. Of every 50 kills, the first 20 change
+ * it often, to hit owners of runs; the others leave it, so that its runs get past their quiet time.
+ */
+const turnAfter = (kills: number): number =>
+  11 * Math.floor(kills / 50) + Math.min(10, Math.floor((kills % 50) / 2));
 
 interface Stage {
   readonly cluster: Cluster;
@@ -42,7 +47,7 @@ export async function inflict(plan: FaultPlan, stage: Stage, pace: (share: numbe
   const absences = plan.hasPartition ? (["partition", "freeze"] as const) : [];
   const left = { kills: plan.kills, absences: [...absences] };
   const share = (): number => (plan.kills === 0 ? 1 : 1 - left.kills / plan.kills);
-  const spared = () => Math.floor((plan.kills - left.kills) / killsInTurn) % cluster.workers.length;
+  const spared = () => turnAfter(plan.kills - left.kills) % cluster.workers.length;
   const isAbsenceDue = () => left.absences.length > 0 && share() >= 1 - left.absences.length / 3;
   const harass = async (worker: Worker, index: number): Promise<void> => {
     while (left.kills > 0 || left.absences.length > 0) {

@@ -7,10 +7,10 @@ it.runIf(hasPostgres)(
   `loses nothing and does nothing twice${needsPostgres}`,
   { timeout: 400_000 },
   async () => {
-    const faults = ["--kills", "2", "--restarts", "1", "--partition"];
+    const faults = ["--kills", "4", "--restarts", "1", "--partition"];
     const small = ["--workers", "3", "--runs", "4", "--quiet", "3", "--latency", "0.5"];
     const { out, err } = await quorum(["cluster", ...faults, ...small]);
-    for (const fault of ["2 × kill", "1 × restart", "1 × partition", "1 × freeze"]) {
+    for (const fault of ["4 × kill", "1 × restart", "1 × partition", "1 × freeze"]) {
       expect(out, err).toContain(fault);
     }
     expect(err).toContain("4 of 4 runs over");
