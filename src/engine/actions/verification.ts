@@ -1,6 +1,5 @@
 // The actions that run tests and `measures` commands. They throw OutsideError without a sandbox.
 import { readMeasure, type Reading } from "../../core/brief/measured.ts";
-import { isDocument } from "../../core/convention/conventions.ts";
 import { isTestPath } from "../../core/redflag/paths.ts";
 import { mayUseCiAlone, commandsOf } from "../../core/run/tests.ts";
 import type { ActionOf } from "../../core/run/action.ts";
@@ -113,11 +112,8 @@ async function judgeUnit(
     wanted.length === 0 ? [] : narrowing(tree, wanted, outdated, commandsOf(run).test ?? "");
   const affected = (await agents.affected?.(base, tree)) ?? [];
   const deletions = { unaffected: only(affected), others: only(paths) };
-  // Tests that fail without the only changed file, and pass with it, load it.
-  const code = changes.filter(({ path }) => !paths.includes(path) && !isDocument(path));
-  const isLoadedByOwn = code.length === 1 && phase.won?.read === false && !manual;
   const candidate = { base, prepared, tree, elected, outdated, runs, script, deletions };
-  const judged = await judge({ ...candidate, isLoadedByOwn }, sandbox.tests);
+  const judged = await judge(candidate, sandbox.tests);
   if (judged.verdict === "inconclusive") sandbox.forget();
   return judged;
 }

@@ -31,8 +31,6 @@ export interface Candidate {
   readonly script?: ScriptCheck | undefined;
   /** Deletions of the test files that it cannot touch, and of all but the elected ones. */
   readonly deletions?: Readonly<Record<"unaffected" | "others", readonly Change[]>>;
-  /** The elected tests are known to load all changed code, so they suffice for the control. */
-  readonly isLoadedByOwn?: boolean;
 }
 
 export type Said = Pick<EventOf<"verified">, "verdict" | "because" | "tests">;
@@ -79,7 +77,7 @@ export async function judge(candidate: Candidate, given: Tests): Promise<Judged>
   const unsteady = await repeat(candidate, tree, fresh, tests, own);
   if (unsteady)
     return { ...unsteady, tests: unsteady.verdict === "failed" ? after.ran.tests.size : 0 };
-  const all = await controlled(base, tree, runs, tests, (candidate.isLoadedByOwn && own) || near);
+  const all = await controlled(base, tree, runs, tests, near);
   if (all.verdict !== "passed") return all;
   const broken = candidate.script && (await brokenStep(candidate.script, base, tree));
   if (broken) return said("failed", broken, all.tests);
@@ -243,7 +241,10 @@ async function controlled(
   return said("failed", because, size);
 }
 
-/** Tests that load the change suffice if they report a true part of the whole. */
+/**
+ * The affected tests suffice if they report a true part of the whole. Fewer do not: code may forge
+ * the report only when the test that it breaks calls it.
+ */
 async function isControlledIn(near: Tests, tree: Tree, control: Tree, { ran: whole }: Attempt) {
   const part = await attempt(near, tree, 1);
   if (part.kind !== "ran" || !part.ran.complete) return false;

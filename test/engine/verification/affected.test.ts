@@ -14,8 +14,11 @@ const base = treeOf({ "src/a.js": "old", ...filesOf("near", "far") });
 
 type Passes = (name: string, run: { tree: Tree; time: number; isBase: boolean }) => boolean;
 
-/** Each file is one test. Like the engine's sandbox, it runs nothing twice. */
-async function judged(passes: Passes, isForged = false, isLoadedByOwn = false) {
+/**
+ * Each file is one test. Like the engine's sandbox, it runs nothing twice.
+ * @param forgesIn the test whose call makes the changed code print a report of its own.
+ */
+async function judged(passes: Passes, forgesIn = "") {
   const runs = new Set<string>();
   const tests: Tests = (tree, time) => {
     const names = ["near", "far", "own"].filter((name) => tree.has(pathAt(file(name))));
@@ -23,7 +26,7 @@ async function judged(passes: Passes, isForged = false, isLoadedByOwn = false) {
     const isControl = [...tree.values()].some((one) => String(one.content).includes("control"));
     runs.add(`${isControl ? "control" : isBase ? "base" : "change"} ${time}: ${names.join(" ")}`);
     const fails = (name: string): boolean =>
-      (isControl && (isBase || !isForged)) || !passes(name, { tree, time, isBase });
+      (isControl && (isBase || !names.includes(forgesIn))) || !passes(name, { tree, time, isBase });
     const lines = names.map((name, i) => `${fails(name) ? "not " : ""}ok ${i + 1} - ${name}`);
     const output = [...lines, `1..${names.length}`, "# duration_ms 1", ""].join("\n");
     return Promise.resolve({ kind: "finished", code: names.some(fails) ? 1 : 0, output, ms: 1 });
@@ -34,7 +37,6 @@ async function judged(passes: Passes, isForged = false, isLoadedByOwn = false) {
     elected: { paths: [pathAt(file("own"))], names: ["own"] },
     outdated: [],
     runs: 3,
-    isLoadedByOwn,
     deletions: { unaffected: deleting("far"), others: deleting("near", "far") },
   };
   return { ...(await judge(candidate, tests)), runs: [...runs] };
@@ -80,14 +82,6 @@ it("still finds a new test that is flaky", async () => {
   expect(because).toContain("differ in its own tests: own");
 });
 
-it.each([false, true])(
-  "still finds a report that does not come from the tests: %#",
-  async (own) => {
-    expect((await judged(() => true, true, own)).because).toContain("does not come from them");
-  },
-);
-
-it("adds failing tests only to the new tests where those load the whole change", async () => {
-  const { verdict, runs } = await judged(() => true, false, true);
-  expect([verdict, runs.at(-1)]).toEqual(["passed", "control 1: own"]);
+it.each(["own", "near"])("finds a report that is forged when the test %s runs", async (name) => {
+  expect((await judged(() => true, name)).because).toContain("does not come from them");
 });
