@@ -47,7 +47,7 @@ interface RunFacts {
   readonly ended: boolean;
   readonly installation: number | null;
   readonly parent: RunId | null;
-  /** The time of its last event; Infinity if that cannot be read. */
+  /** The time of its last event. Infinity if that or its start, with its owner, cannot be read. */
   readonly lastAt: Instant;
 }
 
@@ -90,7 +90,7 @@ function factsOf(run: RunId, ended: boolean, outer: readonly [string, string]): 
     ended,
     installation: ref?.installation ?? null,
     parent: started?.parent?.run ?? null,
-    lastAt: eventsOf(outer[1]).at(-1)?.at ?? Infinity,
+    lastAt: (started && eventsOf(outer[1]).at(-1)?.at) ?? Infinity,
   };
 }
 

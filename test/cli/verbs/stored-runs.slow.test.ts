@@ -133,6 +133,13 @@ describe.each(stores)("forget on %s", (store) => {
     expect(await sql("select distinct run from quorum.event")).toHaveLength(8 - ids.length);
   });
 
+  it("does not take a run for old when its start, and so its family, cannot be read", async () => {
+    const { quorum, sql } = await siteOf(store, [{ run: a, daysAgo: 40 }]);
+    await sql("update quorum.event set body = 'x' || body where version = 1");
+    expect((await quorum("forget", "--older-than", "30")).out).toMatch(/^Deleted 0 runs/);
+    expect((await quorum("forget", "--repository", "1")).out).toMatch(/^Deleted 1 run /);
+  });
+
   it("leaves the last hash for replay and audit, and none of the text", async () => {
     const { quorum, data, hashes } = await siteOf(store, [{ run: a }, { run: b }]);
     const [hash = "", out] = [hashes.get(a), join(data, "out")];
