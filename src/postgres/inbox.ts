@@ -8,7 +8,7 @@ import type { Sharded, ShardParts } from "./shards.ts";
 
 type Fetched = Delivery & Queued;
 
-interface WorkerInbox extends Inbox, Sharded {
+export interface WorkerInbox extends Inbox, Sharded {
   /** Fetches what has arrived, then calls `arrived` if there was something. Never rejects. */
   refresh(): Promise<void>;
 }

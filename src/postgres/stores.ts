@@ -3,7 +3,7 @@ import type { Log } from "../engine/log.ts";
 import type { Share } from "../engine/share.ts";
 import type { Database } from "./database.ts";
 import { eraserOf, forgottenChannel } from "./forget.ts";
-import { openInbox } from "./inbox.ts";
+import { openInbox, type WorkerInbox } from "./inbox.ts";
 import { inboxChannel } from "./intake.ts";
 import { openJournal } from "./journal.ts";
 import type { Member } from "./member.ts";
@@ -26,9 +26,10 @@ export async function openStores(db: Database, member: Member, log: Log) {
   const [writer, owned] = [await openWriter(db, member, log), new Owned()];
   const parts = { db, member, writer, owned };
   let listener: Listener | undefined;
+  const inbox: WorkerInbox = openInbox(parts, () => listener?.arrived());
   const stores = {
     journal: openJournal(parts),
-    inbox: openInbox(parts, () => listener?.arrived()),
+    inbox,
     takeovers: openTakeovers(parts),
     welcomes: openWelcomes(parts),
   };
@@ -48,7 +49,7 @@ export async function openStores(db: Database, member: Member, log: Log) {
     const balance = balancing(parts, Object.values(stores), given, log);
     const ends = [
       db.listen(inboxChannel, (repository) => {
-        if (repository === null || owned.has(Number(repository))) void stores.inbox.refresh();
+        if (repository === null || owned.has(Number(repository))) void inbox.refresh();
       }),
       // A worker that misses this is stopped by its next write to a forgotten run.
       db.listen(forgottenChannel, (repository) => {
@@ -65,7 +66,7 @@ export async function openStores(db: Database, member: Member, log: Log) {
     let isOver = false;
     const round = async (): Promise<void> => {
       await balance();
-      await stores.inbox.refresh();
+      await inbox.refresh();
       if (!isOver && !member.lost.aborted) timer = setTimeout(() => (current = round()), roundMs);
     };
     let current = round();

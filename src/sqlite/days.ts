@@ -3,7 +3,7 @@ import { DatabaseSync } from "node:sqlite";
 import type { DayStore } from "../engine/day-store.ts";
 import { OutsideError } from "../engine/ports.ts";
 
-interface SqliteDays extends DayStore {
+export interface SqliteDays extends DayStore {
   close(): void;
 }
 

@@ -11,13 +11,13 @@ import {
   type Target,
 } from "../engine/contents.ts";
 import { OutsideError } from "../engine/ports.ts";
-import { openDays } from "./days.ts";
+import { openDays, type SqliteDays } from "./days.ts";
 import { eraserOf } from "./forget.ts";
-import { openInbox } from "./inbox.ts";
+import { openInbox, type SqliteInbox } from "./inbox.ts";
 import { lockJournal, openJournal } from "./journal.ts";
 import { storedBytes } from "./size.ts";
 import { insertRun, storedRunsOf } from "./stored.ts";
-import { openTakeovers } from "./takeovers.ts";
+import { openTakeovers, type SqliteTakeovers } from "./takeovers.ts";
 import { openWelcomes } from "./welcomes.ts";
 
 const files = {
@@ -47,9 +47,9 @@ export function openFolder(folder: string) {
 
 function openFiles(folder: string) {
   const journal = openJournal(join(folder, files.journal));
-  const inbox = openInbox(join(folder, files.inbox));
-  const days = openDays(join(folder, files.day));
-  const takeovers = openTakeovers(join(folder, files.takeover));
+  const inbox: SqliteInbox = openInbox(join(folder, files.inbox));
+  const days: SqliteDays = openDays(join(folder, files.day));
+  const takeovers: SqliteTakeovers = openTakeovers(join(folder, files.takeover));
   const welcomes = openWelcomes(join(folder, files.welcome));
   const close = (): void => {
     for (const file of [inbox, welcomes, takeovers, days, journal]) file.close();

@@ -23,7 +23,7 @@ interface Pending extends Queued {
   readonly tries: number;
 }
 
-interface SqliteInbox extends Inbox {
+export interface SqliteInbox extends Inbox {
   holds(delivery: string): boolean;
   seen(semanticPrefix: string, since: Instant): boolean;
   prune(before: Instant): void;

@@ -4,7 +4,7 @@ import { causeOf } from "../engine/log.ts";
 import { OutsideError } from "../engine/ports.ts";
 import type { TakeoverStore } from "../engine/takeover-store.ts";
 
-interface SqliteTakeovers extends TakeoverStore {
+export interface SqliteTakeovers extends TakeoverStore {
   /** Deletes the texts of a repository. Its row stays, so that its runs are not imported again. */
   forget(repository: number): void;
   close(): void;
