@@ -49,10 +49,13 @@ export async function inflict(plan: FaultPlan, stage: Stage, pace: (share: numbe
   const share = (): number => (plan.kills === 0 ? 1 : 1 - left.kills / plan.kills);
   const spared = () => turnAfter(plan.kills - left.kills) % cluster.workers.length;
   const isAbsenceDue = () => left.absences.length > 0 && share() >= 1 - left.absences.length / 3;
-  const harass = async (worker: Worker, index: number): Promise<void> => {
+  const harass = async (worker: Worker): Promise<void> => {
     while (left.kills > 0 || left.absences.length > 0) {
       await awaitReady(worker, stop);
-      if (index === spared() && cluster.workers.length > 1) await setTimeout(500);
+      // Work can only go on elsewhere while the spared worker is up.
+      const other = cluster.workers[spared()];
+      const mayStrike = other !== worker && (await other?.isReady()) === true;
+      if (!mayStrike) await setTimeout(500);
       else if (isAbsenceDue()) await keepAway(left.absences.shift() ?? "freeze", worker, stage);
       else if (left.kills > 0) {
         left.kills -= 1;
