@@ -167,7 +167,7 @@ describe.skipIf(!hasPostgres)(`a queued sandbox job${needsPostgres}`, () => {
     }
     const order = jobs.slice(0, 5).map(({ given }) => given.command);
     expect(order).toEqual(["many", "many", "few", "many", "few"]);
-  }, 120_000);
+  });
 
   it("never runs without the dependencies that another worker could install", async () => {
     const { url, owner, jobs } = await pair();
