@@ -5,6 +5,7 @@ import {
   Pool,
   TypeOverrides,
   types,
+  type ClientBase,
   type ClientConfig,
   type PoolClient,
 } from "pg";
@@ -44,6 +45,7 @@ const connectionsMax = 6;
 /** A network partition sends no error, so only a time limit ends a query. */
 const queryMs = 10_000;
 const urgentMs = 2000;
+const idleMs = 5000;
 const migrationLock = 0x71_75_6f_72;
 
 /** Connects and migrates. Rejects with OutsideError, which is lasting if waiting cannot help. */
@@ -96,17 +98,22 @@ function configOf(url: string, ms: number): ClientConfig {
     application_name: ms === 0 ? "quorum command" : "quorum",
     connectionTimeoutMillis: ms || queryMs,
     query_timeout: ms,
-    // Frees the locks of a worker that was cut off in a transaction.
-    idle_in_transaction_session_timeout: ms && 5000,
     keepAlive: true,
     types: parsers,
   };
 }
 
-/** An idle connection reports its loss as an event; the next query connects again. */
+/**
+ * The server has time limits too, or statements that were given up would use up its connections,
+ * and a worker that was cut off would keep its locks. PgBouncer refuses them as startup parameters.
+ */
 function poolOf(config: ClientConfig, max: number): Pool {
-  const pool = new Pool({ ...config, max });
-  return pool.on("error", () => {}).on("connect", (client) => client.on("error", () => {}));
+  const ms = config.query_timeout ?? 0;
+  const limits = `
+    set statement_timeout = ${ms}; set idle_in_transaction_session_timeout = ${ms && idleMs}`;
+  // An idle connection reports its loss as an event; the next query connects again.
+  const onConnect = (client: ClientBase): unknown => client.on("error", () => {}).query(limits);
+  return new Pool({ ...config, max, onConnect }).on("error", () => {});
 }
 
 const queryOn =

@@ -25,6 +25,12 @@ const put = `
 const seen =
   "select from quorum.inbox where semantic >= $1 and semantic < $1 || chr(1114111) " +
   "and at >= $2 and state <> 'dead' limit 1";
+/** So that one statement stays within its time limit. */
+const prunedAtOnce = 10_000;
+const prune = `
+  delete from quorum.inbox where state <> 'new' and delivery = any(array(
+    select delivery from quorum.inbox where state <> 'new' and at < $1 limit ${prunedAtOnce}
+  )) returning 1`;
 const figures =
   "select count(*) filter (where state = 'new') as waiting, " +
   "count(*) filter (where state = 'dead') as dead from quorum.inbox where state <> 'done'";
@@ -59,7 +65,9 @@ export function openIntake(db: Database): Intake {
     holds: (delivery) => finds("select from quorum.inbox where delivery = $1", delivery),
     seen: (prefix, since) => finds(seen, storable(prefix), since),
     async prune(before) {
-      await db.query("delete from quorum.inbox where state <> 'new' and at < $1", [before]);
+      for (let count = prunedAtOnce; count === prunedAtOnce;) {
+        count = (await db.query(prune, [before])).length;
+      }
     },
     async figures() {
       const [row] = await db.query<{ waiting: number; dead: number }>(figures);

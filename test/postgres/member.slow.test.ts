@@ -28,6 +28,16 @@ describe.skipIf(!hasPostgres)(`a database${needsPostgres}`, () => {
     expect(String(error)).not.toContain("wrong-secret");
   });
 
+  it("ends a statement on the server too when its time is up", async () => {
+    const db = await connect(await postgres.create());
+    await expect(db.urgent("select pg_sleep(600)")).rejects.toThrow("timeout");
+    const sleeping = "select from pg_stat_activity where wait_event = 'PgSleep'";
+    await vi.waitFor(async () => expect(await db.query(sleeping)).toEqual([]), patiently);
+    expect(await db.query("show idle_in_transaction_session_timeout")).toEqual([
+      { idle_in_transaction_session_timeout: "5s" },
+    ]);
+  });
+
   it("delivers notifications again after a crash of the server", async () => {
     const db = await connect(await postgres.create());
     const heard: (string | null)[] = [];
