@@ -15,15 +15,18 @@ export interface WorkerInbox extends Inbox, Sharded {
 
 /** For each repository, at most this many deliveries that were never tried are in memory. */
 const aheadMax = 32;
+/** So that one query stays within its time limit. Each repository's first delivery goes first. */
+const aheadInAllMax = 1000;
 
 const inShards = `state = 'new' and repository % ${shards} = any($1)`;
 const next = `
   select delivery, event, payload, at, tries, due, repository from quorum.inbox
-  where delivery in (
+  where delivery <> all($3) and delivery in (
     select delivery from (
-      select delivery, row_number() over (partition by repository order by due, number) as place
+      select delivery, due,
+        row_number() over (partition by repository order by due, number) as place
       from quorum.inbox where ${inShards} and due < ${parkedUntil} and delivery <> all($2)
-    ) as waiting where place <= ${aheadMax} and delivery <> all($3)
+    ) as waiting where place <= ${aheadMax} order by place, due, delivery limit ${aheadInAllMax}
   ) order by due, number`;
 const unpark = `
   update quorum.inbox set due = at, tries = 0 where ${inShards} and due = ${parkedUntil}`;

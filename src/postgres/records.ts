@@ -59,17 +59,29 @@ export const loadRuns = (db: Database, shard: number): Promise<RunRow[]> =>
     [shard],
   );
 
-/** So that one query stays within its time limit. */
+/** So that one query stays within its time limit, however long a run is. */
 const runsAtOnce = 50;
+const recordsAtOnce = 5000;
+
+const selectRecords = `
+  select wanted.run, version, body from unnest($1::text[], $2::int[]) as wanted (run, after),
+  lateral (
+    select version, body from quorum.event where run = wanted.run and version > wanted.after
+    order by version limit $3
+  ) as page order by version`;
 
 export async function loadRecords(db: Database, runs: readonly RunId[]) {
   const found = new Map<RunId, Stored[]>();
-  for (let from = 0; from < runs.length; from += runsAtOnce) {
-    const rows = await db.query<Stored & { run: RunId }>(
-      "select run, version, body from quorum.event where run = any($1) order by run, version",
-      [runs.slice(from, from + runsAtOnce)],
-    );
-    for (const [run, own] of Map.groupBy(rows, (row) => row.run)) found.set(run, own);
+  const unread = [...runs];
+  while (unread.length > 0) {
+    const some = unread.splice(-runsAtOnce);
+    const after = some.map((run) => found.get(run)?.at(-1)?.version ?? -1);
+    const each = Math.floor(recordsAtOnce / some.length);
+    const rows = await db.query<Stored & { run: RunId }>(selectRecords, [some, after, each]);
+    for (const [run, page] of Map.groupBy(rows, (row) => row.run)) {
+      found.set(run, found.get(run)?.concat(page) ?? page);
+      if (page.length === each) unread.push(run);
+    }
   }
   return found;
 }

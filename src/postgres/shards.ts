@@ -76,10 +76,19 @@ const lease = `
  */
 export function balancing(parts: ShardParts, stores: readonly Sharded[], owner: Owner, log: Log) {
   const { db, member, writer, owned } = parts;
+  const failing = new Set<number>();
 
+  /** A shard that cannot be loaded does not hold up the others. The next round tries it again. */
   async function gain(shard: number): Promise<void> {
-    const loaded = await Promise.all(stores.map((store) => store.load(shard)));
+    const loads = Promise.all(stores.map((store) => store.load(shard)));
+    const loaded = await loads.catch((error: unknown) => {
+      const level = failing.has(shard) ? "debug" : "warn";
+      log[level]({ shard, because: causeOf(error) }, "a shard was not loaded; it is retried");
+      failing.add(shard);
+    });
     member.check();
+    if (!loaded) return;
+    failing.delete(shard);
     owned.uses.set(shard, 0);
     for (const add of loaded) add();
     owner.gained();
