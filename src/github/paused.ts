@@ -17,9 +17,15 @@ export function pausedJournal(journal: Journal, paused: Paused | undefined): Jou
   if (paused === undefined) return journal;
   const installationOf = (id: RunId): number | null =>
     fold(journal, id).run?.started.repository?.installation ?? null;
+  // A worker asks again for each shard that it gains, and folding takes long.
+  let known = new Map<RunId, boolean>();
   return {
     ...journal,
-    live: () => journal.live().filter((id) => !isPaused(paused, installationOf(id))),
+    live() {
+      const isHeld = (id: RunId): boolean => known.get(id) ?? isPaused(paused, installationOf(id));
+      known = new Map(journal.live().map((id) => [id, isHeld(id)]));
+      return [...known].flatMap(([id, held]) => (held ? [] : id));
+    },
   };
 }
 
