@@ -65,6 +65,31 @@ describe.skipIf(!hasPostgres)(`processes on one database${needsPostgres}`, () =>
     expect(web.said() + other.said()).not.toContain(new URL(env.QUORUM_DATABASE_URL).password);
   });
 
+  it("say why a full database stops their work, and still leave when told to", async () => {
+    const { forge, issue, db, worker } = await cluster();
+    await db.query(`
+      create function refuse() returns trigger language plpgsql as
+        $$ begin raise 'No space left on device' using errcode = 'disk_full'; end $$;
+      create trigger refuse before update on quorum.writer execute function refuse()`);
+    const app = await worker();
+    await forge.admin.labelIssue(name, "octo", issue, "quorum");
+    await until("it names the cause", () => app.said().includes("No space left on device"));
+    expect(await app.stop()).toBe(0);
+    expect(await db.query("select from quorum.worker")).toEqual([]);
+  });
+
+  it("say why they cannot join on a read-only database", async () => {
+    const { env } = await stage();
+    const url = await postgres.create();
+    const database = new URL(url).pathname.slice(1);
+    const readOnly = `alter database ${database} set default_transaction_read_only = on`;
+    await (await connect(url)).query(readOnly);
+    const app = started({ ...env, QUORUM_DATABASE_URL: url });
+    await app.listens;
+    await until("it names the cause", () => app.said().includes("in a read-only transaction"));
+    expect(await app.stop()).toBe(0);
+  });
+
   it("do not start with a wrong password", async () => {
     const { env } = await stage();
     const QUORUM_DATABASE_URL = (await postgres.create()).replace(/:\w+@/, ":wrong@");

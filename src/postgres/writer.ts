@@ -51,15 +51,27 @@ export async function openWriter(db: Database, member: Member, log: Log): Promis
     return batch;
   }
 
+  /** A full disk lets leases be renewed, so nothing else would say why all work waits. */
+  function store(number: number, parts: Batch["parts"]): Promise<void> {
+    let isLogged = false;
+    const failed = (error: unknown): never => {
+      if (!isLogged) log.warn({ because: causeOf(error) }, "a write to the database failed");
+      isLogged = true;
+      throw error;
+    };
+    const attempt = () => db.transaction((query) => commit(query, member, number, parts));
+    return member.persist(() => attempt().catch(failed));
+  }
+
   async function send(): Promise<void> {
     clearTimeout(timer);
     timer = undefined;
     if (isSending) return;
     isSending = true;
     for (let batch = waiting.shift(); batch; batch = waiting.shift()) {
-      const [number, { parts, committed }] = [(count += 1), batch];
+      const { parts, committed } = batch;
       try {
-        await member.persist(() => db.transaction((query) => commit(query, member, number, parts)));
+        await store((count += 1), parts);
         committed.resolve();
       } catch (error) {
         if (!member.lost.aborted) log.error({ because: causeOf(error) }, "a write was refused");

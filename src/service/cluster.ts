@@ -89,6 +89,8 @@ function keepJoined(open: () => Promise<Worker>, log: Log) {
   let timer: NodeJS.Timeout | undefined;
   let current = Promise.resolve();
   let isOver = false;
+  /** Why the last attempt failed. Each cause is logged once. */
+  let cause: string | null = null;
 
   const again = (): void => {
     worker = null;
@@ -97,10 +99,14 @@ function keepJoined(open: () => Promise<Worker>, log: Log) {
   async function attempt(): Promise<void> {
     try {
       worker = await open();
+      cause = null;
       void worker.lost.then(again);
     } catch (error) {
       const isOutage = error instanceof OutsideError && !error.lasting;
-      log[isOutage ? "debug" : "error"]({ because: causeOf(error) }, "the worker cannot join");
+      const because = causeOf(error);
+      if (because !== cause)
+        log[isOutage ? "warn" : "error"]({ because }, "the worker cannot join");
+      cause = because;
       again();
     }
   }

@@ -1,4 +1,5 @@
 // One worker for the time of one lease: an engine and a GitHub edge over its shards.
+import { setTimeout as delay } from "node:timers/promises";
 import { machineClock } from "../clock.ts";
 import type { Run } from "../core/run/state.ts";
 import { DayLedger } from "../engine/budget/ledger.ts";
@@ -23,6 +24,9 @@ export interface Worker {
   /** Finishes what it can and frees its shards for the other workers. Never rejects. */
   stop(): Promise<void>;
 }
+
+/** The process ends 9 s after a signal. By then, the shards must be free and the tokens revoked. */
+const finishMs = 7000;
 
 /** Joins the other workers and starts to work. Rejects with OutsideError. */
 export async function openWorker(service: Service, db: Database, machine: Machine) {
@@ -71,11 +75,14 @@ async function work(service: Service, db: Database, member: Member, machine: Mac
   log.info({ worker: member.id, database: db.name }, "joined as a worker");
 
   let stopping: Promise<void> | undefined;
-  async function stop(): Promise<void> {
+  async function finish(): Promise<void> {
     await stopLeasing();
     const idle = engine.stop().finally(() => jobs.close());
     await Promise.allSettled([idle.then(() => account.release()), edge.drain()]);
     await stores.journal.flush().catch(() => {});
+  }
+  async function stop(): Promise<void> {
+    await Promise.race([finish(), delay(finishMs, null, { ref: false })]);
     await Promise.all([member.leave(), edge.revokeTokens()]);
   }
   void lost.then(() => {
