@@ -91,7 +91,8 @@ describe.skipIf(!hasPostgres)(`processes on one database${needsPostgres}`, () =>
   });
 
   it("do not start with a wrong password", async () => {
-    const { env } = await stage();
+    const { env, model } = await stage();
+    model.release();
     const QUORUM_DATABASE_URL = (await postgres.create()).replace(/:\w+@/, ":wrong@");
     const { code, err } = await quorum(["start"], { ...env, QUORUM_DATABASE_URL });
     expect(code).toBe(1);
