@@ -7,7 +7,8 @@ export const shardOf = (repository: number): number => repository % shards;
 
 const first = `
   create table quorum.worker (
-    id text primary key, role text not null, host text not null, until timestamptz not null
+    id text primary key, role text not null, host text not null, until timestamptz not null,
+    leasing timestamptz
   );
   create table quorum.writer (
     worker text primary key references quorum.worker on delete cascade, batch bigint not null

@@ -55,11 +55,12 @@ export interface Owner {
 
 /**
  * One statement, whose result is all that the worker holds, so that a lost answer is harmless.
- * Workers that have stopped renewing get no share: nobody would take the shards left for them.
+ * Only workers that ran it lately get a share: one that is starting or dead would take nothing.
  */
 const lease = `
-  with share as (select ceil(${shards}.0 / greatest(count(*), 1))::int as size from quorum.worker
-    where until > (select until from quorum.worker where id = $1) - interval '3 seconds'),
+  with seen as (update quorum.worker set leasing = now() where id = $1),
+  share as (select ceil(${shards}.0 / greatest(count(*), 1))::int as size from quorum.worker
+    where id = $1 or leasing > now() - interval '1.5 seconds'),
   held as (select id from quorum.shard where worker = $1),
   taken as (
     update quorum.shard set worker = $1 where id in (

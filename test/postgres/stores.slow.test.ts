@@ -7,7 +7,7 @@ import { openDatabase, type Database } from "../../src/postgres/database.ts";
 import { inboxContract, one, type KeptInbox } from "../contract/inbox.ts";
 import { facts, journalContract, runNamed, told, type Kept } from "../contract/journal.ts";
 import { owner } from "./owner.ts";
-import { connect, hasPostgres, needsPostgres, usePostgres } from "./stage.ts";
+import { connect, hasPostgres, needsPostgres, usePostgres, worker as starting } from "./stage.ts";
 
 const postgres = usePostgres();
 const patiently = { timeout: 60_000 };
@@ -63,6 +63,13 @@ describe.skipIf(!hasPostgres)(`workers on one database${needsPostgres}`, () => {
     first.share.announce(5, true);
     await vi.waitFor(() => expect(second.state.installations).toEqual([[5, true]]), patiently);
     expect(first.state.installations).toEqual([]);
+  });
+
+  it("leave no shards for a worker that has joined but does not lease yet", async () => {
+    const url = await postgres.create();
+    const { db } = await starting(url);
+    await joined(db);
+    expect(await db.query("select id from quorum.shard where worker is null")).toEqual([]);
   });
 
   it("cannot write after another has taken their place", async () => {
