@@ -76,11 +76,12 @@ function cutsOf(events: readonly Event[]) {
     review: cut(events, "auto", (run, isLast) => isLast && run.phase.kind === "review"),
     approval: cut(events, "plan", (run) => run.phase.kind === "approval"),
     briefing: cut(events, "auto", (run) => run.phase.kind === "briefing" && asks(run)),
-    units: cut(events, "auto", (run) => run.merged >= 3 && asks(run)),
+    // How many units are merged by the last such moment depends on timing.
+    units: cut(events, "auto", (run) => run.phase.kind === "units" && asks(run)),
   };
 }
 
-/** The events up to the first state that is wanted and its status comment, at GitHub's pace. */
+/** The events up to the last state that is wanted and its status comment, at GitHub's pace. */
 function cut(
   events: readonly Event[],
   mode: "plan" | "auto",
@@ -90,11 +91,13 @@ function cut(
     one.kind === "started" ? { ...one, mode, pace: githubPace, follows: true as const } : one,
   );
   let run: Run | null = null;
+  let found: readonly Event[] | undefined;
   for (const [index, event] of own.entries()) {
     run = evolve(run, event);
     if (!isWanted(run, index === own.length - 1)) continue;
     const { at, revision } = run;
-    return [...own.slice(0, index + 1), { kind: "published", at, revision, comment: 1 }];
+    found = [...own.slice(0, index + 1), { kind: "published", at, revision, comment: 1 }];
   }
-  throw new Refusal("The demo's run missed a phase. Check it with `npm run demo`.");
+  if (found) return found;
+  throw new Refusal(`The demo's run missed a phase, and ended as ${run?.phase.kind}.`);
 }
