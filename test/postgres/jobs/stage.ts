@@ -11,7 +11,8 @@ import { openJobs, type JobOptions } from "../../../src/postgres/jobs/jobs.ts";
 import type { LocalSandbox } from "../../../src/postgres/jobs/sandbox-performer.ts";
 import { worker } from "../stage.ts";
 
-export const until = (check: () => unknown) => vi.waitFor(check, { timeout: 150_000, interval: 20 });
+export const until = (check: () => unknown) =>
+  vi.waitFor(check, { timeout: 150_000, interval: 20 });
 
 interface Setup extends JobOptions {
   readonly model?: Model;
