@@ -50,8 +50,9 @@ function tell(stored: StoredRun, hash: string | null, isQuiet: boolean): string 
     if (line !== null) console.log(`${new Date(event.at).toISOString()} ${line}`);
   });
   if (verdict.kind === "changed") return changedWords(stored.run, verdict);
-  if (run !== null && unreadable === null && !isQuiet) console.log(statusLine(run));
   for (const line of chainLines(stored.run, verdict)) console.log(line);
+  // Scripts read the status from the last line.
+  if (run !== null && unreadable === null && !isQuiet) console.log(statusLine(run));
   const problem = hashProblem(stored.run, verdict, hash);
   return problem ?? (unreadable === null ? null : `${capital(unreadable)}.`);
 }

@@ -94,7 +94,9 @@ it.runIf(hasPostgres)("finds each changed byte of a record or hash on PostgreSQL
 it("says which events an older version wrote, and since when they are chained", async () => {
   const { quorum, data, hashes } = await siteOf("SQLite", [{ run: a, isOpen: true }]);
   appendAsOlder(join(data, "journal.db"), { [a]: [eventsFor({ run: a }).slice(5, 8)] });
-  expect((await quorum("replay")).out).toContain(`Events 6 to 8 of run ${a} cannot be checked`);
+  const { out } = await quorum("replay");
+  expect(out).toContain(`Events 6 to 8 of run ${a} cannot be checked`);
+  expect(out).toMatch(/\nworking · [^\n]+\n$/);
   openJournal(join(data, "journal.db")).close();
   expect((await quorum("replay")).out).toMatch(/Events 6 to 8 had no hashes until 20\d\d-/);
   const { err } = await quorum("replay", "--run", a, "--hash", hashes.get(a) ?? "");
