@@ -82,6 +82,27 @@ const childIn = (status: string): number | undefined => {
   return pid === undefined ? undefined : Number(pid);
 };
 
+/**
+ * Bubblewrap's child leaves the group before it is set to die with its parent. Its id has been
+ * written by then, but may be read only after the kill, which is then repeated for it.
+ */
+function watchChild(child: ChildProcess, launch: Launch) {
+  let isKillOwed = false;
+  const killReported = (): void => {
+    const pid = childIn(status.text());
+    isKillOwed = pid === undefined;
+    kill(pid);
+  };
+  const status = keep(reportOf(child, launch), statusKeptBytes, () => {
+    if (isKillOwed) killReported();
+  });
+  const killAll = (): void => {
+    if (child.pid !== undefined) kill(-child.pid);
+    killReported();
+  };
+  return { status, killAll };
+}
+
 /** Never rejects: a program that cannot be started ends with a complaint. */
 export function supervise(launch: Launch): Promise<Ended> {
   const began = performance.now();
@@ -99,11 +120,7 @@ export function supervise(launch: Launch): Promise<Ended> {
       if (total > outputMaxBytes) stop("output");
     });
     const complaint = keep(child.stderr, complaintKeptBytes);
-    const status = keep(reportOf(child, launch), statusKeptBytes);
-    const killAll = (): void => {
-      if (child.pid !== undefined) kill(-child.pid);
-      kill(childIn(status.text()));
-    };
+    const { status, killAll } = watchChild(child, launch);
     const wall = setTimeout(() => stop("wall"), Math.min(launch.limitMs, timerMaxMs));
     const memory = setInterval(() => {
       const root = childIn(status.text()) ?? child.pid;
