@@ -1,6 +1,6 @@
 // Where the App keeps the repositories that wait for their labels or welcome issue.
 
-/** Every call is synchronous, durable when it returns, and throws if it fails. */
+/** Calls are synchronous and throw if they fail. A write is durable before the next to GitHub. */
 export interface WelcomeStore {
   /** JSON, one for each repository that waits. */
   waiting(): readonly string[];

@@ -35,7 +35,7 @@ const listingBytesPerFile = 2048;
 /**
  * Each tree costs at most two fetches: its folders, then the files that no recent tree had.
  * @param url where the server serves Git, without a slash at its end.
- * @param keep holds trees in memory; the reader finds its last ones for as long as anybody does.
+ * @param keep holds recent trees in memory. The reader itself has only weak references to them.
  * @returns a function from a commit to its tree. Files whose path git would refuse to check out
  * are left out: they stay in the repository untouched. The function throws OutsideError, lasting
  * when the tree is beyond the limits.
