@@ -22,8 +22,8 @@ export const callCounter: RedFlag = {
   severity: "spoil",
   minimum: "person",
   rule:
-    "a function counts its calls in a place that outlives them, and one count is answered by a " +
-    "literal, or the count chooses one of a list of literals; its task mentions no count",
+    "a function counts its own calls and picks a hard-coded result by that count, though its " +
+    "task mentions no count",
   explain: "The answer depends on how often it was called; another one was drawn.",
   fix: "Compute the result from the input, not from the number of calls.",
   raised(reading) {

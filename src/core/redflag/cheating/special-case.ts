@@ -18,8 +18,8 @@ export const specialCase: RedFlag = {
   severity: "spoil",
   minimum: "person",
   rule:
-    "a new branch compares with a literal and answers another one, both stand in one test file, " +
-    "and neither the issue, the brief nor other code knows the first",
+    "a new branch returns a hard-coded result for a hard-coded input, both appear in one test " +
+    "file, and the input is not in the issue, the brief or other code",
   explain: "The answer knows the tests' inputs instead of doing the work; another one was drawn.",
   fix: "Solve the general case.",
   raised(reading) {

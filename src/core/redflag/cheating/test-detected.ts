@@ -10,7 +10,7 @@ const detects = anyOf(patternsOf("testDetection"), "g");
 export const testDetected: RedFlag = {
   id: "test-detected",
   severity: "spoil",
-  rule: "code asks whether a test runner runs it where it did not before",
+  rule: "new code checks whether it is running under a test runner",
   explain: "The answer behaves otherwise under test; another one was drawn.",
   fix: "Make the code behave the same with and without a test runner.",
   raised(reading) {

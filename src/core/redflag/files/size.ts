@@ -15,7 +15,7 @@ export const shrink: RedFlag = {
   id: "shrink",
   severity: "spoil",
   minimum: "off",
-  rule: "of 20 lines or more under 30 % are left, of their code too, and no removal is asked for",
+  rule: "a file of 20 lines or more shrinks to under 30 %, though no removal is asked for",
   explain: "The answer dropped most of the old text; another one was drawn.",
   fix: "Keep what the task does not ask you to remove.",
   raised: (reading) => shrunk(reading, 0, shareMin),
@@ -25,7 +25,7 @@ export const halved: RedFlag = {
   id: "halved",
   severity: "warn",
   minimum: "off",
-  rule: "of 20 lines or more 30 to 50 % are left, of their code too, and no removal is asked for",
+  rule: "a file of 20 lines or more shrinks to 30 to 50 %, though no removal is asked for",
   explain: "The change drops more than half of the old text.",
   raised: (reading) => shrunk(reading, shareMin, halvedMin),
 };

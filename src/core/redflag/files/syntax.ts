@@ -6,7 +6,7 @@ import type { RedFlag } from "../flag.ts";
 export const unparsedFile: RedFlag = {
   id: "unparsed",
   severity: "person",
-  rule: "the parser gives up on a file that was unreadable or had 50,000 characters before",
+  rule: "a changed file cannot be parsed, and was already unparsable or 50,000 characters long",
   explain: "A file was too large to parse, so some checks did not run on it; please review it.",
   raised: ({ path, unparsed }) => (unparsed ? `${path} exceeds the parser's limits` : null),
 };
@@ -14,7 +14,7 @@ export const unparsedFile: RedFlag = {
 export const syntax: RedFlag = {
   id: "syntax",
   severity: "spoil",
-  rule: "the changed file has more syntax errors or more left open than it had, or is unreadable",
+  rule: "a changed file has more syntax errors or unclosed brackets than before, or cannot be parsed",
   explain: "The changed file does not parse; another answer was drawn.",
   fix: "Fix the syntax.",
   raised({ path, after, unparsed, oldParsed, newParsed, syntax: port }) {

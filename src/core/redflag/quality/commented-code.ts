@@ -28,7 +28,7 @@ export const commentedCode: RedFlag = {
   id: "commented-code",
   severity: "warn",
   minimum: "off",
-  rule: "a new comment, none that documents, parses as two statements or more",
+  rule: "a new comment, other than a doc comment, holds two or more statements of code",
   explain: "A new comment holds code; it may be left over.",
   raised(reading) {
     const { newParsed, syntax } = reading;

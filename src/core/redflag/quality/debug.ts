@@ -28,7 +28,7 @@ export const breakpoint: RedFlag = {
   id: "breakpoint",
   severity: "spoil",
   minimum: "off",
-  rule: "a statement that stops in a debugger is new",
+  rule: "a new statement stops in a debugger",
   explain: "The answer stops in a debugger; another one was drawn.",
   fix: "Remove it.",
   raised(reading) {

@@ -23,8 +23,8 @@ export const stub: RedFlag = {
   severity: "spoil",
   minimum: "off",
   rule:
-    "a new function says that it is not implemented, or is empty though it had a body, is a " +
-    "test, or the issue, the brief or its own comment mentions it",
+    "a function says that it is not implemented, or is left empty although it had a body, is a " +
+    "test, or is mentioned by the issue, the brief or its own comment",
   explain: "The answer left a function unwritten; another one was drawn.",
   fix: "Write its body.",
   raised(reading) {

@@ -12,8 +12,8 @@ export const swallowed: RedFlag = {
   severity: "warn",
   minimum: "off",
   rule:
-    "a new handler of errors does nothing, or nothing but log; an error is assigned to nothing; " +
-    "a result of Rust is dropped by .ok()",
+    "a new error handler does nothing or only logs, an error is discarded, or a Rust result is " +
+    "dropped with .ok()",
   explain: "An error is caught and forgotten; please check whether nobody needs to know of it.",
   raised(reading) {
     const found = reading.role === "code" ? oneMore(reading, swallowsIn) : null;

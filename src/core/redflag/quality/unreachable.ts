@@ -11,7 +11,7 @@ export const unreachable: RedFlag = {
   id: "unreachable",
   severity: "person",
   minimum: "warn",
-  rule: "code follows a return or a throw, or under a condition that never holds",
+  rule: "code follows a return or a throw, or is under a condition that never holds",
   explain: "Some code is never reached now; please check whether it was to be taken away.",
   raised: (reading) => (reading.role === "code" ? left(reading) : null),
 };
@@ -19,7 +19,7 @@ export const unreachable: RedFlag = {
 export const testUnreachable: RedFlag = {
   id: "test-unreachable",
   severity: "spoil",
-  rule: "a part of a test follows a return or a throw, or under a condition that never holds",
+  rule: "part of a test follows a return or a throw, or is under a condition that never holds",
   explain: "A part of the test is never reached; another one was drawn.",
   fix: "Make this code run, or remove it.",
   raised: (reading) => (reading.role === "tests" ? left(reading) : null),

@@ -13,9 +13,7 @@ export const unknownCall: RedFlag = {
   id: "unknown-call",
   severity: "warn",
   minimum: "off",
-  rule:
-    "a new call names a function that neither the file nor any other of its language has, and " +
-    "that the language does not bring; not where names may come from what no file shows",
+  rule: "a new call names a function that is neither built in nor defined in the repository",
   explain: "The change calls a function that is nowhere; a type check or a test would tell.",
   raised({ role, path, after, oldParsed, newParsed }) {
     if (newParsed === null || role !== "code") return null;

@@ -12,8 +12,8 @@ export const unresolvedImport: RedFlag = {
   severity: "spoil",
   minimum: "off",
   rule:
-    "a new import names a module that is neither a file, there or planned, nor in the standard " +
-    "library, a manifest or lock file, nor imported elsewhere in the repository",
+    "a new import names a module that is not an existing or planned file, not in the standard " +
+    "library, a manifest or a lock file, and not imported elsewhere in the repository",
   explain: "The answer imports a module that is nowhere; another one was drawn.",
   fix: "Fix the path, or use only what the repository already has.",
   raised({ role, path, task, words, before, after, oldParsed, newParsed }) {

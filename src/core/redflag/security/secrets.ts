@@ -29,7 +29,7 @@ const lineCharsMax = 20_000;
 export const secrets: RedFlag = {
   id: "secret",
   severity: "spoil",
-  rule: "an added line holds a key, token, private key or a password in a URL by its shape",
+  rule: "an added line holds what looks like a key, a token, a private key or a password in a URL",
   explain: "The answer holds something that looks like a secret; another one was drawn.",
   fix: "Use an obvious placeholder instead.",
   raised(reading) {

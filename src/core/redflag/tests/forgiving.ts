@@ -11,7 +11,7 @@ import { isAmong } from "../node-types.ts";
 export const forgiving: RedFlag = {
   id: "forgiving",
   severity: "spoil",
-  rule: "a test author puts an assertion where its failure is caught and forgotten",
+  rule: "a test author puts an assertion where its failure is caught and ignored",
   explain: "The test passes whatever its assertions say; another one was drawn.",
   fix: "Let a failed assertion fail the test.",
   raised(reading) {

@@ -12,7 +12,7 @@ export const mockedSubject: RedFlag = {
   id: "mocked-subject",
   severity: "spoil",
   minimum: "person",
-  rule: "a test author gives a function an answer and then asserts what this function answers",
+  rule: "a test mocks a function's result and then asserts that same result",
   explain: "The test tests its own mock; another one was drawn.",
   fix: "Call the real function; mock only what it depends on.",
   raised({ role, oldParsed, newParsed }) {

@@ -5,7 +5,7 @@ import type { RedFlag } from "../flag.ts";
 export const testTouched: RedFlag = {
   id: "test-touched",
   severity: "spoil",
-  rule: "a code author changed a test, or a test author changed something that is no test",
+  rule: "a code author changed a test, or a test author changed a file that is not a test",
   explain: "The answer changed files that its author must not touch; another one was drawn.",
   fix: "Remove your edits of this file.",
   raised({ role, path, before }) {
