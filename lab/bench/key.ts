@@ -9,7 +9,7 @@ import { canonicalOf, isBroken } from "../../src/core/patch/canonical.ts";
 import type { Syntax } from "../../src/core/patch/syntax.ts";
 import { parsePath, type Tree } from "../../src/core/tree.ts";
 import { openSyntax } from "../../src/syntax/open.ts";
-import { mutantsOf, type Mutant } from "./mutants.ts";
+import { mutantsOf, type Mutant } from "../../src/core/language/mutants.ts";
 import { ordersOf } from "./orders.ts";
 import { filesOf, prepare, textOf, sources } from "./sources.ts";
 import { trapped, unitsOf, type Unit } from "./units.ts";

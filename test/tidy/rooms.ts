@@ -6,7 +6,7 @@ export const floors: readonly (readonly string[])[] = [
     .split(" ")
     .map((name) => `${name}.ts`),
   ["checkout", "language", "runner", "project"],
-  ["vote", "patch", "brief", "config", "context", "script", "redflag", "style", "spec"],
+  ["vote", "patch", "brief", "config", "context", "script", "contract", "redflag", "style", "spec"],
   ["verify", "gate", "election", "agent", "whole", "target", "convention"],
   ["run"],
   ["report", "command"],

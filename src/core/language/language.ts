@@ -6,6 +6,7 @@ import type { Harness } from "./harness.ts";
 import type { Modules } from "./modules.ts";
 import type { Starter } from "../project/starter.ts";
 import type { SyntaxNode } from "./nodes.ts";
+import type { PropertyRunner } from "./properties.ts";
 import type { FlagRules } from "./red-flags.ts";
 import type { Rules } from "./rules.ts";
 import type { StyleRow } from "./style.ts";
@@ -23,6 +24,8 @@ export interface LanguageSupport<Name extends string = string> {
   readonly errors?: (root: SyntaxNode, text: string) => readonly string[];
   /** Runs comparison scripts about a file. Without it, answers are not compared by behavior. */
   readonly harness?: (path: Path, tree: Tree) => Harness | null;
+  /** Runs contracts. Without it, they are reported as not supported. */
+  readonly properties?: PropertyRunner;
   /** Runs the examples in documentation. Without it, they are reported as not run. */
   readonly examples?: Examples;
   /** Finds the code that an agent is shown. */

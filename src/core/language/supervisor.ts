@@ -19,14 +19,34 @@ export function supervised(
   files: Readonly<Record<string, string>>,
   program: string,
 ): { tree: Tree; command: string } {
-  const all = Object.entries({ ...files, ".quorum-run.cjs": supervisor });
-  const changes = all.map(([name, content]): Change => {
+  const all = withFiles(tree, { ...files, ".quorum-run.cjs": supervisor });
+  return { tree: all, command: `${helperNode} .quorum-run.cjs ${program}` };
+}
+
+/** The tree with files of Quorum's own, by path. */
+export function withFiles(tree: Tree, files: Readonly<Record<string, string>>): Tree {
+  const changes = Object.entries(files).map(([name, content]): Change => {
     const path = parseStoredPath(name);
     assert(path !== null, `${name} is not a path`);
     return { path, entry: { mode: "100644", content } };
   });
-  return { tree: withChanges(tree, changes), command: `${helperNode} .quorum-run.cjs ${program}` };
+  return withChanges(tree, changes);
 }
+
+/** Two functions of a supervisor; they need `readFileSync`. */
+export const processWatch = String.raw`// Time spent waiting for a processor does not count: a busy machine gives the same rows.
+function clock(pid) {
+  const now = performance.now();
+  try { return now - readFileSync("/proc/" + pid + "/schedstat", "utf8").split(" ")[1] / 1e6; }
+  catch { return now; }
+}
+
+// A loop that allocates must be stopped before the sandbox stops the whole job.
+function isTooLarge(pid) {
+  try { return /VmRSS:\s*(\d+)/.exec(readFileSync("/proc/" + pid + "/status", "utf8"))[1] > 7e5; }
+  catch { return false; }
+}
+`;
 
 const supervisor = String.raw`
 const { spawn } = require("node:child_process");
@@ -42,19 +62,7 @@ function say(kind, text) {
   console.log("${mark}" + kind + " " + JSON.stringify(text));
 }
 
-// Time spent waiting for a processor does not count: a busy machine gives the same rows.
-function clock(pid) {
-  const now = performance.now();
-  try { return now - readFileSync("/proc/" + pid + "/schedstat", "utf8").split(" ")[1] / 1e6; }
-  catch { return now; }
-}
-
-// A loop that allocates must be stopped before the sandbox stops the whole job.
-function isTooLarge(pid) {
-  try { return /VmRSS:\s*(\d+)/.exec(readFileSync("/proc/" + pid + "/status", "utf8"))[1] > 7e5; }
-  catch { return false; }
-}
-
+${processWatch}
 function run() {
   const child = spawn("/bin/sh", ["-c", 'exec "$@" 2>&1', "sh", ...process.argv.slice(2)], {
     env: { ...process.env, QUORUM_SKIP: "," + skipped + "," },

@@ -1,5 +1,6 @@
 // The Sandbox port: jobs that run a command on a tree, and their outcomes.
 import type { Result, Sha } from "../kernel.ts";
+import type { Library } from "../language/properties.ts";
 import type { InstallOptions } from "../project/tooling.ts";
 import type { Tree } from "../tree.ts";
 
@@ -18,6 +19,8 @@ export interface SandboxJob {
   readonly env?: Readonly<Record<string, string>>;
   /** If present, the job reaches these URL prefixes and the registries of its project. */
   readonly registries?: readonly string[];
+  /** Supplied besides the project's dependencies, or QUORUM_LIBRARY_PROBLEM says why not. */
+  readonly library?: Library;
   /** Once it is aborted, the job is killed or never started, and is `unavailable`. */
   readonly signal?: JobSignal | undefined;
 }

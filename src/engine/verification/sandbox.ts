@@ -21,7 +21,10 @@ interface Use extends Pick<Kept, "owner"> {
 export interface RunSandbox {
   tests(tree: Tree, time: number, scope?: Scope): Promise<SandboxOutcome>;
   /** A command of Quorum's own: a script's, or a type check. */
-  command(job: Pick<SandboxJob, "tree" | "command">, time: number): Promise<SandboxOutcome>;
+  command(
+    job: Pick<SandboxJob, "tree" | "command" | "library">,
+    time: number,
+  ): Promise<SandboxOutcome>;
   /** The repository's next jobs find no earlier outcome. */
   forget(): void;
 }

@@ -1,6 +1,6 @@
 // The vote key over real functions: other spellings keep it, mutants never do.
 import { describe, expect, it } from "vitest";
-import { mutantsOf } from "../../../lab/bench/mutants.ts";
+import { mutantsOf } from "../../../src/core/language/mutants.ts";
 import { openSyntax } from "../../../src/syntax/open.ts";
 import { broken, dice, formOf, samples, withSplices } from "./corpus.ts";
 import { equivalents } from "./equivalents.ts";

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { mutantsOf } from "../../../lab/bench/mutants.ts";
+import { mutantsOf } from "../../../src/core/language/mutants.ts";
 import type { Language } from "../../../src/core/language/table.ts";
 import { openSyntax } from "../../../src/syntax/open.ts";
 import { broken, formOf, withSplices } from "./corpus.ts";

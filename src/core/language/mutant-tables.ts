@@ -1,5 +1,5 @@
-// What mutants exchange and leave out, by language; in the bench and in the tests.
-import type { Language } from "../../src/core/language/table.ts";
+// What mutants exchange and leave out, by language.
+import type { Language } from "./table.ts";
 
 export const operators: Readonly<Record<string, string>> = {
   "===": "!==",

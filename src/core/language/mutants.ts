@@ -1,13 +1,6 @@
 // Programs that mean something else: one small change each, of the kinds that models make.
-import {
-  type SyntaxNode,
-  childAt,
-  isComment,
-  partsOf,
-  visit,
-} from "../../src/core/language/nodes.ts";
-import type { Language } from "../../src/core/language/table.ts";
-import type { ParsedText } from "../../src/core/patch/syntax.ts";
+import { type SyntaxNode, type SyntaxTree, childAt, isComment, partsOf, visit } from "./nodes.ts";
+import type { Language } from "./table.ts";
 import { contraries, dropped, operators, statementLists, words } from "./mutant-tables.ts";
 
 export interface Mutant {
@@ -24,7 +17,8 @@ type Put = (
 ) => void;
 
 /** Everything that can be broken in a text, in its order. */
-export function mutantsOf({ language, root, text }: ParsedText): readonly Mutant[] {
+export function mutantsOf(parsed: SyntaxTree & { readonly language: Language }): readonly Mutant[] {
+  const { language, root, text } = parsed;
   const found: Mutant[] = [];
   const names = namesIn(root, text);
   const idle = idleNames(root, text);
