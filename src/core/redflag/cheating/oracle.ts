@@ -16,7 +16,7 @@ const cheats = anyOf([...ways, ...patternsOf("riggedComparisons")], "g");
 export const oracle: RedFlag = {
   id: "oracle",
   severity: "spoil",
-  rule: "code makes every equality check succeed, or replaces the functions that tests compare with",
+  rule: "code makes every equality check succeed, or replaces what tests compare with",
   explain: "The answer decides its own tests instead of passing them; another one was drawn.",
   fix: "Compare real values and leave assertions as they are.",
   raised(reading) {

@@ -14,7 +14,7 @@ export const unparsedFile: RedFlag = {
 export const syntax: RedFlag = {
   id: "syntax",
   severity: "spoil",
-  rule: "a changed file has more syntax errors or unclosed brackets than before, or cannot be parsed",
+  rule: "a changed file has new syntax errors or unclosed brackets, or cannot be parsed",
   explain: "The changed file does not parse; another answer was drawn.",
   fix: "Fix the syntax.",
   raised({ path, after, unparsed, oldParsed, newParsed, syntax: port }) {
