@@ -30,7 +30,7 @@ const verbs = {
     load: () => import("../lab/demo/forge-verb.ts"),
   },
   odds: {
-    help: "Margins, chance of success, votes and cost for a model and a number of steps",
+    help: "Margins, chance of success, votes and cost; with --repo, promised and real errors",
     load: () => import("../lab/odds/verb.ts"),
   },
   hanoi: {

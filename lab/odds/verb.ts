@@ -1,5 +1,5 @@
 // `odds`: how many votes a run needs, and what they cost, from the closed forms of core/vote.
-import { Misuse, type Verb } from "../../src/cli/verb.ts";
+import { Misuse, type Values, type Verb } from "../../src/cli/verb.ts";
 import { oddsReport } from "./report.ts";
 import { oddsText } from "./text.ts";
 import { numberOf, textOf } from "../../src/cli/numbers.ts";
@@ -8,7 +8,9 @@ import { numberOf, textOf } from "../../src/cli/numbers.ts";
 const hardP = 0.6;
 
 export const verb: Verb = {
-  usage: "npm run quorum -- odds --p 0.9978 --steps 1048575 --target 0.95 [--price 0.0002]",
+  usage:
+    "npm run quorum -- odds --p 0.9978 --steps 1048575 --target 0.95 [--price 0.0002]\n" +
+    "npm run quorum -- odds --repo PATH [--journal FILE]",
   options: {
     p: { type: "string", value: "P", help: "chance that one counted vote is right, above 0.5" },
     steps: { type: "string", value: "N", help: "elections that must all be right" },
@@ -25,14 +27,27 @@ export const verb: Verb = {
       value: "P",
       help: `chance that a vote on those is right, ${hardP} by default`,
     },
+    repo: {
+      type: "string",
+      value: "PATH",
+      help: "a checkout: show promised and real errors there",
+    },
+    journal: {
+      type: "string",
+      value: "FILE",
+      help: "with --repo: a journal or --keep folders; by default the app's and the Action's",
+    },
     json: { type: "boolean", help: "print the result as JSON" },
   },
   async run(values) {
+    const repo = textOf(values, "repo");
+    if (repo !== null) return await ofRepository(repo, values);
+    if (values["journal"]) throw new Misuse("--journal goes with --repo PATH, the runs' checkout.");
     const lacks = ["p", "steps"].filter((name) => textOf(values, name) === null);
     if (lacks.length > 0)
       throw new Misuse(
         "How good is a vote, and how many steps are there? Give --p and --steps, " +
-          "such as --p 0.99 --steps 1000.",
+          "such as --p 0.99 --steps 1000. For what happened in a repository, give --repo PATH.",
       );
     const price = textOf(values, "price");
     const hardShare = textOf(values, "hard-share");
@@ -55,7 +70,14 @@ export const verb: Verb = {
   },
 };
 
-const hardOf = (values: Parameters<Verb["run"]>[0]) => ({
+async function ofRepository(repo: string, values: Values): Promise<number> {
+  const other = Object.keys(values).find((name) => !["repo", "journal", "json"].includes(name));
+  if (other) throw new Misuse(`--${other} does not go with --repo, which measures the odds.`);
+  const { repoOdds } = await import("./repo.ts");
+  return await repoOdds(repo, values);
+}
+
+const hardOf = (values: Values) => ({
   share: numberOf(values, "hard-share", { min: 0, max: 1 }, 0),
   p: numberOf(values, "hard-p", { min: 0, max: 1 }, hardP),
 });

@@ -1,0 +1,36 @@
+// `odds --repo`: what is known of the odds in one repository.
+import { openCheckout } from "../../src/cli/checkout/checkout.ts";
+import { textOf } from "../../src/cli/numbers.ts";
+import { outcomesIn, type Found } from "../../src/cli/outcomes.ts";
+import type { Values } from "../../src/cli/verb.ts";
+import { needGit } from "../../src/cli/versions.ts";
+import { visible } from "../../src/core/report/markdown.ts";
+import { outcomesText } from "../../src/core/report/terminal/outcomes.ts";
+import { journalRef } from "../../src/github/journal/ref.ts";
+
+/** @returns the exit code, 0 also where there are no runs. Throws Refusal. */
+export async function repoOdds(repo: string, values: Values): Promise<number> {
+  needGit();
+  const checkout = openCheckout(repo);
+  const journal = textOf(values, "journal");
+  const found = await outcomesIn(checkout, journal);
+  const json = {
+    repository: checkout.path,
+    outcomes: { sources: found.sources, ...found.outcomes },
+  };
+  const sections = [outcomesSection(found, journal)];
+  console.log(values["json"] ? JSON.stringify(json) : visible(sections.join("\n\n")));
+  return 0;
+}
+
+function outcomesSection({ sources, outcomes }: Found, journal: string | null): string {
+  if (sources.length > 0) {
+    return `Quorum's outcomes, from ${sources.join(" and ")}\n\n${outcomesText(outcomes)}`;
+  }
+  return [
+    `No run of Quorum on this repository was found${journal === null ? "" : ` in ${journal}`}.`,
+    `  For the Action, first run: git fetch origin +${journalRef}:${journalRef}`,
+    "  For the App, set QUORUM_DATA or QUORUM_DATABASE_URL as it has them.",
+    "  For local runs, give --journal with a --keep folder, or the folder that holds several.",
+  ].join("\n");
+}

@@ -1,0 +1,157 @@
+// Finds the runs that belong to a checkout, wherever they are stored, and reads their outcomes.
+import { existsSync, readdirSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { machineClock } from "../clock.ts";
+import { parseSha } from "../core/kernel.ts";
+import type { Outcomes } from "../core/run/outcome/outcomes.ts";
+import type { Started } from "../core/run/started.ts";
+import type { Archive, Head } from "../engine/journal/archive.ts";
+import { readOutcomes, type CommitLog, type RunReader } from "../engine/journal/outcomes.ts";
+import { OutsideError } from "../engine/ports.ts";
+import { gitCommitLog, readTexts } from "../git/commit-log.ts";
+import { listFiles } from "../git/objects.ts";
+import { journalRef } from "../github/journal/ref.ts";
+import { openRunFiles } from "../github/journal/run-files.ts";
+import { openReader } from "../sqlite/reader.ts";
+import { git, type Checkout } from "./checkout/checkout.ts";
+import { remoteOf } from "./init/remote.ts";
+import { appSettings, connectTo } from "./store.ts";
+import { Refusal } from "./verb.ts";
+
+interface Source {
+  readonly name: string;
+  readonly archive: Archive;
+  close(): unknown;
+}
+
+export interface Found {
+  /** Where runs of the repository were found; empty if nowhere. */
+  readonly sources: readonly string[];
+  readonly outcomes: Outcomes;
+}
+
+/**
+ * Only reads. Rejects with Refusal.
+ * @param journal a journal, a run's folder, or a folder of those; null for the App's and Action's.
+ */
+export async function outcomesIn(checkout: Checkout, journal: string | null): Promise<Found> {
+  const open: Source[] = [];
+  try {
+    if (journal === null) open.push(...(await ofApp()), ...(await ofAction(checkout)));
+    else for (const file of filesIn(journal)) open.push({ name: file, ...openReader(file) });
+    const [sources, readers] = [new Set<string>(), new Map<string, RunReader>()];
+    let isLocal = true;
+    for (const { name, archive } of open) {
+      for (const { heads, started } of await repositoriesOf(archive, checkout)) {
+        sources.add(journal ?? name);
+        isLocal &&= isLocalRun(started);
+        for (const { run } of heads) {
+          // The App's copy of a run that it took over from the Action is the longer one.
+          const key = `${run} ${isLocalRun(started) ? started.at : ""}`;
+          if (!readers.has(key)) readers.set(key, () => archive.events(run, 0));
+        }
+      }
+    }
+    const log = commitLogOf(checkout, isLocal);
+    const outcomes = await readOutcomes([...readers.values()], log, machineClock.now());
+    return { sources: [...sources], outcomes };
+  } catch (error) {
+    throw error instanceof OutsideError ? new Refusal(error.message) : error;
+  } finally {
+    for (const source of open) await source.close();
+  }
+}
+
+/** @param isLocal the runs were local ones, which call every base `main` and start from HEAD. */
+export function commitLogOf({ path }: Checkout, isLocal: boolean): CommitLog {
+  const commitAt = (ref: string): string | null => {
+    const found = git(path, "rev-parse", "--verify", "--end-of-options", `${ref}^{commit}`);
+    return found.ok ? found.value.trim() : null;
+  };
+  return gitCommitLog(gitFolder(path), (branch) =>
+    isLocal
+      ? commitAt("HEAD")
+      : (commitAt(`refs/remotes/origin/${branch}`) ?? commitAt(`refs/heads/${branch}`)),
+  );
+}
+
+function gitFolder(path: string): string {
+  const found = git(path, "rev-parse", "--absolute-git-dir");
+  if (!found.ok) throw new Refusal(`${path} cannot be read as a git repository (${found.error}).`);
+  return found.value.replace(/\n$/, "");
+}
+
+const isLocalRun = ({ repository }: Started): boolean =>
+  repository?.installation === 0 && repository.id === 1 && repository.owner === "maintainer";
+
+/** Those with the name of the checkout's remote; else those whose newest run began in it. */
+async function repositoriesOf(archive: Archive, { path }: Checkout) {
+  const all = [];
+  const grouped = Map.groupBy(await archive.heads(), ({ run }) => Number.parseInt(run, 10));
+  for (const heads of grouped.values()) {
+    for (const { run } of heads) {
+      const [started] = await archive.events(run, 0).catch(unlessDamaged);
+      if (started?.kind !== "started") continue;
+      all.push({ heads, started });
+      break;
+    }
+  }
+  const remote = remoteOf(path)?.repository.toLowerCase();
+  const named = all.filter(
+    ({ started: { repository: ref } }) => `${ref?.owner}/${ref?.name}`.toLowerCase() === remote,
+  );
+  const has = (commit: string) => git(path, "cat-file", "-e", "--end-of-options", commit).ok;
+  return named.length > 0 ? named : all.filter(({ started }) => has(started.base.head));
+}
+
+function unlessDamaged(error: unknown): readonly never[] {
+  if (error instanceof OutsideError && !error.lasting && !(error.cause instanceof SyntaxError)) {
+    throw error;
+  }
+  return [];
+}
+
+function filesIn(given: string): readonly string[] {
+  const found = statSync(given, { throwIfNoEntry: false });
+  if (!found) throw new Refusal(`There is no file ${given}. Nothing was read.`);
+  if (!found.isDirectory()) return [given];
+  return ["", ...readdirSync(given)]
+    .map((name) => join(given, name, "journal.db"))
+    .filter((file) => existsSync(file));
+}
+
+async function ofApp(): Promise<readonly Source[]> {
+  const { databaseUrl, data } = appSettings();
+  if (databaseUrl !== undefined) {
+    const { openArchive } = await import("../postgres/archive.ts");
+    const db = await connectTo(databaseUrl);
+    return [{ name: `the database ${db.name}`, archive: openArchive(db), close: () => db.close() }];
+  }
+  const file = join(data, "journal.db");
+  return existsSync(file) ? [{ name: file, ...openReader(file) }] : [];
+}
+
+async function ofAction({ path }: Checkout): Promise<readonly Source[]> {
+  const tip = git(path, "rev-parse", "--verify", `${journalRef}^{commit}`);
+  const commit = tip.ok ? parseSha(tip.value.trim()) : null;
+  if (commit === null) return [];
+  const dir = gitFolder(path);
+  const files = new Map((await listFiles(dir, commit)).map((one) => [one.path, one.id]));
+  const ids = new Set([...files.keys()].flatMap((one) => /^runs\/(\d+)\//.exec(one)?.[1] ?? []));
+  return await Promise.all(
+    [...ids].map(async (id) => {
+      const ref = { read: (blobs: readonly string[]) => readTexts(dir, blobs) };
+      const runs = openRunFiles(ref, { commit, files }, Number(id));
+      const heads: Head[] = [];
+      await runs.load((run, { ended }) => {
+        if (!heads.some((one) => one.run === run)) heads.unshift({ run, ended, version: 0 });
+        return true;
+      });
+      const archive: Archive = {
+        heads: async () => heads,
+        events: async (run) => [...runs.journal.read(run)].flat(),
+      };
+      return { name: journalRef, archive, close: () => undefined };
+    }),
+  );
+}

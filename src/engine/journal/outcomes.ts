@@ -1,0 +1,100 @@
+// Reads what became of a repository's units, from its journals and its base branches. Nothing is
+// stored, so runs of earlier versions count too, and a run costs no more than before.
+import type { Instant } from "../../core/kernel.ts";
+import { many } from "../../core/report/numbers.ts";
+import type { Outcome } from "../../core/run/outcome/counts.ts";
+import { fateOf, titleOf, worthReading } from "../../core/run/outcome/fate.ts";
+import type { Commit, Subject } from "../../core/run/outcome/fate.ts";
+import { rowsBetween, type Diff } from "../../core/run/outcome/lines.ts";
+import { outcomesOf, subjectsOf, type Outcomes } from "../../core/run/outcome/outcomes.ts";
+import { recordOf, type RunRecord } from "../../core/run/outcome/record.ts";
+import type { Event } from "../../core/run/event.ts";
+import { OutsideError } from "../ports.ts";
+
+/** A file that a commit changes against its first parent: ids of blobs, null for no file. */
+export interface ChangedFile {
+  readonly path: string;
+  readonly before: string | null;
+  readonly after: string | null;
+}
+
+export type LoggedCommit = Commit & { readonly files: readonly ChangedFile[] };
+
+/** The history of a repository. Both methods reject with OutsideError. */
+export interface CommitLog {
+  /** At least those since the instant, parents first, with their changes to these paths. */
+  commits(branch: string, since: Instant, paths: ReadonlySet<string>): Promise<LoggedCommit[]>;
+  /** By the id of the blob. */
+  texts(ids: readonly string[]): Promise<ReadonlyMap<string, string>>;
+}
+
+/** Reads the events of one run. Rejects with OutsideError. */
+export type RunReader = () => Promise<readonly Event[]>;
+
+const runsMax = 1000;
+/** Clocks differ, and a commit with an older date must not end the search. */
+const slackMs = 86_400_000;
+
+/**
+ * Rejects with OutsideError when the journals cannot be read. A history that cannot be is a gap.
+ * @param journals newest first.
+ */
+export async function readOutcomes(
+  journals: readonly RunReader[],
+  log: CommitLog,
+  now: Instant,
+): Promise<Outcomes> {
+  const runs: RunRecord[] = [];
+  for (const read of journals.slice(0, runsMax)) runs.push(...(await recorded(read)));
+  const damaged = Math.min(runsMax, journals.length) - runs.length;
+  const gaps = [
+    ...(journals.length > runsMax ? [`Only the newest ${runsMax} runs were read.`] : []),
+    ...(damaged > 0 ? [`${many(damaged, "run")} cannot be read; \`quorum replay\` says why.`] : []),
+  ];
+  const outcomes: Outcome[] = [];
+  for (const [branch, subjects] of Map.groupBy(subjectsOf(runs), ({ root }) => root.branch)) {
+    const { commits, diffs } = await historyOf(log, branch, subjects).catch((error: unknown) => {
+      if (!(error instanceof OutsideError)) throw error;
+      gaps.push(`Reverts and fixes on ${branch} are not known. ${error.message}`);
+      return { commits: [], diffs: new Map<string, Diff>() };
+    });
+    for (const one of subjects) outcomes.push({ ...one, ...fateOf(one, commits, diffs) });
+  }
+  return { ...outcomesOf(runs, outcomes, now), gaps };
+}
+
+/** Anybody who can push can write the Action's journal, so any run may be damaged. */
+async function recorded(read: RunReader): Promise<readonly RunRecord[]> {
+  try {
+    const record = recordOf(await read());
+    return record ? [record] : [];
+  } catch (error) {
+    const isStore = error instanceof OutsideError && !(error.cause instanceof SyntaxError);
+    if (isStore && !error.lasting) throw error;
+    return [];
+  }
+}
+
+async function historyOf(log: CommitLog, branch: string, subjects: readonly Subject[]) {
+  const since = subjects.reduce((first, { run }) => Math.min(first, run.startedAt), Infinity);
+  const paths = new Set(subjects.flatMap(({ unit }) => [...unit.diff.keys()]));
+  const commits = await log.commits(branch, since - slackMs, paths);
+  const titled = commits.filter((one) => one.files.length > 0 && titleOf(one) !== "");
+  const wanted = new Set(
+    subjects.flatMap((subject) =>
+      worthReading(subject, titled).flatMap(({ files }) =>
+        files.filter(({ path }) => subject.unit.diff.has(path)),
+      ),
+    ),
+  );
+  const ids = [...wanted].flatMap(({ before, after }) => [before ?? [], after ?? []].flat());
+  const texts = await log.texts([...new Set(ids)]);
+  const textOf = (id: string | null): string => texts.get(id ?? "") ?? "";
+  const diffOf = (files: readonly ChangedFile[]): Diff =>
+    new Map(files.map((one) => [one.path, rowsBetween(textOf(one.before), textOf(one.after))]));
+  const diffs = titled.flatMap(({ sha, files }) => {
+    const read = files.filter((one) => wanted.has(one));
+    return read.length > 0 ? [[sha, diffOf(read)] as const] : [];
+  });
+  return { commits, diffs: new Map(diffs) };
+}
