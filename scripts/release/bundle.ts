@@ -4,6 +4,7 @@ import { isBuiltin } from "node:module";
 import { join } from "node:path";
 import { rolldown } from "rolldown";
 import { grammarOf, languages } from "../../src/core/language/table.ts";
+import { libraryFiles } from "../../src/sandbox/library.ts";
 import { licenceText, packageOf } from "./packages.ts";
 
 const entry = "src/action.ts";
@@ -16,10 +17,11 @@ const entry = "src/action.ts";
 export async function buildBundle(root: string, bundle: string): Promise<void> {
   const modules = await bundleFrom(root, bundle, [entry]);
   const grammars = languages.map((name) => `node_modules/${grammarOf(name).wasm}`);
-  for (const path of grammars) cpSync(join(root, path), join(bundle, path));
+  const copied = [...grammars, ...Object.keys(libraryFiles())];
+  for (const path of copied) cpSync(join(root, path), join(bundle, path));
   const runtime = "web-tree-sitter.wasm";
   cpSync(join(root, "node_modules/web-tree-sitter", runtime), join(bundle, "src", runtime));
-  const packages = new Set([...modules, ...grammars].flatMap((path) => packageOf(path) ?? []));
+  const packages = new Set([...modules, ...copied].flatMap((path) => packageOf(path) ?? []));
   writeFileSync(join(bundle, "LICENSES.txt"), licenceText(root, [...packages].toSorted()));
 }
 

@@ -10,6 +10,7 @@ import { cacheKey, openInstaller } from "./install/installer.ts";
 import { runOnline } from "./install/online.ts";
 import { routesFor } from "./install/registries.ts";
 import type { InstallSettings } from "./install/settings.ts";
+import { libraryInstall, libraryInstalls, withLibraryFiles, withoutLibrary } from "./library.ts";
 import { combined, type Provision, type Workshop } from "./provision.ts";
 import { aborted } from "./supervise.ts";
 
@@ -39,6 +40,34 @@ function refreshed(job: SandboxJob): SandboxJob {
   return { ...job, setup: all.map((step) => `(${step}\n)`).join(" && ") };
 }
 
+const routesOf = (settings: InstallSettings, project: Project, registries: readonly string[]) =>
+  routesFor(
+    settings.registries,
+    settings.isShared ? project.id : null,
+    settings.allowsPublic ? registries : [],
+  );
+
+async function planFor(
+  workshop: Workshop,
+  settings: InstallSettings,
+  checkout: string,
+  project: Project,
+) {
+  const host = await workshop.host(project);
+  const all = installsOf(project);
+  const missing = all.filter((install) => !host.covers(install));
+  const covered = all.filter((install) => !missing.includes(install));
+  const wanted = [...missing, ...covered.flatMap(managerOf)];
+  const scope = [checkout, project.id, ...host.lines, ...host.provision.path];
+  const taskOf = (install: Install, tree = project.manifests) => {
+    const routes = routesOf(settings, project, install.registries);
+    const task = { install, routes, tree, toolchains: host.provision };
+    return { task, key: cacheKey(task, scope) };
+  };
+  const tasks = (project.install.enabled === false ? [] : wanted).map((one) => taskOf(one));
+  return { host, missing, covered, tasks, taskOf };
+}
+
 /**
  * After a lasting failure, which `prepare` reports, jobs run without that install.
  * @param checkout the path of a local run's checkout, whose id alone is not unique.
@@ -49,37 +78,29 @@ export function openProjects(
   checkout = "",
 ): Required<Pick<Sandbox, "run" | "prepare">> {
   const installer = openInstaller(workshop, settings);
+  const plan = (project: Project) => planFor(workshop, settings, checkout, project);
 
-  const routesOf = (project: Project, registries: readonly string[]) =>
-    routesFor(
-      settings.registries,
-      settings.isShared ? project.id : null,
-      settings.allowsPublic ? registries : [],
-    );
-
-  async function plan(project: Project) {
-    const host = await workshop.host(project);
-    const all = installsOf(project);
-    const missing = all.filter((install) => !host.covers(install));
-    const covered = all.filter((install) => !missing.includes(install));
-    const wanted = [...missing, ...covered.flatMap(managerOf)];
-    const scope = [checkout, project.id, ...host.lines, ...host.provision.path];
-    const tasks = (project.install.enabled === false ? [] : wanted).map((install) => {
-      const routes = routesOf(project, install.registries);
-      const task = { install, routes, tree: project.manifests, toolchains: host.provision };
-      return { task, key: cacheKey(task, scope) };
-    });
-    return { host, missing, covered, tasks };
+  /** A library that cannot be installed stops no job: the repository may have its own copy. */
+  async function library(job: SandboxJob, project: Project, releases: (() => void)[]) {
+    const install = libraryInstall(job);
+    if (install === undefined) return {};
+    if (project.install.enabled === false) return withoutLibrary("This run installs nothing.");
+    const { key, task } = (await plan(project)).taskOf(install, new Map());
+    const result = await installer.obtain(key, task, job.signal);
+    if (!result.ok) return withoutLibrary(result.error.because);
+    releases.push(hold(result.value.folder));
+    return { layers: [layerIn(result.value.folder)] };
   }
 
   return {
     async prepare(project, signal) {
-      const { host, missing, tasks } = await plan(project);
+      const { host, missing, tasks, taskOf } = await plan(project);
       const [lines, warnings] = [[...host.lines], [...host.warnings]];
       if (missing.length > tasks.length) {
         warnings.push("Dependencies are not installed, because `install.enabled` is false.");
       }
-      for (const { key } of tasks) installer.forget(key);
+      const libraries = libraryInstalls.map((install) => taskOf(install, new Map()));
+      for (const { key } of [...tasks, ...libraries]) installer.forget(key);
       for (const { key, task } of tasks) {
         const result = await installer.obtain(key, task, signal);
         if (!result.ok) return no(result.error);
@@ -92,7 +113,8 @@ export function openProjects(
       return ok({ lines, warnings });
     },
 
-    async run(job) {
+    async run(given) {
+      const job = withLibraryFiles(given);
       if (job.project === undefined) return workshop.run(job, combined());
       const { host, covered, tasks } = await plan(job.project);
       const provisions: Partial<Provision>[] = [host.provision, ...covered.map(environmentOf)];
@@ -107,11 +129,12 @@ export function openProjects(
           releases.push(hold(folder));
           provisions.push({ ...environmentOf(task.install), layers: [layerIn(folder)] });
         }
+        provisions.push(await library(job, job.project, releases));
         if (!job.registries) return await workshop.run(refreshed(job), combined(...provisions));
         const registries = [job, ...installsOf(job.project)].flatMap((one) => one.registries ?? []);
         // The variables of installs would keep the package manager offline.
         const provision = { ...combined(...provisions), env: host.provision.env };
-        const routes = routesOf(job.project, registries);
+        const routes = routesOf(settings, job.project, registries);
         return await runOnline(workshop, settings, { ...job, registries }, { provision, routes });
       } finally {
         for (const release of releases) release();

@@ -2,6 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, existsSync, readFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { MessageChannel, Worker } from "node:worker_threads";
 import { expect, it, onTestFinished } from "vitest";
@@ -54,6 +55,8 @@ it("takes a labelled issue to a verified pull request", async () => {
   const [folder, registry, books] = [await unpackedTag(), await privateRegistry(), scratch()];
   const licences = readFileSync(join(folder, "bundle/LICENSES.txt"), "utf8");
   expect(licences).toContain(`oxc-parser ${manifest.dependencies["oxc-parser"]} (MIT)\n\nMIT`);
+  const fromBundle = createRequire(join(folder, "bundle/src/action.js"));
+  expect(licences).toContain(`fast-check ${fromBundle("fast-check").__version} (MIT)`);
   // Only oxc's native part finds this error.
   expect(await errorsIn(folder, "let a; let a;")).toEqual([expect.stringContaining("declared")]);
   write(books, { "book.json": book([rightCode, `(${rightCode})`]) });

@@ -24,8 +24,13 @@ const words = new Map<string, Literal>([
   ["null", null],
   ["none", null],
 ]);
-const token =
-  /"(?:\\.|[^"\\\n])*"?|'(?:\\.|[^'\\\n])*'?|-?\d[\d_]*(?:\.\d+)?(?:e[+-]?\d+)?|[\w$]+|\.{2,3}|\S/giu;
+/** The closing quote may be missing. */
+export const quotation = /"(?:\\.|[^"\\\n])*"?|'(?:\\.|[^'\\\n])*'?/u;
+const numeral = /-?\d[\d_]*(?:\.\d+)?(?:e[+-]?\d+)?/u;
+const token = new RegExp(
+  String.raw`${quotation.source}|${numeral.source}|[\w$]+|\.{2,3}|\S`,
+  "giu",
+);
 
 /** Ends the reading; `readInputs` turns it into a value. */
 class Mistake extends Error {}

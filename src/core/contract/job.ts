@@ -8,7 +8,8 @@ import { helperNode, withFiles } from "../language/supervisor.ts";
 import { supportAt } from "../language/table.ts";
 import { escaped } from "../script/escape.ts";
 import { findPath, type Path, textAt, type Tree } from "../tree.ts";
-import { callOf, type Contract, rangesOf } from "./contract.ts";
+import { callOf, type Contract } from "./contract.ts";
+import { withEdges } from "./edges.ts";
 import { causes, type ContractResult, type NotRun } from "./result.ts";
 import { mark, supervisor } from "./supervisor.ts";
 
@@ -16,13 +17,13 @@ import { mark, supervisor } from "./supervisor.ts";
 export const defaultSeed = 1;
 
 /** Inputs that meet `requires`, unless the library runs out of them. */
-const inputsMax = 300;
+const inputsMax = 500;
 
 /** Time spent waiting for a processor counts only towards `mutantsMs`. */
 const limits = { loadMs: 20_000, callMs: 3000, mutantMs: 1000, runMs: 30_000, mutantsMs: 90_000 };
 
 /** One run of a contract, on the tree or on a mutant of its file. */
-export interface Trial {
+interface Trial {
   readonly contract: Contract;
   readonly path: Path;
   readonly mutant?: Mutant;
@@ -32,7 +33,8 @@ export interface Trial {
 export const whyUnsupported = (path: string): string | null =>
   supportAt(path)?.properties && !/\.d\.\w+$|\.pyi$/u.test(path)
     ? null
-    : `Contracts are not supported for ${path}: they run on JavaScript, TypeScript and Python source files.`;
+    : `Contracts are not supported for ${path}: ` +
+      "they run on JavaScript, TypeScript and Python source files.";
 
 /** The runner and the file of a contract in a tree. */
 export function placeOf(
@@ -58,6 +60,7 @@ export function contractJob(
   const runs = trials.map(({ contract, path, mutant }) => ({
     ...contract,
     path,
+    inputs: withEdges(contract.inputs, [conditionsOf(contract), textAt(tree, path) ?? ""]),
     call: callOf(contract),
     isPlainCall: contract.call === "",
     module: runner.module(path, tree),
@@ -69,14 +72,14 @@ export function contractJob(
   const files = {
     ...runner.files,
     ".quorum-contracts.cjs": supervisor,
-    ".quorum-contracts.json": JSON.stringify({ runs, limits }, withRanges),
+    ".quorum-contracts.json": JSON.stringify({ runs, limits }),
   };
   const command = `${helperNode} .quorum-contracts.cjs ${runner.program}`;
   return { tree: withFiles(tree, files), command, library: runner.library };
 }
 
-const withRanges = (key: string, value: unknown): unknown =>
-  key === "alphabet" && typeof value === "string" ? rangesOf(value) : value;
+const conditionsOf = ({ requires, throws, mayThrow, ensures }: Contract): string =>
+  [...requires, ...throws, ...mayThrow, ...ensures].join("\n");
 
 const shown = z
   .string()

@@ -2,6 +2,7 @@
 import { clipped } from "../clip.ts";
 import { no, ok, type Result } from "../kernel.ts";
 import { nearest } from "../nearest.ts";
+import { quotation } from "./domain.ts";
 
 const keys = [
   "function",
@@ -103,8 +104,11 @@ const signs = new Map(
 );
 
 /** Quoted text, and character classes at the start of a pattern, stay as they are. */
-const typographic =
-  /"(?:\\.|[^"\\])*"?|'(?:\\.|[^'\\])*'?|\/\[[^\]]*|[“„”][^“”"]*[“”"]?|[‘’][^‘’']*[‘’']?|[≤≥≠−–…\u200b\u00a0]/gu;
+const kept = String.raw`${quotation.source}|/\[[^\]]*`;
+const typographic = new RegExp(
+  String.raw`${kept}|[“„”][^“”"]*[“”"]?|[‘’][^‘’']*[‘’']?|[≤≥≠−–…\u200b\u00a0]`,
+  "gu",
+);
 
 /** Undoes what phones and word processors do to quotes, signs and spaces. */
 const straightened = (line: string): string =>

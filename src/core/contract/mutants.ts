@@ -1,5 +1,6 @@
 // Chooses the mutants of a contract's function, and counts those that the contract kills.
 import { no, ok, type Result } from "../kernel.ts";
+import { dialectOf } from "../language/mutant-tables.ts";
 import { type Mutant, mutantsOf } from "../language/mutants.ts";
 import { childAt, partsOf, type SyntaxNode, type SyntaxTree, visit } from "../language/nodes.ts";
 import type { ParsedText, Syntax } from "../patch/syntax.ts";
@@ -62,7 +63,7 @@ const isIdle = ({ type }: SyntaxNode): boolean =>
   /^(?:type|type_annotation|type_arguments|throw_statement|raise_statement)$/u.test(type);
 
 function candidatesIn(parsed: ParsedText, body: SyntaxNode): readonly Mutant[] {
-  const nothing = parsed.language === "python" ? "None" : "undefined";
+  const { nothing } = dialectOf(parsed.language);
   const [idle, returned]: [SyntaxNode[], SyntaxNode[]] = [[], []];
   // The body of an arrow function may be its value.
   if (!/block|body/u.test(body.type)) returned.push(body);

@@ -74,10 +74,14 @@ function mistakeIn({ name, inputs, ensures, throws, mayThrow }: Contract): strin
     return `An input has the name of \`${name}\`. Choose another.`;
   }
   if (ensures.length + throws.length + mayThrow.length === 0) {
-    return "The contract demands nothing. Add `ensures: CONDITION`, or `ensures: true` if the function only must not throw.";
+    return (
+      "The contract demands nothing. Add `ensures: CONDITION`, " +
+      "or `ensures: true` if the function only must not throw."
+    );
   }
   const type = [...throws, ...mayThrow].find((one) => /^\w*(?:Error|Exception)$/u.test(one));
   return type === undefined
     ? null
-    : `\`${type}\` is not a condition. Say for which inputs the call throws, as in \`throws: n < 0\`.`;
+    : `\`${type}\` is not a condition. ` +
+        "Say for which inputs the call throws, as in `throws: n < 0`.";
 }

@@ -74,7 +74,7 @@ const perform = (run) => new Promise((resolve) => {
     if (late) { state.late ??= late; kill(); }
   }, 50);
   const hearNoise = (text) => { state.noise = (state.noise + text).slice(-600); };
-  for (const stream of [child.stdout, child.stderr]) stream.setEncoding("utf8").on("data", hearNoise);
+  for (const stream of child.stdio.slice(1, 3)) stream.setEncoding("utf8").on("data", hearNoise);
   child.stdio[3].setEncoding("utf8").on("error", () => {}).on("data", (chunk) => {
     const lines = (rest + chunk).split("\n");
     rest = lines.pop().slice(-1e6);

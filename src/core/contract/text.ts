@@ -5,7 +5,9 @@ import { defaultAlphabet } from "./domain.ts";
 import type { ContractResult } from "./result.ts";
 
 /** For prompts. Its example is a contract that `readContract` accepts. */
-export const contractInstructions = `A contract says what holds for all inputs of one JavaScript, TypeScript or Python function. It is run on generated inputs. Example:
+export const contractInstructions = `\
+A contract says what holds for all inputs of one JavaScript, TypeScript or Python function. It \
+is run on generated inputs. Example:
 function: src/text.ts#truncate
 input text: string 0..30 of "a-z ."
 input max: integer -2..40
@@ -13,10 +15,14 @@ requires: text.trim() === text
 throws: max < 0
 ensures: result.length <= max
 ensures: text.length > max || result === text
-The function is called with the inputs in order. For any other call, add a line like "call: new Box(a).fit({ max })".
-Types: integer 0..9, number 0..1, string 0..9 of "a-z/", boolean, one of "a" | 2 | null, list 0..5 of TYPE, optional TYPE, { name: TYPE, other: TYPE }.
-Conditions are one-line expressions in the file's language. They may call what the file exports; import anything else with "setup: IMPORT". In JavaScript, equal(a, b) compares deeply.
-"requires" (optional) skips inputs. A call that throws breaks the contract, unless "throws" says that it must or "may throw" that it may.`;
+The function is called with the inputs in order. For any other call, add a line like "call: new \
+Box(a).fit({ max })".
+Types: integer 0..9, number 0..1, string 0..9 of "a-z/", boolean, one of "a" | 2 | null, list \
+0..5 of TYPE, optional TYPE, { name: TYPE, other: TYPE }.
+Conditions are one-line expressions in the file's language. They may call what the file exports; \
+import anything else with "setup: IMPORT". In JavaScript, equal(a, b) compares deeply.
+"requires" (optional) skips inputs. A call that throws breaks the contract, unless "throws" says \
+that it must or "may throw" that it may.`;
 
 /** The text that `readContract` reads back as the same contract; every range is written out. */
 export function contractText(contract: Contract): string {

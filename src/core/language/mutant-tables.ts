@@ -100,3 +100,20 @@ export const statementLists: ReadonlySet<string> = new Set([
   "switch_case",
   "then",
 ]);
+
+interface Dialect {
+  /** What stands before a condition to negate it. */
+  readonly not: string;
+  /** The value of a function that returns none. */
+  readonly nothing: string;
+  /** A string that stands alone is documentation. */
+  readonly hasDocstrings?: true;
+}
+
+const dialects: Partial<Record<Language, Dialect>> = {
+  python: { not: "not ", nothing: "None", hasDocstrings: true },
+};
+
+/** `nothing` is right only for the languages that run contracts. */
+export const dialectOf = (language: Language): Dialect =>
+  dialects[language] ?? { not: "!", nothing: "undefined" };

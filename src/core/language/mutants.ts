@@ -1,7 +1,14 @@
 // Programs that mean something else: one small change each, of the kinds that models make.
 import { type SyntaxNode, type SyntaxTree, childAt, isComment, partsOf, visit } from "./nodes.ts";
 import type { Language } from "./table.ts";
-import { contraries, dropped, operators, statementLists, words } from "./mutant-tables.ts";
+import {
+  contraries,
+  dialectOf,
+  dropped,
+  operators,
+  statementLists,
+  words,
+} from "./mutant-tables.ts";
 
 export interface Mutant {
   readonly kind: string;
@@ -91,7 +98,7 @@ function isUnusedCatch(parent: SyntaxNode | null, node: SyntaxNode, text: string
 
 /** Documentation is no part of the program by the key's definition. */
 const isDocumentation = (node: SyntaxNode, language: Language): boolean =>
-  language === "python" &&
+  dialectOf(language).hasDocstrings === true &&
   node.type === "expression_statement" &&
   node.children.every((child) => /^(?:concatenated_)?string$/.test(child.type));
 
@@ -173,7 +180,7 @@ function conditions(
   const condition = childAt(node, "condition");
   if (condition && !/let_c|declaration|condition_clause/.test(condition.type)) {
     const inner = shown(condition);
-    const negated = language === "python" ? `not (${inner})` : `!(${inner})`;
+    const negated = `${dialectOf(language).not}(${inner})`;
     put(
       "negated",
       condition.type.startsWith("parenthesized") ? `(${negated})` : negated,

@@ -34,7 +34,8 @@ export function withFiles(tree: Tree, files: Readonly<Record<string, string>>): 
 }
 
 /** Two functions of a supervisor; they need `readFileSync`. */
-export const processWatch = String.raw`// Time spent waiting for a processor does not count: a busy machine gives the same rows.
+export const processWatch = String.raw`
+// Time spent waiting for a processor does not count: a busy machine gives the same rows.
 function clock(pid) {
   const now = performance.now();
   try { return now - readFileSync("/proc/" + pid + "/schedstat", "utf8").split(" ")[1] / 1e6; }

@@ -48,5 +48,5 @@ export async function installedFrom(
   const output = async (command: string, changed: Files = {}) =>
     finished(await sandbox.run(job(command, { project, tree: treeOf({ ...files, ...changed }) })))
       .output;
-  return { requests, warnings: prepared.value.warnings.join("\n"), output };
+  return { sandbox, project, requests, warnings: prepared.value.warnings.join("\n"), output };
 }

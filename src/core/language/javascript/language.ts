@@ -4,6 +4,7 @@ import { declarations } from "./declarations.ts";
 import { examples } from "./examples.ts";
 import { modules } from "./modules.ts";
 import { packaging } from "./packaging.ts";
+import { properties } from "./properties.ts";
 import { redFlags } from "./red-flags.ts";
 import { rules } from "./rules.ts";
 import { javascriptHarness } from "./script.ts";
@@ -31,6 +32,7 @@ export const javascript: LanguageSupport<"javascript" | "typescript" | "tsx"> = 
   },
   rules,
   harness: (path, tree) => (/\.d\.\w+$/u.test(path) ? null : javascriptHarness(path, tree)),
+  properties,
   navigation: {
     calls: {
       call_expression: "function",

@@ -41,7 +41,8 @@ export function javascriptHarness(path: Path, tree: Tree): Harness {
   };
 }
 
-const printer = String.raw`
+/** Defines `literal`; needs `inspect`. */
+export const printer = String.raw`
 const errorText = (error) =>
   (error.name === "Error" ? error.constructor.name : error.name) + ": " +
   String(error.message).replace(/\nRequire stack:.*/s, "");
@@ -88,7 +89,8 @@ function literal(value, above = []) {
 }
 `;
 
-const imports = String.raw`
+/** Defines `scope` and `withImports`; needs `printer` and the first names of `runtime`. */
+export const imports = String.raw`
 const scope = Object.create(null);
 // Stands in for a module that did not load: each use throws what the import threw.
 function missing(error) {
@@ -133,6 +135,26 @@ const importOrText = new RegExp([
   /\bimport\b\s*(?:((?:[\w$\s,*{}]|\/\/.*\n)+?)\s*from\s*)?["'](.+?)["'](?:\s*with\s*\{.*?\})?/,
   /"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|\x60(?:\\[^]|[^\x60\\])*\x60|\/\/.*|\/\*[^]*?\*\//,
 ].map((one) => one.source).join("|"), "g");
+
+function withoutTypes(text) {
+  try { new vm.Script("async () => {" + text + "\n}"); return text; } catch {}
+  try { return stripTypeScriptTypes(text); } catch {}
+  return stripTypeScriptTypes(text, { mode: "transform" });
+}
+
+// Binds the imports of a text in the scope, and gives the rest as a function's body.
+async function withImports(source) {
+  const wanted = [];
+  const plain = withoutTypes(source.replace(importOrText, (all, clause = "", name) => {
+    if (name === undefined) return all;
+    wanted.push([clause, name]);
+    return all.replace(/./g, " ");
+  }).replace(/^((?:const|let|var) [^=]+= \(?await )import\(/gm, "$1$$load$$("));
+  for (const [clause, name] of wanted) await bind(clause, name);
+  scope.__dirname = __dirname;
+  scope.$importMeta = { url: "file://" + __filename, dirname: __dirname };
+  return plain.replace(/(?<=[(,=] ?)import\.meta\b/g, "$importMeta");
+}
 `;
 
 const runtime = String.raw`
@@ -182,27 +204,13 @@ globalThis.show = (...given) => {
   return (pending = last);
 };
 
-function withoutTypes(text) {
-  try { new vm.Script("async () => {" + text + "\n}"); return text; } catch {}
-  try { return stripTypeScriptTypes(text); } catch {}
-  return stripTypeScriptTypes(text, { mode: "transform" });
-}
 show.compile = (text) => {
   try { return withoutTypes("(async () => (" + text.replace(/;\s*$/, "") + "\n))()"); }
   catch { return withoutTypes(text); }
 };
 
 async function main() {
-  const wanted = [];
-  code = withoutTypes(source.replace(importOrText, (all, clause = "", name) => {
-    if (name === undefined) return all;
-    wanted.push([clause, name]);
-    return all.replace(/./g, " ");
-  }).replace(/^((?:const|let|var) [^=]+= \(?await )import\(/gm, "$1$$load$$("));
-  for (const [clause, name] of wanted) await bind(clause, name);
-  scope.__dirname = __dirname;
-  scope.$importMeta = { url: "file://" + __filename, dirname: __dirname };
-  code = code.replace(/(?<=[(,=] ?)import\.meta\b/g, "$importMeta");
+  code = await withImports(source);
   const start = '(scope) => { with (scope) return async () => { "use strict"; ';
   await vm.runInThisContext(start + code + "\n} }", {
     filename: __dirname + "/script",

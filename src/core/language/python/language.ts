@@ -5,6 +5,7 @@ import { examples } from "./examples.ts";
 import { indentationErrors } from "./indentation.ts";
 import { modules } from "./modules.ts";
 import { packaging } from "./packaging.ts";
+import { properties } from "./properties.ts";
 import { redFlags } from "./red-flags.ts";
 import { rules } from "./rules.ts";
 import { pythonHarness } from "./script.ts";
@@ -20,6 +21,7 @@ export const python: LanguageSupport<"python"> = {
   rules,
   errors: indentationErrors,
   harness: (path, tree) => (path.endsWith(".py") ? pythonHarness(path, tree) : null),
+  properties,
   navigation: {
     calls: { call: "function" },
     importLine: /^(?:from \S+ )?import\b/,

@@ -5,10 +5,8 @@ import { supervised } from "../supervisor.ts";
 
 /** The harness for scripts about a Python file. */
 export function pythonHarness(path: Path, tree: Tree): Harness {
-  const parts = path.replace(/(?:\/__init__)?\.py$/u, "").split("/");
-  const depth = rootDepth(parts, new Set(tree.keys()));
-  const root = parts.slice(0, depth).join("/");
-  const setupExample = `import ${parts.slice(depth).join(".")}`;
+  const { root, name } = moduleOf(path, tree);
+  const setupExample = `import ${name}`;
   return {
     language: "Python",
     setupExample,
@@ -31,6 +29,13 @@ export function pythonHarness(path: Path, tree: Tree): Harness {
   };
 }
 
+/** The name by which a file is imported, and the folder that must be on `sys.path` for it. */
+export function moduleOf(path: Path, tree: Tree): { root: string; name: string } {
+  const parts = path.replace(/(?:\/__init__)?\.py$/u, "").split("/");
+  const depth = rootDepth(parts, new Set(tree.keys()));
+  return { root: parts.slice(0, depth).join("/"), name: parts.slice(depth).join(".") };
+}
+
 /** How many leading folders of a module's path are not part of its name. */
 function rootDepth(parts: readonly string[], paths: ReadonlySet<string>): number {
   const top = parts.findIndex((_, i) =>
@@ -40,21 +45,8 @@ function rootDepth(parts: readonly string[], paths: ReadonlySet<string>): number
   return source >= 0 ? source + 1 : Math.max(top, 0);
 }
 
-const runtime = String.raw`
-import ast, collections.abc as abc, itertools, json, os, re, sys, traceback, types, warnings
-
-source = open(".quorum-script", encoding="utf-8").read()
-roots = [open(".quorum-root", encoding="utf-8").read(), "."]
-if not os.path.exists("src/__init__.py"): roots.append("src")
-sys.path[:0] = [os.path.abspath(one) for one in roots]
-sys.argv = ["script"]
-warnings.formatwarning = lambda text, kind, *_, **__: "%s: %s\n" % (kind.__name__, text)
-out, skip, numbers = os.fdopen(os.dup(1), "w"), os.environ["QUORUM_SKIP"], itertools.count(1)
-AWAIT, loop = ast.PyCF_ALLOW_TOP_LEVEL_AWAIT, None
-
-def say(kind, text):
-    print("${mark}" + kind, json.dumps(text), file=out, flush=True)
-
+/** Defines `literal` and `awaited`; needs `abc`, `itertools` and `loop`. */
+export const values = String.raw`
 def literal(value, above=()):
     if id(value) in above or len(above) > 40: return "..."
     inner = lambda one: literal(one, above + (id(value),))
@@ -80,7 +72,24 @@ def awaited(value):
         if asyncio._get_running_loop() is None: value = loop.run_until_complete(value)
         else: value = concurrent.futures.ThreadPoolExecutor().submit(asyncio.run, value).result()
     return value
+`;
 
+const runtime = String.raw`
+import ast, collections.abc as abc, itertools, json, os, re, sys, traceback, types, warnings
+
+source = open(".quorum-script", encoding="utf-8").read()
+roots = [open(".quorum-root", encoding="utf-8").read(), "."]
+if not os.path.exists("src/__init__.py"): roots.append("src")
+sys.path[:0] = [os.path.abspath(one) for one in roots]
+sys.argv = ["script"]
+warnings.formatwarning = lambda text, kind, *_, **__: "%s: %s\n" % (kind.__name__, text)
+out, skip, numbers = os.fdopen(os.dup(1), "w"), os.environ["QUORUM_SKIP"], itertools.count(1)
+AWAIT, loop = ast.PyCF_ALLOW_TOP_LEVEL_AWAIT, None
+
+def say(kind, text):
+    print("${mark}" + kind, json.dumps(text), file=out, flush=True)
+
+${values}
 def show(*given):
     call = given[-1]
     if ",%d," % next(numbers) in skip: return

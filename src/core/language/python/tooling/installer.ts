@@ -1,6 +1,13 @@
 // The program that builds .venv in the install sandbox, from the plan that install.ts passes to it.
 import { forDevelopment, forTests } from "./requirements.ts";
 
+/** Defines `pip`, the words that start it; needs `glob`, `sys` and `sysconfig`. */
+export const findPip = `
+bundled = glob.glob(sysconfig.get_path("stdlib") + "/ensurepip/_bundled/pip-*.whl")
+bundled += glob.glob("/usr/share/python-wheels/pip-*.whl")
+pip = [sys.executable, "-I", *([bundled[0] + "/pip"] if bundled else ["-m", "pip"])]
+`;
+
 /**
  * The repository's own packages are installed first, in editable mode, and then left out of every
  * resolution, so that a registry's copy cannot replace them. With scripts off, a dependency that
@@ -51,10 +58,8 @@ def try_install(lines, *options):
 
 def install(lines, *options): without_builds(lambda: try_install(lines, *options))
 
+${findPip}
 def install_uv():
-    bundled = glob.glob(sysconfig.get_path("stdlib") + "/ensurepip/_bundled/pip-*.whl")
-    bundled += glob.glob("/usr/share/python-wheels/pip-*.whl")
-    pip = [sys.executable, "-I", *([bundled[0] + "/pip"] if bundled else ["-m", "pip"])]
     done = run(*pip, "install", "--only-binary=:all:", "--no-cache-dir", "--target", tools,
                "--disable-pip-version-check", "uv" + plan["uv"], check=False)
     if "No module named pip" in done.stderr:
