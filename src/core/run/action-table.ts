@@ -69,7 +69,7 @@ const table = {
     key: (a) => `verify/${a.unit}/${a.attempt}/${a.onto}`,
     access: "compute",
     by: "verification",
-    events: ["verified", "merged", "displaced", "lineMoved"],
+    events: ["verified", "pushed", "merged", "displaced", "lineMoved"],
   },
   /** Runs the `measures` commands of the requirements that a unit completes. */
   measure: {

@@ -1,5 +1,5 @@
 // The actions on a unit's branch and pull request, from the push to the gate's check.
-import { unrecordedPush } from "./unrecorded-push.ts";
+import { pushToRemember, unrecordedPush } from "./unrecorded-push.ts";
 import type { Sha } from "../../core/kernel.ts";
 import { commitMessage } from "../../core/report/commit.ts";
 import { gateCheck } from "../../core/report/gate.ts";
@@ -39,12 +39,12 @@ export async function push(action: ActionOf<"push">, context: TreeContext): Outc
   const before = state.pull === null ? null : await github.pull(state.pull);
   if (before?.state === "merged") return adopted(unit, before, context);
   if (!built.ok) {
-    if (before?.state === "open" && before.head !== state.branch) {
+    const own = await pushToRemember(unit, context);
+    if (!own && before?.state === "open" && before.head !== state.branch) {
       return [pushedTo(unit, attempt, before.head, now())];
     }
-    const detail = built.error;
-    const because = "stale";
-    return [{ kind: "displaced", at: now(), unit, attempt, because, detail, head: null }];
+    const why = { because: "stale", detail: built.error, head: null } as const;
+    return [...(own ? [own] : []), { kind: "displaced", at: now(), unit, attempt, ...why }];
   }
   if (state.manual?.base === onto && state.manual.head === state.branch) {
     return [{ kind: "pushed", at: now(), unit, attempt, head: state.branch, onto }];

@@ -1,6 +1,7 @@
 // A push can succeed while its response is lost. If the target branch moves before the retry, the
 // same push is never repeated, and its commit would be mistaken for somebody else's.
 import type { Sha } from "../../core/kernel.ts";
+import { branchOf } from "../../core/run/children/parent.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { OutsideError } from "../ports.ts";
 import { changesBetween } from "../tree/trees.ts";
@@ -31,3 +32,7 @@ export async function unrecordedPush(
     return null;
   return { kind: "pushed", at: now(), unit, attempt: state.attempt, head, onto: found.base };
 }
+
+/** The same before an attempt is given up: the next one would not recognize this one's commit. */
+export const pushToRemember = async (unit: number, context: TreeContext) =>
+  await unrecordedPush(unit, await context.github.head(branchOf(context.run, unit)), context);

@@ -1,10 +1,12 @@
 // The actions that run tests and `measures` commands. They throw OutsideError without a sandbox.
 import { readMeasure, type Reading } from "../../core/brief/measured.ts";
+import type { Sha } from "../../core/kernel.ts";
 import { isTestPath } from "../../core/redflag/paths.ts";
 import { mayUseCiAlone, commandsOf } from "../../core/run/tests.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { keyOf } from "../../core/run/action-table.ts";
 import { branchMeasures } from "../../core/run/branch/measures.ts";
+import { isAmendment } from "../../core/run/review/begin.ts";
 import type { ElectedPhase } from "../../core/run/unit/state.ts";
 import { measuresOf, type Measuring } from "../../core/run/unit/acceptance.ts";
 import { preparedFiles } from "../../core/run/unit/packages.ts";
@@ -15,6 +17,7 @@ import { protect } from "../../core/verify/protect.ts";
 import type { SandboxOutcome } from "../../core/verify/sandboxing.ts";
 import type { ActionContext, Outcome } from "./context.ts";
 import { adopted, branchElsewhere, pushedTo } from "./outside-changes.ts";
+import { pushToRemember } from "./unrecorded-push.ts";
 import { OutsideError } from "../ports.ts";
 import { withFiles } from "../tree/prepared.ts";
 import { treeDigest } from "../tree/trees.ts";
@@ -52,9 +55,11 @@ export async function verify(
   context: ActionContext,
 ): Outcome<"verify"> {
   const judged = await judgeUnit(action, context);
-  const change = judged.verdict === "failed" ? await outsideChange(action.unit, context) : null;
+  const hasFailed = judged.verdict === "failed";
+  const own = hasFailed ? await earlierPush(action.unit, context) : [];
+  const change = hasFailed ? await outsideChange(action.unit, own[0]?.head, context) : null;
   if (isOutdated(action.unit, context)) return [];
-  return change ?? [{ ...action, kind: "verified", at: context.now(), ...judged }];
+  return change ?? [...own, { ...action, kind: "verified", at: context.now(), ...judged }];
 }
 
 export async function measure(
@@ -118,13 +123,25 @@ async function judgeUnit(
   return judged;
 }
 
-/** A unit that fails is not replaced if it is already merged, or somebody pushed to it. */
-async function outsideChange(unit: number, context: ActionContext) {
+/** Only a unit that has passed on an earlier head can have been pushed without a record. */
+async function earlierPush(unit: number, context: ActionContext) {
+  const { run } = context;
+  const phase = run.units[unit]?.phase;
+  if (phase?.kind !== "elected" || phase.verifiedOnto === null || isAmendment(run, unit)) return [];
+  const own = await pushToRemember(unit, context);
+  return own ? [own] : [];
+}
+
+/**
+ * A unit that fails is not replaced if it is already merged, or somebody pushed to it.
+ * @param own a commit of Quorum's that the journal does not have yet.
+ */
+async function outsideChange(unit: number, own: Sha | undefined, context: ActionContext) {
   const state = context.run.units[unit];
   if (!state || state.pull === null) return null;
   const pull = await context.github.pull(state.pull);
   if (pull.state === "merged") return adopted(unit, pull, context);
-  const moved = pull.state === "open" && pull.head !== state.branch;
+  const moved = pull.state === "open" && pull.head !== state.branch && pull.head !== own;
   return moved ? [pushedTo(unit, state.attempt, pull.head, context.now())] : null;
 }
 

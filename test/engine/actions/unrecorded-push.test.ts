@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { unit } from "../../../lab/simulate/plans.ts";
 import type { Sha } from "../../../src/core/kernel.ts";
 import { OutsideError } from "../../../src/engine/ports.ts";
-import { planOf } from "../../core/run/facts.ts";
+import { patch, planOf, stateOf } from "../../core/run/facts.ts";
 import { pushOnto } from "../pushing.ts";
 import { minute, stage, type Stage } from "../stage.ts";
 
@@ -37,4 +37,36 @@ it.each([
   expect(isLost).toBe(true);
   expect(one.summary()).toMatchObject({ phase: { kind: "done" }, merged: 4 });
   expect(one.violations()).toEqual([]);
+});
+
+it.each([
+  ["with a sandbox", true],
+  ["without a sandbox", false],
+])("a lost push that then conflicts is not taken for a person's, %s", async (_, sandboxed) => {
+  let isLost = false;
+  const one: Stage = stage({
+    terms: { sandboxed },
+    // The first attempt also creates the file that a person is about to push.
+    agents: (inner) => ({
+      ...inner,
+      async sample(action, place, call) {
+        const answer = await inner.sample(action, place, call);
+        if (answer.kind !== "code" || action.unit !== 0 || action.attempt > 1) return answer;
+        return { ...answer, edits: [...answer.edits, ...patch("ours", "person.md").edits] };
+      },
+    }),
+    repository: (inner) => ({
+      ...inner,
+      async commit(draft) {
+        const result = await inner.commit(draft);
+        if (isLost) return result;
+        isLost = true;
+        pushOnto(one, "quorum/7-aaaa");
+        throw new OutsideError("lost", { outcome: "unknown" });
+      },
+    }),
+  });
+  await one.play(30 * minute);
+  expect(stateOf(one.run(), 0)).toMatchObject({ attempt: 2, phase: { kind: "merged" } });
+  expect(one.summary()).toMatchObject({ phase: { kind: "done" }, merged: 2 });
 });
