@@ -43,6 +43,10 @@ const verbs = {
       "any violation is printed with its seed",
     load: () => import("../lab/simulate/verb.ts"),
   },
+  protocol: {
+    help: "Check a model of a run with SPIN, and replay its trails through the real code",
+    load: () => import("../lab/protocol/verb.ts"),
+  },
   scale: {
     help: "Benchmark: a tree of parts with thousands of simulated units, with crashes",
     load: () => import("../lab/scale/verb.ts"),

@@ -34,7 +34,8 @@ it("ships every file that it looks for", () => {
   for (const path of paths) {
     expect(existsSync(packageFile(path)), path).toBe(true);
     const files = [...manifest.files, "package.json"]; // npm always packs that one.
-    expect(path.endsWith(".ts") ? build.include : files).toContain(path.split("/")[0]);
+    const shippedAs = files.includes(path) ? path : path.split("/")[0];
+    expect(path.endsWith(".ts") ? build.include : files).toContain(shippedAs);
   }
 });
 

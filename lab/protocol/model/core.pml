@@ -1,0 +1,145 @@
+/* src/core: the fold (`evolve`), the gate, and the actions that are due (`dueIn`). */
+
+inline require(holds, otherwise) {
+  if :: !(holds) && !fault -> fault = otherwise :: else fi
+}
+
+/* A unit's phases carry their own data, which ends with them. */
+inline enter(next) {
+  U.stage = next; U.a = 0; U.b = 0; U.spoilt = 0; U.verifiedOnto = 0; U.head = 0;
+  passedTree[u] = 0;
+  if :: ExactCi -> U.status = 0 :: else fi
+}
+
+inline noteBranch(commit) {
+  if :: U.branch != commit -> U.branch = commit; U.gate = 0; woken[u] = 0 :: else fi
+}
+
+inline newElection() { U.attempt++; U.described = 0; enter(voting) }
+
+inline awaitTakeover() { U.takeover = always; enter(blocked) }
+
+inline nextAttempt() {
+  if
+  :: U.manual -> awaitTakeover()
+  :: !U.manual && U.attempt < U.attemptsMax -> newElection()
+  :: else -> enter(blocked)
+  fi
+}
+
+/* control.ts: the run acts on what has finished. */
+inline proceed() {
+  if
+  :: stopped || phase != units || !known
+  :: else ->
+    if :: unit[0].stage == waiting -> unit[0].stage = voting :: else fi;
+    if :: unit[1].stage == waiting && !Order -> unit[1].stage = voting :: else fi;
+    if :: unit[0].stage == merged && unit[1].stage == merged -> phase = closing :: else fi
+  fi
+}
+
+inline retried() {
+  stopped = 0;
+  if
+  :: U.stage == blocked ->
+    if :: !U.takeover && U.branch -> U.takeover = (U.manual -> always : ifMoved) :: else fi;
+    U.attemptsMax = U.attempt + 2;
+    newElection()
+  :: else
+  fi;
+  proceed()
+}
+
+/* vote/rule.ts: the further votes that the leader needs. */
+#define Most    (U.a > U.b -> U.a : U.b)
+#define Fewest  (U.a > U.b -> U.b : U.a)
+#define Lacking (Fewest == 0 -> UNANIMOUS - Most : LEAD - (Most - Fewest))
+
+inline count(ballot) {
+  if
+  :: ballot == forA -> U.a++
+  :: ballot == forB -> U.b++
+  :: ballot == spoiled && Spoiling -> U.spoilt++
+  :: ballot == spoiled && !Spoiling -> U.a++; lacksMargin[u] = 1
+  fi;
+  if
+  :: Lacking <= 0 -> enter(elected)
+  :: Lacking > 0 && Most > 0 && !Margin -> lacksMargin[u] = 1; enter(elected)
+  :: else ->
+    if :: Lacking > SAMPLES - U.a - U.b - U.spoilt -> enter(blocked) :: else fi
+  fi
+}
+
+/* Nothing reads a merged unit again, so runs that differ only there become one. */
+inline forget() {
+  enter(merged);
+  U.attempt = 0; U.attemptsMax = 0; U.status = 0; U.manual = 0; U.described = 0;
+  noteBranch(0); G.tip = 0; G.ci = 0
+}
+
+inline evolve() {
+  if
+  :: result == lineOpened -> known = about; proceed()
+  :: result == lineMoved -> known = about
+  :: result == passed -> U.verifiedOnto = about
+  :: result == failed ->
+    if :: about -> noteBranch(about) :: else fi;
+    nextAttempt()
+  :: result == pushed ->
+    U.head = about; noteBranch(about);
+    if :: ExactCi -> U.status = 0 :: else fi
+  :: result == opened -> U.pull = 1; U.described = 1
+  :: result == pending || result == green -> U.status = result
+  :: result == red -> nextAttempt()
+  :: result == late -> enter(blocked)
+  :: result == displaced -> noteBranch(about); awaitTakeover()
+  :: result == takenOver ->
+    if
+    :: U.takeover == ifMoved && about == U.branch
+    :: else -> U.manual = 1; noteBranch(about); U.described = 0; enter(elected)
+    fi;
+    U.takeover = 0
+  :: result == gatePosted -> U.gate = action
+  :: result == merged ->
+    known = about; forget();
+    if :: unit[1].stage == waiting -> unit[1].stage = voting :: else fi;
+    proceed()
+  :: result == finalOpened -> phase = done; stopped = 0
+  fi
+}
+
+/* gate/gate.ts */
+#define IsVerified(onto) \
+  (!Verification || U.verifiedOnto && (U.verifiedOnto == (onto) || !Reverifying))
+#define IsCurrent (U.head && Onto(U.head) == known)
+#define IsGreen   (U.status == green || U.status && !GreenCi)
+#define GateOpen  (IsCurrent && IsVerified(Onto(U.head)) && IsGreen && U.pull)
+
+#define IsLive (!stopped || !Stopping)
+
+/* unit/next.ts and unit/buttons.ts; the first line that applies decides. */
+#define NextOfElected ( \
+  !U.head || !IsCurrent && (IsGreen || U.verifiedOnto == known) \
+                                 -> (IsVerified(known) -> push : verify) : ( \
+  !U.pull || !U.described        -> open : ( \
+  !GateOpen                      -> pollPull : ( \
+  U.gate != success              -> success : merge))))
+
+#define Next ( \
+  !IsLive                        -> (U.pull && U.gate == failure -> cancelled : 0) : ( \
+  U.stage == blocked             -> (U.pull && U.gate != failure -> failure : 0) : ( \
+  U.takeover                     -> takeOver : ( \
+  U.stage == voting              -> sample : ( \
+  U.stage == elected             -> NextOfElected : 0)))))
+
+inline dueIn() {
+  runDue = (
+    !IsLive || phase == approval && Approval -> 0 : (
+    !known                                   -> openBranch : (
+    phase == closing                         -> openFinal : 0)));
+  u = 1; U.due = Next;
+  u = 0; U.due = Next
+}
+
+/* The first poll is due at once; later ones when a webhook or the timer says so. */
+#define IsReady(i) (unit[i].due != pollPull || !unit[i].status || woken[i] || Polling)

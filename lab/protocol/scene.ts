@@ -1,0 +1,122 @@
+// The run that trails are replayed on: the model's settings, two units, and agents that do as told.
+import type { Unit } from "../../src/core/brief/plan.ts";
+import { defaultConfig } from "../../src/core/config/config.ts";
+import { today, type Answer } from "../../src/core/election/election.ts";
+import { assert, type Sha } from "../../src/core/kernel.ts";
+import type { ActionOf } from "../../src/core/run/action.ts";
+import { runId } from "../../src/core/run/names.ts";
+import type { Started } from "../../src/core/run/started.ts";
+import { parsePath, type Path } from "../../src/core/tree.ts";
+import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
+import type { Agents } from "../../src/engine/agent/agents.ts";
+import { simulatedSandbox } from "../simulate/craft.ts";
+import { random } from "../simulate/random.ts";
+
+export const maintainer = { id: 1, login: "maintainer" };
+/** For the simulated sandbox and GitHub: every fault comes from the trail. */
+export const noChance = Object.assign(random("protocol"), { chance: () => false });
+
+export function pathOf(text: string): Path {
+  const path = parsePath(text);
+  assert(path !== null, `${text} is no path`);
+  return path;
+}
+
+/** The one file that a unit writes. Its text is the ballot and the attempt: `forA 2`. */
+export const fileOf = (unit: number): Path => pathOf(`unit${unit}.txt`);
+
+export function startedOn(base: Sha): Started {
+  const repository = { installation: 1, id: 1, owner: "o", name: "n" };
+  const margins = { unanimous: 2, lead: 3, samplesMax: 5, scatterMax: 0, discardsFrom: 0 };
+  const panels = { proposals: 1, ballots: 1, scripts: 0, strataMin: 1, replan: false };
+  return {
+    kind: "started",
+    format: 2,
+    at: 0,
+    run: runId(repository, 7, "protocol"),
+    repository,
+    issue: { number: 7, title: "Two units", body: "The second needs the first." },
+    by: maintainer,
+    base: { branch: "main", head: base },
+    config: {
+      ...defaultConfig,
+      test: "test",
+      vote: { ...defaultConfig.vote, ...margins, ...panels },
+      limits: { ...defaultConfig.limits, attemptsMax: 2, testRuns: 1, ciMinutes: 1440 },
+    },
+    mode: "plan",
+    ciRoute: "units",
+    sandboxed: true,
+    strata: 1,
+    models: [{ name: "trail", weight: 1 }],
+    seed: "protocol",
+    pace: { quietMs: 1000, lookMs: 60_000, publishMs: 10_000 },
+  };
+}
+
+const unitOf = (i: number): Unit => ({
+  id: `u${i + 1}`,
+  title: `Unit ${i}`,
+  does: "Write its file.",
+  requirements: [`R${i + 1}`],
+  needs: i === 0 ? [] : ["u1"],
+  files: [fileOf(i)],
+  context: [],
+  tests: [],
+  outdated: [],
+  lines: 1,
+});
+
+const requirementOf = (id: string) =>
+  ({ id, kind: "must", says: "It holds.", quote: "The second", example: null }) as const;
+
+function answerTo({ task, unit, attempt }: ActionOf<"sample">, ballot: string): Answer {
+  if (task.role === "brief") {
+    const requirements = ["R1", "R2"].map((id) => ({
+      ...requirementOf(id),
+      read: false,
+      measure: null,
+    }));
+    return { kind: "brief", brief: { kind: "change", units: [0, 1].map(unitOf), requirements } };
+  }
+  if (task.role === "approval") {
+    const briefs = task.briefs.map(() => ({ approved: true, covered: 1, fault: "" }));
+    return { kind: "approval", briefs };
+  }
+  // Where two different results are both asked for, only the votes can decide.
+  if (task.role === "review") {
+    const asked = { verdict: "asked", why: "" } as const;
+    return { kind: "review", marks: task.findings.map(({ id }) => ({ ...asked, finding: id })) };
+  }
+  assert(task.role === "code" && unit !== null, `the model has no sample for ${task.role}`);
+  if (ballot === "spoiled") return { kind: "spoiled", flag: "format", cause: `cause ${task.n}` };
+  const text = `${ballot} ${attempt}`;
+  const edits = [{ kind: "create", path: fileOf(unit), text }] as const;
+  return { kind: "code", key: ballot, edits, diff: `+${text}`, lines: 1, flags: [], warned: [] };
+}
+
+/** @param ballot what a sample of code says: `forA`, `forB` or `spoiled`. */
+export const agentsSaying = (ballot: string): Agents => ({
+  models: ["trail"],
+  sample: async (action) => answerTo(action, ballot),
+  async observe({ observing }) {
+    const of = observing.version?.key ?? today;
+    return { of, cells: [{ script: 0, input: "f()", result: of }], suites: [] };
+  },
+  flag: () => [],
+});
+
+/** A sandbox in which every test passes, except that of the file `failing`. */
+export function sandboxFailing(failing: Path | null): Sandbox {
+  const nothing = async (): Promise<void> => {};
+  const inner = simulatedSandbox(noChance, nothing, { count: () => {} }, () => {});
+  return {
+    run(job) {
+      const files = [...job.tree].map(
+        ([path, entry]) =>
+          [path, path === failing ? { ...entry, content: "wrong" } : entry] as const,
+      );
+      return inner.run({ ...job, tree: new Map(files) });
+    },
+  };
+}

@@ -1,0 +1,75 @@
+// `protocol`: checks the model of a run with SPIN, and replays its trails through the real code.
+import { numberOf, textOf } from "../../src/cli/numbers.ts";
+import { Misuse, Refusal, type Values, type Verb } from "../../src/cli/verb.ts";
+import { checkProperty, checkProtection, checkTrails, type Row } from "./check.ts";
+import { protections, type Protection } from "./protections.ts";
+import { missingPrograms, openSpin, type Spin } from "./spin.ts";
+import type { Trail } from "./trail.ts";
+
+export const verb: Verb = {
+  usage:
+    "npm run quorum -- protocol\n" +
+    'npm run quorum -- protocol --without "green CI"\n\n' +
+    "It needs spin and gcc. docs/protocol.md says what is checked.",
+  options: {
+    without: {
+      type: "string",
+      value: "NAME",
+      help: "only switch off this protection, and show its counter-example step by step",
+    },
+    seeds: { type: "string", value: "N", help: "number of random runs to replay; 20" },
+    retries: { type: "string", value: "N", help: "`/quorum retry` commands in a run, 1 or 2; 1" },
+  },
+  run,
+};
+
+async function run(values: Values): Promise<number> {
+  const only = protectionOf(values);
+  const seeds = numberOf(values, "seeds", { min: 10, max: 100_000, whole: true }, 20);
+  const retries = numberOf(values, "retries", { min: 1, max: 2, whole: true }, 1);
+  const missing = missingPrograms();
+  if (missing.length > 0) {
+    const command = `sudo apt-get install ${missing.join(" ")}`;
+    throw new Refusal(`The check needs ${missing.join(" and ")}. On Debian or Ubuntu: ${command}`);
+  }
+  const spin = openSpin(retries);
+  try {
+    const rows = only ? [await checkProtection(spin, only)] : everything(spin, seeds);
+    let [all, failed] = [0, 0];
+    console.log(line("", "Check", "Model", "Real code"));
+    for await (const { name, passed, model, real, trail } of rows) {
+      console.log(line(passed ? "ok" : "FAIL", name, model, real));
+      if ((only || !passed) && trail.length > 0) console.log(`\n${trail.join("\n")}\n`);
+      all += 1;
+      if (!passed) failed += 1;
+    }
+    console.log(`${all - failed} passed, ${failed} failed.`);
+    return failed === 0 ? 0 : 1;
+  } finally {
+    spin.close();
+  }
+}
+
+async function* everything(spin: Spin, seeds: number): AsyncGenerator<Row> {
+  yield await checkProperty(spin, "safety");
+  yield await checkProperty(spin, "liveness");
+  yield await checkTrails("witnesses", spin.witnesses());
+  yield await checkTrails("random runs", randomRuns(spin, seeds));
+  for (const protection of protections) yield await checkProtection(spin, protection);
+}
+
+function* randomRuns(spin: Spin, seeds: number): Generator<Trail> {
+  for (let seed = 1; seed <= seeds; seed += 1) yield spin.random(seed);
+}
+
+const line = (mark: string, name: string, model: string, real: string): string =>
+  `${mark.padEnd(4)} ${name.padEnd(35)} ${model.padEnd(28)} ${real}`.trimEnd();
+
+function protectionOf(values: Values): Protection | null {
+  const name = textOf(values, "without");
+  if (name === null) return null;
+  const found = protections.find((one) => one.name === name);
+  if (found) return found;
+  const known = protections.map((one) => `"${one.name}"`).join(", ");
+  throw new Misuse(`There is no protection "${name}". It is one of: ${known}.`);
+}
