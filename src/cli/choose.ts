@@ -5,10 +5,13 @@ import { answerProblem } from "../core/command/arguments.ts";
 import { noSuchOption, questionText } from "../core/report/blocked.ts";
 import { visible } from "../core/report/markdown.ts";
 import { packageText, type Package } from "../core/project/packages.ts";
+import { contractAnswerProblem } from "../core/run/contracts/edits.ts";
 
 /** Why a text does not answer a question; null where it does. */
 export const unanswered = (question: Question, text: string): string | null =>
-  answerProblem(text) ?? (answerTo(question, text) === null ? noSuchOption(question) : null);
+  answerProblem(text) ??
+  contractAnswerProblem(question, text) ??
+  (answerTo(question, text) === null ? noSuchOption(question) : null);
 
 /** Asks until the answer fits. Null after an empty line, at the end of input, and once stopped. */
 export function askOnTerminal(

@@ -47,6 +47,7 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
   approved: true,
   rejected: true,
   planEdited: true,
+  contractEdited: true,
   issueEdited: true,
   stopped: true,
   retried: true,

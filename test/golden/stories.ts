@@ -23,6 +23,7 @@ import { mended } from "./mended.ts";
 import { takenUp } from "./taken-up.ts";
 import * as ports from "./ports.ts";
 import * as planning from "./planning.ts";
+import { contracts } from "./contracts.ts";
 
 /** A run with the settings of its story changed, as far as it came. */
 type Story = () => Promise<Stage>;
@@ -273,6 +274,7 @@ export const stories: Readonly<Record<string, Story>> = {
   conventions: () =>
     played({ terms: { conventions: { coAuthor: "ann <1+ann@example.org>", docs: true } } }),
   followed,
+  contracts,
   ...mended,
   imported: () => played({ terms: { imported: true } }),
   "ci-on-the-line": () => onLine(true),

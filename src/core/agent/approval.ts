@@ -28,9 +28,20 @@ Last, approve: the letters of all that would do, or none.`;
 const hasInterfaces = (brief: Brief): boolean =>
   brief.kind === "change" && brief.units.some((unit) => unit.interface);
 
+const contractsRule =
+  "Code that breaks a contract is refused, so one that right code would break for some of its " +
+  "inputs is a fault. Having no contract is none.";
+
+const hasContracts = (brief: Brief): boolean =>
+  brief.kind === "change" && brief.requirements.some(({ contract }) => contract);
+
 /** @param briefs in the order in which they are shown. */
 export const askApproval = (sections: readonly Section[], briefs: readonly Brief[]): Asked => ({
-  task: briefs.some(hasInterfaces) ? `${task} ${approvalRule}` : task,
+  task: [
+    task,
+    ...(briefs.some(hasInterfaces) ? [approvalRule] : []),
+    ...(briefs.some(hasContracts) ? [contractsRule] : []),
+  ].join(" "),
   form,
   sections: [
     ...sections,

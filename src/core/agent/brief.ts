@@ -4,6 +4,7 @@ import type { Bounds } from "../brief/mistakes.ts";
 import type { Asked, Section } from "./question.ts";
 import { packageForm } from "../project/packages.ts";
 import { sectionsRule } from "../brief/sections.ts";
+import { contractRule } from "./contract.ts";
 
 const task =
   "You are an experienced maintainer. Write the brief for this issue: what it asks of the code, " +
@@ -95,6 +96,7 @@ export function askBrief(
       : []),
     question,
     ...(bounds.language ? [languageRule(bounds.language)] : []),
+    ...(bounds.contracts && !settled ? [contractRule] : []),
   ];
   return { task, sections, form: form.join("\n") };
 }

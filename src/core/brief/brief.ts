@@ -28,6 +28,8 @@ export interface Question {
   readonly text: string;
   /** Answers that are chosen by their letters, A first; a person may answer in other words. */
   readonly options: readonly string[];
+  /** The id of the requirement whose contract is in question. */
+  readonly contract?: string;
 }
 
 /** `A` for 0 … `Z` for 25, then `A1`, `B1`, …: how briefs, versions and options are called. */

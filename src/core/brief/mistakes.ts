@@ -33,6 +33,8 @@ export interface Bounds {
     mistake(wanted: Package): string | null;
   };
   readonly modules?: ModuleBounds;
+  /** Its authors are told how to write a contract. */
+  readonly contracts?: boolean;
   mayWrite(path: string): boolean;
   isTest(path: string): boolean;
 }

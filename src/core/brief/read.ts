@@ -11,11 +11,12 @@ import { comparisons, type Measure, type Requirement } from "./requirement.ts";
 import { parsePackage, type Package } from "../project/packages.ts";
 import { unassignedIn, withSections, type Scope } from "./sections.ts";
 import { refsIn } from "../spec/outline.ts";
+import { readContract } from "../contract/read.ts";
 
 const keys = [
   ["kind", "reply", "question", "option", "setup", "package"],
   ["unit", "part", "does", "lines", "files", "context", "tests", "outdated", "after", "covers"],
-  ["must", "stays", "quote", "call", "gives", "check", "measure"],
+  ["must", "stays", "quote", "call", "gives", "check", "measure", "contract"],
   ["sections", "unassigned"],
   ["interface", "public", "revises"],
 ].flat();
@@ -103,6 +104,7 @@ function requirementOf(fields: readonly Field[], id: string, setup: string): Req
   const kind = fields.some(({ key }) => key === "must") ? "must" : "stays";
   const call = unfenced(valueOf(fields, "call"));
   const expected = kind === "must" ? firstLine(valueOf(fields, "gives")) : "";
+  const contract = readContract(valueOf(fields, "contract"));
   return {
     id,
     kind,
@@ -111,7 +113,23 @@ function requirementOf(fields: readonly Field[], id: string, setup: string): Req
     example: isSomething(call) ? { setup, call, expected, today: "" } : null,
     read: kind === "must" && /^read\b/iu.test(valueOf(fields, "check")),
     measure: measureOf(firstLine(valueOf(fields, "measure"))),
+    ...(contract.ok && { contract: contract.value }),
   };
+}
+
+/** A sentence for each contract in a brief's text that `readBrief` leaves out. */
+export function contractMistakes(text: string): readonly string[] {
+  const fields = withProseRestored(readFields(text, keys, "reply"));
+  const groups = groupsOf(fields, ["unit", "part"]).flatMap((unit) =>
+    groupsOf(unit, ["must", "stays"]),
+  );
+  return groups.flatMap((group) => {
+    const says = clipped(valueOf(group, "must") || valueOf(group, "stays"), 200);
+    const [first, second] = valuesOf(group, "contract").filter(isSomething);
+    if (second) return [`"${says}" may have one contract. Write another must or stays for more.`];
+    const read = first === undefined ? null : readContract(first);
+    return read && !read.ok ? [`The contract of "${says}" cannot be read. ${read.error}`] : [];
+  });
 }
 
 function measureOf(text: string): Measure | null {

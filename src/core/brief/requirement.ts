@@ -1,4 +1,5 @@
 // One sentence of a brief, with the words of the issue that it rests on and how it is accepted.
+import type { Contract } from "../contract/contract.ts";
 
 export const comparisons = ["<=", "<", ">=", ">", "="] as const;
 
@@ -36,6 +37,10 @@ export interface Requirement {
   /** No test can show it, as with documentation: a person reads it before it is merged. */
   readonly read: boolean;
   readonly measure: Measure | null;
+  /** What holds for all inputs of one function. */
+  readonly contract?: Contract;
+  /** Unescaped sentences: what the contract gave today, who changed it, or why it was left out. */
+  readonly contractNote?: string;
 }
 
 /** `p99_ms <= 200`. */

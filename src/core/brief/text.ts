@@ -5,19 +5,27 @@ import { letterOf, type Brief } from "./brief.ts";
 import { pathsOf, isChild, type Unit } from "./plan.ts";
 import { measureLine, type Requirement } from "./requirement.ts";
 import { packageText } from "../project/packages.ts";
+import { contractText } from "../contract/text.ts";
 
 /** One requirement a line, each with its example and what that gives today. */
 export function requirementsText(requirements: readonly Requirement[]): string {
   const setup = requirements.find(({ example }) => example)?.example?.setup ?? "";
-  const lines = requirements.map(({ id, kind, says, example, measure, read }) => {
+  const lines = requirements.map((requirement) => {
+    const { id, kind, says, example, measure, read } = requirement;
     const how = read ? " (checked by reading, needs no test)" : "";
     const head = `${id} ${kind}${how}: ${says}${measure ? ` (${measureLine(measure)})` : ""}`;
-    if (!example) return head;
+    if (!example) return head + contractLines(requirement);
     const today = around(example.today, [example.expected], 200);
     const then = kind === "must" && example.expected ? `; afterwards ${example.expected}` : "";
-    return `${head}\n  ${example.call} gives today ${today}${then}`;
+    return `${head}\n  ${example.call} gives today ${today}${then}${contractLines(requirement)}`;
   });
   return [...lines, ...(setup === "" ? [] : [`The examples ran after:\n${setup}`])].join("\n");
+}
+
+function contractLines({ contract, contractNote = "" }: Requirement): string {
+  if (!contract) return "";
+  const text = contractText(contract).replace(/^/gmu, "    ");
+  return `\n  Its contract, which Quorum runs on generated inputs:\n${text}\n  ${contractNote}`;
 }
 
 /** What a unit builds, and the existing tests that change with it. */

@@ -3,6 +3,7 @@ import type { CommandEvent } from "../run/event.ts";
 import { answerProblem, namesIn, parseBudget } from "./arguments.ts";
 import type { Command, Effect, Misused } from "./command.ts";
 import { planCommands } from "./plan.ts";
+import { contractCommand } from "./contract.ts";
 
 export const commands: readonly Command[] = [
   {
@@ -41,6 +42,7 @@ export const commands: readonly Command[] = [
     },
   },
   ...planCommands,
+  contractCommand,
   {
     verb: "choose",
     usage: "choose <letter or your own words>",

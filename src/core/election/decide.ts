@@ -19,6 +19,7 @@ import { isRefused } from "./rulings.ts";
 import { suiteFor } from "./suite.ts";
 import { blocked, open, type Blocked, type Open, type Task } from "./task.ts";
 import { behaviourOf, regression, unlikeExamples, type Won } from "./won.ts";
+import { contractQuestion } from "./breaches.ts";
 
 export interface Rules extends Panels {
   readonly rule: StopRule;
@@ -178,7 +179,13 @@ function undecided(
   if (times === 0) return blocked("the limits under `vote` leave too few votes to decide", draft);
   const left = best?.refused.map(findingLine) ?? [];
   const rest = left[0] && !left.includes(cause) ? `; in the best draft, ${left[0]}` : "";
-  return blocked(`${times} of ${votes.length} answers failed because ${cause}${rest}`, draft);
+  const answers = votes.map(({ sample }) => sample.answer);
+  const asked = best?.class == null ? contractQuestion(answers, cause, best !== undefined) : null;
+  return blocked(
+    `${times} of ${votes.length} answers failed because ${cause}${rest}`,
+    draft,
+    asked,
+  );
 }
 
 interface Count extends Pick<Won, "votes" | "runnerUp"> {

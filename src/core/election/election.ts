@@ -89,7 +89,7 @@ export type Answer =
       }[];
     }
   /** From the roles `code` and `repair`. */
-  | ({ readonly kind: "code" } & Patch)
+  | ({ readonly kind: "code"; readonly breaches?: readonly Breach[] } & Patch)
   /** From `tests` and `amend`. `red`: some fail on today's code. `cases`: the new ones that ran. */
   | ({
       readonly kind: "tests";
@@ -113,6 +113,24 @@ export interface Spoiled {
   readonly draft?: string;
   /** Its author says that the unit cannot be built with the interfaces of the plan. */
   readonly objects?: true;
+  readonly breaches?: readonly Breach[];
+}
+
+/** One of a sample's answers that a contract refused in its try. */
+export interface Breach {
+  readonly requirement: string;
+  /** The `contractKey` of the contract as it was then. */
+  readonly contract: string;
+  /** False where the contract could not be run on the answer. */
+  readonly ran: boolean;
+  /** The counter-example, or why it could not be run. */
+  readonly problem: string;
+  /** The answer's vote key. */
+  readonly key: string;
+  /** The type check and the existing tests, which run first, found nothing wrong. */
+  readonly passedTests: boolean;
+  /** Empty unless `ran` and `passedTests`. */
+  readonly edits: readonly Edit[];
 }
 
 export type AnswerOf<K extends Answer["kind"]> = Extract<Answer, { readonly kind: K }>;

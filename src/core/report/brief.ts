@@ -11,6 +11,7 @@ import { many } from "./numbers.ts";
 import { code, prose, sentence } from "./prose.ts";
 import { specSummary } from "./coverage.ts";
 import { droppedList } from "./planning.ts";
+import { contractItems } from "./contracts.ts";
 
 /** The whole brief, in about `charsMax` characters at most. */
 export function briefMarkdown(run: Run, charsMax: number): string {
@@ -75,6 +76,7 @@ function requirementItem(run: Run, r: Requirement): string {
     ...exampleLine(r),
     ...(r.measure ? [`Measured: ${code(measureLine(r.measure))}`] : []),
     ...(r.quote === "" ? [] : [`From ${source}: “${prose(r.quote, 200)}”`]),
+    ...contractItems(r),
   ].join("\n  - ");
 }
 

@@ -18,6 +18,7 @@ import { hasManual, manualCommits } from "../run/unit/takeover.ts";
 import { waitsBelow, headline } from "./headline.ts";
 import { flat } from "./markdown.ts";
 import { coverageOf } from "../run/spec/coverage.ts";
+import { changedContracts } from "../run/contracts/edits.ts";
 
 const partsMax = 12;
 const needsMax = 5;
@@ -41,6 +42,7 @@ export function childView(run: Run): ChildView {
     head: branch.head,
     ...(run.spec && state === "done" && { coverage: coverageOf(run) }),
     ...(state === "done" && revisionsFor(run)),
+    ...changedContracts(run),
     touched,
     ...((touched || manual.length > 0) && { manual: manual.flatMap(manualCommits) }),
     microUsd: spend.spent + spend.children.microUsd,

@@ -19,6 +19,8 @@ import { approvalProblem, unnamedPackages } from "./packages.ts";
 import { planEdited } from "../run/planning/edits.ts";
 import { fixProblem } from "./remarks.ts";
 import { unseenProblem } from "./planning.ts";
+import { contractAnswerProblem, contractEdited } from "../run/contracts/edits.ts";
+import { prose } from "./prose.ts";
 
 /** The reply to a command that does not apply to the run; null if it applies. */
 export function refusalOf(run: Run, event: CommandEvent): string | null {
@@ -26,6 +28,11 @@ export function refusalOf(run: Run, event: CommandEvent): string | null {
   const unseen = unseenProblem(run, event);
   if (unseen !== null) return unseen;
   if (event.kind === "planEdited") return editProblem(run, event);
+  if (event.kind === "contractEdited") {
+    const edited = contractEdited(run, event);
+    if (isOver(run)) return whyInapplicable(run, "retried");
+    return edited.ok ? null : `Nothing was done: ${edited.error}.`;
+  }
   if (event.kind === "fixRequested") return fixProblem(run, event.pull);
   if (event.kind === "chosen") return choiceProblem(run, event.text);
   if (event.kind === "rejected" && rejectedName(run, event.because)) return null;
@@ -91,6 +98,8 @@ export function choiceProblem(run: Run, reply: string): string | null {
     return refused(`several questions are open; name one, as in \`/quorum choose ${asked.id} A\``);
   }
   if (id && text === "") return refused(`the answer to ${id} is missing`);
+  const mistake = contractAnswerProblem(asked.question, text);
+  if (mistake !== null) return refused(prose(mistake, 600));
   return answerTo(asked.question, text) === null ? refused(noSuchOption(asked.question)) : null;
 }
 

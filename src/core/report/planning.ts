@@ -60,7 +60,7 @@ export function droppedList({ planning }: Run): readonly string[] {
 
 /** The refusal of a command about a brief that its sender could not see; null for none. */
 export function unseenProblem(run: Run, event: CommandEvent): string | null {
-  if (event.kind !== "approved" && event.kind !== "planEdited") return null;
+  if (!["approved", "planEdited", "contractEdited"].includes(event.kind)) return null;
   const { phase, planning, unreadEdit } = run;
   if (event.kind === "approved" && phase.kind === "approval" && unreadEdit) {
     return `Nothing was done. ${unread[unreadEdit]}`;

@@ -32,6 +32,7 @@ import { riskLine } from "./risk.ts";
 import { packageList } from "./packages.ts";
 import { coverageMarkdown } from "./coverage.ts";
 import { isPartial } from "../run/planning/edits.ts";
+import { contractsMarkdown } from "./contracts.ts";
 
 interface PullText {
   readonly title: string;
@@ -75,6 +76,7 @@ export function unitPull(run: Run, i: number): PullText {
     ...decisionList(run),
     "### How it was checked",
     [...voteLines(run, i), ...testLines(run, i), ...documentationLines(run, i)].join("\n"),
+    ...contractsMarkdown(run, run.single ? undefined : i),
     ...(run.single ? [costMarkdown(run)] : []),
     folded("Requirements, gate, how to undo", details.join("\n\n")),
     folded("Machine-readable summary", record(run, i)),
@@ -247,6 +249,7 @@ export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false):
       run.requirements.map((r) => r.id),
     ),
     ...documentationLines(run),
+    ...contractsMarkdown(run),
     `**Units**\n\n${unitTable(run, 14_000)}`,
     ...(draft ? [] : [costMarkdown(run)]),
     `**Usage**\n${usage(run.spend)}; elections without agreement: ${run.spend.noAgreement}.`,

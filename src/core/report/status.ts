@@ -24,6 +24,7 @@ import { coverageMarkdown } from "./coverage.ts";
 import { targetMarkdown } from "./target.ts";
 import { tokenNotes } from "./workflow-token.ts";
 import { editHint, planningNotes, rolesNote } from "./planning.ts";
+import { contractHint } from "./contracts.ts";
 
 const asksMax = 3;
 
@@ -77,7 +78,13 @@ function work(run: Run): readonly string[] {
     ? [folded("Graph", unitGraph(run))]
     : [];
   if (run.phase.kind === "approval") {
-    return [briefMarkdown(run, 40_000), ...editHint(run), ...estimate, ...graph];
+    return [
+      briefMarkdown(run, 40_000),
+      ...editHint(run),
+      ...contractHint(run),
+      ...estimate,
+      ...graph,
+    ];
   }
   const trace = run.requirements.length > 0 ? [traceFold(run)] : [];
   const brief = folded("Brief", briefMarkdown(run, hasParts(run) ? 6000 : 14_000));

@@ -11,6 +11,7 @@ import { stage } from "./stage.ts";
 import { unitWait } from "./waits.ts";
 import { draftFolds, questionMarkdown } from "./blocked.ts";
 import { prose, sentence } from "./prose.ts";
+import { catchesLine } from "./contracts.ts";
 
 /**
  * Explains a run to people, in markdown of at most 50,000 characters: the cause, the evidence and
@@ -28,6 +29,7 @@ export function explain(run: Run, now: Instant): string {
   if (waiting > 0) parts.push(`Waiting for others to be merged: ${many(waiting, "unit")}.`);
   const judged = flagLine(run);
   if (judged !== null) parts.push(`${capital(judged)}.`);
+  parts.push(...catchesLine(run));
   const own = run.phase.kind === "units" ? [] : asks(run);
   parts.push(...own.map((a) => `**Next:** ${a.ask}`));
   if (own.length === 0 && units.length === 0) parts.push("No action is needed.");

@@ -7,10 +7,18 @@ import type { CommandEvent, Event } from "./event.ts";
 import { fixRequested } from "./mend/reviews.ts";
 import type { HandledCommand, Run } from "./state.ts";
 import { planEdited } from "./planning/edits.ts";
+import { contractEdited } from "./contracts/edits.ts";
 
 export const isCommand = (event: Event): event is CommandEvent =>
   isOrder(event) ||
-  ["chosen", "fixRequested", "planEdited", "budgetRaised", "commandRefused"].includes(event.kind);
+  [
+    "chosen",
+    "fixRequested",
+    "planEdited",
+    "contractEdited",
+    "budgetRaised",
+    "commandRefused",
+  ].includes(event.kind);
 
 /** The outcome of an earlier delivery of the same comment, if there was one. */
 export const handledBefore = (run: Run, { key }: CommandEvent): HandledCommand | undefined =>
@@ -27,8 +35,9 @@ export function commanded(run: Run, event: CommandEvent): Run {
 
 function applied(run: Run, event: CommandEvent): Run {
   if (isOrder(event)) return ordered(run, event);
-  if (event.kind === "planEdited") {
-    const edited = planEdited(run, event);
+  if (event.kind === "planEdited" || event.kind === "contractEdited") {
+    const edited =
+      event.kind === "planEdited" ? planEdited(run, event) : contractEdited(run, event);
     return edited.ok ? edited.value : run;
   }
   if (event.kind === "fixRequested") return fixRequested(run, event);

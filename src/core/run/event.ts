@@ -17,6 +17,7 @@ import type { Findings } from "../verify/trial.ts";
 import type { FilesPrepared } from "./unit/prepared.ts";
 import type { SpecLoaded } from "../spec/section.ts";
 import type { IssueEdited, PlanEdit } from "./planning/event.ts";
+import type { ContractEdit } from "./contracts/event.ts";
 
 /** Who sent a command, and when. */
 export interface Sent {
@@ -39,6 +40,7 @@ export type CommandEvent =
   /** `replans`: a new brief is made at once; without it, the run stops. */
   | (Sent & { readonly kind: "rejected"; readonly because: string; readonly replans?: true })
   | (Sent & PlanEdit)
+  | (Sent & ContractEdit)
   /** `because`: a cause other than a command, such as a closed issue. */
   | (Sent & { readonly kind: "stopped"; readonly because?: string })
   | (Sent & { readonly kind: "retried" })

@@ -41,6 +41,7 @@ import { verified } from "./unit/transitions.ts";
 import { specLoaded } from "./spec/progress.ts";
 import { issueEdited } from "./planning/anew.ts";
 import { withBriefTime } from "./planning/seen.ts";
+import { withChildContracts } from "./contracts/edits.ts";
 
 /**
  * The run after the event. The first event of a run is `started`; a second `started` is ignored.
@@ -64,7 +65,7 @@ const countsAfterFailure = (event: Event): boolean =>
   ["published", "faltered", "mergeResumed"].includes(event.kind) || isAboutChild(event);
 
 function step(run: Run, event: Event): Run {
-  if (isAboutChild(event)) return aboutChild(run, event);
+  if (isAboutChild(event)) return aboutChild(withChildContracts(run, event), event);
   if (isAboutReview(event)) return aboutReview(run, event);
   if (isAboutRemarks(event)) return aboutRemarks(run, event);
   if (isCommand(event)) return commanded(run, event);

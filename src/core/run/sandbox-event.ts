@@ -2,6 +2,7 @@
 import type { Instant, Sha } from "../kernel.ts";
 import type { Reading } from "../brief/measured.ts";
 import type { Observation } from "../election/election.ts";
+import type { ContractsChecked } from "./contracts/event.ts";
 
 export type SandboxEvent =
   /** The whole test suite was started once more. */
@@ -23,6 +24,8 @@ export type SandboxEvent =
       readonly red?: readonly string[];
       /** With `failed`: only the whole suite shows the failure, so no try could have. */
       readonly missed?: true;
+      /** With `passed`, where contracts bind the unit. */
+      readonly contracts?: ContractsChecked;
     }
   /** The settings' commands were run for the numbers that the unit must show, on its tree. */
   | {

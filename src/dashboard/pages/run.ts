@@ -28,6 +28,7 @@ import { nameOf, repositoryOf, type Summary } from "../summary.ts";
 import { tokensOf, usageOf } from "../usage.ts";
 import type { Context } from "../viewer.ts";
 import { doing, issueLink, needs, onGithub, runPath, statePill } from "./about-run.ts";
+import { contractText } from "../../core/contract/text.ts";
 
 /** What the pages of one run are made from. */
 export interface Subject {
@@ -135,16 +136,21 @@ function brief(subject: Subject): Value {
   ];
 }
 
-export function requirementText({ id, kind, says, quote, read, example }: Requirement): Html {
+export function requirementText(requirement: Requirement): Html {
+  const { id, kind, says, quote, read, example, contract, contractNote } = requirement;
   const results = example && [
     example.today && markup`gives ${code(example.today)} today`,
     example.today && example.expected && "and",
     example.expected && markup`must give ${code(example.expected)}`,
   ];
+  const terms = [
+    contract && block(contractText(contract)),
+    contractNote && markup`<p class="aside">${prose(contractNote)}</p>`,
+  ];
   return markup`<div class="beside">${mark("plain", id)}<div class="stack">
 <p>${kind === "stays" && markup`<span class="muted">Stays:</span>`} ${prose(says)}</p>
 ${example && markup`<p class="aside">${code(example.call)} ${results}</p>`}
-${quote && markup`<p class="aside">“${prose(quote)}”</p>`}
+${terms}${quote && markup`<p class="aside">“${prose(quote)}”</p>`}
 ${read && markup`<p class="aside">No test can show this, so a person reads it.</p>`}</div></div>`;
 }
 

@@ -26,6 +26,7 @@ import { judge, said, type Judged } from "../verification/judge.ts";
 import { noSandbox, runJob } from "../verification/sandbox.ts";
 import { inspect } from "../verification/inspect.ts";
 import { projectOf } from "../verification/project.ts";
+import { withUnitContracts } from "../verification/contracts.ts";
 
 export async function testBase(
   action: ActionOf<"testBase">,
@@ -120,7 +121,12 @@ async function judgeUnit(
   const candidate = { base, prepared, tree, elected, outdated, runs, script, deletions };
   const judged = await judge(candidate, sandbox.tests);
   if (judged.verdict === "inconclusive") sandbox.forget();
-  return judged;
+  return await withUnitContracts(
+    judged,
+    unit,
+    { base: withFiles(base, prepared), tree },
+    { run, sandbox, agents },
+  );
 }
 
 /** Only a unit that has passed on an earlier head can have been pushed without a record. */

@@ -7,6 +7,8 @@ import type { ActionOf } from "../../core/run/action.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Change, Path, Tree } from "../../core/tree.ts";
 import type { RunSandbox } from "../verification/sandbox.ts";
+import type { Contract } from "../../core/contract/contract.ts";
+import type { Strength } from "../../core/contract/result.ts";
 
 export interface Workplace {
   readonly run: Run;
@@ -33,6 +35,8 @@ export interface Agents {
   observe(action: ActionOf<"observe">, place: Workplace): Promise<Observation>;
   /** The test files that the change from `base` to `tree` can touch; null for all. */
   affected?(base: Tree, tree: Tree): Promise<readonly Path[] | null>;
+  /** How many mutants of its function in the tree a contract detects. */
+  strength?(sandbox: RunSandbox, tree: Tree, contract: Contract): Promise<Strength>;
   /** The red flags on changes that people made to a unit's tree. */
   flag(
     unit: number,

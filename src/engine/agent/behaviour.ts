@@ -24,6 +24,7 @@ import {
 import { cellsOf, examplesScript, harnessOf, isSlip, runScript } from "./scripts.ts";
 import { edited, failuresIn, tryTests } from "./suites.ts";
 import { checkedSection } from "./whole/duty.ts";
+import { withContract } from "../../core/brief/contracts.ts";
 
 /** @returns null where no script can call the unit's code. */
 export async function scriptJob(task: TaskOf<"script">, context: UnitContext): Promise<Job | null> {
@@ -71,7 +72,9 @@ export function reviewJob(given: TaskOf<"review">, context: UnitContext): Job {
   const task = { ...given, versions, findings: numbered(given.findings) };
   // Without the results that the brief expects: where one is wrong, ballots must not inherit it.
   const requirements = requirementsOf(context.run, context.index);
-  const sentences = requirementsText(requirements.map((one) => ({ ...one, example: null })));
+  const sentences = requirementsText(
+    requirements.map((one) => withContract({ ...one, example: null }, null, "")),
+  );
   const setup = requirements.find(({ example }) => example)?.example?.setup ?? "";
   const sections = [
     ...unitSections(context, `${unitWords(context)}\n${sentences}`),

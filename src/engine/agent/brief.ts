@@ -9,7 +9,7 @@ import type { Section } from "../../core/agent/question.ts";
 import { spoiled } from "../../core/agent/reply.ts";
 import { briefMistakes, type Bounds } from "../../core/brief/mistakes.ts";
 import { manifestsIn, packageMistake } from "../../core/brief/packages.ts";
-import { readBrief } from "../../core/brief/read.ts";
+import { contractMistakes, readBrief } from "../../core/brief/read.ts";
 import { requirementsText, unitText } from "../../core/brief/text.ts";
 import { installSettings } from "../../core/config/config.ts";
 import { verifiesWhole } from "../../core/run/whole/scope.ts";
@@ -38,6 +38,7 @@ import { commandsOf } from "../../core/run/tests.ts";
 import { outlineSections, scopeOf } from "../../core/run/spec/shown.ts";
 import { withWishes } from "../../core/run/planning/wishes.ts";
 import type { Unit } from "../../core/brief/plan.ts";
+import { offersContracts } from "./contracts.ts";
 
 /** A requirement for it could only be read, and would make the unit wait for a person. */
 const docsSection = ({ run }: Context): Section => [
@@ -54,6 +55,7 @@ export async function briefJob(task: TaskOf<"brief">, context: Context): Promise
     overview(sources, words, share(context, 10_000), context.run.started.project?.path),
   );
   const harness = sandbox && harnessFor(tree, paths);
+  const contracts = bounds.given.length === 0 && offersContracts(bounds.issue, paths, context);
   const faults: Section = ["faults of earlier briefs", task.faults.join("\n")];
   const sections = [
     ...situation(context),
@@ -65,7 +67,10 @@ export async function briefJob(task: TaskOf<"brief">, context: Context): Promise
   let tried: Answer | null = null;
   return {
     task,
-    asked: withWishes(askBrief(sections, bounds, harness?.setupExample ?? null), wishesOf(context)),
+    asked: withWishes(
+      askBrief(sections, { ...bounds, contracts }, harness?.setupExample ?? null),
+      wishesOf(context),
+    ),
     effort: 5 / 6,
     harness,
     ran,
@@ -86,17 +91,23 @@ export async function briefJob(task: TaskOf<"brief">, context: Context): Promise
         return ran.length > 0 ? { answer: tried } : { answer: tried, feedback };
       }
       if (proposed.kind !== "change") return { answer: { kind: "brief", brief: proposed } };
-      const { brief, doubts } = await tryBrief(proposed, context);
+      const { brief, doubts: found } = await tryBrief(proposed, context);
+      const doubts = [...(contracts ? contractMistakes(body) : []), ...found];
       tried = { kind: "brief", brief };
       ran.push(
         ...brief.requirements.flatMap(({ example: e }) => (e ? `${e.call} gives ${e.today}` : [])),
       );
       if (doubts.length === 0) return { answer: tried };
-      const next = `${again} Or reply \`ANSWER as it is\`: examples that did not run are left out.`;
+      const next = `${again} Or reply \`ANSWER as it is\`: ${leftOut(contracts)} left out.`;
       return { answer: tried, feedback: { problem: doubts.join("\n"), next } };
     },
   };
 }
+
+const leftOut = (contracts: boolean): string =>
+  contracts
+    ? "examples and contracts that did not run, and contracts of a stays that fail today, are"
+    : "examples that did not run are";
 
 /** They are not about the new brief of a unit that failed. */
 const wishesOf = ({ run }: Context) => (run.phase.kind === "briefing" ? run.planning : undefined);

@@ -1,4 +1,4 @@
-// The job of writing or repairing code. A try runs types, affected tests and refused inputs.
+// The job of writing or repairing code. A try runs types, tests, refused inputs and contracts.
 import { moveForm } from "../../core/patch/move.ts";
 import { mentionsWorkflows } from "../../core/patch/withheld.ts";
 import { missingExports } from "../../core/verify/exports.ts";
@@ -27,6 +27,7 @@ import { reviewedEdits } from "./revision.ts";
 import { cellsOf, examplesScript, harnessOf } from "./scripts.ts";
 import { edited, failuresIn, failuresText, isInside, tryTests } from "./suites.ts";
 import { importSection } from "../../core/agent/starter.ts";
+import { contractTries } from "./contracts.ts";
 
 const workflowNote =
   "If the unit needs a change to a workflow file, send that edit with the others. It will be " +
@@ -43,9 +44,11 @@ const missedNote =
 export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitContext): Promise<Job> {
   const { unit, tree, read } = context;
   const start = task.role === "repair" ? task.version.edits : reviewedEdits(context, "code");
-  const patches = patching(context, "code", start, async (patch) =>
-    tryDocumentation(await tryDuty(await tryCode(patch, task, context), context), context),
-  );
+  const { check: tryContracts, finish } = contractTries(context);
+  const patches = patching(context, "code", start, async (patch) => {
+    const tried = await tryContracts(await tryCode(patch, task, context));
+    return tryDocumentation(await tryDuty(tried, context), context);
+  });
   const chars = share(context, isLarge(unit) ? 62_000 : 20_000);
   const code = await read(patches.tree(), (sources) =>
     codeOf(unit, sources, wordsOf(context), chars),
@@ -74,8 +77,9 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
   const form = asked.form + moveForm(`${unit.title} ${unit.does}`);
   const note = missed === "" ? (red === "" ? "" : notApplied) : missedNote;
   const told = asked.task + (start.length === 0 ? note : "");
+  const effort = isLarge(unit) ? 1 : 2 / 3;
   return asModuleJob(
-    { task, asked: { ...asked, task: told, form }, effort: isLarge(unit) ? 1 : 2 / 3, ...patches },
+    { task, asked: { ...asked, task: told, form }, effort, ...patches, finish },
     context,
   );
 }

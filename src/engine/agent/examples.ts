@@ -1,4 +1,4 @@
-// The try of a brief: its examples run on today's code, and its outdated tests have to exist.
+// The try of a brief: examples and contracts run on today's code, and outdated tests must exist.
 import type { Brief } from "../../core/brief/brief.ts";
 import { pathsOf, type Unit } from "../../core/brief/plan.ts";
 import { unitText } from "../../core/brief/text.ts";
@@ -9,6 +9,7 @@ import { listed } from "../../core/verify/verdict.ts";
 import type { Workplace } from "./agents.ts";
 import { examplesScript, harnessOf, isSlip, runScript } from "./scripts.ts";
 import { reportOf } from "./suites.ts";
+import { tryBriefContracts } from "./contracts.ts";
 
 type Change = Extract<Brief, { readonly kind: "change" }>;
 
@@ -36,7 +37,9 @@ export async function tryBrief(brief: Change, place: Workplace) {
       if (!unrun) results.set(id, clipped(row.result, 600));
     });
   }
-  const requirements = brief.requirements.map((one) => {
+  const contracts = await tryBriefContracts(brief, place);
+  doubts.push(...contracts.doubts);
+  const requirements = contracts.requirements.map((one) => {
     const today = results.get(one.id);
     return {
       ...one,

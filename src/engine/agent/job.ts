@@ -54,6 +54,8 @@ export interface Job {
   /** What look-ups read, where that includes the agent's edits. */
   readonly tree?: () => Tree;
   check(reply: Handed): Checked | Promise<Checked>;
+  /** Adds what the whole conversation showed to the answer that stands. */
+  readonly finish?: (answer: Answer) => Answer;
 }
 
 /** A reply that is not in the form. */

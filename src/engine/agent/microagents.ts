@@ -26,6 +26,7 @@ import { flagManual } from "./manual.ts";
 import { withRemarks } from "./revision.ts";
 import { testsJob } from "./tests.ts";
 import { readingJob } from "./reading.ts";
+import { measureStrength } from "../contract/strength.ts";
 
 const charsPerToken = 3.6;
 /** No question fits into fewer characters. */
@@ -57,6 +58,7 @@ export function openAgents(
       return affectedTests(await indexes.of(base), tree, changed);
     },
     flag: flagManual(syntax),
+    strength: (sandbox, tree, contract) => measureStrength(sandbox, syntax, tree, contract),
     async sample(action, place, call) {
       const { started, plan } = place.run;
       const { task } = action;
@@ -75,7 +77,8 @@ export function openAgents(
         const job =
           index !== null && unit ? withRemarks(usual, { ...context, index, unit }) : usual;
         try {
-          return await converse(job, context, terms, call);
+          const answer = await converse(job, context, terms, call);
+          return job.finish?.(answer) ?? answer;
         } catch (error) {
           if (!(error instanceof OutsideError) || error.cause !== tooLong || room < 2 * roomMin)
             throw error;

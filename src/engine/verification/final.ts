@@ -7,6 +7,8 @@ import type { ActionContext } from "../actions/context.ts";
 import { withFiles } from "../tree/prepared.ts";
 import { changesBetween } from "../tree/trees.ts";
 import { judge, type Judged } from "./judge.ts";
+import { hasContract } from "../../core/run/contracts/binding.ts";
+import { withContracts } from "./contracts.ts";
 
 /**
  * Its tests and protected files are taken as they are: each came with a verified unit, or from a
@@ -33,5 +35,5 @@ export async function judgeFinal(
   };
   const judged = await judge(candidate, sandbox.tests);
   if (judged.verdict === "inconclusive") sandbox.forget();
-  return judged;
+  return await withContracts(judged, sandbox, tree, run.requirements.filter(hasContract));
 }

@@ -40,6 +40,7 @@ export interface Judged extends Said {
   readonly own?: NonNullable<EventOf<"verified">["own"]>;
   readonly red?: readonly string[];
   readonly missed?: true;
+  readonly contracts?: NonNullable<EventOf<"verified">["contracts"]>;
 }
 
 export const said = (verdict: Said["verdict"], because: string, tests: number): Said => ({

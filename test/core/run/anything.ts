@@ -3,6 +3,7 @@ import * as fc from "fast-check";
 import type { Brief } from "../../../src/core/brief/brief.ts";
 import type { Event, EventOf } from "../../../src/core/run/event.ts";
 import { briefOf, briefed, commit, elect, failing, maintainer, planOf, unit } from "./facts.ts";
+import { roundContract } from "./contracts/facts.ts";
 
 const at = fc.integer({ min: 0, max: 10_000_000 });
 const confirmAt = fc.option(at, { nil: undefined });
@@ -122,6 +123,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
   {
     weight: 3,
     arbitrary: record("verified", {
+      contracts: fc.constantFrom(undefined, { held: [], retested: [] }),
       at,
       unit: place,
       attempt,
@@ -259,6 +261,13 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     how: because,
     verb: fc.constantFrom("drop", "merge", "split", "reorder"),
     units: fc.shuffledSubarray(["u1", "u2", "u3"]),
+  }),
+  record("contractEdited", {
+    at,
+    by,
+    key: fc.constant(undefined),
+    requirement: fc.constantFrom("R1", "R9"),
+    contract: fc.constantFrom(null, roundContract),
   }),
   record("issueEdited", { at, title: name, body: because, updatedAt: at, trusted: fc.boolean() }),
   record("stopped", { at, by, key: fc.option(name, { nil: undefined, freq: 2 }), because }),

@@ -22,6 +22,7 @@ import { awaited } from "../../run/unit/packages.ts";
 import { namesOf } from "../packages.ts";
 import { coverageText } from "../coverage.ts";
 import { wholeText } from "../whole.ts";
+import { contractsText } from "../contracts.ts";
 
 interface Place {
   /** The user's checkout, and the bare repository that was worked on. */
@@ -49,6 +50,7 @@ export function ending(run: Run, place: Place): string {
   const parts = [
     `Quorum: ${statusLine(run)}\n${usage(run.spend)}${interruptedCost(run.spend)}`,
     ...callsText(run, changesFile(place.folder)),
+    ...contractsText(run),
     ...wholeText(run),
     ...coverageText(run, place.folder),
     ...partsText(run),

@@ -118,6 +118,8 @@ function commanded(event: CommandEvent, run: Run): string | null {
       return null;
     case "planEdited":
       return `${event.by.login} edited the plan: ${event.verb} ${event.units.join(" ")}`;
+    case "contractEdited":
+      return `${event.by.login} edited the contract of ${event.requirement}`;
     case "budgetRaised":
       return `the budget was raised to ${budgetText(event)}`;
     case "fixRequested":

@@ -72,6 +72,8 @@ export interface ChildView {
   readonly coverage?: Coverage;
   /** Its revisions of interfaces that it was given, once it is done. */
   readonly revised?: { readonly paths: readonly string[]; readonly interface: string };
+  /** Requirements that it was given, and whose contracts people changed or removed. */
+  readonly contracts?: readonly Requirement[];
   /** Somebody else pushed to its run branch: a person must approve what is in it. */
   readonly touched: boolean;
   /** Present when its branch holds changes by people: their commits in its units. */

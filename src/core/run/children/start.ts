@@ -12,6 +12,7 @@ import type { Run } from "../state.ts";
 import { ciRouteOf, requirementsOf, usesSandbox } from "../unit/plan.ts";
 import { reasonsText } from "../planning/wishes.ts";
 import { specOfPart } from "../spec/progress.ts";
+import { handedDown } from "../contracts/binding.ts";
 
 /**
  * The first event of a child. Its base is the parent's run branch, its own run branch goes there by
@@ -56,7 +57,7 @@ function parentOf(run: Run, unit: number): Parent {
     title: plan.units[unit]?.title ?? "",
     depth: (started.parent?.depth ?? 0) + 1,
     ...(started.parent && { root: started.parent.root ?? started.parent.issue }),
-    requirements: requirementsOf(run, unit),
+    requirements: requirementsOf(run, unit).map((one) => handedDown(run, unit, one)),
     ...interfacesFor(run, unit),
     ...(run.spec && { spec: specOfPart(run.spec, plan.units[unit]?.sections) }),
     ...scopeOf(run, unit),

@@ -7,6 +7,7 @@ import type { EventOf } from "../event.ts";
 import type { Run } from "../state.ts";
 import { retried } from "../unit/transitions.ts";
 import { withUnitRevised, revised } from "../unit/plan.ts";
+import { contractAnswered, contractAnswerProblem } from "../contracts/edits.ts";
 
 /** The open questions of the run itself. */
 export function ownQuestions({
@@ -68,11 +69,14 @@ export function chosen(run: Run, { by, text, unit }: EventOf<"chosen">): Run {
   const own = unit === null ? run.phase : run.units[unit]?.phase;
   const question = own?.kind === "blocked" ? own.question : null;
   const answer = question && answerTo(question, text);
-  if (!question || answer === null) return run;
+  if (!question || answer === null || contractAnswerProblem(question, answer)) return run;
   const decision = { by: by.login, question: question.text, answer };
   const after = revised({ ...run, decisions: [...run.decisions, decision] });
   if (unit === null)
     return run.phase.kind === "blocked" ? { ...after, phase: run.phase.resume } : run;
+  if (question.contract !== undefined) {
+    return contractAnswered(after, unit, { requirement: question.contract, by, answer });
+  }
   const id = `R${lastNumber(run.requirements) + 1}`;
   const says = `${question.text} Decided by ${by.login}: ${answer}`;
   const plain = { kind: "must", example: null, read: false, measure: null } as const;

@@ -8,6 +8,8 @@ import type { Run } from "../state.ts";
 import { charged, halted, counted } from "../unit/transitions.ts";
 import { revised, withUnit } from "../unit/plan.ts";
 import { batchRead } from "../spec/progress.ts";
+import { breachesOf } from "../../election/breaches.ts";
+import { withBreaches } from "../contracts/record.ts";
 
 /** A model call is paid for, whatever becomes of its sample. */
 export function called(run: Run, event: EventOf<"called">): Run {
@@ -48,7 +50,8 @@ export function answered(before: Run, { unit, attempt, sample }: EventOf<"answer
   }
   if (run.units[unit]?.attempt !== attempt) return run;
   const enter = role === "brief" || role === "approval" ? rebriefed : entered;
-  return evenIfPaused(run, unit, (open) => enter(open, unit, sample));
+  const noted = withUnit(run, unit, (state) => withBreaches(state, breachesOf(answer)));
+  return evenIfPaused(noted, unit, (open) => enter(open, unit, sample));
 }
 
 /** An observation enters the election of its unit's attempt. */

@@ -12,6 +12,7 @@ import type { BudgetLimit, Sum } from "../budget/spend.ts";
 import type { Child, Dropped } from "../children/event.ts";
 import type { Manual } from "./manual.ts";
 import type { FilesPrepared } from "./prepared.ts";
+import type { ContractRecord } from "../contracts/event.ts";
 
 export interface UnitState {
   readonly attempt: number;
@@ -22,6 +23,8 @@ export interface UnitState {
   readonly evidence: readonly string[];
   /** The last winner that failed only in the whole suite, and the attempt that is shown it. */
   readonly missed?: { readonly diff: string; readonly attempt: number };
+  /** Absent until a contract has refused an answer, or held for a winner. */
+  readonly contracts?: ContractRecord;
   /** What the logs said when CI was red last; goes into the prompts. */
   readonly ciLog?: string;
   /** Of an amendment that resolves a conflict: the files in which it has to redo the change. */

@@ -16,6 +16,7 @@ import type { EventOf } from "../event.ts";
 import { blockedPhase, electedPhase, type TransitionContext, type UnitState } from "./state.ts";
 import { awaitingTakeover, hasManual, rereading } from "./takeover.ts";
 import * as child from "../children/unit.ts";
+import { withChecked } from "../contracts/record.ts";
 
 const inconclusiveMax = 4;
 const evidenceMax = 3;
@@ -164,7 +165,8 @@ export function verified(
   if (phase.verifiedOnto === context.target && onto !== context.target) return state;
   const runs = (phase.proof?.runs ?? 0) + (own?.runs ?? 1);
   const proof = { tests, own: own?.names ?? [], runs, ...(red && { red }) };
-  return { ...state, inconclusive: null, phase: { ...phase, verifiedOnto: onto, proof } };
+  const checked = withChecked(state, event.contracts, phase.proof !== null);
+  return { ...checked, inconclusive: null, phase: { ...phase, verifiedOnto: onto, proof } };
 }
 
 /** Its authors never saw this failure, so the first one of its kind costs no attempt. */

@@ -1,0 +1,117 @@
+// What people read about contracts: on the plan, and what was checked, caught and not seen.
+import type { Requirement } from "../brief/requirement.ts";
+import type { Strength } from "../contract/result.ts";
+import { contractText, resultText } from "../contract/text.ts";
+import {
+  contractKey,
+  contractsOf,
+  hasContract,
+  type Contracted,
+} from "../run/contracts/binding.ts";
+import { catchesOf } from "../run/contracts/record.ts";
+import type { Run } from "../run/state.ts";
+import { fenced, fit, flat, neutral } from "./markdown.ts";
+import { many } from "./numbers.ts";
+import { code, exact, prose } from "./prose.ts";
+
+/** A contract that detects a smaller share of its mutants is called weak. */
+const strengthMin = 0.7;
+const survivorsMax = 8;
+const caveat = "(tested on generated inputs; other inputs may still fail)";
+
+/** Items below a requirement. The contract is whole, because people approve it and copy it. */
+export function contractItems({ contract, contractNote }: Requirement): readonly string[] {
+  const block = contract && fenced(contractText(contract), 8000).replace(/^/gmu, "    ");
+  return [
+    ...(block ? [`Contract:\n${block}`] : []),
+    ...(contractNote ? [prose(contractNote, 600)] : []),
+  ];
+}
+
+/** How to edit the contracts of a plan; nothing where it has none. */
+export function contractHint({ requirements }: Run): readonly string[] {
+  const first = requirements.find(hasContract);
+  if (!first) return [];
+  const command = `/quorum contract ${neutral(first.id, 12)}`;
+  return [
+    "The approval freezes the contracts, and code that breaks one is refused. To change one " +
+      `first, comment \`${command}\` with the new text below it, or \`${command} remove\`.`,
+  ];
+}
+
+/** How untrusted words and code are shown. */
+interface Medium {
+  readonly words: (text: string, max: number) => string;
+  readonly code: (text: string, max: number) => string;
+}
+
+const markdown: Medium = { words: neutral, code };
+const terminal: Medium = { words: flat, code: (text, max) => exact(text).slice(0, max) };
+
+/** A block for the pull request of unit `i`, or of the whole run; none without contracts. */
+export function contractsMarkdown(run: Run, i?: number): readonly string[] {
+  const lines = linesOf(run, i, markdown);
+  const shown = fit(lines, 5000, (left) => `- … and ${many(left, "more line")}`);
+  const title = `**Contracts** ${caveat}`;
+  return lines.length === 0 ? [] : [[title, ...shown].join("\n")];
+}
+
+/** The same for a terminal, which shows no brief and so also names those that were left out. */
+export function contractsText(run: Run): readonly string[] {
+  const gone = run.requirements.flatMap(({ id, contract, contractNote }) =>
+    contractNote && !contract ? `- ${flat(id, 12)}: ${flat(contractNote, 600)}` : [],
+  );
+  const lines = [...linesOf(run, undefined, terminal), ...gone];
+  return lines.length === 0 ? [] : [[`Contracts ${caveat}:`, ...lines].join("\n")];
+}
+
+function linesOf(run: Run, i: number | undefined, medium: Medium): readonly string[] {
+  const units = i === undefined ? run.units.map((_, j) => j) : [i];
+  const all = i === undefined ? run.requirements.filter(hasContract) : contractsOf(run, i);
+  return [
+    ...all.flatMap((one) => resultLines(run, one, units, medium)),
+    ...catchesLine(run, units).map((line) => `- ${line}`),
+  ];
+}
+
+function resultLines(run: Run, one: Contracted, units: readonly number[], medium: Medium) {
+  const key = contractKey(one);
+  const results = units
+    .flatMap((i) => run.units[i]?.contracts?.held ?? [])
+    .filter(({ contract }) => contract === key);
+  const head = `- ${medium.words(one.id, 12)} on ${medium.code(one.contract.name, 80)}:`;
+  const last = results.at(-1);
+  if (!last) return [`${head} Not verified yet.`];
+  const strength = results.findLast((result) => result.strength)?.strength;
+  const [summary = "", ...rest] = strength ? strengthLines(strength, medium) : [];
+  return [`${head} ${medium.words(resultText(last.result), 200)} ${summary}`.trimEnd(), ...rest];
+}
+
+function strengthLines(strength: Strength, medium: Medium): readonly string[] {
+  if (strength.kind === "not measured") {
+    return [`Its strength was not measured. ${medium.words(strength.because, 300)}`];
+  }
+  const { killed, total, survivors } = strength;
+  const share = `${killed} of ${many(total, "mutant")} (${Math.floor((100 * killed) / total)}%)`;
+  if (killed / total >= strengthMin) return [`It detects ${share}.`];
+  const left = survivors.length - survivorsMax;
+  return [
+    `Weak: it detects only ${share}. It does not notice these changes, of which some may be ` +
+      "harmless:",
+    ...survivors.slice(0, survivorsMax).map(({ path, line, before, after }) => {
+      const change = `${medium.code(before, 200)} → ${medium.code(after, 200)}`;
+      return `  - ${medium.code(`${path}:${line}`, 160)}: ${change}`;
+    }),
+    ...(left > 0 ? [`  - … and ${left} more`] : []),
+  ];
+}
+
+/** A sentence on the answers that contracts refused and tests did not; none if there are none. */
+export function catchesLine(run: Run, units?: readonly number[]): readonly string[] {
+  const { refused, retested, onlyByContract } = catchesOf(run, units);
+  if (refused === 0) return [];
+  const first = `Contracts refused ${many(refused, "answer")} that had passed the existing tests.`;
+  if (retested === 0) return [first];
+  const some = retested < refused ? `Of the ${retested} that were also run with` : "With";
+  return [`${first} ${some} the new tests, ${onlyByContract} would still have passed.`];
+}

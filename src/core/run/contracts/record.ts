@@ -1,0 +1,59 @@
+// What a unit remembers of its contracts, and how many wrong answers they caught.
+import type { Breach } from "../../election/election.ts";
+import type { Run } from "../state.ts";
+import type { UnitState } from "../unit/state.ts";
+import { contractKey, hasContract } from "./binding.ts";
+import type { ContractRecord, ContractsChecked } from "./event.ts";
+
+const nothing: ContractRecord = { held: [], retested: [], breaches: [] };
+
+export function withBreaches(state: UnitState, more: readonly Breach[]): UnitState {
+  const { contracts = nothing } = state;
+  if (more.length === 0) return state;
+  return { ...state, contracts: { ...contracts, breaches: [...contracts.breaches, ...more] } };
+}
+
+/** @param isAgain the same code passed before, so what was measured then still stands. */
+export function withChecked(
+  state: UnitState,
+  checked: ContractsChecked | undefined,
+  isAgain: boolean,
+): UnitState {
+  const { contracts = nothing } = state;
+  if (!checked) return state;
+  const earlier = isAgain ? contracts : nothing;
+  const held = checked.held.map((one) => ({
+    ...earlier.held.find(({ contract }) => contract === one.contract),
+    ...one,
+  }));
+  const retested = [...earlier.retested, ...checked.retested];
+  return { ...state, contracts: { ...contracts, held, retested } };
+}
+
+/**
+ * The answers to unit `i` that passed the existing tests and have a counter-example. Those of a
+ * contract that a person has changed since are left out: they may have been right.
+ */
+export function caughtIn({ units, requirements }: Run, i: number): readonly Breach[] {
+  const keys = requirements.filter(hasContract).map(contractKey);
+  return (units[i]?.contracts?.breaches ?? []).filter(
+    ({ contract, ran, passedTests }) => ran && passedTests && keys.includes(contract),
+  );
+}
+
+/**
+ * Counts those answers in some units. `retested`: the winner's new tests were run on them too.
+ * `onlyByContract`: they passed those as well.
+ */
+export function catchesOf(run: Run, units: readonly number[] = run.units.map((_, i) => i)) {
+  const results = units.flatMap((i) =>
+    caughtIn(run, i).map(({ key }) =>
+      run.units[i]?.contracts?.retested.find((one) => one.key === key),
+    ),
+  );
+  return {
+    refused: results.length,
+    retested: results.filter((one) => one !== undefined).length,
+    onlyByContract: results.filter((one) => one?.passed).length,
+  };
+}

@@ -1,0 +1,48 @@
+// The story of a contract that a person adds, that no answer meets, and that is corrected.
+import { mark } from "../../src/core/contract/supervisor.ts";
+import { unit } from "../../lab/simulate/plans.ts";
+import { treeOf } from "../core/patch/trees.ts";
+import { contractKey, hasContract } from "../../src/core/run/contracts/binding.ts";
+import { breach, refusedBy, roundContract, roundText } from "../core/run/contracts/facts.ts";
+import { maintainer } from "../core/run/facts.ts";
+import { minute, stage, type Stage } from "../engine/stage.ts";
+
+const holds = { kind: "holds", library: "fast-check 4.10.2", seed: 1, tried: 40 };
+const survivor = { path: roundContract.path, line: 2, before: "x < 0", after: "x <= 0" };
+
+export async function contracts(): Promise<Stage> {
+  const one = stage({
+    plan: { units: [unit("u1")] },
+    base: treeOf({ [roundContract.path]: "right" }),
+    config: { approval: "always" },
+    agents: (usual) => ({
+      ...usual,
+      strength: async () => ({ kind: "measured", killed: 1, total: 2, survivors: [survivor] }),
+      async sample(action, place, call) {
+        const answer = await usual.sample(action, place, call);
+        const [contract = ""] = place.run.requirements.filter(hasContract).map(contractKey);
+        if (answer.kind !== "code") return answer;
+        if (action.attempt === 1) return refusedBy(breach({ contract }));
+        return action.task.n === 0 ? { ...answer, breaches: [breach({ contract })] } : answer;
+      },
+    }),
+    sandbox: (inner) => ({
+      async run(job) {
+        const outcome = await inner.run(job);
+        return job.library
+          ? { ...outcome, output: `${mark}0 ${JSON.stringify(holds)}\n` }
+          : outcome;
+      },
+    }),
+  });
+  for (const event of [
+    { kind: "contractEdited", requirement: "R1", contract: roundContract },
+    { kind: "approved" },
+    { kind: "chosen", unit: 0, text: roundText.replace("-40", "1") },
+  ] as const) {
+    await one.play(5 * minute);
+    void one.engine().tell(one.started.run, { ...event, by: maintainer, at: one.time.now() });
+  }
+  await one.play();
+  return one;
+}
