@@ -34,6 +34,9 @@ export type Failure =
   | { readonly kind: "filtered" }
   | { readonly kind: "too large" };
 
+/** The wait for a server that is loading its model. llama.cpp names none. */
+const loadingMs = 10_000;
+
 const contextWords = new RegExp(
   "context.?(length|size|window|limit)|maximum (context|(model|prompt) length)|" +
     "(prompt|input) (is )?too long|input token count|`inputs` (tokens|must have less)",
@@ -171,6 +174,10 @@ function refusedBy(error: APIError, now: Instant): Failure {
   // Gateways pass a provider's refusal on as their own error.
   if (unsupportedWords.test(message) && fieldsIn(message).length > 0)
     return badRequest(message, said);
+  if (status === 503 && /loading model/i.test(message)) {
+    const wait = { retryAfterMs: retryAfterMs ?? loadingMs, everybody: true };
+    return callFailure(`the model server is still loading its model (${said})`, wait);
+  }
   const everybody = status === 503 || status === 529;
   return callFailure(`the model server answered ${said}`, { retryAfterMs, everybody });
 }
@@ -178,8 +185,18 @@ function refusedBy(error: APIError, now: Instant): Failure {
 const lasting = (because: string): Retry =>
   callFailure(because, { lasting: true, everybody: true });
 
+/** llama.cpp's context is an option of the server, which its parallel calls divide or share. */
+const contextAdvice: readonly (readonly [RegExp, string])[] = [
+  [/exceeds the available context size/i, "raise llama-server's --ctx-size, or lower --parallel"],
+  [
+    /context size has been exceeded/i,
+    "parallel calls share it, so lower QUORUM_MODEL_CONCURRENCY or raise llama-server's --ctx-size",
+  ],
+];
+
 function tooLong(said: string): Retry {
-  const advice = "choose a model with a larger context";
+  const known = contextAdvice.find(([words]) => words.test(said));
+  const advice = known?.[1] ?? "choose a model with a larger context";
   const because = `the prompt is too long for the model (${said}); ${advice}`;
   return callFailure(because, { lasting: true, tooLong: true });
 }

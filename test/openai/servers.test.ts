@@ -87,7 +87,8 @@ describe("recorded", () => {
     const { fits, long, conversation } = recorded("llama-cpp");
     const { ask } = serving(fits, long, conversation);
     expect(await ask(prompts.fits)).toMatchObject({ kind: "answered" });
-    expect(await ask(prompts.long)).toMatchObject({ tooLong: true });
+    const because = expect.stringContaining("raise llama-server's --ctx-size");
+    expect(await ask(prompts.long)).toMatchObject({ tooLong: true, because });
     expect(await ask(prompts.conversation)).toMatchObject({ tooLong: true });
   });
 

@@ -54,6 +54,7 @@ export const refusedLimits: readonly Exchange<number>[] = [
 /** With the wait in milliseconds. */
 export const rateLimits: readonly Exchange<number | null>[] = [
   [from.geminiQuota, 429, gemini("InputTokensPerModelPerMinute", 250_000), 33_000],
+  [from.llamaCpp, 503, error("Loading model", { code: 503, type: "unavailable_error" }), 10_000],
   [from.geminiRate, 429, error(quota, { code: 429, status: "RESOURCE_EXHAUSTED" }), null],
   [
     from.groqRate,
@@ -78,6 +79,12 @@ export const lastingFailures: readonly Exchange<string>[] = [
   [from.geminiQuota, 429, gemini("InputTokensPerModelPerMinute", 0), "quota is used up"],
   [from.deepSeekErrors, 402, error("Insufficient Balance"), "no credit"],
   [unconfirmed("a gateway"), 403, error("This account was flagged."), "refused the key"],
+  [
+    from.llamaCpp,
+    500,
+    error("Context size has been exceeded.", { code: 500, type: "server_error" }),
+    "lower QUORUM_MODEL_CONCURRENCY",
+  ],
   [from.lmStudio, 400, { error: "greater than the context length (n_ctx: 4096)" }, "too long"],
   [
     from.openAiSize,

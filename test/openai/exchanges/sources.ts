@@ -21,6 +21,7 @@ export const from = {
   geminiRate: report("Gemini", "manifest.build/errors/gemini/429-quota-exceeded"),
   groqRate: issue("Groq", "elizaOS/eliza/issues/4040"),
   groqSize: issue("Groq", "zeeyado/koassistant.koplugin/issues/106"),
+  llamaCpp: "llama.cpp (its source: tools/server)",
   lmStudio: issue("LM Studio", "Gitlawb/openclaude/issues/353"),
   mistral: issue("Mistral", "Gitlawb/openclaude/issues/739, for another field"),
   mistralNested: issue("Mistral", "editor-code-assistant/eca/issues/231, for another field"),
