@@ -1,23 +1,19 @@
-// `hanoi`: the paper's million-step run with a simulated model, the real stop rule and journal.
+// `hanoi`: the paper's million-step run with a simulated model, or its steps with a served one.
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { shareAtLeast } from "../share.ts";
-import {
-  failureOdds,
-  runHanoi,
-  type HanoiOptions,
-  type HanoiReport,
-} from "./run.ts";
+import { failureOdds, runHanoi, type HanoiOptions, type HanoiReport } from "./run.ts";
 import { openJournal } from "../../src/sqlite/journal.ts";
 import { numberOf, textOf } from "../../src/cli/numbers.ts";
 import { print } from "../print.ts";
-import type { Verb } from "../../src/cli/verb.ts";
+import { Misuse, type Values, type Verb } from "../../src/cli/verb.ts";
 
 export const verb: Verb = {
   usage:
     "npm run quorum -- hanoi --disks 20 --p 0.9978 --k 3 [--journal FILE] [--json]\n" +
-    "npm run quorum -- hanoi --disks 14 --seeds 20 [--json]",
+    "npm run quorum -- hanoi --disks 14 --seeds 20 [--json]\n" +
+    "npm run quorum -- hanoi [--model openai --disks 8 --minutes 60] --keep FILE [--json]",
   options: {
     disks: { type: "string", value: "N", help: "disks, 1 to 24: 2^N − 1 moves; 20" },
     p: { type: "string", value: "P", help: "chance that one vote is right, 0.51 to 1; 0.9978" },
@@ -33,6 +29,19 @@ export const verb: Verb = {
       value: "FILE",
       help: "keep the journal there; the same command resumes an interrupted run",
     },
+    model: {
+      type: "string",
+      value: "NAME",
+      help: "`openai`: ask the server at OPENAI_BASE_URL, on towers from 3 disks up to --disks",
+    },
+    keep: {
+      type: "string",
+      value: "FILE",
+      help: "keep its answers there, and resume from them; without --model, only report them",
+    },
+    minutes: { type: "string", value: "N", help: "begin no step after this time in all; 60" },
+    calls: { type: "string", value: "N", help: "calls after which a step has no winner; 4 × k" },
+    temperature: { type: "string", value: "T", help: "of every call, 0 to 2; 0.5" },
     json: { type: "boolean", help: "print the result as JSON" },
   },
   async run(values) {
@@ -42,6 +51,7 @@ export const verb: Verb = {
       k: numberOf(values, "k", { min: 1, max: 50, whole: true }, 3),
       seed: numberOf(values, "seed", { min: 0, max: 2 ** 31 - 1, whole: true }, 1),
     };
+    if (isServed(values)) return (await import("./served/verb.ts")).runServed(values, options);
     const seeds = numberOf(values, "seeds", { min: 1, max: 10_000, whole: true }, 1);
     const json = values["json"] === true;
     if (seeds > 1) return several(options, seeds, json);
@@ -50,6 +60,21 @@ export const verb: Verb = {
     return report.errors === 0 ? 0 : 1;
   },
 };
+
+/** Throws Misuse for an option that would have no effect. */
+function isServed(values: Values): boolean {
+  const given = (...names: string[]) => names.find((name) => values[name] !== undefined);
+  const [served, simulated] = [given("model", "keep"), given("p", "seeds", "journal")];
+  if (served && simulated) {
+    throw new Misuse(
+      `--${simulated} is for the simulated model, and does not go with --${served}.`,
+    );
+  }
+  const asking =
+    given("minutes", "calls", "temperature") ?? (served && given("disks", "k", "seed"));
+  if (asking && !given("model")) throw new Misuse(`--${asking} needs --model openai here.`);
+  return served !== undefined;
+}
 
 async function once(options: HanoiOptions, file: string | null): Promise<HanoiReport> {
   const folder = file === null ? mkdtempSync(join(tmpdir(), "quorum-hanoi-")) : null;

@@ -1,0 +1,27 @@
+// The election of one step over its kept answers, by the product's tally and stop rule.
+import { standing, type Standing } from "../../../src/core/vote/rule.ts";
+import { cast, emptyTally, type Ballot } from "../../../src/core/vote/tally.ts";
+import type { Kept, Terms } from "./kept.ts";
+
+interface Election {
+  readonly standing: Standing;
+  /** In the order of their numbers, up to the end of the election or the first missing answer. */
+  readonly counted: readonly Kept[];
+}
+
+/** First to be ahead by k, within the cap on calls. The order of arrival does not matter. */
+export function elect(
+  answers: readonly Kept[],
+  { k, calls }: Terms,
+  read: (answer: Kept) => Ballot,
+): Election {
+  const rule = { unanimous: k, lead: k, capVotes: calls, samplesMax: calls, strataMin: 1 };
+  const counted: Kept[] = [];
+  for (let tally = emptyTally; ;) {
+    const now = standing(tally, rule);
+    const answer = answers.find(({ n }) => n === counted.length);
+    if (now.kind !== "open" || !answer) return { standing: now, counted };
+    tally = cast(tally, answer.n, 0, read(answer));
+    counted.push(answer);
+  }
+}
