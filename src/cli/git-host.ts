@@ -7,7 +7,7 @@ import { runId } from "../core/run/names.ts";
 import { baseBranch, createCopy, reopenCopy } from "../git/copy.ts";
 import { firstIssue } from "../git/records.ts";
 import { approvePull, gitRepository } from "../git/repository.ts";
-import { readConventions } from "../github/trigger/conventions.ts";
+import { readHistoryTerms } from "../github/trigger/conventions.ts";
 import { readBase } from "../github/trigger/start.ts";
 import type { Checkout } from "./checkout/checkout.ts";
 import { localRef, scoped } from "./checkout/project.ts";
@@ -51,7 +51,7 @@ export function gitHost(
         ...chosen,
         mode: "auto",
         ciRoute: "none",
-        conventions: await readConventions(repository, base.value, null),
+        ...(await readHistoryTerms(repository, base.value, null)),
         ...runs.terms(chosen.config),
       });
     },

@@ -2,6 +2,7 @@
 import type { Instant } from "../core/kernel.ts";
 import { asks, headline } from "../core/report/headline.ts";
 import { flat } from "../core/report/markdown.ts";
+import { runPercentile } from "../core/report/risk.ts";
 import { budgetOf } from "../core/run/budget/limits.ts";
 import { actualSpend } from "../core/run/budget/spend.ts";
 import type { OpenQuestion } from "../core/run/children/event.ts";
@@ -30,6 +31,8 @@ export interface Summary {
   readonly modelsDown: readonly string[];
   readonly budget: ReturnType<typeof budgetOf> | null;
   readonly isOverBudget: boolean;
+  /** The percentile of its review risk; null for none. */
+  readonly risk: number | null;
 }
 
 const asksMax = 5;
@@ -61,6 +64,7 @@ export function summaryOf(id: RunId, { run, isDamaged, revisedAt }: Folded): Sum
     failure: null,
     modelsDown: [],
     budget: null,
+    risk: null,
   };
 }
 
@@ -83,6 +87,7 @@ function stateOf(run: Run) {
     questions: ownQuestions(run).slice(0, asksMax),
     failure: failures.toSorted((a, b) => b.at - a.at)[0] ?? null,
     modelsDown: isLive ? run.modelsDown.flatMap((i) => started.models[i]?.name ?? []) : [],
+    risk: isLive ? runPercentile(run) : null,
     budget: isLive ? budgetOf(run) : null,
     isOverBudget: isLive && ("budget" in phase || run.active.some(isPaused)),
   };

@@ -18,6 +18,7 @@ import type { Jobs, RemarkPort, Submitted } from "./mending.ts";
 import type { DayStore } from "./day-store.ts";
 import type { Around } from "./log.ts";
 import type { Learned } from "./learned.ts";
+import type { PastReader } from "./risk/past.ts";
 import { redact } from "./secrets.ts";
 import type { Sandbox } from "../core/verify/sandboxing.ts";
 
@@ -177,6 +178,7 @@ export interface Repository {
   tree(at: Sha): Promise<Tree>;
   /** The latest commits up to `head`, newest first. */
   history?(head: Sha): Promise<readonly PastCommit[]>;
+  readonly past?: PastReader;
   /** `Name <address>` of the author of Quorum's commits; null where it cannot be read. */
   author?(): Promise<string | null>;
   /** What `head` has that `target` lacks. */

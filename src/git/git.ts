@@ -16,6 +16,9 @@ const settings = [
 interface Options {
   readonly input?: string | Uint8Array;
   readonly env?: Readonly<Record<string, string>>;
+  /** Git is ended when it has written this much, and the output so far is the result. */
+  readonly bytesMax?: number;
+  readonly signal?: AbortSignal;
 }
 
 /** Resolves with standard output. Rejects with OutsideError, which blocks the run. */
@@ -33,9 +36,10 @@ export function gitBytes(dir: string, args: readonly string[], options: Options)
     ...options.env,
   };
   return new Promise((resolve, reject) => {
-    const how = { cwd: dir, env, encoding: "buffer", maxBuffer: Infinity } as const;
+    const { bytesMax: maxBuffer = Infinity, signal } = options;
+    const how = { cwd: dir, env, encoding: "buffer", maxBuffer, signal } as const;
     const child = execFile("git", [...settings, ...args], how, (cause, out, err) => {
-      if (cause === null) return resolve(out);
+      if (cause === null || out.length >= maxBuffer) return resolve(out);
       const reason = err.toString().trim().slice(0, 500) || (cause.signal ?? cause.code);
       // Ctrl-C reaches git too; that must not block the run.
       const more = { outcome: "unknown", lasting: !cause.signal, cause } as const;

@@ -18,6 +18,7 @@ import {
 } from "../engine/ports.ts";
 import { redact } from "../engine/secrets.ts";
 import { author, email, fields, git } from "./git.ts";
+import { gitPast } from "./past.ts";
 import { nextNumber, readRecords, savePull, writeRecords, type Pull } from "./records.ts";
 import { readTree, writeTree } from "./trees.ts";
 
@@ -39,6 +40,7 @@ export function gitRepository(dir: string): Repository {
     head: (branch) => headOf(dir, branch),
     tree: (at) => readTree(dir, at, entries),
     history: (head) => history(dir, head),
+    past: gitPast(dir),
     author: () => Promise.resolve(`${author} <${email}>`),
     compare: (target, head) => compare(dir, target, head),
     createBranch: (branch, at) => serially(() => createBranch(dir, branch, at)),

@@ -3,6 +3,9 @@ import { expect, it } from "vitest";
 import type { Event } from "../../src/core/run/event.ts";
 import type { Health } from "../../src/engine/health.ts";
 import { registerSecrets } from "../../src/engine/secrets.ts";
+import * as story from "../core/report/story.ts";
+import { alarming, soothing } from "../core/risk/models.ts";
+import { patch } from "../core/run/answers.ts";
 import { eventsOf, names } from "../golden/golden.ts";
 import { add, stage } from "./stage.ts";
 
@@ -55,6 +58,22 @@ it("lists what waits with its question, command and issue, until it is answered"
   asking.play(34);
   pass();
   expect((await get("/waiting")).text).toContain("Nothing is waiting for you.");
+});
+
+it("lists what waits by review risk", async () => {
+  const { journal, get } = stage();
+  for (const [i, risk] of [null, alarming, soothing].entries()) {
+    const events = [...story.inReview, story.green].map((event): Event => {
+      if (event.kind === "started" && risk) return { ...event, risk };
+      if (event.kind !== "answered" || event.sample.answer.kind !== "code") return event;
+      const answer = { ...event.sample.answer, ...patch("a", "a.js"), flags: ["capability"] };
+      return { ...event, sample: { ...event.sample, answer } };
+    });
+    add(journal, events, { issue: i + 1, title: `Change ${i}` }).play();
+  }
+  expect((await get("/waiting")).text).toMatch(
+    /Change 1 .*risk: 99th percentile.* Change 0 .* Change 2 .*risk: 0th percentile/,
+  );
 });
 
 it("adds up spending by repository and day, with cached tokens", async () => {

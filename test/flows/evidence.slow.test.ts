@@ -132,9 +132,9 @@ it.runIf(isolates)("exports a run's evidence while the App is running", async ()
   expect(await audit()).toMatchObject({ code: 1, err: expect.stringContaining("not an empty") });
 });
 
-it.runIf(isolates)("scores the risk of a small verified change as the lowest", async () => {
+it.runIf(isolates)("says that a short history gives no model of the risk", async () => {
   const { s } = await solved();
-  expect((await s.pulls())[0]?.body).toContain("**Review risk 1 of 5**: small, run in the sandbox");
+  expect((await s.pulls())[0]?.body).toContain("no model, because the history has too few");
 });
 
 it.runIf(isolates)("makes a dry run in a clone, without a request to GitHub", async () => {

@@ -7,7 +7,7 @@ import { defaultConfig } from "../../src/core/config/config.ts";
 import { sha } from "../../src/core/kernel.ts";
 import { git } from "../../src/git/git.ts";
 import { gitRepository } from "../../src/git/repository.ts";
-import { readConventions } from "../../src/github/trigger/conventions.ts";
+import { readHistoryTerms } from "../../src/github/trigger/conventions.ts";
 
 it("follows the history's titles and sign-offs, and names no co-author", async () => {
   const dir = mkdtempSync(join(tmpdir(), "quorum-history-"));
@@ -21,7 +21,7 @@ it("follows the history's titles and sign-offs, and names no co-author", async (
     head = await git(dir, args, { input, env: { GIT_AUTHOR_NAME: "Ann" } });
   }
   const base = { head: sha(head), tree: new Map(), config: defaultConfig };
-  expect(await readConventions(gitRepository(dir), base, null)).toEqual({
+  expect((await readHistoryTerms(gitRepository(dir), base, null)).conventions).toEqual({
     titles: expect.objectContaining({ form: "conventional", scopes: ["io"] }),
     signOff: "quorum[bot] <quorum[bot]@users.noreply.github.com>",
     docs: true,

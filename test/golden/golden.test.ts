@@ -37,6 +37,7 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
   answered: true,
   tested: true,
   specLoaded: true,
+  riskLearned: true,
   rehearsed: true,
   observed: true,
   verified: true,

@@ -276,6 +276,7 @@ export const stories: Readonly<Record<string, Story>> = {
   followed,
   contracts,
   ...mended,
+  "risk-learned": () => played({ terms: { risk: "due" } }),
   imported: () => played({ terms: { imported: true } }),
   "ci-on-the-line": () => onLine(true),
   "line-is-red": () => onLine(false),

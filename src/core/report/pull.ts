@@ -14,7 +14,7 @@ import { many, score, short, usage, winnerOf } from "./numbers.ts";
 import { withheldPatches } from "./withheld.ts";
 import { wholeMarkdown } from "./whole.ts";
 import { inputsDigest } from "./status.ts";
-import { unitTable } from "./table.ts";
+import { reviewTable } from "./table.ts";
 import { templateAbove } from "./template.ts";
 import { staysOpen } from "./target.ts";
 import { traceTable } from "./trace.ts";
@@ -250,7 +250,7 @@ export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false):
     ),
     ...documentationLines(run),
     ...contractsMarkdown(run),
-    `**Units**\n\n${unitTable(run, 14_000)}`,
+    reviewTable(run, 14_000),
     ...(draft ? [] : [costMarkdown(run)]),
     `**Usage**\n${usage(run.spend)}; elections without agreement: ${run.spend.noAgreement}.`,
     "**How to undo**\nRevert the merge commit of this pull request; " +

@@ -1,54 +1,100 @@
-// How closely a person should review a run's change. It ranks reviews and never opens the gate.
+// What a person should review first, and why. It orders reviews and never opens the gate.
 import type { Won } from "../election/won.ts";
+import { sizeOf } from "../risk/lines.ts";
+import { percentileOf, type RiskModel } from "../risk/model.ts";
+import { riskOf } from "../run/risk.ts";
 import type { Run } from "../run/state.ts";
 import { usesSandbox } from "../run/unit/plan.ts";
 import { hasManual } from "../run/unit/takeover.ts";
 import { isAdded, withAdded } from "./behaviour.ts";
-import { many, winnerOf } from "./numbers.ts";
+import { winnerOf } from "./numbers.ts";
+import { causeText, comparisonText, percentileText, qualityText } from "./risk-model.ts";
 
-interface Factor {
-  readonly points: number;
-  readonly words: string;
-}
-
-const scoreMax = 5;
-
-/** One line for the pull request that people review. docs/pull-requests.md lists the points. */
+/** One paragraph for the pull request that people review. */
 export function riskLine(run: Run): string {
-  const factors = factorsOf(run).filter(({ points }) => points > 0);
-  const score = Math.min(
-    factors.reduce((sum, one) => sum + one.points, 1),
-    scoreMax,
-  );
-  const reasons = factors.map(({ words }) => words);
-  const why = reasons.join("; ") || "small, run in the sandbox, and elected without dissent";
-  return `**Review risk ${score} of ${scoreMax}**: ${why}.`;
+  const reasons = reasonsOf(run);
+  const closely = reasons.length > 0 ? ` **Look closely:** ${reasons.join("; ")}.` : "";
+  return `**Review risk:** ${historyText(run)}${closely}`;
 }
 
-function factorsOf(run: Run): readonly Factor[] {
+/** The same for a local run that has finished a change. */
+export const riskText = (run: Run): readonly string[] =>
+  run.phase.kind === "done" && run.merged > 0 && riskOf(run) !== undefined
+    ? [`Review risk: ${historyText(run)}`]
+    : [];
+
+function historyText(run: Run): string {
+  const risk = riskOf(run);
+  if (risk === undefined) return "no model, because this run did not read the history.";
+  if (risk === "due") return "no model, because the history was still being read.";
+  if (risk.kind === "none") return `no model, because ${causeText(risk)}.`;
+  if (hasParts(run)) return "no percentile for the whole; each part's pull request has its own.";
+  const size = sizeOfRun(run);
+  if (size === 0) return "no percentile, because the agents' change adds no lines of code.";
+  const percentile = percentileText(percentileOf(risk, size));
+  return `${percentile}. ${comparisonText(risk, size)} ${qualityText(risk.quality)}`;
+}
+
+function modelOf(run: Run): RiskModel | null {
+  const risk = riskOf(run);
+  return typeof risk === "object" && risk.kind === "model" ? risk : null;
+}
+
+const hasParts = (run: Run): boolean => run.units.some(({ child }) => child !== null);
+
+/** Lists ask after every event, and a run has hundreds of winners. */
+const sizes = new WeakMap<Won, number>();
+
+function sizeOfWinner(won: Won | null): number {
+  if (won && !sizes.has(won)) sizes.set(won, sizeOf(won.code));
+  return (won && sizes.get(won)) ?? 0;
+}
+
+const sizeOfRun = (run: Run): number =>
+  run.units.reduce((sum, state) => sum + sizeOfWinner(winnerOf(state)), 0);
+
+/** Of the code that has been elected so far; null without a model, or without such code. */
+export function runPercentile(run: Run): number | null {
+  const model = modelOf(run);
+  const size = model && !hasParts(run) ? sizeOfRun(run) : 0;
+  return model && size > 0 ? percentileOf(model, size) : null;
+}
+
+export interface Ranked {
+  /** Index into the plan's units. */
+  readonly unit: number;
+  readonly risk: string;
+}
+
+/** The units to read first come first: child runs, then by size. Null without a model. */
+export function reviewOrder(run: Run): readonly Ranked[] | null {
+  const model = modelOf(run);
+  if (model === null) return null;
+  const all = run.units.map((state, unit) => {
+    const size = sizeOfWinner(winnerOf(state));
+    const risk = size > 0 ? percentileText(percentileOf(model, size)) : "";
+    return { unit, risk, size, isPart: Number(state.child !== null) };
+  });
+  return all.toSorted((a, b) => b.isPart - a.isPart || b.size - a.size);
+}
+
+function reasonsOf(run: Run): readonly string[] {
   const winners = run.units.flatMap((state, i) => {
     const won = winnerOf(state);
     return won ? withAdded(won, run, i) : [];
   });
-  const some = (is: (won: Won) => boolean): number => Number(winners.some(is));
-  const lines = winners.reduce((sum, won) => sum + won.lines, 0);
-  const hasParts = run.units.some(({ child }) => child !== null);
   const isUnasked = ({ changed }: Won) =>
     changed.some((row) => row.kind !== "asked" && !isAdded(row));
-  return [
-    hasParts
-      ? { points: 2, words: "the work of several runs" }
-      : { points: Number(lines > 50) + Number(lines > 200), words: many(lines, "changed line") },
-    { points: 2 * some((won) => won.flags.length > 0), words: "a red flag needs a decision" },
-    { points: some(isUnasked), words: "results change that the issue does not ask about" },
+  const reasons: readonly (readonly [boolean, string])[] = [
+    [hasParts(run), "the work of several runs"],
+    [winners.some((won) => won.flags.length > 0), "a red flag needs a decision"],
+    [winners.some(isUnasked), "results change that the issue does not ask about"],
     usesSandbox(run)
-      ? { points: some((won) => won.read), words: "no test or call shows some of it" }
-      : { points: 1, words: "some of it was not run in the sandbox" },
-    { points: some((won) => won.runnerUp > 0), words: "agents disagreed" },
-    {
-      points: Number(run.plan.units.some(({ packages }) => packages !== undefined)),
-      words: "new packages",
-    },
-    { points: Number(run.units.some(hasManual)), words: "manual commits" },
+      ? [winners.some((won) => won.read), "no test or call shows some of it"]
+      : [true, "some of it was not run in the sandbox"],
+    [winners.some((won) => won.runnerUp > 0), "agents disagreed"],
+    [run.plan.units.some(({ packages }) => packages !== undefined), "new packages"],
+    [run.units.some(hasManual), "manual commits"],
   ];
+  return reasons.flatMap(([holds, words]) => (holds ? words : []));
 }

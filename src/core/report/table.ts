@@ -3,14 +3,25 @@ import type { Run } from "../run/state.ts";
 import type { UnitState } from "../run/unit/state.ts";
 import { fit, neutral } from "./markdown.ts";
 import { many, score, winnerOf } from "./numbers.ts";
+import { reviewOrder, type Ranked } from "./risk.ts";
 import { stage } from "./stage.ts";
 import { ciHasReported } from "../run/unit/verdict.ts";
 
 const graphUnitsMax = 80;
 const graphEdgesMax = 200;
 
+/** The units for a reviewer, with a heading: by risk where there is a model. */
+export function reviewTable(run: Run, charsMax: number): string {
+  const order = reviewOrder(run);
+  return `**Units**${order ? ", highest risk first" : ""}\n\n${unitTable(run, charsMax, order)}`;
+}
+
 /** @param charsMax the most characters that the table may take. */
-export function unitTable(run: Run, charsMax: number): string {
+export function unitTable(
+  run: Run,
+  charsMax: number,
+  order: readonly Ranked[] | null = null,
+): string {
   const states = run.units;
   const rows = run.plan.units.map((unit, i) => {
     const state = states[i];
@@ -30,11 +41,12 @@ export function unitTable(run: Run, charsMax: number): string {
     return `| ${cells.join(" | ")} |`;
   });
   const head = [
-    "| unit | title | needs | state | votes | CI | PR |",
-    "|---|---|---|---|---|---|---|",
+    `| unit | title | needs | state | votes | CI | PR |${order ? " risk |" : ""}`,
+    `|---|---|---|---|---|---|---|${order ? "---|" : ""}`,
   ];
   const rest = (left: number): string => `| … | ${many(left, "more unit")} | | | | | |`;
-  return [...head, ...fit(rows, charsMax - 200, rest)].join("\n");
+  const shown = order?.map(({ unit, risk }) => `${rows[unit]} ${risk} |`) ?? rows;
+  return [...head, ...fit(shown, charsMax - 200, rest)].join("\n");
 }
 
 /** What CI, or the sandbox where CI does not gate units, said about the unit's head. */

@@ -106,6 +106,7 @@ const doing: Readonly<Record<ActionKind, string>> = {
   measureBranch: "Measuring the run branch in the sandbox",
   observe: "Running scripts and tests in the sandbox",
   loadSpec: "Loading the specification",
+  learnRisk: "Reading the history",
   testBase: "Running the tests on the base",
   openBranch: "Creating the run branch",
   takeOver: "Reading the manual commits",

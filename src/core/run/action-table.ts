@@ -48,6 +48,8 @@ const table = {
     by: "specification",
     events: ["specLoaded", "failed"],
   },
+  /** Mines the history of the base branch, beside the run's work. */
+  learnRisk: { key: () => "learnRisk", access: "read", by: "risk", events: ["riskLearned"] },
   /** Checks, before any model call, that the test command names its tests on the base. */
   testBase: {
     key: () => "rehearse",

@@ -12,6 +12,7 @@ interface Arguments {
   sample: ElectionRef & { onto: Sha; task: Task };
   observe: Attempt & { onto: Sha; observing: Observing };
   loadSpec: unknown;
+  learnRisk: unknown;
   testBase: unknown;
   prepareFiles: Attempt & { onto: Sha };
   verify: Attempt & { onto: Sha };

@@ -15,6 +15,7 @@ import type { TakenOver } from "./unit/manual.ts";
 import type { DeferralEvent } from "./unit/merge-event.ts";
 import type { Findings } from "../verify/trial.ts";
 import type { FilesPrepared } from "./unit/prepared.ts";
+import type { RiskLearned } from "../risk/model.ts";
 import type { SpecLoaded } from "../spec/section.ts";
 import type { IssueEdited, PlanEdit } from "./planning/event.ts";
 import type { ContractEdit } from "./contracts/event.ts";
@@ -210,6 +211,7 @@ export type Event =
   | ChildEvent
   | ReviewEvent
   | SpecLoaded
+  | RiskLearned
   | IssueEdited
   | TakenOver
   | JobsRerun

@@ -82,6 +82,8 @@ function step(run: Run, event: Event): Run {
       return issueEdited(run, event);
     case "specLoaded":
       return specLoaded(run, event);
+    case "riskLearned":
+      return { ...run, risk: event.risk };
     case "rehearsed":
       return baseTested(run, event);
     case "filesPrepared":

@@ -12,6 +12,7 @@ import { remarkActions } from "./mend/reviews.ts";
 import { rerunActions } from "./mend/reruns.ts";
 import { heldUntil } from "./retries.ts";
 import { mayBeMerged, reviewActions } from "./review/next.ts";
+import { riskActions } from "./risk.ts";
 import type { Run } from "./state.ts";
 import { haltedGate } from "./unit/buttons.ts";
 import { briefActions, unitActions } from "./unit/next.ts";
@@ -54,7 +55,7 @@ function runActions(run: Run): Timed[] {
   }
   if (started.repository === null) return list;
   list.push(...childOrders(run), ...rerunActions(run), ...fixedBaseActions(run));
-  list.push(...remarkActions(run));
+  list.push(...remarkActions(run), ...riskActions(run));
   if (live) list.push(...childClosings(run));
   if (opens && !untried) {
     list.push([{ kind: "openBranch", at: run.branch.head ?? started.base.head }, 0]);

@@ -3,6 +3,7 @@ import type { Config } from "../config/config.ts";
 import type { Conventions } from "../convention/conventions.ts";
 import type { RunRules } from "../gate/rules.ts";
 import type { Instant, Sha } from "../kernel.ts";
+import type { Risk } from "../risk/model.ts";
 import type { BaseChoice } from "../target/choice.ts";
 import type { ChosenProject } from "../target/project.ts";
 import type { Findings } from "../verify/trial.ts";
@@ -86,6 +87,8 @@ export interface Started {
   readonly pushUnverified?: boolean;
   /** Absent in runs of earlier versions, which follow none. */
   readonly conventions?: Conventions;
+  /** `due`: the run mines the history. Absent in runs of earlier versions. */
+  readonly risk?: Risk | "due";
   /** Number of strata, models × prompt variants. */
   readonly strata: number;
   /** The models drawn from, at least one. */

@@ -1,4 +1,5 @@
 // The state of a run: what the fold of its journal says, each phase carrying only its own data.
+import type { Risk } from "../risk/model.ts";
 import type { NoChange, Question } from "../brief/brief.ts";
 import type { Plan } from "../brief/plan.ts";
 import type { Requirement } from "../brief/requirement.ts";
@@ -90,6 +91,8 @@ export interface Run {
   readonly spec?: Specification;
   /** The documents that the issue points to were looked for. */
   readonly specLoaded?: true;
+  /** What the run mined from the history; read it with `riskOf`. */
+  readonly risk?: Risk;
   readonly briefing: Briefing;
   readonly planning?: Planning;
   /** Since when the latest brief could be approved. */

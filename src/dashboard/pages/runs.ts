@@ -1,5 +1,6 @@
 // The list of runs, open ones first, and the list of those that wait for a person.
 import { many } from "../../core/report/numbers.ts";
+import { percentileText } from "../../core/report/risk-model.ts";
 import type { View } from "../catalog.ts";
 import type { Page } from "../frame.ts";
 import { markup, type Html } from "../html.ts";
@@ -51,19 +52,29 @@ ${facts(
 )}</li>`;
 }
 
+/** A run without a percentile is neither more nor less urgent than a usual change. */
+const rank = ({ risk }: Summary): number => risk ?? 50;
+
 export function waitingPage(context: Context, view: View): Page {
-  const waiting = view.open.filter(isWaiting).toSorted((a, b) => a.revisedAt - b.revisedAt);
+  const waiting = view.open
+    .filter(isWaiting)
+    .toSorted((a, b) => rank(b) - rank(a) || a.revisedAt - b.revisedAt);
   const { items, pager } = paged(waiting, context.query);
   const rows = items.map(
     (run) => markup`<li id="run-${run.id}">${runHeading(context, run)}
-${facts(issueLink(context, run), ago(run.revisedAt, context.now))}
+${facts(
+  issueLink(context, run),
+  run.risk !== null && `review risk: ${percentileText(run.risk)}`,
+  ago(run.revisedAt, context.now),
+)}
 <p>${doing(run)}</p>${needs(context, run)}</li>`,
   );
   return {
     tab: "Waiting",
     title: "Waiting for a person",
     body: markup`<div class="top"><h1>Waiting for a person</h1>
-<p class="muted">Longest first. Write the command as a comment on the issue.</p></div>
+<p class="muted">Highest review risk first, then longest.
+Write the command as a comment on the issue.</p></div>
 ${list(rows, "Nothing is waiting for you.")}${pager}`,
   };
 }

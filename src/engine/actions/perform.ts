@@ -22,6 +22,7 @@ import * as remarks from "./remarks.ts";
 import * as review from "./review.ts";
 import * as reviewPoll from "./review-poll.ts";
 import * as otherFailures from "./other-failures.ts";
+import * as risk from "./risk.ts";
 import * as ofRun from "./run.ts";
 import * as specification from "./specification.ts";
 import * as takeover from "./takeover.ts";
@@ -43,6 +44,7 @@ const performers: { [K in ActionKind]: Performer<K> } = {
   ...(review satisfies Exports<"review">),
   ...(reviewPoll satisfies Exports<"review-poll">),
   ...(otherFailures satisfies Exports<"other-failures">),
+  ...(risk satisfies Exports<"risk">),
   ...(ofRun satisfies Exports<"run">),
   ...(specification satisfies Exports<"specification">),
   ...(takeover satisfies Exports<"takeover">),

@@ -14,6 +14,8 @@ interface Fetch {
   /** Arguments of the `fetch` command, such as `want ID`. ASCII only. */
   readonly lines: readonly string[];
   readonly bytesMax: number;
+  /** Ends the download. */
+  readonly signal?: AbortSignal;
 }
 
 /** Where Git is served: api.github.com → github.com, HOST/api/v3 → HOST. */
@@ -25,7 +27,7 @@ export const gitUrl = (apiUrl: string): string =>
  * Source: Git documentation, gitprotocol-v2(5), "fetch".
  */
 export async function gitFetch(api: Api, url: string, fetch: Fetch): Promise<Pack> {
-  const { doing, lines, bytesMax } = fetch;
+  const { doing, lines, bytesMax, signal } = fetch;
   const packets = [...lines, "no-progress", "done"].map(packet).join("");
   const data = `${packet("command=fetch")}0001${packets}0000`;
   const body = await api.want({
@@ -40,7 +42,7 @@ export async function gitFetch(api: Api, url: string, fetch: Fetch): Promise<Pac
   });
   const chunks = body.values();
   try {
-    return await readPack(packIn(chunks), bytesMax);
+    return await readPack(packIn(chunks, signal), bytesMax);
   } catch (error) {
     throw new OutsideError(
       `While ${doing}, the download failed (${short(causeOf(error))}). ` +
@@ -57,10 +59,14 @@ export const packet = (line: string): string =>
   `${(line.length + 5).toString(16).padStart(4, "0")}${line}\n`;
 
 /** The pack inside a response. After the line `packfile`, band 1 is data and band 3 an error. */
-async function* packIn(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+async function* packIn(
+  chunks: AsyncIterable<Uint8Array>,
+  signal?: AbortSignal,
+): AsyncGenerator<Uint8Array> {
   const reader = makeByteReader(chunks);
   let hasBegun = false;
   while ((await reader.peek(1)).length > 0) {
+    signal?.throwIfAborted();
     const length = (await reader.take(4)).toString("latin1");
     if (!/^[0-9a-f]{4}$/.test(length)) throw new Malformed("not a response of Git");
     const payload = await reader.take(Math.max(0, Number.parseInt(length, 16) - 4));

@@ -53,7 +53,7 @@ export const notSent = (id: string): OutsideError =>
   );
 
 /** Each entry is an octal mode, a space, a name, a zero byte and an id of 20 bytes. */
-function* entriesOf(tree: Buffer) {
+export function* entriesOf(tree: Buffer) {
   for (let at = 0; at < tree.length;) {
     const space = tree.indexOf(32, at);
     const zero = tree.indexOf(0, at);
@@ -77,7 +77,7 @@ function* entriesOf(tree: Buffer) {
 }
 
 /** As git reads modes: old repositories have others, such as 100664. */
-function modeOf(bits: number): Mode | "folder" {
+export function modeOf(bits: number): Mode | "folder" {
   switch (bits & 0o17_0000) {
     case 0o4_0000:
       return "folder";

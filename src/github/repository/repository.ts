@@ -13,6 +13,7 @@ import { makeHistory } from "./history.ts";
 import { makeIssues } from "./issues.ts";
 import { makeJobs } from "./jobs.ts";
 import { makeMerges } from "./merge.ts";
+import { makePast } from "./past.ts";
 import { makePulls } from "./pulls.ts";
 import type { KeepTree } from "./recent-trees.ts";
 import { makeRefs } from "./refs.ts";
@@ -57,6 +58,7 @@ export function makeRepository({
     compare: makeCompare(api, identity),
     comment: makeCommenter(api, identity),
     ...makeHistory(api, identity, url),
+    past: makePast(api, gitUrl(apiUrl)),
     threads: makeThreads(api, graph, identity),
     ...makeIssues(api, identity),
     ...makeRefs(api),

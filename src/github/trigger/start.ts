@@ -18,7 +18,7 @@ import type { IssueNow, IssueSeen, Labels, Place } from "../webhook/outcome.ts";
 import { atLeast } from "../api/permission.ts";
 import { byBot, isListedBot, limitRefusal, openPullQuestion } from "./admission.ts";
 import { readRules, skipsDrafts } from "./conditions.ts";
-import { readConventions } from "./conventions.ts";
+import { readHistoryTerms } from "./conventions.ts";
 import * as refusals from "./refusals.ts";
 import type { ReplyContext } from "./reply.ts";
 import { readTarget, type Target, type TargetContext } from "./target.ts";
@@ -213,7 +213,7 @@ async function start(
     notifies: true,
     ...ciTerms(place, run, base, { url, hasOtherCi: otherCi.length > 0 }),
     ...(otherCi.length > 0 && { otherCi }),
-    conventions: await readConventions(context.repository(place.repository), base, sender),
+    ...(await readHistoryTerms(context.repository(place.repository), base, sender)),
     ciSkipsDrafts: skipsDrafts(base.tree),
     ...(base.rules && { rules: base.rules }),
     ...(await loading(() => context.runs.terms(config))),

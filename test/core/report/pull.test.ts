@@ -146,7 +146,7 @@ describe("the final pull request", () => {
     expect(story.undigested(finalPull(run).body)).toMatchInlineSnapshot(`
       "Fixes #7. Every unit was elected, verified and merged by the gate; this brings them to main and is ready for your review.
 
-      **Review risk 3 of 5**: results change that the issue does not ask about; some of it was not run in the sandbox.
+      **Review risk:** no model, because this run did not read the history. **Look closely:** results change that the issue does not ask about; some of it was not run in the sandbox.
 
       ### What changes for callers
 

@@ -21,6 +21,7 @@ import { runBranch } from "../../run/names.ts";
 import { awaited } from "../../run/unit/packages.ts";
 import { namesOf } from "../packages.ts";
 import { coverageText } from "../coverage.ts";
+import { riskText } from "../risk.ts";
 import { wholeText } from "../whole.ts";
 import { contractsText } from "../contracts.ts";
 
@@ -54,6 +55,7 @@ export function ending(run: Run, place: Place): string {
     ...wholeText(run),
     ...coverageText(run, place.folder),
     ...partsText(run),
+    ...riskText(run),
     ...outcomeText(run),
     ...draftsOf(run).map(({ id }) => `Best draft of ${id}: ${draftFile(place.folder, id)}`),
     ...approvals(run, place),

@@ -30,7 +30,15 @@ export function oneLine(event: Event, run: Run): string | null {
   return words === null ? null : flat(words, lineMax);
 }
 
-const silent = ["called", "tested", "reserved", "published", "mergeResumed", "jobsRerun"] as const;
+const silent = [
+  "called",
+  "tested",
+  "reserved",
+  "published",
+  "mergeResumed",
+  "jobsRerun",
+  "riskLearned",
+] as const;
 
 const isSilent = (event: Event): event is EventOf<(typeof silent)[number]> =>
   silent.some((kind) => kind === event.kind);

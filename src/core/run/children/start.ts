@@ -44,6 +44,7 @@ export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: In
     seed: digest(`${started.seed}/${unit}/${state.attempt}`),
     parent: parentOf(run, unit),
     sandboxed: usesSandbox(run),
+    ...(run.risk && { risk: run.risk }),
     ...(run.findings && { inheritedTest: run.findings.test }),
   };
 }

@@ -1,0 +1,45 @@
+// One table row for each Git clone: what a run learns from its history, and the processor time.
+import { execFileSync } from "node:child_process";
+import { machineClock } from "../../src/clock.ts";
+import { sha } from "../../src/core/kernel.ts";
+import { causeText } from "../../src/core/report/risk-model.ts";
+import { aucOf, learn, settled, similarTo } from "../../src/core/risk/model.ts";
+import { dayOf } from "../../src/engine/day-store.ts";
+import { mine } from "../../src/engine/risk/mine.ts";
+import { gitPast } from "../../src/git/past.ts";
+
+const paths = process.argv.slice(2);
+if (paths.length === 0) {
+  console.error("Usage: npm run bench:risk -- CLONE…");
+  process.exit(2);
+}
+
+/** About what one unit adds. */
+const smallLines = 40;
+const columns = ["Clone", "Commit", "Changes", "Newer half", "Fixed", "Up to", "AUC"];
+const more = ["AUC, small changes", "Fixed: smallest fifth", "Largest fifth", "Node CPU s"];
+const row = (cells: readonly unknown[]): void => console.log(`| ${cells.join(" | ")} |`);
+
+row([...columns, ...more]);
+row([...columns, ...more].map(() => "---"));
+for (const path of paths) {
+  const found = execFileSync("git", ["-C", path, "rev-parse", "--absolute-git-dir", "HEAD"]);
+  const [dir = "", head = ""] = found.toString().split("\n");
+  const before = process.cpuUsage();
+  const stop = new AbortController().signal;
+  const mined = await mine(gitPast(dir), sha(head), { clock: machineClock, stop });
+  const risk = learn(mined, dayOf);
+  const { user, system } = process.cpuUsage(before);
+  const [all, seconds] = [settled(mined), ((user + system) / 1e6).toFixed(1)];
+  const known = [path, head.slice(0, 7), all.length];
+  if (risk.kind === "none") {
+    row([...known, `no model: ${causeText(risk)}`, ...Array<string>(6).fill(""), seconds]);
+    continue;
+  }
+  const { auc, changes, fixed, until } = risk.quality;
+  const small = aucOf(all.slice(0, changes).filter(({ size }) => size <= smallLines));
+  const shares = [1, 1e6]
+    .map((size) => similarTo(risk, size))
+    .map((one) => `${Math.round((100 * one.fixed) / one.changes)}%`);
+  row([...known, changes, fixed, until, auc.toFixed(2), small.toFixed(2), ...shares, seconds]);
+}

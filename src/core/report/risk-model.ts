@@ -1,0 +1,58 @@
+// What a repository's history says, and how far it can be trusted, as plain text.
+import { unreachable } from "../kernel.ts";
+import { aucMin, changesMin, fixDays, percentileOf, similarTo } from "../risk/model.ts";
+import type { NoModel, Quality, RiskModel } from "../risk/model.ts";
+import { many } from "./numbers.ts";
+
+const percent = (share: number): string => `${Math.round(100 * share)}%`;
+
+/** `83rd percentile`. */
+export function percentileText(n: number): string {
+  const suffix = n >= 11 && n <= 13 ? "th" : (["th", "st", "nd", "rd"][n % 10] ?? "th");
+  return `${n}${suffix} percentile`;
+}
+
+/** Where a change that adds `size` lines of code stands, and what became of others like it. */
+export function comparisonText(model: RiskModel, size: number): string {
+  const { changes, fixed, from, to } = similarTo(model, size);
+  const smaller = percentileOf(model, size);
+  const rank = smaller > 0 ? `more than ${smaller}% of the` : "as few as the smallest";
+  return (
+    `It adds ${many(size, "line")} of code, ${rank} past changes in this repository. ` +
+    `Of the ${changes} that added ${from === to ? "" : `${from} to `}${many(to, "line")}, ` +
+    `${percent(fixed / changes)} needed a fix within ${fixDays} days.`
+  );
+}
+
+export const qualityText = ({ auc, changes, until }: Quality): string =>
+  `On the newest ${changes} changes up to ${until}, size ranked one that needed a fix above one ` +
+  `that did not ${percent(auc)} of the time (AUC ${auc.toFixed(2)}; chance is 0.50).`;
+
+/** A clause that follows "no model, because". */
+export function causeText(none: NoModel): string {
+  const needed = `it takes ${changesMin} changes to code that are at least ${fixDays} days old`;
+  switch (none.cause) {
+    case "short":
+      return `the history has too few commits: ${needed}`;
+    case "few changes":
+      return `the history has too few commits: ${needed}, and there are ${none.changes}`;
+    case "few outcomes":
+      return (
+        `${none.fixed} of the newest ${none.changes} changes were followed by a commit that calls ` +
+        "itself a fix, which is too one-sided to test a model on"
+      );
+    case "weak":
+      return (
+        `size says too little about later fixes here (AUC ${none.quality.auc.toFixed(2)} on the ` +
+        `newest ${none.quality.changes} changes up to ${none.quality.until}; it takes ${aucMin})`
+      );
+    case "shallow":
+      return "the clone is shallow or partial, and has too little of the history";
+    case "limit":
+      return `too little of the history fits the limits on commits, bytes and time: ${needed}`;
+    case "unavailable":
+      return "the history could not be read";
+    default:
+      return unreachable(none);
+  }
+}
