@@ -5,8 +5,10 @@ import { outcomesIn, type Found } from "../../src/cli/outcomes.ts";
 import type { Values } from "../../src/cli/verb.ts";
 import { needGit } from "../../src/cli/versions.ts";
 import { visible } from "../../src/core/report/markdown.ts";
+import { historySection } from "../../src/core/report/risk-model.ts";
 import { outcomesText } from "../../src/core/report/terminal/outcomes.ts";
 import { journalRef } from "../../src/github/journal/ref.ts";
+import { riskIn } from "./history.ts";
 
 /** @returns the exit code, 0 also where there are no runs. Throws Refusal. */
 export async function repoOdds(repo: string, values: Values): Promise<number> {
@@ -14,11 +16,13 @@ export async function repoOdds(repo: string, values: Values): Promise<number> {
   const checkout = openCheckout(repo);
   const journal = textOf(values, "journal");
   const found = await outcomesIn(checkout, journal);
+  const history = await riskIn(checkout);
   const json = {
     repository: checkout.path,
     outcomes: { sources: found.sources, ...found.outcomes },
+    history,
   };
-  const sections = [outcomesSection(found, journal)];
+  const sections = [outcomesSection(found, journal), historySection(history)];
   console.log(values["json"] ? JSON.stringify(json) : visible(sections.join("\n\n")));
   return 0;
 }

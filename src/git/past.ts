@@ -1,5 +1,6 @@
 // Past commits and their files, from a repository on disk.
 import type { ChangedFile, Landed } from "../core/risk/fixes.ts";
+import { OutsideError } from "../engine/ports.ts";
 import type { PastReader } from "../engine/risk/past.ts";
 import { git, gitBytes } from "./git.ts";
 
@@ -9,6 +10,9 @@ const log = [
   "--no-show-signature --no-ext-diff --no-textconv --no-color --format=%ct:%P%n%B",
 ].flatMap((line) => line.split(" "));
 
+/** A partial clone would download what it lacks. */
+const env = { GIT_NO_LAZY_FETCH: "1" };
+
 /** @param dir absolute path of a git directory. */
 export function gitPast(dir: string): PastReader {
   const isShallow = async () =>
@@ -16,7 +20,7 @@ export function gitPast(dir: string): PastReader {
   return {
     isShallow,
     async landed(head, countMax, bounds) {
-      const bytes = await gitBytes(dir, [...log, `-${countMax}`, head, "--"], bounds);
+      const bytes = await gitBytes(dir, [...log, `-${countMax}`, head, "--"], { ...bounds, env });
       const commits = commitsIn(bytes.toString());
       // The last commit of an output that was cut off may lack files.
       if (bytes.length >= bounds.bytesMax) return { commits: commits.slice(0, -1), cut: "limit" };
@@ -25,13 +29,14 @@ export function gitPast(dir: string): PastReader {
     },
     async files(ids, bounds) {
       const input = ids.map((id) => `${id}\n`).join("");
-      const bytes = await gitBytes(dir, ["cat-file", "--batch"], { ...bounds, input });
+      const bytes = await gitBytes(dir, ["cat-file", "--batch"], { ...bounds, input, env });
       if (bytes.length >= bounds.bytesMax) return null;
       const files = new Map<string, Uint8Array>();
       for (let at = 0; at < bytes.length;) {
         const start = bytes.indexOf("\n", at) + 1;
         const [id = "", type, size] = bytes.toString("latin1", at, start - 1).split(" ");
-        if (type !== "blob") throw new Error(`the file ${id} is not in ${dir}`);
+        if (type !== "blob")
+          throw new OutsideError(`the file ${id} is not in ${dir}`, { outcome: "none" });
         files.set(id, bytes.subarray(start, start + Number(size)));
         at = start + Number(size) + 1;
       }

@@ -59,5 +59,8 @@ it.runIf(isolates)("is in the summary of a local run", async () => {
   writeFileSync(text, issue);
   writeFileSync(answers, book([rightCode]));
   const args = ["--repo", repo, "--issue", text, "--answers", answers, "--keep", join(dir, "kept")];
-  expect(await quorum(["run", ...args])).toMatchObject({ code: 0, out: expect.stringMatching(shown) });
+  expect(await quorum(["run", ...args])).toMatchObject({
+    code: 0,
+    out: expect.stringMatching(shown),
+  });
 });

@@ -1,7 +1,7 @@
 // What a repository's history says, and how far it can be trusted, as plain text.
 import { unreachable } from "../kernel.ts";
-import { aucMin, changesMin, fixDays, percentileOf, similarTo } from "../risk/model.ts";
-import type { NoModel, Quality, RiskModel } from "../risk/model.ts";
+import { aucMin, bandsOf, changesMin, fixDays, percentileOf, similarTo } from "../risk/model.ts";
+import type { NoModel, Quality, Risk, RiskModel } from "../risk/model.ts";
 import { many } from "./numbers.ts";
 
 const percent = (share: number): string => `${Math.round(100 * share)}%`;
@@ -28,6 +28,23 @@ export const qualityText = ({ auc, changes, until }: Quality): string =>
   `On the newest ${changes} changes up to ${until}, size ranked one that needed a fix above one ` +
   `that did not ${percent(auc)} of the time (AUC ${auc.toFixed(2)}; chance is 0.50).`;
 
+/** For `odds --repo`. */
+export function historySection(risk: Risk): string {
+  const title = "Review risk, from the history";
+  if (risk.kind === "none") return `${title}: no model, because ${causeText(risk)}.`;
+  const row = (size: string, changes: string, fixed: string): string =>
+    `  ${size.padEnd(20)}${changes.padStart(8)}  ${fixed}`;
+  const rows = bandsOf(risk).map(({ from, to, changes, fixed }) =>
+    row(
+      from === to ? `${to}` : `${from} to ${to}`,
+      `${changes}`,
+      percent(fixed / changes).padStart(4),
+    ),
+  );
+  const head = row("added lines of code", "changes", `needed a fix within ${fixDays} days`);
+  return [title, "", head, ...rows, "", qualityText(risk.quality)].join("\n");
+}
+
 /** A clause that follows "no model, because". */
 export function causeText(none: NoModel): string {
   const needed = `it takes ${changesMin} changes to code that are at least ${fixDays} days old`;
@@ -38,8 +55,8 @@ export function causeText(none: NoModel): string {
       return `the history has too few commits: ${needed}, and there are ${none.changes}`;
     case "few outcomes":
       return (
-        `${none.fixed} of the newest ${none.changes} changes were followed by a commit that calls ` +
-        "itself a fix, which is too one-sided to test a model on"
+        `${none.fixed} of the newest ${none.changes} changes were followed by a commit that ` +
+        "calls itself a fix, which is too one-sided to test a model on"
       );
     case "weak":
       return (

@@ -4,7 +4,7 @@ import type { Edit } from "../patch/edit.ts";
 import { isTestPath } from "../redflag/paths.ts";
 
 /** A text before and after a change; "" where the file does not exist. */
-export interface Rewrite {
+interface Rewrite {
   readonly path: string;
   readonly before: string;
   readonly after: string;

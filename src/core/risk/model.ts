@@ -23,7 +23,7 @@ export interface Quality {
 }
 
 /** The changes of one size, and how many of them were fixed. */
-export type SizeRow = readonly [size: number, changes: number, fixed: number];
+type SizeRow = readonly [size: number, changes: number, fixed: number];
 
 export interface RiskModel {
   readonly kind: "model";
@@ -44,6 +44,8 @@ export type NoModel = { readonly kind: "none" } & (
 
 /** Journals store this, so its fields are never renamed. */
 export type Risk = RiskModel | NoModel;
+
+export const unavailable: Risk = { kind: "none", cause: "unavailable" };
 
 export interface RiskLearned {
   readonly kind: "riskLearned";
@@ -89,7 +91,7 @@ const bySize = (changes: readonly PastChange[]): readonly SizeRow[] =>
     .toSorted(([a], [b]) => a - b)
     .map(([size, same]) => [size, same.length, same.filter(wasFixed).length]);
 
-export const totalOf = (rows: readonly SizeRow[]) => ({
+const totalOf = (rows: readonly SizeRow[]) => ({
   changes: rows.reduce((sum, [, changes]) => sum + changes, 0),
   fixed: rows.reduce((sum, [, , fixed]) => sum + fixed, 0),
 });
@@ -120,6 +122,16 @@ export function similarTo({ sizes }: RiskModel, size: number) {
     if (wanted > 0) nearest.push(row);
     wanted -= row[1];
   }
-  const range = nearest.map(([other]) => other);
-  return { ...totalOf(nearest), from: Math.min(...range), to: Math.max(...range) };
+  return bandOf(nearest);
+}
+
+/** All past changes in up to five bands, smallest first. */
+export const bandsOf = (model: RiskModel) =>
+  [
+    ...Map.groupBy(model.sizes, ([size]) => Math.floor(percentileOf(model, size) / 20)).values(),
+  ].map(bandOf);
+
+function bandOf(rows: readonly SizeRow[]) {
+  const range = rows.map(([size]) => size);
+  return { ...totalOf(rows), from: Math.min(...range), to: Math.max(...range) };
 }

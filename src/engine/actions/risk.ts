@@ -1,5 +1,5 @@
 // Learns from the history of the base branch. No failure of this reaches the run.
-import { learn, type Risk } from "../../core/risk/model.ts";
+import { learn, unavailable, type Risk } from "../../core/risk/model.ts";
 import type { Instant } from "../../core/kernel.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { dayOf } from "../day-store.ts";
@@ -17,7 +17,6 @@ interface Memory {
 
 const memories = new WeakMap<Ports, Memory>();
 const keptMs = 24 * 3_600_000;
-const unavailable = { kind: "none", cause: "unavailable" } as const;
 
 export async function learnRisk(
   _action: ActionOf<"learnRisk">,

@@ -3,7 +3,7 @@ import type { Sha } from "../../core/kernel.ts";
 import type { Landed } from "../../core/risk/fixes.ts";
 import type { Cut } from "../../core/risk/model.ts";
 
-export interface Bounds {
+interface Bounds {
   /** Of what one call holds in memory. */
   readonly bytesMax: number;
   readonly signal: AbortSignal;

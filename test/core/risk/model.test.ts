@@ -1,5 +1,5 @@
 // When a history gives a model, and the figures in it.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import type { PastChange } from "../../../src/core/risk/fixes.ts";
 import { aucOf, learn, percentileOf, similarTo, type Cut } from "../../../src/core/risk/model.ts";

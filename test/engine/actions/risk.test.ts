@@ -75,8 +75,10 @@ it("mines a branch once a day, and not again after a restart of the run", async 
   const counting = reading(async () => ((times += 1), { commits: [], cut: null }));
   const one = stage({ ...counting, terms: { risk: "due", mode: "plan" } });
   const another = async (issue: number) => {
-    const run = runId(one.started.repository, issue, "aaaa");
-    void one.engine().start({ ...one.started, run, issue: { ...one.started.issue, number: issue } });
+    const run = runId({ installation: 1, id: 1, owner: "octo", name: "hello" }, issue, "aaaa");
+    void one
+      .engine()
+      .start({ ...one.started, run, issue: { ...one.started.issue, number: issue } });
     await one.play(minute);
     return one.engine().read(run)?.risk;
   };

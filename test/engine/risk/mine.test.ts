@@ -103,7 +103,14 @@ it("names a shallow clone as the cause, however deep it is", async () => {
   const base = { head: long.head, tree: new Map(), config: defaultConfig };
   const clone = (depth: number): string => {
     const dir = join(folder, `depth-${depth}`);
-    execFileSync("git", ["clone", "--quiet", "--bare", `--depth=${depth}`, `file://${long.dir}`, dir]);
+    execFileSync("git", [
+      "clone",
+      "--quiet",
+      "--bare",
+      `--depth=${depth}`,
+      `file://${long.dir}`,
+      dir,
+    ]);
     return dir;
   };
   const shallow = { kind: "none", cause: "shallow" };
