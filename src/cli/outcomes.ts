@@ -6,7 +6,7 @@ import { parseSha } from "../core/kernel.ts";
 import type { Outcomes } from "../core/run/outcome/outcomes.ts";
 import type { Started } from "../core/run/started.ts";
 import type { Archive, Head } from "../engine/journal/archive.ts";
-import { readOutcomes, type CommitLog, type RunReader } from "../engine/journal/outcomes.ts";
+import { readOutcomes, type CommitLogs, type RunReader } from "../engine/journal/outcomes.ts";
 import { OutsideError } from "../engine/ports.ts";
 import { gitCommitLog, readTexts } from "../git/commit-log.ts";
 import { listFiles } from "../git/objects.ts";
@@ -40,20 +40,21 @@ export async function outcomesIn(checkout: Checkout, journal: string | null): Pr
     if (journal === null) open.push(...(await ofApp()), ...(await ofAction(checkout)));
     else for (const file of filesIn(journal)) open.push({ name: file, ...openReader(file) });
     const [sources, readers] = [new Set<string>(), new Map<string, RunReader>()];
-    let isLocal = true;
     for (const { name, archive } of open) {
       for (const { heads, started } of await repositoriesOf(archive, checkout)) {
         sources.add(journal ?? name);
-        isLocal &&= isLocalRun(started);
         for (const { run } of heads) {
           // The App's copy of a run that it took over from the Action is the longer one.
-          const key = `${run} ${isLocalRun(started) ? started.at : ""}`;
+          const key = `${run} ${isLocal(started.repository) ? started.at : ""}`;
           if (!readers.has(key)) readers.set(key, () => archive.events(run, 0));
         }
       }
     }
-    const log = commitLogOf(checkout, isLocal);
-    const outcomes = await readOutcomes([...readers.values()], log, machineClock.now());
+    const outcomes = await readOutcomes(
+      [...readers.values()],
+      commitLogsOf(checkout),
+      machineClock.now(),
+    );
     return { sources: [...sources], outcomes };
   } catch (error) {
     throw error instanceof OutsideError ? new Refusal(error.message) : error;
@@ -62,17 +63,19 @@ export async function outcomesIn(checkout: Checkout, journal: string | null): Pr
   }
 }
 
-/** @param isLocal the runs were local ones, which call every base `main` and start from HEAD. */
-export function commitLogOf({ path }: Checkout, isLocal: boolean): CommitLog {
+/** Local runs call every base `main`, and start from HEAD. Throws Refusal. */
+export function commitLogsOf({ path }: Checkout): CommitLogs {
+  const dir = gitFolder(path);
   const commitAt = (ref: string): string | null => {
     const found = git(path, "rev-parse", "--verify", "--end-of-options", `${ref}^{commit}`);
     return found.ok ? found.value.trim() : null;
   };
-  return gitCommitLog(gitFolder(path), (branch) =>
-    isLocal
-      ? commitAt("HEAD")
-      : (commitAt(`refs/remotes/origin/${branch}`) ?? commitAt(`refs/heads/${branch}`)),
-  );
+  return (repository) =>
+    gitCommitLog(dir, (branch) =>
+      isLocal(repository)
+        ? commitAt("HEAD")
+        : (commitAt(`refs/remotes/origin/${branch}`) ?? commitAt(`refs/heads/${branch}`)),
+    );
 }
 
 function gitFolder(path: string): string {
@@ -81,7 +84,7 @@ function gitFolder(path: string): string {
   return found.value.replace(/\n$/, "");
 }
 
-const isLocalRun = ({ repository }: Started): boolean =>
+const isLocal = (repository: Started["repository"]): boolean =>
   repository?.installation === 0 && repository.id === 1 && repository.owner === "maintainer";
 
 /** Those with the name of the checkout's remote; else those whose newest run began in it. */
@@ -91,7 +94,8 @@ async function repositoriesOf(archive: Archive, { path }: Checkout) {
   for (const heads of grouped.values()) {
     for (const { run } of heads) {
       const [started] = await archive.events(run, 0).catch(unlessDamaged);
-      if (started?.kind !== "started") continue;
+      // A child run starts from a commit of Quorum's, which the checkout may lack.
+      if (started?.kind !== "started" || started.parent) continue;
       all.push({ heads, started });
       break;
     }

@@ -6,7 +6,13 @@ import { script } from "./script.ts";
 import { style } from "./style.ts";
 import type { Admitted } from "./viewer.ts";
 
-const tabs = { Runs: "", Waiting: "/waiting", Spending: "/spending", Health: "/health" } as const;
+const tabs = {
+  Runs: "",
+  Waiting: "/waiting",
+  Outcomes: "/outcomes",
+  Spending: "/spending",
+  Health: "/health",
+} as const;
 
 export interface Page {
   readonly tab: keyof typeof tabs;

@@ -1,15 +1,18 @@
 // Which page a path shows. Pages get only the viewer's view of the runs, so none can show more.
 import type { Health } from "../engine/health.ts";
 import type { Archive } from "../engine/journal/archive.ts";
+import type { CommitLogs } from "../engine/journal/outcomes.ts";
 import { causeOf, type Log } from "../engine/log.ts";
 import { OutsideError, type Clock } from "../engine/ports.ts";
 import { makeCatalog, type View } from "./catalog.ts";
 import { framed, notice, type Page } from "./frame.ts";
 import { markup } from "./html.ts";
 import type { Site } from "./http.ts";
+import { makeOutcomes } from "./outcomes.ts";
 import { doing, statePill } from "./pages/about-run.ts";
 import { electionPage } from "./pages/election.ts";
 import { healthPage } from "./pages/health.ts";
+import { outcomesPage } from "./pages/outcomes.ts";
 import { runPage } from "./pages/run.ts";
 import { runsPage, waitingPage } from "./pages/runs.ts";
 import { spendingPage } from "./pages/spending.ts";
@@ -23,12 +26,15 @@ interface Sources {
   /** Null where there is only a journal. */
   readonly health: (() => Promise<Health>) | null;
   readonly github: Context["github"];
+  readonly commitLogs: CommitLogs;
   readonly clock: Clock;
   /** Ends the reading in the background. */
   readonly stopped: AbortSignal;
 }
 
-export function makePages({ archive, health, github, clock, stopped }: Sources): Pages {
+export function makePages(sources: Sources): Pages {
+  const { archive, health, github, commitLogs, clock, stopped } = sources;
+  const outcomesOf = makeOutcomes(archive, commitLogs, clock, stopped);
   const viewOf = makeCatalog(archive, clock, stopped);
   const healthNow = health && shared(clock, health);
   const pageAt = async (context: Context, view: View): Promise<Page | null> => {
@@ -37,6 +43,8 @@ export function makePages({ archive, health, github, clock, stopped }: Sources):
         return await runsPage(context, view);
       case "/waiting":
         return waitingPage(context, view);
+      case "/outcomes":
+        return await outcomesPage(context, view, outcomesOf);
       case "/spending":
         return spendingPage(context, view);
       case "/health":

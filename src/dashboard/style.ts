@@ -60,7 +60,7 @@ header > div { display: flex; align-items: center; gap: 0 1rem }
   letter-spacing: -.02em; flex: none }
 .brand svg { width: 1.35rem }
 #tabs { display: flex; margin: 0 auto 0 .75rem; flex: none }
-#tabs a { padding: 1rem .8rem; color: var(--muted); font-weight: 500; text-decoration: none;
+#tabs a { padding: 1rem .55rem; color: var(--muted); font-weight: 500; text-decoration: none;
   outline-offset: -6px; white-space: nowrap }
 #tabs a:hover, #tabs [aria-current] { color: var(--text) }
 #tabs [aria-current] { box-shadow: inset 0 -2px var(--accent) }
@@ -131,6 +131,10 @@ td { white-space: nowrap } th:first-child { text-align: left; padding-left: 1.25
 tbody th { font-weight: 500 }
 thead th { color: var(--muted); font-size: .8rem; white-space: nowrap }
 tbody tr { border-top: 1px solid var(--line) }
+@media (min-width: 50.01rem) {
+  .wide .card { overflow-x: auto } .wide thead th:first-child { width: auto }
+  .wide table { font-size: .875rem } .wide :is(th, td):not(:last-child) { padding-right: .6rem }
+}
 .chart { padding: 1rem 1.25rem } .chart svg { display: block; width: 100%; height: 8rem;
   margin: .4rem 0; border-bottom: 1px solid var(--line); fill: var(--accent) }`;
 
@@ -139,7 +143,7 @@ const phone = markup`
   header > div { flex-wrap: wrap; padding-top: .4rem } header > div, main { padding-inline: 1rem }
   header .brand { margin-right: auto } header form span { display: none }
   #tabs { order: 1; width: 100%; margin: 0; justify-content: space-between }
-  #tabs a { padding: .7rem .4rem }
+  #tabs a { padding: .7rem .1rem; font-size: .85rem }
   main { padding-top: 1.25rem } h1 { font-size: 1.35rem }
   .rows > li, .figures div, .chart { padding-inline: 1rem } dd { font-size: 1.2rem }
   .figures { grid-template-columns: 1fr 1fr }

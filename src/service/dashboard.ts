@@ -8,6 +8,7 @@ import { publicSite } from "../dashboard/public.ts";
 import { guarded, makePages } from "../dashboard/routes.ts";
 import { variables } from "../dashboard/settings.ts";
 import { causeOf } from "../engine/log.ts";
+import { openCommitLogs } from "../github/commit-logs.ts";
 import { gitUrl } from "../github/repository/git-fetch.ts";
 import { openSignIn } from "../github/sign-in.ts";
 import { openServer } from "../server.ts";
@@ -27,7 +28,8 @@ export async function openDashboard(
   const { now } = machineClock;
   const stopped = new AbortController();
   const sources = { archive, health, github: gitUrl(github.apiUrl), clock: machineClock };
-  const pages = makePages({ ...sources, stopped: stopped.signal });
+  const logs = openCommitLogs(github, machineClock, log);
+  const pages = makePages({ ...sources, commitLogs: logs.of, stopped: stopped.signal });
   try {
     const operator = loopback && guarded(loopbackSite(loopback.token, pages, now), log);
     const server = operator && (await openServer(handlerOf(operator), "127.0.0.1", loopback.port));
@@ -37,7 +39,7 @@ export async function openDashboard(
       signIn && publicSite({ url: open.url, secret: open.client.secret, signIn, pages, now });
     const close = async (): Promise<void> => {
       stopped.abort();
-      await server?.close();
+      await Promise.all([server?.close(), logs.close()]);
     };
     return ok({ ...(site && { site: guarded(site, log) }), close });
   } catch (error) {

@@ -162,7 +162,7 @@ describe.skipIf(!hasChromium)(`in a browser${needsChromium}`, () => {
     add(journal, asking, { issue: 8, title: hostile, name: hostile }).play(33);
     const shape = z.object({ overflow: z.number(), contrast: z.number(), isDark: z.boolean() });
     const ofRun = ["", "/brief-1", "/u1-1"].map((one) => path + one);
-    for (const target of ["", "/waiting", "/spending", "/health", ...ofRun]) {
+    for (const target of ["", "/waiting", "/outcomes", "/spending", "/health", ...ofRun]) {
       await go(target);
       expect(await page.locator("main").textContent(), target).toContain(hostile);
       expect(await page.content(), target).not.toContain("\u202e");

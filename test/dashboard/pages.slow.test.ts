@@ -9,7 +9,7 @@ import { patch } from "../core/run/answers.ts";
 import { eventsOf, names } from "../golden/golden.ts";
 import { add, stage } from "./stage.ts";
 
-const lists = ["/", "/waiting", "/spending", "/health"];
+const lists = ["/", "/waiting", "/outcomes", "/spending", "/health"];
 
 it("shows every recorded run and its elections, halfway and at the end", async () => {
   const { journal, get, pass } = stage();
@@ -119,7 +119,7 @@ it("shows a person the same bytes whether or not another repository exists", asy
     /Failing 3 waiting .*secret is gone.* Paused for 9 s 3 of 8 in use 2 waiting.*4 shards/,
   );
   const probes = [hidden.path, `${hidden.path}/u1-1`, "/?repository=2", "/spending?repository=2"];
-  for (const path of [...lists, ...probes]) {
+  for (const path of [...lists, ...probes, "/outcomes?repository=2"]) {
     expect(await beside.get(path, [1]), path).toEqual(await alone.get(path, [1]));
   }
   expect((await beside.get(hidden.path, [2])).status).toBe(200);

@@ -11,6 +11,7 @@ import type { Event } from "../../src/core/run/event.ts";
 import { runId } from "../../src/core/run/names.ts";
 import { makePages } from "../../src/dashboard/routes.ts";
 import type { Health } from "../../src/engine/health.ts";
+import type { CommitLogs } from "../../src/engine/journal/outcomes.ts";
 import type { Clock, Journal } from "../../src/engine/ports.ts";
 import { openJournal } from "../../src/sqlite/journal.ts";
 import { eventsOf } from "../golden/golden.ts";
@@ -44,8 +45,14 @@ export function add(journal: Journal, story: string | readonly Event[], place: P
   return { run, events, play, path: `/runs/${run}` };
 }
 
+const noLogs: CommitLogs = () => null;
+
 /** Its clock stands still until `pass` is called, unless `isLive`. */
-export function stage({ health = null as Health | null, isLive = false } = {}) {
+export function stage({
+  health = null as Health | null,
+  isLive = false,
+  commitLogs = noLogs,
+} = {}) {
   const journal = openJournal(":memory:");
   const stopped = new AbortController();
   onTestFinished(() => {
@@ -69,6 +76,7 @@ export function stage({ health = null as Health | null, isLive = false } = {}) {
     },
     health: health && (() => Promise.resolve(health)),
     github: "https://github.test",
+    commitLogs,
     clock,
     stopped: stopped.signal,
   });

@@ -11,16 +11,19 @@ import type { Archive } from "../../engine/journal/archive.ts";
 import { causeOf, type Log } from "../../engine/log.ts";
 import { openServer } from "../../server.ts";
 import { openReader } from "../../sqlite/reader.ts";
+import { openCheckout } from "../checkout/checkout.ts";
 import { onSignals } from "../interrupt.ts";
 import { numberOf, textOf } from "../numbers.ts";
+import { commitLogsOf } from "../outcomes.ts";
 import { Misuse, Refusal, type Verb } from "../verb.ts";
 
 export const verb: Verb = {
   usage:
-    "npm run quorum -- dashboard --journal FILE [--port N]\n\n" +
+    "npm run quorum -- dashboard --journal FILE [--repo PATH] [--port N]\n\n" +
     "The file is only read, so a run or the demo can still be writing it.",
   options: {
     journal: { type: "string", value: "FILE", help: "the journal, `journal.db`, or its folder" },
+    repo: { type: "string", value: "PATH", help: "a checkout, in which to find reverts and fixes" },
     port: { type: "string", value: "N", help: "the port on 127.0.0.1; any free one by default" },
   },
   async run(values) {
@@ -29,6 +32,8 @@ export const verb: Verb = {
     const port = numberOf(values, "port", { min: 0, max: 65_535, whole: true }, 0);
     const file = existsSync(join(given, "journal.db")) ? join(given, "journal.db") : given;
     if (!existsSync(file)) throw new Refusal(`There is no file ${file}. Nothing was read.`);
+    const repo = textOf(values, "repo");
+    const commitLogs = repo === null ? () => null : commitLogsOf(openCheckout(repo));
     const archive = follow(file);
     const stopped = new AbortController();
     const told = once(stopped.signal, "abort");
@@ -36,7 +41,7 @@ export const verb: Verb = {
     try {
       const token = randomBytes(24).toString("hex");
       const sources = { archive, health: null, github: null, clock: machineClock };
-      const pages = makePages({ ...sources, stopped: stopped.signal });
+      const pages = makePages({ ...sources, commitLogs, stopped: stopped.signal });
       const say: Log["warn"] = (fields, text) =>
         console.error(`${text}: ${String(fields["because"])}`);
       const site = guarded(loopbackSite(token, pages, machineClock.now), { warn: say, error: say });

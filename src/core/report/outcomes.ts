@@ -110,9 +110,10 @@ export const costlyFlags = ({ flagCosts }: Outcomes): readonly string[] =>
         `\`${flat(flag, 60)}\` costs more than it catches: ${needless} of the ` +
         `${needless + caught} units that it stopped were merged unchanged and stayed, so fewer ` +
         `than 1 in ${stopsPerCatch} stops is right.`;
+      const setting = `\`redFlags: { ${flag}: ${lowerTo} }\``;
       return lowerTo === null
         ? `${evidence} It cannot be lowered.`
-        : `${evidence} To lower it, set \`redFlags: { ${flag}: ${lowerTo} }\` in .github/quorum.yml.`;
+        : `${evidence} To lower it, set ${setting} in .github/quorum.yml.`;
     });
 
 export function mistakeText({ kind, commit }: Mistake): string {

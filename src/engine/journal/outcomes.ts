@@ -9,6 +9,7 @@ import { rowsBetween, type Diff } from "../../core/run/outcome/lines.ts";
 import { outcomesOf, subjectsOf, type Outcomes } from "../../core/run/outcome/outcomes.ts";
 import { recordOf, type RunRecord } from "../../core/run/outcome/record.ts";
 import type { Event } from "../../core/run/event.ts";
+import type { RepositoryRef } from "../../core/run/names.ts";
 import { OutsideError } from "../ports.ts";
 
 /** A file that a commit changes against its first parent: ids of blobs, null for no file. */
@@ -28,8 +29,14 @@ export interface CommitLog {
   texts(ids: readonly string[]): Promise<ReadonlyMap<string, string>>;
 }
 
+/** The history of a run's repository; null where there is none to read. */
+export type CommitLogs = (repository: RepositoryRef) => CommitLog | null;
+
 /** Reads the events of one run. Rejects with OutsideError. */
 export type RunReader = () => Promise<readonly Event[]>;
+
+/** Lets other work run. */
+type Pause = () => Promise<void>;
 
 const runsMax = 1000;
 /** Clocks differ, and a commit with an older date must not end the search. */
@@ -41,24 +48,35 @@ const slackMs = 86_400_000;
  */
 export async function readOutcomes(
   journals: readonly RunReader[],
-  log: CommitLog,
+  logs: CommitLogs,
   now: Instant,
+  pause: Pause = () => Promise.resolve(),
 ): Promise<Outcomes> {
   const runs: RunRecord[] = [];
-  for (const read of journals.slice(0, runsMax)) runs.push(...(await recorded(read)));
+  for (const read of journals.slice(0, runsMax)) {
+    await pause();
+    runs.push(...(await recorded(read)));
+  }
   const damaged = Math.min(runsMax, journals.length) - runs.length;
   const gaps = [
     ...(journals.length > runsMax ? [`Only the newest ${runsMax} runs were read.`] : []),
     ...(damaged > 0 ? [`${many(damaged, "run")} cannot be read; \`quorum replay\` says why.`] : []),
   ];
   const outcomes: Outcome[] = [];
+  // The newest run knows the current name and installation.
+  const repository = runs[0]?.repository;
+  const log = repository ? logs(repository) : null;
   for (const [branch, subjects] of Map.groupBy(subjectsOf(runs), ({ root }) => root.branch)) {
-    const { commits, diffs } = await historyOf(log, branch, subjects).catch((error: unknown) => {
+    const reading = historyOf(log, branch, subjects, pause);
+    const { commits, diffs } = await reading.catch((error: unknown) => {
       if (!(error instanceof OutsideError)) throw error;
       gaps.push(`Reverts and fixes on ${branch} are not known. ${error.message}`);
       return { commits: [], diffs: new Map<string, Diff>() };
     });
-    for (const one of subjects) outcomes.push({ ...one, ...fateOf(one, commits, diffs) });
+    for (const one of subjects) {
+      await pause();
+      outcomes.push({ ...one, ...fateOf(one, commits, diffs) });
+    }
   }
   return { ...outcomesOf(runs, outcomes, now), gaps };
 }
@@ -75,26 +93,28 @@ async function recorded(read: RunReader): Promise<readonly RunRecord[]> {
   }
 }
 
-async function historyOf(log: CommitLog, branch: string, subjects: readonly Subject[]) {
-  const since = subjects.reduce((first, { run }) => Math.min(first, run.startedAt), Infinity);
-  const paths = new Set(subjects.flatMap(({ unit }) => [...unit.diff.keys()]));
+async function historyOf(log: CommitLog | null, branch: string, all: Subject[], pause: Pause) {
+  if (log === null) throw new OutsideError("Give a checkout with --repo.", { outcome: "none" });
+  const since = all.reduce((first, { run }) => Math.min(first, run.startedAt), Infinity);
+  const paths = new Set(all.flatMap(({ unit }) => [...unit.diff.keys()]));
   const commits = await log.commits(branch, since - slackMs, paths);
   const titled = commits.filter((one) => one.files.length > 0 && titleOf(one) !== "");
-  const wanted = new Set(
-    subjects.flatMap((subject) =>
-      worthReading(subject, titled).flatMap(({ files }) =>
-        files.filter(({ path }) => subject.unit.diff.has(path)),
-      ),
-    ),
-  );
+  const wanted = new Set<ChangedFile>();
+  for (const subject of all) {
+    await pause();
+    const files = worthReading(subject, titled).flatMap((one) => one.files);
+    for (const file of files) if (subject.unit.diff.has(file.path)) wanted.add(file);
+  }
   const ids = [...wanted].flatMap(({ before, after }) => [before ?? [], after ?? []].flat());
   const texts = await log.texts([...new Set(ids)]);
   const textOf = (id: string | null): string => texts.get(id ?? "") ?? "";
-  const diffOf = (files: readonly ChangedFile[]): Diff =>
-    new Map(files.map((one) => [one.path, rowsBetween(textOf(one.before), textOf(one.after))]));
-  const diffs = titled.flatMap(({ sha, files }) => {
-    const read = files.filter((one) => wanted.has(one));
-    return read.length > 0 ? [[sha, diffOf(read)] as const] : [];
-  });
-  return { commits, diffs: new Map(diffs) };
+  const diffs = new Map<string, Diff>();
+  for (const { sha, files } of titled) {
+    await pause();
+    const rows = files
+      .filter((one) => wanted.has(one))
+      .map((one) => [one.path, rowsBetween(textOf(one.before), textOf(one.after))] as const);
+    if (rows.length > 0) diffs.set(sha, new Map(rows));
+  }
+  return { commits, diffs };
 }

@@ -5,7 +5,7 @@ import { windowMs, type Fate, type Subject } from "./fate.ts";
 
 export type Outcome = Subject & Fate;
 
-export interface Interval {
+interface Interval {
   readonly low: number;
   readonly high: number;
 }

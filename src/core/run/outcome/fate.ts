@@ -32,6 +32,9 @@ export interface Fate {
 /** The share of a unit's lines that makes a commit the same change, whatever its message. */
 const sameShare = 0.9;
 
+/** How far the clocks of Quorum and of a committer may differ. */
+const skewMs = 300_000;
+
 /** A merge on GitHub has the pull request's title in its body. Other merges have no title. */
 export function titleOf({ message, isMerge }: Commit): string {
   const [subject = "", , body = ""] = message.split("\n", 3);
@@ -65,7 +68,7 @@ const journalsMerge = ({ unit, root }: Subject): Instant | null =>
 
 /** The commits whose changes `fateOf` needs, if they touch the unit's files. */
 export function worthReading<C extends Commit>(subject: Subject, commits: readonly C[]): C[] {
-  const since = commits.filter(({ at }) => at >= subject.run.startedAt - 1000);
+  const since = commits.filter(({ at }) => at >= subject.run.startedAt - skewMs);
   const named = since.find((one) => brings(one, subject));
   const until = (journalsMerge(subject) ?? named?.at ?? subject.root.lastAt + windowMs) + windowMs;
   return since.filter(
@@ -85,7 +88,7 @@ export function fateOf(
     return other ? shareOf(diff, other, how) : 0;
   };
   const isSame = (one: Commit) =>
-    one.at >= subject.run.startedAt - 1000 && share(one, "made") >= sameShare;
+    one.at >= subject.run.startedAt - skewMs && share(one, "made") >= sameShare;
   const own = commits.filter((one) => brings(one, subject));
   const landing = own[0] ?? commits.find(isSame);
   if (!landing) return { mergedAt: journalsMerge(subject), isSeen: false, later: null };

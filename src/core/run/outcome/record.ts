@@ -5,7 +5,7 @@ import type { Instant } from "../../kernel.ts";
 import { actualSpend, type Sum } from "../budget/spend.ts";
 import { evolve } from "../evolve.ts";
 import type { Stored } from "../format1/event.ts";
-import type { RunId } from "../names.ts";
+import type { RepositoryRef, RunId } from "../names.ts";
 import { isAmendment } from "../review/begin.ts";
 import type { Run } from "../state.ts";
 import type { ManualCommit } from "../unit/manual.ts";
@@ -38,6 +38,7 @@ export interface UnitRecord {
 
 export interface RunRecord {
   readonly run: RunId;
+  readonly repository: RepositoryRef | null;
   readonly parent: RunId | null;
   readonly branch: string;
   /** Of a local run, or of one from before runs followed their pull requests: null. */
@@ -88,6 +89,7 @@ export function recordOf(events: readonly Stored[]): RunRecord | null {
   const { spent, tokens } = actualSpend(spend);
   return {
     run: started.run,
+    repository: started.repository,
     parent: started.parent?.run ?? null,
     branch: started.base.branch,
     pull: started.follows ? (final?.pull ?? null) : null,
