@@ -1,5 +1,6 @@
 // What the base branch's commits tell of a unit: when it was merged, and whether it stayed.
 import type { Instant } from "../../kernel.ts";
+import { isFix } from "../../risk/fixes.ts";
 import { replaces, shareOf, touches, type Diff } from "./lines.ts";
 import type { RunRecord, UnitRecord } from "./record.ts";
 
@@ -44,12 +45,9 @@ export function titleOf({ message, isMerge }: Commit): string {
 const saysRevert = (commit: Commit): boolean =>
   /\b(?:revert(?:s|ed|ing)?|roll(?:ed)? ?back|back(?:ed)? out|undo)\b/iu.test(titleOf(commit));
 
-function saysFix(commit: Commit): boolean {
-  const title = titleOf(commit);
-  const isFix = /\b(?:(?:bug|hot)?fix(?:e[sd]|ing|up)?|bug|regression|repair|correct)\b/iu;
-  const isCosmetic = /\b(?:typos?|spelling|lint|linter|formatting|style|docs?|comments?)\b/iu;
-  return isFix.test(title) && !isCosmetic.test(title) && !commit.message.startsWith("Revert ");
-}
+/** A revert of somebody else's commit may well restore the unit's lines. */
+const saysFix = (commit: Commit): boolean =>
+  isFix(titleOf(commit)) && !/^revert\b/iu.test(titleOf(commit));
 
 /** Trailers survive a merge, a rebase and most squashes. The others name the pull request. */
 function brings({ message }: Commit, { unit, run, root }: Subject): boolean {
