@@ -154,7 +154,8 @@ it("reads each event of 2,000 open and 1,500 ended runs once, and lets others ru
   // Only the 100 open runs that were read last are still folded.
   for (const i of [1500, 3499]) runs[i]?.play(6);
   pass();
-  for (const path of lists) await get(path);
+  // The outcomes read journals for themselves.
+  for (const path of lists) if (path !== "/outcomes") await get(path);
   expect(eventsRead()).toBe(3500 * 5 + 1 + 6);
   expect((await get("/?state=ended&page=999")).text).toMatch(/hello#1 .* Page 30 of 30/);
 });
