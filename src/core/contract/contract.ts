@@ -56,9 +56,12 @@ export interface Contract {
 export const callOf = ({ call, name, inputs }: Contract): string =>
   call || `${name}(${inputs.map((input) => input.name).join(", ")})`;
 
-/** The ranges of code points in an alphabet. A `-` at either end stands for itself. */
+const codeOf = (char: string): number => char.codePointAt(0) ?? 0;
+
+/** The ranges of code points in an alphabet. A `-` that makes no range stands for itself. */
 export const rangesOf = (alphabet: string): readonly Range[] =>
-  [...alphabet.matchAll(/(.)(?:-(.))?/gsu)].map(([, first = "", last = first]) => ({
-    min: first.codePointAt(0) ?? 0,
-    max: last.codePointAt(0) ?? 0,
-  }));
+  [...alphabet.matchAll(/(.)(?:-(.))?/gsu)].flatMap(([, first = "", last = first]) =>
+    codeOf(first) <= codeOf(last)
+      ? [{ min: codeOf(first), max: codeOf(last) }]
+      : [first, "-", last].map((char) => ({ min: codeOf(char), max: codeOf(char) })),
+  );

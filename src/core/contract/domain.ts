@@ -2,7 +2,7 @@
 import { clipped } from "../clip.ts";
 import { no, ok, type Result } from "../kernel.ts";
 import { nearest } from "../nearest.ts";
-import { type Domain, type Input, type Literal, type Range, rangesOf } from "./contract.ts";
+import type { Domain, Input, Literal, Range } from "./contract.ts";
 
 /** Printable ASCII. */
 export const defaultAlphabet = " -~";
@@ -171,10 +171,9 @@ function alphabet(rest: Tokens): string {
   if (!/^["']/u.test(rest[0] ?? "")) expected('quoted characters, as in `of "a-z/"`', rest);
   const text = unquoted(rest.shift() ?? "");
   if (text === "" || !text.isWellFormed()) throw new Mistake("the alphabet needs characters");
-  const backwards = rangesOf(text).find(({ min, max }) => min > max);
+  const backwards = text.match(/[a-z]-[a-z]|\d-\d/giu)?.find((one) => one.slice(2) < one.charAt(0));
   if (backwards === undefined) return text;
-  const shown = String.fromCodePoint(backwards.min, 45, backwards.max);
-  throw new Mistake(`the range \`${shown}\` runs backwards; to mean \`-\` itself, put it last`);
+  throw new Mistake(`the range \`${backwards}\` runs backwards; to mean \`-\` itself, put it last`);
 }
 
 const escapes = new Map(

@@ -69,10 +69,13 @@ export function contractJob(
     seed,
     inputsMax,
   }));
+  // A mutant's offsets are those of the stored text, whose line endings a checkout may change.
+  const mutated = trials.find(({ mutant }) => mutant !== undefined);
+  const original = mutated && textAt(tree, mutated.path);
   const files = {
     ...runner.files,
     ".quorum-contracts.cjs": supervisor,
-    ".quorum-contracts.json": JSON.stringify({ runs, limits }),
+    ".quorum-contracts.json": JSON.stringify({ runs, limits, original }),
   };
   const command = `${helperNode} .quorum-contracts.cjs ${runner.program}`;
   return { tree: withFiles(tree, files), command, library: runner.library };

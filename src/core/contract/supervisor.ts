@@ -7,14 +7,15 @@ import { processWatch } from "../language/supervisor.ts";
 export const mark = "@@quorum-contract ";
 
 /**
- * Reads `{ runs, limits }` from `.quorum-contracts.json`. A run with a `mutant` has that change in
- * its file while it lasts. Mutants are left out once the first run has not held, or time is up.
+ * Reads `{ runs, limits, original }` from `.quorum-contracts.json`. For a run with a `mutant`, its
+ * file is `original` with that change. Mutants are left out once the first run has not held, or
+ * time is up.
  */
 export const supervisor = String.raw`
 const { spawn } = require("node:child_process");
 const { randomUUID } = require("node:crypto");
 const { readFileSync, utimesSync, writeFileSync } = require("node:fs");
-const { runs, limits } = JSON.parse(readFileSync(".quorum-contracts.json", "utf8"));
+const { runs, limits, original } = JSON.parse(readFileSync(".quorum-contracts.json", "utf8"));
 ${processWatch}
 const short = (text, max = 600) => (text.length > max ? text.slice(0, max - 1) + "…" : text);
 const notRun = (cause, because) => ({ kind: "not run", cause, because: short(because, 1200) });
@@ -68,7 +69,9 @@ const perform = (run) => new Promise((resolve) => {
   let since = start, rest = "";
   const timer = setInterval(() => {
     const now = clock(child.pid);
-    const stepMs = !state.open ? limits.loadMs : run.mutant ? limits.mutantMs : limits.callMs;
+    // The first call may have more to import.
+    const callMs = (run.mutant ? limits.mutantMs : limits.callMs) * (state.tried.size ? 1 : 3);
+    const stepMs = state.open ? callMs : limits.loadMs;
     const late = isTooLarge(child.pid) ? "memory" : now - since > stepMs ? "step"
       : now - start > limits.runMs ? "run" : null;
     if (late) { state.late ??= late; kill(); }
@@ -94,7 +97,6 @@ const perform = (run) => new Promise((resolve) => {
 });
 
 async function main() {
-  const original = runs.some((run) => run.mutant) && readFileSync(runs[0].path, "utf8");
   for (const [index, run] of runs.entries()) {
     if (run.mutant) {
       if (performance.now() > limits.mutantsMs) break;
@@ -105,7 +107,7 @@ async function main() {
     }
     const result = await perform(run);
     console.log("\n${mark}" + index + " " + JSON.stringify(result));
-    if (index === 0 && original !== false && result.kind !== "holds") break;
+    if (index === 0 && original && result.kind !== "holds") break;
   }
 }
 main();

@@ -1,7 +1,7 @@
 // The text form of contracts: what is read, what is printed, and how mistakes are named.
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import type { Domain } from "../../../src/core/contract/contract.ts";
+import { type Domain, rangesOf } from "../../../src/core/contract/contract.ts";
 import { readContract } from "../../../src/core/contract/read.ts";
 import { contractInstructions, contractText } from "../../../src/core/contract/text.ts";
 
@@ -76,6 +76,11 @@ it.each([
   [`${start}input x: boolean\nthrows: RangeError`, "`RangeError` is not a condition"],
   ["x".repeat(5000), "at most 4000 characters"],
 ])("names the mistake %#", (text, message) => expect(printed(text)).toContain(message));
+
+it("takes a hyphen that makes no range for itself", () => {
+  const ranges = rangesOf("a-cb-/-").map(({ min, max }) => String.fromCodePoint(min, max));
+  expect(ranges).toEqual(["ac", "bb", "--", "//", "--"]);
+});
 
 it("gives an example in its instructions that it reads as it is", () => {
   const example = contractInstructions.split("\n").slice(1, 8).join("\n");

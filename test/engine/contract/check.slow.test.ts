@@ -162,11 +162,12 @@ const clamps = [
 for (const [index, [path, text, min]] of clamps.entries()) {
   const test = it.skipIf(languages[index]?.skips);
   test(`names the mutants of ${path} that survive`, { timeout: 180_000 }, async () => {
+    const tree = treeOf({ [path]: text, ".gitattributes": "* text eol=crlf" });
     const measure = async (ensures: string) => {
       const contract = contractOf(
         `function: ${path}#f\ninput n: integer 0..20\nensures: ${ensures}`,
       );
-      return measureStrength(sandbox, await openSyntax(), treeOf({ [path]: text }), contract);
+      return measureStrength(sandbox, await openSyntax(), tree, contract);
     };
     const survivor = { path, line: 2, after: expect.stringContaining("n >= 9") };
     expect(await measure(`result == ${min}(n, 9)`)).toMatchObject({
