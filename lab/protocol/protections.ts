@@ -16,7 +16,7 @@ export const protections: readonly Protection[] = [
   { name: "verification", fault: "unverified", refusedAt: "begin push" },
   { name: "verification on a new base", fault: "unverified", refusedAt: "begin push" },
   { name: "green CI", fault: "notGreen", refusedAt: "begin success" },
-  { name: "CI on the exact head", fault: "notGreen", refusedAt: "record" },
+  { name: "CI on the exact head", fault: "notGreen", refusedAt: "record pushed" },
   { name: "expected head of a merge", fault: "unverified", refusedAt: "perform merge" },
   { name: "expected base of a merge", fault: "unverified", refusedAt: "perform merge" },
   { name: "expected head of a push", fault: "commitDropped", refusedAt: "perform push" },

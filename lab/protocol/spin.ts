@@ -25,9 +25,10 @@ export interface Spin {
 }
 
 const memoryMegabytesMax = 2048;
-const randomStepsMax = 2500;
-/** -o6: priorities weigh random runs, and do not restrict searches. */
-const generate = ["-o6"];
+/** Statements, not steps of the model. */
+const randomStepsMax = 25_000;
+/** Priorities weigh random runs, and do not restrict searches. */
+const weighted = "-o6";
 
 /** The programs that are needed and cannot be started. */
 export const missingPrograms = (): readonly string[] =>
@@ -36,10 +37,9 @@ export const missingPrograms = (): readonly string[] =>
   );
 
 /** Throws Refusal when SPIN or gcc fails. */
-export function openSpin(retries: number): Spin {
+export function openSpin(): Spin {
   const folder = mkdtempSync(join(tmpdir(), "quorum-protocol-"));
   const close = (): void => rmSync(folder, { recursive: true, force: true });
-  const bounds = [...generate, `-DRETRIES=${retries}`];
 
   function run(program: string, args: readonly string[], more: object = {}): string {
     const env = { PATH: process.env["PATH"], ...more };
@@ -67,7 +67,7 @@ export function openSpin(retries: number): Spin {
 
   try {
     cpSync(packageFile("lab/protocol/model"), folder, { recursive: true });
-    run("spin", [...bounds, "-a", "run.pml"]);
+    run("spin", [weighted, "-a", "run.pml"]);
     const compile = ["-w", "-DNOREDUCE", `-DMEMLIM=${memoryMegabytesMax}`, "pan.c"];
     run("gcc", [...compile, "-O1", "-o", "deep"]);
     run("gcc", [...compile, "-O0", "-DBFS", "-DSAFETY", "-o", "broad"]);
@@ -94,7 +94,7 @@ export function openSpin(retries: number): Spin {
       for (const one of output.split("next-trail\n").slice(0, -1)) yield parseTrail(one);
     },
     random(seed) {
-      const args = [...bounds, "-DRANDOM", "-T", `-n${seed}`, `-u${randomStepsMax * 10}`];
+      const args = [weighted, "-DRANDOM", "-T", `-n${seed}`, `-u${randomStepsMax}`];
       const trail = parseTrail(run("spin", [...args, "run.pml"]));
       const last = trail.findLastIndex(({ name }) => name === "record" || name === "vote");
       return trail.slice(0, last + 1);

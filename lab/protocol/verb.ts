@@ -17,22 +17,24 @@ export const verb: Verb = {
       value: "NAME",
       help: "only switch off this protection, and show its counter-example step by step",
     },
-    seeds: { type: "string", value: "N", help: "number of random runs to replay; 20" },
-    retries: { type: "string", value: "N", help: "`/quorum retry` commands in a run, 1 or 2; 1" },
+    seeds: {
+      type: "string",
+      value: "N",
+      help: "number of random runs to replay; at least, and by default, 20",
+    },
   },
   run,
 };
 
 async function run(values: Values): Promise<number> {
   const only = protectionOf(values);
-  const seeds = numberOf(values, "seeds", { min: 10, max: 100_000, whole: true }, 20);
-  const retries = numberOf(values, "retries", { min: 1, max: 2, whole: true }, 1);
+  const seeds = numberOf(values, "seeds", { min: 20, max: 100_000, whole: true }, 20);
   const missing = missingPrograms();
   if (missing.length > 0) {
     const command = `sudo apt-get install ${missing.join(" ")}`;
     throw new Refusal(`The check needs ${missing.join(" and ")}. On Debian or Ubuntu: ${command}`);
   }
-  const spin = openSpin(retries);
+  const spin = openSpin();
   try {
     const rows = only ? [await checkProtection(spin, only)] : everything(spin, seeds);
     let [all, failed] = [0, 0];

@@ -24,7 +24,8 @@ inline witness() {
         + 4 * (now.github[i].tip != now.unit[i].branch) + 8 * now.unit[i].due;
       int parts[] = {
         now.step, now.detail, now.action, now.result != 0, now.unit[i].stage, now.stopped,
-        now.ofEngine ? now.result + 256 * surroundings : 0, now.ofEngine && !now.stopped ? votes : 0,
+        now.ofEngine ? now.result + 256 * surroundings : 0,
+        now.ofEngine && !now.stopped ? votes : 0,
         ended * (1 + now.retries + 4 * now.stops + 8 * now.hasPushed)
       };
       unsigned key = 0, n;

@@ -1,13 +1,11 @@
-/* The bounds, the protections and the variables of the model. */
+/* The bounds, the protections and the variables. ../scene.ts gives the real run these settings. */
 
 #define ATTEMPTS  2  /* limits.attemptsMax */
 #define UNANIMOUS 2  /* vote.unanimous */
 #define LEAD      3  /* vote.lead */
 #define SAMPLES   5  /* vote.samplesMax */
 #define STOPS     1  /* `/quorum stop` in a run */
-#ifndef RETRIES
 #define RETRIES   1  /* `/quorum retry` in a run */
-#endif
 
 /* `off` is the protection that is switched off, or 0. protections.ts describes each. */
 #define Approval     (off != 1)
