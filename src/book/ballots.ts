@@ -34,14 +34,15 @@ export function approval(
   ].join("\n");
 }
 
-/** A run fills in settled requirements and today's results, and drops examples that did not run. */
+/** A run fills in settled requirements and today's results, and drops what did not run. */
 function isSame(proposed: Brief, written: Brief): boolean {
   const stated = proposed.kind === "change" ? proposed.requirements : [];
   const essence = (brief: Brief): unknown => {
     if (brief.kind !== "change") return brief;
-    const requirements = brief.requirements.map(({ example, ...rest }, i) => [
-      rest,
-      stated[i]?.example ? [example?.call, example?.expected] : null,
+    const requirements = brief.requirements.map((one, i) => [
+      { ...one, example: null, contract: undefined, contractNote: undefined },
+      stated[i]?.example ? [one.example?.call, one.example?.expected] : null,
+      stated[i]?.contract ? one.contract : null,
     ]);
     const units = brief.units.map((unit) => ({ ...unit, requirements: [] }));
     return [units, stated.length > 0 ? requirements : []];

@@ -15,6 +15,7 @@ import { readEdits } from "../../src/core/patch/format.ts";
 import { treeOf } from "../sandbox/job.ts";
 import { syntax } from "./prompts.ts";
 import { bookOf, documented } from "./stage.ts";
+import { withContract } from "../../src/core/brief/contracts.ts";
 
 function value<T>(result: Result<T, string>): T {
   if (!result.ok) throw new Error(result.error);
@@ -50,6 +51,13 @@ function asker(task: Assignment, more = {}, turns: Prompt["turns"] = [], seed = 
 }
 
 const many = (...asked: Parameters<typeof asker>) => Promise.all(seeds.map(asker(...asked)));
+
+it("a ballot knows a right brief whatever its try noted about contracts", async () => {
+  if (brief.kind !== "change") throw new Error("the book's brief is a change");
+  const requirements = brief.requirements.map((one) => withContract(one, null, "Left out."));
+  const { text } = await asker({ role: "approval", briefs: [{ ...brief, requirements }] })(0);
+  expect(text).toContain("approve: A");
+});
 
 describe("replies", () => {
   const mixed = { odds: { ...never, right: 4, wrong: 1 } };

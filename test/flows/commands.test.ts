@@ -15,6 +15,7 @@ const malformed: Readonly<Record<string, string>> = {
   merge: "merge u1",
   split: "split it",
   reorder: "reorder",
+  contract: "contract R1\nfunction: a.js",
   choose: "choose",
   fix: "fix",
   status: "status u1",
