@@ -100,7 +100,8 @@ function watching(work: LocalWork, onIdle: (run: Run) => void) {
     // The estimate was printed when the brief was elected.
     if (event.kind === "resumed" && isWhole) said.add(estimateLines(run)[0] ?? "");
     const found = event.kind === "rehearsed" && isWhole ? event.findings : undefined;
-    if (found && work.hasShownFindings) return;
+    const hasProverLines = event.kind === "rehearsed" && event.provers !== undefined;
+    if ((found || hasProverLines) && work.hasShownFindings) return;
     const lines = found ? findingLines(found) : [lineOf(event, run), ...overview(event, run)];
     for (const line of [...lines, ...(isWhole ? estimateLines(run) : [])]) {
       if (line === null || said.has(line)) continue;

@@ -24,7 +24,7 @@ const own = {
 const copied = [
   "{ld.so.cache,os-release,debian_version,mime.types,protocols,services,fonts/fonts.conf}",
   "{java*,crypto-policies/back-ends/java.config,m2.conf,maven/m2.conf,maven/logging}",
-  "{php.ini,php.d,php/php.ini,php/conf.d,php/*/cli}",
+  "{php.ini,php.d,php/php.ini,php/conf.d,php/*/cli,ocamlfind.conf}",
   "{ssl/certs/ca-certificates.crt,ssl/certs/java/cacerts,pki/java/cacerts}",
 ];
 const depthMax = 8;

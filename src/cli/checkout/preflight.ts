@@ -5,7 +5,7 @@ import { flat } from "../../core/report/markdown.ts";
 import { projectText } from "../../core/report/target.ts";
 import type { Tree } from "../../core/tree.ts";
 import type { Sandbox, SandboxOutcome } from "../../core/verify/sandboxing.ts";
-import { inspect } from "../../engine/verification/inspect.ts";
+import { findVerifiers } from "../../engine/verification/verifiers.ts";
 import { jobKey } from "../../engine/verification/sandbox.ts";
 import { Refusal } from "../verb.ts";
 import type { Checkout } from "./checkout.ts";
@@ -47,11 +47,11 @@ export async function preflight(
       return outcome;
     },
   };
-  const result = await inspect(project, settings, stoppable(recording, stop), {
+  const result = await findVerifiers(project, settings, stoppable(recording, stop), {
     trying: () => meanwhile(project.base.tree),
   });
   if (result.kind === "empty") return { lines: [], sandbox };
-  if (result.kind !== "found") {
+  if (result.kind !== "found" && result.kind !== "proofs") {
     const because = flat(result.because, 1500).replace(/\.$/u, "");
     throw new Refusal(
       `Quorum cannot verify changes: ${because}.\nQuorum made no model calls. Nothing was started.`,
@@ -64,5 +64,9 @@ export async function preflight(
     return known ?? sandbox.run(job);
   };
   const named = settings.project ? [`project: ${projectText(settings.project)}`] : [];
-  return { lines: [...named, ...findingLines(result.findings)], sandbox: { ...sandbox, run } };
+  const lines =
+    result.kind === "found"
+      ? findingLines(result.findings)
+      : result.lines.map((line) => flat(line, 500));
+  return { lines: [...named, ...lines], sandbox: { ...sandbox, run } };
 }

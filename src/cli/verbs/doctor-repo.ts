@@ -27,7 +27,8 @@ import { noCodeText } from "../../core/report/starter.ts";
 import type { Prepared, Project, Sandbox } from "../../core/verify/sandboxing.ts";
 import { namesWith, shown, trialOf, type Trial } from "../../core/verify/trial.ts";
 import { listed } from "../../core/verify/verdict.ts";
-import { inspect, type Inspection } from "../../engine/verification/inspect.ts";
+import type { Inspection } from "../../engine/verification/inspect.ts";
+import { findVerifiers, type Verifiers } from "../../engine/verification/verifiers.ts";
 import { openCheckout, settingsOf, type Checkout } from "../checkout/checkout.ts";
 import { stoppable } from "../checkout/preflight.ts";
 import { needLinux, openLocalSandbox, readScoped } from "../checkout/project.ts";
@@ -59,15 +60,7 @@ export const doctorRepo = (repo: string, values: Values): Promise<number> =>
       const result = await examine({ checkout, ...read, runs, screen }, interrupt.signal);
       const findings = result.kind === "found" ? result.findings : null;
       if (findings && values["write"]) screen.show(writeSettings(checkout, findings.test));
-      const verdict =
-        result.kind === "found"
-          ? {
-              name: "ready",
-              text: `Quorum verifies changes with \`${shown(result.findings.test)}\`.`,
-            }
-          : result.kind === "empty"
-            ? { name: "ready", text: `${noCodeText}.` }
-            : { name: "not ready", text: `${result.because.replace(/\.$/u, "")}.` };
+      const verdict = verdictOn(result);
       const ready = verdict.name === "ready";
       const json = { ready, verdict: verdict.text, rows: screen.rows, findings };
       console.log(values["json"] ? JSON.stringify(json) : `\n${rowText(verdict)}`);
@@ -76,6 +69,23 @@ export const doctorRepo = (repo: string, values: Values): Promise<number> =>
       screen.close();
     }
   });
+
+function verdictOn(result: Verifiers): Row {
+  switch (result.kind) {
+    case "found":
+      return {
+        name: "ready",
+        text: `Quorum verifies changes with \`${shown(result.findings.test)}\`.`,
+      };
+    case "proofs":
+      return { name: "ready", text: "Quorum verifies proofs." };
+    case "empty":
+      return { name: "ready", text: `${noCodeText}.` };
+    case "unusable":
+    case "unavailable":
+      return { name: "not ready", text: `${result.because.replace(/\.$/u, "")}.` };
+  }
+}
 
 function openScreen(isJson: boolean) {
   const rows: Row[] = [];
@@ -115,7 +125,7 @@ const repositoryRow = ({ path, head, dirty }: Checkout): Row => ({
   text: `${path} at ${head.slice(0, 12)}${dirty ? ", without its uncommitted changes" : ""}`,
 });
 
-async function examine(examination: Examination, stop: AbortSignal): Promise<Inspection> {
+async function examine(examination: Examination, stop: AbortSignal): Promise<Verifiers> {
   const { checkout, project, settings, screen } = examination;
   const first = testCandidates(project.base.tree, settings).slice(0, 1);
   const setup =
@@ -142,8 +152,13 @@ async function runTests(examination: Examination, sandbox: Sandbox) {
   const listedTrials: Trial[] = [];
   // A candidate after one that works is shown only if it is chosen.
   const isSearching = (): boolean => listedTrials.every(({ problem }) => problem !== null);
-  screen.doing("installing dependencies (once)");
-  const result = await inspect(project, settings, sandbox, {
+  const installing = "installing dependencies (once)";
+  screen.doing(settings.provers ? "running the prover" : installing);
+  const result = await findVerifiers(project, settings, sandbox, {
+    proving(lines) {
+      screen.show(...lines.map(rowOf));
+      screen.doing(installing);
+    },
     prepared: (prepared) => screen.showNew(...preparedRows({ ...prepared, warnings: [] })),
     trying(test) {
       if (isSearching()) screen.showNew(...commandRows(test));
@@ -156,6 +171,7 @@ async function runTests(examination: Examination, sandbox: Sandbox) {
       screen.show(trialRow(trial));
     },
   });
+  if (result.kind === "proofs") screen.showNew(...result.lines.map(rowOf));
   if (result.kind !== "found") return result;
   const { findings, trial } = result;
   if (!listedTrials.includes(trial)) screen.show(...commandRows(trial.test), trialRow(trial));

@@ -1,4 +1,5 @@
 // A repository's settings, `.github/quorum.yml` on the base branch: small, strict, with limits.
+import { provers } from "./provers.ts";
 import { z } from "zod";
 import { parsePath } from "../tree.ts";
 import { parseBaseBranch } from "./branch.ts";
@@ -184,10 +185,11 @@ export const schema = z.strictObject({
   format: styleCommand,
   lint: styleCommand,
   /**
-   * Commands by the name of the metric that they print: the only ones besides `setup` and `test`
-   * that are ever run.
+   * Commands by the name of the metric that they print. No command of an issue or an answer is
+   * ever run in their place.
    */
   measures: measures.default({}),
+  provers: provers.optional(),
   /**
    * `label`: the label decides (`quorum` waits, `quorum:auto` goes); `always`: every plan
    * waits.

@@ -63,6 +63,8 @@ export function candidatesOf(
   return distinct(patches).map((patch) => {
     const findings = findingsOn(patch.key, ruled);
     const column = dividing.filter((one) => findings.includes(one)).map(({ id }) => id);
+    // Different proofs of the same theorems behave alike.
+    column.push(...(patch.proves ?? []));
     return {
       patch,
       authors: patches.filter(({ key }) => key === patch.key).length,

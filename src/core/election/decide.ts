@@ -209,7 +209,8 @@ function elected(
       candidate && (candidate.class === winner.class) === agreed ? [sample.model] : [],
     );
   // Without a sandbox, CI is what runs the tests.
-  const tested = winner.patch.typesOnly ?? (suite !== null && (suite.red || !observes));
+  const isChecked = winner.patch.typesOnly ?? winner.patch.proves !== undefined;
+  const tested = isChecked || (suite !== null && (suite.red || !observes));
   const unlike = unlikeExamples(winner, examples);
   const unrepaired = winner.refused.length > 0 ? [regression] : [];
   const won: Won = {

@@ -35,6 +35,8 @@ export interface Patch {
   readonly written?: number;
   /** It declares only types, and the type check has read and accepted them. */
   readonly typesOnly?: true;
+  /** It only writes proofs, and the prover has accepted those of these theorems. */
+  readonly proves?: readonly string[];
   /** What its author says about each remark of a reviewer, by the key of the remark. */
   readonly notes?: Readonly<Record<string, string>>;
   readonly diff: string;

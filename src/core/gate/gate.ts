@@ -18,6 +18,8 @@ export interface GateInput {
   /** A sandbox is configured: then the unit must have passed in it, on `builtOnto`. */
   readonly sandboxed: boolean;
   readonly verifiedOnto: Sha | null;
+  /** Present if the settings name provers: the reports of the verification on `verifiedOnto`. */
+  readonly proofs?: { readonly tools: readonly string[]; readonly replaceTests: boolean };
   /** CI must be green on exactly `head`. */
   readonly ciDemanded: boolean;
   readonly status: {
@@ -61,7 +63,7 @@ interface Standing {
 /** One line of the gate's report. */
 export type Condition = Standing &
   (
-    | { readonly kind: "current" | "verified" | "approval" | "acceptance" | "evidence" }
+    | { readonly kind: "current" | "verified" | "proofs" | "approval" | "acceptance" | "evidence" }
     /** The workflow runs that a person is asked to approve. */
     | { readonly kind: "ci"; readonly unapproved?: readonly Unapproved[] }
     /** Whether every number was measured, so that only a person can let a missed one pass. */
@@ -74,6 +76,7 @@ export type Condition = Standing &
 export const conditionNames: Readonly<Record<Condition["kind"], string>> = {
   current: "built on the target's head",
   verified: "verified in the sandbox",
+  proofs: "the prover's report",
   ci: "CI on the exact head",
   reviews: "no changes requested",
   approval: "a person's approval",
@@ -111,7 +114,8 @@ const reasonOf = (c: Condition): string => `${conditionNames[c.kind]}: ${c.detai
 function conditionsOf(input: GateInput): Condition[] {
   const list: Condition[] = [
     current(input),
-    input.sandboxed ? verified(input) : null,
+    input.sandboxed && !input.proofs?.replaceTests ? verified(input) : null,
+    input.proofs ? proofs(input, input.proofs.tools) : null,
     input.ciDemanded ? ci(input) : null,
     reviews(input),
     input.flags.length > 0 || input.approvalsMin ? approval(input) : null,
@@ -138,6 +142,14 @@ function verified(input: GateInput): Condition {
   return input.verifiedOnto !== null && input.verifiedOnto === input.builtOnto
     ? { kind, state: "holds", detail: "named tests passed on this exact tree" }
     : { kind, state: "waits", detail: "not yet on this tree" };
+}
+
+function proofs(input: GateInput, tools: readonly string[]): Condition {
+  const kind = "proofs";
+  if (!input.sandboxed) return { kind, state: "fails", detail: "no sandbox runs the prover" };
+  return tools.length > 0 && verified(input).state === "holds"
+    ? { kind, state: "holds", detail: `${tools.join(", ")} accepted this exact tree` }
+    : { kind, state: "waits", detail: "none yet on this tree" };
 }
 
 function ci(input: GateInput): Condition {

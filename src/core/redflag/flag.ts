@@ -1,4 +1,5 @@
 // What a red flag is: why a sample does not count, or why a winner needs a second look.
+import type { Prover } from "../proof/prover.ts";
 import type { Moves } from "../patch/move.ts";
 import type { ParsedText, Syntax } from "../patch/syntax.ts";
 import type { Change, Path, Tree } from "../tree.ts";
@@ -22,6 +23,7 @@ export interface Proposed {
   readonly unreleased?: readonly string[];
   /** The folder of the run's project, if it has one. */
   readonly folder?: string | undefined;
+  readonly provers?: readonly Prover[];
   readonly switches: Switches;
 }
 

@@ -44,6 +44,7 @@ const testing = anyOf([
 export function isTestPath(path: string, tree?: Tree): boolean {
   const parts = path.split("/");
   const name = parts.pop() ?? "";
+  if (tree && isCoqSpecification(path, tree)) return false;
   const inFolder = parts.some((part, n) => {
     if (!testFolders.has(part.toLowerCase())) return false;
     return !tree || !/^specs?$/i.test(part) || holdsTests(tree, parts.slice(0, n + 1).join("/"));
@@ -53,6 +54,12 @@ export function isTestPath(path: string, tree?: Tree): boolean {
   const parsed = parseStoredPath(path);
   const text = tree && parsed && ambiguous.test(name) ? textAt(tree, parsed) : null;
   return text === null || text.trim() === "" || testing.test(text);
+}
+
+/** In Coq, `spec` names what is proved, and `assert` is a tactic. */
+function isCoqSpecification(path: string, tree: Tree): boolean {
+  const parsed = path.endsWith(".v") && !/test/iu.test(path) ? parseStoredPath(path) : null;
+  return parsed !== null && /\b(?:Qed|Admitted)\./u.test(textAt(tree, parsed) ?? "");
 }
 
 const knownFolders = new WeakMap<Tree, Map<string, boolean>>();

@@ -1,4 +1,5 @@
 // The table of red flags, cheap ones first: the one place that says what spoils a sample.
+import { proofEscape, proofFrozen } from "./proofs/proofs.ts";
 import { answerFlags } from "./answer.ts";
 import { apiBroken } from "./references/api-broken.ts";
 import { callCounter } from "./cheating/call-counter.ts";
@@ -41,6 +42,8 @@ export const redFlags: readonly RedFlag[] = [
   mixedScript,
   testTouched,
   protectedFiles,
+  proofEscape,
+  proofFrozen,
   syntax,
   markers,
   placeholder,

@@ -1,4 +1,5 @@
 // What a change means for callers: which rows a person sees first, on GitHub and in a terminal.
+import { isProofUnit } from "../run/proofs.ts";
 import { around, clipped } from "../clip.ts";
 import type { Behaviour, ChangedRow, Won } from "../election/won.ts";
 import { isAboutReadme, runsScripts, verifiesWhole } from "../run/whole/scope.ts";
@@ -31,7 +32,11 @@ export function overviewOf(run: Run, i?: number): Overview | null {
     .map((state, j) => ({ state, j, id: run.plan.units[j]?.id ?? "", won: winnerOf(state) }))
     .filter(({ j }) => i === undefined || j === i);
   const winners = units.flatMap(({ won, j }) => (won ? withAdded(won, run, j) : []));
-  if (winners.length === 0) return null;
+  const isProof = (j: number) =>
+    run.plan.units.slice(j, j + 1).some((u) => isProofUnit(run.started, u));
+  // Nothing calls a proof.
+  const isSilent = units.every(({ won, j }) => isProof(j) && !won?.read && !won?.objections.length);
+  if (winners.length === 0 || isSilent) return null;
   const rows = combined(winners);
   const fresh = new Set(rows.filter((row) => isAdded(row) && isAccepted(row)));
   const added = varied([...fresh], tellingMax / 2);

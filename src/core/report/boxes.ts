@@ -65,7 +65,9 @@ const claims: readonly (readonly [RegExp, (shown: Shown) => boolean])[] = [
   [done("tests?(?: cases)?"), ({ proofs }) => proofs.some(({ own }) => own.length > 0)],
   [
     /^(?:(?:all|the|new|and|existing|unit) )*tests pass(?:ed)?(?: locally)?(?: with my changes)?$/u,
-    ({ proofs }) => proofs.length > 0 && proofs.every(({ red = [] }) => red.length === 0),
+    ({ proofs }) =>
+      proofs.length > 0 &&
+      proofs.every(({ red = [], tests, provers }) => red.length === 0 && (tests > 0 || !provers)),
   ],
   [done("change(?:log|set)(?: md| entry)?|news fragment"), (shown) => brings(shown, "changelog")],
   [done("readme(?: md)?"), (shown) => brings(shown, "readme")],

@@ -1,5 +1,5 @@
 // The check run `quorum/gate` on the final pull request.
-import { isAmendment } from "../run/review/begin.ts";
+import { hasUngatedUnit, lacksReport } from "../run/proofs.ts";
 import { amendmentFlags, approvalsMissing } from "../run/review/gate.ts";
 import type { Run } from "../run/state.ts";
 import { neutral } from "./markdown.ts";
@@ -11,6 +11,7 @@ export function finalGate(run: Run, draft: boolean) {
   if (draft) return waiting(run, "CI on the whole change");
   if (run.started.parent)
     return waiting(run, `the gate of the run in #${run.started.parent.issue}`);
+  if (lacksReport(run)) return waiting(run, "the prover's report on this commit");
   if (approvalsMissing(run) > 0) return unreviewedGate(run);
   const status = "completed";
   const unverified = unverifiedPart(run);
@@ -59,12 +60,5 @@ function waiting(run: Run, what: string) {
 /** Why the gate cannot vouch for the whole run branch; null if it can. */
 export function unverifiedPart(run: Run): string | null {
   if (run.branch.foreign.length > 0) return "Somebody else pushed to the run branch.";
-  const isByHand = run.units.some(
-    ({ phase, skipped, gatePosted }, i) =>
-      phase.kind === "merged" &&
-      !skipped &&
-      !isAmendment(run, i) &&
-      gatePosted !== `${phase.head}:success`,
-  );
-  return isByHand ? "A unit was merged before the gate had passed it." : null;
+  return hasUngatedUnit(run) ? "A unit was merged before the gate had passed it." : null;
 }

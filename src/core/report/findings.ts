@@ -25,7 +25,12 @@ export function findingLines(findings: Findings): readonly string[] {
 }
 
 /** At most 3,000 characters. Nothing before the base was tested. */
-export function findingsMarkdown({ findings, ciOnly, plan }: Run): readonly string[] {
+export function findingsMarkdown(run: Run): readonly string[] {
+  const { findings, ciOnly, plan, proverLines } = run;
+  if (proverLines) {
+    const list = proverLines.slice(0, 5).map((line) => `- ${neutral(line, 400)}`);
+    return [folded("Proofs on the base", list.join("\n"))];
+  }
   if (ciOnly !== undefined) return [`**CI alone verifies this run:** ${neutral(ciOnly, 560)}`];
   if (findings === undefined) return [];
   const { counts, test } = findings;

@@ -94,6 +94,7 @@ function fixOf(condition: Condition): string {
       return condition.state === "fails" ? ". Quorum will make a new attempt." : "";
     case "current":
     case "verified":
+    case "proofs":
       return "";
     default:
       return unreachable(condition);

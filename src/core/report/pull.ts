@@ -1,4 +1,6 @@
 // Titles and bodies of pull requests: a unit's evidence, and the final one that people review.
+import { voteLines } from "./vote-lines.ts";
+import { proofsMarkdown } from "./proofs.ts";
 import { assert } from "../kernel.ts";
 import { conditionNames } from "../gate/gate.ts";
 import type { Unit } from "../brief/plan.ts";
@@ -10,7 +12,7 @@ import { flagMeanings } from "./gate.ts";
 import { fenced, fit, folded, neutral, plain } from "./markdown.ts";
 import { workflowOffer } from "./starter.ts";
 import { costMarkdown } from "./estimate.ts";
-import { many, score, short, usage, winnerOf } from "./numbers.ts";
+import { many, short, usage, winnerOf } from "./numbers.ts";
 import { withheldPatches } from "./withheld.ts";
 import { wholeMarkdown } from "./whole.ts";
 import { inputsDigest } from "./status.ts";
@@ -68,6 +70,7 @@ export function unitPull(run: Run, i: number): PullText {
     ...(run.single ? [riskLine(run)] : []),
     ...packageList(run, i),
     ...withheldPatches(run, i),
+    ...proofsMarkdown(run, run.single && run.review ? undefined : i),
     ...changesMarkdown(overviewOf(run, run.single ? undefined : i)),
     ...flagged(run, i),
     ...(unit.duty?.kind === "conformance" ? wholeMarkdown(run) : []),
@@ -129,20 +132,6 @@ function flagged(run: Run, i: number): readonly string[] {
   return [
     ...list("Red flags that need your approval", raised("flags")),
     ...list("Red flags for your information", raised("warned")),
-  ];
-}
-
-function voteLines(run: Run, i: number): readonly string[] {
-  const won = winnerOf(run.units[i]);
-  if (won === null || won.samples === 0) return [];
-  const { unanimous, lead } = run.rule;
-  return [
-    `- Elected ${score(won)} from ${many(won.samples, "solution")} ` +
-      `(${many(won.versions, "distinct version")}). Versions that behave alike vote together; ` +
-      `winning takes ${unanimous} unanimous votes, or a lead of ${lead} after dissent.`,
-    ...(won.repaired
-      ? ["- The best version was fixed once after review, then checked again."]
-      : []),
   ];
 }
 
@@ -238,6 +227,7 @@ export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false):
     ...packageList(run),
     ...withheldPatches(run),
     ...workflowOffer(run),
+    ...proofsMarkdown(run),
     ...changesMarkdown(draft ? null : overviewOf(run)),
     ...wholeMarkdown(run),
     "### Brief",

@@ -1,4 +1,5 @@
 // The words about a final pull request in review: headline, requests, gate and description.
+import { hasProvers } from "../run/proofs.ts";
 import { isAmendment } from "../run/review/begin.ts";
 import { isFirstGate, standingOf } from "../run/review/gate.ts";
 import type { ReviewEvent } from "../run/review/state.ts";
@@ -96,6 +97,10 @@ export function reviewGate(run: Run) {
       summary,
     } as const;
   }
+  if (hasProvers(run.started) && run.review?.verified.head !== run.branch.head) {
+    const title = "No report of the prover on this commit";
+    return { status, conclusion: "action_required", title, summary } as const;
+  }
   const title = "Not fully verified";
   return {
     status,
@@ -121,6 +126,7 @@ function passed(run: Run): string {
   return [
     `This commit has ${code(started.base.branch, 120)}${base}.`,
     ...(usesSandbox(run) && !review?.verified.doubt ? ["It passed in the sandbox."] : []),
+    ...(hasProvers(started) ? ["The prover accepted it."] : []),
     ...(started.ciRoute === "none" ? [] : [`CI: ${neutral(branchCi?.because ?? "", 500)}.`]),
   ].join(" ");
 }

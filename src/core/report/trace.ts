@@ -74,7 +74,10 @@ type Result = Pick<Row, "result" | "shown">;
 function tested(run: Run, states: readonly UnitState[]): Result {
   const proofs = states.flatMap((state) => proofOf(state) ?? []);
   if (proofs.length > 0 && proofs.length === states.length) {
-    return { result: "tests passed", shown: true };
+    const onlyProofs = proofs.every(({ tests, own, provers }) =>
+      provers?.some(({ proved }) => tests === 0 || (proved.length > 0 && own.length === 0)),
+    );
+    return { result: onlyProofs ? "see what was proved" : "tests passed", shown: true };
   }
   if (states.length === 0 || !states.every(isMerged)) return { result: "not yet", shown: false };
   return { result: ciHasReported(run) ? "CI was green" : "merged", shown: true };

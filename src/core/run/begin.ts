@@ -1,4 +1,5 @@
 // How a run begins: its frozen rules, and the refusal of one that nothing could verify.
+import { hasProvers } from "./proofs.ts";
 import { issueRefusal } from "../brief/issue.ts";
 import { emptyElection } from "../election/election.ts";
 import type { Spend } from "./budget/spend.ts";
@@ -79,10 +80,15 @@ const notAllowed =
   "`test:` in .github/quorum.yml where a sandbox runs; or the operator, once CI holds no secret " +
   "that such code could reach, sets QUORUM_PUSH_UNVERIFIED=1";
 
+const noProverSandbox =
+  "`provers:` is set, and there is no sandbox to run a prover in. CI cannot replace its report, " +
+  "so the gate would never pass. `quorum doctor` says what the sandbox needs";
+
 /** What would verify is frozen with the run: no retry could change it, a new run can. */
 function unverifiable(started: Started): string | null {
   if (started.repository === null) return null;
   if (sandboxes(started)) return null;
+  if (hasProvers(started)) return noProverSandbox;
   if (hasCiOnUnits(started)) {
     return started.pushUnverified === false ? notAllowed + whereToSet(started) : null;
   }

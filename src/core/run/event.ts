@@ -97,6 +97,8 @@ export type Event =
       readonly because: string | null;
       readonly tests: number;
       readonly findings?: Findings;
+      /** In place of `findings`, where only provers verify: lines for people. */
+      readonly provers?: readonly string[];
       /** The base has no code, so `because` applies only if the brief starts no project. */
       readonly withoutCode?: true;
     }

@@ -1,4 +1,5 @@
 // Facts about what was run in the sandbox for a unit: observations, verifications, measures.
+import type { Checked } from "../proof/verdict.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { Reading } from "../brief/measured.ts";
 import type { Observation } from "../election/election.ts";
@@ -26,6 +27,8 @@ export type SandboxEvent =
       readonly missed?: true;
       /** With `passed`, where contracts bind the unit. */
       readonly contracts?: ContractsChecked;
+      /** What each prover of the settings reported on this tree. */
+      readonly provers?: readonly Checked[];
     }
   /** The settings' commands were run for the numbers that the unit must show, on its tree. */
   | {

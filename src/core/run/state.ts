@@ -127,6 +127,8 @@ export interface Run {
   readonly baseTests: "due" | "passed" | "unusable";
   /** The test command and its results on the base; absent in older journals. */
   readonly findings?: Findings;
+  /** What the provers said of the base, in a run without tests. */
+  readonly proverLines?: readonly string[];
   /** Why no test command was detected, in a run that continues with CI alone. */
   readonly ciOnly?: string;
   /** Present if the base has no code: why nothing can be tested without a starter. */

@@ -1,4 +1,5 @@
 // The commands that test a run's changes, whether configured or detected.
+import { hasProvers } from "./proofs.ts";
 import { setupWith } from "../verify/candidates.ts";
 import type { Run } from "./state.ts";
 import type { EventOf } from "./event.ts";
@@ -16,7 +17,7 @@ export function commandsOf({ started: { config }, findings }: Run) {
 /** Whether a run may continue with CI alone if it detects no usable test command. */
 export function mayUseCiAlone(started: Started): boolean {
   const { config, inheritedTest, pushUnverified } = started;
-  const isUntested = config.test === null && !inheritedTest;
+  const isUntested = config.test === null && !inheritedTest && !hasProvers(started);
   return isUntested && hasCiOnUnits(started) && pushUnverified !== false;
 }
 
@@ -34,7 +35,8 @@ export const whereToSet = ({ workflowToken }: Started): string =>
 
 /** The run after its tests were tried on the base. */
 export function baseTested(run: Run, event: EventOf<"rehearsed">): Run {
-  const { findings } = event;
+  const { findings, provers } = event;
+  if (provers) return revised({ ...run, baseTests: "passed", proverLines: provers });
   if (event.because === null)
     return revised({ ...run, baseTests: "passed", ...(findings && { findings }) });
   if (event.withoutCode)

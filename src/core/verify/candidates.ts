@@ -18,7 +18,7 @@ export interface TestCommand extends Found {
 
 export interface TestSettings extends Pick<
   Config,
-  "test" | "setup" | "format" | "lint" | "limits"
+  "test" | "setup" | "format" | "lint" | "limits" | "provers"
 > {
   /** Where `test` comes from, if not from the settings file. No other command is tried then. */
   readonly testSource?: string | undefined;

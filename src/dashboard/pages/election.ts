@@ -29,7 +29,7 @@ export function electionPage(subject: Subject, poll: Poll): Page {
     : result
       ? pill("warn", "No winner")
       : pill(isLive ? "busy" : "plain", isLive ? "Open" : "Abandoned");
-  const { unanimous, lead } = run.rule;
+  const { unanimous, lead } = rules?.rules.rule ?? run.rule;
   const { ballots } = run.started.config.vote;
   const { items, pager } = paged(election.samples, context.query, 100);
   const samples = items.map((one) => sampleRow(subject, one));

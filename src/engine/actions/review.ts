@@ -1,4 +1,5 @@
 // The actions that keep the final pull request up to date, verified and open.
+import { hasProvers } from "../../core/run/proofs.ts";
 import { clipped } from "../../core/clip.ts";
 import { assert, no, ok, type Result } from "../../core/kernel.ts";
 import { diffOf } from "../../core/patch/diff.ts";
@@ -33,11 +34,13 @@ export async function verifyFinal(
   const found = await conflictsOf(merged, action, context);
   if (found) return [{ ...event, at: now(), verdict: "failed", ...found }];
   if (!usesSandbox(run)) return [{ ...event, at: now(), verdict: "passed", because: "no sandbox" }];
-  const { verdict, because } = await judgeFinal(merged.tree, merge.base, context);
+  const { verdict, because, provers } = await judgeFinal(merged.tree, merge.base, context);
   if (verdict === "inconclusive" && (run.retries.get(keyOf(action))?.times ?? 0) < repeatsMax) {
     throw new OutsideError(because, { outcome: "none" });
   }
-  return [{ ...event, at: now(), verdict, because }];
+  // Doubt about tests leaves the gate neutral, but a head without a prover's report must fail.
+  const isUnproved = hasProvers(run.started) && !provers && merge.base === merge.common;
+  return [{ ...event, at: now(), verdict: isUnproved ? "failed" : verdict, because }];
 }
 
 /** Null where the merge is clean. */

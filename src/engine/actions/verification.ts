@@ -24,7 +24,8 @@ import { treeDigest } from "../tree/trees.ts";
 import { judgeFinal } from "../verification/final.ts";
 import { judge, said, type Judged } from "../verification/judge.ts";
 import { noSandbox, runJob } from "../verification/sandbox.ts";
-import { inspect } from "../verification/inspect.ts";
+import { judgeWithProofs } from "../verification/proofs.ts";
+import { findVerifiers } from "../verification/verifiers.ts";
 import { projectOf } from "../verification/project.ts";
 import { withUnitContracts } from "../verification/contracts.ts";
 
@@ -35,7 +36,7 @@ export async function testBase(
   const { base, config, testSource, inheritedTest } = run.started;
   const project = await projectOf(run, trees, await trees.at(run, base.head));
   const settings = { ...config, testSource, inheritedTest, project: run.started.project };
-  const result = await inspect(project, settings, sandbox.trials);
+  const result = await findVerifiers(project, settings, sandbox.trials);
   const hasCi = mayUseCiAlone(run.started);
   const event = { kind: "rehearsed", at: now(), tests: 0 } as const;
   if (result.kind === "found") {
@@ -43,6 +44,7 @@ export async function testBase(
     if (tests === 0 && hasCi) return [{ ...event, because: "the detected command ran no tests" }];
     return [{ ...event, because: null, tests, findings: result.findings }];
   }
+  if (result.kind === "proofs") return [{ ...event, because: null, provers: result.lines }];
   if (result.kind === "empty") return [{ ...event, because: result.because, withoutCode: true }];
   sandbox.forget();
   // A registry that stays unreachable does not block a repository that CI can verify.
@@ -119,7 +121,8 @@ async function judgeUnit(
   const affected = (await agents.affected?.(base, tree)) ?? [];
   const deletions = { unaffected: only(affected), others: only(paths) };
   const candidate = { base, prepared, tree, elected, outdated, runs, script, deletions };
-  const judged = await judge(candidate, sandbox.tests);
+  const change = { base, tree, refs: run.plan.units[unit]?.files ?? [] };
+  const judged = await judgeWithProofs(run, change, sandbox, () => judge(candidate, sandbox.tests));
   if (judged.verdict === "inconclusive") sandbox.forget();
   return await withUnitContracts(
     judged,

@@ -1,4 +1,5 @@
 // What changes for callers: the jobs of writing scripts and judging results, and the runs between.
+import { provedSection } from "./proofs.ts";
 import { comparable } from "./modules.ts";
 import { isNewCode } from "../../core/brief/modules.ts";
 import { fencedIn, spoiled } from "../../core/agent/reply.ts";
@@ -79,6 +80,7 @@ export function reviewJob(given: TaskOf<"review">, context: UnitContext): Job {
   const sections = [
     ...unitSections(context, `${unitWords(context)}\n${sentences}`),
     checkedSection(context),
+    provedSection(context),
     ["documentation", versions.some(({ docs }) => docs?.brought.length) ? documented : ""] as const,
   ];
   const shown = { ...task, scripts: [setup, ...task.scripts] };

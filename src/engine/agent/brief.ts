@@ -1,4 +1,5 @@
 // The jobs of proposing a brief and of approving briefs: for a run, a part, or a unit that failed.
+import { briefProofSection, proofMistakes, shownRefs, withProofs } from "./proofs.ts";
 import { moduleBounds } from "./modules.ts";
 import { withModules } from "../../core/brief/modules.ts";
 import { interfaceSections } from "../../core/run/unit/interfaces.ts";
@@ -79,8 +80,15 @@ export async function briefJob(task: TaskOf<"brief">, context: Context): Promise
       const parsed = readBrief(body, bounds.given, bounds.spec);
       if (!parsed.ok) return malformed(parsed.error);
       const again = "Send the corrected brief, whole.";
-      const proposed = withModules(parsed.value, bounds.modules, bounds.issue);
-      const problem = briefMistakes(proposed, bounds).join("\n");
+      const proposed = withModules(
+        withProofs(parsed.value, context.run),
+        bounds.modules,
+        bounds.issue,
+      );
+      const problem = [
+        ...briefMistakes(proposed, bounds),
+        ...proofMistakes(proposed, context),
+      ].join("\n");
       if (problem !== "")
         return { answer: spoiled("format", problem), feedback: { problem, next: again } };
       if (parsed.value.kind === "holds" && harness) {
@@ -127,7 +135,7 @@ export async function approvalJob(task: TaskOf<"approval">, context: Context): P
   const [words, chars] = [issueOf(run), share(context, 7000)];
   const code = await read(tree, (sources) =>
     refs.files.length > 0
-      ? codeOf(refs, sources, words, chars)
+      ? codeOf(shownRefs(refs, context), sources, words, chars)
       : overview(sources, words, chars, run.started.project?.path).text,
   );
   return {
@@ -210,6 +218,7 @@ function situation(context: Context): readonly Section[] {
     projectSection(run),
     ...outlineSections(run, unit),
     ["test command", run.findings?.test.shown ?? commandsOf(run).test ?? ""],
+    briefProofSection(context),
     ["what Quorum adds", index === null && verifiesWhole(run) ? wholeNote : ""],
     ...interfaceSections(run, unit),
     ["limits of this part", run.started.parent ? partLimits : ""],

@@ -1,4 +1,6 @@
 // The job of writing or repairing code. A try runs types, tests, refused inputs and contracts.
+import { proofSection, shownRefs, tryProofs } from "./proofs.ts";
+import { onlyProves } from "../../core/run/proofs.ts";
 import { moveForm } from "../../core/patch/move.ts";
 import { mentionsWorkflows } from "../../core/patch/withheld.ts";
 import { missingExports } from "../../core/verify/exports.ts";
@@ -47,11 +49,11 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
   const { check: tryContracts, finish } = contractTries(context);
   const patches = patching(context, "code", start, async (patch) => {
     const tried = await tryContracts(await tryCode(patch, task, context));
-    return tryDocumentation(await tryDuty(tried, context), context);
+    return tryDocumentation(await tryDuty(await tryProofs(tried, context), context), context);
   });
   const chars = share(context, isLarge(unit) ? 62_000 : 20_000);
   const code = await read(patches.tree(), (sources) =>
-    codeOf(unit, sources, wordsOf(context), chars),
+    codeOf(shownRefs(unit, context), sources, wordsOf(context), chars),
   );
   // Fragments of a long guide for people mislead more than they tell.
   const guides = guidesIn(tree, context.run.started.project?.path).flatMap(({ path, lines }) =>
@@ -70,6 +72,7 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
     ...(await dutySections(context)),
     ["the repository's guide", task.role === "code" ? guides.join("\n") : ""],
     ["workflows", mentionsWorkflows(issueOf(context.run)) ? workflowNote : ""],
+    proofSection(context),
     ["code", code],
   ] as const;
   const { filesPerUnitMax } = context.run.started.config.limits;
@@ -93,7 +96,7 @@ async function tryCode(patch: Patch, lessons: Lessons, context: UnitContext): Pr
   if (missing !== "") {
     return failed(out(`exports are missing: ${missing}`), `Declared, but not exported: ${missing}`);
   }
-  if (sandbox === null) return { answer };
+  if (sandbox === null || onlyProves(context.run)) return { answer };
   const types = await typeErrors(sandbox, tree, after, patch);
   if (types.length > 0) {
     const cause = `the type check fails: ${types[0]?.replace(/\(\d+,\d+\)/u, "")}`;

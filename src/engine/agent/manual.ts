@@ -1,4 +1,5 @@
 // Red flags on manual changes: the rules for agents, with tests and code judged apart.
+import { proversOf } from "../../core/proof/table.ts";
 import { unitText } from "../../core/brief/text.ts";
 import { assert } from "../../core/kernel.ts";
 import type { Syntax } from "../../core/patch/syntax.ts";
@@ -22,6 +23,7 @@ export function flagManual(syntax: Syntax): Agents["flag"] {
       outdated: unit.outdated,
       patchLinesMax: limits.patchLinesMax,
       folder: run.started.project?.path,
+      provers: proversOf(run.started.config),
       switches: redFlags,
     };
     const tests = changes.filter(({ path }) => isTestPath(path, tree));

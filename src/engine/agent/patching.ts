@@ -1,4 +1,5 @@
 // Answers that are edits: read, applied and checked for red flags before they are tried.
+import { proversOf } from "../../core/proof/table.ts";
 import { movesIn, movesText, withMoves } from "../../core/patch/move.ts";
 import { redFlags as allFlags } from "../../core/redflag/table.ts";
 import { isModular } from "../../core/run/unit/interfaces.ts";
@@ -187,6 +188,7 @@ function patchOf(
     outdated: unit.outdated,
     patchLinesMax: limits.patchLinesMax,
     folder: run.started.project?.path,
+    provers: proversOf(run.started.config),
     switches: redFlags,
     ...allowances(context, role),
   });

@@ -1,4 +1,5 @@
 // Verifies the final pull request as a whole, against a commit of the base branch.
+import { judgeWithProofs } from "./proofs.ts";
 import type { Sha } from "../../core/kernel.ts";
 import { isTestPath, protectedPath } from "../../core/redflag/paths.ts";
 import { preparedFiles } from "../../core/run/unit/packages.ts";
@@ -33,7 +34,9 @@ export async function judgeFinal(
     runs: 1,
     script: run.findings?.test.script && { ...run.findings.test.script, run: sandbox.step },
   };
-  const judged = await judge(candidate, sandbox.tests);
+  const judged = await judgeWithProofs(run, { base, tree, refs: [] }, sandbox, () =>
+    judge(candidate, sandbox.tests),
+  );
   if (judged.verdict === "inconclusive") sandbox.forget();
   return await withContracts(judged, sandbox, tree, run.requirements.filter(hasContract));
 }

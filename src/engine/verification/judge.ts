@@ -41,6 +41,7 @@ export interface Judged extends Said {
   readonly red?: readonly string[];
   readonly missed?: true;
   readonly contracts?: NonNullable<EventOf<"verified">["contracts"]>;
+  readonly provers?: NonNullable<EventOf<"verified">["provers"]>;
 }
 
 export const said = (verdict: Said["verdict"], because: string, tests: number): Said => ({

@@ -25,6 +25,8 @@ export interface RunSandbox {
     job: Pick<SandboxJob, "tree" | "command" | "library">,
     time: number,
   ): Promise<SandboxOutcome>;
+  /** A prover's job, which gets neither the repository's `setup` nor its dependencies. */
+  prove(job: SandboxJob): Promise<SandboxOutcome>;
   /** The repository's next jobs find no earlier outcome. */
   forget(): void;
 }
@@ -94,6 +96,7 @@ export function openRunSandboxes(
         const job = { ...(await shared(tree)), command, setup: run.started.config.setup };
         return once({ ...job, limitMs: limits.testSeconds * 1000 }, time, of("part"));
       },
+      prove: (job) => once({ ...job, signal }, 1, of("part")),
       trials: {
         run: (job) => once({ ...job, signal }, 1, of("base")),
         probe: (job) => once({ ...job, signal }, 1, of("part")),

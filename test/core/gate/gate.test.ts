@@ -30,6 +30,8 @@ const open: GateInput = {
   toAccept: [],
 };
 
+const proofs = (tools: readonly string[]) => ({ proofs: { tools, replaceTests: true } });
+
 describe("the gate", () => {
   it("opens when everything holds, for exactly this head on exactly this target", () => {
     const verdict = gate(open);
@@ -41,6 +43,9 @@ describe("the gate", () => {
   });
 
   const alone: readonly [string, Partial<GateInput>, "waiting" | "shut", RegExp][] = [
+    ["the prover has not reported", proofs([]), "waiting", /prover's report: none yet/],
+    ["the prover saw another tree", { ...proofs(["Coq"]), verifiedOnto: other }, "waiting", /none/],
+    ["no sandbox runs the prover", { ...proofs(["Coq"]), sandboxed: false }, "shut", /no sandbox/],
     ["nothing is pushed", { head: null }, "waiting", /not pushed yet/],
     ["there is no pull request", { pull: null }, "waiting", /nothing to merge yet/],
     ["the target has moved", { targetHead: other }, "waiting", /the target has moved/],

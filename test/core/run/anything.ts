@@ -133,6 +133,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
       tests: n,
       red: fc.constantFrom(["red"], undefined),
       missed: fc.constantFrom(true, undefined),
+      provers: fc.constantFrom([], undefined),
       own: fc.constantFrom({ names: ["t"], runs: 3 }, undefined),
     }),
   },
@@ -208,6 +209,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     because: fc.option(because),
     tests: n,
     findings: fc.constant(undefined),
+    provers: fc.constantFrom(undefined, ["prover: Coq"]),
   }),
   record("tested", { at }),
   record("called", {

@@ -1,4 +1,5 @@
 // The summary that a local run prints when it ends.
+import { proofsText } from "../proofs.ts";
 import { partsText } from "../parts.ts";
 import { unreachable } from "../../kernel.ts";
 import { branchOf } from "../../run/children/parent.ts";
@@ -52,6 +53,7 @@ export function ending(run: Run, place: Place): string {
     `Quorum: ${statusLine(run)}\n${usage(run.spend)}${interruptedCost(run.spend)}`,
     ...callsText(run, changesFile(place.folder)),
     ...contractsText(run),
+    ...proofsText(run),
     ...wholeText(run),
     ...coverageText(run, place.folder),
     ...partsText(run),

@@ -172,6 +172,7 @@ function ofChild(event: ChildEvent): string {
 
 function baseTested({ because, tests, findings }: EventOf<"rehearsed">, run: Run): string {
   if (findings) return `tests on the base: ${countsText(findings.counts)}`;
+  if (run.proverLines) return run.proverLines.join("; ");
   if (run.withoutCode !== undefined) return noCodeText;
   if (run.ciOnly !== undefined) return `CI alone verifies this run: ${run.ciOnly}`;
   if (because !== null) return `failed before the first model call: ${because}`;

@@ -1,4 +1,5 @@
 // How a run comes to look after its final pull request, and which one it watches.
+import { lacksReport } from "../proofs.ts";
 import type { Instant } from "../../kernel.ts";
 import { movedTo } from "../branch/state.ts";
 import { runBranch } from "../names.ts";
@@ -21,7 +22,7 @@ export function ready(run: Run): Run {
     : run.branch;
   const review = {
     first: head,
-    verified: { head },
+    verified: { head: lacksReport(run) ? run.started.base.head : head },
     base: null,
     update: null,
     updates: null,

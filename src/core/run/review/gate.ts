@@ -1,4 +1,5 @@
 // What the gate says of the final pull request's head after it became ready.
+import { lacksReport } from "../proofs.ts";
 import type { Run } from "../state.ts";
 import { isAmendment } from "./begin.ts";
 import { isCiRunning } from "./update.ts";
@@ -52,7 +53,7 @@ function checked(run: Run): Standing {
 /** Whether the gate with which the pull request became ready still holds. */
 export function isFirstGate(run: Run): boolean {
   const { review, branch, started } = run;
-  if (review?.gate !== null || review.first !== branch.head) return false;
+  if (review?.gate !== null || review.first !== branch.head || lacksReport(run)) return false;
   // Approvals come and go, so from the first poll on, the gate follows them.
   const countsApprovals = !!started.config.merge.approvals || amendmentFlags(run).length > 0;
   if (countsApprovals && review.base) return false;

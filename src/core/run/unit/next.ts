@@ -1,4 +1,5 @@
 // The actions that are due for one unit, and the order in which units are pushed and merged.
+import { hasProvers } from "../proofs.ts";
 import { decideBrief } from "../../election/briefing.ts";
 import type { Election } from "../../election/election.ts";
 import type { Instant, Sha } from "../../kernel.ts";
@@ -117,6 +118,10 @@ function electedActions(
     if (unmeasured(run, i, target))
       return [[{ kind: "measure", unit: i, attempt, onto: target }, 0]];
     return [[{ kind: "push", unit: i, attempt, onto: target }, 0]];
+  }
+  // The work of a child run arrives pushed, without a report on the whole of it.
+  if (hasProvers(run.started) && !stale && phase.proof === null) {
+    return [[{ kind: "verify", unit: i, attempt, onto: target }, reverifyAt(state)]];
   }
   if (state.pull === null || state.describedAttempt !== attempt || isMisdescribed(run, i)) {
     return [[{ kind: "open", unit: i, head: push.head }, 0]];

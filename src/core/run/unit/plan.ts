@@ -1,4 +1,5 @@
 // Units inside the run: opening the plan, moving one unit, and releasing those that waited for it.
+import { proofRules } from "../proofs.ts";
 import { isNewCode } from "../../brief/modules.ts";
 import { dependentsOf } from "../../brief/graph.ts";
 import type { Plan } from "../../brief/plan.ts";
@@ -99,6 +100,7 @@ export function unitContext(run: Run, i: number): TransitionContext {
       read: openRounds(run, i).length > 0 || requirementsOf(run, i).some(({ read }) => read),
       examples: requirementsOf(run, i).flatMap(({ example }) => example ?? []),
       originOf: (sample) => originOf(run.started, sample),
+      ...proofRules(run, planUnit),
     },
     target: run.branch.head,
     ciMs: limits.ciMinutes * 60_000,

@@ -155,7 +155,7 @@ export function verified(
 ): UnitState {
   const { phase } = state;
   if (event.attempt !== state.attempt || phase.kind !== "elected") return state;
-  const { verdict, because, onto, tests, own, red } = event;
+  const { verdict, because, onto, tests, own, red, provers } = event;
   if (verdict === "inconclusive") return inconclusive(state, event.at, because);
   if (verdict === "failed") {
     const known = event.missed && phase.won ? returned(state, phase.won) : state;
@@ -164,7 +164,13 @@ export function verified(
   // A slow verification on an older head must not replace the one on the current head.
   if (phase.verifiedOnto === context.target && onto !== context.target) return state;
   const runs = (phase.proof?.runs ?? 0) + (own?.runs ?? 1);
-  const proof = { tests, own: own?.names ?? [], runs, ...(red && { red }) };
+  const proof = {
+    tests,
+    own: own?.names ?? [],
+    runs,
+    ...(red && { red }),
+    ...(provers && { provers }),
+  };
   const checked = withChecked(state, event.contracts, phase.proof !== null);
   return { ...checked, inconclusive: null, phase: { ...phase, verifiedOnto: onto, proof } };
 }

@@ -1,4 +1,5 @@
 // What the gate says of a unit as the run stands, and the check that tells of it.
+import { hasProvers, onlyProves } from "../proofs.ts";
 import { gate, needsPerson, type GateInput, type Verdict } from "../../gate/gate.ts";
 import type { Sha } from "../../kernel.ts";
 import { toAccept, measuredOf } from "./acceptance.ts";
@@ -30,6 +31,12 @@ export function inputOf(run: Run, i: number): GateInput {
     targetHead: run.branch.head,
     sandboxed: usesSandbox(run),
     verifiedOnto: phase?.verifiedOnto ?? null,
+    ...(hasProvers(run.started) && {
+      proofs: {
+        tools: (phase?.proof?.provers ?? []).map(({ tool }) => tool),
+        replaceTests: onlyProves(run),
+      },
+    }),
     ciDemanded: demandsCi(run),
     status: phase?.status ?? null,
     hasRemarks: awaitsRound(run, state?.pull ?? null),

@@ -1,0 +1,69 @@
+// Which theorems the preset finds, under which names; and the settings of provers.
+import { expect, it } from "vitest";
+import { parseConfig } from "../../../src/core/config/parse.ts";
+import { coq } from "../../../src/core/proof/coq/preset.ts";
+import { projectOf } from "../../../src/core/proof/coq/project.ts";
+import { goalMistakes, withLines } from "../../../src/core/proof/goals.ts";
+import { isTestPath } from "../../../src/core/redflag/paths.ts";
+import { treeOf } from "../patch/trees.ts";
+import { files } from "./example.ts";
+
+const prover = coq("coq", {});
+const lemma = (name: string): string => `Lemma ${name} : True. auto. Qed.\n`;
+const namesIn = (given: Record<string, string>) =>
+  prover.theorems(treeOf(given)).map(({ name }) => name);
+
+it("names theorems by their library and modules, without sections", () => {
+  const text = `Module M. Section S. ${lemma("a")} End S. Module N := Nat. ${lemma("b")} End M.
+    Example e : 1 = 1 := eq_refl. Lemma d : nat. exact 0. Defined. ${lemma("c")}`;
+  expect(namesIn({ "proofs/A.v": text, "proofs/sub/B.v": lemma("f") })).toEqual([
+    "A.M.a",
+    "A.M.b",
+    "A.c",
+    "sub.B.f",
+  ]);
+});
+
+it("reads a _CoqProject in a folder, and leaves out files that it does not list", () => {
+  const given = {
+    "coq/_CoqProject": '# x.v\n-R ./src/ Lib\n-arg "-w all"\nCOQFLAGS = y\n-I ml\nsrc/A.v\n',
+    "coq/src/A.v": lemma("a"),
+    "coq/src/B.v": lemma("b"),
+  };
+  expect(namesIn(given)).toEqual(["Lib.A.a"]);
+  expect(projectOf(treeOf(given), () => true)).toMatchObject({
+    folder: "coq/",
+    loadPath: ["-R", "src", "Lib"],
+    options: ["-w", "all"],
+  });
+});
+
+it("refuses a brief that names a definition as a theorem to prove", () => {
+  const refs = ["theories/Facts.v#double_add", "theories/Double.v#double", "src/a.js#f"];
+  expect(goalMistakes([prover], treeOf(files), refs)).toEqual([
+    expect.stringContaining("theories/Double.v#double is no theorem"),
+  ]);
+});
+
+it("shows authors the lines around a theorem", () => {
+  const tree = treeOf({ "A.v": `${"\n".repeat(300)}${lemma("a")}` });
+  expect(withLines([prover], tree, ["A.v#a", "a.js#a"])).toEqual(["A.v 180-302", "a.js#a"]);
+});
+
+it("does not take a specification in Coq for a test", () => {
+  const tree = treeOf({ "sort_spec.v": lemma("a"), "tests/a.v": lemma("a"), "alu_spec.v": "wire" });
+  expect([...tree.keys()].map((path) => isTestPath(path, tree))).toEqual([false, true, true]);
+});
+
+it("needs one line for the preset, and says what another prover lacks", () => {
+  expect(parseConfig("provers: {coq: {}}").ok).toBe(true);
+  expect(parseConfig("provers:\n  coq:\n").ok).toBe(true);
+  expect(parseConfig("provers: {lean: {command: a, files: [b], report: c}}")).toEqual({
+    ok: false,
+    error: ["provers.lean.canary: is missing; only the preset coq works without it"],
+  });
+  expect(parseConfig("provers: {coq: {canary: a.v}}")).toEqual({
+    ok: false,
+    error: ["provers.coq.canary: applies only together with `command`"],
+  });
+});

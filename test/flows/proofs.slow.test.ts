@@ -1,0 +1,152 @@
+// Proofs on the forge, with real agents, the real sandbox and the real Coq.
+import { afterEach, describe, expect, it, onTestFinished } from "vitest";
+import { openBook } from "../../src/book/model.ts";
+import { parseBook } from "../../src/book/parse.ts";
+import { machineTurns } from "../../src/clock.ts";
+import type { Prompt } from "../../src/core/agent/prompt.ts";
+import { assert } from "../../src/core/kernel.ts";
+import { gateName } from "../../src/core/run/names.ts";
+import { openAgents } from "../../src/engine/agent/microagents.ts";
+import { openSyntax } from "../../src/syntax/open.ts";
+import * as example from "../core/proof/example.ts";
+import { opened } from "../sandbox/opened.ts";
+import { until } from "../until.ts";
+import { name, stage, tearDown, type Stage } from "./stage.ts";
+
+afterEach(tearDown);
+
+const { facts, proof, proving, statement, unproved } = example;
+const settings = { ".github/quorum.yml": "provers: {coq: {}}\n" };
+const proved = facts.replace(unproved, `${statement}\n${proof}`);
+const path = "theories/Facts.v";
+
+const first = { ref: "Facts.v#double_add", answers: [proving(statement, proof)] };
+const one = "Theorem one : 1 = 1.";
+const twoFiles = { _CoqProject: "-Q theories Demo\n", "theories/One.v": `${one}\nAdmitted.\n` };
+const second = (...tactics: readonly string[]) => ({
+  ref: "One.v",
+  answers: tactics.map((tactic) => proving(one, `${tactic}. Qed.`).replace("Facts", "One")),
+});
+
+/** @param held authors of code answer once it resolves. */
+async function started(
+  units: readonly example.Proving[],
+  more: Record<string, string> = {},
+  held?: Promise<void>,
+) {
+  const sandbox = await opened();
+  onTestFinished(() => sandbox.end());
+  const [syntax, book] = [await openSyntax(), parseBook(example.book(...units))];
+  assert(book.ok, JSON.stringify(book));
+  const model = openBook({ book: book.value, seed: 1, syntax });
+  const prompts: Prompt[] = [];
+  const s = await stage({
+    sandbox,
+    bare: true,
+    files: { ...example.files, ...settings, ...more },
+    speed: 10,
+    agents: openAgents(syntax, machineTurns(), ["book"]),
+    model: {
+      ...model,
+      async sample(prompt, draw) {
+        prompts.push(prompt);
+        if (prompt.about.task.role === "code") await held;
+        return model.sample(prompt, draw);
+      },
+    },
+  });
+  return { s, prompts, issue: await s.labelled("quorum:auto", example.request) };
+}
+
+/** The pull request into `main`, once the gate on its head has a result. */
+async function gated(s: Stage, isWanted: (sha: string) => boolean = () => true) {
+  const read = async () => {
+    const pull = (await s.pulls()).find(({ base }) => base.ref === "main");
+    const gate = pull && isWanted(pull.head.sha) ? await s.check(pull.head.sha, gateName) : null;
+    return pull && gate?.conclusion ? { ...pull, ...gate.output, gate: gate.conclusion } : null;
+  };
+  await until("the gate concludes", async () => (await read()) !== null);
+  const found = await read();
+  assert(found !== null, "the gate stays");
+  return found;
+}
+
+async function pushed(s: Stage, branch: string, files: Record<string, string>) {
+  const sha = await s.forge.admin.pushCommit(name, "ann", { branch, message: "By hand" }, files);
+  return gated(s, (head) => head === sha);
+}
+
+describe.skipIf(!example.hasCoq)(`proofs${example.needsCoq}`, { timeout: 240_000 }, () => {
+  it("corrects a proof by Coq's error, and asks for a report on every later commit", async () => {
+    const unit = { ...first, first: proving(statement, "Proof. reflexivity. Qed.") };
+    const { s, prompts } = await started([unit]);
+    const pull = await gated(s);
+    expect(pull.gate).toBe("success");
+    expect(pull.summary).toMatch(/report: Coq [\d.]+ accepted this exact tree/u);
+    expect(pull.body).toContain(statement);
+    expect(pull.body).toContain("that code is not proved");
+    expect(pull.body).not.toMatch(/tests passed|read, not run/iu);
+    const roles = prompts.map(({ about }) => about.task.role);
+    expect([...new Set(roles)].sort()).toEqual(["approval", "brief", "code", "review"]);
+    const asked = prompts.filter(({ about }) => about.task.role === "code");
+    expect(asked.map((one) => JSON.stringify(one).includes("Unable to unify"))).toEqual([
+      false,
+      true,
+    ]);
+    expect(JSON.stringify(asked[0])).toContain(statement);
+
+    await s.forge.admin.pushCommit(
+      name,
+      "ann",
+      { branch: "main", message: "More" },
+      { "b.md": "" },
+    );
+    expect((await gated(s, (sha) => sha !== pull.head.sha)).gate).toBe("success");
+    const weakened = await pushed(s, pull.head.ref, {
+      [path]: proved.replace("n + n", "double n"),
+    });
+    expect(weakened.gate).toBe("failure");
+    expect(weakened.summary).toContain("was changed or removed");
+    expect((await pushed(s, pull.head.ref, { [path]: facts })).summary).toContain("is not proved");
+    const other = { [path]: proved.replace("auto.", "now auto.") };
+    expect((await pushed(s, pull.head.ref, other)).summary).toContain("The prover accepted it.");
+  });
+
+  it("does not pass a statement that a person changed on the run branch", async () => {
+    const [changed, held] = [facts.replace("double 0 = 0", "0 = 0"), Promise.withResolvers<void>()];
+    const units = [first, second("auto")];
+    const { s, issue } = await started(units, twoFiles, held.promise);
+    await until("the run branch is there", () => s.run(issue).branch.head !== null);
+    const commit = { branch: s.run(issue).branch.name, message: "Weaken" };
+    await s.forge.admin.pushCommit(name, "ann", commit, { [path]: changed });
+    held.resolve();
+    // The last unit's own gate is on the same commit.
+    await until("the whole is judged", () => !!s.run(issue).review?.gate?.endsWith(":failed"));
+    expect(await gated(s)).toMatchObject({
+      gate: "failure",
+      summary: expect.stringContaining("was changed or removed"),
+    });
+  });
+
+  it("counts different proofs as one behaviour, beside tests, and lists all units'", async () => {
+    const test = `"printf 'TAP version 13\\\\nok 1 - a\\\\n1..1\\\\n'"`;
+    const { s, issue } = await started([first, second("auto", "trivial", "easy", "reflexivity")], {
+      ...twoFiles,
+      ".github/quorum.yml": `provers: {coq: {}}\ntest: ${test}`,
+    });
+    const pull = await gated(s);
+    expect(pull.gate).toBe("success");
+    expect(pull.body).toContain("accepted the proofs of 2 theorems");
+    expect(pull.body).toContain("Still proved: 1 other theorem.");
+    expect(pull.body).toContain("Not proved: `Demo.Facts.double_same`.");
+    const phase = s.run(issue).units[1]?.phase;
+    expect(phase).toMatchObject({ won: { votes: 3, runnerUp: 0 }, proof: { tests: 1 } });
+    expect(phase?.kind === "merged" && phase.won?.versions).toBeGreaterThan(1);
+  });
+});
+
+it("starts no work without a sandbox, even where CI could verify", async () => {
+  const s = await stage({ files: { ...example.files, ...settings } });
+  await s.told(await s.labelled(), "no sandbox to run a prover in");
+  expect(await s.pulls()).toEqual([]);
+});
