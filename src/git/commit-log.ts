@@ -1,6 +1,8 @@
 // The CommitLog of a checkout. Only plumbing runs, which no setting of the repository can redirect.
-import type { ChangedFile, CommitLog } from "../engine/journal/outcomes.ts";
+import type { ChangedFile } from "../core/risk/fixes.ts";
+import type { CommitLog } from "../engine/journal/outcomes.ts";
 import { OutsideError } from "../engine/ports.ts";
+import { blobsIn, changedFile } from "./changes.ts";
 import { fields, git, gitBytes } from "./git.ts";
 
 const env = { GIT_NO_LAZY_FETCH: "1", GIT_ALLOW_PROTOCOL: "" };
@@ -9,7 +11,10 @@ const env = { GIT_NO_LAZY_FETCH: "1", GIT_ALLOW_PROTOCOL: "" };
 export const gitCommitLog = (dir: string, tipOf: (branch: string) => string | null): CommitLog => ({
   async commits(branch, since, paths) {
     const tip = tipOf(branch);
-    if (tip === null) throw lacking(`The checkout has no branch ${branch}; fetch it.`);
+    if (tip === null) {
+      const message = `The checkout has no branch ${branch}; fetch it.`;
+      throw new OutsideError(message, { outcome: "none", lasting: true });
+    }
     const listed = await git(dir, [
       "rev-list",
       "--topo-order",
@@ -41,7 +46,6 @@ export const gitCommitLog = (dir: string, tipOf: (branch: string) => string | nu
 /** A commit's id is followed by `:MODE MODE ID ID STATUS` and a path for each of its files. */
 function changesIn(output: string, paths: ReadonlySet<string>) {
   const changes = new Map<string, ChangedFile[]>();
-  const blob = (mode = "", id = ""): string | null => (mode.startsWith("100") ? id : null);
   const items = fields(output).values();
   let files: ChangedFile[] = [];
   for (const item of items) {
@@ -49,8 +53,8 @@ function changesIn(output: string, paths: ReadonlySet<string>) {
       changes.set(item, (files = []));
       continue;
     }
-    const [[from, to, old, now], path = ""] = [item.slice(1).split(" "), items.next().value];
-    if (paths.has(path)) files.push({ path, before: blob(from, old), after: blob(to, now) });
+    const file = changedFile(item, items.next().value);
+    if (paths.has(file.path)) files.push(file);
   }
   return changes;
 }
@@ -59,17 +63,5 @@ function changesIn(output: string, paths: ReadonlySet<string>) {
 export async function readTexts(dir: string, ids: readonly string[]) {
   const input = ids.map((id) => `${id}\n`).join("");
   const bytes = await gitBytes(dir, ["cat-file", "--batch"], { input, env });
-  const texts = new Map<string, string>();
-  let offset = 0;
-  for (const id of ids) {
-    const start = bytes.indexOf("\n", offset) + 1;
-    const size = Number(bytes.toString("latin1", offset, start).split(" ")[2]);
-    if (Number.isNaN(size)) throw lacking("The checkout is a partial clone; use a full one.");
-    texts.set(id, bytes.toString("utf8", start, start + size));
-    offset = start + size + 1;
-  }
-  return texts;
+  return new Map([...blobsIn(bytes)].map(([id, blob]) => [id, blob.toString()]));
 }
-
-const lacking = (message: string): OutsideError =>
-  new OutsideError(message, { outcome: "none", lasting: true });

@@ -1,7 +1,7 @@
 // Past commits and their files, from a repository on disk.
 import type { ChangedFile, Landed } from "../core/risk/fixes.ts";
-import { OutsideError } from "../engine/ports.ts";
 import type { PastReader } from "../engine/risk/past.ts";
+import { blobsIn, changedFile } from "./changes.ts";
 import { git, gitBytes } from "./git.ts";
 
 /** No setting of the repository may start a program or change the format. */
@@ -30,17 +30,7 @@ export function gitPast(dir: string): PastReader {
     async files(ids, bounds) {
       const input = ids.map((id) => `${id}\n`).join("");
       const bytes = await gitBytes(dir, ["cat-file", "--batch"], { ...bounds, input, env });
-      if (bytes.length >= bounds.bytesMax) return null;
-      const files = new Map<string, Uint8Array>();
-      for (let at = 0; at < bytes.length;) {
-        const start = bytes.indexOf("\n", at) + 1;
-        const [id = "", type, size] = bytes.toString("latin1", at, start - 1).split(" ");
-        if (type !== "blob")
-          throw new OutsideError(`the file ${id} is not in ${dir}`, { outcome: "none" });
-        files.set(id, bytes.subarray(start, start + Number(size)));
-        at = start + Number(size) + 1;
-      }
-      return files;
+      return bytes.length >= bounds.bytesMax ? null : blobsIn(bytes);
     },
   };
 }
@@ -53,9 +43,7 @@ function commitsIn(output: string): Landed[] {
   for (const field of fields) {
     const text = field.trimStart();
     if (text.startsWith(":")) {
-      const [oldMode, mode, before, after] = text.slice(1).split(" ");
-      const path = fields.next().value ?? "";
-      files.push({ path, before: regular(oldMode, before), after: regular(mode, after) });
+      files.push(changedFile(text, fields.next().value));
     } else if (text !== "") {
       const end = text.indexOf("\n");
       const [seconds, parents] = text.slice(0, end).split(":");
@@ -66,5 +54,3 @@ function commitsIn(output: string): Landed[] {
   }
   return commits;
 }
-
-const regular = (mode = "", id = ""): string | null => (mode.startsWith("100") ? id : null);

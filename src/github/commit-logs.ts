@@ -11,17 +11,21 @@ import { makeCommitLog } from "./repository/commit-log.ts";
 import { gitUrl } from "./repository/git-fetch.ts";
 import type { GithubSettings } from "./settings.ts";
 
-/** No request is made before a history is read. `close` revokes the tokens, and never rejects. */
+/** No request is made before a history is read. `close` never rejects. */
 export function openCommitLogs(settings: GithubSettings, clock: Clock, log: Log) {
   const { fetch, revokeTokens } = openOutbound(settings, log);
   const octokit = makeOctokit(settings.apiUrl, fetch);
   const tokens = makeTokens(settings, octokit, clock);
+  const closed = new AbortController();
   return {
     of: (ref: RepositoryRef): CommitLog => {
       const rateLimit = makeRateLimit(clock, settings.pacing);
       const api = makeApi({ octokit, tokens, rateLimit, clock }, ref);
-      return makeCommitLog(api, gitUrl(settings.apiUrl));
+      return makeCommitLog(api, gitUrl(settings.apiUrl), closed.signal);
     },
-    close: revokeTokens,
+    close() {
+      closed.abort();
+      return revokeTokens();
+    },
   };
 }

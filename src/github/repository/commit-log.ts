@@ -1,9 +1,10 @@
 // The CommitLog over Git's protocol: in memory, and outside the API's rate limit.
-import type { ChangedFile, CommitLog, LoggedCommit } from "../../engine/journal/outcomes.ts";
+import type { CommitLog, LoggedCommit } from "../../engine/journal/outcomes.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import type { Api } from "../api/request.ts";
+import { commitIn, comparer, type PackedCommit } from "./commits.ts";
 import { gitFetch } from "./git-fetch.ts";
-import { entriesOf, modeOf, notSent } from "./listing.ts";
+import { notSent } from "./listing.ts";
 import type { Pack } from "./pack.ts";
 import { readHead } from "./refs.ts";
 
@@ -17,9 +18,9 @@ const tooLong = () =>
   lasting("The history is too large to read here. Run `quorum odds --repo` on a clone.");
 
 /** @param url where the server serves Git, without a slash at its end. */
-export function makeCommitLog(api: Api, url: string): CommitLog {
+export function makeCommitLog(api: Api, url: string, signal: AbortSignal): CommitLog {
   const fetch = async (lines: readonly string[], room = bytesMax): Promise<Pack> => {
-    const request = { lines: [...lines, "filter blob:none"], bytesMax: room };
+    const request = { lines: [...lines, "filter blob:none"], bytesMax: room, signal };
     const pack = await gitFetch(api, url, { doing: "reading the history", ...request });
     if (!pack.isComplete) throw tooLong();
     return pack;
@@ -57,20 +58,25 @@ export function makeCommitLog(api: Api, url: string): CommitLog {
 
 /** Parents first. Null if the pack ends before the instant is reached. */
 function commitsIn(pack: Pack, head: string, since: number, paths: ReadonlySet<string>) {
+  const wanted = new Set(paths);
+  for (const path of paths) {
+    for (const { index } of path.matchAll(/\//g)) wanted.add(path.slice(0, index + 1));
+  }
+  const compare = comparer(pack, (path) => wanted.has(path));
   const commits: LoggedCommit[] = [];
-  const [seen, stack] = [new Set<string>(), [{ sha: head, isReady: false }]];
-  const compare = comparer(pack, paths);
+  const [seen, stack] = [new Map<string, PackedCommit>(), [{ sha: head, isReady: false }]];
   for (let top = stack.pop(); top; top = stack.pop()) {
     const { sha, isReady } = top;
     if (!isReady && seen.has(sha)) continue;
-    seen.add(sha);
-    const commit = commitIn(pack, sha);
+    const commit = seen.get(sha) ?? commitIn(pack, sha);
     if (commit === null) return null;
+    seen.set(sha, commit);
     const { at, message, tree, parents } = commit;
     if (at < since) continue;
     if (isReady) {
-      const first = commitIn(pack, parents[0] ?? "");
-      const files = first ? compare(first.tree, tree, "") : [];
+      const first = seen.get(parents[0] ?? "");
+      const files = first ? compare(first.tree, tree) : [];
+      if (files === null) throw tooLong();
       commits.push({ sha, at, message, isMerge: parents.length > 1, files });
     } else {
       stack.push({ sha, isReady: true });
@@ -78,49 +84,4 @@ function commitsIn(pack: Pack, head: string, since: number, paths: ReadonlySet<s
     }
   }
   return commits;
-}
-
-/** Source: Pro Git, "Git Objects". */
-function commitIn({ objects }: Pack, id: string) {
-  const text = objects.get(id)?.bytes.toString();
-  if (text === undefined) return null;
-  const [header = ""] = text.split("\n\n", 1);
-  const lines = header.split("\n").map((line) => line.split(" "));
-  const all = (name: string) => lines.filter(([first]) => first === name);
-  return {
-    tree: all("tree")[0]?.[1] ?? "",
-    parents: all("parent").map(([, sha = ""]) => sha),
-    at: Number(all("committer")[0]?.at(-2)) * 1000,
-    message: text.slice(header.length).replaceAll("\r\n", "\n").trim(),
-  };
-}
-
-/** Compares two trees, and enters only the folders that lead to one of the paths. */
-function comparer({ objects }: Pack, paths: ReadonlySet<string>) {
-  const wanted = new Set(paths);
-  for (const path of paths) {
-    for (const { index } of path.matchAll(/\//g)) wanted.add(path.slice(0, index + 1));
-  }
-  const list = (id: string | null, folder: string): Map<string, string> => {
-    const entries = new Map<string, string>();
-    if (id === null) return entries;
-    const tree = objects.get(id);
-    if (!tree) throw notSent(id);
-    for (const entry of entriesOf(tree.bytes)) {
-      const mode = modeOf(entry.bits);
-      const path = `${folder}${entry.name}${mode === "folder" ? "/" : ""}`;
-      const isRead = mode === "folder" || mode.startsWith("100");
-      if (isRead && wanted.has(path)) entries.set(path, entry.id);
-    }
-    return entries;
-  };
-  const compare = (from: string | null, to: string | null, folder: string): ChangedFile[] => {
-    const [old, now] = [list(from, folder), list(to, folder)];
-    return [...new Set([...old.keys(), ...now.keys()])].flatMap((path) => {
-      const [before, after] = [old.get(path) ?? null, now.get(path) ?? null];
-      if (before === after) return [];
-      return path.endsWith("/") ? compare(before, after, path) : { path, before, after };
-    });
-  };
-  return compare;
 }
