@@ -24,9 +24,10 @@ export function comparisonText(model: RiskModel, size: number): string {
   );
 }
 
-export const qualityText = ({ auc, changes, until }: Quality): string =>
-  `On the newest ${changes} changes up to ${until}, size ranked one that needed a fix above one ` +
-  `that did not ${percent(auc)} of the time (AUC ${auc.toFixed(2)}; chance is 0.50).`;
+export const qualityText = ({ auc, changes, fixed, until }: Quality): string =>
+  `Of the newest ${changes} changes up to ${until}, ${fixed} needed a fix. Size ranked such a ` +
+  `change above one that needed none ${percent(auc)} of the time ` +
+  `(AUC ${auc.toFixed(2)}; chance is 0.50).`;
 
 /** For `odds --repo`. */
 export function historySection(risk: Risk): string {

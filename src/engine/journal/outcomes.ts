@@ -1,7 +1,9 @@
 // Reads what became of a repository's units, from its journals and its base branches. Nothing is
 // stored, so runs of earlier versions count too, and a run costs no more than before.
 import type { Instant } from "../../core/kernel.ts";
+import type { Row } from "../../core/patch/lines.ts";
 import { many } from "../../core/report/numbers.ts";
+import type { ChangedFile } from "../../core/risk/fixes.ts";
 import type { Outcome } from "../../core/run/outcome/counts.ts";
 import { fateOf, titleOf, worthReading } from "../../core/run/outcome/fate.ts";
 import type { Commit, Subject } from "../../core/run/outcome/fate.ts";
@@ -11,13 +13,6 @@ import { recordOf, type RunRecord } from "../../core/run/outcome/record.ts";
 import type { Event } from "../../core/run/event.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
 import { OutsideError } from "../ports.ts";
-
-/** A file that a commit changes against its first parent: ids of blobs, null for no file. */
-export interface ChangedFile {
-  readonly path: string;
-  readonly before: string | null;
-  readonly after: string | null;
-}
 
 export type LoggedCommit = Commit & { readonly files: readonly ChangedFile[] };
 
@@ -41,6 +36,9 @@ type Pause = () => Promise<void>;
 const runsMax = 1000;
 /** Clocks differ, and a commit with an older date must not end the search. */
 const slackMs = 86_400_000;
+/** These bound the memory of comparing one file, and of all the results. */
+const fileCharsMax = 2 * 1024 * 1024;
+const rowsMax = 2_000_000;
 
 /**
  * Rejects with OutsideError when the journals cannot be read. A history that cannot be is a gap.
@@ -71,7 +69,7 @@ export async function readOutcomes(
     const { commits, diffs } = await reading.catch((error: unknown) => {
       if (!(error instanceof OutsideError)) throw error;
       gaps.push(`Reverts and fixes on ${branch} are not known. ${error.message}`);
-      return { commits: [], diffs: new Map<string, Diff>() };
+      return { commits: null, diffs: new Map<string, Diff>() };
     });
     for (const one of subjects) {
       await pause();
@@ -107,14 +105,19 @@ async function historyOf(log: CommitLog | null, branch: string, all: Subject[], 
   }
   const ids = [...wanted].flatMap(({ before, after }) => [before ?? [], after ?? []].flat());
   const texts = await log.texts([...new Set(ids)]);
-  const textOf = (id: string | null): string => texts.get(id ?? "") ?? "";
-  const diffs = new Map<string, Diff>();
+  const diffs = new Map<string, Map<string, readonly Row[]>>();
+  let rowsLeft = rowsMax;
   for (const { sha, files } of titled) {
-    await pause();
-    const rows = files
-      .filter((one) => wanted.has(one))
-      .map((one) => [one.path, rowsBetween(textOf(one.before), textOf(one.after))] as const);
-    if (rows.length > 0) diffs.set(sha, new Map(rows));
+    for (const { path, before, after } of files.filter((one) => wanted.has(one))) {
+      await pause();
+      const [old = "", now = ""] = [before, after].map((id) => texts.get(id ?? ""));
+      if (Math.max(old.length, now.length) > fileCharsMax) continue;
+      const rows = rowsBetween(old, now);
+      if ((rowsLeft -= rows.length) < 0) {
+        throw new OutsideError("Its commits change too many lines.", { outcome: "none" });
+      }
+      diffs.set(sha, (diffs.get(sha) ?? new Map<string, readonly Row[]>()).set(path, rows));
+    }
   }
   return { commits, diffs };
 }

@@ -42,8 +42,8 @@ it("gives the percentile, what became of similar changes, and how good the model
   expect(riskLine({ ...withWinner(adding(24)), risk: model })).toBe(
     "**Review risk:** 75th percentile. It adds 24 lines of code, more than 75% of the past " +
       "changes in this repository. Of the 100 that added 20 lines, 20% needed a fix within " +
-      "180 days. On the newest 200 changes up to 2023-05-01, size ranked one that needed a fix " +
-      "above one that did not 70% of the time (AUC 0.70; chance is 0.50).",
+      "180 days. Of the newest 200 changes up to 2023-05-01, 38 needed a fix. Size ranked " +
+      "such a change above one that needed none 70% of the time (AUC 0.70; chance is 0.50).",
   );
 });
 

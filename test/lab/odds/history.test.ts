@@ -24,7 +24,7 @@ it("shows by size how many changes needed a fix", async () => {
       21 to 30                  78    6%
       31 to 40                  77  100%
 
-    On the newest 202 changes up to 2022-05-24, size ranked one that needed a fix above one that did not 93% of the time (AUC 0.93; chance is 0.50)."
+    Of the newest 202 changes up to 2022-05-24, 47 needed a fix. Size ranked such a change above one that needed none 93% of the time (AUC 0.93; chance is 0.50)."
   `);
 });
 

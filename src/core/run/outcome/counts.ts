@@ -27,7 +27,8 @@ export interface Counts {
   readonly wrong: number;
   /** For the share of wrong ones; null where none is judged. */
   readonly interval: Interval | null;
-  readonly verdict: "too few" | "as promised" | "more than promised" | "fewer than promised";
+  readonly verdict:
+    "too few" | "no clear difference" | "more than promised" | "fewer than promised";
 }
 
 /** Fewer judged units get no verdict. */
@@ -82,4 +83,4 @@ export function countsOf(outcomes: readonly Outcome[], p: number, now: Instant):
 }
 
 const verdictOf = (share: number, { low, high }: Interval): Counts["verdict"] =>
-  share < low ? "more than promised" : share > high ? "fewer than promised" : "as promised";
+  share < low ? "more than promised" : share > high ? "fewer than promised" : "no clear difference";

@@ -25,7 +25,7 @@ export interface Subject {
 export interface Fate {
   /** Null if it is not known to be merged. */
   readonly mergedAt: Instant | null;
-  /** The history has its merge, so it would also have what followed. */
+  /** The history was read, and has its merge if there is one, and so also what followed. */
   readonly isSeen: boolean;
   readonly later: { readonly kind: "reverted" | "fixed"; readonly by: Commit } | null;
 }
@@ -74,12 +74,17 @@ export function worthReading<C extends Commit>(subject: Subject, commits: readon
   );
 }
 
-/** @param commits of the base branch, parents first. @param diffs by commit, of those read. */
+/**
+ * @param commits of the base branch, parents first; null if they could not be read.
+ * @param diffs by commit, of those read.
+ */
 export function fateOf(
   subject: Subject,
-  commits: readonly Commit[],
+  commits: readonly Commit[] | null,
   diffs: ReadonlyMap<string, Diff>,
 ): Fate {
+  const recorded = journalsMerge(subject);
+  if (commits === null) return { mergedAt: recorded, isSeen: false, later: null };
   const { diff } = subject.unit;
   const share = ({ sha }: Commit, how: "made" | "undone"): number => {
     const other = diffs.get(sha);
@@ -89,8 +94,8 @@ export function fateOf(
     one.at >= subject.run.startedAt - skewMs && share(one, "made") >= sameShare;
   const own = commits.filter((one) => brings(one, subject));
   const landing = own[0] ?? commits.find(isSame);
-  if (!landing) return { mergedAt: journalsMerge(subject), isSeen: false, later: null };
-  const mergedAt = journalsMerge(subject) ?? landing.at;
+  if (!landing) return { mergedAt: recorded, isSeen: recorded === null, later: null };
+  const mergedAt = recorded ?? landing.at;
   const after = commits
     .slice(commits.indexOf(landing) + 1)
     .filter((one) => !own.includes(one) && !one.message.includes(`Quorum-Run: ${subject.run.run}`));

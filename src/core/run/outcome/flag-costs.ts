@@ -46,7 +46,7 @@ export function flagCostsOf(
     const stopped = outcomes.filter(({ unit }) => unit.stoppedBy.includes(flag));
     const judged = stopped.filter((one) => isJudged(one, now));
     const left = stopped.filter(
-      (one) => one.mergedAt === null && one.root.lastAt + windowMs <= now,
+      (one) => one.mergedAt === null && one.isSeen && one.root.lastAt + windowMs <= now,
     );
     const needless = judged.filter((one) => !isWrong(one)).length;
     const caught = judged.length - needless + left.length;

@@ -31,10 +31,24 @@ export function parseDiff(text: string): Diff {
   return code.length > 0 ? new Map(code) : files;
 }
 
-/** The rows of a whole file. Blank lines stay, because they tell a new function from a new line. */
+/**
+ * The rows of a file that `shareOf` and `touches` look at: the changed ones, their neighbours, and
+ * others with the same text. Blank lines tell a new function from a new line.
+ */
 export function rowsBetween(before: string, after: string): readonly Row[] {
   const trimmed = (text: string) => (text === "" ? [] : text.split("\n").map((one) => one.trim()));
-  return compareLines(trimmed(before), trimmed(after));
+  const rows = compareLines(trimmed(before), trimmed(after));
+  const filled = rows.filter(({ sign, text }) => sign !== " " || text !== "");
+  const isChanged = (i: number): boolean => (filled[i]?.sign ?? " ") !== " ";
+  const near = new Set(
+    filled.filter(
+      (_, i) => isChanged(i - 2) || isChanged(i - 1) || isChanged(i) || isChanged(i + 1),
+    ),
+  );
+  const texts = new Set([...near].flatMap(({ text }) => (isTelling(text) ? text : [])));
+  return rows.filter(
+    (row, i) => near.has(row) || texts.has(row.text) || (rows[i - 1]?.sign ?? " ") !== " ",
+  );
 }
 
 const textsOf = (rows: readonly Row[] | undefined, sign: Row["sign"]): Set<string> =>

@@ -38,12 +38,15 @@ export interface Outcomes {
   readonly gaps: readonly string[];
 }
 
-/** Each unit with its runs. A child run whose ancestors are not known is left out. */
+/**
+ * Each unit with its runs. A child run is left out if its ancestors are not known, or if it was
+ * replaced: the merge of the whole then says nothing about its units.
+ */
 export function subjectsOf(runs: readonly RunRecord[]): readonly Subject[] {
-  const byId = new Map(runs.map((one) => [one.run, one]));
+  const parents = new Map(runs.flatMap((one) => one.parts.map((part) => [part, one] as const)));
   return runs.flatMap((run) => {
     let root: RunRecord | undefined = run;
-    for (let n = 0; root?.parent && n < runs.length; n += 1) root = byId.get(root.parent);
+    for (let n = 0; root?.parent && n < runs.length; n += 1) root = parents.get(root.run);
     return root ? run.units.map((unit) => ({ unit, run, root })) : [];
   });
 }

@@ -40,6 +40,8 @@ export interface RunRecord {
   readonly run: RunId;
   readonly repository: RepositoryRef | null;
   readonly parent: RunId | null;
+  /** Its child runs, without those that a later attempt replaced. */
+  readonly parts: readonly RunId[];
   readonly branch: string;
   /** Of a local run, or of one from before runs followed their pull requests: null. */
   readonly pull: number | null;
@@ -91,6 +93,7 @@ export function recordOf(events: readonly Stored[]): RunRecord | null {
     run: started.run,
     repository: started.repository,
     parent: started.parent?.run ?? null,
+    parts: run.units.flatMap(({ child }) => child?.run ?? []),
     branch: started.base.branch,
     pull: started.follows ? (final?.pull ?? null) : null,
     startedAt: started.at,

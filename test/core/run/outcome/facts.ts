@@ -21,6 +21,7 @@ export const run: RunRecord = {
   run: runId(repository, 1, "aaaa"),
   repository,
   parent: null,
+  parts: [],
   branch: "main",
   pull: 2,
   startedAt: 0,

@@ -1,7 +1,9 @@
 // Which later commits count as a revert or a fix of a unit.
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
+import { compareLines } from "../../../../src/core/patch/lines.ts";
 import { fateOf, worthReading } from "../../../../src/core/run/outcome/fate.ts";
-import { parseDiff, rowsBetween } from "../../../../src/core/run/outcome/lines.ts";
+import { parseDiff, rowsBetween, touches } from "../../../../src/core/run/outcome/lines.ts";
 import { day, diffText, run, unit } from "./facts.ts";
 
 const other = "function other(x) {\n  if (x) log(x);\n  return null;\n}\n\n";
@@ -72,4 +74,31 @@ it("leaves out a changelog, and reads lines that look like a diff's header", () 
     { sign: "+", text: "++ two" },
   ];
   expect([...diff]).toEqual([["a.sql", rows]]);
+});
+
+it("knows that a unit is unmerged only from a history that was read", () => {
+  const subject = { unit, run, root: run };
+  expect([[], null].map((all) => fateOf(subject, all, new Map()).isSeen)).toEqual([true, false]);
+});
+
+it("keeps only a few rows of a long file", () => {
+  const long = Array.from({ length: 1000 }, (_, n) => `f(${n});\n}\n\n`).join("");
+  expect(rowsBetween(long, long.replace("f(500)", "g()")).length).toBeLessThan(10);
+});
+
+it("finds the same fixes in those rows as in the whole file", () => {
+  const line = fc.constantFrom("a", "b", "c", "d", "}", "");
+  const lines = (maxLength: number) => fc.array(line, { maxLength });
+  const edit = fc.tuple(fc.nat(12), fc.nat(2), lines(3));
+  const edited = (all: string[], [at, gone, come]: [number, number, string[]]) =>
+    all.toSpliced(at, gone, ...come);
+  const property = fc.property(lines(20), edit, edit, (start, first, second) => {
+    const before = ["top", ...edited(start, first)];
+    const after = ["top", ...edited(before.slice(1), second)];
+    const own = compareLines(["top", ...start], before).filter(({ text }) => text !== "");
+    const all = [rowsBetween(before.join("\n"), after.join("\n")), compareLines(before, after)];
+    const [few, whole] = all.map((rows) => touches(new Map([["a", own]]), new Map([["a", rows]])));
+    return few === whole;
+  });
+  fc.assert(property, { numRuns: 3000 });
 });

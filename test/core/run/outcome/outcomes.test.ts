@@ -27,7 +27,7 @@ it("gives Wilson's interval", () => {
 it.each([
   [5, 4, 0.9, "too few"],
   [17, 3, 0.9, "more than promised"],
-  [20, 0, 0.9, "as promised"],
+  [20, 0, 0.9, "no clear difference"],
   [40, 0, 0.6, "fewer than promised"],
 ])("%i right and %i wrong at p = %d: %s", (right, wrong, p, verdict) => {
   const all = [...outcomes(right), ...outcomes(wrong, {}, reverted)];
@@ -47,6 +47,7 @@ const stopped = (flag: string, n: number, fate = {}) =>
 it.each([
   ["too few", stopped("large", 9)],
   ["too few", stopped("large", 30, { mergedAt: 39 * day })],
+  ["too few", stopped("large", 30, { mergedAt: null, isSeen: false })],
   ["undecided", stopped("large", 15)],
   ["costly", stopped("large", 16)],
   ["undecided", [...stopped("large", 16), ...stopped("large", 1, reverted)]],
@@ -62,7 +63,9 @@ it("names no setting for a flag that cannot be lowered", () => {
 it("gives the units of a child run the merge of the run that a person started", () => {
   const id = runId({ installation: 1, id: 7, owner: "", name: "" }, 5, "bbbb");
   const child = { ...run, run: id, parent: run.run, units: [unit] };
-  expect(subjectsOf([child, run])).toEqual([{ unit, run: child, root: run }]);
+  const root = { ...run, parts: [id] };
+  expect(subjectsOf([child, root])).toEqual([{ unit, run: child, root }]);
+  expect(subjectsOf([child, run]), "a later attempt replaced it").toEqual([]);
   expect(subjectsOf([child])).toEqual([]);
 });
 
@@ -84,18 +87,18 @@ it("tells it all, and holds agreement with a wrong winner against a model", () =
 
     By kind of unit
       Kind       Units  Asked  Merged  Reverted  Fixed  Corrected  Promised    Wrong  Interval  Errors
-      unanimous     16      0      16         0      0          0     <0.1%  0 of 16     0–20%  as promised
+      unanimous     16      0      16         0      0          0     <0.1%  0 of 16     0–20%  no clear difference
       contested      2      1       2         1      0          1      0.3%   2 of 2   34–100%  too few
 
     By model that voted for the winner
       Model  Units  Asked  Merged  Reverted  Fixed  Corrected  Promised    Wrong  Interval  Errors
-      a         16      0      16         0      0          0     <0.1%  0 of 16     0–20%  as promised
+      a         16      0      16         0      0          0     <0.1%  0 of 16     0–20%  no clear difference
       b          2      1       2         1      0          1      0.3%   2 of 2   34–100%  too few
       a voted against 2 judged winners, of which 2 proved wrong.
 
     By flag on the winner
       Flag         Units  Asked  Merged  Reverted  Fixed  Corrected  Promised    Wrong  Interval  Errors
-      suppression     16      0      16         0      0          0     <0.1%  0 of 16     0–20%  as promised
+      suppression     16      0      16         0      0          0     <0.1%  0 of 16     0–20%  no clear difference
 
     What red flags cost
       Flag         Spoiled  Est. cost  Stopped  Needless  Caught  Verdict

@@ -19,6 +19,10 @@ it.each([
   expect(recordOf(eventsOf(story))?.units.find((one) => one.id === id)).toMatchObject(expected);
 });
 
+it("knows the child run whose work was merged", () => {
+  expect(recordOf(eventsOf("child-run"))?.parts).toHaveLength(1);
+});
+
 it("counts no amendment as a unit", () => {
   expect(recordOf(eventsOf("followed"))?.units).toHaveLength(1);
 });
