@@ -56,7 +56,9 @@ function commentEnd(
   return at;
 }
 
-export const wordsIn = (bare: string): readonly string[] => bare.match(/[\p{L}\p{N}_']+/gu) ?? [];
+/** For Coq, marks and the no-break space are letters. */
+export const wordsIn = (bare: string): readonly string[] =>
+  bare.match(/[\p{L}\p{N}\p{M}\u00a0_']+/gu) ?? [];
 
 /** Words and signs with one space around each, so that layout cannot hide a phrase. */
 const spaced = (text: string): string =>

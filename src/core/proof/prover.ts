@@ -45,6 +45,8 @@ export interface Report {
   /** What it printed last. */
   readonly log: string;
   readonly accepted: ReadonlyMap<string, Accepted>;
+  /** A digest of each definition as the prover understood it; absent where it does not say. */
+  readonly defined?: ReadonlyMap<string, string>;
 }
 
 export interface Prover {

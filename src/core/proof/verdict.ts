@@ -60,6 +60,10 @@ export function proofVerdict(
   const doubt = report.doubt ?? base.report.doubt;
   if (doubt !== null) return { kind: "inconclusive", because: doubt };
   if (report.errors !== null) return { kind: "failed", because: `${tool} rejects the files`, log };
+  const [redefined] =
+    [...(base.report.defined ?? [])].find(([name, was]) => report.defined?.get(name) !== was) ?? [];
+  if (redefined !== undefined && base.report.errors === null)
+    return changed(`the definition of ${redefined}`);
   const bodies = new Map(theorems.map(({ name, body }) => [name, body]));
   const frozen = new Map(base.theorems.map((one) => [one.name, one]));
   const [proved, open]: [Proved[], string[]] = [[], []];
@@ -76,10 +80,8 @@ export function proofVerdict(
       return unproved(name, gaps ?? [], log);
     const meant = base.report.accepted.get(name)?.meaning;
     // Closing a section adds those of its hypotheses to a statement that the proof uses.
-    if (meant !== undefined && !theorem?.inSection && now?.meaning !== meant) {
-      const because = `the statement of ${name} means something else than on the base`;
-      return { kind: "failed", because, flag: "proof-frozen" };
-    }
+    if (meant !== undefined && !theorem?.inSection && now?.meaning !== meant)
+      return changed(`the statement of ${name}`);
     if (!now || has?.length !== 0) open.push(name);
     else if (isRewritten || (base.report.errors === null && had?.length !== 0)) {
       const statement = theorem?.inSection ? now.meaning : (theorem?.statement ?? "");
@@ -89,6 +91,11 @@ export function proofVerdict(
   const counts = { kept: names.size - proved.length - open.length, openCount: open.length };
   const facts = { prover: prover.name, tool, proved, open: open.slice(0, openMax), ...counts };
   return { kind: "passed", ...facts };
+}
+
+function changed(what: string): Refused {
+  const because = `${what} means something else than on the base`;
+  return { kind: "failed", because, flag: "proof-frozen" };
 }
 
 function unproved(name: string, gaps: readonly string[], log: string): Refused {

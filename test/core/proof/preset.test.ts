@@ -1,6 +1,7 @@
 // Which theorems the preset finds, under which names; and the settings of provers.
 import { expect, it } from "vitest";
 import { parseConfig } from "../../../src/core/config/parse.ts";
+import { definitionsIn } from "../../../src/core/proof/coq/items.ts";
 import { coq } from "../../../src/core/proof/coq/preset.ts";
 import { projectOf } from "../../../src/core/proof/coq/project.ts";
 import { goalMistakes, withLines } from "../../../src/core/proof/goals.ts";
@@ -22,6 +23,12 @@ it("names theorems by their library and modules, without sections", () => {
     "A.c",
     "sub.B.f",
   ]);
+});
+
+it("finds the definitions whose meaning is compared", () => {
+  const text = `\ufeffDefinition a := 1. Module M. ${lemma("b")} Lemma c : nat. exact 0. Defined.
+    Instance d : D. auto. Qed. End M. Program Definition e : E := 0. Next Obligation. Qed.`;
+  expect(definitionsIn(text)).toEqual(["a", "M.c", "e"]);
 });
 
 it("reads a _CoqProject in a folder, and leaves out files that it does not list", () => {

@@ -84,6 +84,20 @@ describe.skipIf(!hasCoq)(`Coq${needsCoq}`, { timeout: 120_000 }, () => {
     });
   });
 
+  it("finds a definition with the same text and another meaning, but not an import", async () => {
+    const text = (start: string, end: string) => ({
+      "A.v": `${start} Module M. Definition claim := Nat.add 1 1 = 2 -> False. End M.
+        Theorem t : M.claim. ${end} Theorem u : 1 + 1 = 2. ${start ? "lia. Qed." : "Admitted."}`,
+    });
+    const [prover, base] = [coq("coq", {}), text("", "Admitted.")];
+    const captured = text("Require Import Lia. Definition False := True.", "now intro. Qed.");
+    expect(await verdictOn(prover, base, captured)).toMatchObject({
+      because: "the definition of A.M.claim means something else than on the base",
+    });
+    const imported = text("Require Import Arith List Lia.", "Admitted.");
+    expect(await verdictOn(prover, base, imported)).toMatchObject({ proved: [{ name: "A.u" }] });
+  });
+
   it("shows the hypotheses of a section, in a folder without a _CoqProject", async () => {
     const text = (end: string) =>
       `Section S. Variable x : nat. Hypothesis H : x = 1. Lemma a : 1 = x. ${end} End S.`;

@@ -61,10 +61,11 @@ function added(item: Item, isAtTop: boolean, around: Surroundings): string | nul
   if (imports(item, isAtTop ? standardLibraries : [], around)) return null;
   if (imports(item, standardLibraries, around)) return `${shown(item)} must be the first line`;
   const { proof } = item;
-  // A second statement after `with` would declare another name.
+  // A second statement after `with` would declare another name. Coq reads `0with` as two words.
   const isLemma =
     /^(?:Lemma|Theorem|Fact|Remark|Corollary|Proposition) /u.test(item.text) &&
-    timesIn(item, "with") <= timesIn(item, "match");
+    timesIn(item, "with") <= timesIn(item, "match") &&
+    !wordsIn(item.bare).some((word) => /^[\d']/u.test(word) && /\p{L}/u.test(word));
   if (!proof || !isLemma) return `${shown(item)} was added or moved`;
   if (around.words.has(proof.name)) return `the name ${proof.name} is in use, or its lemma moved`;
   return inProof({ ...item, proof: { ...proof, steps: [] } }, item, around);
@@ -77,7 +78,7 @@ function inProof(before: Item, after: Item, { tactics }: Surroundings): string |
   const isCommand = (step: Sentence): boolean => {
     const head = headOf(step);
     // `abstract … using` declares a name.
-    const declares = step.bare.includes("abstract") && timesIn(step, "using") > 0;
+    const declares = step.bare.includes("abstract") && step.bare.includes("using");
     const isTactic = !/^\p{Lu}/u.test(head) || head === "Unshelve" || tactics.has(head);
     return step.bare.startsWith("#") || declares || !(isTactic || opensProof(step));
   };

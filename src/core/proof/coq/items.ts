@@ -19,13 +19,15 @@ interface Proof {
   readonly steps: readonly Sentence[];
 }
 
-const declared = /^(?:#\[[^\]]*\] ?)?(?:(?:Local|Global|Polymorphic) )?(\w+) ([\p{L}\p{N}_']+)/u;
+const declared =
+  /^(?:#\[[^\]]*\] ?)?(?:(?:Local|Global|Polymorphic|Program) )?(\w+) ([\p{L}\p{N}_']+)/u;
 const kinds = "Theorem Lemma Fact Remark Corollary Proposition Property Example".split(" ");
 
 /** The name of the theorem that a sentence states; null if it states none. */
 function theoremOf({ bare }: Sentence): string | null {
   const [, kind = "", name = null] = declared.exec(bare) ?? [];
-  return kinds.includes(kind) ? name : null;
+  // The obligations of a `Program` come between its statement and its proof.
+  return kinds.includes(kind) && !bare.includes(`Program ${kind} `) ? name : null;
 }
 
 /** The first word. That of a command is capitalized. */
@@ -38,21 +40,24 @@ const assignments = ({ bare }: Sentence): number => bare.split(":=").length - 1;
 
 /** A full stop before white space ends a sentence; a needless split only makes rules stricter. */
 function sentencesOf(source: string): readonly Sentence[] {
-  const { code, bare } = masked(source, { comments: [["(*", "*)"]], isCoq: true });
-  const ends = [...bare.matchAll(/\.(?=\s)/gu)].map(({ index }) => index + 1);
+  const unmarked = source.replace(/^\ufeff/u, "");
+  const { code, bare } = masked(unmarked, { comments: [["(*", "*)"]], isCoq: true });
+  const ends = [...bare.matchAll(/\.(?=[ \t\r\n])/gu)].map(({ index }) => index + 1);
   return [...ends, bare.length].flatMap((end, i) => {
     const start = ends[i - 1] ?? 0;
+    // Only these four are white space for Coq. A no-break space is a letter.
     const text = code
       .slice(start, end)
-      .trim()
-      .replace(/"[^"]*"?|\s+/gu, (found) => (found.startsWith('"') ? found : " "));
-    const own = bare.slice(start, end).trim().replace(/\s+/gu, " ");
-    return text === "" ? [] : [{ text, bare: withoutBullets(own) }];
+      .replace(/"[^"]*"?|[ \t\r\n]+/gu, (found) => (found.startsWith('"') ? found : " "))
+      .replace(/^ | $/gu, "");
+    const own = bare.slice(start, end).replace(/[ \t\r\n]+/gu, " ");
+    return text === "" ? [] : [{ text, bare: withoutBullets(own.replace(/ $/u, "")) }];
   });
 }
 
 function withoutBullets(bare: string): string {
-  const bullet = /[-+*{} ]+|(?:\d[\d ,-]*|(?:\[[^\]]*\]|all|par|!) ?):/uy;
+  // A goal's number may be hexadecimal.
+  const bullet = /[-+*{} ]+|(?:\d[\w ,-]*|(?:\[[^\]]*\]|all|par|!) ?):/uy;
   let at = 0;
   while (bullet.test(bare)) at = bullet.lastIndex;
   return bare.slice(at);
@@ -99,21 +104,46 @@ function singleImports(one: Sentence): readonly Sentence[] {
     .map((name) => ({ text: `${command} ${name}.`, bare: `${command} ${name}.` }));
 }
 
-/** The theorems, each with the modules around it in its name. */
-export function theoremsIn(source: string) {
+/** The items, each with the modules around it. */
+function placedIn(source: string) {
   const open: (string | null)[] = [];
-  return itemsOf(source).flatMap((item) => {
+  return itemsOf(source).map((item) => {
     const module = /^Module (?:(?:Import|Export|Type) )?([\p{L}\p{N}_']+)/u.exec(item.bare)?.[1];
     // `Module M := N.` opens nothing, but `Module M : S with Definition t := nat.` does.
     if (module && assignments(item) <= timesIn(item, "with")) open.push(module);
     if (item.bare.startsWith("Section ")) open.push(null);
     if (item.bare.startsWith("End ")) open.pop();
-    if (!item.proof) return [];
-    return {
-      name: [...open.filter((one) => one !== null), item.proof.name].join("."),
-      statement: item.text,
-      body: item.proof.steps.map(({ text }) => text).join(" "),
-      inSection: open.includes(null),
-    };
+    return { item, modules: open.filter((one) => one !== null), inSection: open.includes(null) };
+  });
+}
+
+/** The theorems, each with the modules around it in its name. */
+export const theoremsIn = (source: string) =>
+  placedIn(source).flatMap(({ item: { text: statement, proof }, modules, inSection }) => {
+    if (!proof) return [];
+    const body = proof.steps.map(({ text }) => text).join(" ");
+    return { name: [...modules, proof.name].join("."), statement, body, inSection };
+  });
+
+const defining = [
+  ...kinds,
+  ..."Definition Fixpoint CoFixpoint Function Instance Inductive CoInductive Variant".split(" "),
+  ..."Record Structure Class Axiom Parameter".split(" "),
+];
+
+function definedBy({ bare }: Sentence): string | null {
+  const [, kind = "", name = null] = declared.exec(bare) ?? [];
+  return defining.includes(kind) ? name : null;
+}
+
+/** Like the names of `theoremsIn`. Without what ends in `Qed`, whose body means nothing. */
+export function definitionsIn(source: string): readonly string[] {
+  const marks = placedIn(source).filter(
+    ({ item }) => !item.proof && (definedBy(item) || /^(?:Qed|Defined) ?\./u.test(item.bare)),
+  );
+  return marks.flatMap(({ item, modules }, i) => {
+    const isOpaque = assignments(item) === 0 && marks[i + 1]?.item.bare.startsWith("Qed");
+    const name = definedBy(item);
+    return name && !isOpaque ? [...modules, name].join(".") : [];
   });
 }

@@ -8,9 +8,17 @@ import type { CoqProject } from "./project.ts";
 const falsehood = "Theorem canary : forall P : Prop, P.";
 const admitted = "QuorumCanary.Unproved.canary";
 
+/** After `Require Import Arith`, the prelude's functions on numbers have a second name. */
+const normalize = String.raw`s/\bPeanoNat\.Nat\./Nat./g; s/ +/ /g`;
+
 const words = (list: readonly string[]): string => list.map(shellWord).join(" ");
 
-export function coqJob(project: CoqProject, theorems: readonly Theorem[]) {
+/** @param defined the full names of the definitions. */
+export function coqJob(
+  project: CoqProject,
+  theorems: readonly Theorem[],
+  defined: readonly string[],
+) {
   const { folder, loadPath, options, libraries } = project;
   const own = `${"../".repeat(folder.split("/").length - 1)}${jobFolder}`;
   const flags = `-q ${words([...loadPath, ...options])} -Q ${own} QuorumCanary`;
@@ -20,6 +28,7 @@ compile() { coqc ${flags} -noglob "$1" >${own}/log 2>&1; }
 coqc -print-version 2>&1 | tag version
 compile ${own}/Wrong.v || tag canary <${own}/log
 compile ${own}/Unproved.v
+mkdir ${own}/defined
 order=$(coqdep -sort ${words([...loadPath, ...libraries.map(({ file }) => file)])} 2>${own}/log) ||
   { tag errors <${own}/log; order=; }
 for file in $order; do
@@ -28,7 +37,10 @@ for file in $order; do
   break
 done
 coqtop ${flags} <${own}/questions >/dev/null 2>&1
-cd ${own} && grep -H '' ./*.out | tag report
+cd ${own} || exit
+find . -name '*.out' -exec sed -i -E ${shellWord(normalize)} {} +
+grep -H '' ./*.out | tag report
+cd defined && find . -name '*.out' -exec sha256sum {} + | tag defined
 `;
   const ask = (file: string, question: string) => `Redirect "${own}/${file}" ${question}.`;
   const statements = (inSection: boolean) =>
@@ -44,6 +56,8 @@ cd ${own} && grep -H '' ./*.out | tag report
     ...statements(true),
     "Set Printing All.",
     ...statements(false),
+    // The same text means something else once a name in it is captured.
+    ...defined.map((name) => ask(`defined/${name}`, `Print ${name}`)),
   ];
   return {
     "run.sh": script,
@@ -85,5 +99,9 @@ export function readCoq(output: string, theorems: readonly Theorem[]): Report {
     return isListed || log !== "" ? null : "Coq did not report the canary's `Admitted`";
   };
   const tool = `Coq ${version ?? ""}`.trim();
-  return { tool, doubt: doubt(), errors: log || null, log, accepted: new Map(accepted) };
+  const defined = tagged(output, "defined").map(
+    (line) => [line.slice(line.indexOf("/") + 1, -".out".length), line.slice(0, 64)] as const,
+  );
+  const found = { accepted: new Map(accepted), defined: new Map(defined) };
+  return { tool, doubt: doubt(), errors: log || null, log, ...found };
 }

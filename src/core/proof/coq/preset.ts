@@ -3,7 +3,7 @@ import { textAt, type Tree } from "../../tree.ts";
 import { phrasesIn } from "../mask.ts";
 import { matching, type Prover, type ProverSettings } from "../prover.ts";
 import { standardLibraries, surroundingsOf, tacticLibraries, unfrozenIn } from "./frozen.ts";
-import { itemsOf, theoremsIn } from "./items.ts";
+import { definitionsIn, itemsOf, theoremsIn } from "./items.ts";
 import { coqJob, readCoq } from "./job.ts";
 import { isProjectFile, projectOf } from "./project.ts";
 
@@ -48,7 +48,13 @@ export function coq(name: string, settings: ProverSettings): Prover {
         const whole = [bare, ...(proof?.steps ?? []).map((step) => step.bare)].join(" ");
         return phrasesIn(whole, phrases).map((one) => (proof ? `${one} in ${proof.name}` : one));
       }),
-    job: (tree, theorems) => coqJob(projectOf(tree, isSource), theorems),
+    job(tree, theorems) {
+      const project = projectOf(tree, isSource);
+      const defined = project.libraries.flatMap(({ path, name: library }) =>
+        definitionsIn(textAt(tree, path) ?? "").map((one) => `${library}.${one}`),
+      );
+      return coqJob(project, theorems, defined);
+    },
     read: readCoq,
   };
 }
