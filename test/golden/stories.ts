@@ -24,6 +24,7 @@ import { takenUp } from "./taken-up.ts";
 import * as ports from "./ports.ts";
 import * as planning from "./planning.ts";
 import { contracts } from "./contracts.ts";
+import { proofs } from "./proofs.ts";
 
 /** A run with the settings of its story changed, as far as it came. */
 type Story = () => Promise<Stage>;
@@ -275,6 +276,7 @@ export const stories: Readonly<Record<string, Story>> = {
     played({ terms: { conventions: { coAuthor: "ann <1+ann@example.org>", docs: true } } }),
   followed,
   contracts,
+  proofs: () => played(proofs),
   ...mended,
   "risk-learned": () => played({ terms: { risk: "due" } }),
   imported: () => played({ terms: { imported: true } }),

@@ -65,7 +65,9 @@ export function proofsMarkdown(run: Run, i?: number): readonly string[] {
     ),
     ...others(result, code),
   ]);
-  const later = "`quorum/gate` says whether the prover accepts the latest commit.";
+  const later =
+    "A manual commit or an update from the base branch can change these statements and axioms; " +
+    "`quorum/gate` says whether the prover accepts the latest commit.";
   return parts.length === 0 ? [] : ["### What was proved", ...parts, `${scope} ${later}`];
 }
 
