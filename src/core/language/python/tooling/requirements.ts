@@ -62,10 +62,13 @@ export function requirementsOf(tree: Tree): Requirements {
       field(pipfile, "develop"),
     ].flatMap(tableLines),
     ...files.flatMap(({ purpose, line }) => (wanted.includes(purpose) ? line : [])),
-    ...sessions.flatMap(({ requirements }) => requirements),
+    ...sessions.flatMap(({ requirements }) => requirements.map(spaced)),
   ].filter((line) => !/[{\n]/.test(line));
   return { lines: [...new Set(lines)], files: included(tree, lines), named };
 }
+
+/** tox and pip take `-rFILE`, which uv refuses. */
+const spaced = (line: string): string => line.replace(/^-[rce](?=[^\s=])/, "$& ");
 
 /** `test` for requirements/test.txt or test-requirements.txt; null for other kinds of file. */
 function purposeOf(path: string): string | null {
