@@ -6,7 +6,7 @@ import type { Spend } from "./budget/spend.ts";
 import type { Started } from "./started.ts";
 import { runBranch } from "./names.ts";
 import type { Run } from "./state.ts";
-import { hasCiOnUnits, whereToSet } from "./tests.ts";
+import { ciNotAllowed, hasCiOnUnits, whereToSet } from "./tests.ts";
 import { sandboxes } from "./unit/plan.ts";
 import type { StopRule } from "../vote/rule.ts";
 
@@ -92,12 +92,18 @@ function unverifiable(started: Started): string | null {
   if (hasCiOnUnits(started)) {
     return started.pushUnverified === false ? notAllowed + whereToSet(started) : null;
   }
-  return started.ciRoute === "line"
+  const alsoNeeded = started.pushUnverified === false ? ciNotAllowed + whereToSet(started) : "";
+  return noVerifier(started) + alsoNeeded;
+}
+
+function noVerifier({ ciRoute }: Started): string {
+  return ciRoute === "line"
     ? "no check starts on pull requests into Quorum's branches, and no sandbox with a test " +
         "command verifies units. Set `test:` in .github/quorum.yml where a sandbox runs, or let " +
         "the CI workflow run on pull requests into quorum/**"
     : "nothing could verify a change: no CI workflow runs on pull requests, and no sandbox " +
-        "with a test command is there. Add a workflow or set `test:` in .github/quorum.yml";
+        "with a test command is there. Set `test:` in .github/quorum.yml where a sandbox runs, " +
+        "or add a workflow";
 }
 
 /** The stop rule of all elections of a run, frozen with its settings. */

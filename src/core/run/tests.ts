@@ -25,7 +25,7 @@ export function mayUseCiAlone(started: Started): boolean {
 export const hasCiOnUnits = ({ ciRoute, otherCi }: Started): boolean =>
   ciRoute === "units" || otherCi !== undefined;
 
-const ciNotAllowed =
+export const ciNotAllowed =
   ". CI alone verifies only if the operator sets QUORUM_PUSH_UNVERIFIED=1, " +
   "once CI holds no secret that generated code could reach";
 

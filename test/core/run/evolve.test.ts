@@ -117,12 +117,19 @@ describe("the fold", () => {
   it("refuses a run that nothing could verify, with what the person can do", () => {
     const none = fold(startedWith({ ciRoute: "none" }));
     const early = fold(startedWith({ ciRoute: "line" }));
-    const words = ["Add a workflow or set `test:`", "let the CI workflow run on pull requests"];
+    const words = ["or add a workflow", "let the CI workflow run on pull requests"];
     for (const [i, run] of [none, early].entries()) {
       expect(run.phase.kind === "failed" && run.phase.because).toContain(words[i]);
       expect(allDue(run).map((d) => d.key)).toEqual(["publish"]);
       expect(asks(run)[0]?.ask).toContain("`/quorum run`");
     }
+  });
+
+  it.each(["none", "line"] as const)("names the variable that CI alone needs: %s", (ciRoute) => {
+    const said = (terms: object) => JSON.stringify(fold(startedWith({ ciRoute, ...terms })).phase);
+    expect(said({ pushUnverified: false })).toContain("QUORUM_PUSH_UNVERIFIED=1");
+    expect(said({ pushUnverified: false, workflowToken: true })).toContain("under `env:`");
+    expect(said({ pushUnverified: true })).not.toContain("QUORUM_PUSH_UNVERIFIED");
   });
 });
 
