@@ -107,6 +107,7 @@ export const verb: Verb = {
         let ready: Pick<Work, "sandbox" | "hasShownFindings"> = { sandbox };
         const testBase = async (): Promise<void> => {
           printInputs(checkout, provisions);
+          say("installing any dependencies and testing the base, which can take minutes");
           const scope = { test, project, issue };
           const tested = await preflight(checkout, scope, sandbox, stop, ahead.start);
           tested.lines.forEach(say);
