@@ -26,7 +26,7 @@ const verbs = {
     load: () => import("./cli/verbs/run.ts"),
   },
   forge: {
-    help: "Start a local GitHub with the sample repository, to try the Action by hand",
+    help: "Start a local GitHub with the sample repository, to try the Action or the App",
     load: () => import("../lab/demo/forge-verb.ts"),
   },
   odds: {

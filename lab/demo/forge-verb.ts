@@ -1,4 +1,4 @@
-// `forge`: a local GitHub with the sample repository, on which a person sets up the Action by hand.
+// `forge`: a local GitHub with the sample repository, on which to set up the Action or the App.
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -12,6 +12,8 @@ import { needGit } from "../../src/cli/versions.ts";
 import { visible } from "../../src/core/report/markdown.ts";
 import { packageFile } from "../../src/package.ts";
 import { openSandbox } from "../../src/sandbox/sandbox.ts";
+import { openAppPages } from "../forge/site/apps.ts";
+import { openChannel } from "../forge/site/channel.ts";
 import { openSite } from "../forge/site/site.ts";
 import {
   bookKey,
@@ -37,7 +39,7 @@ export const verb: Verb = {
       const say = (line: string): void => console.log(visible(line));
       try {
         const opened = await setUp({ folder, sandbox: sandbox.value, stop, say });
-        say(asInvoked(welcome(opened.home, opened.clone)));
+        say(asInvoked(welcome(opened)));
         if (!stop.aborted) await once(stop, "abort");
         await opened.close();
         throw stop.reason;
@@ -54,6 +56,10 @@ async function setUp(options: ActionForgeOptions) {
   const opened = await openActionForge(options);
   openSite({ ...opened, name: repository, draft });
   const { forge } = opened;
+  openAppPages(forge);
+  const data = join(options.folder, "app");
+  const channel = openChannel(forge);
+  const variables = `GITHUB_API_URL=${forge.url} WEBHOOK_PROXY_URL=${channel} QUORUM_DATA=${data}`;
   await forge.admin.pushDirectory(
     repository,
     packageFile("sample/library"),
@@ -66,10 +72,10 @@ async function setUp(options: ActionForgeOptions) {
   execFileSync("git", ["-C", clone, "remote", "set-url", "origin", `${home}.git`]);
   // An empty value turns off a proxy that the environment names.
   execFileSync("git", ["-C", clone, "config", "remote.origin.proxy", ""]);
-  return { ...opened, home, clone };
+  return { ...opened, home, clone, variables };
 }
 
-const welcome = (home: string, clone: string): string =>
+const welcome = ({ home, clone, variables }: Awaited<ReturnType<typeof setUp>>): string =>
   `The forge stands in for GitHub until you press Ctrl-C. Jobs and their logs appear below.
 
 Repository: ${home}
@@ -80,4 +86,7 @@ Set up the Action as on GitHub. In another terminal, start with:
 
 Without a model, enter "${bookKey}" as the key. Jobs then take prepared answers, which fit
 the issue that the "New issue" form already contains.
+
+Or set up the App, which needs a model server, and install it on ${repository}:
+  ${variables} npm start
 `;
