@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { withFiles } from "../core/language/supervisor.ts";
 import { supported } from "../core/language/table.ts";
 import type { Install } from "../core/project/tooling.ts";
-import type { SandboxJob } from "../core/verify/sandboxing.ts";
+import type { PrepareFailure, SandboxJob } from "../core/verify/sandboxing.ts";
 import type { Provision } from "./provision.ts";
 
 export const libraryInstalls = supported.flatMap(({ properties }) => properties?.install ?? []);
@@ -14,9 +14,12 @@ export const libraryInstalls = supported.flatMap(({ properties }) => properties?
 export const libraryInstall = ({ library }: SandboxJob): Install | undefined =>
   supported.find(({ properties }) => properties?.library === library)?.properties?.install;
 
-/** Tells a job why its library is missing. */
-export const withoutLibrary = (because: string): Partial<Provision> => ({
-  env: { QUORUM_LIBRARY_PROBLEM: because.replaceAll("\0", "").slice(0, 1000) },
+/** Tells a job why its library is missing, and whether that may pass. */
+export const withoutLibrary = ({ because, lasting }: PrepareFailure): Partial<Provision> => ({
+  env: {
+    QUORUM_LIBRARY_PROBLEM: because.replaceAll("\0", "").slice(0, 1000),
+    ...(!lasting && { QUORUM_LIBRARY_OUTAGE: "1" }),
+  },
 });
 
 let files: Readonly<Record<string, string>> | null = null;

@@ -84,10 +84,12 @@ export function openProjects(
   async function library(job: SandboxJob, project: Project, releases: (() => void)[]) {
     const install = libraryInstall(job);
     if (install === undefined) return {};
-    if (project.install.enabled === false) return withoutLibrary("This run installs nothing.");
+    if (project.install.enabled === false) {
+      return withoutLibrary({ because: "This run installs nothing.", lasting: true });
+    }
     const { key, task } = (await plan(project)).taskOf(install, new Map());
     const result = await installer.obtain(key, task, job.signal);
-    if (!result.ok) return withoutLibrary(result.error.because);
+    if (!result.ok) return withoutLibrary(result.error);
     releases.push(hold(result.value.folder));
     return { layers: [layerIn(result.value.folder)] };
   }

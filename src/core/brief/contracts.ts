@@ -1,7 +1,7 @@
 // Contracts in a brief: when its authors are offered one, and what its run on today's code means.
 import { clipped } from "../clip.ts";
 import type { Contract } from "../contract/contract.ts";
-import type { ContractResult, CounterExample } from "../contract/result.ts";
+import type { ContractResult, CounterExample, NotRun } from "../contract/result.ts";
 import { resultText } from "../contract/text.ts";
 import { owns, pathsOf, type Unit } from "./plan.ts";
 import type { Requirement } from "./requirement.ts";
@@ -70,9 +70,18 @@ export function triedToday(
     return { requirement: kept("Not run yet: the function is new."), doubts: [] };
   }
   // No other contract would bring the library.
-  const doubts = result.cause === "library" ? [] : about(`could not run. ${result.because}`);
+  const lacksLibrary = result.cause === "library" || result.cause === "registry";
+  const doubts = lacksLibrary ? [] : about(`could not run. ${result.because}`);
   return { requirement: leftOut(`it could not run. ${result.because}`), doubts };
 }
+
+/** Whether a result on today's code shows a mistake in the contract, whatever the units write. */
+export const isMistyped = (
+  contract: Contract,
+  { cause }: NotRun,
+  units: readonly Unit[],
+  files: ReadonlySet<string>,
+): boolean => cause === "contract" || (cause === "missing" && !isPlanned(contract, units, files));
 
 /** Tells a function that is still to be written from a mistyped one. */
 function isPlanned({ path, name }: Contract, units: readonly Unit[], files: ReadonlySet<string>) {

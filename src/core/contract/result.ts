@@ -29,6 +29,8 @@ export const causes = [
   "unsupported",
   /** The property-testing library could not be installed or loaded. */
   "library",
+  /** Its install failed for a cause that may pass, such as an outage. */
+  "registry",
   /** The file or the function does not exist, as before the change that adds it. */
   "missing",
   /** Loading the file or the setup failed. */

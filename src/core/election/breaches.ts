@@ -16,6 +16,12 @@ export const contractOptions = {
   remove: "Remove the contract",
 } as const;
 
+const quoted = (problem: string): string => clipped(problem, 520);
+
+/** Whether a person has answered a question that showed this problem. */
+export const wasAsked = (decisions: readonly { readonly question: string }[], problem: string) =>
+  decisions.some(({ question }) => question.includes(quoted(problem)));
+
 /**
  * The question for an election in which no version is viable; null if no contract is to blame.
  * @param cause why most answers failed.
@@ -37,11 +43,11 @@ export function contractQuestion(
   if (!breach) return null;
   const { requirement, problem, ran } = breach;
   const what = !ran
-    ? "It could not be run on the answers:"
+    ? "It could not be run:"
     : `${direct ? "No answer meets it" : "The answers that meet it fail other checks"}. ` +
       "Counter-example:";
   const text =
-    `Is the contract of ${requirement} right? ${what} ${clipped(problem, 520)} ` +
+    `Is the contract of ${requirement} right? ${what} ${quoted(problem)} ` +
     "To correct it, answer with the whole new contract; any other words keep it.";
   return { text, options: Object.values(contractOptions), contract: requirement };
 }

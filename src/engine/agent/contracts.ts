@@ -2,10 +2,12 @@
 import { breachOffer, breachText } from "../../core/agent/contract.ts";
 import { spoiled } from "../../core/agent/reply.ts";
 import type { Brief } from "../../core/brief/brief.ts";
-import { counterText, statesRule, triedToday, withContract } from "../../core/brief/contracts.ts";
-import { breachCause } from "../../core/election/breaches.ts";
+import { counterText, isMistyped, statesRule } from "../../core/brief/contracts.ts";
+import { triedToday, withContract } from "../../core/brief/contracts.ts";
+import { breachCause, wasAsked } from "../../core/election/breaches.ts";
 import type { Answer, Breach } from "../../core/election/election.ts";
 import { contractKey, contractsOf, hasContract } from "../../core/run/contracts/binding.ts";
+import { isByPerson } from "../../core/run/contracts/edits.ts";
 import { checkContracts } from "../contract/check.ts";
 import { checkAll } from "../verification/contracts.ts";
 import type { Workplace } from "./agents.ts";
@@ -44,6 +46,24 @@ export async function tryBriefContracts(
     requirements: tried.map(({ requirement }) => requirement),
     doubts: tried.flatMap(({ doubts }) => doubts),
   };
+}
+
+/**
+ * Runs people's contracts on the unit's base, so that a typo in one costs no code from a model.
+ * @returns the answer in place of that code; null if all can run, or a person has kept them.
+ */
+export async function refusedUnasked(context: UnitContext): Promise<Answer | null> {
+  const { run, index, tree, sandbox } = context;
+  if (sandbox === null) return null;
+  const { broken } = await checkAll(sandbox, tree, contractsOf(run, index).filter(isByPerson));
+  for (const { of, result } of broken) {
+    if (result.kind !== "not run" || wasAsked(run.decisions, result.because)) continue;
+    if (!isMistyped(of.contract, result, run.plan.units, new Set(tree.keys()))) continue;
+    const about = { requirement: of.id, contract: contractKey(of), problem: result.because };
+    const breach = { ...about, ran: false, key: "", passedTests: false, edits: [] };
+    return { ...spoiled("check", breachCause(breach)), breaches: [breach] };
+  }
+  return null;
 }
 
 /** The contracts of one sample of code: `check` ends each try, `finish` records the refusals. */

@@ -21,6 +21,7 @@ import { observe, reviewJob, scriptJob } from "./behaviour.ts";
 import { approvalJob, briefJob } from "./brief.ts";
 import { codeJob } from "./code.ts";
 import { converse } from "./converse.ts";
+import { refusedUnasked } from "./contracts.ts";
 import type { Context, Job } from "./job.ts";
 import { flagManual } from "./manual.ts";
 import { withRemarks } from "./revision.ts";
@@ -72,10 +73,12 @@ export function openAgents(
       // Servers do not tell their window: what exceeds it starts over in half the room.
       for (let room = started.config.limits.contextTokensMax * charsPerToken; ; room /= 2) {
         const context = { ...place, index, unit, syntax, read, room };
+        const own = index !== null && unit ? { ...context, index, unit } : null;
+        const refused = own && task.role === "code" ? await refusedUnasked(own) : null;
+        if (refused) return refused;
         const usual = await jobOf(task, context);
         if (usual === null) return { kind: "script", text: "" };
-        const job =
-          index !== null && unit ? withRemarks(usual, { ...context, index, unit }) : usual;
+        const job = own ? withRemarks(usual, own) : usual;
         try {
           const answer = await converse(job, context, terms, call);
           return job.finish?.(answer) ?? answer;

@@ -22,11 +22,19 @@ export const checkContracts = (
       if (!place.ok) return place.error;
       const { runner, path } = place.value;
       const job = contractJob(tree, runner, [{ contract, path }], seed);
-      const outcome = ran(await sandbox.command(job, 1));
-      const isWhole = outcome.kind === "finished" && outcome.code === 0;
-      return (isWhole ? readResult(outcome.output, 0) : null) ?? stopped(outcome);
+      const resultOf = async (time: number) => {
+        const outcome = ran(await sandbox.command(job, time));
+        const isWhole = outcome.kind === "finished" && outcome.code === 0;
+        return (isWhole ? readResult(outcome.output, 0) : null) ?? stopped(outcome);
+      };
+      const first = await resultOf(1);
+      return isOutage(first) ? await resultOf(2) : first;
     }),
   );
+
+/** Whether a result says nothing about the contract or the code, and may differ later. */
+export const isOutage = (result: ContractResult): result is NotRun & { cause: "registry" } =>
+  result.kind === "not run" && result.cause === "registry";
 
 /** Why a job has no result. */
 export function stopped(outcome: Exclude<SandboxOutcome, { kind: "unavailable" }>): NotRun {

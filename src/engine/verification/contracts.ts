@@ -7,7 +7,8 @@ import { caughtIn } from "../../core/run/contracts/record.ts";
 import type { Tree } from "../../core/tree.ts";
 import type { ActionContext } from "../actions/context.ts";
 import { failuresIn, tryTests } from "../agent/suites.ts";
-import { checkContracts } from "../contract/check.ts";
+import { checkContracts, isOutage } from "../contract/check.ts";
+import { OutsideError } from "../ports.ts";
 import { said, type Judged } from "./judge.ts";
 import type { RunSandbox } from "./sandbox.ts";
 
@@ -16,13 +17,18 @@ type Context = Pick<ActionContext, "run" | "sandbox" | "agents">;
 /** Refused answers of one unit on which its new tests are run; each takes a job. */
 const retestedMax = 6;
 
-/** Counter-examples come first in `broken`. Throws OutsideError where the sandbox fails. */
+/** Counter-examples come first in `broken`. Throws OutsideError if sandbox or registry fail. */
 export async function checkAll(sandbox: RunSandbox, tree: Tree, all: readonly Contracted[]) {
   const results = await checkContracts(
     sandbox,
     tree,
     all.map(({ contract }) => contract),
   );
+  const outage = results.find(isOutage);
+  if (outage) {
+    sandbox.forget();
+    throw new OutsideError(outage.because, { outcome: "none" });
+  }
   const pairs = all.flatMap((of, i) => results.slice(i, i + 1).map((result) => ({ of, result })));
   const broken = pairs.flatMap(({ of, result }) => (result.kind === "holds" ? [] : { of, result }));
   return {

@@ -162,6 +162,8 @@ try:
     import hypothesis, hypothesis.strategies as st
 except Exception as error:
     problem = os.environ.get("QUORUM_LIBRARY_PROBLEM") or "Importing it " + thrown(error)
+    if os.environ.get("QUORUM_LIBRARY_OUTAGE"):
+        refuse("registry", "Hypothesis is missing. " + problem)
     refuse("library", "Hypothesis is not available. Add it to the test dependencies. " + problem)
 
 scope, names = load(), [one["name"] for one in run["inputs"]]

@@ -2,6 +2,7 @@
 // blocked. Agents never do.
 import type { Question } from "../../brief/brief.ts";
 import { withContract } from "../../brief/contracts.ts";
+import type { Requirement } from "../../brief/requirement.ts";
 import type { Contract } from "../../contract/contract.ts";
 import { whyUnsupported } from "../../contract/job.ts";
 import { readContract } from "../../contract/read.ts";
@@ -16,6 +17,11 @@ import { retried } from "../unit/transitions.ts";
 import { contractsOf } from "./binding.ts";
 
 type Edit = Pick<EventOf<"contractEdited">, "requirement" | "contract" | "by">;
+
+const unrun = "It was not run on today's code.";
+
+export const isByPerson = ({ contractNote = "" }: Requirement): boolean =>
+  contractNote.endsWith(unrun);
 
 /** The contract that a person wrote, or sentences on why it cannot be used. */
 export function writtenContract(text: string): Result<Contract, string> {
@@ -37,8 +43,7 @@ export function contractEdited(run: Run, edit: Edit): Result<Run, string> {
   if (contract && !usesSandbox(run)) return no("contracts need a sandbox, and this run has none");
   const verb = contract ? (old.contract ? "changed" : "added") : "removed";
   const note = `${by.login} ${verb} the contract of ${id}`;
-  const unrun = contract ? " It was not run on today's code." : "";
-  const fresh = withContract(old, contract, `${note}.${unrun}`);
+  const fresh = withContract(old, contract, contract ? `${note}. ${unrun}` : `${note}.`);
   const requirements = run.requirements.map((one) => (one === old ? fresh : one));
   const after = revised({ ...run, requirements });
   if (run.phase.kind === "approval") return ok(replaced(withPlanning(after, { note }), by.id));

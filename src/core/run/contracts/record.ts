@@ -2,7 +2,7 @@
 import type { Breach } from "../../election/election.ts";
 import type { Run } from "../state.ts";
 import type { UnitState } from "../unit/state.ts";
-import { contractKey, hasContract } from "./binding.ts";
+import { contractKey, contractsOf, hasContract } from "./binding.ts";
 import type { ContractRecord, ContractsChecked } from "./event.ts";
 
 const nothing: ContractRecord = { held: [], retested: [], breaches: [] };
@@ -28,6 +28,17 @@ export function withChecked(
   }));
   const retested = [...earlier.retested, ...checked.retested];
   return { ...state, contracts: { ...contracts, held, retested } };
+}
+
+/**
+ * Whether a contract binds an elected unit that its last verification did not run: a child run
+ * gets only its own, and a person may have changed one for another unit.
+ */
+export function hasUncheckedContract(run: Run, i: number): boolean {
+  const state = run.units[i];
+  const isVerified = state?.phase.kind === "elected" && state.phase.proof !== null;
+  const held = isVerified ? (state.contracts?.held ?? []) : [];
+  return contractsOf(run, i).some((one) => held.every((it) => it.contract !== contractKey(one)));
 }
 
 /**

@@ -5,6 +5,7 @@ import type { Election } from "../../election/election.ts";
 import type { Instant, Sha } from "../../kernel.ts";
 import type { Timed } from "../action.ts";
 import { childActions } from "../children/parent.ts";
+import { hasUncheckedContract } from "../contracts/record.ts";
 import type { ElectionRef } from "../event.ts";
 import { nextPollAt } from "../poll-times.ts";
 import { isAmendment } from "../review/begin.ts";
@@ -120,7 +121,8 @@ function electedActions(
     return [[{ kind: "push", unit: i, attempt, onto: target }, 0]];
   }
   // The work of a child run arrives pushed, without a report on the whole of it.
-  if (hasProvers(run.started) && !stale && phase.proof === null) {
+  const lacksReport = hasProvers(run.started) && phase.proof === null;
+  if (!stale && (lacksReport || (usesSandbox(run) && hasUncheckedContract(run, i)))) {
     return [[{ kind: "verify", unit: i, attempt, onto: target }, reverifyAt(state)]];
   }
   if (state.pull === null || state.describedAttempt !== attempt || isMisdescribed(run, i)) {

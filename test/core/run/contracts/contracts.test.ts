@@ -21,6 +21,7 @@ import type { Run } from "../../../../src/core/run/state.ts";
 import { answered, briefed, briefOf, commit, elect, fold, maintainer } from "../facts.ts";
 import { merged, opened, planOf, plus, readyUnit, requirement, sandboxed } from "../facts.ts";
 import { spoiled, startedWith, stateOf, unit, verified, votes } from "../facts.ts";
+import { line, next, pulled, pushed } from "../facts.ts";
 import { breach, contracted, contractOf, refusedBy, roundText } from "./facts.ts";
 
 const meeting = (id: string, ...requirements: string[]) => ({ ...unit(id), requirements });
@@ -108,6 +109,36 @@ describe("after the approval", () => {
   });
 });
 
+describe("a pushed unit is verified again", () => {
+  const result = { kind: "holds", library: "fast-check 4.10.2", seed: 1, tried: 81 } as const;
+  const contracts = { held: [{ contract: contractKey(contracted), result }], retested: [] };
+  const held = verified(0, "passed", { contracts });
+  const due = (run: Run) =>
+    next(run, 0).flatMap((one) => ("unit" in one && one.unit === 0 ? one.kind : []));
+
+  it("if it comes from a child run, which may not have had the contract", () => {
+    const part = planOf({ ...meeting("u1", "R1", "R2"), child: true });
+    const before = opened(part, sandboxed, asked);
+    const of = { at: 0, ...poll };
+    const view = { ...childView(working), standing: "done", head: commit("a"), pull: 100 } as const;
+    const run = plus(
+      before,
+      { kind: "childNamed", ...of, issue: 8, promised: { microUsd: 0, tokens: 0 } },
+      { kind: "childStarted", ...of, run: working.started.run, base: line },
+      { kind: "childSeen", ...of, view },
+    );
+    expect(due(run)).toEqual(["verify"]);
+    expect(due(plus(run, held))).toContain("pollPull");
+  });
+
+  it("if its contract was changed for another unit", () => {
+    const run = plus(working, elect(0), held, pushed(0, commit("a")), pulled(0));
+    expect(due(run)).toContain("pollPull");
+    const requirements = [{ ...contracted, contract: contractOf(narrower) }];
+    expect(due({ ...run, requirements })).toEqual(["verify"]);
+  });
+});
+
 describe("when no answer meets a contract", () => {
   it("a person is asked with the counter-example, and no new brief is made", () => {
     const run = plus(opened(plan, { ...sandboxed, vote: { replan: true } }, asked), refusals());
@@ -117,9 +148,7 @@ describe("when no answer meets a contract", () => {
 
   it("the question says so if it could not run", () => {
     const run = plus(working, refusals(breach({ ran: false, problem: "There is no file." })));
-    expect(questionOf(run)?.question.text).toContain(
-      "could not be run on the answers: There is no",
-    );
+    expect(questionOf(run)?.question.text).toContain("could not be run: There is no");
     expect(catchesOf(run).refused).toBe(0);
   });
 
