@@ -5,7 +5,7 @@ import type { ImportPlace } from "../../core/language/rules.ts";
 import { rulesOf } from "../../core/language/table.ts";
 import { canonicalOf } from "../../core/patch/canonical.ts";
 import type { ParsedText, Syntax } from "../../core/patch/syntax.ts";
-import type { Splice } from "./splice.ts";
+import type { Splice } from "../../core/patch/splice.ts";
 
 export interface ImportLine {
   readonly op: "add" | "remove";

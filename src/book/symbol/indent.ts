@@ -3,7 +3,7 @@ import type { SyntaxNode } from "../../core/language/nodes.ts";
 import { rulesOf } from "../../core/language/table.ts";
 import type { Span } from "../../core/patch/place.ts";
 import type { ParsedText, Syntax } from "../../core/patch/syntax.ts";
-import { spliced } from "./splice.ts";
+import { spliced } from "../../core/patch/splice.ts";
 
 /**
  * The text as it goes into the span: without the indent of its first line, which the file has;

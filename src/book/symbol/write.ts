@@ -7,7 +7,7 @@ import type { ParsedText, Syntax } from "../../core/patch/syntax.ts";
 import { textAt, type Path, type Tree } from "../../core/tree.ts";
 import { importEdits, lineEnd, type ImportLine } from "./imports.ts";
 import { indented } from "./indent.ts";
-import { spliced, withEnding, type Splice } from "./splice.ts";
+import { spliced, withEnding, type Splice } from "../../core/patch/splice.ts";
 
 /** A whole file, a new symbol, or an existing one; `ordinal` is 0 for the first of its name. */
 export type Target =
