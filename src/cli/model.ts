@@ -2,6 +2,7 @@
 import { machineClock } from "../clock.ts";
 import { openBook } from "../book/model.ts";
 import { readBook } from "../book/parse.ts";
+import type { Config } from "../core/config/config.ts";
 import type { Model } from "../engine/ports.ts";
 import { openModel } from "../openai/model.ts";
 import { ok } from "../core/kernel.ts";
@@ -19,6 +20,8 @@ export interface ChosenModel {
   readonly model: Model;
   readonly models: readonly string[];
   readonly summary: string;
+  /** Those of `models` that only answer short prompts. */
+  readonly small?: readonly string[];
   /** The bundled book on the bundled sample: the only answers that may run without a sandbox. */
   readonly bundled: boolean;
   /** The format of the answer book; absent for a model server. */
@@ -99,14 +102,33 @@ async function openServer(
   const model = observed(openModel(settings.value, machineClock, account.value.account));
   const models = settings.value.models.map((m) => m.name);
   const names = models.join(", ");
-  const checked = resumes ? ok("as before") : await selfCheck(model, models.length, stop);
+  const small: string[] = [];
+  const onShort = (index: number) => void small.push(...models.slice(index, index + 1));
+  const checked = resumes ? ok("as before") : await selfCheck(model, models.length, stop, onShort);
   if (!checked.ok) {
     close();
     stop.throwIfAborted();
     throw new Refusal(`The model cannot be used (${names}): ${checked.error}`);
   }
   const summary = [`${names}: ${checked.value}`, ...settings.value.notes].join("\n");
-  return { model, models, summary, bundled: false, close };
+  return { model, models, summary, small, bundled: false, close };
+}
+
+/** Throws Refusal if the settings give a model work that its self-check showed it cannot do. */
+export function requireFit(
+  { small = [], models }: Pick<ChosenModel, "small" | "models">,
+  config: Config,
+): void {
+  const used = models.filter((name) => config.models.length === 0 || config.models.includes(name));
+  const others = [config.roles?.brief, config.roles?.tests, config.roles?.review];
+  const fits = others.every((name) => name && used.includes(name) && !small.includes(name));
+  const unfit = small.find((name) => used.includes(name));
+  if (unfit === undefined || (fits && config.shortPrompts === true)) return;
+  throw new Refusal(
+    `${unfit} does not follow the answer format, but can write code from short prompts. In ` +
+      ".github/quorum.yml, set `shortPrompts: true`, and name another model for `roles.brief`, " +
+      "`roles.tests` and `roles.review` (docs/model-servers.md#small-models).",
+  );
 }
 
 /** Whether the environment names a model server to ask. */

@@ -2,6 +2,7 @@
 import { readReply, thinkingUsedUp, type Answered } from "../core/agent/reply.ts";
 import type { Draw, Prompt } from "../core/agent/prompt.ts";
 import { opening } from "../core/agent/question.ts";
+import { shortOpening } from "../core/agent/short.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import { editForm, readEdits } from "../core/patch/format.ts";
 import { needsRaisedLimit, withRaisedLimit } from "../engine/agent/output-limit.ts";
@@ -19,20 +20,37 @@ const waitedMsMax = 65_000;
 
 /**
  * @param models how many are configured; they are asked in order.
+ * @param onShort is told of each model that can only answer short prompts, beside one that follows
+ * the format.
  * @returns one sentence that says what was seen, or one that says what is wrong and what to do.
  */
 export async function selfCheck(
   model: Model,
   models = 1,
   stop?: AbortSignal,
+  onShort?: (index: number) => void,
 ): Promise<Result<string, string>> {
   const said: string[] = [];
+  let short = 0;
   for (let index = 0; index < models; index += 1) {
     const checked = await checkOne(model, index, stop);
-    if (!checked.ok) return no(models > 1 ? `model ${index + 1}: ${checked.error}` : checked.error);
-    said.push(checked.value);
+    const mayBeSmall = !checked.ok && checked.error.endsWith(advice) && short < models - 1;
+    if (mayBeSmall && (await answersShort(model, index, stop))) {
+      short += 1;
+      onShort?.(index);
+      said.push(`not model ${index + 1}, which can only write code with shortPrompts`);
+    } else if (checked.ok) said.push(checked.value);
+    else return no(models > 1 ? `model ${index + 1}: ${checked.error}` : checked.error);
   }
   return ok(`follows the answer format (${said.join("; ")})`);
+}
+
+async function answersShort(model: Model, index: number, stop?: AbortSignal): Promise<boolean> {
+  const code = "function add(a, b) {}";
+  const asked = shortOpening({ code, extension: "js", wanted: "Return the sum." }, 0);
+  const draw: Draw = { model: index, variant: 0, temperature: 0.2, seed: 1 };
+  const sample = await model.sample({ ...question(), ...asked }, draw, stop);
+  return sample.kind === "answered" && sample.finish === "stop" && /a ?\+ ?b/u.test(sample.text);
 }
 
 async function checkOne(

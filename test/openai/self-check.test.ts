@@ -36,7 +36,21 @@ describe("selfCheck", () => {
     const model = modelOf(obedient, () => answered("hello"));
     const checked = await selfCheck(model, 2);
     expect(checked).toMatchObject({ ok: false, error: expect.stringContaining("model 2: ") });
-    expect(model.asked).toBe(5);
+    // One answer of the first; of the second, four and one to a short prompt.
+    expect(model.asked).toBe(6);
+  });
+
+  const small = (): Sample => answered("```js\nfunction add(a, b) { return a + b; }\n```");
+
+  it("names a model that only answers short prompts, beside a capable one", async () => {
+    const short: number[] = [];
+    const checked = await selfCheck(modelOf(obedient, small), 2, undefined, (i) => short.push(i));
+    expect(checked).toMatchObject({ ok: true, value: expect.stringContaining("not model 2") });
+    expect(short).toEqual([1]);
+  });
+
+  it.each([1, 2])("refuses %i such models without another", async (models) => {
+    expect(await selfCheck(modelOf(small), models)).toMatchObject({ ok: false });
   });
 
   it("passes a model that leaves the form once, and counts both calls", async () => {

@@ -20,7 +20,7 @@ import { interruptible } from "../interrupt.ts";
 import { issueOf, type splitIssue } from "../issue.ts";
 import { readInputs, requireSameInputs, writeInputs, type Inputs } from "../kept.ts";
 import { graceMs, within, workLocally, type LocalWork } from "../local.ts";
-import { chooseModel, type ChosenModel } from "../model.ts";
+import { chooseModel, requireFit, type ChosenModel } from "../model.ts";
 import { textOf } from "../numbers.ts";
 import { provisionsOf, type Provisions } from "../checkout/provisions.ts";
 import { needGit } from "../versions.ts";
@@ -124,6 +124,7 @@ export const verb: Verb = {
         );
         try {
           interrupt.signal.throwIfAborted();
+          requireFit(chosen, config);
           if (!ready.hasShownFindings) printInputs(checkout, provisions);
           say(`answers come from ${chosen.summary}`);
           const folder = prepareFolder(options, chosen.models);

@@ -218,6 +218,7 @@ export const schema = z.strictObject({
   /** Names that the operator has configured; empty = the operator's default. */
   models: z.array(z.string().min(1).max(100)).max(8).default([]),
   roles: roles.optional(),
+  shortPrompts: z.boolean().optional(),
   language: language.optional(),
   budget: z
     .strictObject({

@@ -28,12 +28,14 @@ export async function converse(
   const { run, unit, tree, room } = context;
   const { repliesMax, outputTokensMax } = run.started.config.limits;
   let left = Math.ceil(repliesMax * job.effort);
-  const first = opening(within(job.asked, room * 0.9), {
-    nonce,
-    variant,
-    replies: left,
-    run: job.harness?.instructions ?? null,
-  });
+  const first =
+    job.opening?.(variant) ??
+    opening(within(job.asked, room * 0.9), {
+      nonce,
+      variant,
+      replies: left,
+      run: job.harness?.instructions ?? null,
+    });
   const about = { task: job.task, unit, part: run.started.parent?.title ?? null, tree };
   const free = room - first.system.length - first.user.length;
   const turns: Turn[] = [];

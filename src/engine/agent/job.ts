@@ -45,6 +45,8 @@ export interface Job {
   /** With briefs, versions and findings in the order in which they are shown. */
   readonly task: Task;
   readonly asked: Asked;
+  /** Replaces the first two messages, which are otherwise made from `asked`. */
+  readonly opening?: (variant: number) => { readonly system: string; readonly user: string };
   /** The share of `limits.repliesMax` that it gets. */
   readonly effort: number;
   /** Where the agent may run scripts on today's code. */

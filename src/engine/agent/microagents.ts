@@ -25,6 +25,7 @@ import { refusedUnasked } from "./contracts.ts";
 import type { Context, Job } from "./job.ts";
 import { flagManual } from "./manual.ts";
 import { withRemarks } from "./revision.ts";
+import { shortened } from "./short.ts";
 import { testsJob } from "./tests.ts";
 import { readingJob } from "./reading.ts";
 import { measureStrength } from "../contract/strength.ts";
@@ -103,7 +104,7 @@ function jobOf(task: Task, context: Context): Job | Promise<Job | null> {
   switch (task.role) {
     case "code":
     case "repair":
-      return codeJob(task, own);
+      return codeJob(task, own).then((job) => shortened(job, task, own));
     case "tests":
     case "amend":
       return testsJob(task, own);
