@@ -61,6 +61,10 @@ const verbs = {
       "beside three baselines",
     load: () => import("../lab/eval/verb.ts"),
   },
+  exercises: {
+    help: "Evaluation: ways to choose among a small model's answers to 40 exercises",
+    load: () => import("../lab/exercises/verb.ts"),
+  },
   webhooks: {
     help: "Benchmark: signed webhooks into the durable inbox while a run votes in the same process",
     load: () => import("../lab/webhooks/verb.ts"),

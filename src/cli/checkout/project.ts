@@ -79,8 +79,8 @@ export function needLinux(): void {
 }
 
 /** The sandbox of `run` and `doctor --repo`. Throws Refusal if this machine has none. */
-export async function openLocalSandbox(provisions: Provisions): Promise<OpenSandbox> {
-  const opened = await openSandbox(provisions.options);
+export async function openLocalSandbox(provisions?: Provisions): Promise<OpenSandbox> {
+  const opened = await openSandbox(provisions?.options ?? {});
   if (opened.ok) return opened.value;
   const { because, remedy } = opened.error;
   throw new Refusal(`${because} Nothing was executed and no model was called. ${remedy}`);

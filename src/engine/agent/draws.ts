@@ -18,6 +18,9 @@ export const strataOf = (models: number): number => Math.min(31, models * varian
  */
 const temperatures = [0.2, 0.4, 0.6, 0.8] as const;
 
+export const temperatureOf = (variant: number, round: number): number =>
+  temperatures[(variant + round) % temperatures.length] ?? 0.2;
+
 /** Retries of a model at one sample after which the next model is asked for it. */
 const failuresPerModel = 2;
 
@@ -39,11 +42,10 @@ export function drawFor(run: Run, action: ActionOf<"sample">, names: readonly st
   const key = keyOf(action);
   const own = modelForRole(started, action.task.role) ?? modelOf(started, n);
   const model = workingModel(run, key, own, names);
-  const rung = (variantOf(started, n) + roundOf(started, n)) % temperatures.length;
   const how = {
     model: names.indexOf(started.models[model]?.name ?? ""),
     variant: variantOf(started, n) % variants,
-    temperature: temperatures[rung] ?? 0.2,
+    temperature: temperatureOf(variantOf(started, n), roundOf(started, n)),
     seed: seedOf(`${started.seed}/${key}`),
   };
   return { how, model };
