@@ -2,7 +2,7 @@
 import type { Result, Sha } from "../kernel.ts";
 import type { Library } from "../language/properties.ts";
 import type { InstallOptions } from "../project/tooling.ts";
-import type { Tree } from "../tree.ts";
+import type { Change, Tree } from "../tree.ts";
 
 /** One verification: a tree, the command that judges it, and what it may use. */
 export interface SandboxJob {
@@ -21,6 +21,13 @@ export interface SandboxJob {
   readonly registries?: readonly string[];
   /** Supplied besides the project's dependencies, or QUORUM_LIBRARY_PROBLEM says why not. */
   readonly library?: Library;
+  /**
+   * The command is an agent's, and its outcome says what it did to the files. Jobs that name the
+   * same workspace run one after the other in one folder, where ignored files, build output and
+   * /tmp stay; all other files are first made equal to `tree`. `setup` runs only when the folder
+   * is made. With a null name, the folder serves this job alone.
+   */
+  readonly workspace?: { readonly name: string | null };
   /** Once it is aborted, the job is killed or never started, and is `unavailable`. */
   readonly signal?: JobSignal | undefined;
 }
@@ -61,6 +68,16 @@ export interface JobSignal {
   removeEventListener(type: "abort", listener: () => void): void;
 }
 
+/** What a command did to the files of its workspace, as seen from outside the sandbox. */
+interface FilesAfter {
+  /** Against the job's tree, without new files that are ignored and without the work of `setup`. */
+  readonly changes: readonly Change[];
+  /** Changes that cannot be part of a solution, such as a link that points outside, and why. */
+  readonly leftOut: readonly { readonly path: string; readonly cause: string }[];
+  /** The folder was made for this job, so it has no ignored files of earlier commands. */
+  readonly isNew: boolean;
+}
+
 export type SandboxOutcome =
   | {
       readonly kind: "finished";
@@ -69,12 +86,15 @@ export type SandboxOutcome =
       /** Standard output and error in the order written; at most 32 MiB. */
       readonly output: string;
       readonly ms: number;
+      /** Present for a job with a `workspace`. */
+      readonly files?: FilesAfter;
     }
   | {
       readonly kind: "limit";
       readonly which: "wall" | "output" | "memory";
       readonly output: string;
       readonly ms: number;
+      readonly files?: FilesAfter;
     }
   /**
    * No verdict: the sandbox could not start, or was ended from outside. Says why in a sentence.
@@ -87,6 +107,8 @@ export interface Sandbox {
   run(job: SandboxJob): Promise<SandboxOutcome>;
   /** Finds toolchains and installs dependencies ahead of the first job, which would do the same. */
   prepare?(project: Project, signal?: JobSignal): Promise<Result<Prepared, PrepareFailure>>;
+  /** Removes a workspace's folder, if there is one. */
+  release?(workspace: string): Promise<void>;
   /** False while it is known that no job can run. */
   readonly isAvailable?: () => boolean;
 }

@@ -22,6 +22,17 @@ export interface Workplace {
   readonly sandbox: RunSandbox | null;
   /** The context window of the model that is asked, where it is known. */
   readonly windowTokens?: number | null;
+  /** Absent where a sample that is interrupted starts again. */
+  readonly saved?: SavedConversation;
+  /** Hears what the agent does next, in a few words that may quote a model: "runs npm test". */
+  readonly onStep?: (step: string) => void;
+}
+
+/** Where one sample keeps its conversation and its edits so far, as JSON, until it has answered. */
+interface SavedConversation {
+  load(): Promise<string | null>;
+  /** Replaces what was saved before. */
+  save(json: string): Promise<void>;
 }
 
 /**

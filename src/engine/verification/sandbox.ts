@@ -25,6 +25,9 @@ export interface RunSandbox {
     job: Pick<SandboxJob, "tree" | "command" | "library">,
     time: number,
   ): Promise<SandboxOutcome>;
+  /** An agent's command in its workspace. It always runs, and may take as long as the tests. */
+  shell(workspace: string, tree: Tree, command: string): Promise<SandboxOutcome>;
+  release(workspace: string): Promise<void>;
   /** A prover's job, which gets neither the repository's `setup` nor its dependencies. */
   prove(job: SandboxJob): Promise<SandboxOutcome>;
   /** The repository's next jobs find no earlier outcome. */
@@ -96,6 +99,12 @@ export function openRunSandboxes(
         const job = { ...(await shared(tree)), command, setup: run.started.config.setup };
         return once({ ...job, limitMs: limits.testSeconds * 1000 }, time, of("part"));
       },
+      async shell(name, tree, text) {
+        if (sandbox === null) throw noSandbox();
+        const job = { ...(await shared(tree)), command: text, workspace: { name } };
+        return runJob(sandbox, { ...job, limitMs: limits.testSeconds * 1000 });
+      },
+      release: async (workspace) => sandbox?.release?.(workspace),
       prove: (job) => once({ ...job, signal }, 1, of("part")),
       trials: {
         run: (job) => once({ ...job, signal }, 1, of("base")),

@@ -15,7 +15,7 @@ import { openTreeCache } from "./trees.ts";
 
 interface Jobs {
   readonly model: Model;
-  readonly sandbox: Required<Sandbox>;
+  readonly sandbox: Required<Omit<Sandbox, "release">>;
   /** Hands the running jobs back. Call it after the engine has stopped and before leaving. */
   close(): Promise<void>;
 }

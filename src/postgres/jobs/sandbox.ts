@@ -45,7 +45,11 @@ const noSandbox = unavailable(
 const keyOf = ({ id, folder, install, manifests }: Project): string =>
   JSON.stringify([id, folder, install, treeDigest(manifests)]);
 
-export function queuedSandbox(place: Place, ask: Ask, presence: Presence): Required<Sandbox> {
+export function queuedSandbox(
+  place: Place,
+  ask: Ask,
+  presence: Presence,
+): Required<Omit<Sandbox, "release">> {
   const trees = openTreeSender(place);
   const preparations = new Map<string, string>();
 

@@ -53,6 +53,8 @@ function canned(before: SandboxOutcome, after: SandboxOutcome, ...outdated: stri
       const said = ['input "round(1)"', `result "<Box at 0xabc${time}>"`, 'end ""'];
       return Promise.resolve(exit(0, ...said.map((line) => mark + line)));
     },
+    shell: () => Promise.reject(new Error("unused")),
+    release: () => Promise.resolve(),
     prove: () => Promise.reject(new Error("there is no prover")),
     forget() {},
   };
