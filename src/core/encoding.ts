@@ -1,4 +1,4 @@
-// Reads settings and manifests in the encodings that editors save them in.
+// Reads settings and manifests in the encodings that editors save them in, and bytes as Base64.
 import { utf8ToBytes } from "@noble/hashes/utils.js";
 import type { Entry } from "./tree.ts";
 
@@ -7,6 +7,8 @@ declare const TextDecoder: new (
   encoding: string,
   options?: { fatal: boolean },
 ) => { decode(bytes: Uint8Array): string };
+declare const btoa: (binary: string) => string;
+declare const atob: (base64: string) => string;
 
 export const toBytes = (content: Entry["content"]): Uint8Array =>
   typeof content === "string" ? utf8ToBytes(content) : content;
@@ -30,3 +32,16 @@ export const decodeText = (content: Entry["content"]): string =>
 
 /** Keeps line endings. */
 export const decodeUtf8 = (bytes: Uint8Array): string => new TextDecoder("utf-8").decode(bytes);
+
+export function toBase64(bytes: Uint8Array): string {
+  let binary = "";
+  for (let at = 0; at < bytes.length; at += 8192) {
+    binary += String.fromCharCode(...bytes.subarray(at, at + 8192));
+  }
+  return btoa(binary);
+}
+
+export function fromBase64(text: string): Uint8Array {
+  const binary = atob(text);
+  return new Uint8Array(binary.length).map((_, at) => binary.charCodeAt(at));
+}

@@ -90,6 +90,14 @@ export function withChanges(tree: Tree, changes: readonly Change[]): Tree {
   return after;
 }
 
+/** Whether both have the same mode and content, or both are absent. */
+export function isSameEntry(a: Entry | undefined, b: Entry | undefined): boolean {
+  if (!a || !b || a.mode !== b.mode) return a === b;
+  const [one, other] = [a.content, b.content];
+  if (one === other || typeof one === "string" || typeof other === "string") return one === other;
+  return one.length === other.length && one.every((byte, at) => byte === other[at]);
+}
+
 /** The text at a path; null when it is absent, not a regular file, or not UTF-8. */
 export function textAt(tree: Tree, path: Path): string | null {
   const entry = tree.get(path);

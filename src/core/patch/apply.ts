@@ -1,8 +1,9 @@
 // Applies edits to a tree, exactly: old text is found once or the edit fails, never guessed.
+import { fromBase64 } from "../encoding.ts";
 import { no, ok, type Result } from "../kernel.ts";
-import { textAt, type Change, type Entry, type Tree } from "../tree.ts";
+import { isSameEntry, textAt, type Change, type Entry, type Tree } from "../tree.ts";
 import { closestLines } from "./closest.ts";
-import type { Edit } from "./edit.ts";
+import { hashContent, type Edit } from "./edit.ts";
 import { compareLines, endingOf, linesOf } from "./lines.ts";
 import { modeOfNew } from "./mode.ts";
 
@@ -21,7 +22,7 @@ export function applyEdits(tree: Tree, edits: readonly Edit[]): Result<readonly 
   }
   return ok(
     [...new Set(edits.map(({ path }) => path))]
-      .filter((path) => tree.get(path)?.content !== after.get(path)?.content)
+      .filter((path) => !isSameEntry(tree.get(path), after.get(path)))
       .map((path) => ({ path, entry: after.get(path) ?? null })),
   );
 }
@@ -33,6 +34,15 @@ function edited(tree: Tree, edit: Edit, base: Tree): Result<Entry | null, string
     if (entry) return no(`${path} already exists. Move ${edit.from} to a free path.`);
     const source = tree.get(edit.from);
     return source ? ok(source) : no(`${edit.from} does not exist. Move files one by one.`);
+  }
+  if (edit.kind === "put") {
+    const { mode, content, over } = edit;
+    const now = {
+      mode,
+      content: typeof content === "string" ? content : fromBase64(content.base64),
+    };
+    if (hashContent(entry) === over || isSameEntry(entry, now)) return ok(now);
+    return no(`${path} ${over === null ? "already exists" : "has changed since it was edited"}.`);
   }
   if (edit.kind === "create") {
     if (entry)
@@ -48,6 +58,10 @@ function edited(tree: Tree, edit: Edit, base: Tree): Result<Entry | null, string
     return no(`${path} does not exist. Check the path${or}.`);
   }
   if (edit.kind === "delete") return ok(null);
+  if (edit.kind === "mode") {
+    const isFile = entry.mode === "100644" || entry.mode === "100755";
+    return isFile ? ok({ ...entry, mode: edit.mode }) : no(`${path} is not a regular file.`);
+  }
   const old = textAt(tree, path);
   if (old === null) return no(`${path} is not a text file. Leave it as it is.`);
   const text = plain(old);

@@ -1,5 +1,5 @@
 // A change as a unified diff for models and people to read; it is never applied.
-import type { Change, Tree } from "../tree.ts";
+import { isSameEntry, type Change, type Entry, type Tree } from "../tree.ts";
 import { compareLines, linesOf, type Row } from "./lines.ts";
 
 const contextLines = 3;
@@ -23,19 +23,33 @@ export function changedLines(tree: Tree, changes: readonly Change[]): number {
 function rowsOf(tree: Tree, { path, entry }: Change): readonly Row[] | null {
   const [old, now] = [tree.get(path)?.content ?? "", entry?.content ?? ""];
   if (typeof old !== "string" || typeof now !== "string") return null;
+  if (old.includes("\0") || now.includes("\0")) return null;
   return compareLines(linesOf(old), linesOf(now));
 }
 
 function fileDiff(tree: Tree, change: Change): readonly string[] {
   const { path, entry } = change;
-  if (tree.get(path)?.content === entry?.content) return [];
+  const old = tree.get(path);
+  if (isSameEntry(old, entry ?? undefined)) return [];
+  const modes = modeLines(old, entry);
+  const head = modes.length === 0 ? [] : [`diff --git a/${path} b/${path}`, ...modes];
+  if (old && entry && isSameEntry({ ...old, mode: entry.mode }, entry)) return head;
   const rows = rowsOf(tree, change);
-  if (rows === null) return [`Binary file ${path} differs`];
+  if (rows === null) {
+    return [...head, `Binary file ${path} ${!old ? "is added" : entry ? "differs" : "is deleted"}`];
+  }
   return [
-    `--- ${tree.has(path) ? `a/${path}` : "/dev/null"}`,
+    ...head,
+    `--- ${old ? `a/${path}` : "/dev/null"}`,
     `+++ ${entry ? `b/${path}` : "/dev/null"}`,
     ...hunks(rows),
   ];
+}
+
+/** As Git writes them, but the usual mode of a new file goes without saying. */
+function modeLines(old: Entry | undefined, now: Entry | null): readonly string[] {
+  if (!now || now.mode === (old?.mode ?? "100644")) return [];
+  return old ? [`old mode ${old.mode}`, `new mode ${now.mode}`] : [`new file mode ${now.mode}`];
 }
 
 function hunks(rows: readonly Row[]): readonly string[] {

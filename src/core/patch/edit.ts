@@ -1,5 +1,8 @@
 // One edit of one file; an answer is a list of them, applied in order.
-import type { Path } from "../tree.ts";
+import { sha256 } from "@noble/hashes/sha2.js";
+import { bytesToHex } from "@noble/hashes/utils.js";
+import { toBase64, toBytes } from "../encoding.ts";
+import type { Entry, Mode, Path } from "../tree.ts";
 
 export type Edit =
   | { readonly kind: "replace"; readonly path: Path; readonly old: string; readonly new: string }
@@ -7,4 +10,27 @@ export type Edit =
   | { readonly kind: "append"; readonly path: Path; readonly text: string }
   /** A move is a copy followed by the deletion of its source, so each edit writes one path. */
   | { readonly kind: "copy"; readonly path: Path; readonly from: Path }
-  | { readonly kind: "delete"; readonly path: Path };
+  | { readonly kind: "delete"; readonly path: Path }
+  | { readonly kind: "mode"; readonly path: Path; readonly mode: "100644" | "100755" }
+  | Put;
+
+/** A whole entry, byte for byte: a binary file, a link, or a text with other line endings. */
+interface Put {
+  readonly kind: "put";
+  readonly path: Path;
+  readonly mode: Mode;
+  readonly content: string | { readonly base64: string };
+  /** The hash of the content that is replaced, so that nobody else's change is overwritten. */
+  readonly over: string | null;
+}
+
+export const hashContent = (entry: Entry | undefined): string | null =>
+  entry ? bytesToHex(sha256(toBytes(entry.content))) : null;
+
+export const putEntry = (path: Path, old: Entry | undefined, { mode, content }: Entry): Edit => ({
+  kind: "put",
+  path,
+  mode,
+  content: typeof content === "string" ? content : { base64: toBase64(content) },
+  over: hashContent(old),
+});

@@ -1,5 +1,5 @@
 // Edits as plain text: prose around them is ignored, but no edit is ever dropped silently.
-import { no, ok, type Result } from "../kernel.ts";
+import { assert, no, ok, type Result } from "../kernel.ts";
 import { findPath, resolvePath, type Path, type Tree } from "../tree.ts";
 import { closer, fence, noNewline, opener, readFenced, readReplacement } from "./blocks.ts";
 import type { Edit } from "./edit.ts";
@@ -22,6 +22,7 @@ export const editForm: string = [
   "lines added at the end of an existing file",
   "```",
   "@@ src/removed.ts delete",
+  "@@ bin/command mode 755",
 ].join("\n");
 
 /**
@@ -48,7 +49,8 @@ export function readEdits(text: string, tree: Tree = new Map()): Result<readonly
       const { edit } = read.value;
       if (edit) edits.push(edit);
       if (edit?.kind === "copy") edits.push({ kind: "delete", path: edit.from });
-      [path, at] = [edit && edit.kind !== "copy" ? null : read.value.path, read.value.end];
+      const takesBlocks = !edit || edit.kind === "copy" || edit.kind === "mode";
+      [path, at] = [takesBlocks ? read.value.path : null, read.value.end];
     }
   }
   return ok(edits);
@@ -73,6 +75,12 @@ function readHeader(lines: readonly string[], at: number, tree: Tree): Result<He
   const [, old = "", target = ""] = /^(.+?) (?:move|rename)(?: to)? (.+)$/.exec(said) ?? [];
   const [from, to] = [findPath(tree, old), resolvePath(tree, target)];
   if (from && to) return ok({ path: to, edit: { kind: "copy", path: to, from }, end: at });
+  const [, file = "", bits] = /^(.+?) (?:mode|chmod) (?:100|0)?(644|755|[+-]x)$/.exec(said) ?? [];
+  const marked = bits === undefined ? null : resolvePath(tree, file);
+  if (marked !== null) {
+    const mode = bits === "755" || bits === "+x" ? "100755" : "100644";
+    return ok({ path: marked, edit: { kind: "mode", path: marked, mode }, end: at });
+  }
   const verb = / \(?(new|append|delete)\)?$/i.exec(said);
   const name = said
     .slice(0, verb?.index)
@@ -120,6 +128,8 @@ function written(edit: Edit): string {
   const path = / \(?(?:new|append|delete)\)?$/i.test(edit.path) ? `"${edit.path}"` : edit.path;
   if (edit.kind === "copy") return `@@ ${edit.from} move to ${edit.path}`;
   if (edit.kind === "delete") return `@@ ${path} delete`;
+  assert(edit.kind !== "put", "only commands write whole entries, which have no text form");
+  if (edit.kind === "mode") return `@@ ${edit.path} mode ${edit.mode.slice(3)}`;
   if (edit.kind === "replace") {
     const width = Math.max(7, longest(`${edit.old}\n${edit.new}`, /^[^\S\n]*[<=>]{5,}/gm) + 3);
     const [open, divide, close] = ["<", "=", ">"].map((sign) => sign.repeat(width));

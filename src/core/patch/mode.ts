@@ -1,4 +1,4 @@
-// The mode of a new file. Edits cannot state one, so it follows from the text and its neighbours.
+// The mode of a new file. Unless an edit states it, it follows from the text and its neighbours.
 import type { Entry, Mode, Path, Tree } from "../tree.ts";
 
 /** Whether a file starts with a shebang line. */

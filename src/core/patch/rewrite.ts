@@ -30,7 +30,7 @@ export function rewrite(tree: Tree, path: Path, wanted: string): readonly Edit[]
 function unique(lines: readonly string[], at: number, count: number, added: string) {
   const text = lines.join("");
   // An empty replacement would also remove an empty line after it.
-  for (let around = added === "" ? 1 : 0; ; around += 1) {
+  for (let around = added === "" ? 1 : 0; ; around += Math.max(1, around >> 2)) {
     const before = lines.slice(Math.max(0, at - around), at).join("");
     const after = lines.slice(at + count, at + count + around).join("");
     const old = before + lines.slice(at, at + count).join("") + after;

@@ -24,7 +24,7 @@ import { flagChange } from "../../core/redflag/judge.ts";
 import { isTestPath, protectedPath } from "../../core/redflag/paths.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
 import { applyStyle } from "../../core/style/apply.ts";
-import { withChanges, textAt, type Path } from "../../core/tree.ts";
+import { withChanges, type Path } from "../../core/tree.ts";
 import { isReadme } from "../../core/whole/readme.ts";
 import { ran } from "../verification/sandbox.ts";
 import {
@@ -165,7 +165,7 @@ function patchOf(
   const { limits, redFlags } = run.started.config;
   const applied = applyEdits(tree, edits);
   if (!applied.ok) return failed(spoiled("format", applied.error), applied.error);
-  const changes = applied.value.filter(({ path, entry }) => entry?.content !== textAt(tree, path));
+  const changes = applied.value;
   const moves = movesIn(edits, tree, withChanges(tree, changes));
   const files = changes.length - moves.size;
   const { conventions } = run.started;

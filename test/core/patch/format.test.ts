@@ -16,7 +16,7 @@ const one = `@@ my file.js\n${block()}`;
 describe("reading edits", () => {
   it("finds one of each kind in the prompt, and none in prose", () => {
     expect(read(editForm)).toMatchObject(
-      ["replace", "create", "append", "delete"].map((kind) => ({ kind })),
+      ["replace", "create", "append", "delete", "mode"].map((kind) => ({ kind })),
     );
     expect(read("Nothing to do.")).toEqual([]);
   });
