@@ -58,6 +58,7 @@ export function gitHost(
         base: { branch: baseBranch, head },
         ...chosen,
         mode: "auto",
+        keepsLarge: true,
         ciRoute: "none",
         ...(notes.length > 0 && { notes }),
         ...(await readHistoryTerms(repository, base.value, null)),

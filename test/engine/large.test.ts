@@ -1,4 +1,4 @@
-// A unit that comes out too large is split by the engine, and its halves are merged in order.
+// What becomes of a unit that comes out larger than planned.
 import { expect, it } from "vitest";
 import { defaultConfig } from "../../src/core/config/config.ts";
 import { unit } from "../../lab/simulate/plans.ts";
@@ -6,7 +6,30 @@ import { opened, planOf } from "../core/run/facts.ts";
 import { codeTask, sampled } from "./real.ts";
 import { stage } from "./stage.ts";
 
-it("a unit that comes out too large is split, and each half is merged by itself", async () => {
+it("a unit over a written limit is kept for its review, while independent units merge", async () => {
+  const one = stage({
+    plan: planOf(unit("u1"), unit("u2"), unit("u3", ["u1"]), unit("u4", ["u2"])),
+    troubles: { "Unit u1": "too large" },
+    config: { vote: defaultConfig.vote },
+    terms: { keepsLarge: true },
+  });
+  await one.play(3_600_000);
+  const { units } = one.run();
+  expect(units.map(({ phase }) => phase.kind)).toEqual(["elected", "merged", "waiting", "merged"]);
+  expect(units[0]).toMatchObject({
+    attempt: 1,
+    rebriefed: false,
+    phase: { won: { flags: ["large"] } },
+  });
+  const { by, run } = one.started;
+  const head = units[0]?.branch ?? undefined;
+  void one.engine().tell(run, { kind: "approved", at: one.time.now(), by, ...(head && { head }) });
+  await one.play();
+  expect(one.run()).toMatchObject({ phase: { kind: "done" }, merged: 4 });
+  expect(one.violations()).toEqual([]);
+});
+
+it("an older run splits such a unit, and merges each half by itself", async () => {
   const seen: string[][] = [];
   const one = stage({
     plan: planOf(unit("u1"), unit("u2", ["u1"], 2), unit("u3", ["u2"])),

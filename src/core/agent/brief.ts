@@ -88,8 +88,8 @@ export function askBrief(
         : bounds.splits
           ? "Write at least two units: repeat from `unit:`, with `after: 1` where one needs unit 1."
           : "Each unit costs a dozen model calls, so one fix or feature is one unit. Split only " +
-            `independent features, or what exceeds ${2 * linesMax} lines or ${filesMax} files, ` +
-            `into units below ${linesMax} lines: repeat from \`unit:\`, with \`after: 1\` where ` +
+            `independent features, or what exceeds ${linesMax} lines or ${filesMax} files, ` +
+            `into as few units as possible: repeat from \`unit:\`, with \`after: 1\` where ` +
             "one needs unit 1.",
     ...(parts && !bounds.modules
       ? [`Beyond ${unitsMax} units, write \`part:\` for \`unit:\`; it is split later.`]

@@ -70,10 +70,9 @@ export const approvalRule =
   "read in the issue or its specification.";
 
 /** @param mayObject whether the unit can still get a new brief. */
-export const codeRule = (linesMax: number, mayObject: boolean): string =>
+export const codeRule = (mayObject: boolean): string =>
   'Export exactly the "interface to provide", if one is shown, and import what exists instead of ' +
-  `writing it again. Change at most ${linesMax} lines, comments and blank lines included. If ` +
-  "correct, readable code needs more, send it anyway: the unit is then split or reviewed." +
+  "writing it again." +
   (mayObject
     ? " Only if no correct code is possible with these interfaces, answer with one line in " +
       "place of edits: `wrong interface: the path, and what must change`."

@@ -73,7 +73,7 @@ export function moduleMistakes(units: readonly Unit[], bounds: ModuleBounds, lin
       .map(({ path }) => `No unit has ${path} in \`files:\`, and others rely on its interface.`),
     ...units.flatMap((unit, i) =>
       units.length > 1 && unit.interface && !isChild(unit) && unit.lines > linesMax
-        ? [`Unit ${i + 1}: divide it into modules of less than ${linesMax} lines.`]
+        ? [`Unit ${i + 1}: divide it into modules of at most ${linesMax} lines.`]
         : [],
     ),
   ];

@@ -105,7 +105,8 @@ const limits = z.strictObject({
   /** Levels of child runs below a labelled one, for parts that a plan has no room for; 0 = none. */
   runDepthMax: count(0, 4, 2),
   attemptsMax: count(1, 10, 3),
-  patchLinesMax: count(1, 5000, 200),
+  /** Absent: `unitLinesMax` is planned for, and a larger result needs no review. */
+  patchLinesMax: optional(1, 5000),
   filesPerUnitMax: count(1, 50, 5),
   outputTokensMax: count(100, 32_000, 8000),
   /** Model calls of one sample of a large unit; other samples get fewer. */
@@ -243,6 +244,15 @@ export type Config = Readonly<z.output<typeof schema>>;
 
 /** The settings of a repository that has no file. */
 export const defaultConfig: Config = schema.parse({});
+
+/** The most changed lines that a brief plans for one unit. */
+export const unitLinesMax = ({ limits }: Config): number => limits.patchLinesMax ?? 800;
+
+/** The severities that a repository chose. Whoever writes a limit of lines wants a review above it. */
+export const switchesOf = ({ limits, redFlags }: Config): Config["redFlags"] =>
+  limits.patchLinesMax === undefined
+    ? redFlags
+    : { ...redFlags, large: redFlags["large"] ?? "person" };
 
 /** How a run installs dependencies. The stored settings of older runs have no `install`. */
 export const installSettings = (config: Partial<Config>): Config["install"] =>

@@ -17,7 +17,7 @@ export interface Proposed {
   readonly words: string;
   /** Names, or parts of names, of existing tests that test authors may rewrite or remove. */
   readonly outdated: readonly string[];
-  /** The most changed lines that need no person. */
+  /** The most changed lines that a unit is planned to have. */
   readonly patchLinesMax: number;
   /** Files that this run created and that the unit is planned to change. */
   readonly unreleased?: readonly string[];

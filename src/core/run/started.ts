@@ -68,6 +68,8 @@ export interface Started {
   readonly notifies?: true;
   /** Also when its pull request is ready. An older run may have been so for weeks. */
   readonly announcesReady?: true;
+  /** A winner is never replaced for its size. Older runs split it once, under a new brief. */
+  readonly keepsLarge?: true;
   readonly ciRoute: CiRoute;
   /** The CI systems besides GitHub Actions that the base showed; absent for none. */
   readonly otherCi?: readonly string[];

@@ -12,7 +12,7 @@ import { briefMistakes, type Bounds } from "../../core/brief/mistakes.ts";
 import { manifestsIn, packageMistake } from "../../core/brief/packages.ts";
 import { contractMistakes, readBrief } from "../../core/brief/read.ts";
 import { requirementsText, unitText } from "../../core/brief/text.ts";
-import { installSettings } from "../../core/config/config.ts";
+import { installSettings, unitLinesMax } from "../../core/config/config.ts";
 import { verifiesWhole } from "../../core/run/whole/scope.ts";
 import { wholeNote } from "../../core/whole/questions.ts";
 import { overview } from "../../core/context/overview.ts";
@@ -158,7 +158,7 @@ export async function approvalJob(task: TaskOf<"approval">, context: Context): P
 
 function boundsOf({ run, index, tree, sandbox }: Context): Bounds {
   const { config, parent } = run.started;
-  const { unitsMax, filesPerUnitMax, patchLinesMax, runDepthMax } = config.limits;
+  const { unitsMax, filesPerUnitMax, runDepthMax } = config.limits;
   // A pull request to the base branch cannot become one of several into the run branch.
   const published = run.single && run.units[0]?.branch !== null;
   const free = published ? 1 : Math.max(1, unitsMax - run.plan.units.length + 1);
@@ -177,7 +177,7 @@ function boundsOf({ run, index, tree, sandbox }: Context): Bounds {
     unitsMax: index === null ? unitsMax : free,
     ...scopeOf(run, index === null ? null : (run.plan.units[index] ?? null)),
     filesMax: filesPerUnitMax,
-    linesMax: patchLinesMax,
+    linesMax: unitLinesMax(config),
     parts: index === null && (parent?.depth ?? 0) < runDepthMax,
     metrics: Object.keys(config.measures),
     ...(manifests.length > 0 && {

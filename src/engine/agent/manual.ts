@@ -1,6 +1,7 @@
 // Red flags on manual changes: the rules for agents, with tests and code judged apart.
 import { proversOf } from "../../core/proof/table.ts";
 import { unitText } from "../../core/brief/text.ts";
+import { switchesOf, unitLinesMax } from "../../core/config/config.ts";
 import { assert } from "../../core/kernel.ts";
 import type { Syntax } from "../../core/patch/syntax.ts";
 import { flagChange } from "../../core/redflag/judge.ts";
@@ -15,16 +16,15 @@ export function flagManual(syntax: Syntax): Agents["flag"] {
   return (index, changes, { run, tree }) => {
     const unit = run.plan.units[index];
     assert(unit !== undefined, `unit ${index} is not in the plan`);
-    const { limits, redFlags } = run.started.config;
     const terms = {
       syntax,
       task: unitText(unit),
       words: `${issueWithMaterial(run)}\n${unitSpecText(run, unit)}`,
       outdated: unit.outdated,
-      patchLinesMax: limits.patchLinesMax,
+      patchLinesMax: unitLinesMax(run.started.config),
       folder: run.started.project?.path,
       provers: proversOf(run.started.config),
-      switches: redFlags,
+      switches: switchesOf(run.started.config),
     };
     const tests = changes.filter(({ path }) => isTestPath(path, tree));
     const code = changes.filter(({ path }) => !isTestPath(path, tree));

@@ -40,9 +40,9 @@ export function moduleBounds({ run, tree, unit }: Context): Pick<Bounds, "module
 /** The job of a module's author, who may object to an interface while a new brief is possible. */
 export function asModuleJob(job: Job, { run, index, unit }: UnitContext): Job {
   if (!unit.interface && !unit.creates) return job;
-  const { limits, vote } = run.started.config;
+  const { vote } = run.started.config;
   const mayObject = job.task.role === "code" && vote.replan && !run.units[index]?.rebriefed;
-  const task = `${job.asked.task} ${codeRule(limits.patchLinesMax, mayObject)}`;
+  const task = `${job.asked.task} ${codeRule(mayObject)}`;
   return {
     ...job,
     asked: { ...job.asked, task },
@@ -60,7 +60,7 @@ export function allowances({ run, unit }: UnitContext, role: Proposed["role"]): 
   const { redFlags } = run.started.config;
   return {
     unreleased: redFlags["api-broken"] ? [] : codePathsOf(unit).filter((p) => isCreated(run, p)),
-    switches: role === "tests" ? { ...redFlags, large: redFlags["large"] ?? "warn" } : redFlags,
+    ...(role === "tests" && { switches: redFlags }),
   };
 }
 

@@ -9,6 +9,7 @@ import { isOthers } from "../../core/run/children/ownership.ts";
 import { redrafted } from "../../core/agent/draft.ts";
 import { spoiled } from "../../core/agent/reply.ts";
 import { unitText } from "../../core/brief/text.ts";
+import { switchesOf, unitLinesMax } from "../../core/config/config.ts";
 import { clipped } from "../../core/clip.ts";
 import { isDocumentation } from "../../core/convention/documentation.ts";
 import { digest } from "../../core/digest.ts";
@@ -39,7 +40,8 @@ import { isRevision } from "./revision.ts";
 import { edited } from "./suites.ts";
 import { unitSpecText } from "../../core/run/spec/shown.ts";
 
-const diffCharsMax = 40_000;
+/** Room for twice the lines that a unit is planned to have. */
+const diffCharsMax = 120_000;
 /** Documentation that may come with code, beyond the limit of files. */
 const docFilesMax = 3;
 
@@ -105,20 +107,20 @@ export function patching(
       const checked =
         "answer" in patch ? patch : await tryStyled(context, role, patch, attemptWith);
       tried = checked.answer;
-      return isModular(run) && !stands ? withFlagsTold(checked, context) : checked;
+      return isModular(run) && !stands ? withFlagsTold(checked) : checked;
     },
   };
 }
 
 /** One more reply costs less than a new brief, or than other units waiting for a person. */
-function withFlagsTold(checked: Checked, { run }: UnitContext): Checked {
+function withFlagsTold(checked: Checked): Checked {
   const { answer, feedback } = checked;
-  if (feedback || !("flags" in answer) || answer.flags.length === 0) return checked;
-  const { patchLinesMax } = run.started.config.limits;
-  const size = `${answer.lines} lines change; the limit is ${patchLinesMax}`;
+  if (feedback || !("flags" in answer)) return checked;
+  // Size was decided in the plan, so nobody pays for a shorter version.
   const raised = allFlags
-    .filter(({ id }) => answer.flags.includes(id))
-    .map(({ id, rule }) => `${id}: ${id === "large" ? size : rule}`);
+    .filter(({ id }) => id !== "large" && answer.flags.includes(id))
+    .map(({ id, rule }) => `${id}: ${rule}`);
+  if (raised.length === 0) return checked;
   return failed(
     answer,
     `These red flags would delay the merge:\n${raised.join("\n")}`,
@@ -162,7 +164,7 @@ function patchOf(
   edits: readonly Edit[],
 ): Patch | Checked {
   const { tree, syntax, unit, run } = context;
-  const { limits, redFlags } = run.started.config;
+  const { limits } = run.started.config;
   const applied = applyEdits(tree, edits);
   if (!applied.ok) return failed(spoiled("format", applied.error), applied.error);
   const changes = applied.value;
@@ -193,10 +195,10 @@ function patchOf(
     task: unitText(unit),
     words: `${issueWithMaterial(run)}\n${wordsOf(context)}\n${planned}\n${unitSpecText(run, unit)}`,
     outdated: unit.outdated,
-    patchLinesMax: limits.patchLinesMax,
+    patchLinesMax: unitLinesMax(run.started.config),
     folder: run.started.project?.path,
     provers: proversOf(run.started.config),
-    switches: redFlags,
+    switches: switchesOf(run.started.config),
     ...allowances(context, role),
   });
   const spoiling = flags.filter(({ severity }) => severity === "spoil");

@@ -219,6 +219,7 @@ async function start(
     follows: true,
     notifies: true,
     announcesReady: true,
+    keepsLarge: true,
     ...ciTerms(place, run, base, { url, hasOtherCi: otherCi.length > 0 }),
     ...(otherCi.length > 0 && { otherCi }),
     ...(await readHistoryTerms(context.repository(place.repository), base, sender)),

@@ -49,12 +49,17 @@ it("raises no flag on a cursor, a token's name or a method named eval", async ()
   expect(answer).toMatchObject({ kind: "code", flags: [] });
 });
 
-it("tells a module's author when it is one line too long", async () => {
-  const place = workplace({ unit: { files: ["a.txt"], creates: ["a.txt"] } });
-  const long = `@@ a.txt new\n${fenced("a\n".repeat(201))}`;
-  const { answer, told } = await ask(place, coding, long, "ANSWER as it is");
-  expect(told).toEqual([expect.stringContaining("201 lines change; the limit is 200")]);
-  expect(answer).toMatchObject({ flags: ["large"] });
+it.each([
+  [{}, 800, { flags: [], warned: [] }],
+  [{}, 801, { flags: [], warned: ["large"] }],
+  [{ patchLinesMax: 200 }, 201, { flags: ["large"], warned: [] }],
+])("with the limits %j, takes a module of %d lines at once", async (limits, lines, marks) => {
+  const place = workplace({ unit: { files: ["a.txt"], creates: ["a.txt"] }, limits });
+  const long = `@@ a.txt new\n${fenced(`${"a".repeat(70)}\n`.repeat(lines))}`;
+  const { answer, told } = await ask(place, coding, long);
+  expect(told).toEqual([]);
+  expect(answer).toMatchObject(marks);
+  expect("diff" in answer && answer.diff.match(/^\+a{70}$/gmu)).toHaveLength(lines);
 });
 
 it.each([

@@ -62,17 +62,15 @@ const bare = (code: string): number => code.replace(/\s+/g, "").length;
 
 export const large: RedFlag = {
   id: "large",
-  severity: "person",
+  severity: "warn",
   minimum: "off",
-  rule: "an answer changes more lines than limits.patchLinesMax allows",
-  explain:
-    "The change is larger than a reviewer should be asked for, and was not split; please look at " +
-    "it whole.",
+  rule: "an answer changes more than 800 lines; with limits.patchLinesMax, more than that, and then the default is person",
+  explain: "The change turned out larger than a unit is planned to be.",
   raised({ path, before, changes, moves, patchLinesMax: max }) {
     // The whole change is counted, once.
     const lines = path === changes[0]?.path ? changedLines(withMoves(before, moves), changes) : 0;
     const where = changes.length > 1 ? `${path} and ${changes.length - 1} more` : path;
     if (lines <= max) return null;
-    return `${where}: ${lines} lines changed, and limits.patchLinesMax is ${max}`;
+    return `${where}: ${lines} lines changed, and a unit is planned for up to ${max}`;
   },
 };

@@ -105,6 +105,7 @@ export function unitContext(run: Run, i: number): TransitionContext {
     target: run.branch.head,
     ciMs: limits.ciMinutes * 60_000,
     rebriefs: !planUnit.starter && vote.replan,
+    keepsLarge: run.started.keepsLarge === true,
     single: run.single,
   });
 }

@@ -186,6 +186,8 @@ export interface TransitionContext {
   readonly ciMs: number;
   /** Whether a unit that fails gets one new brief before a person is asked. */
   readonly rebriefs: boolean;
+  /** As in `Started`. */
+  readonly keepsLarge?: boolean;
   /** The unit's pull request is the run's only one, and people merge it. */
   readonly single: boolean;
 }

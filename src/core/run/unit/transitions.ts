@@ -129,11 +129,12 @@ export function counted(
   }
 }
 
-/** What is too large for the gate to merge is split once; people review a single unit anyway. */
+/** A size that the settings forbid waits for a review, which a single unit gets anyway. */
 function elected(state: UnitState, won: Won, context: TransitionContext): UnitState {
   const after = { ...state, phase: electedPhase(won) };
   if (!won.flags.includes("large")) return after;
   if (!context.single) {
+    if (context.keepsLarge) return after;
     return rebriefing(after, `it changes ${won.lines} lines, too many for one unit`, context);
   }
   const flags = won.flags.filter((flag) => flag !== "large");
