@@ -65,12 +65,22 @@ function emptyAnswer(
 /** Servers refuse images with any status: the model takes none, or not this file, or too many. */
 const imageWords = /\bimages?\b|image_url|_image|multi-?modal|\bvision\b(?!-)|\(413:/i;
 
+/** How Ollama, vLLM, llama.cpp, OpenRouter and strict gateways say that tools cannot be called. */
+const toolWords = new RegExp(
+  "(not|n't) support.{0,20}\\b(tools?|function.?call)|support tool use|auto-tool-choice|--jinja|" +
+    "\\b(tools|tool (use|call(s|ing))|function.?call(s|ing))\\W{1,3}(is|are) (not|un)|" +
+    "(unknown|unrecogni[sz]ed|unsupported).{0,30}\\btools\\b",
+  "i",
+);
+
 /** Changes later requests where that can help. @returns whether and when to try again. */
 function adaptTo(failure: Refusal, server: Server, request: Request): Retry {
   const { because } = failure;
   const isBusy = failure.kind === "faltered" && failure.everybody;
   if (request.images.length > 0 && !isBusy && imageWords.test(because))
     return retryWithout([imagesField(request.images)], because, server, request);
+  if (request.prompt.tools?.length && !isBusy && toolWords.test(because))
+    return retryWithout(["tools"], because, server, request);
   const limit = lowerLimit(failure, request);
   if (limit !== null && limit >= outputTokensMin) {
     server.outputTokensMax = Math.min(server.outputTokensMax, limit);
@@ -149,10 +159,11 @@ const extras: Readonly<Record<Api, readonly Field[]>> = {
 function retryUnexplained(said: string, server: Server, request: Request): Retry {
   if (noteFirstRefusal(server, request))
     return callFailure(`the model server refused the request (${said})`, { retryAfterMs: 0 });
-  const { images = [] } = request.prompt;
+  const { images = [], tools = [] } = request.prompt;
   const suspects: readonly Field[] = [
     ...(images.length > 0 ? [imagesField(images)] : []),
     ...(server.hasAnswered ? [] : extras[server.access.api]),
+    ...(tools.length > 0 && !server.hasAnswered ? (["tools"] as const) : []),
   ];
   const mentionedFirst = [...suspects.filter((one) => said.includes(one)), ...suspects];
   const retry = retryWithout(mentionedFirst, said, server, request);

@@ -112,7 +112,7 @@ function question(): Prompt {
     about: { task, unit: null, part: null, tree: new Map() },
     ...opening(
       { ...asked, sections: [["issue", issue]] },
-      { nonce, variant: 0, replies: 1, run: null },
+      { nonce, variant: 0, replies: 1, tools: [] },
     ),
     outputTokensMax,
   };

@@ -1,4 +1,5 @@
 // The state of a model server: its queue, the fields it rejects, and whether it is blocked.
+import { turnAsText } from "../core/agent/window.ts";
 import type { Draw, Prompt, Sample } from "../core/agent/prompt.ts";
 import type { Instant } from "../core/kernel.ts";
 import type { Limit, Limits } from "../engine/limits/limits.ts";
@@ -98,13 +99,20 @@ export function requestOf(server: Server, prompt: Prompt, draw: Draw): Request {
   const wanted = prompt.outputTokensMax + reasoningRoomOf(server);
   return {
     model: access.deployment ?? setting.name,
-    prompt,
+    prompt: without.has("tools") ? withoutTools(prompt) : prompt,
     draw,
     outputTokensMax: Math.min(wanted, server.outputTokensMax),
     without,
     images: images.length > 0 && without.has(imagesField(images)) ? [] : images,
   };
 }
+
+/** A conversation may have begun with a model that calls tools, so its calls become text. */
+const withoutTools = ({ turns = [], ...prompt }: Prompt): Prompt => ({
+  ...prompt,
+  tools: [],
+  turns: turns.map(turnAsText),
+});
 
 /** The sample of a server that is left be for now; null when it may be asked. */
 export function blockOf({ blocked }: Server, now: Instant): Sample | null {

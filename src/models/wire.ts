@@ -5,7 +5,8 @@ import type { Endpoint } from "./endpoint.ts";
 
 /**
  * What a server may refuse, and is not sent again once it did. `max_tokens` is then sent under its
- * other name, `responses` stands for that API, and `root` for an address without `/v1`.
+ * other name, `responses` stands for that API, and `root` for an address without `/v1`. Without
+ * `tools`, agents use them in plain text.
  */
 const requestFields = [
   "temperature",
@@ -15,6 +16,7 @@ const requestFields = [
   "stream_options",
   "stream",
   "max_tokens",
+  "tools",
   "responses",
   "root",
 ] as const;

@@ -132,7 +132,7 @@ function commonWays({ path, command, said, key }: Goal, good: string): readonly 
   const requests = places.flatMap((one) => [`READ ${one}`, `LIST ${one}`, `FIND import IN ${one}`]);
   return [
     [...requests, "READ src/price.js"].join("\n"),
-    `RUN ${command}\n${fenced(`show("run", () => execSync(${JSON.stringify(command)}));`)}`,
+    `SHELL\n${fenced(command)}`,
     `${said}\n${good}`,
     `${good}\n${said}`,
     `${good}\n${key[0]}: ${JSON.stringify(key[1])}`,

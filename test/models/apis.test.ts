@@ -262,7 +262,7 @@ describe("a request", () => {
   it("has its cache mark where the samples of a question begin to differ", () => {
     const asked = { task: "Do.", form: "x", sections: [["issue", "Text."]] } as const;
     const [a, b] = [0, 1].map((variant) =>
-      opening(asked, { nonce: "n", variant, replies: 1, run: null }),
+      opening(asked, { nonce: "n", variant, replies: 1, tools: [] }),
     );
     expect(a?.user).not.toBe(b?.user);
     for (const one of [a, b])

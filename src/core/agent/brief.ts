@@ -8,7 +8,7 @@ import { contractRule } from "./contract.ts";
 
 const task =
   "You are an experienced maintainer. Write the brief for this issue: what it asks of the code, " +
-  "so exactly that some can build it and others test it without talking to you or to each " +
+  "so exactly that several can build and test it without talking to you or to each " +
   "other. They read the issue too, so be short: say what, and how only where they would go " +
   "wrong. Demand nothing that the issue does not ask for. Where it leaves a choice, follow the " +
   "code's habits and say so. State only what you saw in the code.";
@@ -63,8 +63,8 @@ export function askBrief(
       ? [`A must may set a bar for ${metrics.join(", ")}: \`measure: ${metrics[0]} <= 200\`.`]
       : []),
     "If the issue asks for no change, write only `kind: answer` and `reply:` with a helpful " +
-      "answer in its author's language; if all that it asks for is true today, `kind: holds` " +
-      "and `reply:`.",
+      "answer in its author's language; if all that it asks for is true today, `kind: holds`, " +
+      "`command:` with a short shell command whose output shows it, and `reply:`.",
   ];
   const form = [
     "kind: change",
@@ -78,6 +78,8 @@ export function askBrief(
       "its tests belong, or `none` if nothing can be tested. outdated (optional, one a line): " +
       "the name of an existing test that asserts what the issue calls wrong; every other test " +
       "must keep passing. Manifests and CI cannot be edited.",
+    "facts (optional): what you had to search or try and its authors need too, such as callers " +
+      "or a command that works.",
     ...(packages ? [packagesRule(packages.manifests, parts)] : []),
     ...(settled ? ["The requirements are settled. covers: those that hold after the unit."] : own),
     ...(bounds.spec ? [sectionsRule(bounds.spec)] : []),

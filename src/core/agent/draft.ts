@@ -40,3 +40,20 @@ export function redrafted(
   const anew = redrafted(tree, [], fresh, forbidden);
   return anew.errors.length === 0 ? anew : { edits, errors };
 }
+
+const scratchName = /^(?:tmp|scratch|repro|reproduce)(?:[_-]\w+|\d*)\.\w+$|\.(?:bak|orig)$/iu;
+
+/**
+ * The edits without new files that are named like an experiment, and that nothing else names.
+ * @param words of the issue and the unit.
+ */
+export function withoutScratch(edits: readonly Edit[], words: string): readonly Edit[] {
+  const isScratch = ({ path, kind }: Edit): boolean => {
+    if (kind !== "create" || !scratchName.test(path)) return false;
+    const stem = path.replace(/^.*\/|\.[^.]*$/gu, "");
+    const others = JSON.stringify(edits.filter((one) => one.path !== path));
+    return !words.includes(path) && !others.split(/[^\w-]+/u).includes(stem);
+  };
+  const scratch = new Set(edits.filter(isScratch).map(({ path }) => path));
+  return edits.filter(({ path }) => !scratch.has(path));
+}

@@ -14,10 +14,7 @@ export interface Handed {
   readonly mode: "as it is" | "anew" | null;
 }
 
-export type Reply =
-  | Handed
-  | { readonly kind: "requests"; readonly lines: readonly string[]; readonly script: string | null }
-  | Spoiled;
+type Reply = Handed | { readonly kind: "requests"; readonly lines: readonly string[] } | Spoiled;
 
 /** A sample that does not count, because of a red flag or a failed `check`. */
 export const spoiled = (flag: string, cause: string): Spoiled => ({
@@ -42,19 +39,20 @@ export function readReply(sample: Answered, outputTokensMax: number): Reply {
   const text = sample.text.replaceAll("\r\n", "\n");
   if (text.trim() === "") return spoiled("empty", "the reply was empty");
   if (text.length > outputTokensMax * 8) return spoiled("length", `the reply exceeds ${limit}`);
-  const head = /^[#*` ]{0,8}ANSWER\b[:*`, ]*(as it is|anew)?[.*`]*/mu.exec(text);
-  if (head) {
-    const mode = head[1] === "as it is" || head[1] === "anew" ? head[1] : null;
-    const rest = text.slice(head.index + head[0].length).trim();
-    const wrapped = text.slice(0, head.index).split(/^```/mu).length % 2 === 0;
-    return { kind: "answer", body: wrapped ? rest.replace(/```$/u, "") : rest, mode };
-  }
-  if (/^@@ /mu.test(text)) return { kind: "answer", body: text, mode: null };
-  const run = /^[*` ]{0,8}RUN\b/mu.exec(text);
-  const script = run ? fencedIn(text.slice(run.index + run[0].length)) : null;
-  const lines = readRequests(text);
-  if (lines.length > 0 || script !== null) return { kind: "requests", lines, script };
-  return { kind: "answer", body: text, mode: null };
+  const lines = answerHead.test(text) || /^@@ /mu.test(text) ? [] : readRequests(text);
+  return lines.length > 0 ? { kind: "requests", lines } : handedIn(text);
+}
+
+const answerHead = /^[#*` ]{0,8}ANSWER\b[:*`, ]*(as it is|anew)?[.*`]*/mu;
+
+/** What follows the line `ANSWER`, or else all of the text. */
+export function handedIn(text: string): Handed {
+  const head = answerHead.exec(text);
+  if (!head) return { kind: "answer", body: text, mode: null };
+  const mode = head[1] === "as it is" || head[1] === "anew" ? head[1] : null;
+  const rest = text.slice(head.index + head[0].length).trim();
+  const wrapped = text.slice(0, head.index).split(/^```/mu).length % 2 === 0;
+  return { kind: "answer", body: wrapped ? rest.replace(/```$/u, "") : rest, mode };
 }
 
 /** The text of the first complete fenced block; null where there is none. */

@@ -37,6 +37,8 @@ export interface Unit {
   readonly files: readonly string[];
   /** What else its authors are shown, in the same form. */
   readonly context: readonly string[];
+  /** What the brief's author found out that its authors need: places, and commands that work. */
+  readonly facts?: string;
   /** Test files that its tests belong in; none where nothing can be tested. */
   readonly tests: readonly string[];
   /** Names of existing tests that assert what the issue calls wrong, or parts of such names. */

@@ -18,6 +18,7 @@ const keys = [
   ["unit", "part", "does", "lines", "files", "context", "tests", "outdated", "after", "covers"],
   ["must", "stays", "quote", "call", "gives", "check", "measure", "contract"],
   ["sections", "unassigned"],
+  ["facts", "command"],
   ["interface", "public", "revises"],
 ].flat();
 
@@ -30,6 +31,10 @@ export function readBrief(
   const brief = briefIn(text, given);
   return brief.ok ? ok(withSections(brief.value, given, scope)) : brief;
 }
+
+/** The shell command with which a brief shows that the issue holds; empty where there is none. */
+export const commandIn = (text: string): string =>
+  unfenced(valueOf(readFields(text, keys, "reply"), "command")).replaceAll("\0", "");
 
 function briefIn(text: string, given: readonly Requirement[]): Result<Brief, string> {
   const fields = withProseRestored(readFields(text, keys, "reply"));
@@ -173,6 +178,7 @@ function unitOf(
       .map((one) => one.split("\n\n", 1)[0])
       .join(),
   );
+  const facts = clipped(valuesOf(fields, "facts").join("\n"), 2000);
   const part = valueOf(fields, "part");
   const claims = (key: string) => (part === "" ? list(key) : list(key).map(claimOf));
   const unit: Unit = {
@@ -184,6 +190,7 @@ function unitOf(
     ...(sections.length > 0 && { sections }),
     ...filesOf(fields, claims("files")),
     context: list("context"),
+    ...(facts !== "" && { facts }),
     tests: claims("tests"),
     outdated: lines("outdated"),
     lines: Number(/\d{1,5}/u.exec(valueOf(fields, "lines"))?.[0] ?? 20),

@@ -109,10 +109,10 @@ const limits = z.strictObject({
   patchLinesMax: optional(1, 5000),
   filesPerUnitMax: count(1, 50, 5),
   outputTokensMax: count(100, 32_000, 8000),
-  /** Model calls of one sample of a large unit; other samples get fewer. */
-  repliesMax: count(1, 30, 6),
-  /** Tokens that one conversation may hold; at most half of the model's window. */
-  contextTokensMax: count(2000, 500_000, 24_000),
+  /** Model calls of one sample of a large unit; other samples get fewer. Absent: no limit. */
+  repliesMax: optional(1, 250),
+  /** Tokens that one conversation may hold; absent: as the model's window allows. */
+  contextTokensMax: optional(2000, 500_000),
   scriptSeconds: count(1, 3600, 120),
   openPullsMax: count(1, 20, 3),
   samplesInFlightMax: count(1, 10_000, 32),

@@ -1,5 +1,6 @@
 // What a repository tells those who work on it: AGENTS.md, CLAUDE.md and CONTRIBUTING.md.
 // Source: https://agents.md. A file applies to its folder and all below it, and the nearest wins.
+import { openingTokens } from "../config/context-tokens.ts";
 import { blocksOf } from "../blocks.ts";
 import { resolveLinks } from "../checkout/files.ts";
 import type { Config } from "../config/config.ts";
@@ -25,7 +26,7 @@ const listedMax = 20;
  * a conversation may hold, and on top of that, so that they take no room from the code.
  */
 export const guideCharsMax = ({ limits }: Pick<Config, "limits">): number =>
-  Math.min(charsMaxEver, Math.floor(limits.contextTokensMax * 1.8));
+  Math.min(charsMaxEver, Math.floor(openingTokens(limits) * 1.8));
 
 /**
  * The guides that apply to any of the paths, each under its name, the nearest first; then the names

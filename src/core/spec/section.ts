@@ -1,4 +1,5 @@
 // A run's specification: sections whose text is frozen in the journal, like that of the issue.
+import { openingTokens } from "../config/context-tokens.ts";
 import { clipped } from "../clip.ts";
 import { sharesOf } from "../context/view.ts";
 import type { Instant } from "../kernel.ts";
@@ -64,9 +65,12 @@ export interface SpecLoaded {
 export function specLimits({
   limits,
 }: {
-  readonly limits: { readonly contextTokensMax: number; readonly outputTokensMax: number };
+  readonly limits: {
+    readonly contextTokensMax?: number | undefined;
+    readonly outputTokensMax: number;
+  };
 }) {
-  const unit = Math.floor(limits.contextTokensMax * 1.5);
+  const unit = Math.floor(openingTokens(limits) * 1.5);
   const batch = Math.min(16_000, unit, Math.max(2000, 2 * limits.outputTokensMax));
   return { section: Math.floor(batch / 2), batch, unit };
 }

@@ -10,7 +10,7 @@ import type { Section } from "../../core/agent/question.ts";
 import { spoiled } from "../../core/agent/reply.ts";
 import { briefMistakes, type Bounds } from "../../core/brief/mistakes.ts";
 import { manifestsIn, packageMistake } from "../../core/brief/packages.ts";
-import { contractMistakes, readBrief } from "../../core/brief/read.ts";
+import { commandIn, contractMistakes, readBrief } from "../../core/brief/read.ts";
 import { requirementsText, unitText } from "../../core/brief/text.ts";
 import { installSettings, unitLinesMax } from "../../core/config/config.ts";
 import { verifiesWhole } from "../../core/run/whole/scope.ts";
@@ -25,6 +25,8 @@ import { resolvePath } from "../../core/tree.ts";
 import { mentionsWorkflows } from "../../core/patch/withheld.ts";
 import { isInFolder } from "../../core/project/folder.ts";
 import { homeOf } from "../../core/verify/dependencies.ts";
+import { clipped } from "../../core/clip.ts";
+import { ran, type RunSandbox } from "../verification/sandbox.ts";
 import { tryBrief } from "./examples.ts";
 import {
   codeOf,
@@ -34,6 +36,7 @@ import {
   malformed,
   projectSection,
   share,
+  type Checked,
   type Context,
   type Job,
 } from "./job.ts";
@@ -66,7 +69,6 @@ export async function briefJob(task: TaskOf<"brief">, context: Context): Promise
     faults,
     ["repository", text] as const,
   ];
-  const ran: string[] = [];
   let tried: Answer | null = null;
   return {
     task,
@@ -75,8 +77,6 @@ export async function briefJob(task: TaskOf<"brief">, context: Context): Promise
       wishesOf(context),
     ),
     effort: 5 / 6,
-    harness,
-    ran,
     async check({ body, mode }) {
       if (mode === "as it is" && tried !== null) return { answer: tried };
       const parsed = readBrief(body, bounds.given, bounds.spec);
@@ -93,20 +93,15 @@ export async function briefJob(task: TaskOf<"brief">, context: Context): Promise
       ].join("\n");
       if (problem !== "")
         return { answer: spoiled("format", problem), feedback: { problem, next: again } };
-      if (parsed.value.kind === "holds" && harness) {
-        const reply = `${parsed.value.reply}\n\n${evidenceOf(ran)}`;
-        tried = { kind: "brief", brief: { kind: "holds", reply } };
-        const next = "Show it with RUN, or reply `ANSWER as it is` if it can only be read.";
-        const feedback = { problem: "Nothing was run that shows that it holds.", next };
-        return ran.length > 0 ? { answer: tried } : { answer: tried, feedback };
+      if (proposed.kind === "holds" && sandbox) {
+        const checked = await tryHolds(proposed.reply, commandIn(body), { ...context, sandbox });
+        tried = checked.answer;
+        return checked;
       }
       if (proposed.kind !== "change") return { answer: { kind: "brief", brief: proposed } };
       const { brief, doubts: found } = await tryBrief(proposed, context);
       const doubts = [...(contracts ? contractMistakes(body) : []), ...found];
       tried = { kind: "brief", brief };
-      ran.push(
-        ...brief.requirements.flatMap(({ example: e }) => (e ? `${e.call} gives ${e.today}` : [])),
-      );
       if (doubts.length === 0) return { answer: tried };
       const next = `${again} Or reply \`ANSWER as it is\`: ${leftOut(contracts)} left out.`;
       return { answer: tried, feedback: { problem: doubts.join("\n"), next } };
@@ -122,10 +117,28 @@ const leftOut = (contracts: boolean): string =>
 /** They are not about the new brief of a unit that failed. */
 const wishesOf = ({ run }: Context) => (run.phase.kind === "briefing" ? run.planning : undefined);
 
-const evidenceOf = (ran: readonly string[]): string =>
-  ran.length === 0
-    ? "This was read, not run."
-    : ["Run on today's code:", "```", ...ran.slice(-10), "```"].join("\n");
+/** What a workspace showed is no evidence, so the author's command is run again on a fresh copy. */
+async function tryHolds(
+  reply: string,
+  command: string,
+  { tree, sandbox }: Context & { readonly sandbox: RunSandbox },
+): Promise<Checked> {
+  const withEvidence = (evidence: string): Answer => ({
+    kind: "brief",
+    brief: { kind: "holds", reply: `${reply}\n\n${evidence}` },
+  });
+  const outcome = command === "" ? null : ran(await sandbox.command({ tree, command }, 1));
+  const output = clipped(outcome?.output.trim() ?? "", 1500);
+  if (outcome?.kind === "finished" && outcome.code === 0) {
+    const shown = `$ ${command}\n${output}`.replace(/^/gmu, "    ");
+    return { answer: withEvidence(`Run on today's code:\n\n${shown}`) };
+  }
+  const problem = outcome ? `The command fails:\n${output}` : "No command shows that it holds.";
+  const next =
+    "Send the brief again with a `command:` before `reply:`, or reply `ANSWER as it is` if it " +
+    "can only be read.";
+  return { answer: withEvidence("This was read, not run."), feedback: { problem, next } };
+}
 
 /** A ballot on briefs. Every other one sees them in reverse, so that no place is favoured. */
 export async function approvalJob(task: TaskOf<"approval">, context: Context): Promise<Job> {

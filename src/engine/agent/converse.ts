@@ -1,137 +1,277 @@
-// One agent's conversation: look-ups and tries, bounded in replies and in length.
-import { opening, quoted, within, type Section, type Terms } from "../../core/agent/question.ts";
+// One agent's conversation: it uses its tools until an answer passes its check. Money and the
+// model's window bound it, and it is saved at each step, so that no reply is bought twice.
 import type { Turn } from "../../core/agent/prompt.ts";
-import { readReply, spoiled, type Reply } from "../../core/agent/reply.ts";
+import { opening, quoted, within, type Section, type Terms } from "../../core/agent/question.ts";
+import { spoiled, type Answered, type Handed } from "../../core/agent/reply.ts";
+import { readUses, toolsOffered, type ToolName, type Use } from "../../core/agent/tools.ts";
+import { withinWindow } from "../../core/agent/window.ts";
 import { clipped } from "../../core/clip.ts";
 import { lookUp } from "../../core/context/requests.ts";
-import type { Answer } from "../../core/election/election.ts";
+import { digest } from "../../core/digest.ts";
+import type { Answer, Spoiled } from "../../core/election/election.ts";
+import type { Edit } from "../../core/patch/edit.ts";
+import { allSections } from "../../core/run/spec/shown.ts";
+import { isSectionRequest, lookUpSections } from "../../core/spec/outline.ts";
 import type { Call } from "./agents.ts";
 import { guideSection, malformed, type Checked, type Context, type Job } from "./job.ts";
-import { runScript } from "./scripts.ts";
-import { isSectionRequest, lookUpSections } from "../../core/spec/outline.ts";
-import { allSections } from "../../core/run/spec/shown.ts";
-import { escaped } from "../../core/script/escape.ts";
+import { openDraft, type Draft } from "./draft.ts";
+import { runCommand, type Workspace } from "./workspace.ts";
 
+/** Answers that the author of a large unit may hand in; each costs a run of the tests. */
+const answersMax = 6;
 /** Replies out of form after which one last question is asked; they use up no other reply. */
 const malformedMax = 2;
+/** How often an agent may use the same tools on the same files before it has to answer. */
+const repeatsMax = 3;
+/** Ends a conversation with a model that is free, and that never answers or repeats itself. */
+const repliesMaxEver = 250;
 const charsPerRequest = 5000;
+const outputCharsMax = 16_000;
+
+/** All that is saved of a conversation. */
+interface Progress {
+  /** The digest of its first messages. It is continued only with the same. */
+  readonly opening: string;
+  turns: readonly Turn[];
+  /** A reply that is paid for, and not yet carried out. */
+  pending: Answered | null;
+  edits: readonly Edit[];
+  /** The last answer that was read, and the last one that counts. */
+  last: Answer | null;
+  usable: Answer | null;
+  repliesLeft: number;
+  answersLeft: number;
+  malformed: number;
+  /** A digest of each reply's tools and the files that it used them on. */
+  used: readonly string[];
+  hasRun: boolean;
+}
+
+interface Conversation {
+  readonly job: Job;
+  readonly context: Context;
+  readonly nonce: string;
+  readonly tools: readonly ToolName[];
+  readonly draft: Draft;
+  /** Null where the agent can only read. */
+  readonly workspace: Workspace | null;
+  /** Characters that the turns may hold. */
+  readonly free: number;
+  readonly progress: Progress;
+}
 
 /** Talks until an answer passes its check or no reply is left; the last usable one stands. */
 export async function converse(
   job: Job,
   context: Context,
-  { nonce, variant }: Pick<Terms, "nonce" | "variant">,
+  terms: Pick<Terms, "nonce" | "variant"> & { readonly workspace: string },
   call: Call,
 ): Promise<Answer> {
-  const { run, unit, tree, room } = context;
-  const { repliesMax, outputTokensMax } = run.started.config.limits;
-  let left = Math.ceil(repliesMax * job.effort);
+  const { prompt, ...talk } = await begin(job, context, terms);
+  const { progress, draft, workspace } = talk;
+  const save = () => context.saved?.save(JSON.stringify({ ...progress, edits: draft.edits() }));
+  try {
+    for (;;) {
+      if (progress.pending === null) {
+        context.onStep?.("thinks");
+        progress.turns = withinWindow(progress.turns, talk.free);
+        progress.pending = await call({ ...prompt, turns: progress.turns });
+        await save();
+      }
+      const end = await takeTurn(progress.pending, talk);
+      if (end) return end;
+      progress.pending = null;
+      await save();
+    }
+  } finally {
+    if (progress.hasRun) await workspace?.sandbox.release(workspace.name);
+  }
+}
+
+/** The first messages, the tools, and the progress that was saved, if any. */
+async function begin(job: Job, context: Context, terms: Parameters<typeof converse>[2]) {
+  const { run, unit, tree, room, sandbox } = context;
+  const { repliesMax, outputTokensMax, testSeconds } = run.started.config.limits;
+  const replies = repliesMax === undefined ? null : Math.ceil(repliesMax * job.effort);
+  const draft = job.draft ?? openDraft(job.tree?.() ?? tree);
+  const mayRun = sandbox !== null && !job.opening && !job.readsOnly && replies !== 1;
+  const workspace = mayRun
+    ? { name: terms.workspace, draft, sandbox, limitSeconds: testSeconds }
+    : null;
+  const own: ToolName[] = job.draft ? ["shell", "edit", "answer"] : ["shell", "answer"];
+  const tools = mayRun ? own : [];
   // The guides have room of their own, so that neither they nor the code are cut for the other.
   const guides: Section = job.opening ? ["", ""] : guideSection(job.task, context);
   const asked = within(job.asked, room * 0.9);
   const first =
-    job.opening?.(variant) ??
-    opening(
-      { ...asked, sections: [guides, ...asked.sections] },
-      {
-        nonce,
-        variant,
-        replies: left,
-        run: job.harness?.instructions ?? null,
-      },
-    );
-  const about = { task: job.task, unit, part: run.started.parent?.title ?? null, tree };
+    job.opening?.(terms.variant) ??
+    opening({ ...asked, sections: [guides, ...asked.sections] }, { ...terms, replies, tools });
+  const prompt = {
+    about: { task: job.task, unit, part: run.started.parent?.title ?? null, tree },
+    ...first,
+    ...imagesFor(job, context),
+    ...(mayRun && { tools: toolsOffered(tools) }),
+    outputTokensMax,
+  };
+  const fresh: Progress = {
+    opening: digest(first.system + first.user),
+    turns: [],
+    pending: null,
+    edits: [],
+    last: null,
+    usable: null,
+    repliesLeft: replies ?? repliesMaxEver,
+    answersLeft: replies ?? Math.ceil(answersMax * job.effort),
+    malformed: 0,
+    used: [],
+    hasRun: false,
+  };
+  const saved = JSON.parse((await context.saved?.load()) ?? "null") as Progress | null;
+  const progress = saved?.opening === fresh.opening ? saved : fresh;
+  if (progress.edits.length > 0) draft.restore(progress.edits);
   const free = room + guides[1].length - first.system.length - first.user.length;
-  const shown = { about, ...first, ...imagesFor(job, context) };
-  const turns: Turn[] = [];
-  const answers: Answer[] = [];
-  let faults = 0;
-  for (;;) {
-    const sample = await call({ ...shown, turns: fitted(turns, free), outputTokensMax });
-    const reply = readReply(sample, outputTokensMax);
-    if (reply.kind === "requests" && left > 1) {
-      left -= 1;
-      const found = await served(reply, job, context, Math.max(1000, Math.floor(free * 0.7)));
-      turns.push({
-        reply: sample.text,
-        feedback: `${quoted(["results", found], nonce)}\n${count(left)}`,
-      });
-      continue;
-    }
-    const { answer, feedback, malformed: unread } = await checked(reply, job);
-    if (unread) faults += 1;
-    else left -= 1;
-    // The same draft with the same failure: another try would only repeat it again.
-    const repeats = "draft" in answer && JSON.stringify(answer) === JSON.stringify(answers.at(-1));
-    if (!unread) answers.push(answer);
-    if (!feedback || repeats || left === 0 || faults > malformedMax) {
-      return answers.findLast(({ kind }) => kind !== "spoiled") ?? answers.at(-1) ?? answer;
-    }
-    if (faults === malformedMax) left = 1;
-    const example =
-      faults === malformedMax ? `\nWrite a line ANSWER, then:\n${job.asked.form}` : "";
-    const problem = quoted(["problem", feedback.problem], nonce);
-    turns.push({
-      reply: unread ? clipped(sample.text, 2000) : sample.text,
-      feedback: `${problem}\n${feedback.next} ${count(left)}${example}`,
-    });
-  }
+  return { prompt, job, context, nonce: terms.nonce, tools, draft, workspace, free, progress };
 }
 
 /** Short prompts do not have the issue, and readers of a specification have only its start. */
 const imagesFor = ({ opening: own, task }: Job, { images = [] }: Context) =>
   own || task.role === "reading" || images.length === 0 ? {} : { images };
 
-const count = (left: number): string =>
-  left === 1 ? "One reply is left, and it must be the answer." : `${left} replies are left.`;
+/** Carries out one reply and adds its turn. @returns the answer, where the conversation ends. */
+async function takeTurn(sample: Answered, talk: Conversation): Promise<Answer | null> {
+  const { progress, job, nonce, context } = talk;
+  const uses = readUses(sample, talk.tools, context.run.started.config.limits.outputTokensMax);
+  const { results, checked } =
+    "kind" in uses ? { results: [], checked: unusable(uses, talk) } : await useTools(uses, talk);
+  const isRepeated = checked ? countAnswer(checked, progress) : false;
+  const isSpent = progress.repliesLeft <= 0 || progress.answersLeft <= 0;
+  if (checked && (!checked.feedback || isRepeated || isSpent || progress.malformed > malformedMax))
+    return progress.usable ?? progress.last ?? checked.answer;
 
-function checked(reply: Reply, job: Job): Checked | Promise<Checked> {
-  if (reply.kind === "answer") return job.check(reply);
-  if (reply.kind === "requests") return malformed("No more requests can be served.");
-  const { flag, cause } = reply;
-  return ["refusal", "filter"].includes(flag)
-    ? { answer: spoiled(flag, cause) }
-    : malformed(cause, flag);
+  const told = results.map((text) => quoted(["results", text], nonce));
+  if (checked?.feedback) {
+    const { problem, next } = checked.feedback;
+    told.push(`${quoted(["problem", problem], nonce)}\n${next}`);
+  }
+  const isLastChance = checked?.malformed === true && progress.malformed === malformedMax;
+  if (isLastChance) progress.repliesLeft = 1;
+  const notes = [
+    !checked && isLooping(progress) ? "You are repeating yourself." : "",
+    repliesNote(progress, context),
+    isLastChance ? `Write a line ANSWER, then:\n${job.asked.form}` : "",
+  ].filter((note) => note !== "");
+  const reply = checked?.malformed ? clipped(sample.text, 2000) : sample.text;
+  progress.turns = [...progress.turns, turnOf(sample, reply, told, notes)];
+  return null;
 }
 
-async function served(
-  { lines, script }: Extract<Reply, { readonly kind: "requests" }>,
-  { harness, ran, tree: edited }: Job,
-  { read, tree, sandbox, run }: Context,
-  charsMax: number,
-): Promise<string> {
+/** Each tool call gets its result. In a reply of text, all results are the feedback. */
+function turnOf(sample: Answered, reply: string, told: string[], notes: string[]): Turn {
+  if (sample.kind !== "answered" || !sample.calls?.length) {
+    return { reply, feedback: [...told, ...notes].join("\n") };
+  }
+  const calls = sample.calls.map((one, i) => ({ ...one, result: told[i] ?? "Not carried out." }));
+  const feedback = [...told.slice(calls.length), ...notes].join("\n");
+  return { reply, calls, ...(sample.native && { native: sample.native }), feedback };
+}
+
+function repliesNote({ repliesLeft }: Progress, { run }: Context): string {
+  if (repliesLeft === 1) return "One reply is left, and it must be the answer.";
+  const isLimited = run.started.config.limits.repliesMax !== undefined;
+  return isLimited ? `${repliesLeft} replies are left.` : "";
+}
+
+/** Records a checked answer. @returns whether it is the same draft with the same failure again. */
+function countAnswer({ answer, malformed: isUnread }: Checked, progress: Progress): boolean {
+  if (isUnread) {
+    progress.malformed += 1;
+    return false;
+  }
+  const isRepeated = "draft" in answer && JSON.stringify(answer) === JSON.stringify(progress.last);
+  progress.repliesLeft -= 1;
+  progress.answersLeft -= 1;
+  progress.last = answer;
+  if (answer.kind !== "spoiled") progress.usable = answer;
+  return isRepeated;
+}
+
+function unusable({ flag, cause }: Spoiled, { tools }: Conversation): Checked {
+  if (flag === "refusal" || flag === "filter") return { answer: spoiled(flag, cause) };
+  const checked = malformed(cause, flag);
+  if (flag !== "truncation" || !tools.includes("edit")) return checked;
+  const next = "Nothing of that reply was used. Send your edits in parts, one in each reply.";
+  return { ...checked, feedback: { problem: cause, next } };
+}
+
+const timesUsed = ({ used }: Progress): number => used.filter((one) => one === used.at(-1)).length;
+
+const isLooping = (progress: Progress): boolean => timesUsed(progress) > 1;
+
+/** Uses the tools in order, up to the first answer. That is not checked after a tool has failed. */
+async function useTools(uses: readonly Use[], talk: Conversation) {
+  const { progress, draft, job, context } = talk;
+  const answer = uses.find((use): use is Handed => use.kind === "answer");
+  const others = uses.slice(0, answer ? uses.indexOf(answer) : undefined);
+  const isLast = progress.repliesLeft === 1;
+  if (!answer && isLast) return { results: [], checked: await withoutAnswer(talk) };
+  const used = digest(JSON.stringify([others, draft.edits()]));
+  const charsMax = Math.max(1000, Math.floor((talk.free * 0.7) / Math.max(1, others.length)));
+  const results: string[] = [];
+  let hasFailed = false;
+  for (const use of others) {
+    const result = await useTool(use, talk, charsMax);
+    results.push(result.text);
+    hasFailed ||= result.hasFailed;
+  }
+  if (answer && (!hasFailed || isLast)) {
+    context.onStep?.("is checked");
+    return { results, checked: await job.check(answer) };
+  }
+  if (answer) results.push("The answer was not taken, because a step before it failed.");
+  progress.used = [...progress.used, used];
+  progress.repliesLeft = timesUsed(progress) >= repeatsMax ? 1 : progress.repliesLeft - 1;
+  progress.malformed = 0;
+  return { results, checked: null };
+}
+
+/** An author who will not stop working is asked again, and then its workspace is its answer. */
+async function withoutAnswer({ progress, job, draft }: Conversation): Promise<Checked> {
+  const hasWork = job.draft !== undefined && draft.toolUses() > 0;
+  return hasWork && progress.malformed > 0
+    ? job.check({ kind: "answer", body: "", mode: "as it is" })
+    : malformed("No more tools can be used.");
+}
+
+async function useTool(use: Use, talk: Conversation, charsMax: number) {
+  const { context, draft, workspace, progress } = talk;
+  if (use.kind === "shell" && workspace) {
+    context.onStep?.(`runs ${clipped(use.command.trim().replace(/\s+/gu, " "), 80)}`);
+    const { hasRun } = progress;
+    progress.hasRun = true;
+    const bounds = { charsMax: Math.min(outputCharsMax, charsMax), hasRun };
+    return runCommand(workspace, use.command, bounds);
+  }
+  if (use.kind === "edit") {
+    context.onStep?.("edits");
+    const problem = draft.applyText(use.text);
+    return { text: problem ?? "Applied.", hasFailed: problem !== null };
+  }
+  if (use.kind === "requests") {
+    context.onStep?.("reads");
+    return { text: await serveRequests(use.lines, talk, charsMax), hasFailed: false };
+  }
+  return { text: use.kind === "invalid" ? use.problem : "There is no such tool.", hasFailed: true };
+}
+
+/** Look-ups, which need no sandbox: in the files, and in the sections of a specification. */
+async function serveRequests(lines: readonly string[], talk: Conversation, charsMax: number) {
+  const { read, tree, run } = talk.context;
   const asked = run.spec ? lines.filter(isSectionRequest) : [];
   const others = lines.filter((line) => !asked.includes(line));
-  const share = (charsMax * asked.length) / lines.length;
+  const share = (Math.min(charsMax, 60_000) * asked.length) / lines.length;
   const sections =
     asked.length > 0 ? `${lookUpSections(asked, allSections(run, tree), share)}\n\n` : "";
   const chars = Math.min(charsMax - sections.length, charsPerRequest * (lines.length + 2));
-  const found =
-    sections + (await read(edited?.() ?? tree, (sources) => lookUp(others, sources, chars)));
-  if (script === null) return found;
-  if (!harness || !sandbox) return `${found}\nScripts cannot be run for this question.`;
-  const { rows, noise } = await runScript(sandbox, harness, tree, script);
-  const results = rows.map(({ input, result }) =>
-    escaped(`${input} gives ${clipped(result, 600)}`),
-  );
-  ran?.push(...results);
-  const printed = [...results, noise].join("\n");
-  return `${found}\nRUN\n${clipped(printed, Math.min(charsPerRequest, charsMax / 3))}`;
-}
-
-/** The turns within so many characters: the oldest shrink first, the newest feedback never. */
-function fitted(turns: readonly Turn[], charsMax: number): readonly Turn[] {
-  const size = ({ reply, feedback }: Turn): number => reply.length + feedback.length;
-  let over = turns.reduce((sum, turn) => sum + size(turn), 0) - charsMax;
-  return turns.map((turn, i) => {
-    if (over <= 0) return turn;
-    if (i === turns.length - 1) {
-      // The answer stands at the end of a reply.
-      const kept = Math.max(300, turn.reply.length - Math.ceil(over));
-      return { ...turn, reply: turn.reply.slice(-kept).toWellFormed() };
-    }
-    const short = { reply: clipped(turn.reply, 300), feedback: "(Left out for lack of room.)" };
-    over -= size(turn) - size(short);
-    return short;
-  });
+  const files = talk.workspace ? talk.draft.tree() : (talk.job.tree?.() ?? tree);
+  return sections + (await read(files, (sources) => lookUp(others, sources, chars)));
 }

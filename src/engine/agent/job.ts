@@ -9,12 +9,12 @@ import { excerpts } from "../../core/context/excerpts.ts";
 import type { Sources } from "../../core/context/look.ts";
 import type { Answer } from "../../core/election/election.ts";
 import type { Task } from "../../core/election/task.ts";
-import type { Harness } from "../../core/language/harness.ts";
 import type { Syntax } from "../../core/patch/syntax.ts";
 import type { Run } from "../../core/run/state.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
 import type { Tree } from "../../core/tree.ts";
 import type { Workplace } from "./agents.ts";
+import type { Draft } from "./draft.ts";
 import { specSection, unitSpecText } from "../../core/run/spec/shown.ts";
 import { isAmendment } from "../../core/run/review/begin.ts";
 import { droppedText, reasonsText } from "../../core/run/planning/wishes.ts";
@@ -50,14 +50,14 @@ export interface Job {
   readonly asked: Asked;
   /** Replaces the first two messages, which are otherwise made from `asked`. */
   readonly opening?: (variant: number) => { readonly system: string; readonly user: string };
-  /** The share of `limits.repliesMax` that it gets. */
+  /** The share that it gets of the answers that an agent may hand in, and of `repliesMax`. */
   readonly effort: number;
-  /** Where the agent may run scripts on today's code. */
-  readonly harness?: Harness | null;
-  /** Collects what those scripts showed, a line for each call. */
-  readonly ran?: string[];
-  /** What look-ups read, where that includes the agent's edits. */
+  /** What the agent sees, where that is not the context's tree. */
   readonly tree?: () => Tree;
+  /** An author's edits so far, which its tools change and its answer hands in. */
+  readonly draft?: Draft;
+  /** The agent gets no shell, which could show it more than `tree`. */
+  readonly readsOnly?: true;
   check(reply: Handed): Checked | Promise<Checked>;
   /** Adds what the whole conversation showed to the answer that stands. */
   readonly finish?: (answer: Answer) => Answer;
@@ -139,6 +139,7 @@ export function unitSections(context: UnitContext, words = wordsOf(context)): re
     ...issueSections(run),
     projectSection(run),
     ["unit", words],
+    ["what the brief's author found out", context.unit.facts ?? ""],
     ...interfaceSections(run, context.unit),
     specSection(run, context.unit),
     ["other units, done by others", others.map(({ title }) => title).join("\n")],

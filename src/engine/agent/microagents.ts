@@ -1,14 +1,17 @@
 // The agents of a real run: each task becomes a job, and each job a conversation with a model.
 import { nonceOf } from "../../core/agent/nonce.ts";
 import type { Task } from "../../core/election/task.ts";
+import { conversationTokens } from "../../core/agent/window.ts";
+import { digest } from "../../core/digest.ts";
 import { assert } from "../../core/kernel.ts";
 import type { Syntax } from "../../core/patch/syntax.ts";
 import { isTestPath } from "../../core/redflag/paths.ts";
 import { keyOf } from "../../core/run/action-table.ts";
 import { variantOf } from "../../core/run/election/origin.ts";
 import { affectedTests } from "../../core/verify/affected.ts";
+import { messagesOf } from "../budget/tokens.ts";
 import { changesBetween } from "../tree/trees.ts";
-import { tooLong, type Agents } from "./agents.ts";
+import { tooLong, type Agents, type Call } from "./agents.ts";
 import { mayStartProject } from "../../core/run/starter.ts";
 import { starterJob } from "./starter.ts";
 import { openIndexes, type Indexes } from "../tree/indexes.ts";
@@ -70,11 +73,17 @@ export function openAgents(
         // One marker for all samples of a question, so that their prompts begin alike.
         nonce: nonceOf(started.seed, keyOf({ ...action, task: { ...task, n: 0 } })),
         variant: variantOf(started, task.n),
+        workspace: digest(`${started.seed} ${started.run} ${keyOf(action)}`),
       };
-      const { contextTokensMax } = started.config.limits;
-      const tokens = Math.min(contextTokensMax, (place.windowTokens ?? Infinity) / 2);
-      // Where the window is not known, what exceeds it starts over in half the room.
-      for (let room = tokens * charsPerToken; ; room /= 2) {
+      const tokens = conversationTokens(started.config, place.windowTokens ?? null);
+      // Where the window is not known, what exceeds it goes on in less room.
+      let sentChars = Infinity;
+      const measured: Call = (prompt) => {
+        sentChars = messagesOf(prompt).reduce((sum, { content }) => sum + content.length, 0);
+        return call(prompt);
+      };
+      for (let room = tokens * charsPerToken; ; room = Math.min(room / 2, sentChars * 0.75)) {
+        room = Math.max(room, roomMin);
         const context = { ...place, index, unit, syntax, read, room };
         const own = index !== null && unit ? { ...context, index, unit } : null;
         const refused = own && task.role === "code" ? await refusedUnasked(own) : null;
@@ -83,10 +92,10 @@ export function openAgents(
         if (usual === null) return { kind: "script", text: "" };
         const job = own ? withRemarks(usual, own) : usual;
         try {
-          const answer = await converse(job, context, terms, call);
+          const answer = await converse(job, context, terms, measured);
           return job.finish?.(answer) ?? answer;
         } catch (error) {
-          if (!(error instanceof OutsideError) || error.cause !== tooLong || room < 2 * roomMin)
+          if (!(error instanceof OutsideError) || error.cause !== tooLong || room <= roomMin)
             throw error;
         }
       }

@@ -6,7 +6,7 @@ import { isModular } from "../../core/run/unit/interfaces.ts";
 import { allowances } from "./modules.ts";
 import { stemOf } from "../../core/brief/modules.ts";
 import { isOthers } from "../../core/run/children/ownership.ts";
-import { redrafted } from "../../core/agent/draft.ts";
+import { pathsOf } from "../../core/brief/plan.ts";
 import { spoiled } from "../../core/agent/reply.ts";
 import { unitText } from "../../core/brief/text.ts";
 import { switchesOf, unitLinesMax } from "../../core/config/config.ts";
@@ -18,7 +18,6 @@ import { applyEdits } from "../../core/patch/apply.ts";
 import { changedLines, diffOf } from "../../core/patch/diff.ts";
 import type { Edit } from "../../core/patch/edit.ts";
 import { readEdits } from "../../core/patch/format.ts";
-import { withheldDiff } from "../../core/patch/withheld.ts";
 import { verifiesWhole } from "../../core/run/whole/scope.ts";
 import { voteKey } from "../../core/patch/key.ts";
 import { flagChange } from "../../core/redflag/judge.ts";
@@ -36,6 +35,7 @@ import {
   type Job,
   type UnitContext,
 } from "./job.ts";
+import { openDraft, unappliedText, type Draft } from "./draft.ts";
 import { isRevision } from "./revision.ts";
 import { edited } from "./suites.ts";
 import { unitSpecText } from "../../core/run/spec/shown.ts";
@@ -64,13 +64,8 @@ export function patching(
   role: "code" | "tests",
   start: readonly Edit[],
   attempt: (patch: Patch) => Promise<Checked>,
-): Required<Pick<Job, "tree" | "check">> {
+): Required<Pick<Job, "tree" | "check" | "draft">> {
   const { tree, run } = context;
-  const first = edited(tree, start);
-  let own: readonly Edit[] = [];
-  let tried: Answer | null = null;
-  let withheld: string | null = null;
-  const attemptWith = (patch: Patch) => attempt({ ...patch, ...(withheld && { withheld }) });
   const flagOn = (path: Path): string | null => {
     // A README that is the specification gets its examples appended, which `tryDuty` checks.
     const isAppended = context.unit.duty?.kind === "readme" && isReadme(path);
@@ -79,30 +74,33 @@ export function patching(
     return isTestPath(path, tree) === (role === "tests") ? null : "test-touched";
   };
   const forbidden = (path: Path) => flagOn(path) && `${path} is not yours to change.`;
+  const draft = openDraft(edited(tree, start), forbidden);
+  const attemptWith = (patch: Patch) => {
+    const withheld = draft.withheld();
+    return attempt({ ...patch, ...(withheld && { withheld }) });
+  };
+  let tried: Answer | null = null;
+  let toolUses = 0;
   return {
-    tree: () => edited(first, own),
+    draft,
+    tree: () => draft.tree(),
     async check({ body, mode }) {
-      const stands = mode === "as it is" && (own.length + start.length > 0 || isRevision(context));
-      if (stands && tried !== null) return { answer: tried };
-      const read = readEdits(body, tree);
+      const hasNewWork = draft.toolUses() > toolUses;
+      const hasEdits = draft.edits().length + start.length > 0;
+      const stands = mode === "as it is" && (hasEdits || isRevision(context));
+      if (stands && tried !== null && !hasNewWork) return { answer: tried };
+      const read = readEdits(body, draft.tree());
       if (!read.ok) return malformed(read.error);
-      if (read.value.length === 0 && !stands) return malformed("The reply holds no edit.");
-      withheld = withheldDiff(tree, read.value) ?? withheld;
-      const draft = redrafted(first, mode === "anew" ? [] : own, read.value, forbidden);
-      [own, tried] = [draft.edits, null];
-      const [error] = draft.errors;
-      if (error !== undefined) {
+      if (read.value.length === 0 && !stands && !hasNewWork)
+        return malformed("The reply holds no edit.");
+      if (mode === "anew" && read.value.length > 0) draft.restore([]);
+      [tried, toolUses] = [null, draft.toolUses()];
+      const errors = draft.apply(read.value);
+      if (errors.length > 0) {
         const flag = read.value.map(({ path }) => flagOn(path)).find((one) => one !== null);
-        const rest = own.length > 0 ? "All others are applied." : "No edit is applied.";
-        const problem = [
-          "Edits that could not be applied:",
-          ...draft.errors.slice(0, 6),
-          rest,
-        ].join("\n");
-        const offer = flag && own.length > 0 ? "If the rest is complete" : undefined;
-        const answer = spoiled(flag ?? "format", error.split("\n", 1)[0] ?? "");
-        return failed({ ...answer, ...(withheld && { draft: withheld }) }, problem, offer);
+        return refuseUnapplied(errors, flag, draft);
       }
+      const own = draft.solution(`${issueWithMaterial(run)} ${pathsOf(context.unit).join(" ")}`);
       const patch = patchOf(context, role, [...start, ...own]);
       const checked =
         "answer" in patch ? patch : await tryStyled(context, role, patch, attemptWith);
@@ -110,6 +108,17 @@ export function patching(
       return isModular(run) && !stands ? withFlagsTold(checked) : checked;
     },
   };
+}
+
+/** @param flag the red flag of a path that is not the agent's, if that is a cause. */
+function refuseUnapplied(errors: readonly string[], flag: string | undefined, draft: Draft) {
+  const [withheld, hasEdits] = [draft.withheld(), draft.edits().length > 0];
+  const answer = spoiled(flag ?? "format", errors[0]?.split("\n", 1)[0] ?? "");
+  return failed(
+    { ...answer, ...(withheld && { draft: withheld }) },
+    unappliedText(errors, hasEdits),
+    flag && hasEdits ? "If the rest is complete" : undefined,
+  );
 }
 
 /** One more reply costs less than a new brief, or than other units waiting for a person. */

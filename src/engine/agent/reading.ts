@@ -12,6 +12,7 @@ export function readingJob(task: TaskOf<"reading">, { run }: Context): Job {
     task,
     asked: askReading(issueOf(run), sections),
     effort: 1 / 3,
+    readsOnly: true,
     check({ body }) {
       const { readings, problems } = readReadings(body, sections);
       if (readings.length === 0) return malformed("No line `section:` names a section shown.");

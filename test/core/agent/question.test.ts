@@ -50,7 +50,7 @@ describe("quoted text", () => {
       null,
     );
     const all = Array.from({ length: variants }, (_, variant) =>
-      opening(asked, { nonce, variant, replies: 3, run: null }),
+      opening(asked, { nonce, variant, replies: 3, tools: [] }),
     );
     expect(new Set(all.map(({ system }) => system)).size).toBe(1);
     expect(new Set(all.map(({ user }) => user)).size).toBe(variants);
@@ -76,7 +76,7 @@ describe("the example in a form", () => {
 
   it("holds every kind of edit", () => {
     const edits = readEdits(askTests([], { role: "tests", round: 0, n: 0 }).form);
-    expect(edits.ok && new Set(edits.value.map(({ kind }) => kind)).size).toBe(4);
+    expect(edits.ok && new Set(edits.value.map(({ kind }) => kind)).size).toBe(5);
   });
 });
 

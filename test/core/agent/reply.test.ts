@@ -36,11 +36,8 @@ describe("a reply", () => {
     expect(read(text)).toMatchObject({ mode });
   });
 
-  it("may be requests and a script", () => {
-    expect(read("I need more.\n- `READ a.js`\nRUN\n```js\nf();\n```")).toMatchObject({
-      lines: ["READ a.js"],
-      script: "f();",
-    });
+  it("may be requests", () => {
+    expect(read("I need more.\n- `READ a.js`")).toEqual({ kind: "requests", lines: ["READ a.js"] });
   });
 
   it("is no request where its edits hold such words", () => {

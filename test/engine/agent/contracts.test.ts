@@ -28,6 +28,8 @@ function giving(...results: readonly object[]) {
       const output = `${mark}0 ${JSON.stringify(results[time - 1])}`;
       return { kind: "finished", code: 0, output, ms: 0 };
     },
+    shell: () => Promise.reject(new Error("unused")),
+    release: () => Promise.resolve(),
     forget: () => void (seen.forgotten = true),
   };
   return { sandbox, seen };

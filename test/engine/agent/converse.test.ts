@@ -36,10 +36,23 @@ describe("an agent", () => {
     expect(answer).toMatchObject({ kind: "code", flags: [], diff: expect.stringContaining(right) });
   });
 
-  it("cannot look things up for ever", async () => {
+  it("is warned and then stopped when it repeats itself", async () => {
     const { answer, told } = await ask(place, coding, "READ src/money.mjs");
     expect(answer).toMatchObject({ kind: "spoiled", flag: "format" });
-    expect(told.filter((one) => one.includes("zloty"))).toHaveLength(3);
+    const results = told.filter((one) => one.includes("zloty"));
+    expect(results.map((one) => one.includes("repeating yourself"))).toEqual([false, true, true]);
+  });
+
+  const lookUps = Array.from({ length: 12 }, (_, i) => `FIND word${i}`);
+
+  it("may look up different things for as long as it needs", async () => {
+    const { answer, told } = await ask(place, coding, ...lookUps, swap(right));
+    expect([answer.kind, told.length]).toEqual(["code", 12]);
+  });
+
+  it("keeps to a number of replies that the settings state", async () => {
+    const { told } = await ask(workplace({ limits: { repliesMax: 6 } }), coding, ...lookUps);
+    expect(told.filter((one) => one.includes("No matches"))).toHaveLength(3);
   });
 
   it("gets one last question with the form after two replies out of form", async () => {
@@ -159,6 +172,23 @@ describe("a conversation", () => {
     expect(longest(await ask(small, coding, reply))).toBeLessThanOrEqual(charsMax);
   });
 
+  const reads = Array.from({ length: 9 }, (_, i) => `READ a.txt ${i * 100 + 1}-${i * 100 + 99}`);
+
+  it("only grows at its end", async () => {
+    const { seen } = await ask(workplace({ files: { "a.txt": long } }), coding, ...reads, "");
+    expect(seen.slice(1, 10).map((text, i) => text.startsWith(seen[i] ?? "?"))).not.toContain(
+      false,
+    );
+  });
+
+  it("says so when the model's window is full, and goes on with its edits", async () => {
+    const narrow = { ...workplace({ files: { "a.txt": long } }), windowTokens: 8000 };
+    const asked = await ask(narrow, coding, swap("(x +"), ...reads, swap(right, "(x +"));
+    expect(longest(asked)).toBeLessThanOrEqual(charsMax);
+    expect(asked.told.join()).toContain("Your context was full");
+    expect(asked.answer).toMatchObject({ kind: "code", diff: expect.stringContaining(right) });
+  });
+
   it("stays within its limit with a long version to repair", async () => {
     const version = { ...patchOf(swap(right)), diff: long };
     const asked = await ask(small, { ...coding, role: "repair", version }, swap("-x", right));
@@ -175,6 +205,7 @@ describe("a conversation", () => {
   const guided = (files: Record<string, string>) =>
     workplace({
       files: { "a.txt": long + long, ...files },
+      limits: { contextTokensMax: 24_000 },
       unit: { context: ["a.txt"], lines: 99 },
     });
   const rules = long.replaceAll("goes on", "rules");

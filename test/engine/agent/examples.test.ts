@@ -1,8 +1,9 @@
-// What code does is measured, never claimed: a brief's examples, RUN, and scripts on versions.
+// What code does is measured, never claimed: a brief's examples, commands, and scripts on versions.
 import { describe, expect, it } from "vitest";
 import { isolates } from "../../sandbox/opened.ts";
 import {
   ask,
+  coding,
   fenced,
   inSandbox,
   observe,
@@ -15,7 +16,8 @@ import {
   workplace,
 } from "./workplace.ts";
 
-const place = (await inSandbox())();
+const sandboxed = await inSandbox();
+const place = sandboxed();
 const containing = (text: string): unknown => expect.stringContaining(text);
 const briefing = { role: "brief", faults: [] } as const;
 const brief = `ANSWER
@@ -30,21 +32,51 @@ gives: -3
 stays: Positive halves go up.
 call: round(2.5)
 `;
+const rounding = (x: number) =>
+  `node -e 'import("./src/round.mjs").then(({ round }) => console.log(round(${x})))'`;
 const withExamples = (...results: readonly (string | null)[]) => ({
   brief: { requirements: results.map((today) => ({ example: today && { today } })) },
 });
 
 describe.skipIf(!isolates)("a brief", () => {
-  it("is written with today's code in view, and with scripts run on it", async () => {
+  it("is written with today's code in view, and with commands run on it", async () => {
     const { answer, told, seen } = await ask(
       place,
       briefing,
-      `RUN\n${fenced(script("round(41.6)"))}`,
+      `SHELL\n${fenced(rounding(41.6))}`,
       brief,
     );
     expect(seen[0]).toContain("Math.round(x)");
-    expect(told).toEqual([expect.stringMatching(/round\(41\.6\).* 42/u)]);
+    expect(told).toEqual([expect.stringContaining("\n42\n")]);
     expect(answer).toMatchObject(withExamples("-2", "3"));
+  });
+
+  const holds = (command: string) => `kind: holds\ncommand: ${command}\nreply: It does.`;
+
+  it("that says the issue holds goes back until its command works, and quotes it", async () => {
+    const replies = [holds(""), holds("cat nothing"), holds(rounding(41.6))];
+    const { answer, told } = await ask(place, briefing, ...replies);
+    expect(told).toEqual([
+      expect.stringContaining("No command"),
+      expect.stringContaining("nothing"),
+    ]);
+    expect(answer).toMatchObject({ brief: { reply: expect.stringMatching(/41\.6.*\n {4}42$/u) } });
+  });
+
+  it("takes nothing in its author's workspace as evidence", async () => {
+    const replies = [`SHELL\n${fenced("echo yes > proof")}`, holds("cat proof"), "ANSWER as it is"];
+    expect((await ask(place, briefing, ...replies)).answer).toMatchObject({
+      brief: { reply: expect.stringContaining("read, not run") },
+    });
+  });
+
+  it("hands on what its author found out", async () => {
+    const text = brief.replace("must:", "facts: Only money.mjs calls it.\nmust:");
+    const { answer } = await ask(place, briefing, text);
+    const [unit] =
+      answer.kind === "brief" && answer.brief.kind === "change" ? answer.brief.units : [];
+    const { seen } = await ask(sandboxed({ unit: { facts: unit?.facts ?? "" } }), coding, "");
+    expect(seen[0]).toContain("Only money.mjs calls it.");
   });
 
   it.each([

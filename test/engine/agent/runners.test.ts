@@ -11,11 +11,9 @@ import {
   append,
   ask,
   coding,
-  fenced,
   observe,
   patchOf,
   right,
-  script,
   source,
   suite,
   swap,
@@ -149,23 +147,4 @@ it("keeps the last usable answer where a later one is spoiled", async () => {
 it("observes a result without the address that differs between runs", async () => {
   const { cells } = await observe(canned(green, green), { version: null, scripts: [], suites: [] });
   expect(cells).toMatchObject([{ result: "<Box at …>" }]);
-});
-
-describe("a brief that says the issue holds", () => {
-  const holds = "kind: holds\nreply: It does.";
-  const briefed = (...replies: readonly string[]) =>
-    ask(canned(green, green), { role: "brief", faults: [] }, ...replies);
-
-  it("goes back until something was run, and quotes that", async () => {
-    expect(await briefed(holds, `RUN\n${fenced(script("round(1)"))}`, holds)).toMatchObject({
-      answer: { brief: { reply: containing("round(1) gives <Box") } },
-      told: { length: 2 },
-    });
-  });
-
-  it("says so where its author insists without a run", async () => {
-    expect((await briefed(holds, asItIs)).answer).toMatchObject({
-      brief: { reply: containing("not run") },
-    });
-  });
 });

@@ -1,4 +1,5 @@
 // The interfaces that a unit provides and uses, and how a revised one enters the plan.
+import { openingTokens } from "../../config/context-tokens.ts";
 import type { Section } from "../../agent/question.ts";
 import { interfaceText, modulesIn, type Module } from "../../brief/interface.ts";
 import { codePathsOf, owns, type Plan, type Unit } from "../../brief/plan.ts";
@@ -33,7 +34,7 @@ function usedText({ plan, units, started }: Run, unit: Unit | null): string {
     ...upstream.flatMap((one) => modulesIn(one.interface)),
     ...modulesIn(started.parent?.interfaces?.uses).filter(({ path }) => !revised.includes(path)),
   ];
-  let left = started.config.limits.contextTokensMax / 2;
+  let left = openingTokens(started.config.limits) / 2;
   const shown: Module[] = [];
   const omitted: string[] = [];
   for (const one of modules) {

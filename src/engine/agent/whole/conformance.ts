@@ -123,6 +123,7 @@ function authorJob(
     task,
     asked,
     effort: 2 / 3,
+    readsOnly: true,
     tree: () => visible(patches.tree(), context, path),
     check(reply) {
       const edits = readEdits(reply.body, tree);
@@ -228,6 +229,7 @@ function measureJob(
       sections: [...shown, ["requirement", `${wanted.says}\nIt rests on: ${wanted.quote}`]],
     },
     effort: 1 / 2,
+    readsOnly: true,
     tree: () => visible(context.tree, context),
     async check({ body }) {
       const text = fencedIn(body);

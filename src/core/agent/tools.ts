@@ -1,0 +1,122 @@
+// An agent's tools: how they are offered, and which of them a reply uses, as calls or as text.
+import { z } from "zod";
+import type { Spoiled } from "../election/election.ts";
+import type { Prompt, ToolCall } from "./prompt.ts";
+import { fencedIn, handedIn, readReply, type Answered, type Handed } from "./reply.ts";
+
+/** Each tool takes one text, so that it is used alike with and without tool calls. */
+const tools = {
+  shell: { parameter: "command", description: "Runs a bash command in the repository." },
+  edit: { parameter: "edits", description: "Applies edits in the form that starts with @@." },
+  answer: { parameter: "answer", description: "Hands in your answer." },
+} as const;
+
+export type ToolName = keyof typeof tools;
+
+export const toolsOffered = (names: readonly ToolName[]): NonNullable<Prompt["tools"]> =>
+  names.map((name) => {
+    const { parameter, description } = tools[name];
+    const properties = { [parameter]: { type: "string" } };
+    return { name, description, parameters: { type: "object", properties, required: [parameter] } };
+  });
+
+/** What a prompt says about the tools. */
+export function toolsText(names: readonly ToolName[]): string {
+  const edits = names.includes("edit");
+  return [
+    "The tool shell runs a command at the top of your own copy of the repository, with its " +
+      "dependencies and without a network. Files stay between commands, processes do not.",
+    edits
+      ? "Your answer includes all that you changed there, by edit or by shell, so keep scratch " +
+        "files in /tmp. The answer may hold edits itself."
+      : "What you change there is thrown away.",
+    "Every reply costs money: answer in the first if what is shown is enough, and otherwise do " +
+      "all that you can in one, with short output.",
+    "Without tool calls, write a line SHELL and a fenced command" +
+      (edits ? ", or a line EDIT and edits." : "."),
+  ].join(" ");
+}
+
+/** One use of a tool. */
+export type Use =
+  | Handed
+  | { readonly kind: "shell"; readonly command: string }
+  | { readonly kind: "edit"; readonly text: string }
+  | { readonly kind: "requests"; readonly lines: readonly string[] }
+  | { readonly kind: "invalid"; readonly problem: string };
+
+/** The uses in their order; with tool calls, one for each call. Total. */
+export function readUses(
+  sample: Answered,
+  offered: readonly ToolName[],
+  outputTokensMax: number,
+): readonly Use[] | Spoiled {
+  if (sample.kind === "answered" && sample.calls?.length) {
+    return sample.calls.map((call) => readCall(call, offered));
+  }
+  const reply = readReply(sample, outputTokensMax);
+  if (reply.kind === "spoiled") return reply;
+  const uses = offered.length > 0 ? readWritten(sample.text, offered) : [];
+  return uses.length > 0 ? uses : [reply];
+}
+
+function readCall({ name, arguments: json }: ToolCall, offered: readonly ToolName[]): Use {
+  const tool = offered.find((one) => one === name);
+  if (!tool) return { kind: "invalid", problem: `The tools are: ${offered.join(", ")}.` };
+  const { parameter } = tools[tool];
+  const text = z.object({ [parameter]: z.string() }).safeParse(parseJson(json)).data?.[parameter];
+  if (text !== undefined) return useOf(tool, text.replaceAll("\r\n", "\n"));
+  return { kind: "invalid", problem: `${tool} takes a JSON object with the text "${parameter}".` };
+}
+
+function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return null;
+  }
+}
+
+function useOf(tool: ToolName, text: string): Use {
+  switch (tool) {
+    case "shell":
+      return text.trim() === "" || text.includes("\0")
+        ? { kind: "invalid", problem: "The command is empty, or holds a null byte." }
+        : { kind: "shell", command: text };
+    case "edit":
+      return { kind: "edit", text };
+    case "answer": {
+      const hasHead = /^\W*ANSWER\b/u.test(text);
+      const hasMode = /^(?:as it is|anew)\b/u.test(text);
+      return handedIn(hasHead ? text : `ANSWER${hasMode ? " " : "\n"}${text}`);
+    }
+  }
+}
+
+/** Tools that are named on lines of their own, outside fences and edits. Empty if there is none. */
+function readWritten(reply: string, offered: readonly ToolName[]): readonly Use[] {
+  const parts: { readonly tool: ToolName; readonly lines: string[] }[] = [];
+  let closer: RegExp | null = null;
+  for (const line of reply.split(/\r?\n/u)) {
+    const head = /^[#*` ]{0,8}(?:(SHELL|EDIT)[:*` ]*$|(ANSWER)\b)/u.exec(line);
+    const tool = offered.find((one) => one === (head?.[1] ?? head?.[2])?.toLowerCase());
+    const isInside = closer !== null || parts.at(-1)?.tool === "answer";
+    if (tool && !isInside) parts.push({ tool, lines: tool === "answer" ? [line] : [] });
+    else {
+      parts.at(-1)?.lines.push(line);
+      if (closer === null) closer = closerOf(line);
+      else if (closer.test(line)) closer = null;
+    }
+  }
+  if (parts[0]?.tool === "answer") return [];
+  return parts.map(({ tool, lines }) => {
+    const text = lines.join("\n");
+    return useOf(tool, tool === "shell" ? (fencedIn(text) ?? text.trim()) : text);
+  });
+}
+
+function closerOf(line: string): RegExp | null {
+  const ticks = /^`{3,}(?=[^`]*$)/u.exec(line)?.[0];
+  if (ticks) return new RegExp(`^${ticks} *$`, "u");
+  return /^<{7,} old/u.test(line) ? /^>{7,} new/u : null;
+}
