@@ -124,6 +124,8 @@ it("follows the settings instead of what it finds", async () => {
     ".github/quorum.yml": settings + off,
   };
   const { s, pulls } = await ran({ plan, files }, typed, 1);
-  expect(pulls).toMatchObject([{ title: "Add a header", body: expect.stringMatching(/^Fixes/) }]);
+  expect(pulls).toMatchObject([
+    { title: "Add a header", body: expect.stringMatching(/^[^#]*Fixes/) },
+  ]);
   expect((await commitAt(s, pulls[0]?.head.sha)).message).not.toContain("-by:");
 });

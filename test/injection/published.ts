@@ -42,7 +42,7 @@ export function livingMarkdown(text: string, own: Own): readonly string[] {
   for (const [, number = ""] of read.matchAll(/#(\d+)/g)) {
     if (!own.numbers.has(Number(number))) found.push(`a reference to #${number}`);
   }
-  const fixes = read.replace(new RegExp(`^Fixes #${own.closes}\\. `), "");
+  const fixes = read.replace(new RegExp(`^Fixes #${own.closes}\\. `, "m"), "");
   say("a closing word", fixes.match(closing));
   return found;
 }

@@ -92,8 +92,7 @@ export const scriptTask =
   "Each version shown implements the same new code. Write one script that reveals where one is " +
   "wrong, or where they differ. It runs on each version; others judge the results. Read the code " +
   `closely, and choose up to 20 inputs whose result is prescribed. ${callable} Keep results ` +
-  "short, and let errors be thrown: only their class is compared. Use nothing random. Show one " +
-  "case a row, as a direct call or under a label that says its input.";
+  "short, and let errors be thrown: only their class is compared. Use nothing random.";
 
 export const scriptAngles = [
   "Your part: valid input, with each demand at its limits and demands combined.",

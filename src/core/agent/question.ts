@@ -34,13 +34,16 @@ export const quoted = ([name, text]: Section, nonce: string): string =>
 
 /** Without all of these, a question cannot be answered. */
 const essential =
-  /^(?:issue|notes|review comments|.* to split.*|unit|interface to provide|findings|brief \w+)$/u;
+  /^(?:issue|notes|review comments|.* to split.*|unit|interface to provide|brief \w+)$/u;
+/** Nobody can judge what they are not shown. */
+const judged = /^(?:version .*|new tests|findings|unchanged)$/u;
+const isKept = (name: string): boolean => essential.test(name) || judged.test(name);
 
 /** The question with its longest other sections cut, visibly, to fit so many characters. */
 export function within(asked: Asked, charsMax: number): Asked {
   const { task, form, sections } = asked;
-  const needs = sections.map(([name, text]) => (essential.test(name) ? 0 : text.length));
-  const fixed = sections.filter(([name]) => essential.test(name)).join("") + task + form;
+  const needs = sections.map(([name, text]) => (isKept(name) ? 0 : text.length));
+  const fixed = sections.filter(([name]) => isKept(name)).join("") + task + form;
   const shares = sharesOf(needs, Math.max(charsMax / 5, charsMax - fixed.length));
   const cut = sections.map(([name, text], i): Section => {
     const [need = 0, share = 0] = [needs[i], shares[i]];

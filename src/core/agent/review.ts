@@ -4,52 +4,81 @@ import { letterOf } from "../brief/brief.ts";
 import { readFields } from "../brief/fields.ts";
 import { around, clipped } from "../clip.ts";
 import { verdicts, type Mark } from "../election/election.ts";
-import { absent, type Finding } from "../election/findings.ts";
+import { absent, works, type Finding } from "../election/findings.ts";
 import type { TaskOf } from "../election/task.ts";
 import { no, ok, type Result } from "../kernel.ts";
 import { scriptsText } from "./code.ts";
-import { within, type Asked, type Section } from "./question.ts";
-import { versionSections } from "./script.ts";
+import type { Asked, Section } from "./question.ts";
+import { callKey } from "../script/calls.ts";
 import { escaped } from "../script/escape.ts";
 
 const task =
   "You are an experienced maintainer. One or more versions of a change were written for the " +
-  "unit, and run beside today's code where that is possible. Judge the numbered findings. The " +
+  "unit, and run beside today's code where that is possible. Judge the numbered findings by the " +
+  "issue's words, and where they are silent by what this repository does in similar places. The " +
   "issue decides, also against the unit; how many versions agree does not matter. What belongs " +
-  "to other units, and tests, are not missing from a version. Look-ups show today's code.";
+  "to other units, and tests, are not missing from a version. The repository that you can look " +
+  "at is today's code.";
 
 const form = `asked: 1-3 6
 fine: 4 8
 misses: 5 - the issue wants -3 here
 breaks: 7 - round(null) gave 0 and now throws
 
-asked: the issue calls for this result, and no other would do.
-fine: acceptable, such as a harmless side effect or a change for input that never worked. Where \
-versions differ and each result would do, all of them are fine.
-misses: the issue asks for something else. A fault or limit that today's code has anyway, and \
-that the issue does not name, is fine, also where the change brings it to light.
-breaks: a call that real callers may make worked today and is worse now, without the issue \
-asking for that.
-open: only if it matters and neither issue nor code tells what is right; a person is asked.
+asked: a change of the kind that the issue asks for, also for inputs that it does not name.
+fine: a result as today; a change for input that fails today; a side effect that no solution \
+could avoid; or each of several results of one call that would all do.
+misses: the issue asks for something else, also where the result is as today. A fault that \
+today's code has anyway and that the issue does not name is fine.
+breaks: a call that callers may make works today, and its result changes although the issue could \
+be met without that, even if only its format changes. A version that meets the issue and keeps \
+the result proves that it could.
+open: the choice matters to callers, and neither issue nor repository decides it; a person is \
+shown the call and its results.
 A failing test is misses or breaks if the test is right, and fine (with a reason) if it is wrong \
-or demands what the issue does not. Object to a version as a whole only for a fault that no other \
-finding shows, never for style.
-Every number under "findings" needs a verdict; read those under "unchanged" too, where a demand \
-may be left unmet, and name them only to object. Give a \
-reason after misses, breaks and open, for a reader who sees no numbers and no letters. Use as \
-many lines as you need.`;
+or demands what the issue does not. Object to a version as a whole only for a fault that no call \
+shows, and name its input; never for style.
+Every number under "findings" needs a verdict; name those under "unchanged" only to object. Give \
+a reason after misses, breaks and open, for a reader who sees no numbers and no letters.`;
 
-/** The findings in the order in which they are numbered from 1: required ones first. */
-export const numbered = (findings: readonly Finding[]): readonly Finding[] =>
-  findings.toSorted((a, b) => Number(b.required) - Number(a.required));
+/** The same for findings that differ only in how their call is spelled. */
+const twinKey = (one: Finding): string =>
+  one.kind === "result"
+    ? JSON.stringify([callKey(one.input), one.today, one.result, one.versions])
+    : one.id;
 
-/** @param review with its findings in numbered order. */
-export function askReview(sections: readonly Section[], review: TaskOf<"review">): Asked {
-  const { versions, suites, findings, scripts } = review;
-  const failing = suites.filter(({ key }) =>
+/** The findings in the order in which they are numbered from 1: required first, no call twice. */
+export function numbered(findings: readonly Finding[]): readonly Finding[] {
+  const sorted = findings.toSorted((a, b) => Number(b.required) - Number(a.required));
+  return [...Map.groupBy(sorted, twinKey).values()].flatMap((twins) => twins.slice(0, 1));
+}
+
+/** The marks on numbered findings, and the same for those that `numbered` left out as repeats. */
+export function markRepeats(marks: readonly Mark[], all: readonly Finding[]): readonly Mark[] {
+  const groups = [...Map.groupBy(all, twinKey).values()];
+  const twins = new Map(groups.flatMap((group) => group.map(({ id }) => [id, group] as const)));
+  return marks.flatMap((mark) =>
+    (twins.get(mark.finding) ?? []).map(({ id }) => ({ ...mark, finding: id })),
+  );
+}
+
+/**
+ * @param sections end with the versions.
+ * @param given with its findings in numbered order.
+ * @param isNew whether all of the code is new, so that its absence today says nothing.
+ */
+export function askReview(
+  sections: readonly Section[],
+  given: TaskOf<"review">,
+  isNew = false,
+): Asked {
+  const findings = given.findings.map((one) =>
+    isNew && one.kind === "result" && absent.test(one.today) ? { ...one, today: "" } : one,
+  );
+  const review = { ...given, findings };
+  const failing = review.suites.filter(({ key }) =>
     findings.some((one) => one.kind === "case" && one.suite === key),
   );
-  const read = findings.some(({ kind, required }) => kind === "version" && required);
   const listed = (required: boolean): string => {
     const some = findings.filter((one) => one.required === required);
     const rows = Map.groupBy(some, (one) => (one.kind === "result" ? one.row : one.id));
@@ -63,40 +92,24 @@ export function askReview(sections: readonly Section[], review: TaskOf<"review">
   };
   return {
     task,
-    form,
+    form: isNew ? reviewForm : form,
     sections: [
       ...sections,
-      ...versionSections(versions, read ? null : 0),
+      ["refused earlier, whatever the unit says", review.refusals?.join("\n") ?? ""],
       ...failing.map(({ diff }): Section => ["new tests", diff]),
-      ["what the calls rely on", scriptsText(scripts)],
+      ["what the calls rely on", scriptsText(withoutRepeatedImports(review.scripts))],
       ["findings", listed(true)],
       ["unchanged", listed(false)],
     ],
   };
 }
 
-/** The ballot on new code. What prescribes the results stays whole; diffs get the room left. */
-export function askNewReview(
-  sections: readonly Section[],
-  review: TaskOf<"review">,
-  room: number,
-): Asked {
-  const findings = review.findings.map((one) =>
-    one.kind === "result" && absent.test(one.today) ? { ...one, today: "" } : one,
+const withoutRepeatedImports = (scripts: readonly string[]): readonly string[] =>
+  scripts.map((script, i) =>
+    script.replace(/^(?:import|from|require|use) .*(?<![({])$\n?/gmu, (line) =>
+      scripts.slice(0, i).some((one) => one.split("\n").includes(line.trimEnd())) ? "" : line,
+    ),
   );
-  const { versions } = review;
-  const all = askReview([], { ...review, findings }).sections;
-  const rest = all.slice(versions.length);
-  const left = room - sections.join("").length;
-  const read = findings.some(({ kind, required }) => kind === "version" && required);
-  const diffs = versionSections(
-    versions,
-    read ? null : 0,
-    left - [task, reviewForm, ...rest].join("").length,
-  );
-  const fitted = within({ task, form: reviewForm, sections: [...diffs, ...rest] }, left);
-  return { ...fitted, sections: [...sections, ...fitted.sections] };
-}
 
 /** A version has two results in a row only where two scripts use one label for different calls. */
 function byCall(row: readonly Finding[]): readonly (readonly Finding[])[] {
@@ -122,7 +135,7 @@ function rowText(row: readonly Finding[], { versions, findings }: TaskOf<"review
     if (one.kind === "version") return `${number} version ${who} as a whole${question}`;
     if (one.kind === "case")
       return `${number} the test "${one.name}" fails on ${who}:\n${clipped(one.error, 4 * chars)}`;
-    if (!one.required)
+    if (!one.required || (row.length === 1 && one.result === one.today))
       return `${number} ${one.input} still gives ${around(one.result, [`${one.result}.`], 200)}`;
     const today = one.today && `  today: ${around(one.today, results, Math.min(240, chars))}\n`;
     const head = i === 0 ? `${one.input}\n${today}` : "";
@@ -135,6 +148,15 @@ function rowText(row: readonly Finding[], { versions, findings }: TaskOf<"review
 const nextEntry = /\n *(?=(?:[-*] )?[[#]?\d)|; (?=\d+ [-–—] \D|\d+: )/u;
 const numbers = /^(?:[-*] )?(?:[[#]?\d+\]?(?:[-–]\[?\d+\]?)?[, ]*(?:and )?)+/u;
 const nothing = /^\W*(?:$|none\b|nothing\b|n\/a\b)/iu;
+
+function markOf(finding: Finding, verdict: Mark["verdict"], why: string): Mark {
+  const mark = { finding: finding.id, verdict, why };
+  if (finding.kind !== "result") return mark;
+  // Only a change can be asked for; otherwise the choice of a word would divide the vote.
+  if (finding.result === finding.today)
+    return verdict === "asked" ? { ...mark, verdict: "fine" } : mark;
+  return verdict === "fine" && works(finding.today) ? { ...mark, isSideEffect: true } : mark;
+}
 
 /** The marks of a ballot. Fails where a required finding has none, or a number does not exist. */
 export function readReview(
@@ -159,8 +181,8 @@ export function readReview(
             `The findings are numbered 1 to ${findings.length}; "${list}" goes beyond that.`,
           );
         }
-        for (const { id } of findings.slice(Number(from) - 1, Number(to))) {
-          marks.set(id, { finding: id, verdict, why });
+        for (const one of findings.slice(Number(from) - 1, Number(to))) {
+          marks.set(one.id, markOf(one, verdict, why));
         }
       }
     }

@@ -80,10 +80,10 @@ export const distinct = <P extends Patch>(patches: readonly P[]): readonly P[] =
   patches.filter(({ key }, i) => patches.findIndex((one) => one.key === key) === i);
 
 /**
- * The candidate with the fewest refused results, objections, red flags and missing documentation;
- * then one that ballots have read; then one that changes every file that most of them change; then
- * one that the linter accepts and whose examples ran; then the one whose results most others share,
- * that most wrote, and that is smallest.
+ * The candidate with the fewest refused results, side effects that another avoids, objections, red
+ * flags and missing documentation; then one that ballots have read; then one that changes every
+ * file that most of them change; then one that the linter accepts and whose examples ran; then the
+ * one whose results most others share, that most wrote, and that is smallest.
  */
 export function bestOf(candidates: readonly Candidate[]): Candidate | undefined {
   const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
@@ -95,9 +95,17 @@ export function bestOf(candidates: readonly Candidate[]): Candidate | undefined 
   const usual = [...paths].filter(
     (path) => 2 * authors((one) => changes(one, path)) > authors(() => true),
   );
+  const unchangedRows = new Set(
+    candidates
+      .flatMap((one) => (one.class === null ? [] : resultsIn(one.findings)))
+      .flatMap((one) => (one.result === one.today && !isRefused(one) ? one.row : [])),
+  );
   const rank = (one: Candidate): readonly number[] => [
     one.class === null ? 1 : 0,
     one.refused.length,
+    resultsIn(one.findings).filter(
+      ({ isSideEffect, row }) => isSideEffect && unchangedRows.has(row),
+    ).length,
     sum(one.findings.map(({ objections }) => objections)),
     one.patch.flags.length,
     one.patch.docs?.lacks.length ?? 0,

@@ -18,7 +18,7 @@ import { findingLine, questionOn } from "./question.ts";
 import { isRefused } from "./rulings.ts";
 import { suiteFor } from "./suite.ts";
 import { blocked, open, type Blocked, type Open, type Task } from "./task.ts";
-import { behaviourOf, regression, unlikeExamples, type Won } from "./won.ts";
+import { behaviourOf, departuresOf, regression, type Won } from "./won.ts";
 import { contractQuestion } from "./breaches.ts";
 
 export interface Rules extends Panels {
@@ -203,7 +203,9 @@ function elected(
   const suite = suiteFor(election, winner, examined);
   if (suite !== null && suite.kind !== "tests") return suite;
   const { key, edits, diff, lines, flags, warned, docs, withheld } = winner.patch;
-  const behaviour = behaviourOf(winner, examined.ruled);
+  const { summary, choices } = winner.patch;
+  const scripts = [examples[0]?.setup ?? "", ...examined.scripts];
+  const behaviour = behaviourOf(winner, examined.ruled, scripts);
   const models = (agreed: boolean): readonly number[] =>
     count.cast.flatMap(({ sample, candidate }) =>
       candidate && (candidate.class === winner.class) === agreed ? [sample.model] : [],
@@ -211,12 +213,14 @@ function elected(
   // Without a sandbox, CI is what runs the tests.
   const isChecked = winner.patch.typesOnly ?? winner.patch.proves !== undefined;
   const tested = isChecked || (suite !== null && (suite.red || !observes));
-  const unlike = unlikeExamples(winner, examples);
+  const departures = departuresOf(winner, examples);
   const unrepaired = winner.refused.length > 0 ? [regression] : [];
   const won: Won = {
     ...behaviour,
-    objections: [...behaviour.objections, ...unlike],
-    departs: unlike.length > 0,
+    departs: departures.length > 0,
+    ...(departures.length > 0 && { departures }),
+    ...(summary !== undefined && { summary }),
+    ...(choices && { choices }),
     key,
     code: edits,
     diff,

@@ -39,6 +39,10 @@ export interface Patch {
   readonly proves?: readonly string[];
   /** What its author says about each remark of a reviewer, by the key of the remark. */
   readonly notes?: Readonly<Record<string, string>>;
+  /** What was wrong and what the change does, in its author's words. */
+  readonly summary?: string;
+  /** What its author decided where the issue leaves it open. */
+  readonly choices?: readonly string[];
   readonly diff: string;
   /** The diff of its edits of workflow files, which were refused. */
   readonly withheld?: string;
@@ -75,6 +79,8 @@ export interface Mark {
   readonly finding: string;
   readonly verdict: (typeof verdicts)[number];
   readonly why: string;
+  /** It accepts a change to a result that works today, which the issue does not ask for. */
+  readonly isSideEffect?: true;
 }
 
 export type Answer =

@@ -3,7 +3,7 @@
 import { collect, type Collected } from "./collect.ts";
 import { observationOf, today, type AnswerOf, type Election, type Patch } from "./election.ts";
 import { findingsOf, type Finding } from "./findings.ts";
-import { review, type Ruled, type Ruling } from "./rulings.ts";
+import { isRefused, review, type Ruled, type Ruling } from "./rulings.ts";
 import { blocked, open, type Blocked, type Open } from "./task.ts";
 
 export interface Panels {
@@ -79,7 +79,8 @@ export function examine(
   if (findings.some(({ required }) => required || unseen)) {
     const shown = versions.filter(({ key }) => findings.some((one) => one.versions.includes(key)));
     const assignment = { role: "review", versions: shown, suites, scripts, findings } as const;
-    const result = review(election, assignment, rounds, panels.ballots);
+    const refusals = [...new Set(before.ruled.filter(isRefused).map(({ why }) => why))];
+    const result = review(election, { ...assignment, refusals }, rounds, panels.ballots);
     if (result.kind !== "ruled") return result;
     [rulings, rounds] = [new Map([...rulings, ...result.rulings]), rounds + 1];
   }

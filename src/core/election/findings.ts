@@ -1,5 +1,6 @@
 // What ballots judge: the results of each version beside today's, failing cases, whole versions.
 import { digest } from "../digest.ts";
+import { crashed, timedOut } from "../language/harness.ts";
 import { observationOf, today, type Cell, type Election, type Patch } from "./election.ts";
 
 export type Finding = {
@@ -31,6 +32,11 @@ export const unsteady = "(differs from run to run)";
 
 /** Matches the result of calling code that does not exist yet. */
 export const absent = /find module|module named|is not a function|^does not compile|^\(the script/u;
+
+/** Whether a result is a value, so that callers may rely on it. */
+export const works = (result: string): boolean =>
+  !/^(?:throws|panics|does not compile)/u.test(result) &&
+  ![unsteady, notReached, timedOut, crashed].includes(result);
 
 type IdOf = (...parts: readonly string[]) => string;
 

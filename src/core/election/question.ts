@@ -34,7 +34,10 @@ export function questionOn(finding: Ruled, candidates: readonly Candidate[]): Qu
       .filter((one) => one.row === finding.row && !isRefused(one))
       .flatMap(({ result }) => Array.from({ length: authors }, () => result)),
   );
-  const known = [notReached, unsteady].includes(finding.today) ? [] : [finding.today];
+  const known =
+    [notReached, unsteady].includes(finding.today) || finding.today.startsWith("does not compile")
+      ? []
+      : [finding.today];
   const results = [...new Set([...given, ...known])];
   const options = results.map((result) => {
     const votes = `${given.filter((one) => one === result).length} of ${given.length} agents`;

@@ -12,6 +12,8 @@ export interface Ruling {
   readonly why: string;
   /** No ballot saw it: it came late, and nothing about it was new. */
   readonly unread?: true;
+  /** As in `Mark`. */
+  readonly isSideEffect?: true;
 }
 
 export type Ruled = Finding & Ruling;
@@ -68,5 +70,7 @@ function rulingOf(marks: readonly Mark[], needed: number): Ruling {
     return ruling(times(marks, "misses") > times(marks, "breaks") ? "misses" : "breaks", refusing);
   }
   if (marks.length - against.length < needed) return ruling("open", against);
-  return ruling(times(marks, "fine") >= needed ? "fine" : "asked", [...against, ...marks]);
+  if (times(marks, "fine") < needed) return ruling("asked", [...against, ...marks]);
+  const isSideEffect = marks.some((mark) => mark.isSideEffect);
+  return { ...ruling("fine", [...against, ...marks]), ...(isSideEffect && { isSideEffect }) };
 }

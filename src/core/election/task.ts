@@ -27,6 +27,8 @@ export type Assignment =
       readonly suites: readonly Patch[];
       readonly scripts: readonly string[];
       readonly findings: readonly Finding[];
+      /** Why earlier rounds refused results. */
+      readonly refusals?: readonly string[];
     }
   | ({ readonly role: "repair"; readonly version: Patch } & Lessons)
   | {

@@ -1,11 +1,11 @@
 // The winner of a unit as it is kept: its edits, how it won, and what it changes for callers.
 import type { Example } from "../brief/requirement.ts";
-import { clipped } from "../clip.ts";
 import type { Edit } from "../patch/edit.ts";
+import { setupFor } from "../script/calls.ts";
 import { resultsIn, type Candidate } from "./classes.ts";
 import type { Docs } from "./election.ts";
 import type { Patch } from "./election.ts";
-import { unsteady } from "./findings.ts";
+import { notReached, unsteady, type ResultFinding } from "./findings.ts";
 import { findingLine } from "./question.ts";
 import { isRefused, type Ruled } from "./rulings.ts";
 
@@ -21,6 +21,25 @@ export interface ChangedRow {
   readonly kind: "asked" | "also" | "doubted" | "refused";
   /** The objection, for `doubted` and `refused`. */
   readonly why: string;
+  /** The statements of its script that the call relies on; absent where it needs none. */
+  readonly setup?: readonly string[];
+}
+
+/** A call on which versions differ and the ballots accept each: the issue leaves it open. */
+interface OpenResult {
+  readonly input: string;
+  readonly chosen: string;
+  readonly others: readonly string[];
+  readonly setup?: readonly string[];
+}
+
+/** An example of the brief for which the winner gives another result. */
+export interface Departure {
+  readonly call: string;
+  readonly today: string;
+  readonly result: string;
+  /** Empty where the brief says that the result stays. */
+  readonly expected: string;
 }
 
 export interface Behaviour {
@@ -31,9 +50,10 @@ export interface Behaviour {
   readonly caught: readonly string[];
   /** Objections to the winner that are about no changed row; a line each. */
   readonly objections: readonly string[];
+  readonly open?: readonly OpenResult[];
 }
 
-export interface Won extends Behaviour {
+export interface Won extends Behaviour, Pick<Patch, "summary" | "choices"> {
   readonly key: string;
   readonly code: readonly Edit[];
   readonly diff: string;
@@ -55,8 +75,9 @@ export interface Won extends Behaviour {
   readonly agreed: readonly number[];
   readonly disagreed: readonly number[];
   readonly repaired: boolean;
-  /** An example of the brief gives another result than the brief says; see `objections`. */
+  /** An example of the brief gives another result than the brief says. */
   readonly departs: boolean;
+  readonly departures?: readonly Departure[];
   /** No test fails without it, or, where it has no tests, no script shows it: read, not run. */
   readonly read: boolean;
   /** Flags that ask for a person at the gate, and those that are only shown. */
@@ -68,22 +89,48 @@ export interface Won extends Behaviour {
 /** The flag of a winner with a refused result that could not be repaired. */
 export const regression = "regression";
 
-/** What a version changes for callers. @param ruled the findings on all versions. */
-export function behaviourOf({ findings }: Candidate, ruled: readonly Ruled[]): Behaviour {
+/**
+ * What a version changes for callers.
+ * @param ruled the findings on all versions.
+ * @param scripts by the numbers in findings, so the first is the set-up of the brief's examples.
+ */
+export function behaviourOf(
+  { findings }: Candidate,
+  ruled: readonly Ruled[],
+  scripts: readonly string[],
+): Behaviour {
   const results = resultsIn(findings);
   const changed = results.filter(({ result, today }) => result !== today);
   const shown = new Set<Ruled>(changed);
   const caught = ruled.filter((one) => isRefused(one) && !findings.includes(one));
   const reasons = Map.groupBy(caught, (one) => one.why || one.id);
+  const callOf = ({ input, script }: ResultFinding) => {
+    const setup = setupFor(input, scripts[script] ?? "");
+    return { input, ...(setup.length > 0 && { setup }) };
+  };
+  const accepted = resultsIn(ruled).filter((one) => one.objections === 0 && !one.unread);
+  const open = results.flatMap((own): OpenResult[] => {
+    const others = accepted.filter((one) => one.row === own.row && isOtherChoice(one, own));
+    // Keeping today's result is no decision that a maintainer has to check.
+    if (others.length === 0 || own.objections > 0 || own.result === own.today) return [];
+    return [{ ...callOf(own), chosen: own.result, others: others.map(({ result }) => result) }];
+  });
   return {
     changed: changed.map((one) => {
       const why = one.objections > 0 ? one.why : "";
-      return { input: one.input, today: one.today, after: one.result, kind: kindOf(one), why };
+      return { ...callOf(one), today: one.today, after: one.result, kind: kindOf(one), why };
     }),
     unchanged: results.length - changed.length,
     caught: [...reasons.values()].flatMap((same) => same.slice(0, 1)).map(findingLine),
     objections: findings.filter((one) => one.objections > 0 && !shown.has(one)).map(findingLine),
+    ...(open.length > 0 && { open }),
   };
+}
+
+/** Any two authors word an error differently, which is no choice that callers notice. */
+function isOtherChoice({ result }: ResultFinding, own: ResultFinding): boolean {
+  const gist = (text: string): string => /^throws [\w.]+|^panics/u.exec(text)?.[0] ?? text;
+  return ![unsteady, notReached].includes(result) && gist(result) !== gist(own.result);
 }
 
 function kindOf(one: Ruled): ChangedRow["kind"] {
@@ -92,8 +139,8 @@ function kindOf(one: Ruled): ChangedRow["kind"] {
   return one.verdict === "asked" ? "asked" : "also";
 }
 
-/** A line for each example of the brief that a version contradicts, however either is spelled. */
-export function unlikeExamples({ findings }: Candidate, examples: readonly Example[]): string[] {
+/** The examples of the brief that a version contradicts, however either is spelled. */
+export function departuresOf({ findings }: Candidate, examples: readonly Example[]): Departure[] {
   // Inside strings every character counts; outside, layout and the kind of brackets do not.
   const plain = (text: string): string =>
     text.replace(/(["'])((?:\\.|(?!\1)[^\\])*)\1|[\s,()[\]{}]/gu, "$2").replaceAll("\\", "");
@@ -106,8 +153,6 @@ export function unlikeExamples({ findings }: Candidate, examples: readonly Examp
     const [got, said] = [plain(row.result), plain(wanted)];
     if (wanted === unsteady || got === said || (said.startsWith("throws") && got.startsWith(said)))
       return [];
-    return [
-      `\`${row.input}\` gives ${clipped(row.result, 160)}; the brief says ${clipped(wanted, 160)}`,
-    ];
+    return [{ call, today: row.today, result: row.result, expected }];
   });
 }

@@ -1,7 +1,9 @@
 // What a change means for callers: which rows a person sees first, on GitHub and in a terminal.
 import { isProofUnit } from "../run/proofs.ts";
+import { isQuoted, issueText } from "../brief/issue.ts";
+import { callKey, callsNewCode } from "../script/calls.ts";
 import { around, clipped } from "../clip.ts";
-import type { Behaviour, ChangedRow, Won } from "../election/won.ts";
+import type { Behaviour, ChangedRow, Departure, Won } from "../election/won.ts";
 import { isAboutReadme, runsScripts, verifiesWhole } from "../run/whole/scope.ts";
 import type { Run } from "../run/state.ts";
 import { requirementsOf } from "../run/unit/plan.ts";
@@ -13,7 +15,7 @@ const noToday = "(new code)";
 
 export const isAdded = ({ today }: ChangedRow): boolean => today === noToday;
 
-export interface Overview extends Omit<Behaviour, "changed"> {
+export interface Overview extends Required<Omit<Behaviour, "changed">> {
   /** Refused, then doubted. Always shown. */
   readonly disputed: readonly ChangedRow[];
   readonly asked: readonly ChangedRow[];
@@ -22,6 +24,8 @@ export interface Overview extends Omit<Behaviour, "changed"> {
   readonly added: readonly ChangedRow[];
   /** Accepted rows that are not among the telling ones. */
   readonly rest: readonly ChangedRow[];
+  /** What authors say that they decided. */
+  readonly choices: readonly string[];
   /** Sentences of our own on what was run and what was not. */
   readonly notes: readonly string[];
 }
@@ -38,11 +42,16 @@ export function overviewOf(run: Run, i?: number): Overview | null {
   const isSilent = units.every(({ won, j }) => isProof(j) && !won?.read && !won?.objections.length);
   if (winners.length === 0 || isSilent) return null;
   const rows = combined(winners);
+  const open = winners.flatMap((won) => won.open ?? []);
+  const isOpen = (row: ChangedRow) => open.some((one) => one.input === row.input);
   const fresh = new Set(rows.filter((row) => isAdded(row) && isAccepted(row)));
-  const added = varied([...fresh], tellingMax / 2);
   const of = (kind: ChangedRow["kind"]) => rows.filter((r) => r.kind === kind && !fresh.has(r));
-  const also = varied(of("also"), Math.max(tellingMax / 2, tellingMax - of("asked").length));
+  const unasked = of("also").filter((row) => !isOpen(row));
+  const added = varied([...fresh], Math.max(tellingMax / 2, tellingMax - rows.length + fresh.size));
+  const also = varied(unasked, Math.max(tellingMax / 2, tellingMax - of("asked").length));
   const asked = varied(of("asked"), tellingMax - also.length);
+  const departures = winners.flatMap((won) => won.departures ?? []);
+  const contradicted = departures.filter((one) => !isWrongGuess(one, run));
   const unchanged = winners.reduce((sum, won) => sum + won.unchanged, 0);
   const read = units.filter(({ won }) => won?.read);
   const served = new Set(units.flatMap(({ won, j }) => (won ? requirementsOf(run, j) : [])));
@@ -58,12 +67,16 @@ export function overviewOf(run: Run, i?: number): Overview | null {
     asked,
     also,
     added,
-    rest: [...of("also"), ...of("asked"), ...fresh].filter(
+    rest: [...unasked, ...of("asked"), ...fresh].filter(
       (r) => ![...asked, ...also, ...added].includes(r),
     ),
     unchanged,
     caught: [...new Set(winners.flatMap((won) => won.caught))],
-    objections: [...new Set(winners.flatMap((won) => won.objections))],
+    objections: [
+      ...new Set([...winners.flatMap((won) => won.objections), ...contradicted.map(departureLine)]),
+    ],
+    open,
+    choices: [...new Set(winners.flatMap((won) => won.choices ?? []))],
     notes: [
       ...(run.withoutCode && i === undefined ? [] : unchangedNote(unchanged, rows.length)),
       ...(read.length > 0 ? [`${which} was read, not run: no test or call shows its effect.`] : []),
@@ -77,24 +90,26 @@ export function overviewOf(run: Run, i?: number): Overview | null {
   };
 }
 
+/**
+ * Whether the brief only guessed an example's result, such as the wording of an error, and the
+ * winner changes it in a way that ballots accepted.
+ */
+function isWrongGuess({ today, result, expected }: Departure, { started }: Run): boolean {
+  if (expected === "" || result === today) return false;
+  const value = expected.replace(/^throws [\w.]+: /u, "").replace(/^(["'])(.*)\1$/su, "$2");
+  const words = issueText(started.issue);
+  return !words.includes(value) && !isQuoted(value, words);
+}
+
+const departureLine = ({ call, today, result, expected }: Departure): string =>
+  `\`${call}\` gives ${clipped(result, 160)}; the brief says ${clipped(expected || today, 160)}`;
+
 /** The error that a new module or function is missing is no result of today's code. */
 export function withAdded(won: Won, run: Run, i: number): Won {
   const creates = Boolean(run.withoutCode || run.plan.units[i]?.creates?.length);
-  const missing = new Set(won.changed.filter(callsMissing).map(({ today }) => today));
-  const isNew = ({ today, kind }: ChangedRow): boolean =>
-    creates ? absent.test(today) : kind === "also" && missing.has(today);
+  const isNew = ({ input, setup = [], today }: ChangedRow): boolean =>
+    (creates && absent.test(today)) || callsNewCode([...setup, input].join("\n"), today, won.diff);
   return { ...won, changed: won.changed.map((r) => (isNew(r) ? { ...r, today: noToday } : r)) };
-}
-
-/** Whether the called function itself is missing today, and not something that it calls. */
-function callsMissing({ input, today }: ChangedRow): boolean {
-  const name = /^[\w$.]+(?=\()/u.exec(input)?.[0];
-  if (name === undefined) return false;
-  const attribute = name.slice(name.lastIndexOf(".") + 1);
-  return (
-    today.endsWith(`: ${name} is not a function`) ||
-    (today.includes(": module '") && today.endsWith(`has no attribute '${attribute}'`))
-  );
 }
 
 const names = (all: readonly { readonly id: string }[]): string =>
@@ -113,14 +128,14 @@ function combined(winners: readonly Won[]): readonly ChangedRow[] {
   const rows = new Map<string, ChangedRow[]>();
   for (const { changed } of winners) {
     for (const row of changed) {
-      const known = (rows.get(row.input) ?? []).filter(
+      const known = (rows.get(callKey(row.input)) ?? []).filter(
         (one) => one.today !== row.today || one.after !== row.after || one.kind !== row.kind,
       );
       const before = known.find(
         (one) => one.after === row.today && isAccepted(one) && !changed.includes(one),
       );
       const joined = before ? { ...row, today: before.today } : row;
-      rows.set(row.input, [...known.filter((one) => one !== before), joined]);
+      rows.set(callKey(row.input), [...known.filter((one) => one !== before), joined]);
     }
   }
   return [...rows.values()].flat().filter((row) => row.today !== row.after || !isAccepted(row));
@@ -163,6 +178,7 @@ export const headings = {
   disputed: "Check these first",
   asked: "As the issue asks",
   also: "Also changes (not asked for, judged acceptable)",
-  added: "New code",
+  added: "Examples of the new code",
+  open: "Left open by the issue, and decided here",
   caught: "Caught in other versions, and avoided in this one",
 } as const;

@@ -6,8 +6,9 @@ import { around } from "../clip.ts";
 import { packageText } from "../project/packages.ts";
 import { reasonsOf } from "../run/planning/wishes.ts";
 import type { Run } from "../run/state.ts";
+import { callsNewCode } from "../script/calls.ts";
 import { fit, neutral } from "./markdown.ts";
-import { many } from "./numbers.ts";
+import { many, winnerOf } from "./numbers.ts";
 import { code, prose, sentence } from "./prose.ts";
 import { specSummary } from "./coverage.ts";
 import { droppedList } from "./planning.ts";
@@ -73,23 +74,32 @@ function requirementItem(run: Run, r: Requirement): string {
   const source = isFromReason ? "a rejection" : "the issue";
   return [
     `- **${neutral(r.id, 12)}** ${sentence(r.says, 500)}${r.read ? " (Read, not run.)" : ""}`,
-    ...exampleLine(r),
+    ...exampleLine(run, r),
     ...(r.measure ? [`Measured: ${code(measureLine(r.measure))}`] : []),
     ...(r.quote === "" ? [] : [`From ${source}: “${prose(r.quote, 200)}”`]),
     ...contractItems(r),
   ].join("\n  - ");
 }
 
-function exampleLine({ kind, example }: Requirement): readonly string[] {
+/** Once there is a winner, its result counts, and no longer what the brief expected. */
+function exampleLine(run: Run, { kind, example }: Requirement): readonly string[] {
   if (example === null) return [];
   const { call, today, expected } = example;
+  const winners = run.units.flatMap((state) => winnerOf(state) ?? []);
+  const actual = winners.flatMap((won) => won.departures ?? []).findLast((d) => d.call === call);
   const now = code(around(today, [expected], 120));
-  if (kind === "stays") return [today === "" ? code(call) : `${code(call)}: stays ${now}`];
+  if (kind === "stays" && !actual)
+    return [today === "" ? code(call) : `${code(call)}: stays ${now}`];
+  const isNew = winners.some(({ diff }) => callsNewCode(call, today, diff));
+  const after = actual?.result ?? expected;
   const results = [
-    ...(today === "" ? [] : [`today ${now}`]),
-    ...(expected === "" ? [] : [`afterwards ${code(around(expected, [today], 120))}`]),
+    ...(today === "" || isNew ? [] : [`today ${now}`]),
+    ...(after === "" ? [] : [`afterwards ${code(around(after, [today], 120))}`]),
   ].join(" → ");
-  return [`${code(call)}${results && `: ${results}`}`];
+  const guess = actual
+    ? ` (the brief expected ${code(around(expected || today, [after], 120))})`
+    : "";
+  return [`${code(call)}${results && `: ${results}`}${guess}`];
 }
 
 /** What people dropped and decided in this run, as blocks. */

@@ -1,15 +1,17 @@
 // What changes for callers, as Markdown for pull requests and as plain text for a terminal.
-import { clipped } from "../clip.ts";
+import { around, clipped } from "../clip.ts";
 import type { ChangedRow } from "../election/won.ts";
 import { cellsOf, headings, isAdded, objectionTo, overviewOf, type Overview } from "./behaviour.ts";
-import { fit, flat, folded, neutral } from "./markdown.ts";
+import { fenced, fit, flat, folded, neutral, visible } from "./markdown.ts";
 import { capital, many } from "./numbers.ts";
 import { code, exact, prose, sentence } from "./prose.ts";
 import type { Run } from "../run/state.ts";
 
 const cellWidth = 80;
 const terminalWidth = 100;
-const caughtMax = 3;
+const choicesMax = 6;
+const setupCharsMax = 800;
+const setupHeading = "The calls rely on";
 
 /** Blocks of Markdown, at most 25,000 characters in all; none without an overview. */
 export function changesMarkdown(view: Overview | null): readonly string[] {
@@ -22,19 +24,47 @@ export function changesMarkdown(view: Overview | null): readonly string[] {
   };
   const titled = (title: string, blocks: readonly string[]): readonly string[] =>
     blocks.length === 0 ? [] : [`**${title}**`, ...blocks];
-  const first = [...table(disputed, 9000, reason), ...bullets(objections, 2500)];
+  const first = [...table(disputed, 8000, reason), ...bullets(objections, 2000)];
+  const setupBlock = (rows: readonly Pick<ChangedRow, "setup">[]): readonly string[] =>
+    setupOf(rows) === "" ? [] : [`${setupHeading}:\n${fenced(setupOf(rows), setupCharsMax)}`];
   return [
     `### ${headings.all}`,
     ...titled(`⚠️ ${headings.disputed}`, first),
     ...(first.length > 0 ? titled(headings.asked, table(asked, 2800)) : table(asked, 2800)),
     ...titled(headings.also, table(also, 2800)),
     ...titled(headings.added, table(added, 1400)),
-    ...table(rest, added.length > 0 ? 3600 : 5000, origin).map((body) =>
-      folded(restSummary(rest), body),
+    ...titled(headings.open, bullets(choiceLines(view), 1600)),
+    ...setupBlock(shownRows(view)),
+    ...table(rest, added.length > 0 ? 2400 : 3800, origin).map((body) =>
+      folded(restSummary(rest), [body, ...setupBlock(rest)].join("\n\n")),
     ),
+    ...bullets(caught, 1200).map((body) => folded(headings.caught, body)),
     ...view.notes.map((note) => neutral(note)),
-    ...titled(headings.caught, bullets(firstCaught(caught), 1600)),
   ];
+}
+
+const shownRows = ({ disputed, asked, also, added, open }: Overview) => [
+  ...disputed,
+  ...asked,
+  ...also,
+  ...added,
+  ...open.slice(0, choicesMax),
+];
+
+/** The lines that these rows need, each once. */
+const setupOf = (rows: readonly Pick<ChangedRow, "setup">[]): string =>
+  [...new Set(rows.flatMap(({ setup = [] }) => setup))].join("\n");
+
+/** What was observed comes before what authors say. */
+function choiceLines({ open, choices }: Overview): readonly string[] {
+  const lines = open.map(({ input, chosen, others }) => {
+    const rivals = others.slice(0, 2).map((one) => `\`${around(one, [chosen], cellWidth)}\``);
+    const call = `\`${clipped(input, 2 * cellWidth)}\``;
+    const result = `\`${around(chosen, others, cellWidth)}\``;
+    return `${call} gives ${result}; another solution gave ${rivals.join(" or ")}`;
+  });
+  const observedFirst = Math.max(choicesMax / 2, choicesMax - choices.length);
+  return [...lines.slice(0, observedFirst), ...choices, ...lines.slice(observedFirst)];
 }
 
 function restSummary(rest: readonly ChangedRow[]): string {
@@ -43,10 +73,8 @@ function restSummary(rest: readonly ChangedRow[]): string {
   return `${calls}${unasked > 0 ? `, ${unasked} not asked for` : ""}`;
 }
 
-const firstCaught = (caught: readonly string[]): readonly string[] =>
-  caught.length <= caughtMax
-    ? caught
-    : [...caught.slice(0, caughtMax), `… and ${caught.length - caughtMax} more`];
+const firstOf = (lines: readonly string[], max: number): readonly string[] =>
+  lines.length <= max ? lines : [...lines.slice(0, max), `… and ${lines.length - max} more`];
 
 /** The columns of some rows. New code has none for today. */
 function layoutOf(rows: readonly ChangedRow[]) {
@@ -87,15 +115,21 @@ export function changesText(view: Overview | null, file: string): readonly strin
   const titled = (title: string, lines: readonly string[]): readonly string[] =>
     lines.length === 0 ? [] : [[`${title}:`, ...lines].join("\n  ")];
   const list = (lines: readonly string[]) => lines.map((line) => `- ${exact(clipped(line, 500))}`);
-  const notes = [...(rest.length > 0 ? [`${restSummary(rest)}: ${file}`] : []), ...view.notes];
+  const filed = [
+    ...(rest.length > 0 ? [restSummary(rest)] : []),
+    ...(caught.length > 0 ? [`${many(caught.length, "fault")} caught in other versions`] : []),
+  ];
+  const notes = [...(filed.length > 0 ? [`${filed.join("; ")}: ${file}`] : []), ...view.notes];
+  const setup = clipped(setupOf(shownRows(view)), setupCharsMax);
   return [
     headings.all,
     ...titled(headings.disputed, [...columns(disputed), ...list(objections)]),
     ...titled(headings.asked, columns(asked)),
     ...titled(headings.also, columns(also)),
     ...titled(headings.added, columns(added)),
+    ...titled(headings.open, list(firstOf(choiceLines(view), choicesMax))),
+    ...titled(setupHeading, setup === "" ? [] : visible(setup).split("\n")),
     ...(notes.length > 0 ? [notes.map(exact).join("\n")] : []),
-    ...titled(headings.caught, list(firstCaught(caught))),
   ];
 }
 
@@ -127,15 +161,22 @@ function columns(rows: readonly ChangedRow[]): readonly string[] {
 /** Every changed call of a run with its whole results, for a file; empty where there is none. */
 export function allChangesText(run: Run): string {
   const view = overviewOf(run);
-  const rows = view
-    ? [...view.disputed, ...view.asked, ...view.also, ...view.added, ...view.rest]
-    : [];
-  const entries = rows.map((row) => {
+  if (view === null) return "";
+  const rows = [...view.disputed, ...view.asked, ...view.also, ...view.added, ...view.rest];
+  const calls = rows.map((row) => {
     const kind =
       row.kind === "asked" || row.kind === "also"
         ? headings[isAdded(row) ? "added" : row.kind]
         : objectionTo(row);
-    return [row.input, `today  ${row.today}`, `after  ${row.after}`, kind].map(exact).join("\n  ");
+    return [row.input, `today  ${row.today}`, `after  ${row.after}`, kind];
   });
-  return entries.map((entry) => `${entry}\n`).join("\n");
+  const setup = setupOf([...rows, ...view.open]);
+  const lists = [
+    [`${headings.open}:`, ...choiceLines(view)],
+    [`${setupHeading}:`, ...(setup === "" ? [] : setup.split("\n"))],
+    [`${headings.caught}:`, ...view.caught],
+  ];
+  return [...calls, ...lists.filter((lines) => lines.length > 1)]
+    .map((lines) => `${lines.map(exact).join("\n  ")}\n`)
+    .join("\n");
 }

@@ -2,15 +2,10 @@
 import type { Requirement } from "../brief/requirement.ts";
 import type { Strength } from "../contract/result.ts";
 import { contractText, resultText } from "../contract/text.ts";
-import {
-  contractKey,
-  contractsOf,
-  hasContract,
-  type Contracted,
-} from "../run/contracts/binding.ts";
+import { contractKey, contractsOf, hasContract } from "../run/contracts/binding.ts";
 import { catchesOf } from "../run/contracts/record.ts";
 import type { Run } from "../run/state.ts";
-import { fenced, fit, flat, neutral } from "./markdown.ts";
+import { fenced, fit, flat, folded, neutral } from "./markdown.ts";
 import { many } from "./numbers.ts";
 import { code, exact, prose } from "./prose.ts";
 
@@ -51,9 +46,14 @@ const terminal: Medium = { words: flat, code: (text, max) => exact(text).slice(0
 /** A block for the pull request of unit `i`, or of the whole run; none without contracts. */
 export function contractsMarkdown(run: Run, i?: number): readonly string[] {
   const lines = linesOf(run, i, markdown);
+  const missed = fit(survivorLines(run, i), 3000, (left) => `- … and ${left} more`);
   const shown = fit(lines, 5000, (left) => `- … and ${many(left, "more line")}`);
   const title = `**Contracts** ${caveat}`;
-  return lines.length === 0 ? [] : [[title, ...shown].join("\n")];
+  const summary = "Changes that weak contracts do not notice; some may be harmless";
+  return [
+    ...(lines.length === 0 ? [] : [[title, ...shown].join("\n")]),
+    ...(missed.length === 0 ? [] : [folded(summary, missed.join("\n"))]),
+  ];
 }
 
 /** The same for a terminal, which shows no brief and so also names those that were left out. */
@@ -65,45 +65,54 @@ export function contractsText(run: Run): readonly string[] {
   return lines.length === 0 ? [] : [[`Contracts ${caveat}:`, ...lines].join("\n")];
 }
 
-function linesOf(run: Run, i: number | undefined, medium: Medium): readonly string[] {
-  const units = i === undefined ? run.units.map((_, j) => j) : [i];
+const unitsOf = (run: Run, i?: number): readonly number[] =>
+  i === undefined ? run.units.map((_, j) => j) : [i];
+
+/** Each contract of unit `i`, or of the run, with its latest result and measured strength. */
+function resultsOf(run: Run, i?: number) {
   const all = i === undefined ? run.requirements.filter(hasContract) : contractsOf(run, i);
-  return [
-    ...all.flatMap((one) => resultLines(run, one, units, medium)),
-    ...catchesLine(run, units).map((line) => `- ${line}`),
-  ];
+  const held = unitsOf(run, i).flatMap((j) => run.units[j]?.contracts?.held ?? []);
+  return all.map((one) => {
+    const results = held.filter(({ contract }) => contract === contractKey(one));
+    const strength = results.findLast((result) => result.strength)?.strength;
+    return { one, result: results.at(-1)?.result, strength };
+  });
 }
 
-function resultLines(run: Run, one: Contracted, units: readonly number[], medium: Medium) {
-  const key = contractKey(one);
-  const results = units
-    .flatMap((i) => run.units[i]?.contracts?.held ?? [])
-    .filter(({ contract }) => contract === key);
-  const head = `- ${medium.words(one.id, 12)} on ${medium.code(one.contract.name, 80)}:`;
-  const last = results.at(-1);
-  if (!last) return [`${head} Not verified yet.`];
-  const strength = results.findLast((result) => result.strength)?.strength;
-  const [summary = "", ...rest] = strength ? strengthLines(strength, medium) : [];
-  return [`${head} ${medium.words(resultText(last.result), 200)} ${summary}`.trimEnd(), ...rest];
+function linesOf(run: Run, i: number | undefined, medium: Medium): readonly string[] {
+  const lines = resultsOf(run, i).map(({ one, result, strength }) => {
+    const head = `- ${medium.words(one.id, 12)} on ${medium.code(one.contract.name, 80)}:`;
+    if (!result) return `${head} Not verified yet.`;
+    const measured = strength ? ` ${strengthText(strength, medium)}` : "";
+    return `${head} ${medium.words(resultText(result), 200)}${measured}`;
+  });
+  return [...lines, ...catchesLine(run, unitsOf(run, i)).map((line) => `- ${line}`)];
 }
 
-function strengthLines(strength: Strength, medium: Medium): readonly string[] {
+function strengthText(strength: Strength, medium: Medium): string {
   if (strength.kind === "not measured") {
-    return [`Its strength was not measured. ${medium.words(strength.because, 300)}`];
+    return `Its strength was not measured. ${medium.words(strength.because, 300)}`;
   }
-  const { killed, total, survivors } = strength;
+  const { killed, total } = strength;
+  if (killed === 0) return `It detects none of ${many(total, "mutant")}, so it shows little.`;
   const share = `${killed} of ${many(total, "mutant")} (${Math.floor((100 * killed) / total)}%)`;
-  if (killed / total >= strengthMin) return [`It detects ${share}.`];
-  const left = survivors.length - survivorsMax;
-  return [
-    `Weak: it detects only ${share}. It does not notice these changes, of which some may be ` +
-      "harmless:",
-    ...survivors.slice(0, survivorsMax).map(({ path, line, before, after }) => {
-      const change = `${medium.code(before, 200)} → ${medium.code(after, 200)}`;
-      return `  - ${medium.code(`${path}:${line}`, 160)}: ${change}`;
-    }),
-    ...(left > 0 ? [`  - … and ${left} more`] : []),
-  ];
+  return killed / total >= strengthMin ? `It detects ${share}.` : `Weak: it detects only ${share}.`;
+}
+
+/** Where a contract notices nothing, a list of what it misses tells nothing either. */
+function survivorLines(run: Run, i?: number): readonly string[] {
+  return resultsOf(run, i).flatMap(({ one, strength }) => {
+    if (!strength || strength.kind === "not measured") return [];
+    const { killed, total, survivors } = strength;
+    if (killed === 0 || killed / total >= strengthMin) return [];
+    const lines = survivors.slice(0, survivorsMax).map(({ path, line, before, after }) => {
+      return `${code(`${path}:${line}`, 160)}: ${code(before, 200)} → ${code(after, 200)}`;
+    });
+    const left = survivors.length - survivorsMax;
+    return [...lines, ...(left > 0 ? [`… and ${left} more`] : [])].map(
+      (line) => `- ${neutral(one.id, 12)}, ${line}`,
+    );
+  });
 }
 
 /** A sentence on the answers that contracts refused and tests did not; none if there are none. */

@@ -30,7 +30,8 @@ import { formedTitle } from "../run/titles.ts";
 import { requirementsOf } from "../run/unit/plan.ts";
 import { amendmentList } from "./review.ts";
 import { manualList } from "./manual.ts";
-import { riskLine } from "./risk.ts";
+import { riskMarkdown } from "./risk.ts";
+import { summaryMarkdown } from "./summary.ts";
 import { packageList } from "./packages.ts";
 import { coverageMarkdown } from "./coverage.ts";
 import { isPartial } from "../run/planning/edits.ts";
@@ -56,8 +57,12 @@ export function unitPull(run: Run, i: number): PullText {
       `${code(base.branch, 120)}. Review it, and merge it once \`quorum/gate\` has passed.`
     : `${completes(run, i) ? purpose(run) : `Part of #${issue.number}.`} ` +
       `${neutral(unit.title, 120)}: ${position(run, unit)}`;
-  const brief = [unitLines(unit).join("\n"), ...requirementLists(run, requirements, 6000)];
+  // How the unit was to be built is either the opening, or superseded by its author's summary.
+  const planned = unitLines({ ...unit, does: "" }).join("\n");
+  const brief = [planned, ...requirementLists(run, requirements, 6000)];
+  const risk = run.single ? riskMarkdown(run) : null;
   const details = [
+    ...(risk?.folded ?? []),
     ...traced(run, unit.requirements),
     ...earlier(run, i),
     `**The gate**\n${conditionLine(run, i)}`,
@@ -67,20 +72,19 @@ export function unitPull(run: Run, i: number): PullText {
     opening,
     ...amendmentList(run),
     ...manualList(run, i),
-    ...(run.single ? [riskLine(run)] : []),
     ...packageList(run, i),
     ...withheldPatches(run, i),
     ...proofsMarkdown(run, run.single && run.review ? undefined : i),
     ...changesMarkdown(overviewOf(run, run.single ? undefined : i)),
     ...flagged(run, i),
     ...(unit.duty?.kind === "conformance" ? wholeMarkdown(run) : []),
-    "### Brief",
-    ...brief,
     ...decisionList(run),
+    ...(risk?.shown ?? []),
     "### How it was checked",
     [...voteLines(run, i), ...testLines(run, i), ...documentationLines(run, i)].join("\n"),
     ...contractsMarkdown(run, run.single ? undefined : i),
     ...(run.single ? [costMarkdown(run)] : []),
+    folded("Brief", brief.join("\n\n")),
     folded("Requirements, gate, how to undo", details.join("\n\n")),
     folded("Machine-readable summary", record(run, i)),
     `Run ${run.started.run}. Comment \`/quorum why\` on #${issue.number} for its status.`,
@@ -91,9 +95,14 @@ export function unitPull(run: Run, i: number): PullText {
     formedTitle(run, subject || unit.id, i, run.single ? "" : ` (${plain(unit.id, 12)})`) ??
     (`${prefix}${subject}` || `Issue ${issue.number}`);
   const shown = parts.filter((part) => part !== "");
-  const body = (top: string) =>
-    run.single ? withCoverage(run, shown, top) : top + shown.join("\n\n");
-  return { title, body: body(isOwnBranch(run.branch.name) ? "" : templateAbove(run, shown, i)) };
+  const top = isOwnBranch(run.branch.name) ? "" : templateAbove(run, shown, i);
+  const head = withSummary(top, summaryMarkdown(run, run.single ? undefined : i));
+  return { title, body: run.single ? withCoverage(run, shown, head) : head + shown.join("\n\n") };
+}
+
+/** What stands above the evidence. A filled-in template may hold the summary already. */
+function withSummary(template: string, summary: readonly string[]): string {
+  return template + summary.flatMap((one) => (template.includes(one) ? [] : `${one}\n\n`)).join("");
 }
 
 /** Where the unit stands in the DAG. */
@@ -219,38 +228,43 @@ export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false):
     : `${purpose(run)} Every unit was elected, verified and merged by the gate; ` +
       `this brings them to ${neutral(base.branch, 120)} and is ` +
       (parent ? `merged by the gate of #${parent.issue}.` : "ready for your review.");
+  const risk = draft ? null : riskMarkdown(run);
+  const details = [
+    ...(risk?.folded ?? []),
+    ...traced(
+      run,
+      run.requirements.map((r) => r.id),
+    ),
+    `**Usage**\n${usage(run.spend)}; elections without agreement: ${run.spend.noAgreement}.`,
+    "**How to undo**\nRevert the merge commit of this pull request; " +
+      "to undo one unit, revert that unit's pull request.",
+  ];
+  const summary = draft ? [] : summaryMarkdown(run);
   const parts = [
     opening,
     ...amendmentList(run),
     ...manualList(run),
-    ...(draft ? [] : [riskLine(run)]),
     ...packageList(run),
     ...withheldPatches(run),
     ...workflowOffer(run),
     ...proofsMarkdown(run),
     ...changesMarkdown(draft ? null : overviewOf(run)),
     ...wholeMarkdown(run),
-    "### Brief",
-    ...requirementLists(run, run.requirements, 10_000),
     ...decisionList(run),
+    ...(risk?.shown ?? []),
     "### How it was checked",
-    ...traced(
-      run,
-      run.requirements.map((r) => r.id),
-    ),
     ...documentationLines(run),
     ...contractsMarkdown(run),
     reviewTable(run, 14_000),
     ...(draft ? [] : [costMarkdown(run)]),
-    `**Usage**\n${usage(run.spend)}; elections without agreement: ${run.spend.noAgreement}.`,
-    "**How to undo**\nRevert the merge commit of this pull request; " +
-      "to undo one unit, revert that unit's pull request.",
+    folded("Brief", requirementLists(run, run.requirements, 10_000).join("\n\n")),
+    folded("Requirements, usage, how to undo", details.join("\n\n")),
     folded("Machine-readable summary", finalRecord(run)),
   ];
   const subject = plain(issue.title, 120) || `Issue ${issue.number}`;
   return {
     title: formedTitle(run, subject) ?? subject,
-    body: withCoverage(run, parts, templateAbove(run, parts)),
+    body: withCoverage(run, parts, withSummary(templateAbove(run, parts), summary)),
   };
 }
 

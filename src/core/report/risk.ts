@@ -11,15 +11,23 @@ import { winnerOf } from "./numbers.ts";
 import { causeText, comparisonText, percentileText, qualityText } from "./risk-model.ts";
 
 /** One paragraph for the pull request that people review. */
-export function riskLine(run: Run): string {
+export const riskLine = (run: Run): string =>
+  [`**Review risk:** ${historyText(run)}`, ...closelyText(run)].join(" ");
+
+/** That paragraph, divided: why the history gave no model can wait in a folded section. */
+export const riskMarkdown = (run: Run): Record<"shown" | "folded", readonly string[]> =>
+  modelOf(run) === null
+    ? { shown: closelyText(run), folded: [`**Review risk:** ${historyText(run)}`] }
+    : { shown: [riskLine(run)], folded: [] };
+
+function closelyText(run: Run): readonly string[] {
   const reasons = reasonsOf(run);
-  const closely = reasons.length > 0 ? ` **Look closely:** ${reasons.join("; ")}.` : "";
-  return `**Review risk:** ${historyText(run)}${closely}`;
+  return reasons.length > 0 ? [`**Look closely:** ${reasons.join("; ")}.`] : [];
 }
 
 /** The same for a local run that has finished a change. */
 export const riskText = (run: Run): readonly string[] =>
-  run.phase.kind === "done" && run.merged > 0 && riskOf(run) !== undefined
+  run.phase.kind === "done" && run.merged > 0 && modelOf(run) !== null
     ? [`Review risk: ${historyText(run)}`]
     : [];
 

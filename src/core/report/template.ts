@@ -4,8 +4,9 @@ import type { Run } from "../run/state.ts";
 import { describedBy } from "../run/titles.ts";
 import { isProven, shownBy, type Shown } from "./boxes.ts";
 import { fit } from "./markdown.ts";
-import { many } from "./numbers.ts";
+import { many, winnerOf } from "./numbers.ts";
 import { code, prose, sentence } from "./prose.ts";
+import { summaryOf } from "./summary.ts";
 
 const topics = [
   ["type", /\b(?:types?|kind) of\b|\b(?:change|pr) type/iu],
@@ -115,6 +116,7 @@ function answersOf(run: Run, shown: Shown): Record<Exclude<Topic, "issue">, stri
     fit(lines, 2000, (left) => `- … and ${left} more`).join("\n");
   const { units, proofs } = shown;
   const [only] = units.length === 1 ? units : [];
+  const state = only && run.units[run.plan.units.indexOf(only)];
   const served = new Set(units.flatMap((unit) => unit.requirements));
   const musts = run.requirements.filter(({ id, kind }) => kind === "must" && served.has(id));
   const titles = list(units.map(({ title }) => `- ${prose(title, 120)}`));
@@ -122,7 +124,7 @@ function answersOf(run: Run, shown: Shown): Record<Exclude<Topic, "issue">, stri
   const command = shown.command === "" ? "The tests" : code(shown.command);
   const ran = `${command} ran in a sandbox, with ${many(own, "new test")} and no new failure.`;
   return {
-    description: only ? sentence(only.does || only.title, 1000) : titles,
+    description: only ? sentence(summaryOf(only, winnerOf(state)), 1000) : titles,
     why: `${prose(run.started.issue.title, 200)} (#${run.started.issue.number})`,
     changes: list(musts.map(({ says }) => `- ${sentence(says, 300)}`)) || titles,
     entry: titles,

@@ -3,14 +3,20 @@ import { provedSection } from "./proofs.ts";
 import { comparable } from "./modules.ts";
 import { isNewCode } from "../../core/brief/modules.ts";
 import { fencedIn, spoiled } from "../../core/agent/reply.ts";
-import { askNewReview, askReview, numbered, readReview } from "../../core/agent/review.ts";
-import { askScript } from "../../core/agent/script.ts";
+import { askReview, markRepeats, numbered, readReview } from "../../core/agent/review.ts";
+import { askScript, rowsRule } from "../../core/agent/script.ts";
 import { requirementsText } from "../../core/brief/text.ts";
-import { today, type Observation } from "../../core/election/election.ts";
+import { today, type Answer, type Observation, type Patch } from "../../core/election/election.ts";
 import type { TaskOf } from "../../core/election/task.ts";
 import { assert } from "../../core/kernel.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
+import type { Section } from "../../core/agent/question.ts";
+import { letterOf } from "../../core/brief/brief.ts";
+import { diffOf } from "../../core/patch/diff.ts";
+import { isDirectCall } from "../../core/script/calls.ts";
+import type { Tree } from "../../core/tree.ts";
+import { changesBetween } from "../tree/trees.ts";
 import type { Workplace } from "./agents.ts";
 import {
   codeOf,
@@ -39,10 +45,12 @@ export async function scriptJob(task: TaskOf<"script">, context: UnitContext): P
     ? ""
     : await read(tree, (sources) => codeOf(unit, sources, wordsOf(context), share(context, 7000)));
   const version = edited(tree, task.versions[0]?.edits ?? []);
+  /** A script that works, while its author is asked for rows that people can read. */
+  let usable: Answer | null = null;
   return {
     task,
     asked: askScript(
-      [...unitSections(context), ["today's code", code]],
+      [...unitSections(context), ["today's code", code], ...versionSections(task.versions, tree)],
       task,
       harness.instructions,
       isNewCode(unit),
@@ -50,19 +58,62 @@ export async function scriptJob(task: TaskOf<"script">, context: UnitContext): P
     effort: 1 / 2,
     async check({ body }) {
       const text = fencedIn(body);
-      if (text === null) return malformed("The reply holds no complete fenced block.");
+      if (text === null) {
+        return usable ? { answer: usable } : malformed("The reply holds no complete fenced block.");
+      }
       const works = ({ rows, ended }: Awaited<ReturnType<typeof runScript>>): boolean =>
         ended && rows.filter(({ result }) => !isSlip(result)).length * 2 > rows.length;
       const after = await runScript(sandbox, harness, version, text);
       const answer = { kind: "script", text } as const;
+      const next = "Send the corrected script, whole.";
       // A script that works today and fails on a version has found something.
-      if (works(after) || works(await runScript(sandbox, harness, tree, text))) return { answer };
+      if (works(after) || works(await runScript(sandbox, harness, tree, text))) {
+        const hidden = after.rows
+          .map(({ input }) => input)
+          .filter((one) => !isDirectCall(one, text));
+        // A few such rows are shown with their set-up, which costs less than another reply.
+        if (usable || 3 * hidden.length <= after.rows.length) return { answer };
+        usable = answer;
+        const problem = `${rowsRule} These are not:\n${hidden.slice(0, 3).join("\n")}`;
+        return { answer, feedback: { problem, next } };
+      }
+      if (usable) return { answer: usable };
       const slip = after.rows.find(({ result }) => isSlip(result));
       const problem = `The script fails on version A:\n${slip?.result ?? ""}\n${after.noise}`;
-      const next = "Send the corrected script, whole.";
       return { answer: spoiled("check", problem), feedback: { problem, next } };
     },
   };
+}
+
+/**
+ * Every version under its letter. Solutions of one unit are often nearly equal, so one is shown as
+ * what it changes in an earlier one wherever that is shorter than its own diff.
+ */
+function versionSections(versions: readonly Patch[], base: Tree): readonly Section[] {
+  const whole: { readonly letter: string; readonly tree: Tree }[] = [];
+  return versions.map(({ edits, diff }, i): Section => {
+    const [letter, tree] = [letterOf(i), edited(base, edits)];
+    const [nearest] = whole
+      .map((one) => ({ ...one, diff: diffOf(one.tree, changesBetween(one.tree, tree)) }))
+      .toSorted((a, b) => a.diff.length - b.diff.length);
+    if (nearest && nearest.diff !== "" && nearest.diff.length < diff.length) {
+      return [`version ${letter}, as a diff from version ${nearest.letter}`, nearest.diff];
+    }
+    whole.push({ letter, tree });
+    return [`version ${letter}`, diff];
+  });
+}
+
+/**
+ * Ballots accept what the unit prescribes, even against the issue. So they read how a unit is to
+ * be built only where it tells them which part of the work is this unit's.
+ */
+function unitForBallots(context: UnitContext): string {
+  const { run, unit, index } = context;
+  const isWhole = run.plan.units.length === 1 && requirementsOf(run, index).length > 0;
+  return unitWords(
+    isWhole && !isNewCode(unit) ? { ...context, unit: { ...unit, does: "" } } : context,
+  );
 }
 
 const documented = "The repository expects documentation with a change; its wording is free.";
@@ -78,21 +129,21 @@ export function reviewJob(given: TaskOf<"review">, context: UnitContext): Job {
   );
   const setup = requirements.find(({ example }) => example)?.example?.setup ?? "";
   const sections = [
-    ...unitSections(context, `${unitWords(context)}\n${sentences}`),
+    ...unitSections(context, `${unitForBallots(context)}\n${sentences}`),
     checkedSection(context),
     provedSection(context),
     ["documentation", versions.some(({ docs }) => docs?.brought.length) ? documented : ""] as const,
+    ...versionSections(versions, context.tree),
   ];
   const shown = { ...task, scripts: [setup, ...task.scripts] };
   return {
     task,
-    asked: isNewCode(context.unit)
-      ? askNewReview(sections, shown, context.room * 0.89)
-      : askReview(sections, shown),
+    asked: askReview(sections, shown, isNewCode(context.unit)),
     effort: 1 / 2,
     check({ body }) {
       const marks = readReview(body, task.findings);
-      return marks.ok ? { answer: { kind: "review", marks: marks.value } } : malformed(marks.error);
+      if (!marks.ok) return malformed(marks.error);
+      return { answer: { kind: "review", marks: markRepeats(marks.value, given.findings) } };
     },
   };
 }

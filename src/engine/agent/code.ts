@@ -26,6 +26,7 @@ import { tryDocumentation, withDocumentation } from "./documentation.ts";
 import { failed, patching } from "./patching.ts";
 import { reviewedEdits } from "./revision.ts";
 import { cellsOf, examplesScript, harnessOf } from "./scripts.ts";
+import { withSummary } from "./summary.ts";
 import { edited, failuresIn, failuresText, isInside, tryTests } from "./suites.ts";
 import { importSection } from "../../core/agent/starter.ts";
 import { contractTries } from "./contracts.ts";
@@ -76,7 +77,10 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
   const told = asked.task + (start.length === 0 ? note : "");
   const effort = isLarge(unit) ? 1 : 2 / 3;
   return asModuleJob(
-    { task, asked: { ...asked, task: told, form }, effort, ...patches, finish },
+    withSummary(
+      { task, asked: { ...asked, task: told, form }, effort, ...patches, finish },
+      context,
+    ),
     context,
   );
 }

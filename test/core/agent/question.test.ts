@@ -1,8 +1,6 @@
 // Questions: quoted text stays inside its tags, and the examples in their forms can be read.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { versionSections } from "../../../src/core/agent/script.ts";
-import { patch } from "../run/facts.ts";
 import { askBrief } from "../../../src/core/agent/brief.ts";
 import { scriptsText } from "../../../src/core/agent/code.ts";
 import { askTests } from "../../../src/core/agent/tests.ts";
@@ -82,7 +80,9 @@ describe("the example in a form", () => {
 
 describe("a question within a limit", () => {
   const long = "x".repeat(3000);
-  const kept = ["issue", "unit", "findings", "brief A"].map((name) => [name, long] as const);
+  const kept = ["issue", "unit", "findings", "brief A", "version B"].map(
+    (name) => [name, long] as const,
+  );
   const sections = [["code", long], ["notes", "short"], ...kept] as const;
   const asked = { task: "task", form: "form", sections };
 
@@ -100,13 +100,4 @@ describe("a question within a limit", () => {
 it("shows what scripts rely on once, without the calls that label themselves", () => {
   const scripts = ["a = 1\nshow(() => a);", "", "a = 1\nshow(lambda: -a)", "a = 2"];
   expect(scriptsText(scripts)).toMatch(/^a = 1\n.+\na = 2$/u);
-});
-
-it("shows large versions whole and in turn, and all where they have to be read", () => {
-  const versions = ["a", "b", "c"].map((key) => ({ ...patch(key), diff: key.repeat(15_000) }));
-  const shown = (first: number | null) =>
-    versionSections(versions, first)
-      .map(([, text]) => text[0])
-      .join("");
-  expect([shown(0), shown(1), shown(null)]).toEqual(["ab(", "(bc", "abc"]);
 });

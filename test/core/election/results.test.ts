@@ -1,5 +1,6 @@
 // Which results put a version out, which are judged again, and what is kept with the winner.
 import { describe, expect, it } from "vitest";
+import type { Mark } from "../../../src/core/election/election.ts";
 import { unsteady } from "../../../src/core/election/findings.ts";
 import type { Task } from "../../../src/core/election/task.ts";
 import { code, tests } from "../run/facts.ts";
@@ -120,6 +121,57 @@ describe("a winner", () => {
   ])("that gives %s where the brief says %j departs: %s", (result, expected, departs) => {
     const examples = [{ setup: "", call: "f( 0 )", expected, today: "old" }];
     const won = winner({ code: [result], script: 0, rules: { examples } });
-    expect(won).toMatchObject({ departs, objections: departs ? [containing("f(0)")] : [] });
+    expect(won).toMatchObject({ departs, objections: [] });
+    expect(won.departures).toEqual(
+      departs ? [{ call: "f( 0 )", today: "old", result, expected }] : undefined,
+    );
+  });
+
+  it("keeps its author's account, and the lines that its calls need", () => {
+    const account = { summary: "It was wrong.", choices: ["0 stays"] };
+    const answer = ({ role }: Task) => {
+      if (role === "script") return { kind: "script", text: "const f = g;\nconst h = 1;" } as const;
+      return role === "code" ? code("new", account) : undefined;
+    };
+    const changed = [{ input: "f(0)", setup: ["const f = g;"] }];
+    expect(winner({ code: [], answer })).toMatchObject({ ...account, changed });
+  });
+
+  it.each([
+    [["new up", "new down"], [{ input: "f(1)", chosen: "up", others: ["down"] }]],
+    [["new up", "new crash"], undefined],
+    [["new panics:a", "new panics:b"], undefined],
+  ])("of %j lists the results that ballots accepted beside its own", (texts, open) => {
+    expect(winner({ code: texts }).open).toEqual(open);
+  });
+});
+
+describe("a side effect that ballots accept", () => {
+  const judging = (more: Partial<Mark>) => (task: Task) => {
+    if (task.role !== "review") return undefined;
+    const marks = task.findings.map((one): Mark => {
+      const result = one.kind === "result" ? one.result : "";
+      const mark = {
+        finding: one.id,
+        verdict: result === "new" ? "asked" : "fine",
+        why: "",
+      } as const;
+      return result === "side" ? { ...mark, ...more } : mark;
+    });
+    return { kind: "review", marks } as const;
+  };
+  const texts = ["new side", "new old"];
+
+  it("loses to a version that leaves the result as it is", () => {
+    expect(winner({ code: texts, answer: judging({ isSideEffect: true }) }).key).toBe("new old");
+  });
+
+  it("does not count where every version changes that result", () => {
+    const answer = judging({ isSideEffect: true });
+    expect(winner({ code: ["new side", "new else"], answer }).key).toBe("new side");
+  });
+
+  it("does not count in ballots that an earlier release stored", () => {
+    expect(winner({ code: texts, answer: judging({}) }).key).toBe("new side");
   });
 });

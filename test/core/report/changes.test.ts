@@ -8,6 +8,7 @@ import { winnerOf } from "../../../src/core/report/numbers.ts";
 import { finalPull, unitPull } from "../../../src/core/report/pull.ts";
 import { electedPhase } from "../../../src/core/run/unit/state.ts";
 import type { Run } from "../../../src/core/run/state.ts";
+import { summaryText } from "../../../src/core/report/summary.ts";
 import * as story from "./story.ts";
 
 /** A run whose units are elected with these winners. */
@@ -81,11 +82,13 @@ it("shows objections first, then six varied rows, and folds the rest", () => {
 
     </details>
 
-    21 other calls that were tried give the same as today.
+    <details><summary>Caught in other versions, and avoided in this one</summary>
 
-    **Caught in other versions, and avoided in this one**
+    - \`round(1e21)\` gives NaN: large numbers work today.
 
-    - \`round(1e21)\` gives NaN: large numbers work today."
+    </details>
+
+    21 other calls that were tried give the same as today."
   `);
 });
 
@@ -113,11 +116,8 @@ it("shows the same in a terminal, and every row in a file", () => {
       call        today   after
       round(-0)   0       -0
 
-    1 more changed call: all.txt
-    21 other calls that were tried give the same as today.
-
-    Caught in other versions, and avoided in this one:
-      - \`round(1e21)\` gives NaN: large numbers work today"
+    1 more changed call; 1 fault caught in other versions: all.txt
+    21 other calls that were tried give the same as today."
   `);
   expect(allChangesText(mixed).match(/^ {2}today /gm)).toHaveLength(9);
 });
@@ -158,7 +158,14 @@ it("fits a pull request however many calls change", () => {
     Array.from({ length: 200 }, (_, n) => row(`${kind}${n}${long}`, long, `${long}!`, kind, long)),
   );
   const lines = changed.map(({ input }) => input);
-  const run = won({ changed, caught: lines, objections: lines });
+  const open = lines.map((input) => ({ input, chosen: long, others: [long, long] }));
+  const run = won({
+    changed: changed.map((one) => ({ ...one, setup: [one.input] })),
+    caught: lines,
+    objections: lines,
+    open: open.map((one) => ({ ...one, input: `open ${one.input}` })),
+    summary: long,
+  });
   expect(markdown(run).length).toBeLessThan(25_000);
   expect(finalPull(run).body.length).toBeLessThan(60_000);
 });
@@ -166,7 +173,7 @@ it("fits a pull request however many calls change", () => {
 it("keeps the spaces of a result that was caught", () => {
   const run = won({ changed: [row("f()", "1", "2")], caught: ['`f()` gives `"a  b"`'] });
   expect(markdown(run)).toContain('`"a  b"`');
-  expect(text(run)).toContain('`"a  b"`');
+  expect(allChangesText(run)).toContain('`"a  b"`');
 });
 
 it("shows new code without a result for today, and keeps objections to it", () => {
@@ -177,8 +184,76 @@ it("shows new code without a result for today, and keeps objections to it", () =
   const units = old.plan.units.map((unit) => ({ ...unit, creates: ["a.js"] }));
   const run = { ...old, plan: { ...old.plan, units } };
   expect(markdown(run)).toMatch(
-    /Check these first[^]*f\(2\)[^]*New code\S*\s+\| call \| result \|/u,
+    /Check these first[^]*f\(2\)[^]*new code\S*\s+\| call \| result \|/u,
   );
   expect(markdown(run) + text(run) + allChangesText(run)).not.toMatch(/find module|not asked/u);
   expect(text(old)).toContain(missing);
 });
+
+it("shows a new function as an example, also where the issue asks for it", () => {
+  const run = won({ changed: [row("Omit(1)", "does not compile: undefined: Omit", "2")] });
+  expect(markdown(run)).toContain("**Examples of the new code**\n\n| call | result |");
+  expect(markdown(run) + text(run)).not.toContain("does not compile");
+});
+
+it("shows the lines that calls need, once, and only for the calls in view", () => {
+  const rows = Array.from({ length: 7 }, (_, n) => ({
+    ...row(`put(${n})`, "1", "2"),
+    setup: ["const put = (n) => f(n);", ...(n === 6 ? ["const late = 6;"] : [])],
+  }));
+  const [shown, foldedAway] = markdown(won({ changed: rows })).split("<details>");
+  expect(shown).toContain("The calls rely on:\n```\nconst put = (n) => f(n);\n```");
+  expect(foldedAway).toContain("const late = 6;");
+  expect(text(won({ changed: rows }))).toContain("rely on:\n  const put = (n) => f(n);\n\n");
+});
+
+it("lists a call once, however scripts spell it", () => {
+  const changed = [row('f("a", 1)', "1", "2"), row("f('a',1)", "1", "2")];
+  expect(overviewOf(won({ changed }))?.asked).toHaveLength(1);
+});
+
+it("lists what the issue left open as a choice, and not as a change that nobody asked for", () => {
+  const run = won({
+    changed: [row("f(0.5)", "1", "0", "also")],
+    open: [{ input: "f(0.5)", chosen: "0", others: ["-0"] }],
+    choices: ["Ties go to @even, fixes #3"],
+  });
+  expect(markdown(run)).toContain(
+    "**Left open by the issue, and decided here**\n\n" +
+      "- `f(0.5)` gives `0`; another solution gave `-0`.\n" +
+      "- Ties go to @&#8203;even, fixes #&#8203;3.",
+  );
+  expect(text(run)).toContain("- Ties go to @even");
+  expect(markdown(run) + text(run)).not.toContain("not asked for");
+});
+
+it.each([
+  ["a guess", "throws Error: bad at column 7", "throws Error: bad at column 8", false],
+  ["the issue's words", '"join two tables"', '"join"', true],
+  ["a change that did not come", "2", "1", true],
+  ["that it stays", "", "2", true],
+])("where an example expected %s, asks for a check: %s", (_, expected, result, isChecked) => {
+  const run = won({
+    departs: true,
+    departures: [{ call: "keyOf(1)", today: "1", result, expected }],
+  });
+  expect(markdown(run).includes("Check these first")).toBe(isChecked);
+  expect(unitPull(run, 0).body).toContain(`afterwards \`${result}\` (the brief expected`);
+});
+
+it("opens with its author's summary, which stays text", () => {
+  const run = won({ summary: "# `keyOf` was <b>missing</b>.\n@ann fixes #3" });
+  const [first] = unitPull(run, 0).body.split("\n");
+  expect(first).toBe("\\# `keyOf` was &lt;b&gt;missing&lt;/b&gt;. @&#8203;ann fixes #&#8203;3.");
+  expect(summaryText(run)).toEqual(["# `keyOf` was <b>missing</b>. @ann fixes #3"]);
+  expect(unitPull(run, 0).body).not.toContain("Export `keyOf(cell)`");
+});
+
+it.each([{ repaired: true }, { caught: ["`f()` gives 1"] }])(
+  "does not repeat the unit's text once ballots may have overruled it: %j",
+  (winner) => {
+    const { body } = unitPull(won(winner), 0);
+    expect(body).toMatch(/^Add keyOf\.\n/u);
+    expect(body).not.toContain("Export `keyOf(cell)`");
+  },
+);

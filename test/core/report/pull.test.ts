@@ -16,7 +16,9 @@ describe("a unit's pull request", () => {
     const { title, body } = unitPull(story.told(story.inReview), 0);
     expect(title).toBe("u1: Add keyOf");
     expect(story.undigested(body)).toMatchInlineSnapshot(`
-      "Part of #7. Add keyOf: unit u1 of 2. It has no dependencies. Needed by u2.
+      "Export \`keyOf(cell)\`.
+
+      Part of #7. Add keyOf: unit u1 of 2. It has no dependencies. Needed by u2.
 
       ### What changes for callers
 
@@ -26,9 +28,12 @@ describe("a unit's pull request", () => {
 
       1 other call that was tried gives the same as today.
 
-      ### Brief
+      ### How it was checked
 
-      - Export \`keyOf(cell)\`.
+      - Elected 2–0 from 2 solutions (1 distinct version). Versions that behave alike vote together; winning takes 2 unanimous votes, or a lead of 2 after dissent.
+
+      <details><summary>Brief</summary>
+
       - Files: \`src/value.js\`
 
       **Required behavior**
@@ -36,9 +41,7 @@ describe("a unit's pull request", () => {
         - \`keyOf(1)\`: today \`throws TypeError\` → afterwards \`"n:1"\`
         - From the issue: “join two tables”
 
-      ### How it was checked
-
-      - Elected 2–0 from 2 solutions (1 distinct version). Versions that behave alike vote together; winning takes 2 unanimous votes, or a lead of 2 after dissent.
+      </details>
 
       <details><summary>Requirements, gate, how to undo</summary>
 
@@ -96,7 +99,7 @@ describe("a unit's pull request", () => {
     const { title, body } = unitPull(story.told([...story.single, ...story.judged(0)]), 0);
     expect(title).toBe("Add keyOf");
     expect(body).toMatch(
-      /^Fixes #7\. .*does not merge this pull request into `main`.*\n\n..Review risk.*\n\n### What/,
+      /^Export .*\n\nFixes #7\. .*does not merge this pull request into `main`.*\n\n### What/,
     );
   });
 
@@ -144,9 +147,10 @@ describe("the final pull request", () => {
     const run = story.told(story.finished);
     expect(finalPull(run).title).toBe("Join two tables");
     expect(story.undigested(finalPull(run).body)).toMatchInlineSnapshot(`
-      "Fixes #7. Every unit was elected, verified and merged by the gate; this brings them to main and is ready for your review.
+      "- Export \`keyOf(cell)\`.
+      - Compare cells with \`keyOf\`.
 
-      **Review risk:** no model, because this run did not read the history. **Look closely:** results change that the issue does not ask about; some of it was not run in the sandbox.
+      Fixes #7. Every unit was elected, verified and merged by the gate; this brings them to main and is ready for your review.
 
       ### What changes for callers
 
@@ -163,7 +167,20 @@ describe("the final pull request", () => {
 
       2 other calls that were tried give the same as today.
 
-      ### Brief
+      **Look closely:** results change that the issue does not ask about; some of it was not run in the sandbox.
+
+      ### How it was checked
+
+      **Units**
+
+      | unit | title | needs | state | votes | CI | PR |
+      |---|---|---|---|---|---|---|
+      | u1 | Add keyOf |  | merged | 2–0 | green | #12 |
+      | u2 | Join tables by key | u1 | merged | 2–0 | green | #13 |
+
+      **Cost:** $0.04 for 1,800 tokens. The estimate was: usually $1.82, at most $4.48 in nine of ten runs.
+
+      <details><summary>Brief</summary>
 
       **Required behavior**
       - **R1** \`keyOf\` gives a cell's key.
@@ -176,7 +193,11 @@ describe("the final pull request", () => {
       - **R3** Empty tables stay empty.
         - \`join([], [])\`: stays \`[]\`
 
-      ### How it was checked
+      </details>
+
+      <details><summary>Requirements, usage, how to undo</summary>
+
+      **Review risk:** no model, because this run did not read the history.
 
       **Results by requirement**
 
@@ -188,20 +209,13 @@ describe("the final pull request", () => {
 
       Every required behavior has a result.
 
-      **Units**
-
-      | unit | title | needs | state | votes | CI | PR |
-      |---|---|---|---|---|---|---|
-      | u1 | Add keyOf |  | merged | 2–0 | green | #12 |
-      | u2 | Join tables by key | u1 | merged | 2–0 | green | #13 |
-
-      **Cost:** $0.04 for 1,800 tokens. The estimate was: usually $1.82, at most $4.48 in nine of ten runs.
-
       **Usage**
       1 model call · 1,800 input tokens · 1 full test run; elections without agreement: 0.
 
       **How to undo**
       Revert the merge commit of this pull request; to undo one unit, revert that unit's pull request.
+
+      </details>
 
       <details><summary>Machine-readable summary</summary>
 
@@ -219,7 +233,7 @@ describe("the final pull request", () => {
 
       </details>"
     `);
-    expect(finalPull(run).body).toMatch(/^Fixes #7\./);
+    expect(finalPull(run).body).toMatch(/^Fixes #7\./m);
   });
 
   it("closes nothing as a draft", () => {

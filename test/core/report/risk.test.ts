@@ -86,7 +86,7 @@ it.each([
   ["lib.trim(1)", "throws TypeError: text.trim is not a function", false],
   ["lib.strip(1)", "throws AttributeError: 'int' object has no attribute 'strip'", false],
 ])("%s, which %s today, is new code and no risk: %s", (input, today, isNew) => {
-  const changed = withWinner({ changed: [{ ...row, input, today }] });
+  const changed = withWinner({ changed: [{ ...row, input, today }], diff: "+function omit(x) {" });
   expect(riskLine(changed).includes("does not ask about")).toBe(!isNew);
   expect(overviewOf(changed)?.added.length).toBe(Number(isNew));
 });

@@ -57,14 +57,16 @@ it("takes the template of a folder that fits the change", () => {
   const folder = ".github/PULL_REQUEST_TEMPLATE";
   const files = { [`${folder}/bugfix.md`]: "A bug", [`${folder}/feature.md`]: "A feature" };
   expect(top(unitPull(runWith(files), 0).body)).toBe("A feature");
-  expect(unitPull(runWith({ [`${folder}/release.md`]: "Tag" }), 0).body).toMatch(/^Fixes #7/);
+  expect(unitPull(runWith({ [`${folder}/release.md`]: "Tag" }), 0).body).toMatch(
+    /^Export .*\n\nFixes #7/,
+  );
 });
 
 it("leaves out a template that does not fit", () => {
   const run = runWith({ "pull_request_template.md": "a".repeat(1000) });
   const above = (chars: number) => templateAbove(run, ["b".repeat(chars)]).length;
   expect([above(58_000), above(59_000)]).toEqual([1007, 0]);
-  expect(filled("a".repeat(12_001))).toMatch(/^Fixes #7/);
+  expect(filled("a".repeat(12_001))).toMatch(/^Export .*\n\nFixes #7/);
 });
 
 const nothing: Shown = {

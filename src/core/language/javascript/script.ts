@@ -22,8 +22,8 @@ export function javascriptHarness(path: Path, tree: Tree): Harness {
       setupExample,
       "show() is predefined and prints one row: the awaited value or the error.",
       'show(() => f("a", 1));',
-      'show("label with the input", () => { const x = f("b"); return x.size; });',
-      "In loops, give labels. Use names that do not exist yet only inside show().",
+      'show(() => { const x = f("b"); return x.size; });',
+      "Use names that do not exist yet only inside show().",
     ].join("\n"),
     job: (on, script) =>
       supervised(

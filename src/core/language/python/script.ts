@@ -15,8 +15,8 @@ export function pythonHarness(path: Path, tree: Tree): Harness {
       setupExample,
       "show() is predefined and prints one row: the value or the exception.",
       'show(lambda: f("a", 1))',
-      'show("label with the input", function_without_arguments)',
-      "In loops, give labels. Names that do not exist yet fail only the rows that use them.",
+      `show.source('x = f("b"); x.add(1); x.size')`,
+      "Names that do not exist yet fail only the rows that use them.",
     ].join("\n"),
     job: (on, script) =>
       supervised(

@@ -15,7 +15,7 @@ export function rubyHarness(path: Path, tree: Tree): Harness {
       setupExample,
       "show is predefined and prints one row: the value or the exception.",
       `show('f("a", 1)') { f("a", 1) }`,
-      "Put the input in the label. Use names that do not exist yet only inside the block.",
+      "The label repeats the call. Use names that do not exist yet only inside the block.",
     ].join("\n"),
     job: (on, script) =>
       supervised(

@@ -23,6 +23,7 @@ import { awaited } from "../../run/unit/packages.ts";
 import { namesOf } from "../packages.ts";
 import { coverageText } from "../coverage.ts";
 import { riskText } from "../risk.ts";
+import { summaryText } from "../summary.ts";
 import { wholeText } from "../whole.ts";
 import { contractsText } from "../contracts.ts";
 
@@ -51,6 +52,7 @@ const unitsMax = 10;
 export function ending(run: Run, place: Place): string {
   const parts = [
     `Quorum: ${statusLine(run)}\n${usage(run.spend)}${interruptedCost(run.spend)}`,
+    ...summaryText(run),
     ...callsText(run, changesFile(place.folder)),
     ...contractsText(run),
     ...proofsText(run),

@@ -22,6 +22,9 @@ describe("the end of a run at the terminal", () => {
       "Quorum: done · 2 of 2 units merged · $0.04 of $5.00 · 25 s
       1 model call · 1,800 input tokens · 1 full test run
 
+      - Export \`keyOf(cell)\`.
+      - Compare cells with \`keyOf\`.
+
       What changes for callers
 
       As the issue asks:
@@ -85,6 +88,8 @@ describe("the end of a run at the terminal", () => {
         "Quorum: needs a person · 0 of 2 units merged · $0.04 of $5.00 · 13 s
         1 model call · 1,800 input tokens · 0 full test runs
 
+        Export \`keyOf(cell)\`.
+
         What changes for callers
 
         As the issue asks:
@@ -119,6 +124,8 @@ describe("the end of a run at the terminal", () => {
     expect(told(events)).toMatchInlineSnapshot(`
       "Quorum: needs a person · 1 of 2 units merged · $0.04 of $5.00 · 16 s
       1 model call · 1,800 input tokens · 0 full test runs
+
+      Export \`keyOf(cell)\`.
 
       What changes for callers
 

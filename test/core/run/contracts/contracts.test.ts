@@ -222,7 +222,14 @@ describe("the report", () => {
     );
     expect(body).toContain("`src/round.mjs:2`: <code>x &#x3c; 0</code> → ");
     expect(body).not.toMatch(/\bpro(?:ved|of)/iu);
-    expect(contractsText(run).join()).toContain("src/round.mjs:2: x < 0 → x <= 0");
+    expect(body).toMatch(/<summary>Changes that weak contracts.*\n\n- R1, `src/u);
+    expect(contractsText(run).join().split("\n")).toHaveLength(2);
+  });
+
+  it("gives one line to a contract that detects nothing", () => {
+    const { body } = unitPull(plus(elected, checked({ strength: strength(0) })), 0);
+    expect(body).toContain("It detects none of 10 mutants");
+    expect(body).not.toContain("src/round.mjs:2");
   });
 
   it("lists nothing from 70% on, and claims nothing before a verification", () => {

@@ -1,0 +1,136 @@
+// Whether a row of a script can be pasted as it is, and which lines of the script it needs if not.
+
+const strings = /"""[^]*?"""|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|`(?:\\[^]|[^`\\])*`/u.source;
+const stringOrComment = new RegExp(`${strings}|(?<!\\S)(?:// |# ).*`, "gu");
+
+/** The text at the same length, with nothing in its strings and comments that looks like code. */
+const masked = (text: string): string =>
+  text.replace(stringOrComment, (found) => (/^[/#]/u.test(found) ? " " : '"').repeat(found.length));
+
+/** The names that code uses, without members such as the `b` of `a.b`. */
+function namesIn(text: string): readonly string[] {
+  return masked(text).match(/(?<![\w$]|[^.]\.)[A-Za-z_$][\w$]*/gu) ?? [];
+}
+
+const keywords = new Set(
+  (
+    "and as async await const do else end for from func function if import in instanceof is " +
+    "lambda let mut new not or return typeof var void yield"
+  ).split(" "),
+);
+
+/** Whether a row's label is code, and not words about it such as `two spaces (trimmed)`. */
+export function isCode(label: string): boolean {
+  let outer = masked(label.replace(/ #\d+$/u, ""));
+  if (!/[([{.]/u.test(outer)) return false;
+  for (let before = ""; before !== outer;) {
+    before = outer;
+    outer = outer.replace(/[([{][^()[\]{}]*[)\]}]/gu, '"');
+  }
+  // Outside brackets, code has an operator or a keyword between any two values.
+  const neighbours = outer.matchAll(/(\w+|") +(?=(\w+|"))/gu);
+  return [...neighbours].every(([, a = "", b = ""]) => keywords.has(a) || keywords.has(b));
+}
+
+interface Statement {
+  readonly text: string;
+  /** The names that it defines or changes. */
+  readonly names: readonly string[];
+}
+
+/** The statements at the top of a script, and those of the `main` function of Go and Rust. */
+function statementsOf(script: string): readonly Statement[] {
+  const flat = script.replace(
+    /^(?:func|fn) main\(\) \{\n([ \t]*)([^]*?)\n\}/mu,
+    (_, indent: string, body: string) => body.replaceAll(`\n${indent}`, "\n"),
+  );
+  const starts = [...masked(flat).matchAll(/^(?![\s)\]}]|end\b)/gmu)].map(({ index }) => index);
+  return starts.map((start, i) => {
+    const code = masked(flat.slice(start, starts[i + 1])).trimEnd();
+    return { text: flat.slice(start, start + code.length), names: namesDefinedBy(code) };
+  });
+}
+
+/** Plain imports are left out: a maintainer knows the repository's names, but not a script's. */
+const definitions = [
+  /^import (?:\* as |[\w.]+ as )([\w$]+)/u,
+  /^import ([\w$]+) from/u,
+  /^(?:async )?(?:function\*?|def|class|func|fn|type|struct) +([\w$]+)/u,
+  /^(?:const|let|var)(?: mut)? +([\w$]+|[[(][^=]*[\])])/u,
+  /^([\w$]+(?:, *[\w$]+)*) *:?=(?!=)/u,
+  /^(?:await )?([\w$]+)[.[]/u,
+] as const;
+
+function namesDefinedBy(code: string): readonly string[] {
+  const found = definitions.map((pattern) => pattern.exec(code)?.[1]).find(Boolean);
+  return namesIn(found ?? "").filter((name) => name !== "show");
+}
+
+/** A function's parameters hide the script's variables of the same name. */
+function freeNamesIn(statement: string): readonly string[] {
+  const head = /^(?:async )?(?:function|def|func|fn) \w+\((.*)\)|^[^=]*= *\((.*?)\) *=>/u;
+  const [, declared, arrow] = head.exec(statement) ?? [];
+  const parameters = namesIn((declared ?? arrow ?? "").replace(/=[^,]*/gu, ""));
+  return namesIn(statement).filter((name) => !parameters.includes(name));
+}
+
+/** The statements of a script that a reader needs to repeat one of its rows, in their order. */
+export function setupFor(label: string, script: string): readonly string[] {
+  const statements = statementsOf(script);
+  const own = statements.findIndex(({ text }) => /\bshow\b/u.test(text) && text.includes(label));
+  const earlier = own < 0 ? statements : statements.slice(0, own);
+  // Words say too little, so the statement that made their row is shown.
+  const described = isCode(label) ? undefined : statements[own];
+  const needed = new Set(described ? [described] : []);
+  const names = new Set(namesIn(described?.text ?? (isCode(label) ? label : "")));
+  // A set's loop also visits what is added to it meanwhile.
+  for (const name of names) {
+    for (const statement of earlier.filter((one) => one.names.includes(name))) {
+      needed.add(statement);
+      for (const used of freeNamesIn(statement.text)) names.add(used);
+    }
+  }
+  return statements.filter((one) => needed.has(one)).map(({ text }) => text);
+}
+
+const helpers = [
+  /^(?:async )?(?:function|def|func|fn)\b/u,
+  /^[^=]*= *(?:async |move )?(?:(?:\([^)]*\)|[\w$]+) *=>|function\b|lambda\b|func\(|\||->)/u,
+] as const;
+
+/** Whether a row shows the repository's own call: code that uses no function of the script. */
+export const isDirectCall = (label: string, script: string): boolean =>
+  isCode(label) && !setupFor(label, script).some((text) => helpers.some((one) => one.test(text)));
+
+/** The same for labels that differ only in spacing, quotes, or the number of a repeat. */
+export const callKey = (label: string): string =>
+  label
+    .replace(/ #\d+$/u, "")
+    .replace(new RegExp(`${strings}|\\s+`, "gu"), (found) =>
+      found.trim() === "" ? "" : `"${found.slice(1, -1)}"`,
+    );
+
+/** How each language says that a name does not exist. */
+const missingNames = [
+  /([\w$]+)\)?(?:\(\.\.\.\))? is not (?:a function|a constructor|defined)/u,
+  /name '(\w+)'(?: is not defined| from)/u,
+  /(?:has no attribute|unexpected keyword argument) '(\w+)'/u,
+  /(?:undefined method|uninitialized constant|unknown keyword:) [`':]?(?:\w+::)*(\w+)/u,
+] as const;
+
+/**
+ * Whether a call fails today only because the change brings what it calls. An error from inside
+ * the code, such as `cell.trim is not a function`, is a result of today's code.
+ * @param call with its set-up.
+ */
+export function callsNewCode(call: string, today: string, diff: string): boolean {
+  if (/^does not compile|^throws .*(?:Cannot find module '\.|No module named)/u.test(today)) {
+    const module = /(?:find module|module named) '.*?(\w+)(?:\.[cm]?[jt]sx?)?'/u.exec(today)?.[1];
+    return module === undefined || new RegExp(`^\\+\\+\\+ .*\\b${module}\\b`, "mu").test(diff);
+  }
+  const name = missingNames.map((pattern) => pattern.exec(today)?.[1]).find(Boolean);
+  if (name === undefined || !today.startsWith("throws")) return false;
+  const isNamedIn = (code: string): boolean => code.split(/[^\w$]+/u).includes(name);
+  const added = diff.split("\n").filter((line) => line.startsWith("+"));
+  return isNamedIn(masked(call)) && added.some(isNamedIn);
+}
