@@ -18,7 +18,7 @@ export interface System {
 }
 
 /** How /w and HOME are made. */
-export interface Workspace {
+export interface Storage {
   /** Arguments of a second bubblewrap around the sandbox; empty if none is needed. */
   readonly wrapper: readonly string[];
   readonly options: readonly string[];
@@ -64,7 +64,7 @@ export function tmpfs(sizeMb: number, at: string): string[] {
 export function options(
   system: System,
   { mounts, env }: Pick<Provision, "mounts" | "env">,
-  workspace: Workspace,
+  storage: Storage,
   bounds: Bounds,
 ): readonly string[] {
   const npmAt = "/opt/node/lib/node_modules/npm";
@@ -85,7 +85,7 @@ export function options(
     ["--remount-ro", "/dev", ...tmpfs(bounds.spaceMaxMb / 2, "/tmp")],
     readOnly(system.node, insideNode),
     system.npm === null ? [] : [...readOnly(system.npm, npmAt), ...["npm", "npx"].flatMap(npmLink)],
-    workspace.options,
+    storage.options,
     mounts.flatMap(({ from, at }) => readOnly(from, at)),
     ["--chdir", insideTree, "--remount-ro", "/"],
     ["--seccomp", String(descriptors.seccomp), "--json-status-fd", String(descriptors.status)],
@@ -93,7 +93,7 @@ export function options(
 }
 
 /** Run by the shell inside: nothing generated has run before the word $1 is printed. */
-const inside = ({ copies }: Workspace): string =>
+const inside = ({ copies }: Storage): string =>
   [
     "exec 2>&1",
     ...copies.map(
@@ -119,7 +119,7 @@ export function isolated(
   tools: Tools,
   outside: Outside,
   bounds: Bounds,
-  workspace: Workspace,
+  storage: Storage,
   job: { readonly mark: string; readonly setup: string; readonly command: string },
 ): readonly string[] {
   const seconds = Math.ceil(bounds.limitMs / 1000);
@@ -134,7 +134,7 @@ export function isolated(
     "--pdeathsig",
     "KILL",
     "--",
-    ...(workspace.wrapper.length === 0 ? [] : [tools.bwrap, ...workspace.wrapper]),
+    ...(storage.wrapper.length === 0 ? [] : [tools.bwrap, ...storage.wrapper]),
     tools.prlimit,
     `--nproc=${bounds.processesMax}`,
     `--fsize=${Math.max(fileLimitMinMb, bounds.spaceMaxMb) * mebibyte}`,
@@ -152,7 +152,7 @@ export function isolated(
     "--",
     "/bin/sh",
     "-c",
-    inside(workspace),
+    inside(storage),
     "sh",
     job.mark,
     job.setup,

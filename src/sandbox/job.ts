@@ -15,7 +15,7 @@ import {
   options,
   type System,
   type Tools,
-  type Workspace,
+  type Storage,
 } from "./command.ts";
 import { plainEnvironment, refusedVariable } from "./environment.ts";
 import { changeOwner, sizeMb } from "./folders.ts";
@@ -23,7 +23,7 @@ import { processesMax } from "./identity.ts";
 import type { Limits } from "./limits.ts";
 import type { Layer, Outside, Provision } from "./provision.ts";
 import { aborted, type Ended, supervise } from "./supervise.ts";
-import { copied, overlaid, persistent } from "./workspace.ts";
+import { copied, overlaid, persistent } from "./storage.ts";
 import { writeTree } from "./write-tree.ts";
 
 /** What all jobs of a sandbox share. */
@@ -62,21 +62,21 @@ export async function runJob(
   const generated = typeof storage === "string" ? machine.generated : [];
   const unwritten = await writeTree(new Map([...generated, ...job.tree]), tree);
   if (unwritten !== null) return { kind: "unavailable", ...unwritten };
-  const workspace = await workspaceOf(tree, placement, machine.limits);
+  const mounted = await storageOf(tree, placement, machine.limits);
   if (job.signal?.aborted) return aborted;
   if (machine.end.aborted) return unavailable("The sandbox is closed.");
   const git = provision.mounts.some(({ at }) => at === insideGit) ? [`${insideGit}/checkout`] : [];
   const own = [...(storage === "overlay" ? [] : ["/src"]), ...git];
-  const copies = [...workspace.copies, ...(own.length > 0 ? [{ from: own, at: insideTree }] : [])];
+  const copies = [...mounted.copies, ...(own.length > 0 ? [{ from: own, at: insideTree }] : [])];
   const mark = randomBytes(16).toString("hex");
-  const ended = await launch(machine, { ...job, mark }, placement, { ...workspace, copies });
+  const ended = await launch(machine, { ...job, mark }, placement, { ...mounted, copies });
   if (typeof storage !== "string") {
     await rm(join(storage.tree, ".git"), { recursive: true, force: true });
   }
   return job.signal?.aborted ? aborted : outcomeOf(ended, mark);
 }
 
-async function workspaceOf(tree: string, placement: Placement, limits: Limits): Promise<Workspace> {
+async function storageOf(tree: string, placement: Placement, limits: Limits): Promise<Storage> {
   const { provision, storage, outside, folder } = placement;
   const { layers } = provision;
   const space = { treeMb: limits.spaceMaxMb, homeMb: limits.spaceMaxMb / 2 };
@@ -98,7 +98,7 @@ function launch(
   { tools, system, seccomp, limits, end }: Machine,
   job: SandboxJob & { readonly mark: string },
   { provision, storage, outside, folder }: Placement,
-  workspace: Workspace,
+  mounted: Storage,
 ): Promise<Ended> {
   const plain = plainEnvironment(insidePath(provision.path), insideHome, "/tmp");
   const env = { ...plain, ...provision.env, ...job.env };
@@ -110,12 +110,12 @@ function launch(
     processesMax: processesMax(cores, outside, storage === "overlay"),
   };
   const optionsAt = join(folder, "options");
-  const words = options(system, { mounts: provision.mounts, env }, workspace, bounds);
+  const words = options(system, { mounts: provision.mounts, env }, mounted, bounds);
   // A zero byte would end the value and start an option.
   if (words.some((word) => word.includes("\0"))) throw new Error("a value has a zero byte");
   writeFileSync(optionsAt, `${words.join("\0")}\0`, { mode: 0o600 });
   const script = { mark: job.mark, setup: job.setup ?? "", command: job.command };
-  const [program = "", ...args] = isolated(tools, outside, bounds, workspace, script);
+  const [program = "", ...args] = isolated(tools, outside, bounds, mounted, script);
   const files = [optionsAt, seccomp].map((path) => openSync(path, "r"));
   const ending = supervise({
     program,

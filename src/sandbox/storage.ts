@@ -1,7 +1,7 @@
 // How a job's /w and HOME come about: as copies, as overlays, or as folders of the host.
 import { symlinkSync } from "node:fs";
 import { join } from "node:path";
-import { insideHome, insideTree, readOnly, tmpfs, type Workspace } from "./command.ts";
+import { insideHome, insideTree, readOnly, tmpfs, type Storage } from "./command.ts";
 import type { Layer } from "./provision.ts";
 
 /** MiB that each of the two folders may hold. */
@@ -17,7 +17,7 @@ const bound = ({ tree, home }: Layer): readonly string[] =>
   ].flat();
 
 /** Copies the layers into memory, and shows the tree at /src. Works wherever bubblewrap does. */
-export function copied(tree: string, layers: readonly Layer[], space: Space): Workspace {
+export function copied(tree: string, layers: readonly Layer[], space: Space): Storage {
   const inside = (part: keyof Layer) => layers.map((_, index) => `/opt/layers/${index}/${part}`);
   return {
     wrapper: [],
@@ -40,7 +40,7 @@ export function copied(tree: string, layers: readonly Layer[], space: Space): Wo
 }
 
 /** Folders of the host, which keep what the job writes. Shows the tree at /src. */
-export const persistent = (tree: string, into: Layer): Workspace => ({
+export const persistent = (tree: string, into: Layer): Storage => ({
   wrapper: [],
   options: [...readOnly(tree, "/src"), ...bound(into)],
   copies: [],
@@ -51,7 +51,7 @@ export const persistent = (tree: string, into: Layer): Workspace => ({
  * used: it needs version 0.11, and its size cannot be limited.
  * @param folder the job's own, which holds its tree as `tree`.
  */
-export function overlaid(folder: string, layers: readonly Layer[], space: Space): Workspace {
+export function overlaid(folder: string, layers: readonly Layer[], space: Space): Storage {
   // The sandbox mounts nothing from /sys, so the changes can be kept in its place.
   const [tree, home] = ["/sys/tree", "/sys/home"];
   const mount = (part: keyof Layer, top: readonly string[]): string => {
