@@ -4,12 +4,15 @@ import { rm } from "node:fs/promises";
 import { availableParallelism, constants, tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import type { Sandbox, SandboxJob, SandboxOutcome } from "../../src/core/verify/sandboxing.ts";
+import { agentShell } from "../../src/sandbox/command.ts";
 import { plainEnvironment, refusedVariable } from "../../src/sandbox/environment.ts";
+import { combined } from "../../src/sandbox/provision.ts";
 import { openSlots } from "../../src/sandbox/slots.ts";
 import { aborted, supervise } from "../../src/sandbox/supervise.ts";
+import { openWorkspaces } from "../../src/sandbox/workspaces/workspaces.ts";
 import { writeTree } from "../../src/sandbox/write-tree.ts";
 
-const script = 'exec 2>&1; if [ -n "$1" ]; then sh -c "$1" || exit; fi; exec sh -c "$2"';
+const script = 'exec 2>&1; if [ -n "$1" ]; then sh -c "$1" || exit; fi; exec "$3" -c "$2"';
 const memoryMaxBytes = 1024 * 1024 * 1024;
 
 /**
@@ -22,43 +25,59 @@ const memoryMaxBytes = 1024 * 1024 * 1024;
  */
 export function openPlain(wanted: { readonly slots?: number; readonly folder?: string }): Sandbox {
   const places = openSlots(Math.max(1, Math.trunc(wanted.slots ?? availableParallelism())));
+  const newFolder = (): string => mkdtempSync(join(wanted.folder ?? tmpdir(), "plain-"));
+  async function inSlot(work: () => Promise<SandboxOutcome>): Promise<SandboxOutcome> {
+    const slot = await places.take();
+    return work().finally(() => places.give(slot));
+  }
+  const workspaces = openWorkspaces({
+    newFolder,
+    launch: (job, _, { top, stop }) => inSlot(() => runCommand(job, top, stop)),
+    canOverlay: async () => false,
+    owner: null,
+    generated: new Map(),
+    spaceMaxMb: 1024,
+  });
   return {
-    async run(job) {
-      const slot = await places.take();
-      const folder = mkdtempSync(join(wanted.folder ?? tmpdir(), "plain-"));
-      try {
-        return await runPlain(job, folder);
-      } finally {
-        await rm(folder, { recursive: true, force: true });
-        places.give(slot);
-      }
+    run(job) {
+      if (job.workspace !== undefined) return workspaces.run(job, combined());
+      return inSlot(async () => {
+        const folder = newFolder();
+        return runPlain(job, folder).finally(() => rm(folder, { recursive: true, force: true }));
+      });
     },
+    release: (name) => workspaces.release(name),
   };
 }
 
 async function runPlain(job: SandboxJob, folder: string): Promise<SandboxOutcome> {
   const refused = refusedVariable(job.env ?? {});
   if (refused !== null) return { kind: "unavailable", because: refused };
-  const [tree, home, temporary] = ["tree", "home", "tmp"].map((name) => {
-    const made = join(folder, name);
-    mkdirSync(made);
-    chmodSync(made, 0o755);
-    return made;
-  });
-  const unwritten = await writeTree(job.tree, tree ?? folder);
-  if (unwritten !== null) return { kind: "unavailable", ...unwritten };
+  for (const name of ["tree", "home", "tmp"]) {
+    mkdirSync(join(folder, name));
+    chmodSync(join(folder, name), 0o755);
+  }
+  const unwritten = await writeTree(job.tree, join(folder, "tree"));
+  return unwritten === null ? runCommand(job, folder) : { kind: "unavailable", ...unwritten };
+}
+
+async function runCommand(
+  job: SandboxJob,
+  folder: string,
+  stop?: AbortSignal,
+): Promise<SandboxOutcome> {
   if (job.signal?.aborted) return aborted;
   const path = [dirname(process.execPath), "/usr/local/bin", "/usr/bin", "/bin"].join(":");
   const ended = await supervise({
     program: "/bin/sh",
-    args: ["-c", script, "sh", job.setup ?? "", job.command],
-    env: { ...plainEnvironment(path, home ?? folder, temporary ?? folder), ...job.env },
-    folder: tree ?? folder,
+    args: ["-c", script, "sh", job.setup ?? "", job.command, job.workspace ? agentShell : "sh"],
+    env: { ...plainEnvironment(path, join(folder, "home"), join(folder, "tmp")), ...job.env },
+    folder: join(folder, "tree"),
     files: [],
     reports: false,
     limitMs: job.limitMs,
     memoryMaxBytes,
-    ends: [job.signal],
+    ends: [job.signal, stop],
   });
   if (job.signal?.aborted) return aborted;
   const { limit, output, ms, code, signal } = ended;

@@ -45,3 +45,7 @@ export function fromBase64(text: string): Uint8Array {
   const binary = atob(text);
   return new Uint8Array(binary.length).map((_, at) => binary.charCodeAt(at));
 }
+
+/** Keeps line endings, and drops a byte order mark. */
+export const decodeUtf16 = (bytes: Uint8Array, isLittleEndian: boolean): string =>
+  new TextDecoder(isLittleEndian ? "utf-16le" : "utf-16be").decode(bytes);

@@ -1,5 +1,5 @@
 // The exact command that isolates one run: real uid dropped, limits set, then bubblewrap.
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import type { Mount, Outside, Provision } from "./provision.ts";
 
 export interface Tools {
@@ -51,6 +51,9 @@ export const insideNode = "/opt/node/bin/node";
 /** Holds `objects`, and `checkout/.git`, of which every job gets a copy. */
 export const insideGit = "/opt/git";
 
+/** Agents write bash. The inside has the host's /usr. */
+export const agentShell = existsSync("/usr/bin/bash") ? "/usr/bin/bash" : "/bin/sh";
+
 export const insidePath = (first: readonly string[]): string =>
   [...new Set([...first, "/opt/node/bin", "/usr/local/bin", "/usr/bin", "/bin"])].join(":");
 
@@ -93,7 +96,7 @@ export function options(
 }
 
 /** Run by the shell inside: nothing generated has run before the word $1 is printed. */
-const inside = ({ copies }: Storage): string =>
+const inside = ({ copies }: Storage, shell: string): string =>
   [
     "exec 2>&1",
     ...copies.map(
@@ -101,7 +104,7 @@ const inside = ({ copies }: Storage): string =>
     ),
     `printf '%s\\n' "$1"`,
     'if [ -n "$2" ]; then /bin/sh -c "$2" || exit; fi',
-    'exec /bin/sh -c "$3"',
+    `exec ${shell} -c "$3"`,
   ].join("; ");
 
 /** A limit can only be lowered, so it must not exceed this process's own. */
@@ -120,7 +123,7 @@ export function isolated(
   outside: Outside,
   bounds: Bounds,
   storage: Storage,
-  job: { readonly mark: string; readonly setup: string; readonly command: string },
+  job: Readonly<Record<"mark" | "setup" | "command" | "shell", string>>,
 ): readonly string[] {
   const seconds = Math.ceil(bounds.limitMs / 1000);
   const processor = seconds * bounds.cores;
@@ -152,7 +155,7 @@ export function isolated(
     "--",
     "/bin/sh",
     "-c",
-    inside(storage),
+    inside(storage, job.shell),
     "sh",
     job.mark,
     job.setup,

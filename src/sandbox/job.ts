@@ -7,6 +7,7 @@ import { join } from "node:path";
 import type { Tree } from "../core/tree.ts";
 import type { SandboxJob, SandboxOutcome } from "../core/verify/sandboxing.ts";
 import {
+  agentShell,
   insideGit,
   insideHome,
   insidePath,
@@ -22,8 +23,8 @@ import { changeOwner, sizeMb } from "./folders.ts";
 import { processesMax } from "./identity.ts";
 import type { Limits } from "./limits.ts";
 import type { Layer, Outside, Provision } from "./provision.ts";
-import { aborted, type Ended, supervise } from "./supervise.ts";
-import { copied, overlaid, persistent } from "./storage.ts";
+import { aborted, awaitNamespaceEnd, type Ended, supervise } from "./supervise.ts";
+import { copied, type Kept, kept, overlaid, persistent } from "./storage.ts";
 import { writeTree } from "./write-tree.ts";
 
 /** What all jobs of a sandbox share. */
@@ -36,10 +37,10 @@ export interface Machine {
   readonly end: AbortSignal;
 }
 
-export interface Placement {
+export interface Placement<Where = "copy" | "overlay" | Layer> {
   readonly provision: Provision;
   /** How /w and HOME are made, or the host folders that they are. */
-  readonly storage: "copy" | "overlay" | Layer;
+  readonly storage: Where;
   readonly outside: Outside;
   /** Empty, and the job's own. */
   readonly folder: string;
@@ -76,6 +77,25 @@ export async function runJob(
   return job.signal?.aborted ? aborted : outcomeOf(ended, mark);
 }
 
+/** Runs a command in a workspace's folder, and returns only when none of its processes is left. */
+export async function runInKept(
+  machine: Machine,
+  job: SandboxJob,
+  placement: Placement<Kept>,
+): Promise<SandboxOutcome> {
+  const { provision, storage, folder } = placement;
+  if (machine.end.aborted) return unavailable("The sandbox is closed.");
+  const mark = randomBytes(16).toString("hex");
+  const mounted = kept(folder, storage, provision);
+  const ended = await launch(machine, { ...job, mark }, placement, mounted, storage.stop);
+  if (!(await awaitNamespaceEnd(ended))) {
+    return unavailable("The command's processes did not end after they were killed.");
+  }
+  if (job.signal?.aborted) return aborted;
+  // Bubblewrap reports no exit code when it is killed itself.
+  return outcomeOf(storage.stop?.aborted ? { ...ended, status: '"exit-code": 137' } : ended, mark);
+}
+
 async function storageOf(tree: string, placement: Placement, limits: Limits): Promise<Storage> {
   const { provision, storage, outside, folder } = placement;
   const { layers } = provision;
@@ -97,8 +117,9 @@ async function storageOf(tree: string, placement: Placement, limits: Limits): Pr
 function launch(
   { tools, system, seccomp, limits, end }: Machine,
   job: SandboxJob & { readonly mark: string },
-  { provision, storage, outside, folder }: Placement,
+  { provision, outside, folder }: Placement<unknown>,
   mounted: Storage,
+  stop?: AbortSignal,
 ): Promise<Ended> {
   const plain = plainEnvironment(insidePath(provision.path), insideHome, "/tmp");
   const env = { ...plain, ...provision.env, ...job.env };
@@ -107,14 +128,15 @@ function launch(
     limitMs: job.limitMs,
     spaceMaxMb: limits.spaceMaxMb,
     cores,
-    processesMax: processesMax(cores, outside, storage === "overlay"),
+    processesMax: processesMax(cores, outside, mounted.wrapper.length > 0),
   };
   const optionsAt = join(folder, "options");
   const words = options(system, { mounts: provision.mounts, env }, mounted, bounds);
   // A zero byte would end the value and start an option.
   if (words.some((word) => word.includes("\0"))) throw new Error("a value has a zero byte");
   writeFileSync(optionsAt, `${words.join("\0")}\0`, { mode: 0o600 });
-  const script = { mark: job.mark, setup: job.setup ?? "", command: job.command };
+  const shell = job.workspace === undefined ? "/bin/sh" : agentShell;
+  const script = { mark: job.mark, setup: job.setup ?? "", command: job.command, shell };
   const [program = "", ...args] = isolated(tools, outside, bounds, mounted, script);
   const files = [optionsAt, seccomp].map((path) => openSync(path, "r"));
   const ending = supervise({
@@ -126,7 +148,7 @@ function launch(
     reports: true,
     limitMs: job.limitMs,
     memoryMaxBytes: limits.memoryMaxMb * 1024 * 1024,
-    ends: [end, job.signal],
+    ends: [end, job.signal, stop],
   });
   for (const file of files) closeSync(file);
   return ending;

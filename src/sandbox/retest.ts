@@ -23,7 +23,7 @@ export function retested(
   test: () => Promise<SandboxRefusal | null>,
   { jobsMax = 100, failed }: Retest,
   end: AbortSignal,
-): Required<Omit<Sandbox, "release">> {
+): Required<Pick<Sandbox, "run" | "prepare" | "isAvailable">> {
   let [jobs, testedAt] = [0, performance.now()];
   let hasPassed = true;
   let testing: Promise<string | null> | null = null;

@@ -5,11 +5,13 @@ import { join } from "node:path";
 import type { SandboxJob, SandboxOutcome } from "../core/verify/sandboxing.ts";
 import { changeOwner } from "./folders.ts";
 import type { Identities } from "./identity.ts";
-import { type Machine, type Placement, runJob, unavailable } from "./job.ts";
+import { type Machine, type Placement, runInKept, runJob, unavailable } from "./job.ts";
 import { combined, type Provision, type Workshop } from "./provision.ts";
 import type { openSlots } from "./slots.ts";
 import type { Stage } from "./stage.ts";
+import type { Kept } from "./storage.ts";
 import { aborted } from "./supervise.ts";
+import { openWorkspaces, type Workspaces } from "./workspaces/workspaces.ts";
 
 /** Replacing a folder needs extended attributes on tmpfs, which Linux has since 6.6. */
 const overlayTest = {
@@ -23,13 +25,13 @@ export function openRunner(
   stage: Stage,
   identities: Identities,
   slots: ReturnType<typeof openSlots>,
-): Workshop["run"] {
+): { readonly run: Workshop["run"]; readonly workspaces: Workspaces } {
   let overlays: Promise<boolean> | null = null;
 
   async function inSlot(
     job: SandboxJob,
     provision: Provision,
-    storage: Placement["storage"],
+    storage: Placement["storage"] | Kept,
   ): Promise<SandboxOutcome> {
     const slot = await slots.take(job.project?.id);
     let folder: string | null = null;
@@ -39,7 +41,10 @@ export function openRunner(
       const usesLayer = storage !== "copy" || provision.layers.length > 0;
       // The socket of the registry proxy belongs to the owner too.
       const outside = usesLayer || job.registries ? identities.owner : identities.outside(slot);
-      return await runJob(machine, job, { provision, storage, outside, folder });
+      const placement = { provision, outside, folder };
+      return typeof storage === "object" && "top" in storage
+        ? await runInKept(machine, job, { ...placement, storage })
+        : await runJob(machine, job, { ...placement, storage });
     } catch (error) {
       const why = error instanceof Error ? error.message : "unknown";
       return unavailable(`The sandbox could not be prepared: ${why}.`);
@@ -57,13 +62,24 @@ export function openRunner(
     return outcome.kind === "finished" && outcome.code === 0;
   }
 
-  return async (job, provision, into) => {
+  const canOverlay = () => (overlays ??= supportsOverlays().catch(() => false));
+  const workspaces = openWorkspaces({
+    newFolder: () => stage.newFolder(),
+    launch: inSlot,
+    canOverlay,
+    owner: identities.owner,
+    generated: machine.generated,
+    spaceMaxMb: machine.limits.spaceMaxMb,
+  });
+
+  const run: Workshop["run"] = async (job, provision, into) => {
+    if (job.workspace !== undefined) return workspaces.run(job, provision);
     if (into !== undefined) return inSlot(job, provision, into);
     if (provision.layers.length === 0) return inSlot(job, provision, "copy");
-    overlays ??= supportsOverlays().catch(() => false);
-    const outcome = (await overlays) ? await inSlot(job, provision, "overlay") : null;
+    const outcome = (await canOverlay()) ? await inSlot(job, provision, "overlay") : null;
     // A layer may lie on a file system that overlays do not support.
     const isUnmounted = outcome?.kind === "unavailable" && outcome.because.includes("mount: ");
     return outcome === null || isUnmounted ? inSlot(job, provision, "copy") : outcome;
   };
+  return { run, workspaces };
 }

@@ -43,6 +43,7 @@ export interface SandboxOptions extends Partial<Limits> {
 }
 
 export interface OpenSandbox extends Sandbox {
+  release(workspace: string): Promise<void>;
   /** Kills nothing that runs; waits for it, then removes every staged file. */
   close(): Promise<void>;
   /** Kills what runs, then closes. */
@@ -117,7 +118,8 @@ function assemble(
   const slots = openSlots(count);
   const end = new AbortController();
   const { owner } = identities;
-  const run = openRunner({ ...machine, end: end.signal }, stage, identities, slots);
+  const runner = openRunner({ ...machine, end: end.signal }, stage, identities, slots);
+  const { run, workspaces } = runner;
   const { node = process.execPath, env = process.env, local = null, workflow = null } = wanted;
   const host = openHost(stage, { run, owner }, { node: realpathSync(node), env, local, workflow });
   const workshop: Workshop = { run, host, owner, folder: stage.folder };
@@ -141,6 +143,7 @@ function assemble(
   async function close(): Promise<void> {
     closed = true;
     await Promise.allSettled(running);
+    await workspaces.close();
     await stage.close();
   }
 
@@ -150,6 +153,11 @@ function assemble(
       tracked(
         () => work.prepare(project, signal),
         (because) => no({ because, lasting: false }),
+      ),
+    release: (name) =>
+      tracked(
+        () => workspaces.release(name),
+        () => undefined,
       ),
     isAvailable: work.isAvailable,
     slots: count,

@@ -1,7 +1,9 @@
 // Runs one program to its end or to a limit, keeps what it printed, and leaves no process behind.
 import { type ChildProcess, spawn } from "node:child_process";
 import { closeSync, openSync } from "node:fs";
+import { readFile } from "node:fs/promises";
 import type { Readable } from "node:stream";
+import { setTimeout as sleep } from "node:timers/promises";
 import type { JobSignal, SandboxOutcome } from "../core/verify/sandboxing.ts";
 import { inheritedDescriptors } from "./descriptors.ts";
 import { heldBytes } from "./memory.ts";
@@ -43,6 +45,7 @@ const statusKeptBytes = 4096;
 const memoryPollMs = 100;
 /** How long streams may stay open after the program is gone, held by what escaped its group. */
 const drainMs = 1000;
+const dyingMaxMs = 60_000;
 /** The longest time that a timer can wait: 24 days. */
 const timerMaxMs = 2 ** 31 - 1;
 /** The highest descriptor that can be replaced for a child; above it nothing is started. */
@@ -158,6 +161,27 @@ export function supervise(launch: Launch): Promise<Ended> {
     });
     child.on("close", ended);
   });
+}
+
+/**
+ * Bubblewrap returns before the kernel has killed what the command left running. The first process
+ * of a namespace ends only after all the others.
+ * @returns whether it has ended.
+ */
+export async function awaitNamespaceEnd({ status }: Ended): Promise<boolean> {
+  const pid = childIn(status);
+  const deadline = performance.now() + dyingMaxMs;
+  if (pid === undefined) return true;
+  for (;;) {
+    const stat = await readFile(`/proc/${pid}/stat`, "utf8").catch((error: unknown) => {
+      if (/ENOENT|ESRCH/u.test(String(error))) return null;
+      throw error;
+    });
+    if (stat === null || /^[ZX]/u.test(stat.slice(stat.lastIndexOf(")") + 2))) break;
+    if (performance.now() > deadline) return false;
+    await sleep(2);
+  }
+  return true;
 }
 
 const nothing: Ended = {

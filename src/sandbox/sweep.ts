@@ -1,5 +1,6 @@
 // Removes staged files of sandboxes whose process was killed and could not tidy up by itself.
-import { lstatSync, readdirSync, readFileSync, readlinkSync, rmSync, writeFileSync } from "node:fs";
+import { spawnSync } from "node:child_process";
+import { lstatSync, readdirSync, readFileSync, readlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
 
@@ -35,7 +36,10 @@ export function sweep(temporary: string): void {
   for (const name of readdirSync(temporary)) {
     const folder = join(temporary, name);
     if (name.startsWith(stagePrefix) && isOrphan(folder)) {
-      rmSync(folder, { recursive: true, force: true });
+      // Agents' commands leave folders that are unreadable, or too deep for node:fs.
+      const options = { env: { PATH: "/usr/bin:/bin" }, stdio: "ignore" } as const;
+      spawnSync("chmod", ["-fR", "u+rwX", "--", folder], options);
+      spawnSync("rm", ["-rf", "--", folder], options);
     }
   }
 }

@@ -52,12 +52,16 @@ export async function writeTree(tree: Tree, folder: string): Promise<Unwritten |
       symlinkSync(Buffer.from(target), join(folder, path));
     }
   } catch (error) {
-    const code: unknown = error instanceof Error ? Reflect.get(error, "code") : null;
-    const why = error instanceof Error ? error.message.slice(0, 300) : "unknown";
-    const because = `The tree could not be written: ${why}.`;
-    return { because, lasting: unnameable.has(String(code)) };
+    return explainUnwritten(error);
   }
   return null;
+}
+
+export function explainUnwritten(error: unknown): Unwritten {
+  const code: unknown = error instanceof Error ? Reflect.get(error, "code") : null;
+  const why = error instanceof Error ? error.message.slice(0, 300) : "unknown";
+  const because = `The tree could not be written: ${why}.`;
+  return { because, lasting: unnameable.has(String(code)) };
 }
 
 /** Creates missing folders one by one: a file or a link in the way is an error, never followed. */
@@ -70,7 +74,7 @@ function makeFolder(root: string, path: string, made: Set<string>): void {
 }
 
 /** Sets the mode by itself, because the operator's umask may hide files from the dropped uid. */
-function makeFile(path: string, content: string | Uint8Array, mode: number): void {
+export function makeFile(path: string, content: string | Uint8Array, mode: number): void {
   writeFileSync(path, content, { flag: "wx" });
   chmodSync(path, mode);
 }

@@ -7,6 +7,7 @@ import { openPlain } from "../../lab/demo/no-sandbox.ts";
 import { inFolder, processesWith } from "./host.ts";
 import { file, job, treeOf } from "./job.ts";
 import { eventually, finished, isolates, needsBubblewrap, opened } from "./opened.ts";
+import { workspaceContract } from "./workspace-contract.ts";
 
 const kinds = [
   {
@@ -34,6 +35,8 @@ describe.each(kinds)("$name", ({ here, open }) => {
   afterAll(async () => {
     if (here) await close();
   });
+
+  workspaceContract(() => sandbox, here);
 
   suite("tells exit code and output, error output in its place", async () => {
     const outcome = await sandbox.run(job("echo one; echo two >&2; echo three; exit 3"));

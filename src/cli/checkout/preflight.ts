@@ -14,6 +14,7 @@ import { readScoped, type Scope } from "./project.ts";
 /** A sandbox whose work ends when `stop` is aborted, and then rejects with its reason. */
 export function stoppable(sandbox: Sandbox, stop: AbortSignal): Sandbox {
   return {
+    ...sandbox,
     run: (job) => sandbox.run({ ...job, signal: stop }).finally(() => stop.throwIfAborted()),
     async prepare(project) {
       const prepared = await sandbox.prepare?.(project, stop);
@@ -62,7 +63,7 @@ export async function preflight(
     );
   }
   const run: Sandbox["run"] = async (job) => {
-    const key = outcomes.size === 0 ? "" : jobKey(job);
+    const key = outcomes.size === 0 || job.workspace ? "" : jobKey(job);
     const known = outcomes.get(key);
     outcomes.delete(key);
     return known ?? sandbox.run(job);

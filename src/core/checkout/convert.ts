@@ -1,7 +1,7 @@
 // Converts stored content as git does on checkout. Filters are programs, and are never run.
 import { sha1 } from "@noble/hashes/legacy.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
-import { decodeUtf8, toBytes } from "../encoding.ts";
+import { decodeUtf16, decodeUtf8, encodingOf, toBytes } from "../encoding.ts";
 import type { Entry } from "../tree.ts";
 import type { Attributes } from "./attributes.ts";
 
@@ -24,6 +24,23 @@ export function converted(stored: Content, attributes: Attributes): Content {
   if (encoding === undefined || content.length === 0) return content;
   const bom = order === undefined || mark !== undefined ? "\uFEFF" : "";
   return toUtf16(bom + decodeUtf8(toBytes(content)), order?.toUpperCase() !== "BE");
+}
+
+/** Undoes `converted`, as `git add` does. */
+export function unconverted(checkedOut: Uint8Array, attributes: Attributes): Uint8Array {
+  let bytes = checkedOut;
+  const [encoding, order] = utf16.exec(String(attributes.get("working-tree-encoding"))) ?? [];
+  const isBigEndian = order?.toUpperCase() === "BE" || (bytes[0] === 0xfe && bytes[1] === 0xff);
+  if (encoding !== undefined) bytes = toBytes(decodeUtf16(bytes, !isBigEndian));
+  const text = attributes.get("text") ?? attributes.get("crlf");
+  if (attributes.get("eol") === "crlf" && text !== false) {
+    const withLf = bytes.filter((byte, at, all) => byte !== cr || all[at + 1] !== lf);
+    if (text !== "auto" || isNormalizedText(withLf)) bytes = withLf;
+  }
+  if (attributes.get("ident") !== true || encodingOf(bytes) !== "utf-8") return bytes;
+  const expanded = decodeUtf8(bytes);
+  const collapsed = expanded.replace(/\$Id: [\da-f]{40} \$/gu, () => "$Id$");
+  return collapsed === expanded ? bytes : toBytes(collapsed);
 }
 
 /** Whether git would re-encode a file in a way that `converted` does not. */

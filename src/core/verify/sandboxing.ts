@@ -25,9 +25,14 @@ export interface SandboxJob {
    * The command is an agent's, and its outcome says what it did to the files. Jobs that name the
    * same workspace run one after the other in one folder, where ignored files, build output and
    * /tmp stay; all other files are first made equal to `tree`. `setup` runs only when the folder
-   * is made. With a null name, the folder serves this job alone.
+   * is made, with a `limitMs` of its own, and the command runs even if it fails. With a null name,
+   * the folder serves this job alone.
    */
-  readonly workspace?: { readonly name: string | null };
+  readonly workspace?: {
+    readonly name: string | null;
+    /** Git's HEAD in a new folder: the tree before the agent's first edit. By default `tree`. */
+    readonly start?: Tree | undefined;
+  };
   /** Once it is aborted, the job is killed or never started, and is `unavailable`. */
   readonly signal?: JobSignal | undefined;
 }
@@ -69,7 +74,7 @@ export interface JobSignal {
 }
 
 /** What a command did to the files of its workspace, as seen from outside the sandbox. */
-interface FilesAfter {
+export interface FilesAfter {
   /** Against the job's tree, without new files that are ignored and without the work of `setup`. */
   readonly changes: readonly Change[];
   /** Changes that cannot be part of a solution, such as a link that points outside, and why. */

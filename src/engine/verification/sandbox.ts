@@ -25,8 +25,11 @@ export interface RunSandbox {
     job: Pick<SandboxJob, "tree" | "command" | "library">,
     time: number,
   ): Promise<SandboxOutcome>;
-  /** An agent's command in its workspace. It always runs, and may take as long as the tests. */
-  shell(workspace: string, tree: Tree, command: string): Promise<SandboxOutcome>;
+  /**
+   * An agent's command in its workspace. It always runs, and may take as long as the tests.
+   * @param start the tree before the agent's first edit, which `git diff` compares with.
+   */
+  shell(workspace: string, tree: Tree, command: string, start?: Tree): Promise<SandboxOutcome>;
   release(workspace: string): Promise<void>;
   /** A prover's job, which gets neither the repository's `setup` nor its dependencies. */
   prove(job: SandboxJob): Promise<SandboxOutcome>;
@@ -99,9 +102,9 @@ export function openRunSandboxes(
         const job = { ...(await shared(tree)), command, setup: run.started.config.setup };
         return once({ ...job, limitMs: limits.testSeconds * 1000 }, time, of("part"));
       },
-      async shell(name, tree, text) {
+      async shell(name, tree, text, start) {
         if (sandbox === null) throw noSandbox();
-        const job = { ...(await shared(tree)), command: text, workspace: { name } };
+        const job = { ...(await shared(tree)), command: text, workspace: { name, start } };
         return runJob(sandbox, { ...job, limitMs: limits.testSeconds * 1000 });
       },
       release: async (workspace) => sandbox?.release?.(workspace),

@@ -13,6 +13,16 @@ const coreutil = (program: string, ...args: string[]): Promise<string> =>
 export const bytesIn = async (folder: string): Promise<number> =>
   (Number.parseInt(await coreutil("du", "-sk", "--", folder), 10) || 0) * 1024;
 
+/** The number of files and folders that can be read. */
+export const entriesIn = async (folder: string): Promise<number> =>
+  Number.parseInt(await coreutil("du", "-s", "--inodes", "--", folder), 10) || 0;
+
+/** Makes every folder readable, and changes no file. Nothing may write meanwhile. */
+export async function revealFolders(folder: string): Promise<void> {
+  const closed = ["-type", "d", "!", "-perm", "-500"];
+  await coreutil("find", folder, ...closed, "-exec", "chmod", "u+rx", "{}", ";");
+}
+
 /** Package managers leave read-only folders. The path itself must not be a link. */
 export async function makeWritable(folder: string): Promise<void> {
   await coreutil("chmod", "-fR", "u+rwX", "--", folder);

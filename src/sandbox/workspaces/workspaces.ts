@@ -1,0 +1,105 @@
+// Keeps the folders of agents' workspaces between commands, and removes them. A folder is only a
+// cache: the job's tree has every edit, so any folder that is idle may go.
+import type { SandboxJob, SandboxOutcome } from "../../core/verify/sandboxing.ts";
+import { refusedVariable } from "../environment.ts";
+import { removeFolder } from "../install/disk.ts";
+import type { Provision } from "../provision.ts";
+import { aborted } from "../supervise.ts";
+import { type Folder, makeFolder, runInFolder, shareBytes, type Site } from "./folder.ts";
+
+export interface Workspaces {
+  /** Rejects when the folder cannot be made or read. */
+  run(job: SandboxJob, provision: Provision): Promise<SandboxOutcome>;
+  release(name: string): Promise<void>;
+  /** Call it when no job runs. */
+  close(): Promise<void>;
+}
+
+interface Idle {
+  readonly folder: Folder;
+  /** A folder serves only jobs of the same project with the same dependencies. */
+  readonly key: string;
+  readonly expiry: NodeJS.Timeout;
+}
+
+/** Bounds of the idle folders. A share is what the commands of one workspace may write. */
+const bounds = { foldersMax: 32, sharesMax: 2, idleMaxMs: 60 * 60_000 };
+
+export function openWorkspaces(
+  site: Site,
+  { foldersMax, sharesMax, idleMaxMs } = bounds,
+): Workspaces {
+  /** The one that has been idle longest comes first. */
+  const idle = new Map<string, Idle>();
+  const lines = new Map<string, Promise<unknown>>();
+
+  /** Starts the work after all earlier work on this workspace. */
+  function inTurn<T>(name: string, work: () => Promise<T>): Promise<T> {
+    const result = (lines.get(name) ?? Promise.resolve()).then(work);
+    const ended: Promise<unknown> = result
+      .catch(() => undefined)
+      .then(() => lines.get(name) === ended && lines.delete(name));
+    lines.set(name, ended);
+    return result;
+  }
+
+  function take(name: string): Idle | undefined {
+    const found = idle.get(name);
+    idle.delete(name);
+    clearTimeout(found?.expiry);
+    return found;
+  }
+
+  const release = (name: string): Promise<void> =>
+    inTurn(name, async () => {
+      const found = take(name);
+      if (found) await removeFolder(found.folder.top);
+    });
+
+  async function keep(name: string, folder: Folder, key: string): Promise<void> {
+    const expiry = setTimeout(() => void release(name), idleMaxMs).unref();
+    idle.set(name, { folder, key, expiry });
+    const surplus: Folder[] = [];
+    let bytes = [...idle.values()].reduce((sum, one) => sum + one.folder.bytes, 0);
+    for (const [other, one] of idle) {
+      if (other === name || (idle.size <= foldersMax && bytes <= sharesMax * shareBytes(site)))
+        break;
+      take(other);
+      bytes -= one.folder.bytes;
+      surplus.push(one.folder);
+    }
+    for (const { top } of surplus) await removeFolder(top);
+  }
+
+  async function run(name: string | null, job: SandboxJob, provision: Provision) {
+    if (job.signal?.aborted) return aborted;
+    const key = JSON.stringify([job.project?.id, job.project?.base.head, provision.layers]);
+    const found = name === null ? undefined : take(name);
+    if (found && found.key !== key) await removeFolder(found.folder.top);
+    const folder = found?.key === key ? found.folder : makeFolder(site);
+    let outcome: SandboxOutcome | null = null;
+    try {
+      outcome = await runInFolder({ site, folder, job, provision });
+      return outcome;
+    } finally {
+      const isKnown = outcome !== null && outcome.kind !== "unavailable";
+      if (name !== null && isKnown && folder.isUsable) await keep(name, folder, key);
+      else await removeFolder(folder.top);
+    }
+  }
+
+  return {
+    async run(job, provision) {
+      const because = refusedVariable(job.env ?? {});
+      if (because !== null) return { kind: "unavailable", because };
+      const name = job.workspace?.name ?? null;
+      return name === null
+        ? run(null, job, provision)
+        : inTurn(name, () => run(name, job, provision));
+    },
+    release,
+    async close() {
+      await Promise.all([...idle.keys(), ...lines.keys()].map(release));
+    },
+  };
+}
