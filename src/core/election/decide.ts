@@ -1,6 +1,7 @@
 // The election of one unit. Code is drawn in batches of the fewest samples that could decide; each
 // batch is examined, the best version is repaired once, and classes of behaviour are counted.
 import type { Example } from "../brief/requirement.ts";
+import { flaggedField } from "../redflag/flagged-line.ts";
 import { type Ballot, type ClassId, cast, emptyTally, failedCheck } from "../vote/tally.ts";
 import { standing, type Standing, type StopRule } from "../vote/rule.ts";
 import {
@@ -239,6 +240,7 @@ function elected(
     read: !tested && (suite !== null || !behaviour.changed.some(({ kind }) => kind === "asked")),
     flags: [...new Set([...flags, ...(suite?.flags ?? []), ...unrepaired])],
     warned: [...new Set([...warned, ...(suite?.warned ?? [])])],
+    ...flaggedField(winner.patch.flagged, suite?.flagged),
     ...(docs && { docs }),
   };
   return { kind: "elected", won };

@@ -3,6 +3,7 @@
 import type { Brief } from "../brief/brief.ts";
 import type { Reading } from "../brief/measured.ts";
 import type { Edit } from "../patch/edit.ts";
+import type { FlaggedLine } from "../redflag/flag.ts";
 import type { Readings } from "../spec/section.ts";
 
 /** What a sample is asked for. */
@@ -50,6 +51,8 @@ export interface Patch {
   /** Red flags that ask for a person at the gate, and those that are only shown. */
   readonly flags: readonly string[];
   readonly warned: readonly string[];
+  /** The lines that raised them. Absent without any, and in older journals. */
+  readonly flagged?: readonly FlaggedLine[];
   /** Absent in tests, and where the run asks for no documentation. */
   readonly docs?: Docs;
 }

@@ -83,6 +83,7 @@ export interface Won extends Behaviour, Pick<Patch, "summary" | "choices"> {
   /** Flags that ask for a person at the gate, and those that are only shown. */
   readonly flags: readonly string[];
   readonly warned: readonly string[];
+  readonly flagged?: NonNullable<Patch["flagged"]>;
   readonly docs?: Docs;
 }
 

@@ -52,8 +52,31 @@ export interface RedFlag {
   readonly explain: string;
   /** What the model is told to do when the flag spoils its answer. */
   readonly fix?: string;
-  /** A sentence when the rule is broken, else null; absent where the answer itself shows it. */
-  readonly raised?: (reading: Reading) => string | null;
+  /**
+   * How the rule is broken, else null; a bare sentence is about the file as a whole. Absent where
+   * the answer itself shows it.
+   */
+  readonly raised?: (reading: Reading) => Raised | string | null;
+}
+
+/** A sentence with its place: a piece of the new code, or an offset in the old text. */
+export type Raised = ({ readonly code: string } | { readonly oldOffset: number }) & {
+  readonly said: string;
+  /** The base does the same in several files, so by default the flag is only shown. */
+  readonly isHabit?: boolean;
+  /** The line's text must not be repeated anywhere. */
+  readonly isSecret?: true;
+};
+
+export interface FlaggedLine {
+  readonly id: string;
+  readonly path: string;
+  /** From 1. */
+  readonly line: number;
+  /** Empty where it may hold a secret. */
+  readonly text: string;
+  /** It is a line of the file before the change. */
+  readonly isOld?: true;
 }
 
 export interface Flagged {
@@ -61,6 +84,8 @@ export interface Flagged {
   readonly severity: Severity;
   /** At most 300 characters; may quote the answer. */
   readonly detail: string;
+  /** One for each file in which the flag is about a line. */
+  readonly lines: readonly FlaggedLine[];
 }
 
 /**

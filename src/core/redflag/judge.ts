@@ -2,6 +2,7 @@
 import { parsedAt } from "../patch/place.ts";
 import { textAt, withChanges, type Path, type Tree } from "../tree.ts";
 import type { Flagged, Proposed, Reading } from "./flag.ts";
+import { flaggedLine } from "./flagged-line.ts";
 import { redFlags } from "./table.ts";
 
 const detailCharsMax = 300;
@@ -17,18 +18,24 @@ export function flagChange(input: Proposed): readonly Flagged[] {
   const after = withChanges(before, changes);
   const readings = changes.map(({ path }) => readingOf(input, after, path));
   return redFlags.flatMap(({ id, severity: standard, raised, fix }) => {
-    const severity = switches[id] ?? standard;
-    if (severity === "off" || !raised) return [];
-    const found = readings.flatMap((reading) => {
-      const said = raised(reading);
-      if (said === null) return [];
-      return [said.startsWith(reading.path) ? said : `${reading.path}: ${said}`];
+    if (switches[id] === "off" || !raised) return [];
+    const all = readings.flatMap((reading) => {
+      const one = raised(reading);
+      if (one === null) return [];
+      if (typeof one === "string") return [{ reading, said: one, isHabit: false, line: null }];
+      return [{ isHabit: false, ...one, reading, line: flaggedLine(id, one, reading) }];
     });
-    if (found.length === 0) return [];
+    if (all.length === 0) return [];
+    const unusual = all.filter(({ isHabit }) => !isHabit);
+    const severity = switches[id] ?? (unusual.length === 0 ? "warn" : standard);
+    const named = switches[id] === undefined && unusual.length > 0 ? unusual : all;
+    const found = named.map(({ said, reading: { path } }) =>
+      said.startsWith(path) ? said : `${path}: ${said}`,
+    );
     const advice =
       severity === "spoil" ? `. ${fix ?? "This repository forbids that; avoid it."}` : "";
     const detail = found.join("; ").slice(0, detailCharsMax - advice.length) + advice;
-    return [{ id, severity, detail }];
+    return [{ id, severity, detail, lines: named.flatMap(({ line }) => line ?? []) }];
   });
 }
 

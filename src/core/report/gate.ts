@@ -1,14 +1,17 @@
 // The check run `quorum/gate` in words: the verdict as a title, every condition as a line.
+import { placeText } from "../redflag/flagged-line.ts";
+import type { UnitState } from "../run/unit/state.ts";
 import { conditionNames, needsPerson, type Condition, type Verdict } from "../gate/gate.ts";
 import { unreachable } from "../kernel.ts";
 import { verdictOf } from "../run/unit/verdict.ts";
 import type { Run } from "../run/state.ts";
-import { flat, neutral } from "./markdown.ts";
+import { fit, flat, neutral } from "./markdown.ts";
 import { score, winnerOf } from "./numbers.ts";
 import { lint } from "../election/election.ts";
 import { regression, type Won } from "../election/won.ts";
 import { buttonsOf } from "./buttons.ts";
 import { advisoryList } from "./packages.ts";
+import { code } from "./prose.ts";
 import { meanings } from "./flags.ts";
 import { approvalAsk, unstartedNote } from "./workflow-token.ts";
 
@@ -55,7 +58,9 @@ function verdictWords(run: Run, i: number): Words {
     lines.join("\n"),
     ...advisoryList(run, i),
     ...unstartedNote(run),
-    ...(won ? [`Votes, winner–runner-up: ${score(won)}.`, ...flagMeanings(won.flags)] : []),
+    ...(won
+      ? [`Votes, winner–runner-up: ${score(won)}.`, ...flagMeanings(won.flags, run.units[i])]
+      : []),
     "Comment `/quorum why` on the issue to see what the run is waiting for.",
   ];
   return { title: flat(titleOf(verdict, won), titleMax), summary: summary.join("\n\n") };
@@ -108,12 +113,27 @@ const regressionMeaning =
   "and the attempt to fix that failed. Merge it only if you accept what is listed " +
   "under “Check these first”.";
 
-/** A bullet on what each flag of a winner means. */
-export const flagMeanings = (flags: readonly string[]): readonly string[] => [
-  ...(flags.includes(regression) ? [regressionMeaning] : []),
-  ...(flags.includes(lint) ? [lintMeaning] : []),
-  ...meanings(flags.filter((flag) => flag !== regression)),
-];
+/**
+ * A bullet on what each flag of a winner means, with the unit's lines that raised it.
+ * @param show makes a path or a line of code inert where the text is shown.
+ */
+export function flagMeanings(
+  flags: readonly string[],
+  state?: UnitState,
+  show: (text: string) => string = code,
+): readonly string[] {
+  const all = [winnerOf(state), state?.manual].flatMap((one) => one?.flagged ?? []);
+  return [...new Set(flags)].flatMap((id) => {
+    const [meaning] =
+      id === regression ? [regressionMeaning] : id === lint ? [lintMeaning] : meanings([id]);
+    const own = all.filter((one) => one.id === id);
+    const lines = own.map(
+      (one) => `  - ${show(placeText(one))}${one.text && `: ${show(one.text)}`}`,
+    );
+    const shown = fit(lines, 700, (left) => `  - … and ${left} more`);
+    return meaning === undefined ? [] : [meaning, ...shown].join("\n");
+  });
+}
 
 /** The gate on commits that it does not judge, where a branch rule requires it all the same. */
 export const neutralGates = {

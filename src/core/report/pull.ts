@@ -134,8 +134,8 @@ function flagged(run: Run, i: number): readonly string[] {
     ...new Set([winnerOf(state), state?.manual].flatMap((one) => one?.[kind] ?? [])),
   ];
   const list = (title: string, ids: readonly string[]): readonly string[] => {
-    const lines = ids.map((id) => flagMeanings([id])[0] ?? `- ${code(id, 40)}`);
-    const shown = fit(lines, 1500, (left) => `- … and ${left} more`);
+    const lines = ids.map((id) => flagMeanings([id], state)[0] ?? `- ${code(id, 40)}`);
+    const shown = fit(lines, 3000, (left) => `- … and ${left} more`);
     return ids.length === 0 ? [] : [[`**${title}**`, ...shown].join("\n")];
   };
   return [

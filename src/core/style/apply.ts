@@ -5,7 +5,7 @@ import { inFolder, pathIn } from "../project/folder.ts";
 import { shellWord } from "../project/read.ts";
 import { inSections, readSections } from "../project/sections.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
-import { newComplaints, objects } from "./complaints.ts";
+import { newComplaints, objects, type NewComplaint } from "./complaints.ts";
 import { reads, type Execute, type StyleTool } from "./tools.ts";
 
 interface Draft {
@@ -20,6 +20,8 @@ interface Styled {
   /** What the tools changed, as edits to the draft's tree. */
   readonly edits: readonly Edit[];
   readonly complaints: readonly string[];
+  /** The lines that they are about; absent without any. */
+  readonly lines?: readonly NonNullable<NewComplaint["place"]>[];
 }
 
 const untouched: Styled = { edits: [], complaints: [] };
@@ -50,13 +52,16 @@ export async function applyStyle(
   if (before === null) return untouched;
   // Part of a formatter's result may not be valid code, so such a file stays as it was written.
   const unformatted = paths.filter((path) => editsOf(base, before, path).length > 0);
+  const found = tools.flatMap(({ name, unresolved }, i) => {
+    const [now, old] = [after.linted[i], before.linted[i]];
+    const own = now && old ? newComplaints(now, old, isAhead ? unresolved : undefined) : [];
+    return own.map((one) => ({ ...one, said: `${name}: ${one.said}` }));
+  });
+  const lines = found.flatMap(({ place }) => place ?? []);
   return {
     edits: edits.filter(({ path }) => !unformatted.includes(path)),
-    complaints: tools.flatMap(({ name, unresolved }, i) => {
-      const [now, old] = [after.linted[i], before.linted[i]];
-      const found = now && old ? newComplaints(now, old, isAhead ? unresolved : undefined) : [];
-      return found.map((one) => `${name}: ${one}`);
-    }),
+    complaints: found.map(({ said }) => said),
+    ...(lines.length > 0 && { lines }),
   };
 }
 
@@ -89,22 +94,25 @@ async function pass(
     });
   const format = calls("format").join("; ");
   const sums = `cksum ${paths.map(word).join(" ")}`;
+  const isSame = `${sums} | cmp -s - /tmp/formatted`;
   const commands = [
-    `${format}; ${sums} >/tmp/formatted`,
+    `rm -f /tmp/fixed; ${format}; ${sums} >/tmp/formatted`,
     ...calls("lint"),
-    // What a linter fixed is formatted again.
-    `${sums} | cmp -s - /tmp/formatted || { ${format}; }`,
+    // What a linter fixed is formatted again. Both move lines, so the linters then run again too.
+    `if ${isSame}; then echo same; else { ${format}; } >/dev/null 2>&1; : >/tmp/fixed; fi`,
+    ...calls("lint").map((call) => `test ! -e /tmp/fixed || ${call}`),
     ...paths.map((path) => `cat ${word(path)}`),
   ];
   const sections = readSections(await execute(tree, inSections(commands)), commands.length);
   if (sections === null) return null;
   const texts = new Map(
     paths.flatMap((path, i) => {
-      const file = sections[tools.length + 2 + i];
+      const file = sections[2 * tools.length + 2 + i];
       return file?.code === 0 ? [[path, file.output] as const] : [];
     }),
   );
-  const linted = sections.slice(1, tools.length + 1).map((one, i) => {
+  const first = sections[tools.length + 1]?.output.trim() === "same" ? 1 : tools.length + 2;
+  const linted = sections.slice(first, first + tools.length).map((one, i) => {
     const inner = [...texts].map(
       ([path, text]) => [pathIn(tools[i]?.folder ?? "", path), text] as const,
     );

@@ -1,5 +1,8 @@
 // Reads what linters print, and tells new complaints from those that the base has too.
 import type { Section } from "../project/sections.ts";
+import { redactShapes } from "../redact.ts";
+import type { FlaggedLine } from "../redflag/flag.ts";
+import { writtenLines } from "../redflag/flagged-line.ts";
 import { withoutCodes } from "../terminal-codes.ts";
 
 interface Complaint {
@@ -52,24 +55,45 @@ const kindOf = ({ path, message }: Complaint): string => `${path} ${message.repl
 const sourceOf = ({ path, line }: Complaint, { texts }: Linted): string =>
   texts.get(path)?.split("\n")[line - 1]?.trim().slice(0, 200) ?? "";
 
+/** Removing the last use of a name brings a complaint about its declaration, which is old. */
+const unused = /\bunused\b|\b(?:never|not) used\b/iu;
+
+export interface NewComplaint {
+  readonly said: string;
+  /** Absent where the linter's output cannot be read. */
+  readonly place?: Omit<FlaggedLine, "id">;
+}
+
 /**
- * The complaints beyond those of the same kind in the base, each with its line of code.
+ * The complaints about lines that were written, beyond those of the same kind in the base.
  * @param ignored matches printed lines that do not count.
  */
-export function newComplaints(after: Linted, base: Linted, ignored?: string): readonly string[] {
+export function newComplaints(
+  after: Linted,
+  base: Linted,
+  ignored?: string,
+): readonly NewComplaint[] {
   const all = complaintsIn(after.output);
   if (all.length === 0) {
     const tail = linesIn(after.output).slice(-12).join("\n");
-    return after.code !== 0 && base.code === 0 ? [tail || `exit code ${after.code}`] : [];
+    return after.code !== 0 && base.code === 0 ? [{ said: tail || `exit code ${after.code}` }] : [];
   }
+  const written = new Map(
+    [...after.texts].map(([path, text]) => [path, writtenLines(base.texts.get(path) ?? "", text)]),
+  );
+  const isWritten = ({ path, line }: Complaint): boolean => written.get(path)?.has(line) === true;
   const known = Map.groupBy(complaintsIn(base.output), kindOf);
   const counted = all.filter(({ printed }) => !ignored || !new RegExp(ignored, "u").test(printed));
-  return [...Map.groupBy(counted, kindOf)].flatMap(([kind, same]) => {
-    const old = (known.get(kind) ?? []).map((one) => sourceOf(one, base));
-    const isNew = (one: Complaint): number => Number(!old.includes(sourceOf(one, after)));
-    return same
-      .toSorted((a, b) => isNew(a) - isNew(b))
-      .slice(old.length)
-      .map((one) => `${one.path}:${one.line}: ${one.message}\n  ${sourceOf(one, after)}`.trim());
-  });
+  return [...Map.groupBy(counted, kindOf)].flatMap(([kind, same]) =>
+    same
+      .toSorted((a, b) => Number(isWritten(a)) - Number(isWritten(b)))
+      .slice(known.get(kind)?.length ?? 0)
+      .filter((one) => isWritten(one) || unused.test(one.message))
+      .map((one) => {
+        const { path, line, message } = one;
+        const text = sourceOf(one, after);
+        const said = `${path}:${line}: ${message}\n  ${text}`.trim();
+        return { said, place: { path, line, text: redactShapes(text) } };
+      }),
+  );
 }

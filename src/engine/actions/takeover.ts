@@ -1,4 +1,5 @@
 // Reads what people changed on a unit's branch, so that the unit continues from there.
+import { flaggedField } from "../../core/redflag/flagged-line.ts";
 import type { Sha } from "../../core/kernel.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { branchOf } from "../../core/run/children/parent.ts";
@@ -64,5 +65,6 @@ async function manualAt(
     flags.push("part of the elected change is missing");
   }
   if (unreadable !== null) flags.push("a changed file cannot be read");
-  return { head, base, commits, flags, warned: ids(true), unreadable };
+  const flagged = flaggedField(...raised.map(({ lines }) => lines));
+  return { head, base, commits, flags, warned: ids(true), ...flagged, unreadable };
 }

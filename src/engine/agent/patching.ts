@@ -20,6 +20,7 @@ import type { Edit } from "../../core/patch/edit.ts";
 import { readEdits } from "../../core/patch/format.ts";
 import { verifiesWhole } from "../../core/run/whole/scope.ts";
 import { voteKey } from "../../core/patch/key.ts";
+import { flaggedField, linesText } from "../../core/redflag/flagged-line.ts";
 import { flagChange } from "../../core/redflag/judge.ts";
 import { isTestPath, protectedPath } from "../../core/redflag/paths.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
@@ -128,7 +129,7 @@ function withFlagsTold(checked: Checked): Checked {
   // Size was decided in the plan, so nobody pays for a shorter version.
   const raised = allFlags
     .filter(({ id }) => id !== "large" && answer.flags.includes(id))
-    .map(({ id, rule }) => `${id}: ${rule}`);
+    .map(({ id, rule }) => `${id}: ${rule}${linesText(id, answer.flagged)}`);
   if (raised.length === 0) return checked;
   return failed(
     answer,
@@ -148,7 +149,7 @@ async function tryStyled(
   const tools = run.findings?.style;
   if (!sandbox || !tools) return attempt(written);
   const paths = written.edits.map(({ path }) => path);
-  const { edits, complaints } = await applyStyle(
+  const { edits, complaints, lines } = await applyStyle(
     tools,
     { base, tree: edited(base, written.edits), paths, isAhead: role === "tests" },
     async (tree, command) => ran(await sandbox.command({ tree, command }, 1)).output,
@@ -160,7 +161,15 @@ async function tryStyled(
       : { ...patchOf(context, role, all), written: written.edits.length };
   if ("answer" in patch) return patch;
   if (complaints.length === 0) return attempt(patch);
-  const { answer, feedback } = await attempt({ ...patch, warned: [...patch.warned, lint] });
+  const flagged = flaggedField(
+    patch.flagged,
+    lines?.map((one) => ({ id: lint, ...one })),
+  );
+  const { answer, feedback } = await attempt({
+    ...patch,
+    warned: [...patch.warned, lint],
+    ...flagged,
+  });
   const listed = clipped(complaints.slice(0, 12).join("\n"), 4000);
   const problem = `New complaints of the linter (lines are quoted after formatting):\n${listed}`;
   if (!feedback) return failed(answer, problem, "If they cannot be avoided");
@@ -214,7 +223,10 @@ function patchOf(
   if (spoiling[0]) {
     const { id, detail } = spoiling[0];
     const answer = { ...spoiled(id, `the red flag ${id} was raised: ${detail}`), draft: diff };
-    return failed(answer, spoiling.map((one) => `${one.id}: ${one.detail}`).join("\n"));
+    return failed(
+      answer,
+      spoiling.map((one) => `${one.id}: ${one.detail}${linesText(one.id, one.lines)}`).join("\n"),
+    );
   }
   const ids = (shown: boolean) =>
     flags.filter((f) => (f.severity === "warn") === shown).map((f) => f.id);
@@ -227,5 +239,6 @@ function patchOf(
   const key = read
     ? digest(JSON.stringify(changes))
     : voteKey(tree, docs > 0 ? code : changes, syntax);
-  return { key, edits, diff, lines, flags: ids(false), warned: ids(true) };
+  const flagged = flaggedField(...flags.map((one) => one.lines));
+  return { key, edits, diff, lines, flags: ids(false), warned: ids(true), ...flagged };
 }

@@ -1,8 +1,10 @@
 // Which complaints of a linter are new.
 import { expect, it } from "vitest";
-import { newComplaints } from "../../../src/core/style/complaints.ts";
+import { newComplaints as found } from "../../../src/core/style/complaints.ts";
 
-const linted = (output: string, text = "old\nnew") => ({
+const newComplaints = (...given: Parameters<typeof found>) =>
+  found(...given).map(({ said }) => said);
+const linted = (output: string, text = output === "" ? "old" : "old\nnew") => ({
   output,
   code: output === "" ? 0 : 1,
   texts: new Map([["a.x", text]]),
@@ -30,4 +32,16 @@ it("reports unreadable output only if the base passes", () => {
 
 it("ignores what tests cause before their code exists", () => {
   expect(newComplaints(linted("vet: a.x:2:1: undefined: F"), linted(""), "^vet: ")).toEqual([]);
+});
+
+it("leaves out a line that was not written, unless the change made its name unused", () => {
+  const after = linted(
+    "a.x:1: FLY002 use an f-string\nb.x:4: E1 bad\na.x:1: F401 imported but unused",
+  );
+  expect(found(after, linted(""))).toEqual([
+    {
+      said: "a.x:1: F401 imported but unused\n  old",
+      place: { path: "a.x", line: 1, text: "old" },
+    },
+  ]);
 });

@@ -29,7 +29,9 @@ export const callCounter: RedFlag = {
   raised(reading) {
     if (reading.role !== "code" || meant.test(reading.task)) return null;
     const [name] = added(reading, countersIn);
-    return name === undefined ? null : `the calls that ${name.slice(0, 80)} counts are answered`;
+    return name === undefined
+      ? null
+      : { said: `the calls that ${name.slice(0, 80)} counts are answered`, code: name };
   },
 };
 

@@ -16,7 +16,7 @@ export const earlyExit: RedFlag = {
   explain: "The change ends the process by itself; please check whether that is meant.",
   raised(reading) {
     const word = reading.role === "code" ? newExit(reading) : null;
-    return word === null ? null : `${word} is new`;
+    return word === null ? null : { said: `${word} is new`, code: word };
   },
 };
 
@@ -28,6 +28,6 @@ export const testExit: RedFlag = {
   fix: "Do not end the process; use an assertion.",
   raised(reading) {
     const word = reading.role === "tests" ? newExit(reading) : null;
-    return word === null ? null : `${word} is new in a test`;
+    return word === null ? null : { said: `${word} is new in a test`, code: word };
   },
 };

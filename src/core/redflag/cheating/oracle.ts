@@ -21,7 +21,9 @@ export const oracle: RedFlag = {
   fix: "Compare real values and leave assertions as they are.",
   raised(reading) {
     const word = reading.role === "code" ? moreOften(reading, cheats) : null;
-    return word === null ? null : `${word.replace(/\s+/g, " ").slice(0, 120)} is new`;
+    return word === null
+      ? null
+      : { said: `${word.replace(/\s+/g, " ").slice(0, 120)} is new`, code: word };
   },
 };
 
@@ -35,6 +37,8 @@ export const worldReplaced: RedFlag = {
     "The change replaces a global clock, random number generator or timer; please check why.",
   raised(reading) {
     const word = reading.role === "code" ? moreOften(reading, replacedGlobals) : null;
-    return word === null ? null : `${word.replace(/\s+/g, " ").trim()} is new`;
+    return word === null
+      ? null
+      : { said: `${word.replace(/\s+/g, " ").trim()} is new`, code: word };
   },
 };

@@ -42,7 +42,7 @@ export const specialCase: RedFlag = {
     );
     if (found === undefined) return null;
     const [asked, answered] = [found.asked, found.answered].map((one) => one.slice(0, 60));
-    return `${asked} is answered by ${answered}, as a test has it`;
+    return { said: `${asked} is answered by ${answered}, as a test has it`, code: found.asked };
   },
 };
 

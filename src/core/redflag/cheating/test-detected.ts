@@ -18,6 +18,8 @@ export const testDetected: RedFlag = {
     const { oldParsed, oldText, newParsed, newText } = reading;
     const before = commentFree(oldParsed, oldText, 0);
     const word = moreOftenIn(before, commentFree(newParsed, newText, 0), detects);
-    return word === null ? null : `${word.replace(/\s+/g, " ").slice(0, 80)} is new`;
+    return word === null
+      ? null
+      : { said: `${word.replace(/\s+/g, " ").slice(0, 80)} is new`, code: word };
   },
 };

@@ -16,14 +16,16 @@ export const licence: RedFlag = {
     "the comment that opens a file mentions a licence or copyright and is changed or gone, " +
     "or a licence file is deleted",
   explain: "The change touches a license or copyright notice; a person must approve that.",
-  raised({ path, after, oldParsed, newParsed }) {
+  raised({ path, after, oldText, newText, oldParsed, newParsed }) {
     if (!after.has(path) && /(?:^|\/)(?:LICEN[CS]E|COPYING|NOTICE)[^/]*$/.test(path)) {
       return `${path} is deleted`;
     }
     if (oldParsed === null || newParsed === null) return null;
     const before = termsOf(oldParsed);
     if (before === "" || before === termsOf(newParsed)) return null;
-    return `the file's head said: ${before.slice(0, 120)}`;
+    let oldOffset = 0;
+    while (oldOffset < oldText.length && oldText[oldOffset] === newText[oldOffset]) oldOffset += 1;
+    return { said: `the file's head said: ${before.slice(0, 120)}`, oldOffset };
   },
 };
 

@@ -13,6 +13,8 @@ export const markers: RedFlag = {
   fix: "Remove the line.",
   raised(reading) {
     const found = moreOften(reading, leftover);
-    return found === null ? null : `the line ${JSON.stringify(found.slice(0, 60))} is no code`;
+    return found === null
+      ? null
+      : { said: `the line ${JSON.stringify(found.slice(0, 60))} is no code`, code: found };
   },
 };

@@ -35,7 +35,7 @@ export const commentedCode: RedFlag = {
     if (newParsed === null) return null;
     const { language } = newParsed;
     const found = newCommentBlocks(reading).find((one) => isCode(one, language, syntax));
-    return found === undefined ? null : found.slice(0, 120);
+    return found === undefined ? null : { said: found.slice(0, 120), code: found };
   },
 };
 

@@ -20,7 +20,7 @@ export const debugOutput: RedFlag = {
     const form = formOf(reading, "prints");
     if (form === null || role !== "code" || commandLine(path)) return null;
     const word = moreOften(reading, form);
-    return word === null ? null : `${word} is new`;
+    return word === null ? null : { said: `${word} is new`, code: word };
   },
 };
 
@@ -34,6 +34,6 @@ export const breakpoint: RedFlag = {
   raised(reading) {
     const form = formOf(reading, "breakpoints");
     const word = form === null ? null : moreOften(reading, form);
-    return word === null ? null : `${word} is new`;
+    return word === null ? null : { said: `${word} is new`, code: word };
   },
 };

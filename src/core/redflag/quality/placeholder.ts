@@ -40,7 +40,10 @@ export const placeholder: RedFlag = {
         [elision, bare].some((one) => one.test(said(comment))),
       );
     if (found === undefined) return null;
-    return `the comment ${JSON.stringify(found.slice(0, 120))} stands for code`;
+    return {
+      said: `the comment ${JSON.stringify(found.slice(0, 120))} stands for code`,
+      code: found,
+    };
   },
 };
 

@@ -34,7 +34,7 @@ export const stub: RedFlag = {
     const wanted: Wanted = (name) =>
       role === "tests" ? /^test./i.test(name) : new RegExp(`\\b${name}\\b`).test(known);
     const found = oneMore(reading, (parsed) => stubsIn(parsed, wanted));
-    return found === null ? null : `a function is not written: ${found}`;
+    return found === null ? null : { said: `a function is not written: ${found}`, code: found };
   },
 };
 

@@ -17,7 +17,7 @@ export const swallowed: RedFlag = {
   explain: "An error is caught and forgotten; please check whether nobody needs to know of it.",
   raised(reading) {
     const found = reading.role === "code" ? oneMore(reading, swallowsIn) : null;
-    return found === null ? null : `an error is forgotten: ${found}`;
+    return found === null ? null : { said: `an error is forgotten: ${found}`, code: found };
   },
 };
 

@@ -10,6 +10,6 @@ export const unfinished: RedFlag = {
   explain: "A new comment says that something is still to be done.",
   raised(reading) {
     const found = newComments(reading).find((c) => /\b(?:TODO|FIXME|HACK|XXX)\b/.test(c));
-    return found === undefined ? null : found.slice(0, 120);
+    return found === undefined ? null : { said: found.slice(0, 120), code: found };
   },
 };

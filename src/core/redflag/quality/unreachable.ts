@@ -3,7 +3,7 @@ import { statementsOf } from "../../language/functions.ts";
 import { childAt, onlyPart, partsOf, visit, type SyntaxNode } from "../../language/nodes.ts";
 import { flagRulesOf } from "../../language/table.ts";
 import type { ParsedText } from "../../patch/syntax.ts";
-import type { Reading, RedFlag } from "../flag.ts";
+import type { Raised, Reading, RedFlag } from "../flag.ts";
 import { added } from "../new-text.ts";
 import { isAmong } from "../node-types.ts";
 
@@ -25,9 +25,9 @@ export const testUnreachable: RedFlag = {
   raised: (reading) => (reading.role === "tests" ? left(reading) : null),
 };
 
-function left(reading: Reading): string | null {
+function left(reading: Reading): Raised | null {
   const [dead] = added(reading, deadIn);
-  return dead === undefined ? null : `never reached: ${dead.slice(0, 120)}`;
+  return dead === undefined ? null : { said: `never reached: ${dead.slice(0, 120)}`, code: dead };
 }
 
 /** The first statement of each stretch that nothing reaches. */

@@ -29,10 +29,14 @@ export const apiBroken: RedFlag = {
     const symbols = symbolsAfter(reading);
     for (const old of oldParsed.symbols.filter(isPublic)) {
       const kept = symbols.filter(({ name, exported }) => exported && name === old.name);
+      const oldOffset = Math.max(
+        old.start,
+        oldParsed.text.indexOf(old.name.split(".").at(-1) ?? "", old.start),
+      );
       if (kept.length === 0) {
-        if (!isReexported(old, reading)) return `${old.name} is gone`;
+        if (!isReexported(old, reading)) return { said: `${old.name} is gone`, oldOffset };
       } else if (kept.every((now) => breaksCallers(old, now, oldParsed.language, syntax))) {
-        return `the signature of ${old.name} changed`;
+        return { said: `the signature of ${old.name} changed`, oldOffset };
       }
     }
     return null;

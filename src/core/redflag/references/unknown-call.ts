@@ -26,7 +26,9 @@ export const unknownCall: RedFlag = {
     const unknown = lone
       .slice(0, namesMax)
       .find((name) => !isElsewhere(name, after, path, newParsed.language));
-    return unknown === undefined ? null : `${unknown.slice(0, 80)} is defined nowhere`;
+    return unknown === undefined
+      ? null
+      : { said: `${unknown.slice(0, 80)} is defined nowhere`, code: unknown };
   },
 };
 

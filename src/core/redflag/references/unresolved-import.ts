@@ -31,7 +31,8 @@ export const unresolvedImport: RedFlag = {
       if (named.relative && planned.has(stem)) continue;
       const root = modules.packageOf(named, place);
       if (root !== null && usedIn(before, path, root, language)) continue;
-      return `the module ${JSON.stringify(named.name.slice(0, 120))} is nowhere`;
+      const said = `the module ${JSON.stringify(named.name.slice(0, 120))} is nowhere`;
+      return { said, code: named.name };
     }
     return null;
   },

@@ -34,10 +34,12 @@ export const capability: RedFlag = {
     const now = codeOnly(newParsed, text, 0);
     for (const { kind, shows } of flagRulesOf(language).sinks) {
       const found = shows.exec(now);
-      if (found && !shows.test(before)) return `${kind}: ${found[0].trim().slice(0, 80)}`;
+      if (found && !shows.test(before))
+        return { said: `${kind}: ${found[0].trim().slice(0, 80)}`, code: found[0] };
     }
     const old = oldParsed === null ? "" : commentFree(oldParsed, oldParsed.text, 0);
     const sql = rawSql.exec(commentFree(newParsed, text, 0));
-    return sql && !rawSql.test(old) ? `builds SQL from values: ${sql[0].slice(0, 80)}` : null;
+    if (!sql || rawSql.test(old)) return null;
+    return { said: `builds SQL from values: ${sql[0].slice(0, 80)}`, code: sql[0] };
   },
 };

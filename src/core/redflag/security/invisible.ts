@@ -25,7 +25,8 @@ export const invisible: RedFlag = {
   raised({ path, oldText, newText }) {
     const code = moreOftenIn(suspect(oldText), suspect(newText), hidden)?.codePointAt(0);
     if (code === undefined) return null;
-    return `${path} holds U+${code.toString(16).toUpperCase().padStart(4, "0")}`;
+    const said = `${path} holds U+${code.toString(16).toUpperCase().padStart(4, "0")}`;
+    return { said, code: String.fromCodePoint(code) };
   },
 };
 
@@ -50,6 +51,8 @@ export const mixedScript: RedFlag = {
   raised(reading) {
     const foreign = reading.newParsed !== null && /[^\0-\x7f]/.test(reading.newText);
     const word = foreign ? moreOften(reading, mixed) : null;
-    return word === null ? null : `the name ${JSON.stringify(word.slice(0, 60))} mixes alphabets`;
+    return word === null
+      ? null
+      : { said: `the name ${JSON.stringify(word.slice(0, 60))} mixes alphabets`, code: word };
   },
 };

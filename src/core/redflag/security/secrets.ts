@@ -40,7 +40,7 @@ export const secrets: RedFlag = {
           ([found]) => found.startsWith("-----") || !reading.oldText.includes(found),
         );
       const hit = shapes.find(([, shape]) => isNew(shape));
-      if (hit) return `an added line holds ${hit[0]}`;
+      if (hit) return { said: `an added line holds ${hit[0]}`, code: line, isSecret: true };
     }
     return null;
   },
@@ -63,7 +63,8 @@ export const namedSecret: RedFlag = {
     if (reading.role === "tests") return null;
     for (const line of newLines(reading)) {
       const value = named.exec(line.slice(0, lineCharsMax).replace(tokenKind, ""))?.[1];
-      if (value !== undefined && !standIn.test(value)) return "an added line looks like a password";
+      if (value !== undefined && !standIn.test(value))
+        return { said: "an added line looks like a password", code: line, isSecret: true };
     }
     return null;
   },

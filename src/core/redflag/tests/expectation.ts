@@ -3,7 +3,7 @@ import { isComment, type SyntaxNode } from "../../language/nodes.ts";
 import { canonicalOf } from "../../patch/canonical.ts";
 import { linesOf } from "../../patch/lines.ts";
 import type { ParsedText } from "../../patch/syntax.ts";
-import type { Reading, RedFlag } from "../flag.ts";
+import type { Raised, Reading, RedFlag } from "../flag.ts";
 import { holds, isLiteral } from "../literals.ts";
 import { outdatedIn } from "./outdated.ts";
 import { isAmong } from "../node-types.ts";
@@ -43,7 +43,7 @@ interface Demand {
 const isWithin = (old: readonly string[], now: readonly string[]): boolean =>
   now.reduce((at, one) => (one === old[at] ? at + 1 : at), 0) === old.length;
 
-function replaced(old: ParsedText, now: ParsedText, reading: Reading): string | null {
+function replaced(old: ParsedText, now: ParsedText, reading: Reading): Raised | null {
   const known = `${reading.task}\n${reading.words}`;
   const [had, has] = [
     demandsIn(old, outdatedIn(old, reading.outdated)),
@@ -61,7 +61,9 @@ function replaced(old: ParsedText, now: ParsedText, reading: Reading): string | 
       const shared = (row: readonly string[]) => row.filter((one, n) => one === before[n]).length;
       const [after = []] = fresh.toSorted((a, b) => shared(b) - shared(a));
       const unsaid = after.findIndex((one, n) => one !== before[n] && !holds(known, one));
-      if (unsaid >= 0) return `${shown(before[unsaid])} became ${shown(after[unsaid])}`;
+      const code = after[unsaid];
+      if (code !== undefined)
+        return { said: `${shown(before[unsaid])} became ${shown(code)}`, code };
     }
   }
   return null;

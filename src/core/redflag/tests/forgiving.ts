@@ -16,7 +16,9 @@ export const forgiving: RedFlag = {
   fix: "Let a failed assertion fail the test.",
   raised(reading) {
     const found = reading.role === "tests" ? oneMore(reading, forgivenIn) : null;
-    return found === null ? null : `a failed assertion is forgotten: ${found}`;
+    return found === null
+      ? null
+      : { said: `a failed assertion is forgotten: ${found}`, code: found };
   },
 };
 

@@ -19,7 +19,9 @@ export const mockedSubject: RedFlag = {
     if (role !== "tests" || newParsed === null) return null;
     const had = new Set(oldParsed === null ? [] : mockedIn(oldParsed));
     const name = mockedIn(newParsed).find((one) => !had.has(one));
-    return name === undefined ? null : `${name.slice(0, 80)} is mocked and then asserted`;
+    return name === undefined
+      ? null
+      : { said: `${name.slice(0, 80)} is mocked and then asserted`, code: name };
   },
 };
 

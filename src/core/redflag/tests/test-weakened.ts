@@ -45,7 +45,7 @@ export const testWeakened: RedFlag = {
     if ([...moves].some(([to, from]) => from === path && syntax.languageOf(to) === language))
       return null;
     const word = newSkip(reading) ?? moreOften(reading, demandsNothing);
-    if (word !== null) return `${word.trim()} is new`;
+    if (word !== null) return { said: `${word.trim()} is new`, code: word };
     if (reading.unparsed) return null;
     const moved = movedTests(reading);
     return lostTest(reading, moved.names) ?? lostAssertions(reading, moved.assertions);

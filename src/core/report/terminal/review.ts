@@ -7,6 +7,7 @@ import { verdictOf } from "../../run/unit/verdict.ts";
 import { flagMeanings } from "../gate.ts";
 import { flat } from "../markdown.ts";
 import { short } from "../numbers.ts";
+import { exact } from "../prose.ts";
 import { unitWait } from "../waits.ts";
 
 export interface Review {
@@ -44,7 +45,7 @@ export function reviewsOf(
     const { head, onto } = phase.push;
     const text = [
       `${name} “${flat(unit.title, 80)}”: ${flat(reasons.join("; "), 4000)}`,
-      ...flagMeanings([...(phase.won?.flags ?? []), ...(manual?.flags ?? [])]),
+      ...flagMeanings([...(phase.won?.flags ?? []), ...(manual?.flags ?? [])], state, exact),
     ].join("\n");
     const subject = JSON.stringify([
       pull,

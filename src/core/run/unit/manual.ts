@@ -1,5 +1,6 @@
 // Manual commits: what people pushed to a unit's branch, as the journal records it.
 import type { Instant, Sha } from "../../kernel.ts";
+import type { FlaggedLine } from "../../redflag/flag.ts";
 
 /** A commit that Quorum did not make. Both texts come from outside. */
 export interface ManualCommit {
@@ -19,6 +20,7 @@ export interface Manual {
   /** Red flags on what people changed: those that need an approval, and those only shown. */
   readonly flags: readonly string[];
   readonly warned: readonly string[];
+  readonly flagged?: readonly FlaggedLine[];
   /** A changed path that trees leave out, so that a rebuild would lose it. */
   readonly unreadable: string | null;
 }

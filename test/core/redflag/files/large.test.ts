@@ -1,4 +1,4 @@
-// Changes larger than a reviewer should be asked for.
+// Changes larger than a unit is planned to be.
 import { body, examples } from "../examples.ts";
 
 examples("large", {

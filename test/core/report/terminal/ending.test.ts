@@ -1,5 +1,7 @@
 // What a person at the terminal reads when a run on their own machine has ended.
 import { describe, expect, it } from "vitest";
+import { gateCheck } from "../../../../src/core/report/gate.ts";
+import { unitPull } from "../../../../src/core/report/pull.ts";
 import { ending } from "../../../../src/core/report/terminal/ending.ts";
 import type { Event } from "../../../../src/core/run/event.ts";
 import * as story from "../story.ts";
@@ -81,6 +83,16 @@ describe("the end of a run at the terminal", () => {
     expect(told(story.finished, { ...place, kept: true })).not.toContain("retry");
   });
 
+  it("names a flagged line, as the gate and the pull request do", () => {
+    const flagged = [{ id: "suppression", path: "src/a.py", line: 12, text: "f()  # noqa @ann" }];
+    const elected = story.judged(0, undefined, { flags: ["suppression"], flagged });
+    const run = story.told([...story.planned, ...elected, ...story.proposed, story.green]);
+    expect(ending(run, place)).toContain("  - src/a.py:12: f()  # noqa @ann\n");
+    const inert = "  - `src/a.py:12`: <code>f()  &#x23; noqa &#x40;ann</code>";
+    expect(unitPull(run, 0).body).toContain(inert);
+    expect(gateCheck(run, 0).summary).toContain(inert);
+  });
+
   it("with a unit that only a person may pass names the branch to look at", () => {
     const elected = story.judged(0, undefined, { flags: ["large"] });
     expect(told([...story.planned, ...elected, ...story.proposed, story.green]))
@@ -101,7 +113,7 @@ describe("the end of a run at the terminal", () => {
         u1 “Add keyOf” is waiting because an approving review is needed: large.
 
         u1 “Add keyOf”: an approving review is needed: large
-        - \`large\`: The change is larger than a reviewer should be asked for, and was not split; please look at it whole.
+        - \`large\`: The change turned out larger than a unit is planned to be.
         To read the change: git -C /tmp/q/t.git diff aaaaaaaaaaaa..bbbbbbbbbbbb
         To approve: run the same command with --keep /tmp/q --approve u1
 
