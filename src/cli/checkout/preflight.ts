@@ -1,4 +1,5 @@
 // Tests the base before a run starts, because even the model's self-check is paid for.
+import { asksQuestion } from "../../core/brief/issue.ts";
 import { ok } from "../../core/kernel.ts";
 import { findingLines } from "../../core/report/findings.ts";
 import { flat } from "../../core/report/markdown.ts";
@@ -25,7 +26,7 @@ export function stoppable(sandbox: Sandbox, stop: AbortSignal): Sandbox {
 }
 
 /**
- * Throws Refusal if no command can verify changes.
+ * Throws Refusal if no command can verify changes, unless the issue may need only an answer.
  * @param test the value of `--test`.
  * @param meanwhile is called when tests start.
  * @returns what was found, and a sandbox that gives the run these outcomes instead of repeating the
@@ -52,7 +53,8 @@ export async function preflight(
     trying: () => meanwhile(project.base.tree),
   });
   if (result.kind === "empty") return { lines: [], sandbox };
-  if (result.kind !== "found" && result.kind !== "proofs") {
+  const mayAnswer = result.kind === "unusable" && scope.issue && asksQuestion(scope.issue);
+  if (result.kind !== "found" && result.kind !== "proofs" && !mayAnswer) {
     const because = flat(result.because, 1500).replace(/\.$/u, "");
     throw new Refusal(
       [
@@ -72,6 +74,6 @@ export async function preflight(
   const lines =
     result.kind === "found"
       ? findingLines(result.findings)
-      : result.lines.map((line) => flat(line, 500));
+      : ("lines" in result ? result.lines : []).map((line) => flat(line, 500));
   return { lines: [...named, ...lines], sandbox: { ...sandbox, run } };
 }

@@ -76,7 +76,7 @@ function verdictOn(result: Verifiers): Row {
     case "found":
       return {
         name: "ready",
-        text: `Quorum verifies changes with \`${shown(result.findings.test)}\`.`,
+        text: `Quorum verifies changes with ${result.findings.test.byExitCode ? "the exit code of " : ""}\`${shown(result.findings.test)}\`.`,
       };
     case "proofs":
       return { name: "ready", text: "Quorum verifies proofs." };

@@ -106,3 +106,9 @@ const comparable = (text: string): string =>
     .replace(/[\u2010-\u2015\u2212]/g, "-")
     .replace(/\s+/g, " ")
     .replace(idleSpace, "");
+
+const questionTitle = /[?？؟]\s*$|^\W*(?:question|how|why|what|where|which)\b/iu;
+
+/** Whether an issue's title says that it may need only an answer, which no test has to verify. */
+export const asksQuestion = ({ title }: { readonly title: string }): boolean =>
+  questionTitle.test(title);

@@ -17,6 +17,7 @@ export interface GateInput {
   readonly targetHead: Sha | null;
   /** A sandbox is configured: then the unit must have passed in it, on `builtOnto`. */
   readonly sandboxed: boolean;
+  readonly byExitCode?: true;
   readonly verifiedOnto: Sha | null;
   /** Present if the settings name provers: the reports of the verification on `verifiedOnto`. */
   readonly proofs?: { readonly tools: readonly string[]; readonly replaceTests: boolean };
@@ -140,7 +141,11 @@ function current(input: GateInput): Condition {
 function verified(input: GateInput): Condition {
   const kind = "verified";
   return input.verifiedOnto !== null && input.verifiedOnto === input.builtOnto
-    ? { kind, state: "holds", detail: "named tests passed on this exact tree" }
+    ? {
+        kind,
+        state: "holds",
+        detail: `${input.byExitCode ? "the test command" : "named tests"} passed on this exact tree`,
+      }
     : { kind, state: "waits", detail: "not yet on this tree" };
 }
 

@@ -3,7 +3,7 @@ import { pathsOf } from "../brief/plan.ts";
 import type { Found } from "../project/tooling.ts";
 import type { Run } from "../run/state.ts";
 import { concerns } from "../style/tools.ts";
-import { countsText, shown, type Findings } from "../verify/trial.ts";
+import { resultText, shown, type Findings } from "../verify/trial.ts";
 import { fit, flat, folded, neutral } from "./markdown.ts";
 
 export const sourced = (found: Found): string => `${shown(found)} (from ${found.source})`;
@@ -18,7 +18,7 @@ export function findingLines(findings: Findings): readonly string[] {
     ...lines,
     ...(test.build ? [`build: ${sourced(test.build)}`] : []),
     `test command: ${sourced(test)}`,
-    `tests on the base: ${countsText(counts)}`,
+    `tests on the base: ${resultText(findings)}`,
     ...(counts.failed > 0 ? [`already failing: ${redText(findings)}`] : []),
     ...warnings.map((warning) => `note: ${warning}`),
   ].map((line) => flat(line, 500));
@@ -33,11 +33,11 @@ export function findingsMarkdown(run: Run): readonly string[] {
   }
   if (ciOnly !== undefined) return [`**CI alone verifies this run:** ${neutral(ciOnly, 560)}`];
   if (findings === undefined) return [];
-  const { counts, test } = findings;
+  const { test } = findings;
   const paths = plan.units.flatMap(pathsOf);
   const warnings = findings.warnings.filter((one) => paths.length === 0 || concerns(one, paths));
   const notes = warnings.length > 0 ? ", with notes" : "";
-  const summary = `Tests on the base: ${countsText(counts)} (${neutral(shown(test), 80)})${notes}`;
+  const summary = `Tests on the base: ${resultText(findings)} (${neutral(shown(test), 80)})${notes}`;
   const list = findingLines({ ...findings, warnings }).map((line) => `- ${neutral(line, 400)}`);
   return [folded(summary, fit(list, 2400, (left) => `- … and ${left} more`).join("\n"))];
 }

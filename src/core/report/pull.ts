@@ -153,6 +153,7 @@ function testLines(run: Run, i: number): readonly string[] {
   const { tests = 0, own = [], runs = 1, red = [] } = phase.proof ?? {};
   const outcome = red.length > 0 ? "ran with no new failure" : "passed";
   const passed = tests > 0 ? `${many(tests, "named test")} ${outcome}` : outcome;
+  if (run.findings?.test.byExitCode) return [exitCodeLine(run, i, where)];
   const steady =
     own.length > 0 ? `, its ${many(own.length, "new one")} in ${many(runs, "run")}` : "";
   return [
@@ -169,6 +170,15 @@ function testLines(run: Run, i: number): readonly string[] {
       () => "  - … and more",
     ),
   ];
+}
+
+function exitCodeLine(run: Run, i: number, where: string): string {
+  const won = winnerOf(run.units[i]);
+  const before =
+    won && won.tests.length > 0 && !won.read
+      ? "With the new tests it fails on the old code."
+      : "No new test makes it fail on the old code.";
+  return `- Sandbox: the test command names no tests, so its exit code is the evidence. It passed ${where}. ${before}`;
 }
 
 /** Why earlier attempts failed, such as a test that was elected and found wrong. */

@@ -110,6 +110,8 @@ export type Event =
       readonly provers?: readonly string[];
       /** The base has no code, so `because` applies only if the brief starts no project. */
       readonly withoutCode?: true;
+      /** No change can be verified, but the issue reads like a question, so it gets its brief. */
+      readonly mayAnswer?: true;
     }
   | CommandEvent
   | SandboxEvent

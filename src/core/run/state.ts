@@ -146,6 +146,8 @@ export interface Run {
   readonly ciOnly?: string;
   /** Present if the base has no code: why nothing can be tested without a starter. */
   readonly withoutCode?: string;
+  /** Why no change can be verified, in a run that goes on only to answer a question. */
+  readonly answersOnly?: string;
   /** `since`: when this head was polled first. */
   readonly branchCi:
     (CiReading & { readonly at: Instant; readonly since: Instant; readonly head: Sha }) | null;

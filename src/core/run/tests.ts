@@ -41,7 +41,9 @@ export function baseTested(run: Run, event: EventOf<"rehearsed">): Run {
     return revised({ ...run, baseTests: "passed", ...(findings && { findings }) });
   if (event.withoutCode)
     return revised({ ...run, baseTests: "passed", withoutCode: event.because });
-  return untestable(run, event.because);
+  const after = untestable(run, event.because);
+  if (!event.mayAnswer || after.phase.kind !== "failed") return after;
+  return revised({ ...run, baseTests: "passed", answersOnly: event.because });
 }
 
 /** Without a test command, the run continues with CI alone or fails. */

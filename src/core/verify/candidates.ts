@@ -14,6 +14,8 @@ export interface TestCommand extends Found {
   readonly script?: TestScript;
   /** It tests a language other than the main one. */
   readonly isSecondary?: true;
+  /** A person named it and its output names no tests, so its exit code is the evidence. */
+  readonly byExitCode?: true;
 }
 
 export interface TestSettings extends Pick<

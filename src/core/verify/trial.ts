@@ -5,6 +5,7 @@ import { plainLines, type Report, type Status } from "../runner/reader.ts";
 import type { StyleTool } from "../style/tools.ts";
 import type { TestCommand } from "./candidates.ts";
 import { causeIn, namesError } from "./cause.ts";
+import { readOutcome } from "./exit-code.ts";
 import { readFailures, readReport } from "./report.ts";
 import { runners } from "./runners.ts";
 import type { Prepared, SandboxOutcome } from "./sandboxing.ts";
@@ -46,6 +47,10 @@ export const namesWith = ({ tests }: Report, status: Status): readonly string[] 
 export const countsText = ({ passed, failed, skipped }: Counts): string =>
   `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ""}`;
 
+/** How the base fared. An exit code gives no counts. */
+export const resultText = ({ test, counts }: Pick<Findings, "test" | "counts">): string =>
+  test.byExitCode ? "passed by exit code" : countsText(counts);
+
 const countsOf = (report: Report): Counts => ({
   passed: namesWith(report, "passed").length,
   failed: namesWith(report, "failed").length,
@@ -53,7 +58,7 @@ const countsOf = (report: Report): Counts => ({
 });
 
 export function trialOf(test: TestCommand, outcome: Ended): Trial {
-  const report = readReport(outcome.output);
+  const report = readOutcome(outcome, test.byExitCode);
   const trial = { test, outcome, report, counts: countsOf(report) };
   return { ...trial, problem: problemOf(trial) };
 }
@@ -75,6 +80,8 @@ function problemOf({ outcome, report, counts }: Omit<Trial, "problem">): string 
     if (code !== 0) return `${what}; ${ended()}`;
     return output.trim() === "" ? `${what}; it printed nothing` : what;
   }
+  // New tests would have to be registered in the build files as well.
+  if (report.tests.size === 0 && report.runner === "ctest") return "CTest knows no tests here";
   if (report.tests.size === 0)
     return code !== 0 && namesError(output) ? `no test ran; ${ended()}` : null;
   if (counts.passed === 0) return `0 of ${report.tests.size} pass; all are skipped`;
@@ -135,6 +142,8 @@ function adviceOn({ outcome, report }: Trial, all: readonly Trial[]): string {
       : `${raise} ${setting} to a part of the tests`;
   }
   if (outcome.code === 127) return `Install that program, or change ${setting}`;
+  if (report.runner === "ctest" && report.tests.size === 0)
+    return `Set ${setting} to the command that runs the tests, and \`setup:\` to the build`;
   const isQuiet = !report.complete && (outcome.code === 0 || report.runner !== "unknown");
   if (!isQuiet) return `Fix that, or set \`setup:\` or ${setting}`;
   const used = [
@@ -145,7 +154,9 @@ function adviceOn({ outcome, report }: Trial, all: readonly Trial[]): string {
     .filter(({ id, isExample }) => (report.runner === "unknown" ? isExample : id === report.runner))
     .filter(({ command }) => !used.some((text) => text.includes(command)))
     .map(({ command }) => `\`${command}\``);
-  return examples.length === 0
-    ? `Set ${setting} to a command that prints a JUnit XML or TAP report`
-    : `Set ${setting} to a command that names each test, such as ${examples.join(", ")}`;
+  const named =
+    examples.length === 0
+      ? "prints a JUnit XML or TAP report"
+      : `names each test, such as ${examples.join(", ")}`;
+  return `Set ${setting} to a command that exits with an error when a test fails, ideally one that ${named}`;
 }

@@ -1,5 +1,6 @@
-// The verdict on a change, which only named tests can give.
+// The verdict on a change, from the reports of the base and of the change.
 import { newlyUnbuilt, type Baseline } from "./baseline.ts";
+import { exitCode } from "./exit-code.ts";
 import { endsIn, once, statusesOf } from "../runner/names.ts";
 import type { Report } from "../runner/reader.ts";
 
@@ -9,7 +10,7 @@ export type Verdict =
   | { readonly kind: "inconclusive"; readonly because: string };
 
 /**
- * Judges a change by names, never by an exit code alone.
+ * Judges a change by the names in its report; see `readOutcome` for a command that prints none.
  * Passed: the report is complete, at least one test ran, every test that passed on the base passed
  * again, every elected test passed, and the exit code is 0 unless tests that are flaky or red on
  * the base explain it: those count as they were there.
@@ -29,6 +30,14 @@ export function verdict(
       kind: "inconclusive",
       because: "the test report of the base does not name every test",
     };
+  }
+  // With one result for the whole suite, nothing could be told apart from the base's failure.
+  if (
+    base.runner === exitCode &&
+    after.code !== 0 &&
+    ![...base.tests.values()].includes("passed")
+  ) {
+    return { kind: "inconclusive", because: "the test command fails without the change as well" };
   }
   const isGone = (name: string): boolean =>
     !after.tests.has(name) && retired.some((one) => one === name || endsIn(name, one));

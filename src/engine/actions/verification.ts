@@ -1,5 +1,6 @@
 // The actions that run tests and `measures` commands. They throw OutsideError without a sandbox.
 import { readMeasure, type Reading } from "../../core/brief/measured.ts";
+import { asksQuestion } from "../../core/brief/issue.ts";
 import type { Sha } from "../../core/kernel.ts";
 import { isTestPath } from "../../core/redflag/paths.ts";
 import { mayUseCiAlone, commandsOf } from "../../core/run/tests.ts";
@@ -23,7 +24,7 @@ import { withFiles } from "../tree/prepared.ts";
 import { treeDigest } from "../tree/trees.ts";
 import { judgeFinal } from "../verification/final.ts";
 import { judge, said, type Judged } from "../verification/judge.ts";
-import { noSandbox, runJob } from "../verification/sandbox.ts";
+import { noSandbox, runJob, testsOn } from "../verification/sandbox.ts";
 import { judgeWithProofs } from "../verification/proofs.ts";
 import { findVerifiers } from "../verification/verifiers.ts";
 import { projectOf } from "../verification/project.ts";
@@ -49,7 +50,11 @@ export async function testBase(
   sandbox.forget();
   // A registry that stays unreachable does not block a repository that CI can verify.
   const givesUp = hasCi && (run.retries.get(keyOf(action))?.times ?? 0) >= 2;
-  if (result.kind === "unusable" || givesUp) return [{ ...event, because: result.because }];
+  if (result.kind === "unusable" || givesUp) {
+    const mayAnswer =
+      run.phase.kind === "briefing" && !run.started.parent && asksQuestion(run.started.issue);
+    return [{ ...event, because: result.because, ...(mayAnswer && { mayAnswer }) }];
+  }
   throw new OutsideError(result.because, { outcome: "none" });
 }
 
@@ -117,12 +122,16 @@ async function judgeUnit(
   const prepared = preparedFiles(run, unit);
   const script = run.findings?.test.script && { ...run.findings.test.script, run: sandbox.step };
   const only = (wanted: readonly Path[]) =>
-    wanted.length === 0 ? [] : narrowing(tree, wanted, outdated, commandsOf(run).test ?? "");
+    wanted.length === 0 || run.findings?.test.byExitCode
+      ? []
+      : narrowing(tree, wanted, outdated, commandsOf(run).test ?? "");
   const affected = (await agents.affected?.(base, tree)) ?? [];
   const deletions = { unaffected: only(affected), others: only(paths) };
   const candidate = { base, prepared, tree, elected, outdated, runs, script, deletions };
   const change = { base, tree, refs: run.plan.units[unit]?.files ?? [] };
-  const judged = await judgeWithProofs(run, change, sandbox, () => judge(candidate, sandbox.tests));
+  const judged = await judgeWithProofs(run, change, sandbox, () =>
+    judge(candidate, testsOn(sandbox, base)),
+  );
   if (judged.verdict === "inconclusive") sandbox.forget();
   return await withUnitContracts(
     judged,

@@ -21,8 +21,10 @@ import {
   type Cases,
 } from "../../core/verify/cases.ts";
 import { narrowing } from "../../core/verify/narrow.ts";
-import { readReport } from "../../core/verify/report.ts";
+import { causeIn } from "../../core/verify/cause.ts";
+import { exitCode, readOutcome } from "../../core/verify/exit-code.ts";
 import type { Workplace } from "./agents.ts";
+import { machineFault } from "../verification/machine.ts";
 import { ran, type RunSandbox, type Scope } from "../verification/sandbox.ts";
 import { commandsOf } from "../../core/run/tests.ts";
 
@@ -35,11 +37,18 @@ export function edited(tree: Tree, edits: readonly Edit[]): Tree {
 }
 
 /** The report of a tree's tests. Throws OutsideError where the sandbox cannot run them. */
-export async function reportOf(sandbox: RunSandbox, tree: Tree, time = 1, scope: Scope = "base") {
-  const outcome = ran(await sandbox.tests(tree, time, scope));
+export async function reportOf(
+  sandbox: RunSandbox,
+  tree: Tree,
+  time = 1,
+  scope: Scope = "base",
+  base = tree,
+) {
+  const tested = await sandbox.tests(tree, time, scope, base);
+  const outcome = ran(tested);
   const limit = outcome.kind === "limit" ? outcome.which : null;
   const code = outcome.kind === "finished" ? outcome.code : null;
-  return { ...readReport(outcome.output), output: outcome.output, limit, code };
+  return { ...readOutcome(outcome, tested.byExitCode), output: outcome.output, limit, code };
 }
 
 interface Tried extends Pick<Cases, "fresh" | "lost"> {
@@ -65,9 +74,13 @@ export async function tryTests(
   const paths = tests.map(({ path }) => path);
   const command = commandsOf(run).test ?? "";
   const changed = edited(tree, [...code, ...tests]);
+  const byExitCode = run.findings?.test.byExitCode === true;
   const others =
-    wanted.length === 0 ? [] : narrowing(edited(tree, tests), wanted, outdated, command);
-  const part = (of: Tree, time = 1) => reportOf(sandbox, withChanges(of, others), time, "part");
+    wanted.length === 0 || byExitCode
+      ? []
+      : narrowing(edited(tree, tests), wanted, outdated, command);
+  const part = (of: Tree, time = 1) =>
+    reportOf(sandbox, withChanges(of, others), time, "part", tree);
   if (others.length > 0 && tests.length === 0) {
     const clean = asOnBase(await reportOf(sandbox, tree), await part(changed));
     if (clean) return clean;
@@ -78,14 +91,19 @@ export async function tryTests(
     alone.tests.size + tests.length > 0 &&
     casesOf(baselineOf(await reportOf(sandbox, tree)), alone).failed.length === 0;
   const report = (of: Tree, time: number) =>
-    narrowed ? part(of, time) : reportOf(sandbox, of, time, of === tree ? "base" : "change");
+    narrowed ? part(of, time) : reportOf(sandbox, of, time, of === tree ? "base" : "change", tree);
   const before = await report(tree, 1);
+  if (run.findings) requireWorkingBase(before, sandbox);
   let after = await report(changed, 1);
   const retired = tests.length === 0 ? [] : retiredIn(before, after, outdated);
   let cases = casesOf(baselineOf(before), after, retired);
   let isExcused = false;
-  if (code.length > 0 && [...cases.failed, ...cases.lost].some((name) => before.tests.has(name))) {
-    const baseline = steadyBaseline(before, await report(tree, 2));
+  // Where one result stands for all tests, new tests are meant to turn it red.
+  const suspects = byExitCode && code.length === 0 ? [] : [...cases.failed, ...cases.lost];
+  if (suspects.some((name) => before.tests.has(name))) {
+    const again = await report(tree, 2);
+    if (byExitCode) requireWorkingBase(again, sandbox);
+    const baseline = steadyBaseline(before, again);
     // Equal answers share an outcome, so one chance failure would count against all of them.
     if (maybeFlaky(baseline, after).some((name) => !isOutdated(name, outdated)))
       after = await report(changed, 2);
@@ -101,10 +119,15 @@ export async function tryTests(
   const stopped = after.limit === "wall" ? "did not end in time" : `hit the ${after.limit} limit`;
   const unbuilt = newlyUnbuilt(before, after).length > 0;
   const unrun = !after.complete || unbuilt || unloaded || (unexplained && absent);
-  const failure = unrun ? "the tests do not build, load or run to their end" : null;
+  // An exit code cannot say whether only outdated tests fail; the rewritten tests will.
+  const isUnclear = byExitCode && after.code !== 0 && tests.length === 0 && outdated.length > 0;
+  const unclear = isUnclear ? "the test command fails" : null;
+  const failure = unrun ? "the tests do not build, load or run to their end" : unclear;
   return {
     ...cases,
-    failed: errorsOf(after, after.output, cases.failed),
+    failed: byExitCode
+      ? cases.failed.map((name) => ({ name, error: tailOf(after.output, 4000) }))
+      : errorsOf(after, after.output, cases.failed),
     broken: after.limit === null ? failure : `the tests ${stopped}`,
     objects: unexplained && before.code === 0 && !narrowed,
     tail: tailOf(after.output),
@@ -112,6 +135,13 @@ export async function tryTests(
 }
 
 type Reported = Awaited<ReturnType<typeof reportOf>>;
+
+/** The tests ran when the run began. If they no longer do, nothing that an author writes can help. */
+function requireWorkingBase(base: Reported, sandbox: RunSandbox): void {
+  if (base.complete && (base.runner !== exitCode || base.code === 0)) return;
+  sandbox.forget();
+  throw machineFault(`no longer work: ${causeIn(base.output) || "they print nothing"}`);
+}
 
 /** A part of the suite in which every test ends as on the base needs no run of that part there. */
 function asOnBase(base: Reported, part: Reported): Tried | null {

@@ -1,13 +1,13 @@
 // One run of the test command for a verification, and what its report says.
 import { withChanges, type Change, type Tree } from "../../core/tree.ts";
 import type { Ran } from "../../core/verify/control.ts";
-import { readReport } from "../../core/verify/report.ts";
+import { readOutcome } from "../../core/verify/exit-code.ts";
 import type { SandboxOutcome } from "../../core/verify/sandboxing.ts";
 import { limitText } from "../../core/verify/trial.ts";
-import type { Scope } from "./sandbox.ts";
+import type { Scope, Tested } from "./sandbox.ts";
 
 /** Runs the test command on a tree, for the first time (1) or again. */
-export type Tests = (tree: Tree, time: number, scope?: Scope) => Promise<SandboxOutcome>;
+export type Tests = (tree: Tree, time: number, scope?: Scope) => Promise<Tested>;
 
 /** The same tests without some of their files; null where none is deleted. */
 export const without = (tests: Tests, deletions: readonly Change[] = []): Tests | null =>
@@ -32,7 +32,7 @@ export async function attempt(tests: Tests, tree: Tree, time: number): Promise<A
     case "limit":
       return { kind: "limit", because: limitText(outcome) };
     case "finished": {
-      const ran = { ...readReport(outcome.output), code: outcome.code };
+      const ran = { ...readOutcome(outcome, outcome.byExitCode), code: outcome.code };
       return { kind: "ran", ran, output: outcome.output };
     }
   }

@@ -1,7 +1,7 @@
 // Finds out how a repository is tested: installs its dependencies and tries commands on the base.
 import { cautionsOf } from "../../core/checkout/cautions.ts";
 import { ok } from "../../core/kernel.ts";
-import { subtree } from "../../core/project/folder.ts";
+import { inFolder, subtree } from "../../core/project/folder.ts";
 import { isTestPath } from "../../core/redflag/paths.ts";
 import {
   hasMainTests,
@@ -12,6 +12,7 @@ import {
   type TestCommand,
   type TestSettings,
 } from "../../core/verify/candidates.ts";
+import { withPlantedFault } from "../../core/verify/exit-code.ts";
 import { hasNoCode } from "../../core/verify/no-code.ts";
 import type { Prepared, Project, SandboxJob } from "../../core/verify/sandboxing.ts";
 import {
@@ -52,7 +53,7 @@ export interface Progress {
 const nothing: Prepared = { lines: [], warnings: [] };
 const limitsMax = 2;
 
-/** Runs each candidate at most once and calls no model. Rejects only if the sandbox does. */
+/** Runs each candidate at most once on the base and calls no model. Rejects only if the sandbox does. */
 export async function inspect(
   project: Project,
   settings: TestSettings,
@@ -152,10 +153,14 @@ async function tryAll(
     trials.push(trial);
     search.progress.tried?.(trial);
   }
-  const [trial, prepared] = [chosen(trials, search), await styled];
+  const named = chosen(trials, search);
+  const hidesTests = named?.counts.passed === 0 && hasTestFiles(search.project);
+  const plain = named === undefined || hidesTests ? await tryExitCode(trials, search) : null;
+  if (plain && "kind" in plain) return plain;
+  const [trial, prepared] = [plain?.problem === null ? plain : named, await styled];
   if (trial === undefined) {
     const failed = trials.filter(({ problem }) => problem !== null);
-    const telling = failed.find(({ report }) => report.tests.size > 0) ?? failed[0];
+    const telling = plain ?? failed.find(({ report }) => report.tests.size > 0) ?? failed[0];
     const given = prepared.lines.length > 0 ? [`it ran with ${prepared.lines.join("; ")}`] : [];
     const reasons = [
       telling ? refusalOf(telling, trials) : noCommand,
@@ -169,6 +174,39 @@ async function tryAll(
   }
   const findings = findingsOf(trial, trials, prepared);
   return { kind: "found", findings, trial, job: jobOf(trial.test, search) };
+}
+
+/**
+ * A command that a person named, and that passes without naming tests, is judged by its exit code.
+ * It must fail on broken code, or it could never show a new test failing.
+ */
+async function tryExitCode(trials: readonly Trial[], search: Search) {
+  const { settings, project, sandbox } = search;
+  const trial = trials.find(
+    ({ test, outcome, counts }) =>
+      [
+        settings.test,
+        settings.project?.test && inFolder(settings.project.path, settings.project.test),
+      ].includes(test.command) &&
+      outcome.kind === "finished" &&
+      outcome.code === 0 &&
+      counts.failed === 0,
+  );
+  if (trial === undefined) return null;
+  const tree = withPlantedFault(project.base.tree, trial.test.command);
+  const job = { ...jobOf(trial.test, search), tree };
+  const planted = await (sandbox.probe?.(job) ?? sandbox.run(job));
+  if (planted.kind === "unavailable") return planted;
+  if (planted.kind === "finished" && planted.code === 0) {
+    const problem = `${trial.problem ?? "no test ran"}, and it passes even when the code is broken`;
+    return { ...trial, problem };
+  }
+  return trialOf({ ...trial.test, byExitCode: true }, trial.outcome);
+}
+
+function hasTestFiles(project: Project): boolean {
+  const tree = ownTree(project);
+  return [...tree.keys()].some((path) => isTestPath(path, tree));
 }
 
 /** Another language's tests say nothing about the main one, so they never replace its suite. */
@@ -228,9 +266,9 @@ function chosen(trials: readonly Trial[], search: Search): Trial | undefined {
   }
   // An empty suite is accepted, unless it hides tests that another command could not run.
   if (trials.some(({ report }) => report.tests.size > 0)) return undefined;
-  const tree = ownTree(search.project);
-  const hasTests = [...tree.keys()].some((path) => isTestPath(path, tree));
-  return trials.slice(0, hasTests ? 1 : undefined).find(({ problem }) => problem === null);
+  return trials
+    .slice(0, hasTestFiles(search.project) ? 1 : undefined)
+    .find(({ problem }) => problem === null);
 }
 
 function findingsOf(trial: Trial, [first = trial]: readonly Trial[], prepared: Styled): Findings {

@@ -7,6 +7,7 @@ import {
 } from "../../core/verify/baseline.ts";
 import { controlTree, seesFailure, type Ran } from "../../core/verify/control.ts";
 import { casesOf, retiredIn, tailOf } from "../../core/verify/cases.ts";
+import { exitCode } from "../../core/verify/exit-code.ts";
 import { protect } from "../../core/verify/protect.ts";
 import { listed, verdict, type Verdict } from "../../core/verify/verdict.ts";
 import type { EventOf } from "../../core/run/event.ts";
@@ -73,6 +74,12 @@ export async function judge(candidate: Candidate, given: Tests): Promise<Judged>
   if ("verdict" in runs) return missed(runs);
   const { after, baseline, result } = runs;
   if (restored.length > 0) return touched(restored, result, after);
+  // No other solution of a unit without tests would make a test run.
+  if (
+    before.ran.tests.size + after.ran.tests.size + candidate.elected.paths.length === 0 &&
+    after.ran.complete
+  )
+    return said("inconclusive", "`test:` runs no tests, and this change brings none", 0);
   if (result.kind !== "passed") return missed(refused(result, baseline, after));
   const { fresh } = casesOf(baseline, after.ran);
   const own = without(given, deletions?.others);
@@ -227,7 +234,10 @@ async function controlled(
 ): Promise<Said> {
   const { before, after, baseline } = runs;
   const size = [...after.ran.tests.values()].filter((status) => status !== "skipped").length;
-  const passed = said("passed", `${many(size, "named test")}${flakyNote(baseline)}`, size);
+  const passed =
+    after.ran.runner === exitCode
+      ? said("passed", "the test command exited with 0", 0)
+      : said("passed", `${many(size, "named test")}${flakyNote(baseline)}`, size);
   const control = controlTree(tree);
   if (control === null || (near && (await isControlledIn(near, tree, control, after))))
     return passed;

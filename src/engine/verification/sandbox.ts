@@ -7,6 +7,7 @@ import type { Project, Sandbox, SandboxJob, SandboxOutcome } from "../../core/ve
 import { Aborted } from "../loop/abort.ts";
 import { OutsideError } from "../ports.ts";
 import { treeDigest } from "../tree/trees.ts";
+import { patience, withoutMachineFaults } from "./machine.ts";
 import { openOutcomes, type Kept } from "./outcomes.ts";
 
 /** The whole suite on a commit or on a change of it, or a part of the suite on either. */
@@ -17,9 +18,20 @@ interface Use extends Pick<Kept, "owner"> {
   readonly tested: () => void;
 }
 
+/** The job of the test command on some tree, and the same on its base. */
+interface Suite {
+  readonly job: SandboxJob;
+  readonly base: SandboxJob;
+  readonly byExitCode: boolean;
+}
+
+/** A run of the test command, with the kind of evidence that it gives. */
+export type Tested = SandboxOutcome & { readonly byExitCode?: boolean };
+
 /** `time` counts the runs of the same thing from 1. Both throw OutsideError without a sandbox. */
 export interface RunSandbox {
-  tests(tree: Tree, time: number, scope?: Scope): Promise<SandboxOutcome>;
+  /** @param base with it, a fault of the machine is retried, or thrown as an OutsideError. */
+  tests(tree: Tree, time: number, scope?: Scope, base?: Tree): Promise<Tested>;
   /** A command of Quorum's own: a script's, or a type check. */
   command(
     job: Pick<SandboxJob, "tree" | "command" | "library">,
@@ -59,7 +71,10 @@ export function openRunSandboxes(
 ): (run: Run, tested: () => void, signal?: AbortSignal) => ActionSandbox {
   const outcomes = openOutcomes();
 
-  function once(job: SandboxJob, time: number, use: Use): Promise<SandboxOutcome> {
+  /** Repositories whose base needed more than its time on this machine. */
+  const slow = new Set<Use["owner"]>();
+
+  function once(job: SandboxJob, time: number, use: Use, start = runJob): Promise<SandboxOutcome> {
     if (sandbox === null) return Promise.reject(noSandbox());
     if (job.signal?.aborted) return Promise.reject(new Aborted());
     const [key, isBase] = [`${time} ${jobKey(job)}`, use.scope === "base"];
@@ -67,14 +82,37 @@ export function openRunSandboxes(
     if (known) {
       // The job may belong to another run, whose stop does not concern this one.
       return known.catch((error: unknown) => {
-        if (error instanceof Aborted) return once(job, time, use);
+        if (error instanceof Aborted) return once(job, time, use, start);
         throw error;
       });
     }
-    const outcome = runJob(sandbox, job);
+    const outcome = start(sandbox, job);
     outcomes.keep(key, { outcome, owner: use.owner }, isBase);
     if (use.scope !== "part") use.tested();
     return outcome;
+  }
+
+  /** Like `once`, but what is remembered is the outcome without faults of the machine. */
+  function fairly(suite: Suite, time: number, use: Use): Promise<SandboxOutcome> {
+    const { job, base, byExitCode } = suite;
+    return once(job, time, use, async (box) => {
+      const again = (limitMs: number) => runJob(box, { ...job, limitMs });
+      const baseAgain = async (limitMs: number) => {
+        const outcome = await runJob(box, { ...base, limitMs });
+        if (outcome.kind === "finished" && outcome.ms > job.limitMs) slow.add(use.owner);
+        else slow.delete(use.owner);
+        return outcome;
+      };
+      const known = () => fairly({ ...suite, job: base }, 1, { ...use, scope: "base" });
+      const isFirstOfBase = time === 1 && jobKey(job) === jobKey(base);
+      return withoutMachineFaults({
+        outcome: await again((slow.has(use.owner) ? patience : 1) * job.limitMs),
+        limitMs: job.limitMs,
+        byExitCode,
+        again: isFirstOfBase ? baseAgain : again,
+        base: isFirstOfBase ? null : { known, again: baseAgain },
+      });
+    });
   }
 
   return (run, tested, signal) => {
@@ -89,10 +127,14 @@ export function openRunSandboxes(
       ...(projectOf && { project: await projectOf(run, tree) }),
     });
     return {
-      async tests(tree, time, scope = "change") {
+      async tests(tree, time, scope = "change", base) {
         if (command === null) throw noSandbox();
         const job = { ...(await shared(tree)), command, limitMs: limits.testSeconds * 1000 };
-        return once(job, time, of(scope));
+        const byExitCode = run.findings?.test.byExitCode ?? false;
+        const outcome = await (base
+          ? fairly({ job, base: { ...job, ...(await shared(base)) }, byExitCode }, time, of(scope))
+          : once(job, time, of(scope)));
+        return byExitCode ? { ...outcome, byExitCode } : outcome;
       },
       async command(job, time) {
         const limitMs = limits.scriptSeconds * 1000 + 2 * (run.findings?.buildMs ?? 0);
@@ -119,6 +161,11 @@ export function openRunSandboxes(
     };
   };
 }
+
+/** The tests of changes to a base, without faults of the machine. */
+export const testsOn =
+  (sandbox: RunSandbox, base: Tree) => (tree: Tree, time: number, scope?: Scope) =>
+    sandbox.tests(tree, time, scope, base);
 
 /** Equal for jobs that run the same thing. */
 export function jobKey({ command, setup, limitMs, tree, project }: SandboxJob): string {

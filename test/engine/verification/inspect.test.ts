@@ -137,7 +137,6 @@ describe("an unusable base is run once, and the cause is named", () => {
       ended(tap(true).output + dump, 1),
     ],
     ["127: sh: 1: cargo: not found. Install", ended("sh: 1: cargo: not found\na\nb\nc\n", 127)],
-    ["it printed nothing", ended("")],
     ["2 passed, 1 failed, the process never ended", stopped(points(true, true, false))],
     ["base: the tests took longer than limits.testSeconds", stopped("")],
     ["cannot load this repository: big", { kind: "unavailable", because: "big", lasting: true }],
@@ -151,6 +150,31 @@ describe("an unusable base is run once, and the cause is named", () => {
     const { because } = await inspected([ended("fine")], { ...given, test: "node --test" });
     expect(because).toContain("such as");
     expect(because.match(/node --test/gu)).toHaveLength(1);
+  });
+});
+
+describe("a command that names no tests", () => {
+  const totals = ended("652 passed, 0 failed");
+
+  it("is judged by its exit code if a person named it and broken code fails it", async () => {
+    const { findings } = await inspected([totals, ended("", 2)], given);
+    expect(findings?.test).toMatchObject({ command: "check", byExitCode: true });
+    const child = await inspected([totals], { inheritedTest: findings?.test });
+    expect([child.kind, child.jobs.length]).toEqual(["found", 1]);
+  });
+
+  it("is refused if it passes on broken code", async () => {
+    const { because } = await inspected([ended("")], given);
+    expect(because).toContain("it printed nothing, and it passes even when the code is broken");
+  });
+
+  it("is refused if it was only detected", async () => {
+    expect((await inspected([totals])).because).toContain("Set `test:`");
+  });
+
+  it("is refused if it is CTest without tests, which no new file would change", async () => {
+    const { because } = await inspected([ended("Test project /w\nNo tests were found!!!\n")]);
+    expect(because).toMatch(/CTest knows no tests here. Set `test:` .* and `setup:`/u);
   });
 });
 

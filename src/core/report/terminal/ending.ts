@@ -194,7 +194,10 @@ function whatNext(run: Run, place: Place): string {
     ? "then run the same command with a new folder for --keep: it starts from your last commit."
     : "then run the same command again: it starts over from your last commit.";
   if (run.phase.kind === "failed" && run.baseTests === "unusable") {
-    const calls = spend.calls === 0 ? "made no model calls" : "found no program to start";
+    const found = run.answersOnly
+      ? "found that the issue needs a change"
+      : "found no program to start";
+    const calls = spend.calls === 0 ? "made no model calls" : found;
     return `Quorum ${calls} and ${kept}. Fix the cause, ${again}`;
   }
   if (run.phase.kind === "failed") {

@@ -189,6 +189,7 @@ function baseTested({ because, tests, findings }: EventOf<"rehearsed">, run: Run
   if (findings) return `tests on the base: ${countsText(findings.counts)}`;
   if (run.proverLines) return run.proverLines.join("; ");
   if (run.withoutCode !== undefined) return noCodeText;
+  if (run.answersOnly !== undefined) return `only a question can be answered: ${run.answersOnly}`;
   if (run.ciOnly !== undefined) return `CI alone verifies this run: ${run.ciOnly}`;
   if (because !== null) return `failed before the first model call: ${because}`;
   return `the test command reports ${many(tests, "test")} on the base`;

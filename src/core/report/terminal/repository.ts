@@ -9,7 +9,7 @@ import type { Tree } from "../../tree.ts";
 import { languagesIn, type TestCommand } from "../../verify/candidates.ts";
 import { dependenciesOf } from "../../verify/dependencies.ts";
 import type { Project } from "../../verify/sandboxing.ts";
-import { countsText, shown, type Findings, type Trial } from "../../verify/trial.ts";
+import { resultText, shown, type Findings, type Trial } from "../../verify/trial.ts";
 import { listed } from "../../verify/verdict.ts";
 import { sourced } from "../findings.ts";
 import { flat } from "../markdown.ts";
@@ -71,10 +71,16 @@ export const commandRows = (test: TestCommand): readonly Row[] => [
   { name: "test command", text: sourced(test) },
 ];
 
-export const trialRow = ({ problem, counts, outcome }: Trial): Row =>
+export const trialRow = ({ problem, test, counts, outcome }: Trial): Row =>
   problem === null
-    ? { name: "tests", text: `${countsText(counts)} in ${(outcome.ms / 1000).toFixed(1)} s` }
-    : { name: "not usable", text: problem };
+    ? {
+        name: "tests",
+        text: `${resultText({ test, counts })} in ${(outcome.ms / 1000).toFixed(1)} s`,
+      }
+    : {
+        name: outcome.kind === "finished" && outcome.code === 0 ? "no report" : "not usable",
+        text: problem,
+      };
 
 export const redRows = (names: readonly string[]): readonly Row[] =>
   names.length === 0

@@ -40,7 +40,8 @@ export function briefed(run: Run): Run {
   switch (brief.kind) {
     case "change": {
       const spec = run.spec && { ...run.spec, unassigned: brief.unassigned ?? [] };
-      const cause = mayStartProject(run) && !brief.units[0]?.starter ? run.withoutCode : undefined;
+      const cause =
+        mayStartProject(run) && !brief.units[0]?.starter ? run.withoutCode : run.answersOnly;
       const tested = cause === undefined ? after : untestable(after, cause);
       if (tested.phase.kind === "failed") return tested;
       return adopted({ ...tested, ...(spec && { spec }) }, brief);

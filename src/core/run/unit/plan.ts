@@ -116,7 +116,7 @@ export const sandboxes = ({ sandboxed, config, repository, detectsTests }: Start
 
 /** True when answers are tried and verified in the sandbox. */
 export const usesSandbox = (run: Run): boolean =>
-  sandboxes(run.started) && run.ciOnly === undefined;
+  sandboxes(run.started) && run.ciOnly === undefined && run.answersOnly === undefined;
 
 /** With a workflow's token each CI run costs a person's click, so a sandbox gates units alone. */
 export function ciRouteOf(run: Run): CiRoute {

@@ -30,6 +30,7 @@ export function inputOf(run: Run, i: number): GateInput {
     builtOnto: phase?.push?.onto ?? null,
     targetHead: run.branch.head,
     sandboxed: usesSandbox(run),
+    ...(run.findings?.test.byExitCode && { byExitCode: true }),
     verifiedOnto: phase?.verifiedOnto ?? null,
     ...(hasProvers(run.started) && {
       proofs: {

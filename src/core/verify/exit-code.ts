@@ -1,0 +1,36 @@
+// Evidence from a test command that names no tests: its exit code counts as one test.
+import { isTestPath, protectedPath } from "../redflag/paths.ts";
+import type { Report } from "../runner/reader.ts";
+import type { Tree } from "../tree.ts";
+import { readReport } from "./report.ts";
+import type { SandboxOutcome } from "./sandboxing.ts";
+
+/** The runner of such a report. */
+export const exitCode = "exit code";
+
+/** What a run of the test command says, by the evidence that the base allowed. */
+export function readOutcome(
+  outcome: Exclude<SandboxOutcome, { readonly kind: "unavailable" }>,
+  byExitCode = false,
+): Report {
+  if (!byExitCode) return readReport(outcome.output);
+  if (outcome.kind === "limit") return { runner: exitCode, tests: new Map(), complete: false };
+  const status = outcome.code === 0 ? "passed" : "failed";
+  return { runner: exitCode, tests: new Map([["the test command", status]]), complete: true };
+}
+
+/**
+ * The tree with a syntax error in place of all its code, on which a command that tests anything
+ * must fail. Tests, build files and the files that the command names stay as they are.
+ */
+export function withPlantedFault(tree: Tree, command: string): Tree {
+  const words = new Set(command.split(/[^\w.+-]+/u));
+  const planted = new Map(tree);
+  for (const [path, entry] of tree) {
+    if (typeof entry.content !== "string" || entry.mode === "120000") continue;
+    const isNamed = words.has(path.slice(path.lastIndexOf("/") + 1));
+    if (isNamed || isTestPath(path, tree) || protectedPath(path)) continue;
+    planted.set(path, { ...entry, content: ") a planted fault (\n" });
+  }
+  return planted;
+}

@@ -1,0 +1,77 @@
+// What the machine does to a run of the tests is never held against a change.
+import { expect, it } from "vitest";
+import type { SandboxJob, SandboxOutcome } from "../../../src/core/verify/sandboxing.ts";
+import { openRunSandboxes } from "../../../src/engine/verification/sandbox.ts";
+import { treeOf } from "../../core/patch/trees.ts";
+import { opened, planOf, unit } from "../../core/run/facts.ts";
+
+const [base, change] = [treeOf({ a: "1" }), treeOf({ a: "2" })];
+const run = opened(planOf(unit("u1")), { config: { test: "check" }, limits: { testSeconds: 300 } });
+const green = (seconds = 1): SandboxOutcome => ({
+  kind: "finished",
+  code: 0,
+  output: "ok 1 - a\n1..1\n# duration_ms 1\n",
+  ms: seconds * 1000,
+});
+const red = (error: string): SandboxOutcome => ({
+  kind: "finished",
+  code: 1,
+  output: `not ok 1 - a\n  ---\n  error: '${error}'\n  ...\n1..1\n# duration_ms 1\n`,
+  ms: 1,
+});
+const late = { kind: "limit", which: "wall", output: "", ms: 1 } as const;
+const memory = { ...late, which: "memory" } as const;
+const [wrong, starved] = [red("1 !== 2"), red("test timed out after 5000ms")];
+
+/** A machine that gives these outcomes in turn. `jobs` has the tree and the seconds of each. */
+function machine(...outcomes: SandboxOutcome[]) {
+  const jobs: string[] = [];
+  const start = async ({ tree, limitMs }: SandboxJob) => {
+    jobs.push(`${tree === base ? "base" : "change"} ${limitMs / 1000}`);
+    return outcomes.shift() ?? green();
+  };
+  const sandbox = openRunSandboxes({ run: start })(run, () => {});
+  const ofBase = () => sandbox.tests(base, 1, "base", base);
+  return { jobs, ofBase, ofChange: () => sandbox.tests(change, 1, "change", base) };
+}
+
+it.each([
+  ["a plain failure stands", [wrong], wrong, []],
+  [
+    "a slow machine gives more time",
+    [late, green(200), green()],
+    green(),
+    ["base 900", "change 800"],
+  ],
+  ["a short load passes", [starved, green(), green()], green(), ["base 900", "change 60"]],
+  ["an endless loop stands", [late, green(), late], late, ["base 900", "change 60"]],
+  [
+    "a change's own timeout stands",
+    [starved, green(), starved],
+    starved,
+    ["base 900", "change 60"],
+  ],
+])("%s", async (_, outcomes, result, more) => {
+  const { jobs, ofBase, ofChange } = machine(green(), ...outcomes);
+  await ofBase();
+  expect([await ofChange(), await ofChange()]).toEqual([result, result]);
+  expect(jobs).toEqual(["base 300", "change 300", ...more]);
+});
+
+it.each([
+  ["did not end in 3 times limits.testSeconds", [late, late]],
+  ["hit the sandbox's memory limit", [memory, memory]],
+  ["ran out of time or resources in a", [starved, starved, starved]],
+])("pauses if the base's tests too %s, and tries anew afterwards", async (cause, outcomes) => {
+  const { ofBase, ofChange } = machine(green(), ...outcomes);
+  await ofBase();
+  const message = expect.stringContaining(`even without any change, the tests ${cause}`);
+  await expect(ofChange()).rejects.toMatchObject({ lasting: true, message });
+  expect(await ofChange()).toEqual(green());
+});
+
+it("gives later jobs the time that the base needed", async () => {
+  const { jobs, ofBase, ofChange } = machine(late, green(400));
+  expect([await ofBase(), await ofChange()]).toEqual([green(400), green()]);
+  expect(jobs).toEqual(["base 300", "base 900", "change 900"]);
+});
