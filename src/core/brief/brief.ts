@@ -14,7 +14,12 @@ export type Brief =
       readonly unassigned?: readonly Unassigned[];
     }
   | NoChange
-  | { readonly kind: "question"; readonly question: Question };
+  | {
+      readonly kind: "question";
+      readonly question: Question;
+      /** The text is no question, but says how the test command or the environment is wrong. */
+      readonly blamesEnvironment?: true;
+    };
 
 /** `answer`: the issue asks for no change. `holds`: all that it asks for is true already. */
 export interface NoChange {

@@ -43,6 +43,10 @@ export function briefText(brief: Brief): string {
     case "holds":
       return `What the issue asks for holds already. Reply to the author:\n${brief.reply}`;
     case "question": {
+      if (brief.blamesEnvironment) {
+        const claim = "No work starts, because the test command or the environment is wrong";
+        return `${claim}. This brief would do if that is true:\n${brief.question.text}`;
+      }
       const options = brief.question.options.map((one, i) => `(${letterOf(i)}) ${one}`);
       return ["No work starts before a person answers:", brief.question.text, ...options].join(
         "\n",

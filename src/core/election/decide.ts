@@ -14,6 +14,7 @@ import {
 } from "./classes.ts";
 import { failuresMax } from "./collect.ts";
 import { sampleAt, type Election, type Patch, type Sampled } from "./election.ts";
+import { wrongEnvironment } from "./environment.ts";
 import { examine, suitesOf, unexamined, type Examined, type Panels } from "./examine.ts";
 import { findingLine, questionOn } from "./question.ts";
 import { isRefused } from "./rulings.ts";
@@ -60,6 +61,8 @@ export function decideUnit(
   rules: Rules,
   watch?: (count: Recount) => void,
 ): Decided {
+  const hopeless = wrongEnvironment(election);
+  if (hopeless) return hopeless;
   const samples: Sampled[] = [];
   let examined = unexamined;
   let repair: Repair | null = null;

@@ -124,6 +124,8 @@ export interface Spoiled {
   readonly draft?: string;
   /** Its author says that the unit cannot be built with the interfaces of the plan. */
   readonly objects?: true;
+  /** Its author says, in `cause`, that the test command or the environment is wrong. */
+  readonly blamesEnvironment?: true;
   readonly breaches?: readonly Breach[];
 }
 

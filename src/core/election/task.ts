@@ -70,6 +70,8 @@ export interface Blocked {
   readonly question: Question | null;
   /** The diff of the best answer. */
   readonly draft: string | null;
+  /** Neither another answer nor a new brief can help. */
+  readonly blamesEnvironment?: true;
 }
 
 /** An election that waits for these samples and observations. */

@@ -22,8 +22,9 @@ export function flagChange(input: Proposed): readonly Flagged[] {
     const all = readings.flatMap((reading) => {
       const one = raised(reading);
       if (one === null) return [];
-      if (typeof one === "string") return [{ reading, said: one, isHabit: false, line: null }];
-      return [{ isHabit: false, ...one, reading, line: flaggedLine(id, one, reading) }];
+      const { said, isHabit = false } = typeof one === "string" ? { said: one } : one;
+      const line = typeof one === "string" ? null : flaggedLine(id, one, reading);
+      return [{ reading, said, isHabit, line }];
     });
     if (all.length === 0) return [];
     const unusual = all.filter(({ isHabit }) => !isHabit);

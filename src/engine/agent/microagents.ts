@@ -26,6 +26,7 @@ import { codeJob } from "./code.ts";
 import { converse } from "./converse.ts";
 import { refusedUnasked } from "./contracts.ts";
 import type { Context, Job } from "./job.ts";
+import { withEnvironmentComplaint } from "./environment.ts";
 import { flagManual } from "./manual.ts";
 import { withRemarks } from "./revision.ts";
 import { shortened } from "./short.ts";
@@ -90,7 +91,7 @@ export function openAgents(
         if (refused) return refused;
         const usual = await jobOf(task, context);
         if (usual === null) return { kind: "script", text: "" };
-        const job = own ? withRemarks(usual, own) : usual;
+        const job = withEnvironmentComplaint(own ? withRemarks(usual, own) : usual, context);
         try {
           const answer = await converse(job, context, terms, measured);
           return job.finish?.(answer) ?? answer;

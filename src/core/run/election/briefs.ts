@@ -5,6 +5,8 @@ import { isChild, lastNumber, type Unit } from "../../brief/plan.ts";
 import { splitInPlace } from "../../brief/split.ts";
 import { decideBrief } from "../../election/briefing.ts";
 import { emptyElection, recorded, type Sampled } from "../../election/election.ts";
+import { environmentCause } from "../../election/environment.ts";
+import type { Blocked } from "../../election/task.ts";
 import { mayStartProject } from "../starter.ts";
 import { untestable } from "../tests.ts";
 import { verifiesWhole } from "../whole/scope.ts";
@@ -52,6 +54,7 @@ export function briefed(run: Run): Run {
       return { ...withUnits(after, [], []), phase: { kind: "done" }, noChange: brief };
     case "question":
     case "blocked": {
+      const complaint = complaintOf(brief);
       const cause = brief.kind === "blocked" ? brief.cause : undecided;
       const phase = {
         kind: "blocked",
@@ -59,10 +62,16 @@ export function briefed(run: Run): Run {
         question: brief.question,
         resume: run.phase,
       } as const;
-      return { ...briefingAgain(after), phase };
+      return { ...briefingAgain(after), phase: { ...phase, ...complaint } };
     }
   }
 }
+
+/** What takes the place of the question, for a brief that calls the environment wrong. */
+const complaintOf = (brief: Brief | Blocked | null) =>
+  brief?.kind === "question" && brief.blamesEnvironment
+    ? { cause: environmentCause([brief.question.text]), question: null }
+    : null;
 
 const undecided = "the issue leaves a decision open";
 
@@ -150,7 +159,9 @@ export function rebriefed(run: Run, i: number, sample: Sampled): Run {
   if (brief?.kind !== "change") {
     const { otherwise } = phase;
     const asks = brief?.kind === "question" && otherwise.kind === "blocked";
-    const next = asks ? { ...otherwise, question: brief.question } : otherwise;
+    const next = asks
+      ? { ...otherwise, question: brief.question, ...complaintOf(brief) }
+      : otherwise;
     return withUnitRevised(run, i, (s) => ({ ...s, phase: next }));
   }
   // A branch that exists is named by the unit's title.

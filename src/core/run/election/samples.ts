@@ -3,6 +3,7 @@ import { addInterrupted } from "../budget/spend.ts";
 import { recorded } from "../../election/election.ts";
 import { briefed, rebriefed } from "./briefs.ts";
 import { advanced } from "../whole/advance.ts";
+import { blocked } from "../control.ts";
 import type { EventOf } from "../event.ts";
 import type { Run } from "../state.ts";
 import { charged, halted, counted } from "../unit/transitions.ts";
@@ -88,6 +89,8 @@ function entered(run: Run, unit: number, entry: Parameters<typeof counted>[1]): 
   if (after !== tallied) return after;
   const phase = after.units[unit]?.phase;
   if (after === run || phase?.kind === "voting") return after;
+  if (phase && "blamesEnvironment" in phase && phase.kind === "blocked")
+    return blocked(after, phase.cause);
   const won = (phase?.kind === "briefing" ? phase.otherwise : phase)?.kind === "elected";
   const elections = run.spend.elections + 1;
   const noAgreement = run.spend.noAgreement + (won ? 0 : 1);

@@ -122,6 +122,7 @@ export function counted(
     case "blocked": {
       const { cause, question } = result;
       const blocked: UnitState = { ...state, phase: result };
+      if (result.blamesEnvironment) return blocked;
       return question ? blocked : rebriefing(remembering(blocked, cause), cause, context);
     }
     case "elected":
