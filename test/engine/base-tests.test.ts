@@ -16,7 +16,7 @@ describe("the test command", () => {
     });
     expect(one.calls.filter((call) => /^(?:sample|createBranch|commit)/.test(call))).toEqual([]);
     expect(one.run().spend).toMatchObject({ reserved: 0, samples: 0 });
-    expect(one.calls.filter((call) => call === "sandbox")).toHaveLength(2);
+    expect(one.calls.filter((call) => call === "sandbox")).toHaveLength(1);
   });
 
   it.each([

@@ -21,10 +21,8 @@ it("a unit over a written limit is kept for its review, while independent units 
     rebriefed: false,
     phase: { won: { flags: ["large"] } },
   });
-  const { by, run } = one.started;
-  const head = units[0]?.branch ?? undefined;
-  void one.engine().tell(run, { kind: "approved", at: one.time.now(), by, ...(head && { head }) });
-  await one.play();
+  one.github.pulls.find(({ number }) => number === units[0]?.pull)?.approvedBy.push("ann");
+  await one.play(24 * 3_600_000);
   expect(one.run()).toMatchObject({ phase: { kind: "done" }, merged: 4 });
   expect(one.violations()).toEqual([]);
 });

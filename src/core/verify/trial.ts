@@ -142,7 +142,7 @@ function adviceOn({ outcome, report }: Trial, all: readonly Trial[]): string {
       : `${raise} ${setting} to a part of the tests`;
   }
   if (outcome.code === 127) return `Install that program, or change ${setting}`;
-  if (report.runner === "ctest" && report.tests.size === 0)
+  if (report.runner === "ctest" && report.complete && report.tests.size === 0)
     return `Set ${setting} to the command that runs the tests, and \`setup:\` to the build`;
   const isQuiet = !report.complete && (outcome.code === 0 || report.runner !== "unknown");
   if (!isQuiet) return `Fix that, or set \`setup:\` or ${setting}`;

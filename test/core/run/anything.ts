@@ -205,6 +205,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
   record("resumed", { at }),
   record("rehearsed", {
     withoutCode: fc.constantFrom(undefined, true),
+    mayAnswer: fc.constantFrom(undefined, true),
     at,
     because: fc.option(because),
     tests: n,
