@@ -6,7 +6,7 @@ import { opened, planOf } from "../core/run/facts.ts";
 import { codeTask, sampled } from "./real.ts";
 import { stage } from "./stage.ts";
 
-it("a unit over a written limit is kept for its review, while independent units merge", async () => {
+it("a unit over a written limit waits for its review, while independent units merge", async () => {
   const one = stage({
     plan: planOf(unit("u1"), unit("u2"), unit("u3", ["u1"]), unit("u4", ["u2"])),
     troubles: { "Unit u1": "too large" },

@@ -73,11 +73,11 @@ export const doctorRepo = (repo: string, values: Values): Promise<number> =>
 
 function verdictOn(result: Verifiers): Row {
   switch (result.kind) {
-    case "found":
-      return {
-        name: "ready",
-        text: `Quorum verifies changes with ${result.findings.test.byExitCode ? "the exit code of " : ""}\`${shown(result.findings.test)}\`.`,
-      };
+    case "found": {
+      const { test } = result.findings;
+      const evidence = `${test.byExitCode ? "the exit code of " : ""}\`${shown(test)}\``;
+      return { name: "ready", text: `Quorum verifies changes with ${evidence}.` };
+    }
     case "proofs":
       return { name: "ready", text: "Quorum verifies proofs." };
     case "empty":

@@ -248,7 +248,7 @@ export const defaultConfig: Config = schema.parse({});
 /** The most changed lines that a brief plans for one unit. */
 export const unitLinesMax = ({ limits }: Config): number => limits.patchLinesMax ?? 800;
 
-/** The severities that a repository chose. Whoever writes a limit of lines wants a review above it. */
+/** The severities that a repository chose. A written limit of lines asks for a review above it. */
 export const switchesOf = ({ limits, redFlags }: Config): Config["redFlags"] =>
   limits.patchLinesMax === undefined
     ? redFlags

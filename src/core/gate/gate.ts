@@ -140,11 +140,12 @@ function current(input: GateInput): Condition {
 
 function verified(input: GateInput): Condition {
   const kind = "verified";
+  const evidence = input.byExitCode ? "the test command" : "named tests";
   return input.verifiedOnto !== null && input.verifiedOnto === input.builtOnto
     ? {
         kind,
         state: "holds",
-        detail: `${input.byExitCode ? "the test command" : "named tests"} passed on this exact tree`,
+        detail: `${evidence} passed on this exact tree`,
       }
     : { kind, state: "waits", detail: "not yet on this tree" };
 }

@@ -37,7 +37,8 @@ export function findingsMarkdown(run: Run): readonly string[] {
   const paths = plan.units.flatMap(pathsOf);
   const warnings = findings.warnings.filter((one) => paths.length === 0 || concerns(one, paths));
   const notes = warnings.length > 0 ? ", with notes" : "";
-  const summary = `Tests on the base: ${resultText(findings)} (${neutral(shown(test), 80)})${notes}`;
+  const command = neutral(shown(test), 80);
+  const summary = `Tests on the base: ${resultText(findings)} (${command})${notes}`;
   const list = findingLines({ ...findings, warnings }).map((line) => `- ${neutral(line, 400)}`);
   return [folded(summary, fit(list, 2400, (left) => `- … and ${left} more`).join("\n"))];
 }

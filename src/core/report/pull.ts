@@ -178,7 +178,10 @@ function exitCodeLine(run: Run, i: number, where: string): string {
     won && won.tests.length > 0 && !won.read
       ? "With the new tests it fails on the old code."
       : "No new test makes it fail on the old code.";
-  return `- Sandbox: the test command names no tests, so its exit code is the evidence. It passed ${where}. ${before}`;
+  return (
+    `- Sandbox: the test command names no tests, so its exit code is the evidence. ` +
+    `It passed ${where}. ${before}`
+  );
 }
 
 /** Why earlier attempts failed, such as a test that was elected and found wrong. */

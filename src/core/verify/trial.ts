@@ -158,5 +158,8 @@ function adviceOn({ outcome, report }: Trial, all: readonly Trial[]): string {
     examples.length === 0
       ? "prints a JUnit XML or TAP report"
       : `names each test, such as ${examples.join(", ")}`;
-  return `Set ${setting} to a command that exits with an error when a test fails, ideally one that ${named}`;
+  return (
+    `Set ${setting} to a command that exits with an error when a test fails, ` +
+    `ideally one that ${named}`
+  );
 }

@@ -136,7 +136,7 @@ export async function tryTests(
 
 type Reported = Awaited<ReturnType<typeof reportOf>>;
 
-/** The tests ran when the run began. If they no longer do, nothing that an author writes can help. */
+/** The tests ran when the run began. If they no longer do, no author can help. */
 function requireWorkingBase(base: Reported, sandbox: RunSandbox): void {
   if (base.complete && (base.runner !== exitCode || base.code === 0)) return;
   sandbox.forget();

@@ -53,7 +53,7 @@ export interface Progress {
 const nothing: Prepared = { lines: [], warnings: [] };
 const limitsMax = 2;
 
-/** Runs each candidate at most once on the base and calls no model. Rejects only if the sandbox does. */
+/** Runs each candidate once on the base and calls no model. Rejects only if the sandbox does. */
 export async function inspect(
   project: Project,
   settings: TestSettings,

@@ -9,7 +9,7 @@ import { OutsideError } from "../ports.ts";
 type Ended = Exclude<SandboxOutcome, { readonly kind: "unavailable" }>;
 
 /** A run of the tests, and how to repeat it. Neither function returns a remembered outcome. */
-export interface Doubted {
+interface Doubted {
   readonly outcome: SandboxOutcome;
   readonly limitMs: number;
   readonly byExitCode: boolean;
@@ -27,7 +27,7 @@ export const patience = 3;
 const [slowerMax, retryMsMin] = [4, 60_000];
 const killed = 137;
 const exhausted =
-  /\b(?:ENOMEM|ENOSPC|EMFILE|EAGAIN)\b|No space left|Cannot allocate memory|temporarily unavailable/u;
+  /\b(?:ENOMEM|ENOSPC|EMFILE|EAGAIN)\b|No space left|Cannot allocate mem|temporarily unavailable/u;
 const timedOut =
   /\btimed out\b|\bTimeout(?:Error|Expired|Exception)\b|\bTimeout (?:of |\(?>)|exceeded timeout/iu;
 

@@ -64,7 +64,9 @@ export const large: RedFlag = {
   id: "large",
   severity: "warn",
   minimum: "off",
-  rule: "an answer changes more than 800 lines; with limits.patchLinesMax, more than that, and then the default is person",
+  rule:
+    "an answer changes more than 800 lines; with limits.patchLinesMax, more than that, " +
+    "and then the default is person",
   explain: "The change turned out larger than a unit is planned to be.",
   raised({ path, before, changes, moves, patchLinesMax: max }) {
     // The whole change is counted, once.
