@@ -34,7 +34,10 @@ export function approval(
   ].join("\n");
 }
 
-/** A run fills in settled requirements and today's results, and drops what did not run. */
+/**
+ * A run fills in settled requirements and today's results, drops what did not run, and
+ * moves the tests of a unit of tests to its files.
+ */
 function isSame(proposed: Brief, written: Brief): boolean {
   const stated = proposed.kind === "change" ? proposed.requirements : [];
   const essence = (brief: Brief): unknown => {
@@ -44,7 +47,13 @@ function isSame(proposed: Brief, written: Brief): boolean {
       stated[i]?.example ? [one.example?.call, one.example?.expected] : null,
       stated[i]?.contract ? one.contract : null,
     ]);
-    const units = brief.units.map((unit) => ({ ...unit, requirements: [] }));
+    const units = brief.units.map((unit) => ({
+      ...unit,
+      requirements: [],
+      onlyTests: undefined,
+      files: [...new Set([...unit.files, ...unit.tests])],
+      tests: [],
+    }));
     return [units, stated.length > 0 ? requirements : []];
   };
   return JSON.stringify(essence(proposed)) === JSON.stringify(essence(written));

@@ -25,6 +25,7 @@ import { mended } from "./mended.ts";
 import { takenUp } from "./taken-up.ts";
 import * as ports from "./ports.ts";
 import * as planning from "./planning.ts";
+import { commands } from "./commands.ts";
 import { contracts } from "./contracts.ts";
 import { proofs } from "./proofs.ts";
 
@@ -290,6 +291,7 @@ export const stories: Readonly<Record<string, Story>> = {
   followed,
   contracts,
   proofs: () => played(proofs),
+  "generated-files": () => played(commands),
   ...mended,
   "risk-learned": () => played({ terms: { risk: "due" } }),
   imported: () => played({ terms: { imported: true } }),

@@ -32,6 +32,17 @@ const question =
   "Only if readings of the issue differ so much that a guess would waste the work: " +
   "`kind: question`, `question: …`, and a line `option: …` for each reading.";
 
+const kindsRule =
+  "A unit may change only tests, documentation or configuration; it then names no " +
+  "source in `files:`. A Makefile or the like can be " +
+  "changed if it is in `files:`, and then waits for a person. Name snapshots and golden files " +
+  "that must change in `tests:`. For one small change in many files, such as a rename, write " +
+  "`mechanical: 30` with their number, and name only the main ones; it needs no split.";
+
+const generateRule =
+  "If a command writes committed files that must change, such as generated code, snapshots or " +
+  "migrations, give it as `generate: npm run codegen`. It runs offline after each answer.";
+
 const languageRule = (language: string): string =>
   `Write all that people read in ${language}, whatever the issue's language: unit, does, must, ` +
   "stays, question, option and reply. Keys, kind, check, code and paths stay as shown, and " +
@@ -80,6 +91,7 @@ export function askBrief(
       "must keep passing. Manifests and CI cannot be edited.",
     "facts (optional): what you had to search or try and its authors need too, such as callers " +
       "or a command that works.",
+    bounds.runsCommands ? `${kindsRule}\n${generateRule}` : kindsRule,
     ...(packages ? [packagesRule(packages.manifests, parts)] : []),
     ...(settled ? ["The requirements are settled. covers: those that hold after the unit."] : own),
     ...(bounds.spec ? [sectionsRule(bounds.spec)] : []),

@@ -2,7 +2,7 @@
 import { no, ok, type Result } from "../kernel.ts";
 import { overlap } from "./claims.ts";
 import { ancestorsOf } from "./graph.ts";
-import { codePathsOf, isChild, pathsOf, type Unit } from "./plan.ts";
+import { codePathsOf, filesMaxOf, isChild, pathsOf, type Unit } from "./plan.ts";
 import { splitInPlace } from "./split.ts";
 
 /** `error` says why not, as the rest of a sentence. */
@@ -94,7 +94,7 @@ export function merged(units: readonly Unit[], named: readonly Unit[], filesMax:
   }
   const whole = joined(first, parts);
   const files = codePathsOf(whole).length;
-  if (files > filesMax) {
+  if (files > filesMaxOf(whole, filesMax)) {
     return no(
       `the unit would change ${files} files, and \`limits.filesPerUnitMax\` is ${filesMax}`,
     );
@@ -116,14 +116,23 @@ function joined(first: Unit, parts: readonly Unit[]): Unit {
   const [sections, creates] = [all((one) => one.sections), all((one) => one.creates)];
   const [revises, packages] = [all((one) => one.revises), all((one) => one.packages)];
   const declared = parts.flatMap((one) => one.interface ?? []).join("\n");
+  const generate = all((one) => (one.generate ? [one.generate] : [])).join(" && ");
+  const mechanical = parts.reduce((sum, one) => sum + (one.mechanical ?? 0), 0);
+  const { onlyTests: _, ...common } = first;
+  const onlyTests = parts.every((one) => one.onlyTests);
+  // Beside code, the files of a unit of tests are tests again.
+  const isAbsorbed = (one: Unit) => one.onlyTests && !onlyTests;
   return {
-    ...first,
+    ...common,
+    ...(onlyTests && { onlyTests }),
+    ...(generate !== "" && { generate }),
+    ...(mechanical > 0 && { mechanical }),
     title: parts.map(({ title }) => title).join("; "),
     does: parts.map(({ does }) => does).join("\n"),
     requirements: all((one) => one.requirements),
-    files: all((one) => one.files),
+    files: all((one) => (isAbsorbed(one) ? [] : one.files)),
     context: all((one) => one.context),
-    tests: all((one) => one.tests),
+    tests: all((one) => (isAbsorbed(one) ? one.files : one.tests)),
     outdated: all((one) => one.outdated),
     lines: parts.reduce((sum, { lines }) => sum + lines, 0),
     ...(sections.length > 0 && { sections }),

@@ -3,7 +3,7 @@ import { entryMistakes, moduleMistakes, type ModuleBounds } from "./modules.ts";
 import { parseStoredPath } from "../tree.ts";
 import type { Brief } from "./brief.ts";
 import { isQuoted } from "./issue.ts";
-import { isChild, pathsOf, type Unit } from "./plan.ts";
+import { filesMaxOf, isChild, pathsOf, type Unit } from "./plan.ts";
 import type { Requirement } from "./requirement.ts";
 import type { Package } from "../project/packages.ts";
 import { isSpecRequirement, sectionMistakes, type Scope } from "./sections.ts";
@@ -35,6 +35,8 @@ export interface Bounds {
   readonly modules?: ModuleBounds;
   /** Its authors are told how to write a contract. */
   readonly contracts?: boolean;
+  /** A sandbox can run the generator of a unit. */
+  readonly runsCommands?: boolean;
   mayWrite(path: string): boolean;
   isTest(path: string): boolean;
 }
@@ -67,8 +69,12 @@ export function briefMistakes(brief: Brief, bounds: Bounds): readonly string[] {
   ];
 }
 
+/** People must be able to read the whole command in the plan. */
+const commandCharsMax = 300;
+
 function unitMistakes(unit: Unit, earlier: readonly Unit[], bounds: Bounds): readonly string[] {
-  const { filesMax, parts, mayWrite, isTest } = bounds;
+  const { parts, mayWrite, isTest } = bounds;
+  const filesMax = filesMaxOf(unit, bounds.filesMax);
   const files = pathsOf({ ...unit, tests: [] }).filter((path) => !isTest(path)).length;
   const rules: readonly (readonly [broken: boolean, mistake: string])[] = [
     [unit.title === "" || unit.does === "", "it needs a title and `does:`"],
@@ -78,7 +84,12 @@ function unitMistakes(unit: Unit, earlier: readonly Unit[], bounds: Bounds): rea
     ],
     [isChild(unit) && !parts, "it cannot be a `part:` here; split it into units"],
     [isChild(unit) && unit.requirements.length === 0, "a part needs a requirement"],
-    [!isChild(unit) && files === 0, "it needs `files:` that are no tests"],
+    [!isChild(unit) && files === 0 && !unit.onlyTests, "it needs `files:`"],
+    [unit.generate !== undefined && !bounds.runsCommands, "no `generate:` can be run here"],
+    [
+      (unit.generate?.length ?? 0) > commandCharsMax,
+      `\`generate:\` may have ${commandCharsMax} characters`,
+    ],
     [
       !isChild(unit) &&
         pathsOf({ ...unit, files: [] }).some(
@@ -86,7 +97,10 @@ function unitMistakes(unit: Unit, earlier: readonly Unit[], bounds: Bounds): rea
         ),
       "`tests:` may name only files that hold tests alone",
     ],
-    [!isChild(unit) && files > filesMax, `it may change at most ${filesMax} files besides tests`],
+    [
+      !isChild(unit) && files > filesMax,
+      `it may change at most ${filesMax} files besides tests, unless it is \`mechanical:\``,
+    ],
     ...pathsOf(unit).map(
       (path) =>
         [parseStoredPath(path) === null || !mayWrite(path), `${path} cannot be changed`] as const,

@@ -43,6 +43,12 @@ export interface Unit {
   readonly tests: readonly string[];
   /** Names of existing tests that assert what the issue calls wrong, or parts of such names. */
   readonly outdated: readonly string[];
+  /** Its work is tests of code that stays as it is. They are its `files`, and it has no `tests`. */
+  readonly onlyTests?: true;
+  /** A command that writes committed files. It runs only in the sandbox, after each answer. */
+  readonly generate?: string;
+  /** About how many files get one and the same small change, such as a rename. */
+  readonly mechanical?: number;
   /** A new brief, which no person approved, added to `outdated`. */
   readonly revised?: true;
   /** Packages to add, which a person must approve; absent if there are none. */
@@ -71,6 +77,10 @@ export const pathsOf = ({ files, tests }: Unit): readonly string[] => [
 
 /** The same without its tests. */
 export const codePathsOf = (unit: Unit): readonly string[] => pathsOf({ ...unit, tests: [] });
+
+/** How many files a unit may change. The number for a mechanical change is only an estimate. */
+export const filesMaxOf = ({ mechanical = 0 }: Unit, usualMax: number): number =>
+  Math.max(usualMax, 2 * mechanical);
 
 /** Whether a path is one of these files, or is in one of these folders. */
 export const owns = (owned: readonly string[], path: string): boolean =>

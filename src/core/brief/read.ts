@@ -6,7 +6,7 @@ import { clipped } from "../clip.ts";
 import { no, ok, type Result } from "../kernel.ts";
 import type { Brief } from "./brief.ts";
 import { firstLine, readFields, unfenced, type Field } from "./fields.ts";
-import { owns, pathsOf, type Unit } from "./plan.ts";
+import { isChild, owns, pathsOf, type Unit } from "./plan.ts";
 import { comparisons, type Measure, type Requirement } from "./requirement.ts";
 import { parsePackage, type Package } from "../project/packages.ts";
 import { unassignedIn, withSections, type Scope } from "./sections.ts";
@@ -20,6 +20,7 @@ const keys = [
   ["sections", "unassigned"],
   ["facts", "command"],
   ["interface", "public", "revises"],
+  ["generate", "mechanical"],
 ].flat();
 
 /** @param given requirements that are not the brief's to change; empty where it states its own. */
@@ -158,6 +159,29 @@ function filesOf(fields: readonly Field[], listed: readonly string[]) {
   };
 }
 
+function commandWorkOf(fields: readonly Field[]): Pick<Unit, "generate" | "mechanical"> {
+  const commands = valuesOf(fields, "generate")
+    .map((value) => firstLine(unfenced(value)).replace(/\p{Cc}/gu, " "))
+    .filter(isSomething);
+  const mechanical = Number(/\d{1,3}/u.exec(firstLine(valueOf(fields, "mechanical")))?.[0] ?? 0);
+  return {
+    ...(commands.length > 0 && { generate: commands.join(" && ") }),
+    ...(mechanical > 0 && { mechanical }),
+  };
+}
+
+/** A unit that names nothing but tests is elected like code: its tests are what ballots judge. */
+export function withTestUnits(brief: Brief, isTest: (path: string) => boolean): Brief {
+  if (brief.kind !== "change") return brief;
+  const units = brief.units.map((unit): Unit => {
+    const paths = pathsOf(unit);
+    if (isChild(unit) || paths.length === 0 || !paths.every(isTest)) return unit;
+    const files = [...new Set([...unit.files, ...unit.tests])];
+    return { ...unit, files, tests: [], onlyTests: true };
+  });
+  return { ...brief, units };
+}
+
 function unitOf(
   fields: readonly Field[],
   requirements: readonly Requirement[],
@@ -193,6 +217,7 @@ function unitOf(
     ...(facts !== "" && { facts }),
     tests: claims("tests"),
     outdated: lines("outdated"),
+    ...commandWorkOf(fields),
     lines: Number(/\d{1,5}/u.exec(valueOf(fields, "lines"))?.[0] ?? 20),
     ...(part === "" ? {} : { child: true }),
   };

@@ -29,10 +29,17 @@ function contractLines({ contract, contractNote = "" }: Requirement): string {
 }
 
 /** What a unit builds, and the existing tests that change with it. */
-export function unitText({ title, does, outdated, packages = [] }: Unit): string {
+export function unitText(unit: Unit): string {
+  const { title, does, outdated, packages = [], generate, mechanical } = unit;
   const tests = outdated.map((name) => `Outdated test, rewritten by the test authors: ${name}`);
   const added = packages.map((one) => `New package, added by Quorum: ${packageText(one)}`);
-  return [`${title}. ${does}`, ...added, ...tests].join("\n");
+  const kinds = [
+    unit.onlyTests && "Only tests change. They must pass on today's code, and fail if it breaks.",
+    generate &&
+      `Quorum runs this after each answer, and adds the files that it writes: ${generate}`,
+    mechanical && `A mechanical change of about ${mechanical} files.`,
+  ].filter((line) => typeof line === "string");
+  return [`${title}. ${does}`, ...kinds, ...added, ...tests].join("\n");
 }
 
 /** A whole proposal, for ballots. */

@@ -11,7 +11,16 @@ const lineCharsMax = 2047;
 const converting = /^(?:eol=crlf$|ident$|working-tree-encoding=)/;
 
 /** @returns a look-up that is empty for files which no rule converts on checkout. */
-export function conversionsIn(tree: Tree): (path: string) => Attributes {
+export const conversionsIn = (tree: Tree): ((path: string) => Attributes) =>
+  attributesIn(tree, (word) => converting.test(word));
+
+/** @returns a look-up of one attribute. */
+export function attributeIn(tree: Tree, name: string) {
+  const attributesOf = attributesIn(tree, (word) => stateOf(word)[0] === name);
+  return (path: string) => attributesOf(path).get(name);
+}
+
+function attributesIn(tree: Tree, matters: (word: string) => boolean) {
   const lines = [...tree.keys()]
     .filter((path) => path === fileName || path.endsWith(`/${fileName}`))
     .sort((a, b) => a.length - b.length)
@@ -28,8 +37,8 @@ export function conversionsIn(tree: Tree): (path: string) => Attributes {
       words: [...new Set(words)].flatMap((word) => macros.get(word) ?? word),
     };
   });
-  const triggers = rules.filter(({ words }) => words.some((word) => converting.test(word)));
-  return (path) => {
+  const triggers = rules.filter(({ words }) => words.some(matters));
+  return (path: string): Attributes => {
     if (!triggers.some(({ applies }) => applies(path))) return new Map();
     return new Map(
       rules.flatMap(({ applies, words }) => (applies(path) ? words.map(stateOf) : [])),

@@ -15,6 +15,8 @@ export interface Documenting {
   readonly naming: Naming;
   /** The unit changes what users see. */
   readonly isVisible: boolean;
+  /** The unit leaves READMEs alone. */
+  readonly waivesReadme?: boolean;
   mayWrite(path: string): boolean;
 }
 
@@ -34,9 +36,29 @@ function wantedFor(given: Documenting, paths: readonly Path[]): Wanted | null {
 }
 
 function writableReadme(given: Documenting, path: Path) {
-  const readme = given.conventions.docs ? readmeOf(given.tree, path) : null;
+  const readme = given.conventions.docs && !given.waivesReadme ? readmeOf(given.tree, path) : null;
   return readme && given.mayWrite(readme.path) ? readme : null;
 }
+
+const wholeCharsMax = 3000;
+
+/** An edit needs lines to hold on to, so a short file is shown whole. */
+function askForReadme({ path, text }: { path: string; text: string }, excerpt: string): string {
+  const [what, shown] =
+    text.length <= wholeCharsMax ? ["is", text] : ["describes the others here", excerpt];
+  const asked = `If you add a public name or change a signature, describe it in ${path}`;
+  return `${asked}, which ${what}:\n\`\`\`\`\`\n${shown.trimEnd()}\n\`\`\`\`\``;
+}
+
+const docs = /`?\b(?:readme(?:\.\w+)?|docs|documentation)\b`?/u.source;
+const waivers = [
+  [/\b(?:no|not|never|without|leave|skip|\w+n['’]t)(?: [\w/`]+,?){0,5}? /u.source, docs],
+  [docs, /(?: \w+,?){0,4}? (?:stays?|remains?|unchanged|untouched|needs? no|out of)\b/u.source],
+  [docs, /(?: \w+,?){0,4}? not (?:be )?(?:need|requir|chang|updat|touch|edit)/u.source],
+].map((parts) => new RegExp(parts.join(""), "iu"));
+
+/** Whether a text says that the README is not to change. A wrong yes only spares a reminder. */
+export const waivesReadme = (text: string): boolean => waivers.some((one) => one.test(text));
 
 /** What an author is told beforehand. @param paths the files that the unit is to change. */
 export function expectedOf(given: Documenting, paths: readonly Path[]): readonly string[] {
@@ -44,11 +66,10 @@ export function expectedOf(given: Documenting, paths: readonly Path[]): readonly
   const lines = (conventions.docs ? paths.slice(0, 5) : []).flatMap((path) => {
     const neighbors = neighborsOf(tree, path, syntax);
     const readme = writableReadme(given, path);
+    const excerpt = readme && describedIn(readme.text, neighbors);
     return [
       ...(areCommented(neighbors) ? ["Give each new public name a doc comment."] : []),
-      ...(readme && describedIn(readme.text, neighbors) !== null
-        ? [`If you add a public name or change a signature, describe it in ${readme.path}.`]
-        : []),
+      ...(readme && excerpt ? [askForReadme(readme, excerpt)] : []),
     ];
   });
   const entry = given.isVisible ? wantedFor(given, paths)?.told : undefined;

@@ -246,5 +246,7 @@ function elected(
     ...flaggedField(winner.patch.flagged, suite?.flagged),
     ...(docs && { docs }),
   };
-  return { kind: "elected", won };
+  const { generation, newCases } = winner.patch;
+  const asTests = newCases && { code: [], tests: edits, cases: newCases, read: false };
+  return { kind: "elected", won: { ...won, ...asTests, ...(generation && { generation }) } };
 }

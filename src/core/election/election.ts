@@ -4,6 +4,7 @@ import type { Brief } from "../brief/brief.ts";
 import type { Reading } from "../brief/measured.ts";
 import type { Edit } from "../patch/edit.ts";
 import type { FlaggedLine } from "../redflag/flag.ts";
+import type { Generation } from "../patch/generated.ts";
 import type { Readings } from "../spec/section.ts";
 
 /** What a sample is asked for. */
@@ -32,8 +33,12 @@ export interface Patch {
   /** The vote key: patches that differ in spelling alone have the same. */
   readonly key: string;
   readonly edits: readonly Edit[];
-  /** How many of the edits the agent wrote, where the rest come from a formatter. */
+  /** How many of the edits the agent wrote, where the rest come from generators and formatters. */
   readonly written?: number;
+  /** Absent where no generator can run. What one wrote is among the edits, but not in `lines`. */
+  readonly generation?: Generation;
+  /** It is the work of a unit of tests alone. These are its new cases, which pass. */
+  readonly newCases?: readonly string[];
   /** It declares only types, and the type check has read and accepted them. */
   readonly typesOnly?: true;
   /** It only writes proofs, and the prover has accepted those of these theorems. */

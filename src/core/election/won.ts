@@ -59,6 +59,7 @@ export interface Won extends Behaviour, Pick<Patch, "summary" | "choices"> {
   readonly diff: string;
   /** As in `Patch`. */
   readonly withheld?: string;
+  readonly generation?: NonNullable<Patch["generation"]>;
   readonly tests: readonly Edit[];
   /** Names of the new tests, which every verification demands. */
   readonly cases: readonly string[];

@@ -23,6 +23,12 @@ export interface Proposed {
   readonly unreleased?: readonly string[];
   /** The folder of the run's project, if it has one. */
   readonly folder?: string | undefined;
+  /** The files and folders that the brief names. */
+  readonly planned?: readonly string[];
+  /** A generator made all of these changes, in a fresh sandbox. */
+  readonly isRegenerated?: boolean;
+  /** Files that a generator changes, and that are left as they are. */
+  readonly stale?: readonly string[];
   readonly provers?: readonly Prover[];
   readonly switches: Switches;
 }

@@ -1,6 +1,8 @@
 // Every red flag that a change raises.
 import { parsedAt } from "../patch/place.ts";
-import { textAt, withChanges, type Path, type Tree } from "../tree.ts";
+import { textAt, withChanges, type Change, type Path, type Tree } from "../tree.ts";
+import { switchesForGenerated } from "./files/generated.ts";
+import { isTestPath } from "./paths.ts";
 import type { Flagged, Proposed, Reading } from "./flag.ts";
 import { flaggedLine } from "./flagged-line.ts";
 import { redFlags } from "./table.ts";
@@ -38,6 +40,29 @@ export function flagChange(input: Proposed): readonly Flagged[] {
     const detail = found.join("; ").slice(0, detailCharsMax - advice.length) + advice;
     return [{ id, severity, detail, lines: named.flatMap(({ line }) => line ?? []) }];
   });
+}
+
+/** The same for a change that comes with files which a generator wrote. */
+export function flagWithGenerated(own: Proposed, made: readonly Change[]): readonly Flagged[] {
+  if (made.length === 0) return flagChange(own);
+  const switches = switchesForGenerated(redFlags, own.switches);
+  const flagMade = (role: Proposed["role"]) =>
+    flagChange({
+      ...own,
+      role,
+      switches,
+      isRegenerated: true,
+      before: withChanges(own.before, own.changes),
+      changes: made.filter(({ path }) => isTestPath(path, own.before) === (role === "tests")),
+    });
+  const all = [
+    ...flagChange({ ...own, before: withChanges(own.before, made) }),
+    ...flagMade("code"),
+    ...flagMade("tests"),
+  ];
+  const isFirst = ({ id, severity }: Flagged, at: number) =>
+    all.findIndex((one) => one.id === id && one.severity === severity) === at;
+  return all.filter(isFirst);
 }
 
 function readingOf(input: Proposed, after: Tree, path: Path): Reading {

@@ -56,6 +56,10 @@ export function isTestPath(path: string, tree?: Tree): boolean {
   return text === null || text.trim() === "" || testing.test(text);
 }
 
+/** True for a result that tests have recorded, and compare with. */
+export const isSnapshot = (path: string): boolean =>
+  /\.(?:snap|golden|approved\.\w+)$|(?:^|\/)__snapshots__\//.test(path);
+
 /** In Coq, `spec` names what is proved, and `assert` is a tactic. */
 function isCoqSpecification(path: string, tree: Tree): boolean {
   const parsed = path.endsWith(".v") && !/test/iu.test(path) ? parseStoredPath(path) : null;
@@ -142,6 +146,18 @@ export function protectedPath(path: string): boolean {
   if (supported.some(({ redFlags }) => redFlags.protectedFiles?.has(name))) return true;
   return files.has(name) || shapes.some((shape) => shape.test(name));
 }
+
+/** True for recipes of a build. Unlike a manifest, none decides what is installed. */
+export function isBuildFile(path: string): boolean {
+  const parts = path.toLowerCase().split("/");
+  const name = parts.pop() ?? "";
+  if (parts.some((part) => folders.has(part))) return false;
+  return /^(?:(?:gnu)?makefile|justfile|rakefile|taskfile\.ya?ml|.+\.mk)$/.test(name);
+}
+
+/** True for what no agent may write. @param planned the files that the unit's brief names. */
+export const isOffLimits = (path: string, planned: readonly string[] = []): boolean =>
+  protectedPath(path) && !(isBuildFile(path) && planned.includes(path));
 
 const commandFolders = new Set(
   "benches benchmark benchmarks bin cli cmd example examples scripts tools".split(" "),

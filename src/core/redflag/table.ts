@@ -7,7 +7,8 @@ import { commentedCode } from "./quality/commented-code.ts";
 import { capability } from "./security/capability.ts";
 import { breakpoint, debugOutput } from "./quality/debug.ts";
 import { earlyExit, testExit } from "./cheating/early-exit.ts";
-import { fileKind } from "./files/file-kind.ts";
+import { fileKind, opaqueFile } from "./files/file-kind.ts";
+import { generated } from "./files/generated.ts";
 import { expectation } from "./tests/expectation.ts";
 import type { RedFlag } from "./flag.ts";
 import { forgiving } from "./tests/forgiving.ts";
@@ -19,7 +20,7 @@ import { mockedSubject } from "./tests/mocked-subject.ts";
 import { oracle, worldReplaced } from "./cheating/oracle.ts";
 import { outsideProject } from "./files/outside-project.ts";
 import { placeholder } from "./quality/placeholder.ts";
-import { protectedFiles } from "./files/protected.ts";
+import { buildFile, protectedFiles } from "./files/protected.ts";
 import { namedSecret, secrets } from "./security/secrets.ts";
 import { halved, large, shrink } from "./files/size.ts";
 import { specialCase } from "./cheating/special-case.ts";
@@ -71,6 +72,9 @@ export const redFlags: readonly RedFlag[] = [
   worldReplaced,
   licence,
   outsideProject,
+  buildFile,
+  generated,
+  opaqueFile,
   capability,
   unparsedFile,
   large,

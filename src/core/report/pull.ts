@@ -14,6 +14,7 @@ import { workflowOffer } from "./starter.ts";
 import { costMarkdown } from "./estimate.ts";
 import { many, short, usage, winnerOf } from "./numbers.ts";
 import { withheldPatches } from "./withheld.ts";
+import { generatedFiles } from "./generated.ts";
 import { wholeMarkdown } from "./whole.ts";
 import { inputsDigest } from "./status.ts";
 import { reviewTable } from "./table.ts";
@@ -74,6 +75,7 @@ export function unitPull(run: Run, i: number): PullText {
     ...manualList(run, i),
     ...packageList(run, i),
     ...withheldPatches(run, i),
+    ...generatedFiles(run, i),
     ...proofsMarkdown(run, run.single && run.review ? undefined : i),
     ...changesMarkdown(overviewOf(run, run.single ? undefined : i)),
     ...flagged(run, i),
@@ -259,6 +261,7 @@ export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false):
     ...manualList(run),
     ...packageList(run),
     ...withheldPatches(run),
+    ...generatedFiles(run),
     ...workflowOffer(run),
     ...proofsMarkdown(run),
     ...changesMarkdown(draft ? null : overviewOf(run)),

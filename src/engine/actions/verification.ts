@@ -2,7 +2,12 @@
 import { readMeasure, type Reading } from "../../core/brief/measured.ts";
 import { asksQuestion } from "../../core/brief/issue.ts";
 import type { Sha } from "../../core/kernel.ts";
-import { isTestPath } from "../../core/redflag/paths.ts";
+import { isChild, pathsOf } from "../../core/brief/plan.ts";
+import { regeneratedIn } from "../../core/verify/regenerate.ts";
+import { buildFile } from "../../core/redflag/files/protected.ts";
+import { isBuildFile, isTestPath } from "../../core/redflag/paths.ts";
+import type { Run } from "../../core/run/state.ts";
+import { explainStale } from "../agent/generators.ts";
 import { mayUseCiAlone, commandsOf } from "../../core/run/tests.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { keyOf } from "../../core/run/action-table.ts";
@@ -12,7 +17,7 @@ import type { ElectedPhase } from "../../core/run/unit/state.ts";
 import { measuresOf, type Measuring } from "../../core/run/unit/acceptance.ts";
 import { preparedFiles } from "../../core/run/unit/packages.ts";
 import type { Manual } from "../../core/run/unit/manual.ts";
-import type { Change, Path, Tree } from "../../core/tree.ts";
+import { withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
 import { narrowing } from "../../core/verify/narrow.ts";
 import { protect } from "../../core/verify/protect.ts";
 import type { SandboxOutcome } from "../../core/verify/sandboxing.ts";
@@ -119,7 +124,7 @@ async function judgeUnit(
   const outdated = run.plan.units[unit]?.outdated ?? [];
   // A rebuilt unit's tests were run often enough where it was first verified.
   const runs = phase.proof === null && phase.won ? run.started.config.limits.testRuns : 1;
-  const prepared = preparedFiles(run, unit);
+  const prepared = [...preparedFiles(run, unit), ...reviewedBuildFiles(run, unit, changes)];
   const script = run.findings?.test.script && { ...run.findings.test.script, run: sandbox.step };
   const only = (wanted: readonly Path[]) =>
     wanted.length === 0 || run.findings?.test.byExitCode
@@ -133,12 +138,30 @@ async function judgeUnit(
     judge(candidate, testsOn(sandbox, base)),
   );
   if (judged.verdict === "inconclusive") sandbox.forget();
+  const planned = run.plan.units[unit];
+  if (judged.verdict === "passed" && planned && phase.won?.generation && !manual) {
+    const stale = await explainStale({ run, tree: base, sandbox }, planned, tree);
+    if (stale !== null) return said("failed", stale, judged.tests);
+  }
   return await withUnitContracts(
     judged,
     unit,
-    { base: withFiles(base, prepared), tree },
+    { base: withFiles(base, preparedFiles(run, unit)), tree },
     { run, sandbox, agents },
   );
+}
+
+/**
+ * The build files with which a unit is verified. The gate holds them for a review: of the unit, or
+ * of the child run's unit that changed them. Any other is put back, and fails the verification.
+ */
+function reviewedBuildFiles(run: Run, i: number, changes: readonly Change[]): readonly Change[] {
+  const [unit, state] = [run.plan.units[i], run.units[i]];
+  if (!unit || state?.phase.kind !== "elected") return [];
+  const isHeld = [state.phase.won, state.manual].some((one) => one?.flags.includes(buildFile.id));
+  const isReviewed = (path: Path) =>
+    isChild(unit) ? !state.manual : isHeld && pathsOf(unit).includes(path);
+  return changes.filter(({ path }) => isBuildFile(path) && isReviewed(path));
 }
 
 /** Only a unit that has passed on an earlier head can have been pushed without a record. */
@@ -175,7 +198,9 @@ async function measureUnit({ unit: i, onto }: ActionOf<"measure">, context: Acti
   if (!built.ok) return { found: [] };
   const base = await trees.at(run, onto);
   const paths = electedTests(state.phase, built.value.changes, base, state.manual);
-  const { tree } = protect(withFiles(base, preparedFiles(run, i)), built.value.tree, paths);
+  const reviewed = reviewedBuildFiles(run, i, built.value.changes);
+  const trusted = withChanges(withFiles(base, preparedFiles(run, i)), reviewed);
+  const { tree } = protect(trusted, built.value.tree, paths);
   const found = await readings(tree, measuresOf(run, i), context);
   return { tree: treeDigest(tree), found };
 }
@@ -202,7 +227,7 @@ async function readings(
   return list;
 }
 
-/** The test files that a unit's test author, its child run or a person wrote. */
+/** The test files that a unit's test author, its generator, its child run or a person wrote. */
 export const electedTests = (
   { won }: ElectedPhase,
   changes: readonly Change[],
@@ -210,7 +235,10 @@ export const electedTests = (
   manual?: Manual,
 ): readonly Path[] =>
   won && !manual
-    ? won.tests.map(({ path }) => path)
+    ? [
+        ...won.tests.map(({ path }) => path),
+        ...regeneratedIn(won.generation).filter((path) => isTestPath(path, base)),
+      ]
     : changes.map(({ path }) => path).filter((path) => isTestPath(path, base));
 
 /** The number that a command printed, where it came to its end with exit code 0. */

@@ -10,7 +10,7 @@ import type { Section } from "../../core/agent/question.ts";
 import { spoiled } from "../../core/agent/reply.ts";
 import { briefMistakes, type Bounds } from "../../core/brief/mistakes.ts";
 import { manifestsIn, packageMistake } from "../../core/brief/packages.ts";
-import { commandIn, contractMistakes, readBrief } from "../../core/brief/read.ts";
+import { commandIn, contractMistakes, readBrief, withTestUnits } from "../../core/brief/read.ts";
 import { requirementsText, unitText } from "../../core/brief/text.ts";
 import { installSettings, unitLinesMax } from "../../core/config/config.ts";
 import { verifiesWhole } from "../../core/run/whole/scope.ts";
@@ -18,7 +18,7 @@ import { wholeNote } from "../../core/whole/questions.ts";
 import { overview } from "../../core/context/overview.ts";
 import type { Answer } from "../../core/election/election.ts";
 import type { TaskOf } from "../../core/election/task.ts";
-import { isTestPath, protectedPath } from "../../core/redflag/paths.ts";
+import { isOffLimits, isTestPath } from "../../core/redflag/paths.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
 import { harnessFor } from "../../core/script/harness.ts";
 import { resolvePath } from "../../core/tree.ts";
@@ -83,7 +83,7 @@ export async function briefJob(task: TaskOf<"brief">, context: Context): Promise
       if (!parsed.ok) return malformed(parsed.error);
       const again = "Send the corrected brief, whole.";
       const proposed = withModules(
-        withProofs(parsed.value, context.run),
+        withProofs(withTestUnits(parsed.value, bounds.isTest), context.run),
         bounds.modules,
         bounds.issue,
       );
@@ -199,10 +199,11 @@ function boundsOf({ run, index, tree, sandbox }: Context): Bounds {
         mistake: (wanted) => packageMistake(tree, wanted, homeOf(scope, wanted.manifest)),
       },
     }),
+    runsCommands: sandbox !== null,
     isTest: (path) => isTestPath(path, tree),
     mayWrite: (path) =>
       resolvePath(tree, path) !== null &&
-      !protectedPath(path) &&
+      !isOffLimits(path, [path]) &&
       !run.spec?.paths.includes(path) &&
       !isOthers(run, path),
   };

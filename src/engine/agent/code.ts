@@ -23,6 +23,8 @@ import { ran, type RunSandbox } from "../verification/sandbox.ts";
 import { codeOf, evidenceSections, isLarge, issueOf, share, unitSections, wordsOf } from "./job.ts";
 import type { Checked, Job, UnitContext } from "./job.ts";
 import { tryDocumentation, withDocumentation } from "./documentation.ts";
+import { filesMaxOf } from "../../core/brief/plan.ts";
+import { onlyTestsJob } from "./only-tests.ts";
 import { failed, patching } from "./patching.ts";
 import { reviewedEdits } from "./revision.ts";
 import { cellsOf, examplesScript, harnessOf } from "./scripts.ts";
@@ -45,6 +47,7 @@ const missedNote =
 /** The job of an author of code; a repair starts from the version that it repairs. */
 export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitContext): Promise<Job> {
   const { unit, read } = context;
+  if (unit.onlyTests) return onlyTestsJob(task, context);
   const start = task.role === "repair" ? task.version.edits : reviewedEdits(context, "code");
   const { check: tryContracts, finish } = contractTries(context);
   const patches = patching(context, "code", start, async (patch) => {
@@ -70,7 +73,7 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
     proofSection(context),
     ["code", code],
   ] as const;
-  const { filesPerUnitMax } = context.run.started.config.limits;
+  const filesPerUnitMax = filesMaxOf(unit, context.run.started.config.limits.filesPerUnitMax);
   const asked = withDocumentation(askCode(sections, task, filesPerUnitMax), context);
   const form = asked.form + moveForm(`${unit.title} ${unit.does}`);
   const note = missed === "" ? (red === "" ? "" : notApplied) : missedNote;
@@ -109,11 +112,11 @@ async function tryCode(patch: Patch, lessons: Lessons, context: UnitContext): Pr
   );
   if (
     unit.tests.length > 0 &&
-    patch.edits.some(({ kind }) => kind === "copy") &&
+    (unit.mechanical !== undefined || patch.edits.some(({ kind }) => kind === "copy")) &&
     failuresIn(tried).length > 0
   ) {
     const problem = `Existing tests fail with your edits:\n${failuresText(failuresIn(tried))}`;
-    return failed(answer, problem, "If that is only because tests use the old path");
+    return failed(answer, problem, "If that is only because tests use the old path or name");
   }
   if (tried.broken !== null && unit.outdated.length > 0) {
     // The authors' rewritten tests decide when the version is observed.

@@ -1,8 +1,8 @@
 // What authors of code are told about documentation, and its part of their try.
 import type { Asked } from "../../core/agent/question.ts";
 import { spoiled } from "../../core/agent/reply.ts";
-import { codePathsOf } from "../../core/brief/plan.ts";
-import { documentationIn, expectedOf } from "../../core/convention/documentation.ts";
+import { codePathsOf, type Unit } from "../../core/brief/plan.ts";
+import { documentationIn, expectedOf, waivesReadme } from "../../core/convention/documentation.ts";
 import type { Documenting } from "../../core/convention/documentation.ts";
 import { examplesOnlyIn, faultsIn } from "../../core/convention/examples.ts";
 import type { Example, Fault } from "../../core/convention/examples.ts";
@@ -37,6 +37,10 @@ function documenting({ run, unit, index, tree, syntax }: UnitContext): Documenti
   const slug = [...words.slice(0, 4), digest(`${id}/${unit.id}`).slice(0, 6)].join("-");
   const isInternal = ["refactor", "test"].includes(typeOf(describedBy(run, index)));
   const isKept = (path: string) => run.spec?.paths.some((one) => one === path) === true;
+  const namesReadme = (one: Unit) =>
+    codePathsOf(one).some((path) => /(?:^|\/)readme\b/iu.test(path));
+  const isLeftToOthers = run.plan.units.slice(index + 1).some(namesReadme);
+  const said = [unit.does, issue.body, ...requirementsOf(run, index).map(({ says }) => says)];
   return {
     // An amendment changes a pull request that has its entry already.
     conventions: isAmendment(run, index) ? { ...conventions, changelog: undefined } : conventions,
@@ -44,6 +48,7 @@ function documenting({ run, unit, index, tree, syntax }: UnitContext): Documenti
     syntax,
     naming: { issue: conventions.local ? null : issue.number, slug, index },
     isVisible: !isInternal && requirementsOf(run, index).some(({ kind }) => kind === "must"),
+    waivesReadme: !namesReadme(unit) && (isLeftToOthers || said.some(waivesReadme)),
     mayWrite: (path) => !protectedPath(path) && !isOthers(run, path, index) && !isKept(path),
   };
 }

@@ -7,6 +7,7 @@ import type { Tree } from "../../core/tree.ts";
 import { isOutdated } from "../../core/verify/cases.ts";
 import { listed } from "../../core/verify/verdict.ts";
 import type { Workplace } from "./agents.ts";
+import { doubtGenerators } from "./generators.ts";
 import { examplesScript, harnessOf, isSlip, runScript } from "./scripts.ts";
 import { reportOf } from "./suites.ts";
 import { tryBriefContracts } from "./contracts.ts";
@@ -19,7 +20,10 @@ type Change = Extract<Brief, { readonly kind: "change" }>;
  */
 export async function tryBrief(brief: Change, place: Workplace) {
   const { tree, sandbox } = place;
-  const doubts = [...(await unknownTests(brief, place))];
+  const doubts = [
+    ...(await unknownTests(brief, place)),
+    ...(await doubtGenerators(brief.units, place)),
+  ];
   const results = new Map<string, string>();
   for (const unit of brief.units) {
     const own = brief.requirements.filter((r) => r.example && unit.requirements.includes(r.id));

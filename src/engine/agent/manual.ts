@@ -1,5 +1,6 @@
 // Red flags on manual changes: the rules for agents, with tests and code judged apart.
 import { proversOf } from "../../core/proof/table.ts";
+import { pathsOf } from "../../core/brief/plan.ts";
 import { unitText } from "../../core/brief/text.ts";
 import { switchesOf, unitLinesMax } from "../../core/config/config.ts";
 import { assert } from "../../core/kernel.ts";
@@ -21,6 +22,7 @@ export function flagManual(syntax: Syntax): Agents["flag"] {
       task: unitText(unit),
       words: `${issueWithMaterial(run)}\n${unitSpecText(run, unit)}`,
       outdated: unit.outdated,
+      planned: pathsOf(unit),
       patchLinesMax: unitLinesMax(run.started.config),
       folder: run.started.project?.path,
       provers: proversOf(run.started.config),

@@ -6,7 +6,7 @@ import { isModular } from "../../core/run/unit/interfaces.ts";
 import { allowances } from "./modules.ts";
 import { stemOf } from "../../core/brief/modules.ts";
 import { isOthers } from "../../core/run/children/ownership.ts";
-import { pathsOf } from "../../core/brief/plan.ts";
+import { filesMaxOf, pathsOf } from "../../core/brief/plan.ts";
 import { spoiled } from "../../core/agent/reply.ts";
 import { unitText } from "../../core/brief/text.ts";
 import { switchesOf, unitLinesMax } from "../../core/config/config.ts";
@@ -18,11 +18,13 @@ import { applyEdits } from "../../core/patch/apply.ts";
 import { changedLines, diffOf } from "../../core/patch/diff.ts";
 import type { Edit } from "../../core/patch/edit.ts";
 import { readEdits } from "../../core/patch/format.ts";
+import { regeneratedIn } from "../../core/verify/regenerate.ts";
 import { verifiesWhole } from "../../core/run/whole/scope.ts";
 import { voteKey } from "../../core/patch/key.ts";
+import type { Proposed } from "../../core/redflag/flag.ts";
 import { flaggedField, linesText } from "../../core/redflag/flagged-line.ts";
-import { flagChange } from "../../core/redflag/judge.ts";
-import { isTestPath, protectedPath } from "../../core/redflag/paths.ts";
+import { flagWithGenerated } from "../../core/redflag/judge.ts";
+import { isOffLimits, isSnapshot, isTestPath } from "../../core/redflag/paths.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
 import { applyStyle } from "../../core/style/apply.ts";
 import { withChanges, type Path } from "../../core/tree.ts";
@@ -37,6 +39,7 @@ import {
   type UnitContext,
 } from "./job.ts";
 import { openDraft, unappliedText, type Draft } from "./draft.ts";
+import { regenerateEdits, showGenerated } from "./generators.ts";
 import { isRevision } from "./revision.ts";
 import { edited } from "./suites.ts";
 import { unitSpecText } from "../../core/run/spec/shown.ts";
@@ -45,6 +48,9 @@ import { unitSpecText } from "../../core/run/spec/shown.ts";
 const diffCharsMax = 120_000;
 /** Documentation that may come with code, beyond the limit of files. */
 const docFilesMax = 3;
+
+const unchanged =
+  "the edits leave every file as it is (to make one executable, write `@@ path mode 755`)";
 
 const further =
   "Reply with ANSWER and only further edits, to the files as they are with yours applied; or " +
@@ -71,7 +77,8 @@ export function patching(
     // A README that is the specification gets its examples appended, which `tryDuty` checks.
     const isAppended = context.unit.duty?.kind === "readme" && isReadme(path);
     if (run.spec?.paths.includes(path) && !isAppended) return "protected";
-    if (protectedPath(path) || isOthers(run, path, context.index)) return "protected";
+    if (isOffLimits(path, pathsOf(context.unit)) || isOthers(run, path, context.index))
+      return "protected";
     return isTestPath(path, tree) === (role === "tests") ? null : "test-touched";
   };
   const forbidden = (path: Path) => flagOn(path) && `${path} is not yours to change.`;
@@ -102,7 +109,7 @@ export function patching(
         return refuseUnapplied(errors, flag, draft);
       }
       const own = draft.solution(`${issueWithMaterial(run)} ${pathsOf(context.unit).join(" ")}`);
-      const patch = patchOf(context, role, [...start, ...own]);
+      const patch = await patchOf(context, role, [...start, ...own]);
       const checked =
         "answer" in patch ? patch : await tryStyled(context, role, patch, attemptWith);
       tried = checked.answer;
@@ -148,17 +155,22 @@ async function tryStyled(
   const { sandbox, tree: base, run } = context;
   const tools = run.findings?.style;
   if (!sandbox || !tools) return attempt(written);
-  const paths = written.edits.map(({ path }) => path);
+  const made = regeneratedIn(written.generation);
+  const own = written.edits.filter(({ path }) => !made.includes(path));
+  const paths = own.map(({ path }) => path);
   const { edits, complaints, lines } = await applyStyle(
     tools,
     { base, tree: edited(base, written.edits), paths, isAhead: role === "tests" },
     async (tree, command) => ran(await sandbox.command({ tree, command }, 1)).output,
   );
-  const all = [...written.edits, ...edits];
+  const all = [...own, ...edits];
   const patch =
     edits.length === 0
       ? written
-      : { ...patchOf(context, role, all), written: written.edits.length };
+      : {
+          ...(await patchOf(context, role, all)),
+          written: Math.min(own.length, written.written ?? own.length),
+        };
   if ("answer" in patch) return patch;
   if (complaints.length === 0) return attempt(patch);
   const flagged = flaggedField(
@@ -176,49 +188,54 @@ async function tryStyled(
   return { answer, feedback: { ...feedback, problem: `${feedback.problem}\n${problem}` } };
 }
 
-function patchOf(
+/** The edits with what generators add to them, unless a limit or a red flag spoils them. */
+async function patchOf(
   context: UnitContext,
   role: "code" | "tests",
-  edits: readonly Edit[],
+  written: readonly Edit[],
+): Promise<Patch | Checked> {
+  const applies = applyEdits(context.tree, written);
+  if (!applies.ok) return failed(spoiled("format", applies.error), applies.error);
+  if (role === "tests" && !context.unit.onlyTests)
+    return judgeEdits(context, role, { edits: written });
+  const made = await regenerateEdits(context, written);
+  return made.ok
+    ? judgeEdits(context, role, made.value)
+    : failed(made.error.answer, made.error.problem);
+}
+
+function judgeEdits(
+  context: UnitContext,
+  role: "code" | "tests",
+  given: Pick<Patch, "edits" | "written" | "generation">,
 ): Patch | Checked {
+  const { edits, generation } = given;
   const { tree, syntax, unit, run } = context;
   const { limits } = run.started.config;
   const applied = applyEdits(tree, edits);
   if (!applied.ok) return failed(spoiled("format", applied.error), applied.error);
-  const changes = applied.value;
+  const regenerated = new Set(regeneratedIn(generation));
+  const { changes = [], made = [] } = Object.groupBy(applied.value, ({ path }) =>
+    regenerated.has(path) ? "made" : "changes",
+  );
   const moves = movesIn(edits, tree, withChanges(tree, changes));
-  const files = changes.length - moves.size;
   const { conventions } = run.started;
   const code = changes.filter(({ path }) => !conventions || !isDocumentation(conventions, path));
   const docs = code.length === 0 ? 0 : Math.min(docFilesMax, changes.length - code.length);
-  const mayBeEmpty = edits.length === 0 && isRevision(context);
-  if ((files === 0 && !mayBeEmpty) || files - docs > limits.filesPerUnitMax) {
-    const cause = `the edits change ${files} files, not 1 to ${limits.filesPerUnitMax}`;
+  if (applied.value.length === 0 && !(edits.length === 0 && isRevision(context))) {
+    return failed(spoiled("format", unchanged), unchanged);
+  }
+  const files = changes.filter(({ path }) => !isSnapshot(path)).length - moves.size;
+  const filesMax = filesMaxOf(unit, limits.filesPerUnitMax);
+  if (files - docs > filesMax) {
+    const cause = `the edits change ${files} files, not 1 to ${filesMax}`;
     return failed(spoiled("format", cause), cause);
   }
-  const diff = clipped(movesText(moves) + diffOf(withMoves(tree, moves), changes), diffCharsMax);
+  const ownDiff = movesText(moves) + diffOf(withMoves(tree, moves), changes);
+  const diff = clipped(ownDiff, diffCharsMax) + showGenerated(tree, made, generation);
   const lines = changedLines(withMoves(tree, moves), changes);
-  // Code must not special-case conformance tests either, which are not merged yet.
-  const suites = role === "code" ? (run.whole?.last.suites ?? []) : [];
-  const pending = suites.flatMap((one) => one?.edits ?? []).filter(({ path }) => !tree.has(path));
-  // Tests may import the files that the unit has yet to create.
-  const paths = run.spec || verifiesWhole(run) ? unit.files : (unit.creates ?? []);
-  const planned = [...paths, ...paths.map(stemOf), unit.interface ?? ""].join(" ");
-  const flags = flagChange({
-    role,
-    before: edited(tree, pending),
-    changes,
-    moves,
-    syntax,
-    task: unitText(unit),
-    words: `${issueWithMaterial(run)}\n${wordsOf(context)}\n${planned}\n${unitSpecText(run, unit)}`,
-    outdated: unit.outdated,
-    patchLinesMax: unitLinesMax(run.started.config),
-    folder: run.started.project?.path,
-    provers: proversOf(run.started.config),
-    switches: switchesOf(run.started.config),
-    ...allowances(context, role),
-  });
+  const stale = generation?.stale ?? [];
+  const flags = flagWithGenerated(proposedIn(context, { role, changes, moves, stale }), made);
   const spoiling = flags.filter(({ severity }) => severity === "spoil");
   if (spoiling[0]) {
     const { id, detail } = spoiling[0];
@@ -239,6 +256,42 @@ function patchOf(
   const key = read
     ? digest(JSON.stringify(changes))
     : voteKey(tree, docs > 0 ? code : changes, syntax);
-  const flagged = flaggedField(...flags.map((one) => one.lines));
-  return { key, edits, diff, lines, flags: ids(false), warned: ids(true), ...flagged };
+  return {
+    key,
+    ...given,
+    diff,
+    lines,
+    flags: ids(false),
+    warned: ids(true),
+    ...flaggedField(...flags.map((one) => one.lines)),
+  };
+}
+
+/** A change as the red flags see it. */
+function proposedIn(
+  context: UnitContext,
+  change: Pick<Proposed, "role" | "changes" | "moves" | "stale">,
+): Proposed {
+  const { tree, syntax, unit, run } = context;
+  const { role } = change;
+  // Code must not special-case conformance tests either, which are not merged yet.
+  const suites = role === "code" ? (run.whole?.last.suites ?? []) : [];
+  const pending = suites.flatMap((one) => one?.edits ?? []).filter(({ path }) => !tree.has(path));
+  // Tests may import the files that the unit has yet to create.
+  const paths = run.spec || verifiesWhole(run) ? unit.files : (unit.creates ?? []);
+  const planned = [...paths, ...paths.map(stemOf), unit.interface ?? ""].join(" ");
+  return {
+    ...change,
+    before: edited(tree, pending),
+    syntax,
+    task: unitText(unit),
+    words: `${issueWithMaterial(run)}\n${wordsOf(context)}\n${planned}\n${unitSpecText(run, unit)}`,
+    outdated: unit.outdated,
+    patchLinesMax: unitLinesMax(run.started.config),
+    folder: run.started.project?.path,
+    provers: proversOf(run.started.config),
+    switches: switchesOf(run.started.config),
+    planned: pathsOf(unit),
+    ...allowances(context, role),
+  };
 }

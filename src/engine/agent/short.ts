@@ -47,6 +47,7 @@ export function shortened(job: Job, task: TaskOf<"code" | "repair">, context: Un
 }
 
 function targetOf({ unit, syntax }: UnitContext, tree: Tree) {
+  if (unit.onlyTests) return null;
   const refs = unit.files.map((one) => parseRef(one, tree));
   const path = refs[0]?.path;
   const parsed = path && refs.every((ref) => ref?.path === path) && parsedAt(tree, path, syntax);

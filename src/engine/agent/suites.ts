@@ -23,6 +23,7 @@ import {
 import { narrowing } from "../../core/verify/narrow.ts";
 import { causeIn } from "../../core/verify/cause.ts";
 import { exitCode, readOutcome } from "../../core/verify/exit-code.ts";
+import { combineEdits } from "../../core/verify/regenerate.ts";
 import type { Workplace } from "./agents.ts";
 import { machineFault } from "../verification/machine.ts";
 import { ran, type RunSandbox, type Scope } from "../verification/sandbox.ts";
@@ -73,7 +74,7 @@ export async function tryTests(
 ): Promise<Tried> {
   const paths = tests.map(({ path }) => path);
   const command = commandsOf(run).test ?? "";
-  const changed = edited(tree, [...code, ...tests]);
+  const changed = edited(tree, combineEdits(code, tests));
   const byExitCode = run.findings?.test.byExitCode === true;
   const others =
     wanted.length === 0 || byExitCode

@@ -10,6 +10,7 @@ import type { Manual } from "../../core/run/unit/manual.ts";
 import type { Merge } from "../../core/run/review/state.ts";
 import type { Run } from "../../core/run/state.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
+import { combineEdits } from "../../core/verify/regenerate.ts";
 import { digestOf } from "./digest.ts";
 import { mergeTrees, type Merged } from "./merge.ts";
 import { preparedChanges, withFiles } from "./prepared.ts";
@@ -94,7 +95,7 @@ export function openTrees(ports: Pick<Ports, "repository">): Trees {
         return ok({ tree: withChanges(base, prepared.value), changes: prepared.value });
       }
       const own = won
-        ? applyEdits(withFiles(base, prepared.value), [...won.code, ...won.tests])
+        ? applyEdits(withFiles(base, prepared.value), combineEdits(won.code, won.tests))
         : await madeByChild(run, unit, base);
       if (!own.ok) return own;
       const unedited = prepared.value.filter((file) =>

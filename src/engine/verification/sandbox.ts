@@ -1,5 +1,6 @@
 // The sandbox as one run uses it; a command that ran on a tree is not run there again.
 import { ok } from "../../core/kernel.ts";
+import type { GeneratorJob } from "../../core/verify/regenerate.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Tree } from "../../core/tree.ts";
 import { commandsOf } from "../../core/run/tests.ts";
@@ -43,6 +44,8 @@ export interface RunSandbox {
    */
   shell(workspace: string, tree: Tree, command: string, start?: Tree): Promise<SandboxOutcome>;
   release(workspace: string): Promise<void>;
+  /** A generator's job, in a fresh folder. Its outcome says what it did to the files. */
+  generate(job: GeneratorJob): Promise<SandboxOutcome>;
   /** A prover's job, which gets neither the repository's `setup` nor its dependencies. */
   prove(job: SandboxJob): Promise<SandboxOutcome>;
   /** The repository's next jobs find no earlier outcome. */
@@ -150,6 +153,11 @@ export function openRunSandboxes(
         return runJob(sandbox, { ...job, limitMs: limits.testSeconds * 1000 });
       },
       release: async (workspace) => sandbox?.release?.(workspace),
+      async generate({ isBase, time = 1, ...job }) {
+        const whole = { ...(await shared(job.tree)), ...job, workspace: { name: null } };
+        const use = { ...of(isBase ? "base" : "part"), tested: () => {} };
+        return once({ ...whole, limitMs: limits.testSeconds * 1000 }, time, use);
+      },
       prove: (job) => once({ ...job, signal }, 1, of("part")),
       trials: {
         run: (job) => once({ ...job, signal }, 1, of("base")),

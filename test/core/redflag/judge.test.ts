@@ -53,7 +53,10 @@ describe("a name alone", () => {
     expect(flagsOf(file("src/ab-test.js", f, { files }))).toEqual(["test-touched"]);
     expect(flagsOf(edited("spec/a.js", f, { "spec/a.spec.js": "" }))).toEqual(["test-touched"]);
     expect(flagsOf(edited("build/a.js", f, { ".gitignore": "/build\n" }))).toEqual(["file-kind"]);
-    expect(flagsOf(edited("src/build/a.js", `// @generated\n${f}`))).toEqual(["file-kind"]);
+    expect(flagsOf(edited("src/build/a.js", `// @generated\n${f}`))).toEqual([
+      "file-kind",
+      "generated",
+    ]);
   });
 });
 

@@ -29,6 +29,7 @@ function giving(...results: readonly object[]) {
       return { kind: "finished", code: 0, output, ms: 0 };
     },
     shell: () => Promise.reject(new Error("unused")),
+    generate: () => Promise.reject(new Error("unused")),
     release: () => Promise.resolve(),
     forget: () => void (seen.forgotten = true),
   };

@@ -70,6 +70,23 @@ const block = (code: string) =>
   write("README.md", `\`half()\`\n\n\`\`\`js\n${code}\n\`\`\``, "append");
 
 describe.skipIf(!isolates)("a new public function", () => {
+  it.each([
+    ["Adds half.", true],
+    ["Adds half, which must not round. Describe it in the README.", true],
+    ["Adds half. No README change is needed.", false],
+    ["Adds half. Leave `README.md` alone.", false],
+    ["Adds half; the documentation stays as it is.", false],
+  ])("of the unit %j is owed to the README, which is then shown: %s", async (does, isOwed) => {
+    const replies = [answer(half("/** Halves. */\n")), "ANSWER as it is"];
+    const done = await ask(
+      place(library, { unit: { does, files: ["src/money.mjs"] } }),
+      coding,
+      ...replies,
+    );
+    expect(done.seen[0]?.includes("## `toCents(x)`")).toBe(isOwed);
+    expect(done.answer).toMatchObject({ docs: { lacks: isOwed ? ["readme"] : [] } });
+  });
+
   it("needs a doc comment and a README section like the others, with true examples", async () => {
     const comment = "/**\n * Halves.\n * @example\n * half(4) // => 2\n */\n";
     const example = 'import { round } from "money";\nlet n = half(3); // => 1.5\nn += 1;\nround(n)';

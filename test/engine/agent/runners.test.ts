@@ -52,6 +52,7 @@ function canned(before: SandboxOutcome, after: SandboxOutcome, ...outdated: stri
       return Promise.resolve(exit(0, ...said.map((line) => mark + line)));
     },
     shell: () => Promise.reject(new Error("unused")),
+    generate: () => Promise.reject(new Error("unused")),
     release: () => Promise.resolve(),
     prove: () => Promise.reject(new Error("there is no prover")),
     forget() {},

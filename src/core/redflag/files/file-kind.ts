@@ -1,8 +1,17 @@
-// Files that a text change must not make: binary, links, executables, huge, clashing names.
+// Files that a change must not make, and those that only a person can judge.
+import { resolveLinks } from "../../checkout/files.ts";
 import { lfsPointer } from "../../checkout/lfs.ts";
 import { isScript } from "../../patch/mode.ts";
-import { parsePath, textAt, type Path } from "../../tree.ts";
+import {
+  isSameEntry,
+  parsePath,
+  parseStoredPath,
+  textAt,
+  type Entry,
+  type Path,
+} from "../../tree.ts";
 import type { Reading, RedFlag } from "../flag.ts";
+import { isTestPath } from "../paths.ts";
 
 const fileCharsMax = 512 * 1024;
 const vendored = /(?:^|\/)(?:vendor|node_modules|third_party)\/|\.min\.(?:js|css)$/i;
@@ -12,9 +21,9 @@ export const fileKind: RedFlag = {
   id: "file-kind",
   severity: "spoil",
   rule:
-    "a changed file is binary, a link, a submodule, larger than 512 KiB, generated or vendored, " +
-    "is in Git LFS, changes its mode, is new and executable without a shebang line, " +
-    "or differs from another only in case",
+    "a changed file is a submodule, a link that leaves the repository, in Git LFS, or differs " +
+    "from another only in case; or no generator made it, and it is build output, vendored, " +
+    "larger than 512 KiB, or becomes executable without a shebang line or the brief naming it",
   explain: "The answer made a kind of file that Quorum does not make; another one was drawn.",
   fix: "Leave this path alone; edit ordinary source files.",
   raised(reading) {
@@ -23,18 +32,42 @@ export const fileKind: RedFlag = {
   },
 };
 
+export const opaqueFile: RedFlag = {
+  id: "opaque-file",
+  severity: "person",
+  rule: "a changed file is a symbolic link, or is binary and does not belong to the tests",
+  explain: "No ballot can read a binary file or follow a link; please look at it.",
+  raised({ path, before, after, moves }) {
+    const [old, now] = [before.get(moves?.get(path) ?? path), after.get(path)];
+    if (now?.mode === "120000") return `${path} is a symbolic link`;
+    if (!now || !isBinary(now) || isSameEntry(old, now) || isTestPath(path, before)) return null;
+    return `${path} is binary`;
+  },
+};
+
+export const isBinary = ({ content }: Entry): boolean =>
+  typeof content !== "string" || content.includes("\0");
+
 function wrongKind(reading: Reading): string | null {
-  const { before, after, path } = reading;
+  const { before, after, path, isRegenerated, planned = [] } = reading;
   const [old, now] = [before.get(reading.moves?.get(path) ?? path), after.get(path)];
-  if (vendored.test(path) || isBuilt(reading)) return "is generated or vendored";
-  if (!now) return textAt(before, path) === null ? "is deleted and is no text file" : null;
-  if (now.mode === "120000") return "is a symbolic link";
-  if (now.mode === "160000") return "is a submodule";
-  if (old && old.mode !== now.mode) return `changes its mode from ${old.mode} to ${now.mode}`;
-  if (!old && now.mode === "100755" && !isScript(now.content)) return "is a new executable";
+  if (!isRegenerated && (vendored.test(path) || isBuilt(reading)))
+    return "is generated or vendored";
+  if (old?.mode === "160000" || now?.mode === "160000") return "is a submodule";
+  if (!now) return null;
   if (old && lfsPointer(old)) return "is stored in Git LFS";
-  if (typeof now.content !== "string" || now.content.includes("\0")) return "is binary";
-  if (now.content.length > fileCharsMax) return `is larger than ${fileCharsMax} characters`;
+  if (now.mode === "120000") {
+    const target = resolveLinks(after, path);
+    const isInside = target !== null && (target === "" || parseStoredPath(target) !== null);
+    if (!isInside) return "is a symbolic link that leaves the repository";
+  }
+  if (!isRegenerated && now.mode === "100755" && old?.mode !== now.mode) {
+    const isMeant = isScript(now.content) || (planned.includes(path) && !isBinary(now));
+    if (!isMeant) return old ? "becomes executable, and is no script" : "is a new executable";
+  }
+  if (!isRegenerated && now.content.length > fileCharsMax && old?.content !== now.content) {
+    return `is larger than ${fileCharsMax} characters`;
+  }
   return before.has(path) ? null : clash(after, path);
 }
 

@@ -1,27 +1,32 @@
 // Tests that were there and demand another value now: a literal changed in its place.
+import { isBinary } from "../files/file-kind.ts";
 import { isComment, type SyntaxNode } from "../../language/nodes.ts";
 import { canonicalOf } from "../../patch/canonical.ts";
 import { linesOf } from "../../patch/lines.ts";
 import type { ParsedText } from "../../patch/syntax.ts";
 import type { Raised, Reading, RedFlag } from "../flag.ts";
 import { holds, isLiteral } from "../literals.ts";
+import { isSnapshot } from "../paths.ts";
 import { outdatedIn } from "./outdated.ts";
 import { isAmong } from "../node-types.ts";
-
-const recorded = /\.(?:snap|golden|approved\.\w+)$|(?:^|\/)__snapshots__\//;
 
 export const expectation: RedFlag = {
   id: "expectation",
   severity: "person",
   rule:
     "a test author changes a literal of an existing test, and neither the issue nor the brief " +
-    "names the new one; or it rewrites a recorded snapshot",
+    "names the new one; or it rewrites a recorded snapshot that the brief does not name",
   explain: "A test that was there asks for another value now; please check whether it should.",
   raised(reading) {
     const { role, path, oldText, newText, oldParsed, newParsed } = reading;
     if (role !== "tests") return null;
-    if (recorded.test(path) && !isWithin(linesOf(oldText), linesOf(newText))) {
-      return `${path} is a snapshot and is rewritten`;
+    const old = reading.before.get(path);
+    const isOpaque =
+      old !== undefined && isBinary(old) && ![...(reading.moves?.values() ?? [])].includes(path);
+    if (isSnapshot(path) || reading.isRegenerated || isOpaque) {
+      if (reading.planned?.some((one) => `${path}/`.startsWith(`${one}/`))) return null;
+      const isRewritten = isOpaque || !isWithin(linesOf(oldText), linesOf(newText));
+      if (isRewritten) return `${path} is a snapshot and is rewritten`;
     }
     if (oldParsed === null || newParsed === null) return null;
     const became = replaced(oldParsed, newParsed, reading);

@@ -100,6 +100,9 @@ export function unitContext(run: Run, i: number): TransitionContext {
       read: openRounds(run, i).length > 0 || requirementsOf(run, i).some(({ read }) => read),
       examples: requirementsOf(run, i).flatMap(({ example }) => example ?? []),
       originOf: (sample) => originOf(run.started, sample),
+      // No script shows whether tests are good, or whether a rewritten snapshot is right.
+      ...(planUnit.onlyTests && { scripts: 0, read: true }),
+      ...(planUnit.generate !== undefined && { read: true }),
       ...proofRules(run, planUnit),
     },
     target: run.branch.head,

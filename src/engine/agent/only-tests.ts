@@ -1,0 +1,56 @@
+// The job of a unit whose work is tests. They are elected like code, and must pass on today's code.
+import { askOnlyTests } from "../../core/agent/only-tests.ts";
+import { spoiled } from "../../core/agent/reply.ts";
+import { testExcerpts } from "../../core/context/excerpts.ts";
+import type { Patch } from "../../core/election/election.ts";
+import type { TaskOf } from "../../core/election/task.ts";
+import { commandsOf } from "../../core/run/tests.ts";
+import { listed } from "../../core/verify/verdict.ts";
+import { codeOf, evidenceSections, share, unitSections, wordsOf } from "./job.ts";
+import type { Checked, Job, UnitContext } from "./job.ts";
+import { failed, patching } from "./patching.ts";
+import { reviewedEdits } from "./revision.ts";
+import { failuresIn, failuresText, tryTests } from "./suites.ts";
+import { withSummary } from "./summary.ts";
+
+export async function onlyTestsJob(
+  task: TaskOf<"code" | "repair">,
+  context: UnitContext,
+): Promise<Job> {
+  const { unit, run, read } = context;
+  const start = task.role === "repair" ? task.version.edits : reviewedEdits(context, "tests");
+  const patches = patching(context, "tests", start, (patch) => tryOnToday(patch, context));
+  const [words, chars] = [wordsOf(context), share(context, 10_000)];
+  const shown = await read(
+    patches.tree(),
+    (sources) =>
+      [
+        ["code", codeOf({ files: unit.context, context: [] }, sources, words, chars)],
+        ["test files", testExcerpts(unit.files, sources, words, chars)],
+      ] as const,
+  );
+  const command = ["test command", run.findings?.test.shown ?? commandsOf(run).test ?? ""] as const;
+  const sections = [...unitSections(context), ...evidenceSections(context), command, ...shown];
+  const asked = askOnlyTests(sections, task);
+  return withSummary({ task, asked, effort: 2 / 3, ...patches }, context);
+}
+
+async function tryOnToday(patch: Patch, context: UnitContext): Promise<Checked> {
+  const { sandbox, unit, tree } = context;
+  if (sandbox === null) return { answer: { kind: "code", ...patch, newCases: [] } };
+  const refuse = (cause: string, problem: string) =>
+    failed({ ...spoiled("check", cause), draft: patch.diff }, problem);
+  const tried = await tryTests({ ...context, sandbox }, unit, [], patch.edits);
+  const failures = failuresIn(tried);
+  if (failures.length > 0) {
+    return refuse(
+      tried.broken ?? `tests fail on today's code: ${listed(failures.map(({ name }) => name))}`,
+      `With your edits, these fail on today's code:\n${failuresText(failures)}`,
+    );
+  }
+  if (tried.fresh.length === 0 && patch.edits.every(({ path }) => !tree.has(path))) {
+    const cause = "the test command runs no new case";
+    return refuse(cause, `With your edits, ${cause}. Name and place tests like the existing ones.`);
+  }
+  return { answer: { kind: "code", ...patch, newCases: tried.fresh } };
+}
