@@ -9,6 +9,7 @@ import { allDue } from "../../src/core/run/next.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Entry, Path } from "../../src/core/tree.ts";
 import { openPerformer } from "../../src/engine/actions/perform.ts";
+import { openConversations } from "../../src/engine/loop/conversations.ts";
 import { load, type LoadedRun } from "../../src/engine/loop/loaded-run.ts";
 import { openWakes } from "../../src/engine/loop/wakes.ts";
 import type { Ports } from "../../src/engine/ports.ts";
@@ -42,7 +43,7 @@ export async function openProduct(): Promise<Product> {
   const github = hub(0);
   const base = github.commit(new Map([fileSaying("base.txt")]), [], "person");
   github.move("main", null, base, 0, "person");
-  const loaded = load(evolve(null, startedOn(base)), 0);
+  const loaded = loadAnew(evolve(null, startedOn(base)));
   const product: Product = { github, loaded, now: 0, running: null, commands: new Map() };
   fold(product, [{ kind: "rehearsed", at: 0, because: null, tests: 1 }]);
   await examine(product);
@@ -71,7 +72,7 @@ export async function take(product: Product, step: Step): Promise<string | null>
       product.running = null;
       return null;
     case "crash":
-      Object.assign(product, { running: null, loaded: load(loaded.run, 0) });
+      Object.assign(product, { running: null, loaded: loadAnew(loaded.run) });
       return null;
     case "restart":
       fold(product, [{ kind: "resumed", at: product.now }]);
@@ -194,8 +195,14 @@ function perform(product: Product, action: Action, outcome: string, run = produc
   };
   const spending = { reserve: unused, charge: () => {} };
   const runs = { start: unused, read: unused, tell: unused };
-  return openPerformer(ports, agentsSaying(outcome), spending, runs)(load(run, 0), action);
+  return openPerformer(ports, agentsSaying(outcome), spending, runs)(loadAnew(run), action);
 }
+
+const silent = { debug() {}, info() {}, warn() {}, error() {} };
+
+/** The model has no conversations, so none outlasts a crash. */
+const loadAnew = (run: Run): LoadedRun =>
+  load(run, 0, openConversations(memoryJournal().conversations, run.started.run, silent));
 
 const fileSaying = (name: string): [Path, Entry] => [
   pathOf(name),

@@ -1,6 +1,5 @@
 // Agents whose work is one word a file. The model's word says whether a sample errs on its own;
 // the problem says which errors all samples share.
-import type { Prompt } from "../../src/core/agent/prompt.ts";
 import type { Unit } from "../../src/core/brief/plan.ts";
 import type { Answer, Patch } from "../../src/core/election/election.ts";
 import type { TaskOf } from "../../src/core/election/task.ts";
@@ -18,11 +17,15 @@ import { random } from "./random.ts";
 
 type Sampling = ActionOf<"sample">;
 
-/** Each sample takes one to three calls; `user` of their prompts is the key of its action. */
-export const simulatedAgents = (problem: Problem): Agents => ({
+/**
+ * Each sample takes one to three calls; `user` of their prompts is the key of its action.
+ * @param hasLongSamples then a third of the samples for code take 8 to 16 calls.
+ */
+export const simulatedAgents = (problem: Problem, hasLongSamples = false): Agents => ({
   models: ["simulated"],
   async sample(action, place, call) {
-    const answer = answerOf(problem, action, place.run, await converse(action, place, call));
+    const word = await converse(action, place, call, callsOf(action, hasLongSamples));
+    const answer = answerOf(problem, action, place.run, word);
     if (
       answer.kind !== "code" ||
       !(place.run.amendments || place.run.units.some((one) => one.manual))
@@ -46,19 +49,28 @@ function fitted(edit: Edit, tree: Tree): Edit {
 const unitOf = (run: Run, i: number | null): Unit | null =>
   i === null ? null : (run.plan.units[i] ?? null);
 
-async function converse(action: Sampling, { run, tree }: Workplace, call: Call): Promise<string> {
-  const { task } = action;
+function callsOf(action: Sampling, hasLongSamples: boolean): number {
+  const chance = random(keyOf(action));
+  const few = chance.between(1, 3);
+  const isLong = hasLongSamples && action.task.role === "code" && few === 3;
+  return isLong ? chance.between(8, 16) : few;
+}
+
+/** Saves the replies so far after each one, and continues from those that were saved. */
+async function converse(action: Sampling, place: Workplace, call: Call, calls: number) {
+  const [{ task }, { run, tree, saved }] = [action, place];
   const part = run.started.parent?.title ?? null;
   const about = { task, unit: unitOf(run, action.unit), part, tree };
-  const user = keyOf(action);
-  const calls = random(user).between(1, 3);
-  let turns: NonNullable<Prompt["turns"]> = [];
-  for (;;) {
-    const reply = await call({ about, system: task.role, user, turns, outputTokensMax: 10 });
+  const asked = { about, system: task.role, user: keyOf(action), outputTokensMax: 10 };
+  const replies = JSON.parse((await saved?.load()) ?? "[]") as string[];
+  while (replies.length < calls) {
+    const turns = replies.map((reply) => ({ reply, feedback: "Go on." }));
+    const reply = await call({ ...asked, turns });
     if (reply.kind === "refused") return "spoiled";
-    if (turns.length + 1 === calls) return reply.text;
-    turns = [...turns, { reply: reply.text, feedback: "Go on." }];
+    replies.push(reply.text);
+    await saved?.save(JSON.stringify(replies));
   }
+  return replies.at(-1) ?? "";
 }
 
 /** A new brief ends every trouble, and a person's decision ends an ambiguity. */

@@ -18,7 +18,12 @@ interface Kept {
   /** Chunks and events that survive a crash. */
   safeChunks: number;
   safeVersion: number;
+  /** Replaced on every change, so that a flush can hold on to it. */
+  conversations: ReadonlyMap<string, string>;
+  safeConversations: ReadonlyMap<string, string>;
 }
+
+const none: ReadonlyMap<string, string> = new Map();
 
 /** @param sync runs at each flush, before it takes effect; may take its time or reject. */
 export function memoryJournal(sync: () => Promise<void> = async () => {}): MemoryJournal {
@@ -27,6 +32,7 @@ export function memoryJournal(sync: () => Promise<void> = async () => {}): Memor
   const issues = new Map<string, RunId[]>();
   let isFull = false;
   let age = 0;
+  let [flushes, newestFlush] = [0, 0];
   const faltered = (): OutsideError =>
     new OutsideError("no space left on device", { outcome: "none" });
 
@@ -40,7 +46,15 @@ export function memoryJournal(sync: () => Promise<void> = async () => {}): Memor
   return {
     append(run, seen, events) {
       if (isFull) throw faltered();
-      const fresh: Kept = { chunks: [], version: 0, over: false, safeChunks: 0, safeVersion: 0 };
+      const fresh: Kept = {
+        chunks: [],
+        version: 0,
+        over: false,
+        safeChunks: 0,
+        safeVersion: 0,
+        conversations: none,
+        safeConversations: none,
+      };
       const kept = runs.get(run) ?? fresh;
       if (kept.version !== seen) return no("stale");
       kept.chunks.push(events);
@@ -53,16 +67,36 @@ export function memoryJournal(sync: () => Promise<void> = async () => {}): Memor
       return ok(kept.version);
     },
     async flush() {
-      const then = age;
+      const [then, number] = [age, (flushes += 1)];
       const seen = [...runs.values()]
-        .filter((k) => k.safeChunks < k.chunks.length)
-        .map((kept) => ({ kept, chunks: kept.chunks.length, version: kept.version }));
+        .filter((k) => k.safeChunks < k.chunks.length || k.conversations !== k.safeConversations)
+        .map((kept) => ({
+          kept,
+          chunks: kept.chunks.length,
+          version: kept.version,
+          saved: kept.conversations,
+        }));
       await sync();
       if (then !== age) throw faltered();
-      for (const { kept, chunks, version } of seen) {
+      newestFlush = Math.max(newestFlush, number);
+      for (const { kept, chunks, version, saved } of seen) {
+        if (number === newestFlush) kept.safeConversations = saved;
         kept.safeChunks = Math.max(kept.safeChunks, chunks);
         kept.safeVersion = Math.max(kept.safeVersion, version);
       }
+    },
+    conversations: {
+      keys: (run) => [...(runs.get(run)?.conversations.keys() ?? [])],
+      load: async (run, key) => runs.get(run)?.conversations.get(key) ?? null,
+      save(run, key, json) {
+        if (isFull) throw faltered();
+        const kept = runs.get(run);
+        if (!kept) return;
+        const changed = new Map(kept.conversations);
+        if (json === null) changed.delete(key);
+        else changed.set(key, json);
+        kept.conversations = changed;
+      },
     },
     read: (run) => [...(runs.get(run)?.chunks ?? [])],
     live: () => [...runs].filter(([, k]) => !k.over).map(([id]) => id),
@@ -73,13 +107,16 @@ export function memoryJournal(sync: () => Promise<void> = async () => {}): Memor
         .toReversed(),
     end(run) {
       const kept = runs.get(run);
-      if (kept) kept.over = true;
+      if (!kept) return;
+      kept.over = true;
+      kept.conversations = kept.safeConversations = none;
     },
     crash() {
       age += 1;
       for (const [id, kept] of runs) {
         kept.chunks.length = kept.safeChunks;
         kept.version = kept.safeVersion;
+        kept.conversations = kept.safeConversations;
         if (kept.version === 0) forget(id);
       }
     },

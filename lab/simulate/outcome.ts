@@ -29,7 +29,7 @@ export interface Outcome {
 
 /** Judges a world whose time is over. */
 export function outcomeOf(scene: Scene, life: Life): Outcome {
-  const { github, base, problem } = scene;
+  const { github, base, problem, purchases } = scene;
   const run = life.run();
   const finished = run?.phase.kind === "done";
   const plan = run ? briefedPlan(run) : problem.plan;
@@ -46,6 +46,8 @@ export function outcomeOf(scene: Scene, life: Life): Outcome {
       ...(final && asksForNumber(scene.seed) ? unmet([final], scene.bars) : []),
       ...(finished ? incomplete(github, asked, final ?? new Map()) : []),
       ...life.runs().flatMap((one) => misrecorded(one, life.events(one))),
+      ...life.runs().flatMap((one) => purchases.miscounted(one.started.run, life.events(one))),
+      ...purchases.excesses(),
     ],
     wrongPlan,
     wrongMerged: units.filter((one) => final && !textsOf(one, final).every(isAcceptable)).length,

@@ -13,6 +13,7 @@ import { passesCi } from "./craft.ts";
 import { standsAt, type Hub } from "./hub.ts";
 import { letsPass, type Bars } from "./measures.ts";
 import type { Problem } from "./plans.ts";
+import type { Purchases } from "./purchases.ts";
 import type { Random } from "./random.ts";
 import type { Bug } from "./repository.ts";
 import { reviewer } from "./reviewer.ts";
@@ -31,6 +32,7 @@ export interface Scene {
   readonly base: Sha;
   readonly verified: Set<string>;
   readonly bars: Bars;
+  readonly purchases: Purchases;
   readonly log: Log;
   count(kind: string): void;
 }

@@ -29,6 +29,7 @@ export const bugs = [
   "push by force",
   "a run for each delivery",
   "deaf to a missed bar",
+  "no saved conversations",
 ] as const;
 
 export type Bug = (typeof bugs)[number];

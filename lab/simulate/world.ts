@@ -5,7 +5,7 @@ import { runId } from "../../src/core/run/names.ts";
 import { openEngine } from "../../src/engine/engine.ts";
 import type { Engine } from "../../src/engine/interface.ts";
 import type { Log } from "../../src/engine/log.ts";
-import type { Ports } from "../../src/engine/ports.ts";
+import type { Journal, Ports } from "../../src/engine/ports.ts";
 import { treeDigest } from "../../src/engine/tree/trees.ts";
 import { simulatedAgents } from "./agents.ts";
 import { simulatedModel, simulatedSandbox, usualOdds } from "./craft.ts";
@@ -24,6 +24,7 @@ import {
 import { asksForNumber, measures, measuring, serving, type Bars } from "./measures.ts";
 import { outcomeOf, type Outcome } from "./outcome.ts";
 import { randomProblem } from "./plans.ts";
+import { hasLongSamples, lateTurn, openPurchases, reportingPurchases } from "./purchases.ts";
 import { random } from "./random.ts";
 import { simulatedRepository, type Bug } from "./repository.ts";
 import { schedule } from "./schedule.ts";
@@ -58,7 +59,7 @@ export async function simulateWorld(
   github.move("main", null, base, time.now() - minute, "person");
   const verified = new Set<string>();
   const bars: Bars = new Map();
-  const known = { base, verified, bars, log };
+  const known = { base, verified, bars, log, purchases: openPurchases(count) };
   const scene: Scene = { seed, bug, chance, time, github, count, problem, ...known };
   const life = lives(scene);
   disturb(scene, life);
@@ -78,7 +79,7 @@ function lives(scene: Scene): Life {
   const { time, chance, bug } = scene;
   const pause = (ms: number): Promise<void> =>
     new Promise((resolve) => time.at(time.now() + ms, resolve));
-  const disk = chance.fork("disk");
+  const [disk, aim] = [chance.fork("disk"), chance.fork("aim")];
   let current: { alive: boolean; engine: Engine } | null = null;
   let crashes = 0;
   const journal = memoryJournal(() => (current ? pauseIn(current, disk.between(1, 5)) : pause(1)));
@@ -89,7 +90,14 @@ function lives(scene: Scene): Life {
 
   function born(): void {
     const self = { alive: true };
-    const engine = openEngine(portsOf(self), simulatedAgents(scene.problem), scene.log);
+    const usual = simulatedAgents(scene.problem, hasLongSamples(scene.seed));
+    const agents = reportingPurchases(usual, (one) => {
+      scene.purchases.add(one);
+      if (one.turn < lateTurn || !aim.chance(0.02)) return;
+      scene.count("crash in a long sample");
+      void pauseIn(self, aim.between(0, 1000)).then(() => life.crash());
+    });
+    const engine = openEngine(portsOf(self), agents, scene.log);
     current = Object.assign(self, { engine });
     engine.resume();
   }
@@ -118,7 +126,7 @@ function lives(scene: Scene): Life {
         now: time.now,
         at: (when, wake) => time.at(when, () => self.alive && wake()),
       },
-      journal: bug === "flush does nothing" ? { ...journal, flush: async () => {} } : journal,
+      journal: committing(journal, bug, sleep),
       model: simulatedModel(String(scene.seed), usualOdds, sleep, scene.count),
       sandbox: measuring(
         simulatedSandbox(chance.fork(`sandbox/${crashes}`), sleep, scene, passed),
@@ -166,6 +174,21 @@ function lives(scene: Scene): Life {
   };
   born();
   return life;
+}
+
+/**
+ * A real store commits every change by itself within 20 ms. This one does so only for a long
+ * conversation and after 500 ms, so that crashes still find answers that were not flushed.
+ */
+function committing(journal: Journal, bug: Bug | null, sleep: (ms: number) => Promise<void>) {
+  if (bug === "flush does nothing") return { ...journal, flush: async () => {} };
+  const save: Journal["conversations"]["save"] = (run, key, json) => {
+    if (bug === "no saved conversations") return;
+    journal.conversations.save(run, key, json);
+    const replies = JSON.parse(json ?? "[]") as readonly string[];
+    if (replies.length > 3) void sleep(500).then(() => journal.flush());
+  };
+  return { ...journal, conversations: { ...journal.conversations, save } };
 }
 
 function startedBy(scene: Scene, delivery: number): Started {

@@ -13,6 +13,7 @@ import { abort, Aborted, abortIfStopped, awaitsStop } from "./loop/abort.ts";
 import type { Agents } from "./agent/agents.ts";
 import { memoryDays } from "./day-store.ts";
 import { openPerformer } from "./actions/perform.ts";
+import { openConversations } from "./loop/conversations.ts";
 import { failure } from "./loop/failure.ts";
 import type { Engine } from "./interface.ts";
 import { fold } from "./journal/fold.ts";
@@ -43,6 +44,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   const running = trackRunning(clock, log);
   const schedulePolls = openWakes();
   const slots = openSampleSlots(drain);
+  const conversationsOf = (id: RunId) => openConversations(ports.journal.conversations, id, log);
 
   function note(loaded: LoadedRun, event: Event): void {
     loaded.noted.push(event);
@@ -72,6 +74,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     const before = loaded.run;
     loaded.run = evolve(before, event);
     mark(loaded, event, before);
+    loaded.conversations.removeAnswered(event);
     if (watch) watch(event, loaded.run, before);
     const parent = loaded.run.started.parent && runs.get(loaded.run.started.parent.run);
     const moved = loaded.run.phase.kind !== before.phase.kind;
@@ -127,6 +130,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   function unload(loaded: LoadedRun): void {
     loaded.cancelTimer();
     abort(loaded);
+    loaded.conversations.close();
     runs.delete(loaded.run.started.run);
   }
 
@@ -138,6 +142,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     for (const { action, key } of ready) {
       if (!loaded.inFlight.has(laneOf(action, key))) launch(loaded, action, key);
     }
+    loaded.conversations.removeObsolete(loaded.run, loaded.inFlight);
     if (soonest < loaded.timerAt) setTimer(loaded, soonest);
     if (isOver(loaded.run)) retire(loaded);
   }
@@ -211,7 +216,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     if (unreadable) log.error({ run: id, because: unreadable }, "a run cannot be read; left alone");
     if (run === null || unreadable !== null) return null;
     clock.notBefore(run.at);
-    const loaded = load(run, version);
+    const loaded = load(run, version, conversationsOf(id));
     if (adopted.delete(id)) requestChildPolls(loaded);
     else loaded.noted.push({ kind: "resumed", at: clock.now() });
     runs.set(id, loaded);
@@ -234,7 +239,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     const appended = ports.journal.append(event.run, 0, [event]);
     if (!appended.ok) return "exists";
     await ports.journal.flush();
-    const loaded = load(evolve(null, event), appended.value);
+    const loaded = load(evolve(null, event), appended.value, conversationsOf(event.run));
     runs.set(event.run, loaded);
     if (watch) watch(event, loaded.run, null);
     startDue(loaded);

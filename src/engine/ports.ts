@@ -37,7 +37,19 @@ interface RunKept {
 /** How many events of a run its writer has seen; 0 for a run that does not exist. */
 export type Version = number;
 
+/**
+ * The conversations of unfinished samples, as JSON, by the run and the key of the sample's action.
+ * A change becomes durable by itself soon, and never before the events that were appended earlier.
+ */
+export interface ConversationStore {
+  keys(run: RunId): readonly string[];
+  load(run: RunId, key: string): Promise<string | null>;
+  /** Null removes it. May throw, also for an earlier change; no event is lost by that. */
+  save(run: RunId, key: string, json: string | null): void;
+}
+
 export interface Journal {
+  readonly conversations: ConversationStore;
   /**
    * Appends events behind version `seen`; they are readable at once and durable after flush().
    * @returns the new version, or `stale` when somebody else appended (then nothing was written).
@@ -50,7 +62,7 @@ export interface Journal {
   read(run: RunId): Iterable<readonly Event[]>;
   /** Runs that were not ended, oldest first. */
   live(): readonly RunId[];
-  /** Nothing will be appended to this run by itself any more. */
+  /** Nothing will be appended to this run by itself any more. Removes its conversations. */
   end(run: RunId): void;
   /** The end of the run's hash chain, for the log. Absent where the store keeps no chain. */
   lastHash?(run: RunId): string | null;

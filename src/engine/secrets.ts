@@ -4,12 +4,19 @@ import type { Known } from "../core/redact.ts";
 
 /** One for the process, like its output: no sink can be opened without it. */
 let known: Known = new Map();
+const wholeForms = new Set<string>();
 
 /** From now on these values are redacted, also in base64, in a URL and in JSON. */
 export function registerSecrets(values: readonly string[]): void {
   const secrets = values.filter((value) => value.length >= secretCharsMin);
-  known = withValues(known, secrets.flatMap(formsOf));
+  const forms = secrets.flatMap(formsOf);
+  known = withValues(known, forms);
+  for (const form of forms) if (form.length >= secretCharsMin) wholeForms.add(form);
 }
+
+/** Whether a whole registered value occurs in the text. Fast enough for megabytes. */
+export const holdsOwnSecret = (text: string): boolean =>
+  [...wholeForms].some((form) => text.includes(form));
 
 /** The text with `[redacted]` in place of each secret. Apply it before a text is cut. */
 export const redact = (text: string): string => redactWith(text, known);

@@ -12,7 +12,7 @@ import {
 import { causeOf } from "../engine/log.ts";
 import { OutsideError } from "../engine/ports.ts";
 import { openListener, type Listen } from "./listener.ts";
-import { migrations } from "./schema.ts";
+import { guestMigrations, migrations } from "./schema.ts";
 
 /** Rejects with OutsideError, whose outcome is unknown if the connection was lost. No retries. */
 export type Query = <Row extends object>(
@@ -145,7 +145,7 @@ async function migrate(query: Query, name: string, { isGuest }: Options): Promis
     throw unusable(name, "a newer version of Quorum has migrated it. Start that version");
   }
   for (const [index, sql] of migrations.entries()) {
-    if (index < applied) continue;
+    if (index < applied || (isGuest && index >= guestMigrations)) continue;
     if (isGuest) throw unusable(name, "it is of an older version. Start this version of the app");
     await query(sql);
     await query("insert into quorum.migration values ($1)", [index + 1]);

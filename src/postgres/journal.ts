@@ -6,6 +6,7 @@ import { chained, chainStart } from "../engine/journal/chain.ts";
 import { NotLoaded } from "../engine/journal/not-loaded.ts";
 import { OutsideError, type Journal } from "../engine/ports.ts";
 import { redactedEvent } from "../engine/secrets.ts";
+import { openConversations } from "./conversations.ts";
 import { loadRecords, loadRuns, storeRecords, type Stored } from "./records.ts";
 import { repositoryOf, type Sharded, type ShardParts } from "./shards.ts";
 import { shardOf } from "./schema.ts";
@@ -28,6 +29,7 @@ export function openJournal(parts: ShardParts): Journal & Sharded {
   const { db, member, writer, owned } = parts;
   const index = new Index();
   const store = writer.table(storeRecords);
+  const conversations = openConversations(parts);
   const expire = (entry: Entry): void =>
     void setTimeout(() => void unload(entry).catch(() => {}), keepMs).unref();
   const unload = (entry: Entry) => writer.flush().then(() => (entry.records = null));
@@ -56,6 +58,7 @@ export function openJournal(parts: ShardParts): Journal & Sharded {
       return ok(version);
     },
     flush: () => writer.flush(),
+    conversations: conversations.store,
     *read(run) {
       owned.demand(repositoryOf(run));
       const entry = index.get(run);
@@ -79,6 +82,7 @@ export function openJournal(parts: ShardParts): Journal & Sharded {
       const entry = index.get(run);
       if (!entry) return;
       entry.ended = true;
+      conversations.ended(run);
       writer.write("update quorum.run set ended = true where id = $1", [run]);
       expire(entry);
     },
@@ -87,13 +91,18 @@ export function openJournal(parts: ShardParts): Journal & Sharded {
       const runs = await loadRuns(db, shard);
       const open = runs.flatMap(({ id, ended }) => (ended ? [] : id));
       const records = await loadRecords(db, open);
+      const addConversations = await conversations.load(shard);
       return () => {
+        addConversations();
         for (const run of runs) {
           index.add({ ...run, records: run.ended ? null : (records.get(run.id) ?? []) });
         }
       };
     },
-    drop: (shard) => index.remove((id) => shardOf(repositoryOf(id)) === shard),
+    drop(shard) {
+      index.remove((id) => shardOf(repositoryOf(id)) === shard);
+      conversations.drop(shard);
+    },
   };
 }
 

@@ -66,7 +66,7 @@ export function enterDatabase<T>(db: Database, work: (target: Target) => Promise
   return db.transaction(async (query) => {
     await lock(db, query);
     const wasMoved = (await query("delete from quorum.moved returning 1")).length > 0;
-    if (wasMoved) await query(`truncate ${data.join()}`);
+    if (wasMoved) await query(`truncate ${data.join()} cascade`);
     if (!(await isEmpty(query))) {
       throw refusal(`the database ${db.name} already has data of the app. Name an empty one`);
     }

@@ -70,4 +70,20 @@ const first = `
   insert into quorum.sandbox values (null);
 `;
 
-export const migrations: readonly string[] = [first];
+/** The trigger also serves versions that do not know the table, when they end or forget a run. */
+const conversations = `
+  create table quorum.conversation (
+    run text collate "C" not null references quorum.run on delete cascade,
+    key text collate "C" not null, body text not null, primary key (run, key)
+  );
+  create function quorum.remove_conversations() returns trigger language plpgsql as $$
+    begin delete from quorum.conversation where run = new.id; return null; end
+  $$;
+  create trigger ended after update of ended on quorum.run
+    for each row when (new.ended) execute function quorum.remove_conversations();
+`;
+
+export const migrations: readonly string[] = [first, conversations];
+
+/** Commands that do not migrate, such as `quorum audit`, use only what so many have created. */
+export const guestMigrations = 1;

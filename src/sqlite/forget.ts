@@ -59,6 +59,7 @@ export const eraserOf = (journal: Owner, folder: string): Eraser => ({
 /** The run's row stays, so that its label, its webhook or an import does not start it again. */
 function eraseRun(db: DatabaseSync, run: RunId, at: Instant): Forgotten {
   db.prepare(`delete ${ofRun}`).run(run);
+  db.prepare("delete from conversation where run = ?").run(run);
   db.prepare("delete from link where run = ?").run(run);
   db.prepare("update run set version = 0, over = 1 where id = ?").run(run);
   const end = db.prepare("update chain set forgotten_at = ? where run = ? returning hash");

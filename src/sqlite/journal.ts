@@ -9,6 +9,7 @@ import { OutsideError, type Journal } from "../engine/ports.ts";
 import { redactedEvent } from "../engine/secrets.ts";
 import { archiveOf } from "./archive.ts";
 import { chainOlder, chainSchema, linksMax, openChains, type Link } from "./chain.ts";
+import { conversationSchema, openConversations } from "./conversations.ts";
 import { openDisk } from "./disk.ts";
 
 const schema = `
@@ -64,6 +65,7 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
     "select id, over from run where id >= ? and id < ? order by number desc",
   );
   const chains = openChains(db);
+  const conversations = openConversations(db, () => commitSoon());
   const known = new Map<RunId, Head>();
   let rows = 0;
   let timer: NodeJS.Timeout | null = null;
@@ -87,10 +89,12 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
     if (unseen) throw forgotten(unseen);
     try {
       disk.check();
-      if (!db.isTransaction) return;
-      for (const [run, entry] of known) if (entry.links.length > 0) writeHead(run, entry);
-      db.exec("commit");
-      rows = 0;
+      if (db.isTransaction) {
+        for (const [run, entry] of known) if (entry.links.length > 0) writeHead(run, entry);
+        db.exec("commit");
+        rows = 0;
+      }
+      conversations.write();
     } catch (error) {
       throw giveUp(error);
     }
@@ -113,6 +117,7 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
     timer = null;
     rows = 0;
     known.clear();
+    conversations.discard();
     if (db.isTransaction) db.exec("rollback");
     const what = error instanceof Error ? error.message : String(error);
     const room = isFull(error) ? ". Free up space: Quorum resumes automatically" : "";
@@ -142,8 +147,14 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
     if (rows >= commitRows) {
       commit();
       syncQuietly();
-    } else timer ??= setTimeout(commitQuietly, commitMs);
+    } else commitSoon();
     return ok(version);
+  }
+
+  function commitSoon(): void {
+    // After a failure that nobody has seen, the events before a conversation are lost.
+    if (unseen) conversations.discard();
+    else timer ??= setTimeout(commitQuietly, commitMs);
   }
 
   /** What fails here drops events that nobody waits for yet: the next caller is told. */
@@ -207,6 +218,7 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
       }
     },
     read,
+    conversations: conversations.store,
     archive: archiveOf(db),
     live() {
       commit();
@@ -228,6 +240,7 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
     },
     end(run) {
       commit();
+      conversations.removeAll(run);
       close.run(run);
       known.delete(run);
     },
@@ -268,7 +281,7 @@ export function lockJournal(file: string): DatabaseSync {
       "pragma locking_mode = exclusive; pragma journal_mode = wal; pragma synchronous = normal",
     );
     db.exec("begin immediate; commit");
-    db.exec(schema + chainSchema);
+    db.exec(schema + chainSchema + conversationSchema);
     chainOlder(db, Date.now());
     return db;
   } catch (error) {

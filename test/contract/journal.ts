@@ -112,6 +112,41 @@ export function journalContract(name: string, open: () => Kept | Promise<Kept>):
       expect(kept.journal.append(a, 2, facts(2, 1)).ok).toBe(true);
     });
 
+    it("has the newest text of each conversation, also after the process died", async () => {
+      const [first, second] = ["sample/0/1/code.0/1", "sample/run/1/brief.0/0"];
+      const long = JSON.stringify({ turns: "\0é😀'\"".repeat(100_000) });
+      for (const run of [a, b]) kept.journal.append(run, 0, facts(0, 1));
+      const { conversations } = kept.journal;
+      conversations.save(a, first, "[1]");
+      conversations.save(a, second, "[2]");
+      conversations.save(b, first, "[3]");
+      await kept.journal.flush();
+      conversations.save(a, first, long);
+      conversations.save(a, second, null);
+      const expectSaved = async ({ conversations: store }: Journal): Promise<void> => {
+        expect([store.keys(a), store.keys(c)]).toEqual([[first], []]);
+        expect((await store.load(a, first)) === long).toBe(true);
+        expect([await store.load(a, second), await store.load(b, first)]).toEqual([null, "[3]"]);
+      };
+      await expectSaved(kept.journal);
+      await kept.journal.flush();
+      kept = await kept.reopened();
+      await expectSaved(kept.journal);
+    });
+
+    it("removes the conversations of a run that ends", async () => {
+      for (const run of [a, b]) {
+        kept.journal.append(run, 0, facts(0, 1));
+        kept.journal.conversations.save(run, "written", "[1]");
+      }
+      await kept.journal.flush();
+      kept.journal.conversations.save(a, "waiting", "[2]");
+      kept.journal.end(a);
+      await kept.journal.flush();
+      kept = await kept.reopened();
+      expect([a, b].map((run) => kept.journal.conversations.keys(run))).toEqual([[], ["written"]]);
+    });
+
     it("does what a list for each run does, whatever the order", async () => {
       const step = fc.oneof(
         fc.record({ do: fc.constant("append"), run: fc.nat(2), off: fc.constantFrom(0, 0, 0, 1) }),

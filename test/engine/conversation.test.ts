@@ -3,6 +3,8 @@ import { describe, expect, it } from "vitest";
 import { defaultConfig } from "../../src/core/config/config.ts";
 import { sampleKey } from "../../src/core/run/action-table.ts";
 import type { Event } from "../../src/core/run/event.ts";
+import { openConversations } from "../../src/engine/loop/conversations.ts";
+import { registerSecrets } from "../../src/engine/secrets.ts";
 import { maintainer } from "../core/run/facts.ts";
 import { minute, stage, type Play, type Stage } from "./stage.ts";
 
@@ -20,10 +22,14 @@ function talking(play: Play = {}, fails: (asked: string) => boolean = () => fals
       ...usual,
       async sample(action, place, call) {
         const about = { task: action.task, unit: null, part: null, tree: place.tree };
-        for (const user of action.task.role === "brief" ? ["a", "b", "c"] : []) {
+        const { saved, ...unsaved } = place;
+        const done = Number(await saved?.load());
+        for (const [n, user] of (action.task.role === "brief" ? ["a", "b", "c"] : []).entries()) {
+          if (n < done) continue;
           await call({ about, system: "", user, outputTokensMax: 10 });
+          await saved?.save(`${n + 1}`);
         }
-        return usual.sample(action, place, async () => ({
+        return usual.sample(action, unsaved, async () => ({
           kind: "answered",
           text: "right",
           finish: "stop",
@@ -87,6 +93,68 @@ describe("a conversation", () => {
     const { one, asked } = talking({ config: { budget } });
     await one.play(60 * minute);
     expect([asked(), one.run().phase.kind]).toEqual([calls, phase]);
+  });
+});
+
+describe("a saved conversation", () => {
+  const keysOf = (one: Stage) => one.journal.conversations.keys(one.started.run);
+
+  it("is continued by the next process, and each call is counted once", async () => {
+    const { one, asked, reach } = talking({ commitMs: 20 });
+    await reach("abc");
+    await one.play(100);
+    one.die();
+    await one.play();
+    expect(asked()).toBe("abcc");
+    expect(one.run()).toMatchObject({ phase: { kind: "done" }, spend: { calls: 3, spent: 21 } });
+  });
+
+  it("outlasts a stop and a restart, and is removed with its answer", async () => {
+    const { one, asked, reach } = talking({ commitMs: 20 });
+    await reach("ab");
+    await Promise.all([tell(one, "stopped"), one.play(minute)]);
+    one.die();
+    await one.play(minute);
+    expect(keysOf(one)).toEqual(["sample/run/1/brief.0/0"]);
+    void tell(one, "retried");
+    await one.time.run(() => samplesOf(one).length > 0, 10 * minute);
+    expect([asked(), keysOf(one)]).toEqual(["abc", []]);
+  });
+
+  it("is removed when its sample is not due any more", async () => {
+    const { one, reach } = talking();
+    await reach("ab");
+    one.journal.conversations.save(one.started.run, "sample/run/7/brief.0/0", "1");
+    void one.journal.flush();
+    await one.play(10);
+    one.die();
+    await one.play(1100);
+    expect(keysOf(one)).toEqual(["sample/run/1/brief.0/0"]);
+  });
+
+  it("is kept in memory, with one warning, while the store fails", async () => {
+    const save = (): never => {
+      throw new Error("no space left on device");
+    };
+    const { one, asked } = talking(
+      { journal: (inner) => ({ ...inner, conversations: { ...inner.conversations, save } }) },
+      (calls) => calls === "abc",
+    );
+    await one.play();
+    expect([asked(), one.run().phase.kind]).toEqual(["abcc", "done"]);
+    expect(one.logged.filter((line) => line.includes("conversations"))).toHaveLength(1);
+  });
+
+  it("is not stored with a secret of the process, and is not changed by that", async () => {
+    const { journal, started } = stage();
+    journal.append(started.run, 0, [started]);
+    registerSecrets(["the-operators-own-key"]);
+    const silent = { debug() {}, info() {}, warn() {}, error() {} };
+    const saved = openConversations(journal.conversations, started.run, silent).of("key");
+    await saved.save('["a"]');
+    await saved.save('["a","the-operators-own-key"]');
+    expect(await journal.conversations.load(started.run, "key")).toBe('["a"]');
+    expect(await saved.load()).toBe('["a","the-operators-own-key"]');
   });
 });
 

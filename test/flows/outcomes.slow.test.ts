@@ -107,7 +107,7 @@ async function quorumData(live: string): Promise<void> {
   journal.close();
   for (const [path, text] of ref.takeUnsaved()) {
     mkdirSync(dirname(join(clone, path)), { recursive: true });
-    writeFileSync(join(clone, path), text);
+    writeFileSync(join(clone, path), text ?? "");
   }
   git("add", "runs");
   git("commit", "--message=Journal");

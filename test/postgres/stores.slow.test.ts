@@ -129,3 +129,39 @@ describe.skipIf(!hasPostgres)(`workers on one database${needsPostgres}`, () => {
     expect(welcomes.waiting().toSorted()).toEqual(["again 2", "r3"]);
   });
 });
+
+describe.skipIf(!hasPostgres)(`saved conversations${needsPostgres}`, () => {
+  it("lose no event when the database refuses them", async () => {
+    const db = await connect(await postgres.create());
+    await db.query("alter table quorum.conversation add check (body = '')");
+    const { journal } = await joined(db);
+    journal.append(run, 0, facts(0, 1));
+    journal.conversations.save(run, "key", "[1]");
+    await journal.flush();
+    expect(await db.query("select run from quorum.event")).toEqual([{ run }]);
+    expect(() => journal.conversations.save(run, "key", "[2]")).toThrow("check constraint");
+  });
+
+  it("are deleted with their run", async () => {
+    const db = await connect(await postgres.create());
+    const { journal, eraser } = await joined(db);
+    journal.append(run, 0, facts(0, 1));
+    journal.conversations.save(run, "key", "[1]");
+    await journal.flush();
+    expect(await db.query("table quorum.conversation")).toHaveLength(1);
+    await eraser.erase([run], 5);
+    expect(await db.query("table quorum.conversation")).toEqual([]);
+  });
+
+  it("are added to an older database by the app, which other commands open as it is", async () => {
+    const url = await postgres.create();
+    const db = await connect(url);
+    await db.query(
+      "drop table quorum.conversation; drop function quorum.remove_conversations cascade; " +
+        "delete from quorum.migration where number > 1",
+    );
+    await (await openDatabase(url, { isGuest: true })).close();
+    expect(await db.query("table quorum.migration")).toHaveLength(1);
+    expect(await (await connect(url)).query("table quorum.conversation")).toEqual([]);
+  });
+});

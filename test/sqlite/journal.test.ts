@@ -1,10 +1,11 @@
 // The journal on disk keeps the contract, through kill -9, a full disk and a second process.
 import { execFileSync, spawn } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { parseRunId } from "../../src/core/run/names.ts";
+import { eraserOf } from "../../src/sqlite/forget.ts";
 import { openJournal } from "../../src/sqlite/journal.ts";
 import { isolates, needsBubblewrap } from "../sandbox/opened.ts";
 import { isOpen, slowDisk } from "./slow-disk.ts";
@@ -180,4 +181,33 @@ it("lists only the runs that are needed", () => {
   expect(journal.all({ repositoryId: 1 })).toEqual([ids[2], ids[0]]);
   expect(journal.all({ countMax: 2 })).toEqual([ids[2], ids[1]]);
   journal.close();
+});
+
+describe("a saved conversation", () => {
+  it("loses no event when it cannot be written, and says so at the next save", async () => {
+    const journal = openJournal(fresh());
+    journal.maintain((db) => db.exec("pragma max_page_count = 50"));
+    journal.append(run, 0, facts(0, 2));
+    journal.conversations.save(run, "key", "x".repeat(1_000_000));
+    await journal.flush();
+    expect(told(journal, run)).toEqual(facts(0, 2));
+    expect(() => journal.conversations.save(run, "key", "[1]")).toThrow("full");
+    await journal.flush();
+    expect(await journal.conversations.load(run, "key")).toBe("[1]");
+    journal.close();
+  });
+
+  it("is deleted with its run, and its text leaves the file", async () => {
+    const file = fresh();
+    const journal = openJournal(file);
+    journal.append(run, 0, facts(0, 1));
+    for (const json of ["private words ".repeat(5000), '["private words"]']) {
+      journal.conversations.save(run, "key", json);
+      await journal.flush();
+    }
+    await eraserOf(journal, folder).erase([run], 5);
+    expect(journal.conversations.keys(run)).toEqual([]);
+    journal.close();
+    expect(readFileSync(file).includes("private words")).toBe(false);
+  });
 });

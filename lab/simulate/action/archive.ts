@@ -17,6 +17,8 @@ export interface Archive {
   events(run: RunId): readonly Event[];
   /** The saved runs of an issue, newest first. */
   readonly on: (issue: number) => readonly Run[];
+  /** The runs of which the ref holds conversations now. */
+  conversing(): readonly string[];
   client(read: Send, push: Send): JournalRef;
 }
 
@@ -39,13 +41,17 @@ export function openArchive({ bug, flag }: Scene): Archive {
     if (isBehind && bug !== "save by force") return no("moved" as const);
     head = made;
     commits.set(made.commit, made);
-    for (const [path, text] of addition.changed) add(runs, path, text, flag);
+    for (const [path, text] of addition.changed) add(runs, path, text ?? "", flag);
     return ok(made);
   };
   return {
     events: (run) => runs.get(run)?.events ?? [],
     on: (issue) =>
       [...runs].flatMap(([id, one]) => (issueOf(id) === issue ? folded(one) : [])).reverse(),
+    conversing: () =>
+      [...(head?.files.keys() ?? [])].flatMap(
+        (path) => /^conversations\/(\d+\/[^/]+)/.exec(path)?.[1] ?? [],
+      ),
     client: (read, push) => ({
       head: () => read(() => head?.commit ?? null),
       list: (commit) => read(() => known(commits.get(commit))),
@@ -60,9 +66,10 @@ function snapshotOf({ parent, changed, at }: Addition, blobs: Map<string, string
   const files = new Map(parent?.files);
   let about = `${parent?.commit} ${Math.floor(at / 1000)}`;
   for (const [path, text] of changed) {
-    const id = hash("sha1", text);
-    blobs.set(id, text);
-    files.set(path, id);
+    const id = hash("sha1", text ?? "");
+    blobs.set(id, text ?? "");
+    if (text === null) files.delete(path);
+    else files.set(path, id);
     about += ` ${path} ${id}`;
   }
   return { commit: sha(hash("sha1", about)), files };

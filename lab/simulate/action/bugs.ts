@@ -54,6 +54,12 @@ const plants: Readonly<Record<ActionBug, Plant>> = {
       return { ...rest, engine: { ...engine, workAt } };
     },
   }),
+  "no saved conversations": (parts) => ({
+    open({ journal, ...ports }) {
+      const conversations = { ...journal.conversations, save: () => undefined };
+      return parts.open({ ...ports, journal: { ...journal, conversations } });
+    },
+  }),
 };
 
 export const planted = (bug: ActionBug | null, parts: JobParts): JobParts =>

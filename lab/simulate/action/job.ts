@@ -13,6 +13,7 @@ import { parsePayload } from "../../../src/github/webhook/payload.ts";
 import { githubPace, openRuns } from "../../../src/runs.ts";
 import { simulatedAgents } from "../agents.ts";
 import { simulatedModel, simulatedSandbox, usualOdds } from "../craft.ts";
+import { hasLongSamples, lateTurn, reportingPurchases } from "../purchases.ts";
 import type { Random } from "../random.ts";
 import { simulatedRepository } from "../repository.ts";
 import type { Archive } from "./archive.ts";
@@ -151,7 +152,7 @@ function connector(own: Own, { name, payload }: Trigger): JobParts["connect"] {
   });
 }
 
-function opener({ scene, machine, watch, chance }: Own): JobParts["open"] {
+function opener({ scene, machine, watch, chance, exposed }: Own): JobParts["open"] {
   const think = (ms: number): Promise<void> => machine.sleep(5 * ms);
   const inner = simulatedModel(`${scene.seed}/${chance()}`, usualOdds, think, scene.count);
   const test = (ms: number): Promise<void> => machine.sleep(5 * ms).then(watch.works);
@@ -172,7 +173,10 @@ function opener({ scene, machine, watch, chance }: Own): JobParts["open"] {
     };
     const opened = openRuns({
       ports: { ...given, clock: machine.clock, model: guarded(model), sandbox },
-      agents: agentsOf(scene),
+      agents: reportingPurchases(agentsOf(scene), (one) => {
+        watch.bought(one);
+        if (one.turn >= lateTurn) machine.clock.at(machine.clock.now() + 1, exposed);
+      }),
       log: scene.log,
       pace: githubPace,
       models: ["simulated"],
@@ -191,10 +195,10 @@ const abortable = (sample: ReturnType<Model["sample"]>, ended?: AbortSignal): ty
   });
 
 /** Each issue has agents for its own problem, whose prompts begin with the run's id. */
-function agentsOf({ problems }: Scene): Agents {
+function agentsOf({ problems, seed }: Scene): Agents {
   const of = ({ run: { started } }: Parameters<Agents["sample"]>[1]): Agents => {
     const problem = problems.get(issueOf(started.parent?.run ?? started.run));
-    return simulatedAgents(problem ?? { plan: { units: [] } });
+    return simulatedAgents(problem ?? { plan: { units: [] } }, hasLongSamples(seed));
   };
   return {
     ...simulatedAgents({ plan: { units: [] } }),

@@ -11,7 +11,7 @@ export interface Job {
   freeze(ms: number): void;
 }
 
-/** @param exposed to be called between a write's effect and its answer. */
+/** @param exposed to be called between a write's effect and its answer, and in a long sample. */
 type Start = (trigger: Trigger, number: number, exposed: () => void) => Job;
 
 interface Runner {

@@ -3,6 +3,7 @@ import type { Sha } from "../../../src/core/kernel.ts";
 import type { Log } from "../../../src/engine/log.ts";
 import type { Hub } from "../hub.ts";
 import type { Problem } from "../plans.ts";
+import type { Purchases } from "../purchases.ts";
 import type { Random } from "../random.ts";
 import type { Schedule } from "../schedule.ts";
 
@@ -25,6 +26,7 @@ export const actionBugs = [
   "no permission check",
   "no successor",
   "never idle",
+  "no saved conversations",
 ] as const;
 
 export type ActionBug = (typeof actionBugs)[number];
@@ -67,6 +69,7 @@ export interface Scene {
   readonly problems: ReadonlyMap<number, Problem>;
   /** Digests of the trees that the sandbox passed. */
   readonly verified: Set<string>;
+  readonly purchases: Purchases;
   readonly log: Log;
   readonly count: (kind: string) => void;
   /** Records a violation. */

@@ -1,5 +1,6 @@
 // The promises that are checked in the end, from GitHub's state and the saved journal.
 import { isCommand } from "../../../src/core/run/commands.ts";
+import { isOver } from "../../../src/core/run/state.ts";
 import { misrecorded } from "../outcome.ts";
 import { briefedPlan } from "../reviewer.ts";
 import { childrenIn, violations } from "../violations.ts";
@@ -23,6 +24,10 @@ export function verdict(scene: Scene, archive: Archive, { commands }: Issues): r
   return [
     ...violations(github, all, scene.verified, scene.hasApp ? "units" : "whole"),
     ...runs.flatMap((run) => misrecorded(run, archive.events(run.started.run))),
+    ...runs.flatMap(({ started: { run } }) => scene.purchases.miscounted(run, archive.events(run))),
+    ...runs
+      .filter((run) => isOver(run) && archive.conversing().includes(run.started.run))
+      .map(({ started }) => `${started.run} is over, and its conversations are still saved`),
     ...twice.map(({ issue }) => `one label started several runs on issue ${issue}`),
     ...(archive.on(uninvited).length > 0 ? ["a label without permission started a run"] : []),
     ...commands.flatMap((one) => {

@@ -3,6 +3,7 @@ import type { Event } from "../../../src/core/run/event.ts";
 import { issueOf, runOfBranch, runOfCheck, type RunId } from "../../../src/core/run/names.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import type { Repository } from "../../../src/engine/ports.ts";
+import type { Purchase } from "../purchases.ts";
 import type { Archive } from "./archive.ts";
 import type { Issues } from "./issues.ts";
 import type { Machine } from "./machine.ts";
@@ -14,6 +15,8 @@ export interface Watch {
   /** A write of the job leaves, or arrives. */
   readonly writes: () => void;
   readonly calls: (run: Run, microUsd: number) => void;
+  /** An agent has got a reply. */
+  readonly bought: (purchase: Purchase) => void;
   /** Something else that is a reason to keep running, such as a test. */
   readonly works: () => void;
   /** The same repository, whose writes need their cause in the saved journal. */
@@ -32,9 +35,12 @@ export function openWatch(scene: Scene, archive: Archive, issues: Issues) {
   const { time, flag } = scene;
   /** In the order of their first write or call. */
   const actors: Machine[] = [];
+  /** The replies that jobs which have ended must have saved. */
+  const safe = new Set<string>();
 
   return (machine: Machine): Watch => {
     const answers: { readonly run: RunId; readonly event: Event; readonly at: number }[] = [];
+    const replies = new Map<string, number>();
     let workedAt: number | null = null;
     const works = (): void => {
       const idleMs = time.now() - Math.max(workedAt ?? Infinity, machine.hinderedAt());
@@ -62,10 +68,20 @@ export function openWatch(scene: Scene, archive: Archive, issues: Issues) {
           flag("a model was called before its cause was saved");
         if (isStopped(scene, issues, run)) flag("a model was called more than 10 s after a stop");
       },
+      bought(purchase) {
+        const name = `${purchase.sample} ${purchase.turn}`;
+        if (safe.has(name)) flag(`a reply that should have been saved was bought again: ${name}`);
+        replies.set(name, time.now());
+        scene.purchases.add(purchase);
+      },
       works,
       caused: (repository) => caused(repository, archive, scene, issues),
       ended(hasSaved) {
         works();
+        for (const [name, at] of replies) {
+          const wasDue = hasSaved || time.now() - at > lossMsMax;
+          if (wasDue && machine.hinderedAt() < at - lossMsMax) safe.add(name);
+        }
         const isLost = ({ run, event }: (typeof answers)[number]): boolean =>
           !archive.events(run).some((one) => one.kind === "answered" && one.at === event.at);
         const oldest = answers.find(isLost)?.at;

@@ -6,6 +6,7 @@ import type { Log } from "../../../src/engine/log.ts";
 import { passesCi } from "../craft.ts";
 import { hub } from "../hub.ts";
 import { randomProblem } from "../plans.ts";
+import { openPurchases } from "../purchases.ts";
 import { random } from "../random.ts";
 import { schedule } from "../schedule.ts";
 import { openArchive } from "./archive.ts";
@@ -87,6 +88,7 @@ function sceneOf(seed: number, bug: ActionBug | null, log: Log) {
   github.move("main", null, base, startMs - minute, "person");
   const numbers = chance.chance(0.7) ? [7] : [7, 8, 9].slice(0, chance.between(2, 3));
   const faults: Record<string, number> = {};
+  const count = (kind: string): void => void (faults[kind] = (faults[kind] ?? 0) + 1);
   const flagged = new Set<string>();
   const timed =
     (level: keyof Log): Log["info"] =>
@@ -104,7 +106,8 @@ function sceneOf(seed: number, bug: ActionBug | null, log: Log) {
     hasApp: chance.fork("token").chance(0.4),
     verified: new Set(),
     log: { debug: timed("debug"), info: timed("info"), warn: timed("warn"), error: timed("error") },
-    count: (kind) => void (faults[kind] = (faults[kind] ?? 0) + 1),
+    count,
+    purchases: openPurchases(count),
     flag(what) {
       if (!flagged.has(what)) scene.log.error({ what }, "violation");
       flagged.add(what);

@@ -87,7 +87,7 @@ function settles(event: Event): (key: string) => boolean {
     case "displaced":
     case "takenOver":
     case "filesPrepared":
-      return (key) => unitOf(key) === String(event.unit);
+      return (key) => unitOfKey(key) === String(event.unit);
     case "mergeDeferred":
       return (key) => key.startsWith(`merge/${event.unit}/`);
     case "mergeResumed":
@@ -139,7 +139,8 @@ function settles(event: Event): (key: string) => boolean {
 }
 
 /** The unit that an action's key names: `push/3/1/…`, `sample/3/1/code.0/7`. */
-const unitOf = (key: string): string | undefined => /^[a-zA-Z]+\/(\d+)(?:[./]|$)/.exec(key)?.[1];
+export const unitOfKey = (key: string): string | undefined =>
+  /^[a-zA-Z]+\/(\d+)(?:[./]|$)/.exec(key)?.[1];
 
 const retryFirstMs = 1000;
 

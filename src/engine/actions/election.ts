@@ -56,7 +56,8 @@ export async function sample(
   unfinished.set(id, replies);
   const windowTokens = ports.model.windowTokens?.(drawn.how) ?? null;
   const blind = new Set<string>();
-  const answer = await agents.sample(action, { ...place, windowTokens }, async (prompt) => {
+  const own = { windowTokens, saved: loaded.conversations.of(key) };
+  const answer = await agents.sample(action, { ...place, ...own }, async (prompt) => {
     signal.throwIfAborted();
     const asked = digest(JSON.stringify([drawn.model, messagesOf(prompt)]));
     const sent = () => (loaded.raisedLimits.has(drawn.model) ? withRaisedLimit(prompt) : prompt);

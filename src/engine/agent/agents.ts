@@ -6,6 +6,7 @@ import type { Flagged } from "../../core/redflag/flag.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Change, Path, Tree } from "../../core/tree.ts";
+import type { SavedConversation } from "../loop/conversations.ts";
 import type { RunSandbox } from "../verification/sandbox.ts";
 import type { Contract } from "../../core/contract/contract.ts";
 import type { Strength } from "../../core/contract/result.ts";
@@ -26,13 +27,6 @@ export interface Workplace {
   readonly saved?: SavedConversation;
   /** Hears what the agent does next, in a few words that may quote a model: "runs npm test". */
   readonly onStep?: (step: string) => void;
-}
-
-/** Where one sample keeps its conversation and its edits so far, as JSON, until it has answered. */
-interface SavedConversation {
-  load(): Promise<string | null>;
-  /** Replaces what was saved before. */
-  save(json: string): Promise<void>;
 }
 
 /**

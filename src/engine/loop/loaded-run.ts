@@ -10,6 +10,7 @@ import { retryAt } from "../../core/run/retries.ts";
 import type { Run } from "../../core/run/state.ts";
 import { Headroom, plus } from "../budget/headroom.ts";
 import type { Replies, Version } from "../ports.ts";
+import type { Conversations } from "./conversations.ts";
 
 export interface LoadedRun {
   run: Run;
@@ -19,6 +20,7 @@ export interface LoadedRun {
   /** Aborts the model calls and sandbox jobs of the actions in progress. */
   work: AbortController;
   readonly replies: Replies;
+  readonly conversations: Conversations;
   /** The models whose output limit was raised, by index. */
   readonly raisedLimits: Set<number>;
   /** What samples may take that are in flight or not yet folded. */
@@ -44,13 +46,14 @@ export interface LoadedRun {
   timerAt: number;
 }
 
-export function load(run: Run, version: Version): LoadedRun {
+export function load(run: Run, version: Version, conversations: Conversations): LoadedRun {
   return {
     run,
     version,
     inFlight: new Set(),
     work: new AbortController(),
     replies: new Map(),
+    conversations,
     raisedLimits: new Set(),
     promised: { microUsd: 0, tokens: 0 },
     promisedOf: new Map(),

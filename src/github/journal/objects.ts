@@ -13,8 +13,8 @@ export interface Snapshot {
 export interface Addition {
   /** Null for the first commit. */
   readonly parent: Snapshot | null;
-  /** The text of each new or changed file, by its ASCII path. */
-  readonly changed: ReadonlyMap<string, string>;
+  /** The text of each new or changed file, by its ASCII path; null removes the file. */
+  readonly changed: ReadonlyMap<string, string | null>;
   readonly at: Instant;
 }
 
@@ -33,7 +33,10 @@ export function commitOf({ parent, changed, at }: Addition): Snapshot & { readon
     return id;
   };
   const files = new Map(parent?.files);
-  for (const [path, text] of changed) files.set(path, add("blob", Buffer.from(text)));
+  for (const [path, text] of changed) {
+    if (text === null) files.delete(path);
+    else files.set(path, add("blob", Buffer.from(text)));
+  }
   const who = `Quorum <quorum@noreply.invalid> ${Math.floor(at / 1000)} +0000`;
   const lines = [
     `tree ${addTree([...files], "", [...changed.keys()], add)}`,

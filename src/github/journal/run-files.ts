@@ -5,6 +5,7 @@ import type { Event } from "../../core/run/event.ts";
 import { issueOf, issuePrefix, parseRunId, shortName, type RunId } from "../../core/run/names.ts";
 import { OutsideError, type Journal } from "../../engine/ports.ts";
 import { redactedEvent } from "../../engine/secrets.ts";
+import { openConversationFiles } from "./conversations.ts";
 import type { Snapshot } from "./objects.ts";
 import { journalRef, type JournalRef } from "./ref.ts";
 
@@ -13,8 +14,9 @@ export interface RunFiles {
   readonly journal: Omit<Journal, "flush">;
   /** Loads the matching runs, and the parents and children of live ones. Throws OutsideError. */
   load(wanted: (run: RunId, about: { ended: boolean; newer: number }) => boolean): Promise<void>;
-  /** The files for what was appended since the last call, by path. */
-  takeUnsaved(): Map<string, string>;
+  /** The files for what was appended since the last call, by path; null removes one. */
+  takeUnsaved(): Map<string, string | null>;
+  /** Of events. Conversations cause no save of their own, and go with the next one. */
   hasUnsaved(): boolean;
 }
 
@@ -37,6 +39,8 @@ export function openRunFiles(
 ): RunFiles {
   const runs = indexOf(snapshot, repository);
   const unsaved = new Set<Kept>();
+  const conversations = openConversationFiles(ref, snapshot, (id) => runs.get(id)?.ended === "no");
+  const journal = journalOver(runs, unsaved, repository);
   const load: RunFiles["load"] = async (wanted) => {
     const missing = [...runs]
       .filter(([id, { ended }], i) =>
@@ -50,11 +54,18 @@ export function openRunFiles(
     await load((id) => related.has(issueOf(id)));
   };
   return {
-    journal: journalOver(runs, unsaved, repository),
+    journal: {
+      ...journal,
+      conversations: conversations.store,
+      end(run) {
+        journal.end(run);
+        conversations.removeAll(run);
+      },
+    },
     load,
     hasUnsaved: () => unsaved.size > 0,
     takeUnsaved() {
-      const files = new Map<string, string>();
+      const files = conversations.takeUnsaved();
       for (const kept of unsaved) {
         const events = kept.events?.slice(kept.saved) ?? [];
         const lines = events.map((event) => `${JSON.stringify(redactedEvent(event))}\n`);
@@ -104,7 +115,7 @@ function journalOver(runs: Map<RunId, Kept>, unsaved: Set<Kept>, repository: num
       kept.ended = "unsaved";
       unsaved.add(kept);
     },
-  } satisfies RunFiles["journal"];
+  } satisfies Omit<RunFiles["journal"], "conversations">;
 }
 
 const unloaded = (folder: string): Kept => ({

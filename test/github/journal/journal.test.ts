@@ -29,7 +29,10 @@ async function open(fetcher = fetch) {
   const { ref } = (await connectJob({ ...given, fetch: fetcher }, machineClock, silent)).parts;
   const dir = forge.repositoryDir(name);
   const git = (...args: string[]) => execFileSync("git", ["-C", dir, ...args]).toString();
-  const save = async (parent: Snapshot | null, files: Iterable<readonly [string, string]>) => {
+  const save = async (
+    parent: Snapshot | null,
+    files: Iterable<readonly [string, string | null]>,
+  ) => {
     const written = await ref.write({ parent, changed: new Map(files), at: 1e12 });
     assert(written.ok, "the ref has moved");
     return written.value;
@@ -120,4 +123,53 @@ it("reads a run up to a missing file, and appends nothing to it", async () => {
   await load(() => true);
   expect(() => [...journal.read(idOf(1))]).toThrow("1.jsonl is missing");
   expect(journal.append(idOf(1), 1, [event(2)]).ok).toBe(false);
+});
+
+const key = "sample/0/1/code.0/1";
+
+it("saves a growing conversation as differences, and removes it when its run ends", async () => {
+  const { ref, git, save } = await open();
+  let files = openRunFiles(ref, null, 7);
+  files.journal.append(idOf(1), 0, [event(1)]);
+  let snapshot = await save(null, files.takeUnsaved());
+  const textOf = (turns: number) =>
+    JSON.stringify({ turns: Array.from({ length: turns }, () => "🙂".repeat(500)), edits: "e" });
+  for (let turns = 1; turns <= 4; turns += 1) {
+    files.journal.conversations.save(idOf(1), key, textOf(turns));
+    expect(files.hasUnsaved()).toBe(false);
+    const changed = files.takeUnsaved();
+    expect([...changed.values()].join("").length).toBeLessThan(1100);
+    snapshot = await save(snapshot, changed);
+    if (turns % 2 === 1) continue;
+    files = openRunFiles(ref, await ref.list(snapshot.commit), 7);
+    expect(files.journal.conversations.keys(idOf(1))).toEqual([key]);
+    expect(await files.journal.conversations.load(idOf(1), key)).toBe(textOf(turns));
+  }
+  files.journal.end(idOf(1));
+  await save(snapshot, files.takeUnsaved());
+  expect(git("fsck", "--strict")).toBe("");
+  expect(git("ls-tree", "--name-only", journalRef)).toBe("runs\n");
+});
+
+it("pushes no conversation with a token, and no more at once than fits a request", async () => {
+  const { ref } = await open();
+  const files = openRunFiles(ref, null, 7);
+  const { journal } = files;
+  journal.conversations.save(idOf(1), key, JSON.stringify(`ghp_${"aB3".repeat(12)}`));
+  expect(files.takeUnsaved().size).toBe(0);
+  for (const n of [2, 3, 4]) journal.conversations.save(idOf(n), key, "a b ".repeat(500_000));
+  expect([files.takeUnsaved().size, files.takeUnsaved().size]).toEqual([2, 1]);
+});
+
+it("starts a conversation again whose files are damaged", async () => {
+  const { ref, save } = await open();
+  const snapshot = await save(null, [
+    ["runs/7/1.1-abcd/0.jsonl", `${JSON.stringify(event(1))}\n`],
+    ["conversations/7/1-abcd/a/0.json", '[0,"[1]",0]'],
+    ["conversations/7/1-abcd/a/1.json", '[9,"x",0]'],
+    ["conversations/7/1-abcd/b/1.json", '[0,"[1]",0]'],
+  ]);
+  const { conversations } = openRunFiles(ref, snapshot, 7).journal;
+  expect(conversations.keys(idOf(1))).toEqual(["a", "b"]);
+  for (const one of ["a", "b"]) expect(await conversations.load(idOf(1), one)).toBeNull();
 });

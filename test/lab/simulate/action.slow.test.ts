@@ -23,6 +23,7 @@ const faults = [
   "outage",
   "pending job replaced",
   "person pushed",
+  "reply bought again",
   "save failed",
   "save's answer lost",
   "schedule",
@@ -48,6 +49,7 @@ const planted: Readonly<Record<ActionBug, readonly [RegExp, number]>> = {
   "no permission check": [/took effect without permission$/, 1],
   "no successor": [/was lost or never ended$/, 17],
   "never idle": [/^a job kept running with nothing to do$/, 1],
+  "no saved conversations": [/^a reply that should have been saved was bought again: /, 1],
 };
 
 it.each(actionBugs)("shows the planted bug: %s", async (bug) => {

@@ -93,6 +93,13 @@ const planted: readonly Planted[] = [
     shows: /^a person's commit on quorum\/\S+ was overwritten$/,
     follows: /^a person's .* was dropped$/,
   },
+  {
+    bug: "no saved conversations",
+    from: 4,
+    seedsMax: 60,
+    shows: /^\d+ calls of 1\/\S+ sample\S+ were bought again$/,
+    follows: nothing,
+  },
 ];
 
 describe("a faulty world", () => {

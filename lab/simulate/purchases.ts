@@ -1,0 +1,67 @@
+// The replies that samples have bought, over all processes of a world, and which were bought again.
+import { keyOf, sampleKey } from "../../src/core/run/action-table.ts";
+import type { Event } from "../../src/core/run/event.ts";
+import type { RunId } from "../../src/core/run/names.ts";
+import type { Agents } from "../../src/engine/agent/agents.ts";
+
+export interface Purchase {
+  /** The run and the key of the action. */
+  readonly sample: string;
+  /** The number of replies before it in its conversation. */
+  readonly turn: number;
+}
+
+/** In every fifth world some samples take many calls, and faults are aimed at them. */
+export const hasLongSamples = (seed: number): boolean => seed % 5 === 4;
+
+/** From this turn on, starting a sample again would cost more than a crash may. */
+export const lateTurn = 5;
+
+/** A crash may cost this many calls of a sample, with the one that it interrupts. */
+const callsAgainMax = 5;
+
+/** The same agents, which report each reply that they get. */
+export const reportingPurchases = (agents: Agents, bought: (one: Purchase) => void): Agents => ({
+  ...agents,
+  sample: (action, place, call) =>
+    agents.sample(action, place, async (prompt) => {
+      const reply = await call(prompt);
+      const sample = `${place.run.started.run} ${keyOf(action)}`;
+      bought({ sample, turn: prompt.turns?.length ?? 0 });
+      return reply;
+    }),
+});
+
+export type Purchases = ReturnType<typeof openPurchases>;
+
+export function openPurchases(count: (kind: string) => void) {
+  /** By sample: how many replies its conversation has, and how many it got in all. */
+  const samples = new Map<string, { readonly length: number; readonly replies: number }>();
+  const excesses: string[] = [];
+  return {
+    add({ sample, turn }: Purchase): void {
+      const { length = 0, replies = 0 } = samples.get(sample) ?? {};
+      samples.set(sample, { length: turn + 1, replies: replies + 1 });
+      if (turn >= length) return;
+      count("reply bought again");
+      const calls = length - turn + 1;
+      if (calls > callsAgainMax) excesses.push(`${calls} calls of ${sample} were bought again`);
+    },
+    /** The samples that went back further than a crash may take them. */
+    excesses: (): readonly string[] => excesses,
+    /** Each reply that an answer rests on is counted, and none is counted that was not bought. */
+    miscounted(run: RunId, events: readonly Event[]): readonly string[] {
+      let [used, bought] = [0, 0];
+      for (const event of events) {
+        if (event.kind !== "answered") continue;
+        used += samples.get(`${run} ${sampleKey(event, event.sample)}`)?.length ?? 0;
+      }
+      for (const [sample, { replies }] of samples) {
+        if (sample.startsWith(`${run} `)) bought += replies;
+      }
+      const counted = events.filter(({ kind }) => kind === "called").length;
+      if (used <= counted && counted <= bought) return [];
+      return [`${run} counts ${counted} calls, but used ${used} of the ${bought} that it bought`];
+    },
+  };
+}

@@ -1,0 +1,97 @@
+// The conversations of a run's unfinished samples: saved as they grow, so that a retry or the next
+// process buys no reply again, and removed when nobody can continue them.
+import { sampleKey } from "../../core/run/action-table.ts";
+import type { Event } from "../../core/run/event.ts";
+import { allDue } from "../../core/run/next.ts";
+import { unitOfKey } from "../../core/run/retries.ts";
+import type { RunId } from "../../core/run/names.ts";
+import type { Run } from "../../core/run/state.ts";
+import { causeOf, type Log } from "../log.ts";
+import { OutsideError, type ConversationStore } from "../ports.ts";
+import { holdsOwnSecret } from "../secrets.ts";
+
+/** Where one sample keeps its conversation and its edits so far, as JSON, until it has answered. */
+export interface SavedConversation {
+  load(): Promise<string | null>;
+  /** Replaces what was saved before. Never rejects. */
+  save(json: string): Promise<void>;
+}
+
+export interface Conversations {
+  /** @param key of the sample's action. */
+  of(key: string): SavedConversation;
+  /** Call it once the event is appended, so that no removal outlives its answer in a crash. */
+  removeAnswered(event: Event): void;
+  /** Removes those of samples that are neither in progress nor due, nor waiting for a person. */
+  removeObsolete(run: Run, inFlight: ReadonlySet<string>): void;
+  /** The run was unloaded. The cost of later replies is not recorded, so they are not saved. */
+  close(): void;
+}
+
+/** A longer conversation is continued by this process only. */
+const storedCharsMax = 4_000_000;
+
+export function openConversations(store: ConversationStore, id: RunId, log: Log): Conversations {
+  /** The newest text of each, in case the store fails; null where only the store has it. */
+  const known = new Map<string, string | null>();
+  let [isOpen, hasWarned] = [true, false];
+
+  function warn(error: unknown): void {
+    const message = "the store of conversations failed; after a crash their calls are bought again";
+    if (!hasWarned) log.warn({ run: id, because: causeOf(error) }, message);
+    hasWarned = true;
+  }
+
+  function useStore(work: () => void): void {
+    try {
+      if (isOpen) work();
+    } catch (error) {
+      warn(error);
+    }
+  }
+
+  async function load(key: string): Promise<string | null> {
+    if (!known.has(key)) return null;
+    try {
+      return known.get(key) ?? (await store.load(id, key));
+    } catch (error) {
+      // Waiting for the store costs less than starting again.
+      if (error instanceof OutsideError && !error.lasting) throw error;
+      warn(error);
+      return null;
+    }
+  }
+
+  function remove(key: string): void {
+    if (known.delete(key)) useStore(() => store.save(id, key, null));
+  }
+
+  useStore(() => store.keys(id).forEach((key) => known.set(key, null)));
+  return {
+    of: (key) => ({
+      load: () => load(key),
+      async save(json) {
+        known.set(key, json);
+        // Redacting would change the agent's edits, which become commits.
+        if (json.length > storedCharsMax || holdsOwnSecret(json)) return;
+        useStore(() => store.save(id, key, json));
+      },
+    }),
+    removeAnswered(event) {
+      if (event.kind === "answered" && known.size > 0) remove(sampleKey(event, event.sample));
+    },
+    removeObsolete(run, inFlight) {
+      const idle = [...known.keys()].filter((key) => !inFlight.has(key) && !isPaused(run, key));
+      if (idle.length === 0) return;
+      const due = new Set(allDue(run).map(({ key }) => key));
+      for (const key of idle) if (!due.has(key)) remove(key);
+    },
+    close: () => void (isOpen = false),
+  };
+}
+
+/** After a retry or a higher budget, the sample is due again. */
+function isPaused({ phase, units }: Run, key: string): boolean {
+  if (phase.kind === "stopped" || phase.kind === "blocked") return true;
+  return units[Number(unitOfKey(key))]?.phase.kind === "blocked";
+}
