@@ -39,6 +39,7 @@ export async function workOnForge(work: ForgeWork) {
     await forge.admin.createRepository({ owner, name: work.name, defaultBranch: "main" });
     await work.fill(forge, repository);
     const { host, edge } = forgeHost(work, forge, repository);
+    work.say(`issue #1: “${work.issue.title}”, labelled quorum:auto`);
     const result = await workLocally(work, host);
     const close = () => result.close().finally(() => forge.close());
     return { ...result, forge, repository, ...edge().figures(), close };

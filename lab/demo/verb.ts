@@ -3,6 +3,8 @@ import { execFileSync } from "node:child_process";
 import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { openProgress } from "../../src/cli/progress.ts";
+import { machineClock } from "../../src/clock.ts";
 import { heldBackFailures, wrongUnits } from "./heldback.ts";
 import { contentWritesIn } from "./writes.ts";
 import { workAsAction } from "./action-demo.ts";
@@ -104,6 +106,7 @@ function play({ folder, chosen, opened, seed, stop, say, book }: Play): Promise<
   if (book !== null) return workAsAction({ ...work, library, book, env: { QUORUM_SEED: seed } });
   return workOnForge({
     ...work,
+    progress: openProgress(machineClock),
     name: "plaintable",
     fill: async (forge, repository) => {
       await forge.admin.pushDirectory(repository, library, "The library as it is");

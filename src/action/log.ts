@@ -35,9 +35,11 @@ export function openJobLog(level: string): JobLog {
 
 const plain =
   (prefix: string): Log["info"] =>
-  ({ issue, because, result }, message) => {
+  ({ issue, because, result, progress }, message) => {
     if (message === "GitHub write") return;
-    const parts = [message, because ?? result].filter((part) => typeof part === "string");
+    const parts = [message, because ?? result ?? progress].filter(
+      (part) => typeof part === "string",
+    );
     const place = typeof issue === "number" ? `#${issue} ` : "";
     console.log(prefix + place + flat(redact(parts.join(": ")), 1000));
   };

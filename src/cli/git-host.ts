@@ -3,6 +3,7 @@ import { randomBytes } from "node:crypto";
 import { rmSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { machineClock } from "../clock.ts";
+import { localLine } from "../core/report/terminal/live.ts";
 import { runId } from "../core/run/names.ts";
 import { readMaterial } from "../engine/material/read.ts";
 import type { Sources } from "../engine/material/sources.ts";
@@ -33,6 +34,7 @@ export function gitHost(
   return {
     dir,
     repository: () => repository,
+    lineOf: localLine,
     approve: ({ pull, head }) => approvePull(dir, pull, head, by.login),
     reopen: () => reopenCopy(dir, join(root, "forge.state")),
     async start(runs, issue) {

@@ -19,6 +19,7 @@ import type { Ports } from "../engine/ports.ts";
 import type { Runs } from "../github/runs.ts";
 import { openLocalEngine, type LocalSettings } from "./local-engine.ts";
 import { awaitIdle, isIdle, openQuestion, resume, type Person } from "./resume.ts";
+import { statusOf, type Progress, type Status } from "./progress.ts";
 import type { Question } from "../core/brief/brief.ts";
 
 export interface LocalWork extends LocalSettings, Person {
@@ -26,10 +27,14 @@ export interface LocalWork extends LocalSettings, Person {
   /** Aborted with the error that the command ends with. */
   readonly stop: AbortSignal;
   readonly hasShownFindings?: boolean;
+  /** Absent where nobody watches. */
+  readonly progress?: Progress;
 }
 
 /** Provides the repository of a local run. */
 export interface Host extends Pick<Ports, "repository"> {
+  /** The words for an event, where they differ from those for a run on GitHub. */
+  readonly lineOf?: typeof oneLine;
   /** Creates the repository and starts the run. Throws Refusal if it cannot start. */
   start(runs: Runs, issue: LocalWork["issue"]): Promise<void>;
   /** Called instead of `start` when the journal already has a run. */
@@ -61,7 +66,7 @@ export async function workLocally(work: LocalWork, host: Host): Promise<LocalRes
   const known = journal.all().at(-1) ?? null;
   const ended = awaitIdle();
   const opened = await openLocalEngine(work, (ref) => host.repository(ref), journal, {
-    watch: watching(work, (run): void => {
+    watch: watching(work, host, (run): void => {
       if (areChildrenIdle(run, (id) => opened.engine.read(id))) ended.onIdle(run);
     }),
     broken: ended.fail,
@@ -76,14 +81,21 @@ export async function workLocally(work: LocalWork, host: Host): Promise<LocalRes
   try {
     stop.throwIfAborted();
     if (known === null) {
-      work.say(`issue #1: “${issue.title}”, labelled quorum:auto`);
-      await host.start(app.runs, issue);
+      await showing(
+        work,
+        () => starting,
+        () => host.start(app.runs, issue),
+      );
     } else {
       await host.reopen?.();
       const idle = await resume(app, known, folder, work);
       if (idle) ended.onIdle(idle);
     }
-    const run = await ended.last(app, work);
+    const run = await showing(
+      work,
+      () => statusOf(app.engine),
+      () => ended.last(app, work),
+    );
     const question = openQuestion(app, run)?.question ?? null;
     return { run, question, reviews: app.reviews.waiting(run), close };
   } catch (error) {
@@ -94,7 +106,12 @@ export async function workLocally(work: LocalWork, host: Host): Promise<LocalRes
   }
 }
 
-function watching(work: LocalWork, onIdle: (run: Run) => void) {
+const starting = { activities: ["copying the repository and reading the issue"] };
+
+const showing = <T>({ progress }: LocalWork, status: () => Status, job: () => Promise<T>) =>
+  progress ? progress.during(status, job) : job();
+
+function watching(work: LocalWork, host: Host, onIdle: (run: Run) => void) {
   const said = new Set<string>();
   return (event: Event, run: Run): void => {
     const isWhole = run.started.parent === undefined;
@@ -103,7 +120,7 @@ function watching(work: LocalWork, onIdle: (run: Run) => void) {
     const found = event.kind === "rehearsed" && isWhole ? event.findings : undefined;
     const hasProverLines = event.kind === "rehearsed" && event.provers !== undefined;
     if ((found || hasProverLines) && work.hasShownFindings) return;
-    const lines = found ? findingLines(found) : [lineOf(event, run), ...overview(event, run)];
+    const lines = found ? findingLines(found) : [lineOf(event, run, host), ...overview(event, run)];
     for (const line of [...lines, ...materialLines(run), ...(isWhole ? estimateLines(run) : [])]) {
       if (line === null || said.has(line)) continue;
       said.add(line);
@@ -118,8 +135,8 @@ function watching(work: LocalWork, onIdle: (run: Run) => void) {
 }
 
 /** Parts work at the same time, so their lines start with their issue. */
-function lineOf(event: Event, run: Run): string | null {
-  const line = oneLine(event, run);
+function lineOf(event: Event, run: Run, host: Host): string | null {
+  const line = (host.lineOf ?? oneLine)(event, run);
   return line !== null && run.started.parent ? `#${run.started.issue.number} ${line}` : line;
 }
 

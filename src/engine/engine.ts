@@ -15,6 +15,7 @@ import { memoryDays } from "./day-store.ts";
 import { openPerformer } from "./actions/perform.ts";
 import { openConversations } from "./loop/conversations.ts";
 import { failure } from "./loop/failure.ts";
+import { listWorking, openHeartbeat } from "./loop/heartbeat.ts";
 import type { Engine } from "./interface.ts";
 import { fold } from "./journal/fold.ts";
 import type { Log, Watcher } from "./log.ts";
@@ -44,6 +45,8 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   const running = trackRunning(clock, log);
   const schedulePolls = openWakes();
   const slots = openSampleSlots(drain);
+  const working = () => listWorking(runs.values());
+  const heartbeat = openHeartbeat(clock, log, working);
   const conversationsOf = (id: RunId) => openConversations(ports.journal.conversations, id, log);
 
   function note(loaded: LoadedRun, event: Event): void {
@@ -143,6 +146,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
       if (!loaded.inFlight.has(laneOf(action, key))) launch(loaded, action, key);
     }
     loaded.conversations.removeObsolete(loaded.run, loaded.inFlight);
+    if (loaded.run.retries.size > 0) heartbeat.start();
     if (soonest < loaded.timerAt) setTimer(loaded, soonest);
     if (isOver(loaded.run)) retire(loaded);
   }
@@ -174,6 +178,8 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     loaded.pollAt.delete(key);
     if (action.kind === "sample" && !slots.take(loaded)) return;
     loaded.inFlight.add(laneOf(action, key));
+    loaded.steps.set(action, null);
+    heartbeat.start();
     running.begin(action, loaded.run.started.run, key);
     const held = actions[action.kind].access === "compute" && awaitsStop(loaded.run, runs);
     (held ? Promise.resolve([]) : perform(loaded, action)).then(
@@ -201,6 +207,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     events: readonly Event[],
   ): void {
     running.end(action);
+    loaded.steps.delete(action);
     loaded.inFlight.delete(laneOf(action, key));
     if (action.kind === "sample") slots.release(loaded);
     if (runs.get(loaded.run.started.run) !== loaded) return;
@@ -274,8 +281,10 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     read,
     unreadable: (id) => (runs.has(id) ? null : fold(ports.journal, id).unreadable),
     live: () => [...runs.values()].map((o) => o.run),
+    working,
     async stop() {
       stopping = true;
+      heartbeat.stop();
       for (const loaded of runs.values()) {
         loaded.cancelTimer();
         abort(loaded);

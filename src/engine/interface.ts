@@ -6,6 +6,12 @@ import type { News } from "../core/run/news.ts";
 import type { Started } from "../core/run/started.ts";
 import type { Run } from "../core/run/state.ts";
 
+export interface Working {
+  readonly run: Run;
+  /** One line for each thing that it is doing, without secrets or control characters. */
+  readonly activities: readonly string[];
+}
+
 export interface Engine {
   /** Begins a run, durably; `exists` when the journal knows it already. */
   start(event: Started): Promise<"started" | "exists">;
@@ -28,6 +34,8 @@ export interface Engine {
   /** Why the run's journal cannot be read to its end; null when it can. */
   unreadable(run: RunId): string | null;
   live(): readonly Run[];
+  /** The runs that are doing something other than waiting for CI or for people. */
+  working(): readonly Working[];
   /**
    * Stops starting actions, aborts model calls and sandbox jobs at once, waits up to 5 s for the
    * rest, flushes. The next process repeats what was not finished.

@@ -2,7 +2,6 @@
 import type { Instant, Result, Sha } from "../core/kernel.ts";
 import type { Change, Tree } from "../core/tree.ts";
 import type { Draw, Prompt, Sample } from "../core/agent/prompt.ts";
-import type { Answered } from "../core/agent/reply.ts";
 import type { PastCommit } from "../core/convention/conventions.ts";
 import type { SharedFiles } from "../core/config/shared.ts";
 import type { Pass } from "../core/gate/gate.ts";
@@ -259,9 +258,6 @@ export interface Repository {
   readonly advisories?: (query: AdvisoryQuery) => Promise<readonly Advisory[]>;
 }
 
-/** Replies of unfinished samples: by the run and the action's key, then by the prompt's digest. */
-export type Replies = Map<string, Map<string, Answered>>;
-
 export interface Ports {
   readonly clock: Clock;
   readonly journal: Journal;
@@ -271,8 +267,6 @@ export interface Ports {
   repository(ref: RepositoryRef): Repository;
   /** What repositories spend on each day; absent: counted until the process ends. */
   readonly days?: DayStore;
-  /** For an owner that saves them; absent: kept while their run is loaded. */
-  readonly replies?: Replies;
   /** How many repositories are worked on, and how many polled, at once; absent: all. */
   readonly repositoriesAtOnce?: number;
   /** For metrics and traces. */

@@ -95,7 +95,7 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
 
   // What was told last may not be in the journal yet: then it is found where it was done.
   it.concurrent.each([
-    ["push", /u1 pushed/, "good.json", { opened: 1, merged: 0, finalOpened: 0 }],
+    ["push", /u1 committed as/, "good.json", { opened: 1, merged: 0, finalOpened: 0 }],
     ["merge", /u1 merged as/, "two.json", { opened: 2, merged: 2, finalOpened: 1 }],
   ])(
     "by kill -9 after a %s resumes the run, and buys no sample and opens nothing twice",

@@ -35,8 +35,8 @@ export function openWatch(scene: Scene, archive: Archive, issues: Issues) {
   const { time, flag } = scene;
   /** In the order of their first write or call. */
   const actors: Machine[] = [];
-  /** The replies that jobs which have ended must have saved. */
-  const safe = new Set<string>();
+  /** The replies that ended jobs must have saved, with the job's place among the actors. */
+  const safe = new Map<string, number>();
 
   return (machine: Machine): Watch => {
     const answers: { readonly run: RunId; readonly event: Event; readonly at: number }[] = [];
@@ -70,7 +70,9 @@ export function openWatch(scene: Scene, archive: Archive, issues: Issues) {
       },
       bought(purchase) {
         const name = `${purchase.sample} ${purchase.turn}`;
-        if (safe.has(name)) flag(`a reply that should have been saved was bought again: ${name}`);
+        // A job that was frozen may get a reply which its successor has bought meanwhile.
+        if ((safe.get(name) ?? Infinity) < actors.indexOf(machine))
+          flag(`a reply that should have been saved was bought again: ${name}`);
         replies.set(name, time.now());
         scene.purchases.add(purchase);
       },
@@ -80,7 +82,8 @@ export function openWatch(scene: Scene, archive: Archive, issues: Issues) {
         works();
         for (const [name, at] of replies) {
           const wasDue = hasSaved || time.now() - at > lossMsMax;
-          if (wasDue && machine.hinderedAt() < at - lossMsMax) safe.add(name);
+          if (wasDue && machine.hinderedAt() < at - lossMsMax)
+            safe.set(name, actors.indexOf(machine));
         }
         const isLost = ({ run, event }: (typeof answers)[number]): boolean =>
           !archive.events(run).some((one) => one.kind === "answered" && one.at === event.at);

@@ -3,6 +3,7 @@ import { randomBytes } from "node:crypto";
 import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { machineClock } from "../../clock.ts";
 import { namesIn, parseBudget } from "../../core/command/arguments.ts";
 import { diffHint, ending } from "../../core/report/terminal/ending.ts";
 import { visible } from "../../core/report/markdown.ts";
@@ -22,6 +23,7 @@ import { readInputs, requireSameInputs, writeInputs, type Inputs } from "../kept
 import { graceMs, within, workLocally, type LocalWork } from "../local.ts";
 import { localSources } from "../material.ts";
 import { chooseModel, requireFit, type ChosenModel } from "../model.ts";
+import { openProgress } from "../progress.ts";
 import { textOf } from "../numbers.ts";
 import { provisionsOf, type Provisions } from "../checkout/provisions.ts";
 import { needGit } from "../versions.ts";
@@ -98,7 +100,10 @@ export const verb: Verb = {
       const provisions = provisionsOf(checkout);
       const options = optionsOf(values, { checkout, issue, judge: test ?? config.test });
       const timing = values["timing"] === true ? openTiming() : null;
-      const opened = await openLocalSandbox(provisions);
+      const progress = openProgress(machineClock);
+      const doing = <T>(what: string, job: () => Promise<T>) =>
+        progress.during(() => ({ activities: [what] }), job);
+      const opened = await doing("testing the sandbox", () => openLocalSandbox(provisions));
       const sandbox = timing?.sandbox(opened) ?? opened;
       const ended = new AbortController();
       const ahead = readAhead(ended.signal);
@@ -110,18 +115,28 @@ export const verb: Verb = {
           printInputs(checkout, provisions);
           say("installing any dependencies and testing the base, which can take minutes");
           const scope = { test, project, issue };
-          const tested = await preflight(checkout, scope, sandbox, stop, ahead.start);
+          let activities = ["installing any dependencies"];
+          const testing: typeof ahead.start = (base) => {
+            activities = ["running the tests on the base"];
+            ahead.start(base);
+          };
+          const tested = await progress.during(
+            () => ({ activities }),
+            () => preflight(checkout, scope, sandbox, stop, testing),
+          );
           tested.lines.forEach(say);
           ready = { sandbox: tested.sandbox, hasShownFindings: true };
         };
-        const chosen = await chooseModel(
-          values,
-          options.inputs.seed,
-          null,
-          stop,
-          options.saved !== null,
-          testBase,
-          timing?.model,
+        const chosen = await doing("checking the model", () =>
+          chooseModel(
+            values,
+            options.inputs.seed,
+            null,
+            stop,
+            options.saved !== null,
+            testBase,
+            timing?.model,
+          ),
         );
         try {
           interrupt.signal.throwIfAborted();
@@ -136,7 +151,8 @@ export const verb: Verb = {
           if (options.keep === null) say(`to resume after a crash, add --keep ${folder}`);
           const issueFile = textOf(values, "issue") ?? "";
           const given = { checkout, issue, issueFile, test, folder, options, chosen, stop };
-          const run = await work({ ...given, ...ready, reading: await ahead.open() });
+          const reading = await doing("reading the code", () => ahead.open());
+          const run = await work({ ...given, ...ready, reading, progress });
           if (timing) console.log(`\n${timing.report(testCommands(run))}`);
           return run.phase.kind === "done" ? 0 : 1;
         } finally {
@@ -223,7 +239,7 @@ const resumeHint = (folder: string, kept: boolean): string =>
     ? `The same command resumes the run, in ${folder}.`
     : `The same command with --keep ${folder} resumes the run.`;
 
-interface Work extends Pick<LocalWork, "sandbox" | "hasShownFindings" | "reading"> {
+interface Work extends Pick<LocalWork, "sandbox" | "hasShownFindings" | "reading" | "progress"> {
   readonly checkout: Checkout;
   readonly issue: ReturnType<typeof splitIssue>;
   readonly issueFile: string;

@@ -1,6 +1,5 @@
 // The actions of an election: drawing a sample and observing a version of the code.
-import { thinkingUsedUp, type Answered } from "../../core/agent/reply.ts";
-import { digest } from "../../core/digest.ts";
+import { thinkingUsedUp } from "../../core/agent/reply.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { keyOf } from "../../core/run/action-table.ts";
 import { replacementsFor } from "../../core/run/election/models.ts";
@@ -14,7 +13,6 @@ import { dutyOf } from "../../core/run/whole/scope.ts";
 import { drawFor } from "../agent/draws.ts";
 import { needsRaisedLimit, withRaisedLimit } from "../agent/output-limit.ts";
 import { call, mustWait } from "../budget/model-call.ts";
-import { messagesOf } from "../budget/tokens.ts";
 import { Aborted } from "../loop/abort.ts";
 import { withFiles } from "../tree/prepared.ts";
 import { OutsideError } from "../ports.ts";
@@ -22,8 +20,8 @@ import { withUnseenImages } from "../../core/run/election/samples.ts";
 
 /**
  * Draws one sample. Throws Aborted where the run or the process stopped, and OutsideError when the
- * model said nothing, lasting when the run's money is used up. Replies are kept until the
- * sample is done, so that a retry continues where the conversation was.
+ * model said nothing, lasting when the run's money is used up. The conversation is saved until
+ * the answer is recorded, so that a retry continues where the conversation was.
  */
 export async function sample(
   action: ActionOf<"sample">,
@@ -51,25 +49,23 @@ export async function sample(
   };
   const key = keyOf(action);
   const drawn = drawFor(loaded.run, action, agents.models);
-  const [unfinished, id] = [ports.replies ?? loaded.replies, `${run.started.run} ${key}`];
-  const replies = unfinished.get(id) ?? new Map<string, Answered>();
-  unfinished.set(id, replies);
   const windowTokens = ports.model.windowTokens?.(drawn.how) ?? null;
   const blind = new Set<string>();
-  const own = { windowTokens, saved: loaded.conversations.of(key) };
+  const onStep = (step: string): void => {
+    if (loaded.steps.has(action)) loaded.steps.set(action, step);
+  };
+  const own = { windowTokens, saved: loaded.conversations.of(key), onStep };
   const answer = await agents.sample(action, { ...place, ...own }, async (prompt) => {
     signal.throwIfAborted();
-    const asked = digest(JSON.stringify([drawn.model, messagesOf(prompt)]));
     const sent = () => (loaded.raisedLimits.has(drawn.model) ? withRaisedLimit(prompt) : prompt);
     // Nothing is awaited between this check and the reservation in `call`.
-    while (!replies.has(asked) && mustWait(sent(), drawn.how, unit, loaded, ports)) {
+    while (mustWait(sent(), drawn.how, unit, loaded, ports)) {
       await loaded.headroom.released(signal);
       signal.throwIfAborted();
     }
     if (!dueIn(loaded.run, unit ?? "run").some((one) => one.key === key)) throw new Aborted();
     const wasRaised = loaded.raisedLimits.has(drawn.model);
-    const reply =
-      replies.get(asked) ?? (await call(sent(), drawn, unit, loaded, ports, spending, signal));
+    const reply = await call(sent(), drawn, unit, loaded, ports, spending, signal);
     if (!wasRaised && needsRaisedLimit(prompt, reply)) {
       loaded.raisedLimits.add(drawn.model);
       const name = agents.models[drawn.how.model] ?? "the model";
@@ -78,10 +74,8 @@ export async function sample(
     }
     if (reply.kind === "answered" && reply.imagesLeftOut)
       blind.add(agents.models[drawn.how.model] ?? "");
-    replies.set(asked, reply);
     return reply;
   });
-  unfinished.delete(id);
   const sample = { role: task.role, round: task.round, n: task.n, model: drawn.model, answer };
   const unseen = blind.size + lost.length > 0 && { unseenImages: { models: [...blind], lost } };
   return [{ kind: "answered", at: ports.clock.now(), unit, attempt, sample, ...unseen }];

@@ -1,6 +1,6 @@
 // A run that this process has loaded: its state and its actions in progress.
 import type { Instant } from "../../core/kernel.ts";
-import type { Due } from "../../core/run/action.ts";
+import type { Action, Due } from "../../core/run/action.ts";
 import { keyOf, actions, laneOf } from "../../core/run/action-table.ts";
 import type { Event } from "../../core/run/event.ts";
 import { isRoutine } from "../../core/run/awaited.ts";
@@ -9,7 +9,7 @@ import type { Sum } from "../../core/run/budget/spend.ts";
 import { retryAt } from "../../core/run/retries.ts";
 import type { Run } from "../../core/run/state.ts";
 import { Headroom, plus } from "../budget/headroom.ts";
-import type { Replies, Version } from "../ports.ts";
+import type { Version } from "../ports.ts";
 import type { Conversations } from "./conversations.ts";
 
 export interface LoadedRun {
@@ -17,9 +17,10 @@ export interface LoadedRun {
   version: Version;
   /** Lanes of the actions in progress. */
   readonly inFlight: Set<string>;
+  /** The same actions, each with the step that its agent has reported last, as it was said. */
+  readonly steps: Map<Action, string | null>;
   /** Aborts the model calls and sandbox jobs of the actions in progress. */
   work: AbortController;
-  readonly replies: Replies;
   readonly conversations: Conversations;
   /** The models whose output limit was raised, by index. */
   readonly raisedLimits: Set<number>;
@@ -51,8 +52,8 @@ export function load(run: Run, version: Version, conversations: Conversations): 
     run,
     version,
     inFlight: new Set(),
+    steps: new Map(),
     work: new AbortController(),
-    replies: new Map(),
     conversations,
     raisedLimits: new Set(),
     promised: { microUsd: 0, tokens: 0 },

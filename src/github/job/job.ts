@@ -40,7 +40,7 @@ export interface Connection extends Pick<
   sweep(runs: Runs): Promise<void>;
 }
 
-interface EnginePorts extends Pick<Ports, "repository" | "replies"> {
+interface EnginePorts extends Pick<Ports, "repository"> {
   readonly journal: Journal;
   readonly days: DayStore;
   /** The same model, whose calls wait until the job may spend. */
@@ -88,8 +88,6 @@ export async function runJob(parts: JobParts): Promise<Ending> {
   let ending: Ending;
   try {
     ending = await work(parts, session.value, job);
-    // What is left belongs to samples that nobody waits for.
-    if (ending === "idle") session.value.replies.clear();
   } finally {
     job.end();
     // A cancelled job has 7.5 s, and the engine may use 5 of them. `lost` reports failures.
@@ -117,8 +115,7 @@ async function sayIfPaused({ cancelled, clock, times }: JobParts, job: Job): Pro
 
 function assemble(parts: JobParts, session: Session) {
   const { clock, log, labels, times } = parts;
-  const { cursor, lease, load, journal, days, replies: unfinished } = session;
-  const stores = { journal, days, replies: unfinished };
+  const { cursor, lease, load, journal, days } = session;
   const github = parts.connect(session);
   let isOver = false;
   const maySpend = async (): Promise<boolean> => {
@@ -136,7 +133,7 @@ function assemble(parts: JobParts, session: Session) {
       }
     },
   });
-  const opened = parts.open({ ...stores, guarded, repository: () => github.repository });
+  const opened = parts.open({ journal, days, guarded, repository: () => github.repository });
   opened.engine.adopt();
   const replies: Repository = {
     ...github.repository,

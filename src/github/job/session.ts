@@ -3,11 +3,11 @@ import { no, ok, type Instant, type Result } from "../../core/kernel.ts";
 import { issueOf } from "../../core/run/names.ts";
 import { dayOf, memoryDays, type DayStore } from "../../engine/day-store.ts";
 import type { Log } from "../../engine/log.ts";
-import type { Clock, Journal, Replies } from "../../engine/ports.ts";
+import type { Clock, Journal } from "../../engine/ports.ts";
 import { redact } from "../../engine/secrets.ts";
 import type { JournalRef } from "../journal/ref.ts";
 import { openRunFiles } from "../journal/run-files.ts";
-import { readStored, type State, type Stored } from "../journal/state.ts";
+import { readStored, type Stored } from "../journal/state.ts";
 import type { Identity } from "../repository/comments.ts";
 import { wait } from "../waiting.ts";
 import { reachMs } from "../webhook/redeliver.ts";
@@ -18,7 +18,6 @@ import { leaseMs, type JobTimes } from "./times.ts";
 export interface Session {
   readonly journal: Journal;
   readonly days: DayStore;
-  readonly replies: Replies;
   readonly cursor: Cursor;
   readonly lease: Lease;
   /** All accounts that jobs have written as, this job's included. */
@@ -47,7 +46,6 @@ export interface SessionParts {
 
 /** So many of the newest runs are loaded for the cost estimate. */
 const historyMax = 20;
-const repliesCharsMax = 1_000_000;
 
 /**
  * When it resolves, every write of earlier jobs can be read. Throws OutsideError.
@@ -88,7 +86,6 @@ async function take(parts: SessionParts, { snapshot, state }: Stored): Promise<S
     unsent: new Map(state?.unsent),
   };
   const days = recentDays(state?.days ?? {}, clock.now());
-  const replies = readReplies(state?.replies);
   const others = (state?.identities ?? []).filter(({ login }) => login !== identity.login);
   const identities = [...others, { appId: identity.appId, login: identity.login }];
   const hearsApprovedCi = state?.hearsApprovedCi ?? parts.endsApprovedCi ?? false;
@@ -102,7 +99,6 @@ async function take(parts: SessionParts, { snapshot, state }: Stored): Promise<S
       identities,
       ...cursor,
       unsent: [...cursor.unsent].map(([id, words]) => [id, redact(words)]),
-      replies: storedReplies(replies),
       ...(hearsApprovedCi && { hearsApprovedCi }),
       days: Object.fromEntries(days),
     }),
@@ -116,7 +112,6 @@ async function take(parts: SessionParts, { snapshot, state }: Stored): Promise<S
   return {
     journal: { ...files.journal, flush: lease.flush },
     days: memoryDays(days),
-    replies,
     cursor,
     lease,
     identities,
@@ -130,17 +125,4 @@ async function take(parts: SessionParts, { snapshot, state }: Stored): Promise<S
 function recentDays(days: Readonly<Record<string, number>>, now: Instant): Map<string, number> {
   const yesterday = dayOf(now - 86_400_000);
   return new Map(Object.entries(days).filter(([key]) => key >= yesterday));
-}
-
-const readReplies = (stored: State["replies"] = {}): Replies =>
-  new Map(Object.entries(stored).map(([key, all]) => [key, new Map(Object.entries(all))]));
-
-/** Every save carries them again, so beyond a limit only the newest samples' are kept. */
-function storedReplies(replies: Replies): State["replies"] {
-  let room = repliesCharsMax;
-  const kept = [...replies].toReversed().filter(([, all]) => {
-    for (const { text } of all.values()) room -= text.length;
-    return all.size > 0 && room >= 0;
-  });
-  return Object.fromEntries(kept.toReversed().map(([key, all]) => [key, Object.fromEntries(all)]));
 }

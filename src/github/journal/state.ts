@@ -6,20 +6,10 @@ import { journalRef, startOver, type JournalRef } from "./ref.ts";
 
 const statePath = "state.json";
 
-const usage = z.object({ inputTokens: z.number(), outputTokens: z.number(), microUsd: z.number() });
-
-const reply = z.discriminatedUnion("kind", [
-  z.object({
-    kind: z.literal("answered"),
-    text: z.string(),
-    finish: z.enum(["stop", "length", "filter"]),
-    thinkingCutAt: z.number().exactOptional(),
-    usage,
-  }),
-  z.object({ kind: z.literal("refused"), text: z.string(), usage }),
-]);
-
-/** Fields are stored, so they are never renamed. Times are milliseconds since 1970. */
+/**
+ * Fields are stored, so they are never renamed. Times are milliseconds since 1970. The field
+ * `replies` of earlier versions is dropped.
+ */
 const schema = z.object({
   format: z.literal(1),
   /** A copy of the repository may carry the ref, but not its runs. */
@@ -37,8 +27,6 @@ const schema = z.object({
   handled: z.record(z.string(), z.number()),
   /** Replies that may not be written yet, by the id of the command's comment. */
   unsent: z.array(z.tuple([z.number(), z.string()])),
-  /** What models have replied in samples that are not done. */
-  replies: z.record(z.string(), z.record(z.string(), reply)).optional(),
   /** The end of approved CI has started a job in this repository, so none needs to wait for it. */
   hearsApprovedCi: z.literal(true).optional(),
   /** The daily spending ledger. */

@@ -117,10 +117,11 @@ it("does not buy a reply again whose sample was not done when the job died", asy
   await s.pass(21_000);
   first.freeze();
   expect(savedAnswers(s)).toEqual([]);
+  expect(s.git("ls-tree", "--name-only", "refs/quorum/journal")).toContain("conversations");
 
   expect(await s.job(schedule)).toBe("idle");
   expect((await s.status(issue))?.body).toContain("/quorum approve");
-  expect(s.git("show", "refs/quorum/journal:state.json")).toContain('"replies":{}');
+  expect(s.git("ls-tree", "--name-only", "refs/quorum/journal")).not.toContain("conversations");
   const calls = s.calls.splice(0).length;
   await s.labelled();
   await s.job();

@@ -19,6 +19,7 @@ afterEach(tearDown);
 const silent = { debug() {}, info() {}, warn() {}, error() {} };
 const idOf = (issue: number) =>
   runId({ installation: 0, id: 7, owner: "", name: "" }, issue, "abcd");
+const key = "sample/0/1/code.0/1";
 const event = (at: number): Event => ({ kind: "resumed", at });
 
 async function open(fetcher = fetch) {
@@ -88,6 +89,17 @@ it("opens a state of format 1, but not in a copy of the repository", async () =>
   expect((await readStored(ref, 8)).state).toBeNull();
 });
 
+it("opens a state with the replies that earlier versions kept in it", async () => {
+  const { ref, save } = await open();
+  const lease = { job: "5.1", until: 2 };
+  const state = { format: 1, repository: 7, createdAt: 1, lease, since: 3, identities: [] };
+  const whole = { ...state, handled: {}, unsent: [], days: {} };
+  const usage = { inputTokens: 1, outputTokens: 1, microUsd: 1 };
+  const replies = { [`7/1-abcd ${key}`]: { digest: { kind: "refused", text: "No.", usage } } };
+  await save(null, [["state.json", JSON.stringify({ ...whole, replies })]]);
+  expect((await readStored(ref, 7)).state).toEqual(whole);
+});
+
 it.each(["{", '{"format":2}'])("refuses the state %s without changing it", async (text) => {
   const { ref, save } = await open();
   await save(null, [["state.json", text]]);
@@ -124,8 +136,6 @@ it("reads a run up to a missing file, and appends nothing to it", async () => {
   expect(() => [...journal.read(idOf(1))]).toThrow("1.jsonl is missing");
   expect(journal.append(idOf(1), 1, [event(2)]).ok).toBe(false);
 });
-
-const key = "sample/0/1/code.0/1";
 
 it("saves a growing conversation as differences, and removes it when its run ends", async () => {
   const { ref, git, save } = await open();

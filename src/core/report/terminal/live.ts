@@ -31,6 +31,32 @@ export function oneLine(event: Event, run: Run): string | null {
   return words === null ? null : flat(words, lineMax);
 }
 
+/**
+ * For a run on a copy of the repository on this machine. It goes through pushes, pull requests and
+ * gates as on GitHub, but those words would say that something has left the machine.
+ */
+export function localLine(event: Event, run: Run): string | null {
+  switch (event.kind) {
+    case "pushed":
+      return `${idOf(run, event.unit)} committed as ${short(event.head)} in the local copy`;
+    case "merged":
+      return `${merged(event, run)} in the local copy`;
+    case "lineOpened":
+      return `the result is collected on the branch ${run.branch.name} of the local copy`;
+    case "resumed":
+      return "the run was resumed";
+    case "opened":
+    case "looked":
+    case "gatePosted":
+    case "lineLooked":
+    case "finalOpened":
+    case "childClosed":
+      return null;
+    default:
+      return oneLine(event, run);
+  }
+}
+
 const silent = [
   "called",
   "tested",
@@ -195,9 +221,11 @@ function baseTested({ because, tests, findings }: EventOf<"rehearsed">, run: Run
   return `the test command reports ${many(tests, "test")} on the base`;
 }
 
-function actionFailed({ key, because }: EventOf<"faltered">, run: Run): string {
+function actionFailed({ key, because, retryAfterMs }: EventOf<"faltered">, run: Run): string {
   const retry = run.retries.get(key);
   if (retry?.lasting) return `error: ${because}`;
+  // Each process finds out anew what a server refuses, and then asks without it at once.
+  if (retryAfterMs === 0) return `note: ${because}; asking again`;
   const times = retry && retry.times > 1 ? ` (${retry.times} times)` : "";
   return `error${times}, retrying: ${because}`;
 }
