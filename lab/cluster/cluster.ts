@@ -18,6 +18,8 @@ export interface Shape {
   readonly workers: number;
   readonly repositories: number;
   readonly latencyMs: number;
+  /** How many commands some authors of code run, so that faults hit long samples. */
+  readonly commands?: number;
   /** In place of the quiet time of runs; their other waits shrink with it. */
   readonly quietMs: number | null;
   readonly limits: Limits;
@@ -53,7 +55,11 @@ export async function startCluster(shape: Shape, scope: Scope) {
   const github = await openGithub(scope, shape.repositories, port);
   /** Emits a worker's name when it calls the model or writes to GitHub. */
   const acts = new EventEmitter();
-  const model = await openModelServer(shape.latencyMs, (by) => acts.emit(by, "call"));
+  const model = await openModelServer(
+    shape.latencyMs,
+    (by) => acts.emit(by, "call"),
+    shape.commands,
+  );
   scope.atEnd(model.close);
   const shared = { ...github.variables, ...variablesOf(shape), OPENAI_BASE_URL: model.url };
   const open = (name: string, own: Variables, core?: number) =>

@@ -9,6 +9,10 @@ import { listen } from "./ports.ts";
 export interface Call {
   /** Equal for the same turn of the same sample. */
   readonly key: string;
+  /** Equal for all turns of a sample. */
+  readonly sample: string;
+  /** The number of replies before it in its conversation. */
+  readonly turn: number;
   /** The API key, which names a worker. */
   readonly by: string;
   readonly from: number;
@@ -19,22 +23,42 @@ export interface Call {
 
 const requestShape = z.object({
   seed: z.number(),
-  messages: z.array(z.object({ content: z.string() })),
+  messages: z.array(z.object({ role: z.string(), content: z.string() })),
 });
 
-/** @param onCall is told the worker when a call arrives. */
-export async function openModelServer(latencyMs: number, onCall: (by: string) => void) {
+/**
+ * @param onCall is told the worker when a call arrives.
+ * @param commands how many the authors of code run before they answer, on three of ten issues.
+ */
+export async function openModelServer(
+  latencyMs: number,
+  onCall: (by: string) => void,
+  commands = 0,
+) {
   const calls: Call[] = [];
   const server = createServer((request, response) => {
     const by = request.headers.authorization?.replace("Bearer ", "") ?? "";
     const answer = ({ seed, messages }: z.output<typeof requestShape>): void => {
       if (response.destroyed) return;
       const prompt = messages.map(({ content }) => content).join("\n");
-      const message = { role: "assistant", content: replyTo(prompt) };
+      const turn = messages.filter(({ role }) => role === "assistant").length;
+      const reply = replyTo(prompt);
+      const isLong = /^@@ src\/add\d*[147]\.js/mu.test(reply) && turn < commands;
+      const content = isLong ? `SHELL\n${fenced(`echo step ${turn}\n`)}` : reply;
+      const message = { role: "assistant", content };
       const [input, output] = [prompt, message.content].map((one) => Math.ceil(one.length / 4));
       const usage = { prompt_tokens: input, completion_tokens: output };
       const key = hash("sha256", `${seed} ${prompt}`).slice(0, 12);
-      const call = { key, by, from: Date.now(), tokens: (input ?? 0) + (output ?? 0) };
+      const opening = messages.slice(0, 2).map((one) => one.content);
+      const sample = hash("sha256", `${seed} ${opening.join()}`).slice(0, 12);
+      const call = {
+        key,
+        sample,
+        turn,
+        by,
+        from: Date.now(),
+        tokens: (input ?? 0) + (output ?? 0),
+      };
       const timer = setTimeout(() => {
         response.off("close", abandon);
         calls.push({ ...call, to: Date.now(), isAnswered: true });
@@ -59,7 +83,7 @@ export async function openModelServer(latencyMs: number, onCall: (by: string) =>
 const fenced = (text: string): string => `\`\`\`\n${text}\`\`\``;
 
 /** A server gets no `prompt.about`, so the role is told by the form that the answer must have. */
-function replyTo(prompt: string): string {
+export function replyTo(prompt: string): string {
   const [name, result] = Object.entries(demandsIn(prompt))[0] ?? ["", 0];
   const [code, test] = [`src/${name}.js`, `test/${name}.test.js`];
   if (prompt.includes("\napprove: ")) {

@@ -17,7 +17,7 @@ export interface Setting extends Shape {
 const stalledMs = 300_000;
 
 export async function play(setting: Setting, scope: Scope, say: (line: string) => void) {
-  const cluster = await startCluster(setting, scope);
+  const cluster = await startCluster({ ...setting, commands: setting.faults ? 8 : 0 }, scope);
   const { db, heads, owners } = await observe(cluster.url, scope);
   const { github } = cluster;
   const [faults, { stop }] = [new Array<Fault>(), scope];

@@ -2,6 +2,7 @@
 import { defaultPacing } from "../../src/github/api/rate-limit.ts";
 import type { Evidence } from "./evidence.ts";
 import { delaysOf, type Delay } from "./judge/delays.ts";
+import { setbacks } from "./judge/twice.ts";
 import { peaksOf } from "./judge/limits.ts";
 import type { Usage } from "./usage.ts";
 
@@ -19,6 +20,7 @@ const table = (head: Row, rows: readonly Row[]): string =>
 
 export function faultsReport(evidence: Evidence): string {
   const { faults, issues, records, acknowledged, jobs, calls, writes } = evidence;
+  const late = setbacks(calls).filter(({ reached }) => reached > 0);
   const kinds = [...Map.groupBy(faults, ({ kind }) => kind)];
   const counts = [
     ["Faults", kinds.map(([kind, all]) => `${all.length} × ${kind}`).join(", ")],
@@ -27,6 +29,10 @@ export function faultsReport(evidence: Evidence): string {
       [issues, records, acknowledged].map((all) => all.length).join("; "),
     ],
     ["Jobs; model calls; GitHub writes", `${jobs.length}; ${calls.length}; ${writes.length}`],
+    [
+      "Samples interrupted after their first call; most calls made again",
+      `${late.length}; ${Math.max(0, ...late.map((one) => one.calls))}`,
+    ],
     ...peaksOf(evidence).map(([what, most, limit]) => [`Most ${what}`, `${most} of ${limit}`]),
   ];
   const nameOf = ({ of, fault, otherCause }: Delay): string =>

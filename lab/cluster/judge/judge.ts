@@ -3,9 +3,9 @@ import type { Evidence } from "../evidence.ts";
 import { slow } from "./delays.ts";
 import { exceeded } from "./limits.ts";
 import { lost, unfinished } from "./lost.ts";
-import { together, twice } from "./twice.ts";
+import { rebought, together, twice } from "./twice.ts";
 
-const judges = { lost, unfinished, twice, together, exceeded, slow };
+const judges = { lost, unfinished, twice, rebought, together, exceeded, slow };
 
 /** @returns one line for each violation, which starts with its kind. */
 export const judge = (evidence: Evidence): readonly string[] =>

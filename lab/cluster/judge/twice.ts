@@ -31,6 +31,24 @@ export function twice({ threads, repositories }: Evidence): readonly string[] {
 
 const markerIn = (body: string): string => /<!-- quorum:.*?-->/u.exec(body)?.[0] ?? body;
 
+const callsAgainMax = 5;
+
+/** For each time that a sample went back to an earlier turn, how many calls that cost. */
+export function setbacks(calls: Evidence["calls"]) {
+  return [...Map.groupBy(calls, ({ sample }) => sample)].flatMap(([sample, all]) => {
+    const turns = all.toSorted((a, b) => a.from - b.from).map(({ turn }) => turn);
+    return turns.flatMap((turn, i) => {
+      const reached = turns[i - 1] ?? -1;
+      return reached < turn ? [] : [{ sample, reached, calls: reached - turn + 1 }];
+    });
+  });
+}
+
+export const rebought = ({ calls }: Evidence): readonly string[] =>
+  setbacks(calls)
+    .filter((one) => one.calls > callsAgainMax)
+    .map((one) => `${one.calls} calls of the sample ${one.sample} were made again`);
+
 export function together({ calls, jobs, writes, owners, members, repositories }: Evidence) {
   const doubled = [...Map.groupBy([...calls, ...jobs], ({ key }) => key).values()].flatMap((same) =>
     same.flatMap((one, index) =>

@@ -25,7 +25,8 @@ const issue: Thread = { ...thread, number: 1, posts: [status("done")], pull: nul
 const view = { head: "quorum/1-abcd", sha: "", base: "main", isDraft: false, isMerged: true };
 const pull: Thread = { ...thread, number: 2, posts: [], pull: { ...view, checks: [] } };
 const asked = { repository, number: 1, name: "add1", result: 11, source: sourceOf("add1", 11) };
-const call = { key: "k", by: "worker-1", from: 500, to: 1001, isAnswered: false, tokens: 1 };
+const first = { key: "k", sample: "s", turn: 0 };
+const call = { ...first, by: "worker-1", from: 500, to: 1001, isAnswered: false, tokens: 1 };
 const again = { ...call, by: "worker-2", from: 12_000, to: 13_000, isAnswered: true };
 const write = { by: "worker-2", repository, what: "POST /pulls", at: 20_000 };
 const kill = { kind: "kill", from: 1000, to: 1000, worker: "worker-1", member: "a" } as const;
@@ -82,6 +83,15 @@ describe("the judge of a cluster", () => {
     ],
     ['got "Add add1" twice', { repositories: holding([], ["Add add1", "Add add1"]) }],
     ["at the same time", { calls: [call, { ...again, from: 900 }] }],
+    [
+      "rebought: 6 calls",
+      {
+        calls: [
+          { ...call, turn: 7 },
+          { ...again, turn: 2 },
+        ],
+      },
+    ],
     ["performed j at the", { jobs: many(2, () => ({ ...call, key: "j", queue: "sandbox" })) }],
     ["which worker-2 held", { writes: [{ ...write, by: "worker-1" }] }],
     ["3 model calls at once", { calls: many(3, (n) => ({ ...again, key: `${n}` })) }],
