@@ -22,7 +22,7 @@ interface Stream {
   readonly rows?: number;
 }
 
-export interface Screen {
+interface Screen {
   readonly stdout: Stream;
   readonly stderr: Stream;
   readonly env: Readonly<Record<string, string | undefined>>;

@@ -10,9 +10,11 @@ it("prints one plain line for each problem, without secrets and without each wri
   const { log } = openJobLog("info");
   log.info({ method: "POST", path: "/repos/octo/hello/pulls" }, "GitHub write");
   log.info({ issue: 7, result: "not permitted" }, "event handled");
+  log.info({ issue: 7, progress: "25 s · $0.01 spent · u1 verifying" }, "run is working");
   log.warn({ because: "refused\nthe-key-of-the-model" }, "sweep interrupted");
   expect(printed.mock.calls.flat()).toEqual([
     "#7 event handled: not permitted",
+    "#7 run is working: 25 s · $0.01 spent · u1 verifying",
     "warning: sweep interrupted: refused [redacted]",
   ]);
 });

@@ -1,6 +1,6 @@
 // One line a fact: what somebody sees who watches a run in a terminal.
 import { expect, it } from "vitest";
-import { oneLine } from "../../../../src/core/report/terminal/live.ts";
+import { localLine, oneLine } from "../../../../src/core/report/terminal/live.ts";
 import { dollars, duration, utc } from "../../../../src/core/report/numbers.ts";
 import * as story from "../story.ts";
 import * as facts from "../../run/facts.ts";
@@ -35,6 +35,15 @@ it("tells a run from the trigger to the final pull request", () => {
     u2 merged as eeeeeeeeeeee (2 of 2)
     final pull request #14 opened"
   `);
+});
+
+it("tells a local run without words that suggest that something left the machine", () => {
+  const lines = story.finished.flatMap(
+    (event, i) => localLine(event, story.told(story.finished.slice(0, i + 1))) ?? [],
+  );
+  expect(lines.filter((line) => /push|pull request|\bCI\b|gate/.test(line))).toEqual([]);
+  expect(lines).toContain("u1 committed as bbbbbbbbbbbb in the local copy");
+  expect(lines).toContain("u1 merged as cccccccccccc (1 of 2) in the local copy");
 });
 
 it("writes no line break and no terminal control, whatever a text holds", () => {
