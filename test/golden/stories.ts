@@ -1,4 +1,5 @@
 // Runs worth keeping: played in virtual time, recorded once, folded for ever.
+import { defaultConfig } from "../../src/core/config/config.ts";
 import type { Config } from "../../src/core/config/config.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
@@ -184,6 +185,41 @@ export const stories: Readonly<Record<string, Story>> = {
     await one.play();
     return one;
   },
+  async "kept-large"() {
+    const flagged = [{ id: "suppression", path: "u1/s1.txt", line: 1, text: "# noqa" }];
+    const one = stage({
+      troubles: { "Unit u1": "too large" },
+      config: { vote: { ...defaultConfig.vote, replan: true } },
+      terms: { keepsLarge: true },
+      agents: (usual) => ({
+        ...usual,
+        async sample(...given) {
+          const answer = await usual.sample(...given);
+          return answer.kind === "code" ? { ...answer, warned: ["suppression"], flagged } : answer;
+        },
+      }),
+    });
+    await until(one, (run) => Boolean(run.units[0]?.gatePosted));
+    return one;
+  },
+  "wrong-environment": () =>
+    played(
+      {
+        agents: (usual) => ({
+          ...usual,
+          sample: async (action, ...rest) =>
+            action.task.role === "code"
+              ? { kind: "spoiled", flag: "declined", cause: "no cmake", blamesEnvironment: true }
+              : usual.sample(action, ...rest),
+        }),
+      },
+      minute,
+    ),
+  "answers-only": () =>
+    played({
+      sandbox: () => ({ run: async () => ({ kind: "finished", code: 127, output: "", ms: 1 }) }),
+      terms: { issue: { number: 7, title: "How do I round?", body: "" } },
+    }),
   async stopped() {
     const one = await played({}, 9000);
     await order(one, "stopped");

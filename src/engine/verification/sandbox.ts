@@ -61,7 +61,12 @@ export interface ActionSandbox extends RunSandbox {
   /** For trying test commands: `tests` reuses the outcome of the one that is chosen. */
   readonly trials: TrialSandbox;
   /** A command of the test script, without the detected build step. */
-  readonly step: (command: string, tree: Tree, time: number) => Promise<SandboxOutcome>;
+  readonly step: (
+    command: string,
+    tree: Tree,
+    time: number,
+    base?: Tree,
+  ) => Promise<SandboxOutcome>;
 }
 
 /**
@@ -106,7 +111,11 @@ export function openRunSandboxes(
         else slow.delete(use.owner);
         return outcome;
       };
-      const known = () => fairly({ ...suite, job: base }, 1, { ...use, scope: "base" });
+      const known = () =>
+        fairly({ ...suite, job: base }, 1, {
+          ...use,
+          scope: use.scope === "part" ? "part" : "base",
+        });
       const isFirstOfBase = time === 1 && jobKey(job) === jobKey(base);
       return withoutMachineFaults({
         outcome: await again((slow.has(use.owner) ? patience : 1) * job.limitMs),
@@ -143,9 +152,16 @@ export function openRunSandboxes(
         const limitMs = limits.scriptSeconds * 1000 + 2 * (run.findings?.buildMs ?? 0);
         return once({ ...job, ...(await shared(job.tree)), limitMs }, time, of("part"));
       },
-      async step(command, tree, time) {
-        const job = { ...(await shared(tree)), command, setup: run.started.config.setup };
-        return once({ ...job, limitMs: limits.testSeconds * 1000 }, time, of("part"));
+      async step(command, tree, time, base) {
+        const terms = {
+          command,
+          setup: run.started.config.setup,
+          limitMs: limits.testSeconds * 1000,
+        };
+        const jobOn = async (one: Tree) => ({ ...(await shared(one)), ...terms });
+        if (!base) return once(await jobOn(tree), time, of("part"));
+        const suite = { job: await jobOn(tree), base: await jobOn(base), byExitCode: true };
+        return fairly(suite, time, of("part"));
       },
       async shell(name, tree, text, start) {
         if (sandbox === null) throw noSandbox();

@@ -7,8 +7,8 @@ import { shown } from "../../core/verify/trial.ts";
 import { ran } from "./sandbox.ts";
 
 export interface ScriptCheck extends TestScript {
-  /** Runs a command on a tree, for the first time (1) or again. */
-  readonly run: (command: string, tree: Tree, time: number) => Promise<SandboxOutcome>;
+  /** Runs a command on a tree, for the first time (1) or again; see `RunSandbox.tests`. */
+  readonly run: (command: string, tree: Tree, time: number, base?: Tree) => Promise<SandboxOutcome>;
 }
 
 const succeeded = (outcome: SandboxOutcome): boolean =>
@@ -28,7 +28,7 @@ export async function brokenStep(
     let after = ran(await run(step.command, tree, 1));
     if (!succeeded(after) && !succeeded(ran(await run(step.command, base, 1)))) continue;
     // The script includes the tests, of which one may be flaky.
-    if (!succeeded(after)) after = ran(await run(step.command, tree, 2));
+    if (!succeeded(after)) after = ran(await run(step.command, tree, 2, base));
     if (!succeeded(after)) return refusal(step, after.output);
     if (step === whole) break;
   }

@@ -203,7 +203,8 @@ function whatNext(run: Run, place: Place): string {
   if (run.phase.kind === "failed") {
     return `Quorum ${kept}. This is a bug in Quorum: please report it with the replay output.`;
   }
-  if (spend.noAgreement === 0) {
+  // An earlier election without agreement is not why an action failed.
+  if (spend.noAgreement === 0 || [...run.retries.values()].some(({ lasting }) => lasting)) {
     return `Quorum ${kept} and stopped. Fix the cause, ${place.kept ? "then retry." : again}`;
   }
   return `Quorum ${kept}. Clarify the issue or try other models, ${again}`;
