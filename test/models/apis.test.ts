@@ -306,6 +306,22 @@ describe("an ending", () => {
 });
 
 describe("a server that lacks something", () => {
+  it.each([
+    [400, "registry.ollama.ai/library/gemma does not support tools"],
+    [400, '"auto" tool choice requires --enable-auto-tool-choice and --tool-call-parser to be set'],
+    [500, "tools param requires --jinja flag"],
+    [404, "No endpoints found that support tool use."],
+    [400, "Unrecognized request argument supplied: tools"],
+  ])("gets tools as text after %i %s", async (status, message) => {
+    const { ask, sent } = serving(chat, [status, error(message)], [200, given.chatCompletion]);
+    const turns = [{ reply: "", calls: [{ ...call, result: "a.js" }], feedback: "" }];
+    expect(await ask({ ...full, turns })).toMatchObject({ retryAfterMs: 0 });
+    expect(await ask({ ...full, turns })).toMatchObject({ kind: "answered" });
+    const body = JSON.stringify(sent[1]?.body);
+    expect(body).not.toMatch(/"tool/);
+    expect(body).toContain("a.js");
+  });
+
   it(`gets a temperature in place of an effort, and no cache mark: ${from.openAiCache}`, async () => {
     const { ask, sent, model, how } = serving(
       responses,
