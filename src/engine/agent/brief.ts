@@ -70,6 +70,7 @@ export async function briefJob(task: TaskOf<"brief">, context: Context): Promise
     ["repository", text] as const,
   ];
   let tried: Answer | null = null;
+  let examples: readonly string[] = [];
   return {
     task,
     asked: withWishes(
@@ -94,7 +95,11 @@ export async function briefJob(task: TaskOf<"brief">, context: Context): Promise
       if (problem !== "")
         return { answer: spoiled("format", problem), feedback: { problem, next: again } };
       if (proposed.kind === "holds" && sandbox) {
-        const checked = await tryHolds(proposed.reply, commandIn(body), { ...context, sandbox });
+        const checked = await tryHolds(
+          proposed.reply,
+          { command: commandIn(body), examples },
+          { ...context, sandbox },
+        );
         tried = checked.answer;
         return checked;
       }
@@ -102,6 +107,9 @@ export async function briefJob(task: TaskOf<"brief">, context: Context): Promise
       const { brief, doubts: found } = await tryBrief(proposed, context);
       const doubts = [...(contracts ? contractMistakes(body) : []), ...found];
       tried = { kind: "brief", brief };
+      examples = brief.requirements.flatMap(({ example: e }) =>
+        e ? `${e.call} gives ${e.today}` : [],
+      );
       if (doubts.length === 0) return { answer: tried };
       const next = `${again} Or reply \`ANSWER as it is\`: ${leftOut(contracts)} left out.`;
       return { answer: tried, feedback: { problem: doubts.join("\n"), next } };
@@ -117,22 +125,26 @@ const leftOut = (contracts: boolean): string =>
 /** They are not about the new brief of a unit that failed. */
 const wishesOf = ({ run }: Context) => (run.phase.kind === "briefing" ? run.planning : undefined);
 
-/** What a workspace showed is no evidence, so the author's command is run again on a fresh copy. */
+/**
+ * What a workspace showed is no evidence, so the author's command is run again on a fresh copy.
+ * Without a command, the examples that Quorum ran for its earlier brief will do.
+ */
 async function tryHolds(
   reply: string,
-  command: string,
+  { command, examples }: { readonly command: string; readonly examples: readonly string[] },
   { tree, sandbox }: Context & { readonly sandbox: RunSandbox },
 ): Promise<Checked> {
   const withEvidence = (evidence: string): Answer => ({
     kind: "brief",
     brief: { kind: "holds", reply: `${reply}\n\n${evidence}` },
   });
+  const withRun = (text: string): Checked => ({
+    answer: withEvidence(`Run on today's code:\n\n${text.replace(/^/gmu, "    ")}`),
+  });
+  if (command === "" && examples.length > 0) return withRun(examples.slice(0, 10).join("\n"));
   const outcome = command === "" ? null : ran(await sandbox.command({ tree, command }, 1));
   const output = clipped(outcome?.output.trim() ?? "", 1500);
-  if (outcome?.kind === "finished" && outcome.code === 0) {
-    const shown = `$ ${command}\n${output}`.replace(/^/gmu, "    ");
-    return { answer: withEvidence(`Run on today's code:\n\n${shown}`) };
-  }
+  if (outcome?.kind === "finished" && outcome.code === 0) return withRun(`$ ${command}\n${output}`);
   const problem = outcome ? `The command fails:\n${output}` : "No command shows that it holds.";
   const next =
     "Send the brief again with a `command:` before `reply:`, or reply `ANSWER as it is` if it " +

@@ -10,8 +10,9 @@ import { edited } from "./suites.ts";
 
 /** The state of a workspace. The sandbox's folder only keeps what is ignored beside it. */
 export interface Draft {
+  /** The tree that the agent first saw, which its edits apply to. */
+  readonly first: Tree;
   tree(): Tree;
-  /** Against the tree that the agent first saw. */
   edits(): readonly Edit[];
   /** The edits that make an answer: without scratch files. */
   solution(words: string): readonly Edit[];
@@ -45,6 +46,7 @@ export function openDraft(
     return draft.errors;
   };
   return {
+    first,
     tree,
     apply,
     edits: () => edits,

@@ -9,6 +9,8 @@ export interface Workspace {
   readonly draft: Draft;
   readonly sandbox: RunSandbox;
   readonly limitSeconds: number;
+  /** The lines of the latest output that was cut, so that a slow command need not run again. */
+  cut?: readonly string[];
 }
 
 /**
@@ -16,11 +18,14 @@ export interface Workspace {
  * @param hasRun whether the agent ran a command before, and may count on the files that it left.
  */
 export async function runCommand(
-  { name, draft, sandbox, limitSeconds }: Workspace,
+  workspace: Workspace,
   command: string,
   { charsMax, hasRun }: { readonly charsMax: number; readonly hasRun: boolean },
 ): Promise<{ readonly text: string; readonly hasFailed: boolean }> {
-  const result = await sandbox.shell(name, draft.tree(), command);
+  const { name, draft, sandbox, limitSeconds } = workspace;
+  const from = /^\s*read-on (\d+)\s*$/u.exec(command)?.[1];
+  if (from) return { text: readOn(workspace.cut, Number(from), charsMax), hasFailed: false };
+  const result = await sandbox.shell(name, draft.tree(), command, draft.first);
   // The agent's own files can be what does not fit, and only it can remove them.
   if (result.kind === "unavailable" && result.lasting && draft.edits().length > 0) {
     return { text: `[Not run: ${result.because}]`, hasFailed: true };
@@ -35,7 +40,9 @@ export async function runCommand(
     listed("Undone", undone, (cause) => cause),
     listed("Not kept", leftOut, ({ path, cause }) => `${path} (${cause})`),
   ].flatMap((note) => (note === "" ? [] : `[${note}]`));
-  const text = [cutOutput(outcome.output, charsMax), ...notes].join("\n").trim();
+  const output = outcome.output.replace(colourCodes, "").replaceAll("\0", "␀").trimEnd();
+  if (output.length > charsMax) workspace.cut = output.split("\n");
+  const text = [cutOutput(output, charsMax), ...notes].join("\n").trim();
   const hasFailed = outcome.kind === "limit" || outcome.code !== 0;
   return { text: text || "[No output.]", hasFailed };
 }
@@ -59,15 +66,24 @@ function listed<T>(heading: string, all: readonly T[], textOf: (one: T) => strin
   return `${heading}: ${shown.join(", ")}${rest}`;
 }
 
-/** The start and the end, without colour codes, and a note on how to read the rest. */
+const colourCodes = /\u001b\[[\d;?]*[A-Za-z]/gu;
+
+const cutNote = (from: number, to: number): string =>
+  `[Lines ${from}-${to} are cut. The command \`read-on ${from}\`, alone, shows them.]`;
+
 function cutOutput(output: string, charsMax: number): string {
-  const plain = output.replace(/\u001b\[[\d;?]*[A-Za-z]/gu, "").replaceAll("\0", "␀");
-  if (plain.length <= charsMax) return plain.trimEnd();
+  if (output.length <= charsMax) return output;
   const half = Math.floor(charsMax / 2);
-  const [head, tail] = [plain.slice(0, half), plain.slice(-half)];
-  const lineAt = (place: number): number => plain.slice(0, place).split("\n").length;
-  const note = `[Lines ${lineAt(half)}-${lineAt(plain.length - half)} are cut. ${readOn}]`;
-  return `${head}\n${note}\n${tail.trimEnd()}`.toWellFormed();
+  const lineAt = (place: number): number => output.slice(0, place).split("\n").length;
+  const note = cutNote(lineAt(half), lineAt(output.length - half));
+  return `${output.slice(0, half)}\n${note}\n${output.slice(-half)}`.toWellFormed();
 }
 
-const readOn = "Send the output to a file in /tmp, and read parts of that.";
+function readOn(lines: readonly string[] | undefined, from: number, charsMax: number): string {
+  if (!lines) return "[That output is no longer kept. Run its command again.]";
+  if (from < 1 || from > lines.length) return `[The output has ${lines.length} lines.]`;
+  let [text, next] = [clipped(lines[from - 1] ?? "", charsMax), from + 1];
+  for (; next <= lines.length && text.length + (lines[next - 1] ?? "").length < charsMax; next += 1)
+    text += `\n${lines[next - 1]}`;
+  return next > lines.length ? text : `${text}\n${cutNote(next, lines.length)}`;
+}

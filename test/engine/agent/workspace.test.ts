@@ -100,8 +100,15 @@ describe.skipIf(!isolates)("an author with a workspace", () => {
   });
 
   it("sees both ends of a long output, and can read the rest", async () => {
-    const asked = await ask(place, coding, shell("seq 100000"), swap(right));
-    const [result = ""] = resultsIn(asked);
+    const asked = await ask(
+      place,
+      coding,
+      shell("seq 100000"),
+      shell("read-on 50000"),
+      swap(right),
+    );
+    const [result = "", rest] = resultsIn(asked);
+    expect(rest).toMatch(/\n50000\n50001\n[^]*read-on 52/u);
     expect(result).toMatch(/\n1\n2\n[^]*\[Lines \d+-\d+ are cut[^]*\n100000\n/u);
     expect(result.length).toBeLessThan(17_000);
   });
