@@ -37,7 +37,7 @@ import type { TriggerContext } from "./trigger/start.ts";
 import type { Home } from "./takeover/import.ts";
 import { readRecord } from "./takeover/record.ts";
 import { makeTakeovers, noTakeovers } from "./takeover/takeovers.ts";
-import { makeTurns } from "./webhook/serial.ts";
+import { makeTurns } from "../engine/limits/serial.ts";
 import { makeWelcomes } from "./welcome/queue.ts";
 
 export interface GithubEdge {

@@ -11,7 +11,7 @@ import { targetReads } from "../../src/github/trigger/target.ts";
 import { recentChecks } from "../../src/github/trigger/other-ci.ts";
 import { request, type TriggerContext } from "../../src/github/trigger/start.ts";
 import { defaultLabels } from "../../src/github/webhook/outcome.ts";
-import { makeTurns } from "../../src/github/webhook/serial.ts";
+import { makeTurns } from "../../src/engine/limits/serial.ts";
 import { openRuns } from "../../src/runs.ts";
 import { openJournal } from "../../src/sqlite/journal.ts";
 import { silence } from "../github/world.ts";

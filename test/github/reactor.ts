@@ -4,7 +4,7 @@ import { OutsideError, type Repository } from "../../src/engine/ports.ts";
 import { makeReplyLimit } from "../../src/github/trigger/reply-limit.ts";
 import { defaultLabels, type IssueNow } from "../../src/github/webhook/outcome.ts";
 import { makeWebhookHandler } from "../../src/github/webhook/handle.ts";
-import { makeTurns } from "../../src/github/webhook/serial.ts";
+import { makeTurns } from "../../src/engine/limits/serial.ts";
 import { fakeRepository } from "./memory.ts";
 import { fakeRuns, silence, standingClock } from "./world.ts";
 

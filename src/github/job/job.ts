@@ -17,7 +17,7 @@ import { makeReplyLimit } from "../trigger/reply-limit.ts";
 import type { TriggerContext } from "../trigger/start.ts";
 import { wait } from "../waiting.ts";
 import type { Labels } from "../webhook/outcome.ts";
-import { makeTurns } from "../webhook/serial.ts";
+import { makeTurns } from "../../engine/limits/serial.ts";
 import { isCiRunning } from "./approved-ci.ts";
 import { sayPaused } from "./cancelled.ts";
 import type { Feed } from "./feed.ts";

@@ -6,7 +6,7 @@ import { actionsApp } from "../../core/run/workflow-token.ts";
 import { OutsideError, type CheckDraft, type Repository } from "../../engine/ports.ts";
 import * as answers from "../api/responses.ts";
 import type { Api } from "../api/request.ts";
-import { makeTurns } from "../webhook/serial.ts";
+import { makeTurns } from "../../engine/limits/serial.ts";
 import { isOwnCheck, listCiRuns } from "./own-checks.ts";
 
 const summaryMax = 4000;

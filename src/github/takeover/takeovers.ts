@@ -11,7 +11,7 @@ import { reply } from "../trigger/reply.ts";
 import type { TriggerContext } from "../trigger/start.ts";
 import { commentNumber, type Outcome, type Place } from "../webhook/outcome.ts";
 import { labelKey } from "../webhook/payload.ts";
-import { makeTurns } from "../webhook/serial.ts";
+import { makeTurns } from "../../engine/limits/serial.ts";
 import { look, mayBeJobs, type Looked, type Need, type Standing } from "./look.ts";
 import { isTaken, readRecord } from "./record.ts";
 import type { TakeoverParts } from "./takeover.ts";

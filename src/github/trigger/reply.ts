@@ -5,7 +5,7 @@ import type { RepositoryRef } from "../../core/run/names.ts";
 import type { Repository } from "../../engine/ports.ts";
 import type { Posted, Reaction, Subject, Threads } from "../repository/threads.ts";
 import type { IssueSeen, Outcome, Place } from "../webhook/outcome.ts";
-import type { Turns } from "../webhook/serial.ts";
+import type { Turns } from "../../engine/limits/serial.ts";
 import type { ReplyLimit, Write } from "./reply-limit.ts";
 
 export interface ReplyContext {

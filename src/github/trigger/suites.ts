@@ -7,7 +7,7 @@ import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
 import type { OwnChecks } from "../repository/checks.ts";
 import { suiteCheck } from "../repository/own-checks.ts";
-import { makeTurns } from "../webhook/serial.ts";
+import { makeTurns } from "../../engine/limits/serial.ts";
 
 interface Parts {
   readonly appId: number;

@@ -5,7 +5,7 @@ import type { Item } from "../../../src/github/job/feed.ts";
 import { openRequests } from "../../../src/github/job/requests.ts";
 import { makeReplyLimit } from "../../../src/github/trigger/reply-limit.ts";
 import { defaultLabels, ignored } from "../../../src/github/webhook/outcome.ts";
-import { makeTurns } from "../../../src/github/webhook/serial.ts";
+import { makeTurns } from "../../../src/engine/limits/serial.ts";
 
 const now = 1_700_000_000_000;
 const unused = (): never => {
