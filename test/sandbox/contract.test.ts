@@ -7,7 +7,7 @@ import { openPlain } from "../../lab/demo/no-sandbox.ts";
 import { inFolder, processesWith } from "./host.ts";
 import { file, job, treeOf } from "./job.ts";
 import { eventually, finished, isolates, needsBubblewrap, opened } from "./opened.ts";
-import { workspaceContract } from "./workspace-contract.ts";
+import { workspaceContract } from "../contract/workspace.ts";
 
 const kinds = [
   {

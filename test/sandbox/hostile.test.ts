@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { z } from "zod";
 import { assert } from "../../src/core/kernel.ts";
+import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
 import { type Attempt, probeProgram } from "../../src/sandbox/probe-program.ts";
 import type { OpenSandbox } from "../../src/sandbox/sandbox.ts";
 import { denied, hidden } from "../../src/sandbox/seccomp.ts";
@@ -16,7 +17,8 @@ import { eventually, finished, isolates, needsBubblewrap, opened } from "./opene
 
 const environ = z.object({ one: z.string(), names: z.array(z.string()) });
 
-let sandbox: OpenSandbox;
+let real: OpenSandbox;
+let sandbox: Sandbox;
 let server: Server;
 let port = 0;
 
@@ -32,9 +34,16 @@ async function inside(name: string, argument = ""): Promise<unknown> {
   return JSON.parse(finished(await sandbox.run(run)).output);
 }
 
-describe.skipIf(!isolates)(`hostile code${needsBubblewrap}`, () => {
+const places = [
+  { place: "a test", workspace: undefined },
+  { place: "an agent's command", workspace: { name: "hostile" } },
+];
+
+describe.skipIf(!isolates).each(places)(`hostile code in $place${needsBubblewrap}`, (given) => {
+  const { workspace } = given;
   beforeAll(async () => {
-    sandbox = await opened({ slots: 2, memoryMaxMb: 300, spaceMaxMb: 64 });
+    real = await opened({ slots: 2, memoryMaxMb: 300, spaceMaxMb: 64 });
+    sandbox = { run: (one) => real.run({ ...one, ...(workspace && { workspace }) }) };
     server = createServer((socket) => socket.end("host"));
     await new Promise<void>((resolve) => {
       server.listen(0, "127.0.0.1", resolve);
@@ -44,7 +53,7 @@ describe.skipIf(!isolates)(`hostile code${needsBubblewrap}`, () => {
   });
   afterAll(async () => {
     server.close();
-    await sandbox.close();
+    await real.close();
   });
 
   it("finds no variable in any process's environment; that of process 1 is empty", async () => {
@@ -134,7 +143,8 @@ describe.skipIf(!isolates)(`hostile code${needsBubblewrap}`, () => {
 
   it("is stopped by the process limit in a fork bomb, which leaves nothing", async () => {
     const bomb = "i=0; while [ $i -lt 3000 ]; do sleep 86421 & i=$((i+1)); echo $i > n; done";
-    const running = sandbox.run(job(`(${bomb}) 2>/dev/null; read n < n; echo "$n"`));
+    // Bash would wait and fork again.
+    const running = sandbox.run(job(`sh -c '${bomb}' 2>/dev/null; read n < n; echo "$n"`));
     const count = Number(finished(await running).output);
     expect(count).toBeGreaterThan(50);
     expect(count).toBeLessThan(
@@ -143,7 +153,8 @@ describe.skipIf(!isolates)(`hostile code${needsBubblewrap}`, () => {
     await eventually(() => expect(processesWith("86421")).toEqual([]));
   });
 
-  it("cannot fill the disk", async () => {
+  // The space of a workspace is on disk, and has its tests in workspaces.test.ts.
+  it.runIf(!workspace)("cannot fill the disk", async () => {
     const each = "head -c 70000000 /dev/zero > $d/1 2>/dev/null; wc -c < $d/1; rm $d/1";
     const command = `for d in /w /tmp /home/u /dev/shm; do ${each}; done`;
     const { output } = finished(await sandbox.run(job(command)));

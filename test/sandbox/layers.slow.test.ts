@@ -10,6 +10,7 @@ import { selfTest } from "../../src/sandbox/self-test.ts";
 import { archOf } from "../../src/sandbox/syscalls.ts";
 import { findTools, systemFolders } from "../../src/sandbox/tools.ts";
 import { write } from "../cli/halves.ts";
+import { agentIn } from "../contract/workspace.ts";
 import { processesWith } from "./host.ts";
 import { file, job, projectWith, treeOf } from "./job.ts";
 import { eventually, finished, isolates, needsBubblewrap, opened } from "./opened.ts";
@@ -90,6 +91,28 @@ describe.skipIf(!isolates).each(["overlayfs", "tmpfs"])(
       await eventually(() => expect(processesWith("86451")).toEqual([]));
       const large = job("node -e 'b = Buffer.alloc(3e8, 1); setInterval(() => b, 99)'");
       expect(await run(large)).toMatchObject({ which: "memory" });
+    });
+
+    it("can be changed in a workspace, for that workspace only and without a report", async () => {
+      const [one, other] = [
+        agentIn(sandbox, base, { project }),
+        agentIn(sandbox, base, { project }),
+      ];
+      const first = await one.run(`
+        stat -fc %T . | grep -c overlay; cd node_modules; echo more >> a/open; rm a/closed
+        mkdir b; : > b/new; cd ..; echo '!node_modules' > .gitignore; git mv kept moved`);
+      expect(Object.keys(first.changes)).toEqual([".gitignore", "kept", "moved"]);
+      if (hasOverlays && kind === "overlayfs") expect(first.output).toBe("1\n");
+      one.edit({ changed: "edited\n" });
+      const show = "cat node_modules/a/* changed";
+      expect((await one.run(show)).output).toBe("open\nmore\nedited\n");
+      expect((await other.run(show)).output).toBe("closed\nopen\n1\n");
+      expect(readFileSync(join(folder, "node_modules/a/open"), "utf8")).toBe("open\n");
+    });
+
+    it("pass the self-test in a workspace", async () => {
+      const inWorkspace = { run: (one: SandboxJob) => run({ ...one, workspace: { name: null } }) };
+      expect(await selfTest(inWorkspace, archOf(process.arch) ?? "x64", folder)).toBeNull();
     });
 
     it("pass the self-test", async () => {

@@ -1,4 +1,4 @@
-// One at a time per key: jobs about the same issue wait for each other, all others run at once.
+// One at a time per key: jobs with the same key wait for each other, all others run at once.
 
 export type Turns = <T>(key: string, job: () => Promise<T>) => Promise<T>;
 

@@ -16,7 +16,7 @@ type Answer<T> =
 
 /** Never rejects. Once `signal` is aborted, it resolves within `abortMs`. */
 export type Ask = <T>(
-  job: Pick<NewJob, "queue" | "repository">,
+  job: Pick<NewJob, "queue" | "repository" | "performer">,
   request: unknown,
   signal?: JobSignal,
 ) => Promise<Answer<T>>;

@@ -15,7 +15,7 @@ import { openTreeCache } from "./trees.ts";
 
 interface Jobs {
   readonly model: Model;
-  readonly sandbox: Required<Omit<Sandbox, "release">>;
+  readonly sandbox: Required<Sandbox>;
   /** Hands the running jobs back. Call it after the engine has stopped and before leaving. */
   close(): Promise<void>;
 }
@@ -56,7 +56,9 @@ export async function openJobs(
   });
   const stops = [
     serve(queue, modelPerformer(local.model), pollMs),
-    ...(local.sandbox ? [serve(queue, sandboxPerformer(local.sandbox, trees), pollMs)] : []),
+    ...(local.sandbox
+      ? [serve(queue, sandboxPerformer(local.sandbox, trees, member.id), pollMs)]
+      : []),
     () => upkeep.stop(),
     () => sweep.stop(),
   ];

@@ -22,6 +22,8 @@ export interface NewJob {
   readonly queue: QueueName;
   readonly repository: string;
   readonly request: Uint8Array;
+  /** Only this worker performs it. If that worker is gone, the job is lost. */
+  readonly performer?: string | undefined;
 }
 
 export interface JobRef {
@@ -56,6 +58,12 @@ const insert = `
     (select min(turn) from quorum.job where queue = $2 and not taken), 0))
   on conflict do nothing returning turn, pg_notify('${channel}', queue)`;
 
+/** A job for one worker is taken from the start, so pg-boss never sees it. */
+const assign = `
+  insert into quorum.job (id, queue, repository, asker, request, turn, taken, performer)
+  values ($1, $2, $3, $4, $5, 0, true, (select id from quorum.worker where id = $6 for key share))
+  on conflict do nothing returning pg_notify('${channel}', $6)`;
+
 const claim = `
   update quorum.job set taken = true, performer = $2
   where id = any($1) and not taken and not aborted and asker is not null returning id`;
@@ -73,15 +81,11 @@ export async function openQueue(place: Place): Promise<Queue> {
   const boss = await member.persist(() => startBoss(place));
   return {
     ...place,
-    send: ({ id, queue, repository, request }) =>
+    send: ({ id, queue, repository, request, performer }) =>
       db.transaction(async (query) => {
-        const [row] = await query<{ turn: number }>(insert, [
-          id,
-          queue,
-          repository,
-          member.id,
-          request,
-        ]);
+        const values = [id, queue, repository, member.id, request];
+        if (performer !== undefined) return void (await query(assign, [...values, performer]));
+        const [row] = await query<{ turn: number }>(insert, values);
         if (row) await boss.send(queue, null, { id, priority: 0 - row.turn, db: through(query) });
       }),
     take: (queue, batchSize) =>

@@ -2,7 +2,7 @@
 import type { Project, Sandbox } from "../../core/verify/sandboxing.ts";
 import type { Performer } from "./perform.ts";
 import type { PackedProject, SandboxRequest, SandboxResponse } from "./sandbox.ts";
-import type { TreeCache } from "./trees.ts";
+import type { Difference, TreeCache } from "./trees.ts";
 
 export interface LocalSandbox extends Sandbox {
   readonly slots: number;
@@ -11,7 +11,12 @@ export interface LocalSandbox extends Sandbox {
 const preparationsMax = 2000;
 const missing = { kind: "files missing" } as const;
 
-export function sandboxPerformer(local: LocalSandbox, trees: TreeCache): Performer<SandboxRequest> {
+/** @param worker the id of this worker. */
+export function sandboxPerformer(
+  local: LocalSandbox,
+  trees: TreeCache,
+  worker: string,
+): Performer<SandboxRequest> {
   const preparations = new Set<string>();
 
   async function unpacked(project: PackedProject): Promise<Project | null> {
@@ -32,6 +37,9 @@ export function sandboxPerformer(local: LocalSandbox, trees: TreeCache): Perform
     request: SandboxRequest,
     signal: AbortSignal,
   ): Promise<SandboxResponse<unknown>> {
+    if (request.kind === "release") {
+      return { kind: "done", value: await local.release?.(request.workspace) };
+    }
     if (request.kind === "prepare") {
       const project = await unpacked(request.project);
       return project ? await prepare(project, request.preparation, signal) : missing;
@@ -43,10 +51,15 @@ export function sandboxPerformer(local: LocalSandbox, trees: TreeCache): Perform
       const prepared = await prepare(project, request.preparation, signal);
       if (prepared.kind !== "done") return { ...prepared, lasting: false };
     }
-    const tree = await trees.changed(project?.id ?? "", project?.base.tree, request.files);
-    if (tree === null) return missing;
-    const value = await local.run({ ...request.job, tree, ...(project && { project }), signal });
-    return value.kind === "unavailable" ? value : { kind: "done", value };
+    const unpack = (files: Difference) =>
+      trees.changed(project?.id ?? "", project?.base.tree, files);
+    const tree = await unpack(request.files);
+    const start = request.workspace?.start && (await unpack(request.workspace.start));
+    if (tree === null || start === null) return missing;
+    const workspace = request.workspace && { workspace: { name: request.workspace.name, start } };
+    const job = { ...request.job, tree, ...(project && { project }), ...workspace, signal };
+    const value = await local.run(job);
+    return value.kind === "unavailable" ? value : { kind: "done", value, worker };
   }
 
   const capacity = (): number => (local.isAvailable?.() === false ? 0 : local.slots);

@@ -1,9 +1,12 @@
-// The Sandbox port whose jobs any worker with a sandbox performs.
+// The Sandbox port whose jobs any worker with a sandbox performs. The commands of a workspace go
+// to the worker that has its folder. If that worker is lost, any other makes the folder anew from
+// the job's tree.
 import { randomUUID } from "node:crypto";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import type { Tree } from "../../core/tree.ts";
 import type { JobSignal, Prepared, PrepareFailure } from "../../core/verify/sandboxing.ts";
 import type { Project, Sandbox, SandboxJob, SandboxOutcome } from "../../core/verify/sandboxing.ts";
+import { makeTurns } from "../../engine/limits/serial.ts";
 import { causeOf } from "../../engine/log.ts";
 import { treeDigest } from "../../engine/tree/trees.ts";
 import type { Ask } from "./ask.ts";
@@ -19,9 +22,12 @@ export interface PackedProject extends Omit<Project, "base" | "manifests"> {
 
 export type SandboxRequest =
   | { readonly kind: "prepare"; readonly project: PackedProject; readonly preparation: string }
+  | { readonly kind: "release"; readonly workspace: string }
   | {
       readonly kind: "run";
-      readonly job: Omit<SandboxJob, "tree" | "project" | "signal">;
+      readonly job: Omit<SandboxJob, "tree" | "project" | "signal" | "workspace">;
+      readonly workspace?:
+        { readonly name: string | null; readonly start: Difference | undefined } | undefined;
       readonly project: PackedProject | undefined;
       /** Against the project's base, or against an empty tree. */
       readonly files: Difference;
@@ -30,12 +36,15 @@ export type SandboxRequest =
     };
 
 type Unavailable = Extract<SandboxOutcome, { readonly kind: "unavailable" }>;
-type Ended<T> = { readonly kind: "done"; readonly value: T } | Unavailable;
+type Ended<T> =
+  { readonly kind: "done"; readonly value: T; readonly worker?: string } | Unavailable;
 export type SandboxResponse<T> = Ended<T> | { readonly kind: "files missing" };
 
 /** A job that ends its workers must not end them all. */
 const attemptsMax = 4;
 const preparationsMax = 2000;
+const releaseMs = 10_000;
+const holdersMax = 10_000;
 const unavailable = (because: string): Unavailable => ({ kind: "unavailable", because });
 const aborted = unavailable("The job was aborted.");
 const noSandbox = unavailable(
@@ -45,13 +54,12 @@ const noSandbox = unavailable(
 const keyOf = ({ id, folder, install, manifests }: Project): string =>
   JSON.stringify([id, folder, install, treeDigest(manifests)]);
 
-export function queuedSandbox(
-  place: Place,
-  ask: Ask,
-  presence: Presence,
-): Required<Omit<Sandbox, "release">> {
+export function queuedSandbox(place: Place, ask: Ask, presence: Presence): Required<Sandbox> {
   const trees = openTreeSender(place);
   const preparations = new Map<string, string>();
+  /** The worker that has each workspace's folder. */
+  const holders = new Map<string, string>();
+  const inTurn = makeTurns();
 
   const packed = async (project: Project): Promise<PackedProject> => ({
     ...project,
@@ -64,16 +72,22 @@ export function queuedSandbox(
     project: Project | undefined,
     pack: () => Promise<SandboxRequest>,
     signal: AbortSignal,
+    holder: string | undefined,
   ): Promise<Ended<T>> {
-    const job = { queue: "sandbox", repository: project?.id ?? "" } as const;
     for (let n = 0; n < attemptsMax && !signal.aborted; n += 1) {
-      const answer = await ask<SandboxResponse<T>>(job, await unless(signal, pack()), signal);
+      const performer = n === 0 ? holder : undefined;
+      const job = { queue: "sandbox", repository: project?.id ?? "", performer } as const;
+      const request = await unless(signal, pack());
+      const answer = await ask<SandboxResponse<T>>(job, request, signal);
       if (answer.kind === "failed") return unavailable(`The job failed: ${answer.because}.`);
       if (answer.kind !== "done") continue;
       const { value, isInterrupted } = answer;
       if (value.kind === "files missing") {
         if (project) [project.base.tree, project.manifests].forEach(trees.forget);
-      } else if (value.kind === "done" || !isInterrupted) return value;
+      } else if (value.kind === "done") {
+        // A worker of an earlier release knows no workspaces, and does not name itself.
+        if (request.kind !== "run" || !request.workspace || value.worker) return value;
+      } else if (!isInterrupted) return value;
     }
     signal.throwIfAborted();
     place.member.check();
@@ -84,6 +98,7 @@ export function queuedSandbox(
     project: Project | undefined,
     pack: () => Promise<SandboxRequest>,
     given: JobSignal | undefined,
+    holder?: string,
   ): Promise<Ended<T>> {
     if (given?.aborted) return aborted;
     const end = new AbortController();
@@ -91,7 +106,7 @@ export function queuedSandbox(
     given?.addEventListener("abort", abort);
     const unwatch = presence.watch(() => end.abort(noSandbox));
     try {
-      return await attempts<T>(project, pack, end.signal);
+      return await attempts<T>(project, pack, end.signal, holder);
     } catch (error) {
       if (end.signal.aborted) return given?.aborted ? aborted : noSandbox;
       return unavailable(`The job could not be queued: ${causeOf(error)}.`);
@@ -101,20 +116,49 @@ export function queuedSandbox(
     }
   }
 
+  async function run({ tree, project, signal, workspace, ...job }: SandboxJob) {
+    const base: Tree = project?.base.tree ?? new Map();
+    const differenceTo = (other: Tree) => trees.difference(project?.id ?? "", base, other);
+    const pack = async (): Promise<SandboxRequest> => ({
+      kind: "run",
+      job,
+      project: project && (await packed(project)),
+      files: await differenceTo(tree),
+      workspace: workspace && {
+        name: workspace.name,
+        start: workspace.start && (await differenceTo(workspace.start)),
+      },
+      preparation: project && preparations.get(keyOf(project)),
+    });
+    const name = workspace?.name ?? null;
+    const holder = name === null ? undefined : holders.get(name);
+    const response = await perform<SandboxOutcome>(project, pack, signal, holder);
+    if (response.kind !== "done") return response;
+    if (name !== null && response.worker !== undefined) holders.set(name, response.worker);
+    const [oldest = ""] = holders.keys();
+    if (holders.size > holdersMax) holders.delete(oldest);
+    return response.value;
+  }
+
+  /** A folder that this misses is removed by its worker once it has been idle for long. */
+  async function release(workspace: string): Promise<void> {
+    const performer = holders.get(workspace);
+    if (!holders.delete(workspace)) return;
+    const request: SandboxRequest = { kind: "release", workspace };
+    await ask(
+      { queue: "sandbox", repository: "", performer },
+      request,
+      AbortSignal.timeout(releaseMs),
+    );
+  }
+
   return {
     isAvailable: presence.isKnown,
-    async run({ tree, project, signal, ...job }) {
-      const base: Tree = project?.base.tree ?? new Map();
-      const pack = async (): Promise<SandboxRequest> => ({
-        kind: "run",
-        job,
-        project: project && (await packed(project)),
-        files: await trees.difference(project?.id ?? "", base, tree),
-        preparation: project && preparations.get(keyOf(project)),
-      });
-      const response = await perform<SandboxOutcome>(project, pack, signal);
-      return response.kind === "done" ? response.value : response;
+    run(job) {
+      const name = job.workspace?.name ?? null;
+      return name === null ? run(job) : inTurn(name, () => run(job));
     },
+    release: (name) => inTurn(name, () => release(name)),
     async prepare(project, signal): Promise<Result<Prepared, PrepareFailure>> {
       const [key, preparation] = [keyOf(project), randomUUID()];
       const pack = async () =>

@@ -44,8 +44,8 @@ type Ran = Exclude<SandboxOutcome, { kind: "unavailable" }>;
 const mebibyte = 1024 * 1024;
 const preparingLimitMs = 10 * 60_000;
 const setupOutputCharsMax = 4000;
-/** Linux takes no longer argument. */
-const commandBytesMax = 128 * 1024 - 1;
+/** Linux takes no argument of 128 KiB. */
+const commandBytesMax = 127 * 1024;
 /** File times advance in steps of up to this length. */
 const clockTickMs = 10;
 const kept = ["tree", "home", "tmp"];
@@ -94,7 +94,7 @@ export async function runInFolder(visit: Visit): Promise<SandboxOutcome> {
       site.generated.size === 0 ? job.tree : new Map([...site.generated, ...job.tree]),
     );
     const before = isNew ? await runSetup(visit) : "";
-    const outcome = refuseCommand(job.command) ?? (await runWatched(visit, job));
+    const outcome = refuseCommand(job.command) ?? (await runWatched(visit, withPython(job)));
     const files = await readChanges(folder.files, job.tree, await scan(visit));
     const after = await checkSpace(visit);
     return { ...outcome, output: before + outcome.output + after, files: { ...files, isNew } };
@@ -195,9 +195,16 @@ async function runSetup(visit: Visit): Promise<string> {
   return `[The setup command ${how}. Its output ends with:]\n${end}\n[Your command's output:]\n`;
 }
 
+/** Many systems have only `python3`. A function reaches no script, which thus runs as in a test. */
+function withPython(job: SandboxJob): SandboxJob {
+  if (!/\bpython\s/u.test(job.command)) return job;
+  const alias = 'command -v python >/dev/null || python() { python3 "$@"; }';
+  return { ...job, command: `${alias}; ${job.command}` };
+}
+
 function refuseCommand(command: string): Ran | null {
   if (!command.includes("\0") && Buffer.byteLength(command) <= commandBytesMax) return null;
-  const output = "[The command did not run: it has a zero byte, or is longer than 128 KiB.]\n";
+  const output = "[The command did not run: it has a zero byte, or is longer than 127 KiB.]\n";
   return { kind: "finished", code: 126, output, ms: 0 };
 }
 

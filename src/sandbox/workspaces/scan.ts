@@ -14,6 +14,8 @@ export const litter = [
 ].flatMap((line) => line.split(" "));
 
 const litterRules = parseIgnoreRules(litter.join("\n"));
+/** Commands can write ignore files, and each new file is held against every rule. */
+const rulesMax = 5000;
 const ignoreFileBytesMax = 128 * 1024;
 /** Well below the longest path that the system takes, and above the longest legal one. */
 const folderBytesMax = 2000;
@@ -61,7 +63,9 @@ export async function scanFiles(
   for (let folder = open.pop(); folder !== undefined; folder = open.pop()) {
     const at = join(root, folder.path);
     openUp(at);
-    const rules = folder.isIgnored ? [] : [...folder.rules, ...readRules(at, folder.path)];
+    const rules = folder.isIgnored
+      ? []
+      : [...folder.rules, ...readRules(at, folder.path)].slice(0, rulesMax);
     const installed = folder.layers.flatMap((layer) => listLayer(layer, folder.path));
     const installedNames = new Set(installed.map(({ name }) => name));
     for (const entry of readdirSync(at, { withFileTypes: true, encoding: "buffer" })) {

@@ -11,8 +11,9 @@ const measureEveryMs = 3000;
 const freeBytesMin = 200 * 1024 * 1024;
 /** Empty files take no blocks, but use up the disk's inodes. */
 const entryBytes = 4096;
-/** No more commands run side by side, so a disk that loses more than this many shares is abused. */
+/** Other commands and programs write to the disk too, but hardly more than this meanwhile. */
 const sharesMax = 8;
+const lossBytesMin = 8 * 1024 ** 3;
 
 async function measureSpace(folder: string): Promise<number> {
   const [bytes, entries] = await Promise.all([bytesIn(folder), entriesIn(folder)]);
@@ -52,7 +53,7 @@ export async function watchSpace(
       Math.max(then.free - disk.free, (then.entries - disk.entries) * entryBytes);
     if (disk.free < freeBytesMin && lossSince(first) > 0) stop.abort("machine");
     // Files that are deleted but open, or in unreadable folders, show only here.
-    if (lossSince(first) > Math.max(sharesMax * space.shareBytes, 8 * 1024 ** 3))
+    if (lossSince(first) > Math.max(sharesMax * space.shareBytes, lossBytesMin))
       stop.abort("workspace");
     const isDue = performance.now() - last.at > measureEveryMs;
     if (isMeasuring || (!isDue && last.bytes + lossSince(last) <= space.bytesMax)) return;

@@ -1,6 +1,7 @@
 // Keeps the folders of agents' workspaces between commands, and removes them. A folder is only a
 // cache: the job's tree has every edit, so any folder that is idle may go.
 import type { SandboxJob, SandboxOutcome } from "../../core/verify/sandboxing.ts";
+import { makeTurns } from "../../engine/limits/serial.ts";
 import { refusedVariable } from "../environment.ts";
 import { removeFolder } from "../install/disk.ts";
 import type { Provision } from "../provision.ts";
@@ -31,17 +32,7 @@ export function openWorkspaces(
 ): Workspaces {
   /** The one that has been idle longest comes first. */
   const idle = new Map<string, Idle>();
-  const lines = new Map<string, Promise<unknown>>();
-
-  /** Starts the work after all earlier work on this workspace. */
-  function inTurn<T>(name: string, work: () => Promise<T>): Promise<T> {
-    const result = (lines.get(name) ?? Promise.resolve()).then(work);
-    const ended: Promise<unknown> = result
-      .catch(() => undefined)
-      .then(() => lines.get(name) === ended && lines.delete(name));
-    lines.set(name, ended);
-    return result;
-  }
+  const inTurn = makeTurns();
 
   function take(name: string): Idle | undefined {
     const found = idle.get(name);
@@ -99,7 +90,7 @@ export function openWorkspaces(
     },
     release,
     async close() {
-      await Promise.all([...idle.keys(), ...lines.keys()].map(release));
+      await Promise.all([...idle.keys()].map(release));
     },
   };
 }

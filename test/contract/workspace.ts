@@ -4,9 +4,9 @@ import { expect, it } from "vitest";
 import { assert } from "../../src/core/kernel.ts";
 import { type Entry, withChanges } from "../../src/core/tree.ts";
 import type { Sandbox, SandboxJob } from "../../src/core/verify/sandboxing.ts";
-import { processesWith } from "./host.ts";
-import { file, job, treeOf } from "./job.ts";
-import { eventually } from "./opened.ts";
+import { processesWith } from "../sandbox/host.ts";
+import { file, job, treeOf } from "../sandbox/job.ts";
+import { eventually } from "../sandbox/opened.ts";
 
 /** An agent, which adds the changes of each command to its tree as the engine does. */
 export function agentIn(
