@@ -63,7 +63,13 @@ export function trialOf(test: TestCommand, outcome: Ended): Trial {
   return { ...trial, problem: problemOf(trial) };
 }
 
-function problemOf({ outcome, report, counts }: Omit<Trial, "problem">): string | null {
+/** New tests would have to be registered in the build files too. CTest may report as JUnit XML. */
+const isEmptyCtest = ({ test, report }: Pick<Trial, "test" | "report">): boolean =>
+  report.complete &&
+  report.tests.size === 0 &&
+  (report.runner === "ctest" || test.shown?.endsWith("ctest") === true);
+
+function problemOf({ test, outcome, report, counts }: Omit<Trial, "problem">): string | null {
   if (outcome.kind === "limit") return limitText(outcome);
   const { code, output } = outcome;
   const ended = (): string =>
@@ -80,8 +86,7 @@ function problemOf({ outcome, report, counts }: Omit<Trial, "problem">): string 
     if (code !== 0) return `${what}; ${ended()}`;
     return output.trim() === "" ? `${what}; it printed nothing` : what;
   }
-  // New tests would have to be registered in the build files as well.
-  if (report.tests.size === 0 && report.runner === "ctest") return "CTest knows no tests here";
+  if (isEmptyCtest({ test, report })) return "CTest knows no tests here";
   if (report.tests.size === 0)
     return code !== 0 && namesError(output) ? `no test ran; ${ended()}` : null;
   if (counts.passed === 0) return `0 of ${report.tests.size} pass; all are skipped`;
@@ -94,6 +99,17 @@ function firstError(report: Report, output: string): string {
   const text = readFailures(report, output)[0]?.text ?? "";
   const telling = [text, output].find(namesError);
   return causeIn(telling ?? (text.split("\n", 1)[0] || output));
+}
+
+/** The command with each usual option of a script around unittest, if that printed only dots. */
+export function verboseForms({ test, report }: Trial): readonly TestCommand[] {
+  const isTerse = report.runner === "unittest" && !report.complete && report.tests.size === 0;
+  if (!isTerse || /[|;#<>)\n]| -v\b/u.test(test.command)) return [];
+  return ["-v", "-v 2"].map((option) => ({
+    ...test,
+    command: `${test.command} ${option}`,
+    ...(test.shown && { shown: `${test.shown} ${option}` }),
+  }));
 }
 
 const marks = {
@@ -134,7 +150,7 @@ export function refusalOf(trial: Trial, all: readonly Trial[]): string {
   return `\`${shown(test)}\` on the base${after}: ${what}. ${adviceOn(trial, all)}`;
 }
 
-function adviceOn({ outcome, report }: Trial, all: readonly Trial[]): string {
+function adviceOn({ test, outcome, report }: Trial, all: readonly Trial[]): string {
   if (outcome.kind === "limit") {
     const raise = outcome.which === "wall" ? "Raise that limit, or set" : "Set";
     return report.complete && outcome.which === "wall"
@@ -142,7 +158,7 @@ function adviceOn({ outcome, report }: Trial, all: readonly Trial[]): string {
       : `${raise} ${setting} to a part of the tests`;
   }
   if (outcome.code === 127) return `Install that program, or change ${setting}`;
-  if (report.runner === "ctest" && report.complete && report.tests.size === 0)
+  if (isEmptyCtest({ test, report }))
     return `Set ${setting} to the command that runs the tests, and \`setup:\` to the build`;
   const isQuiet = !report.complete && (outcome.code === 0 || report.runner !== "unknown");
   if (!isQuiet) return `Fix that, or set \`setup:\` or ${setting}`;

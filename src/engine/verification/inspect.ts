@@ -21,6 +21,7 @@ import {
   refusalOf,
   shown,
   trialOf,
+  verboseForms,
   type Findings,
   type Trial,
 } from "../../core/verify/trial.ts";
@@ -140,8 +141,11 @@ async function tryAll(
   search: Search,
 ): Promise<Inspection> {
   const trials: Trial[] = [];
-  for (const test of candidates) {
-    if (!isWorthTrying(test, trials, search.settings)) continue;
+  const queue = [...candidates];
+  let verbose: readonly TestCommand[] = [];
+  for (const test of queue) {
+    const isVerbose = verbose.includes(test);
+    if (isVerbose ? trials.some(works) : !isWorthTrying(test, trials, search.settings)) continue;
     if (test.isSecondary && hasMainSuite(trials, search)) continue;
     search.progress.trying?.(test);
     const outcome = await search.sandbox.run(jobOf(test, search));
@@ -152,6 +156,9 @@ async function tryAll(
     const trial = trialOf(test, outcome);
     trials.push(trial);
     search.progress.tried?.(trial);
+    if (trials.length > 1 || test.byExitCode || test.command !== search.settings.test) continue;
+    verbose = verboseForms(trial);
+    queue.splice(1, 0, ...verbose);
   }
   const named = chosen(trials, search);
   const hidesTests = named?.counts.passed === 0 && hasTestFiles(search.project);

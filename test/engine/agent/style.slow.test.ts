@@ -46,6 +46,15 @@ describe.skipIf(!isolates)(`a try${needsBubblewrap}`, () => {
     expect(kept.answer).toMatchObject({ kind: "code", warned: ["lint"] });
   });
 
+  it("names the right line after the linter's fixes have moved it", async () => {
+    const lint = `! grep -Hno ' Number' {files}; r=$?; sed -i '/^.. drop$/d' {files}; exit $r`;
+    const text = `ANSWER\n${swap(`// drop\n  return Number(${right});`, "  return Math.round(x);")}`;
+    const kept = await ask(await styled({ ...tools, lint }), coding, text, "ANSWER as it is");
+    const line = `return Number(${right});`;
+    expect(kept.told).toEqual([expect.stringContaining(`${source}:2: Number\n  ${line}`)]);
+    expect(kept.answer).toMatchObject({ flagged: [{ id: "lint", line: 2, text: line }] });
+  });
+
   it("leaves alone what the base gets wrong", async () => {
     const old = "export function round( x) {\n  x = Number(x);\n  return Math.round(x);\n}\n";
     const result = await ask(await styled(tools, { [source]: old }), coding, answer(right));

@@ -168,6 +168,17 @@ describe("a command that names no tests", () => {
     expect(because).toContain("it printed nothing, and it passes even when the code is broken");
   });
 
+  it("is asked to name them, if it is a script around unittest", async () => {
+    const end = `\n${"-".repeat(70)}\nRan 1 test in 0.1s\n\nOK\n`;
+    const outcomes = [
+      ended(`.${end}`),
+      ended("-v requires an argument", 2),
+      ended(`test_a (t.A) ... ok\n${end}`),
+    ];
+    const { findings } = await inspected(outcomes, given);
+    expect(findings?.test).toEqual({ command: "check -v 2", source: "--test", build: null });
+  });
+
   it("is refused if it was only detected", async () => {
     expect((await inspected([totals])).because).toContain("Set `test:`");
   });
@@ -175,6 +186,11 @@ describe("a command that names no tests", () => {
   it("is refused if it is CTest without tests, which no new file would change", async () => {
     const { because } = await inspected([ended("Test project /w\nNo tests were found!!!\n")]);
     expect(because).toMatch(/CTest knows no tests here. Set `test:` .* and `setup:`/u);
+    const cmake = { ...project, base: { ...project.base, tree: treeOf({ "CMakeLists.txt": "" }) } };
+    const run = async () => ended('<?xml version="1.0"?>\n<testsuite tests="0">\n</testsuite>\n');
+    expect(await inspect(cmake, defaultConfig, { run })).toMatchObject({
+      because: expect.stringContaining("CTest knows no tests here"),
+    });
   });
 });
 
