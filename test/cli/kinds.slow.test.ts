@@ -122,6 +122,7 @@ describe.skipIf(!isolates)(`a unit${needsBubblewrap}`, { timeout: 240_000 }, () 
     expect(done.inRepo("ls-tree", "FETCH_HEAD", "current")).toMatch(/^120000/);
     expect(done.inRepo("cat-file", "-s", "FETCH_HEAD:logo.png")).toBe("2");
     expect(done.said).toContain("opaque-file");
+    expect(done.said).toContain(": current, logo.png, test/limit.golden");
   });
 
   it("waits for a review of its Makefile", async () => {
@@ -131,6 +132,6 @@ describe.skipIf(!isolates)(`a unit${needsBubblewrap}`, { timeout: 240_000 }, () 
       code: "@@ Makefile append\n```\nclean:\n\trm -rf out\n```\n",
     });
     expect(done).toMatchObject({ changed: ["Makefile"], waited: true });
-    expect(done.said).toContain("build-file");
+    expect(done.said).toMatch(/build-file[^]*Makefile:3/);
   });
 });

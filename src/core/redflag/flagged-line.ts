@@ -71,3 +71,13 @@ export function flaggedField(...lists: readonly (readonly FlaggedLine[] | undefi
   );
   return flagged.length === 0 ? {} : { flagged };
 }
+
+/** A sentence about a whole file, placed at the first line that the change writes or removes. */
+export function atFirstChange(said: string, { oldText, newText }: Reading): Raised {
+  const rows = compareLines(linesOf(oldText), linesOf(newText));
+  const added = rows.find(({ sign, text }) => sign === "+" && text.trim() !== "");
+  if (added) return { said, code: added.text };
+  const first = rows.findIndex(({ sign }) => sign !== " ");
+  const above = rows.slice(0, Math.max(0, first)).map(({ text }) => text);
+  return { said, oldOffset: above.join("").length };
+}

@@ -71,7 +71,12 @@ describe.skipIf(!isolates)(`generators${needsBubblewrap}`, { timeout: 120_000 },
     expect(undone.answer.kind).toBe("spoiled");
     for (const scene of [{}, withSetup("true")]) {
       const kept = await answer(scene, raise + byHand("64"));
-      expect(kept.answer).toMatchObject({ kind: "code", lines: 4, flags: ["generated"] });
+      expect(kept.answer).toMatchObject({
+        kind: "code",
+        lines: 4,
+        flags: ["generated"],
+        flagged: [{ id: "generated", path: "limit.gen", line: 2 }],
+      });
     }
   });
 

@@ -35,13 +35,13 @@ export const fileKind: RedFlag = {
 export const opaqueFile: RedFlag = {
   id: "opaque-file",
   severity: "person",
-  rule: "a changed file is a symbolic link, or is binary and does not belong to the tests",
+  rule: "a changed file is a symbolic link, or is binary, no test data and not regenerated",
   explain: "No ballot can read a binary file or follow a link; please look at it.",
-  raised({ path, before, after, moves }) {
+  raised({ path, before, after, moves, isRegenerated }) {
     const [old, now] = [before.get(moves?.get(path) ?? path), after.get(path)];
     if (now?.mode === "120000") return `${path} is a symbolic link`;
     if (!now || !isBinary(now) || isSameEntry(old, now) || isTestPath(path, before)) return null;
-    return `${path} is binary`;
+    return isRegenerated ? null : `${path} is binary`;
   },
 };
 

@@ -1,6 +1,7 @@
 // Generated files: one that no generator reproduced, and the rules for those that one did.
 import { isMarkedGenerated } from "../../patch/generated.ts";
 import type { RedFlag, Switches } from "../flag.ts";
+import { atFirstChange } from "../flagged-line.ts";
 
 export const generated: RedFlag = {
   id: "generated",
@@ -10,17 +11,17 @@ export const generated: RedFlag = {
     "a changed file is marked as generated and no generator reproduced it, or a generator " +
     "changes a file that Quorum may not write",
   explain: "A generated file may not match its source; please run its generator and compare.",
-  raised({ path, before, after, changes, moves, isRegenerated, stale = [] }) {
+  raised(reading) {
+    const { path, before, after, changes, moves, isRegenerated, stale = [] } = reading;
     const old = moves?.get(path) ?? path;
     const isMarked = isMarkedGenerated(before, old) || isMarkedGenerated(after, path);
     const isEdited = after.has(path) && before.get(old)?.content !== after.get(path)?.content;
-    const found = [
-      ...(isMarked && isEdited && !isRegenerated
-        ? [`${path} is marked as generated, and no generator reproduced it`]
-        : []),
-      ...(path === changes[0]?.path ? stale.map((one) => `${one} is left out of date`) : []),
-    ];
-    return found.length === 0 ? null : found.join("; ");
+    if (isMarked && isEdited && !isRegenerated) {
+      const said = `${path} is marked as generated, and no generator reproduced it`;
+      return atFirstChange(said, reading);
+    }
+    const isFirst = path === changes[0]?.path;
+    return isFirst && stale.length > 0 ? `${stale.join(", ")} would be left out of date` : null;
   },
 };
 
@@ -32,7 +33,7 @@ const binding = new Set(
 const reviewed = new Set(
   [
     "invisible oracle call-counter test-detected special-case early-exit world-replaced",
-    "capability api-broken expectation outside-project",
+    "capability api-broken expectation outside-project opaque-file",
   ].flatMap((line) => line.split(" ")),
 );
 
@@ -40,10 +41,9 @@ const reviewed = new Set(
 export function switchesForGenerated(flags: readonly RedFlag[], switches: Switches): Switches {
   return Object.fromEntries(
     flags.map(({ id, severity }) => {
-      const usual = switches[id] ?? severity;
-      if (binding.has(id)) return [id, usual];
+      if (binding.has(id)) return [id, switches[id]];
       if (!reviewed.has(id)) return [id, "off"];
-      return [id, usual === "spoil" ? "person" : usual];
+      return [id, (switches[id] ?? severity) === "spoil" ? "person" : switches[id]];
     }),
   );
 }

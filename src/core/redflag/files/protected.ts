@@ -1,6 +1,7 @@
 // A change to files that steer tools, people's rights or the build.
 import { isBuildFile, isOffLimits } from "../paths.ts";
 import type { RedFlag } from "../flag.ts";
+import { atFirstChange } from "../flagged-line.ts";
 
 export const protectedFiles: RedFlag = {
   id: "protected",
@@ -20,5 +21,6 @@ export const buildFile: RedFlag = {
   explain:
     "A build file changed, and it can decide how the tests are built and run. They ran with the " +
     "new one; please check that it still runs them as before.",
-  raised: ({ path }) => (isBuildFile(path) ? `${path} is a build file` : null),
+  raised: (reading) =>
+    isBuildFile(reading.path) ? atFirstChange(`${reading.path} is a build file`, reading) : null,
 };

@@ -22,6 +22,7 @@ import { runBranch } from "../../run/names.ts";
 import { awaited } from "../../run/unit/packages.ts";
 import { namesOf } from "../packages.ts";
 import { coverageText } from "../coverage.ts";
+import { generatedText } from "../generated.ts";
 import { riskText } from "../risk.ts";
 import { summaryText } from "../summary.ts";
 import { wholeText } from "../whole.ts";
@@ -54,6 +55,7 @@ export function ending(run: Run, place: Place): string {
     `Quorum: ${statusLine(run)}\n${usage(run.spend)}${interruptedCost(run.spend)}`,
     ...summaryText(run),
     ...callsText(run, changesFile(place.folder)),
+    ...generatedText(run),
     ...contractsText(run),
     ...proofsText(run),
     ...wholeText(run),
