@@ -100,6 +100,7 @@ units:
     code:
       right:
         - text: |
+            summary: Cells could only be compared by their exact text. `keyOf` gives one key to cells that differ only in case, spaces or the spelling of a number.
             @@ src/value.js append
             ```
 
@@ -165,6 +166,7 @@ units:
     code:
       right:
         - text: |
+            summary: Tables could not be combined. `join` pairs the rows of two tables whose keys agree, as an inner or a left join.
             @@ src/join.js new
             ```
             // Joins: one table out of two, row by row, where their keys agree.
@@ -265,6 +267,7 @@ units:
       retry: { right: 1 }
       right:
         - text: |
+            summary: Every spelling of a cell was a group of its own. `groupBy` now groups by key, and puts the blank group last.
             @@ src/group.js
             <<<<<<< old
             import { toNumber } from "./value.js";
@@ -324,13 +327,12 @@ units:
     scripts:
       - |
         import { groupBy, makeTable } from "./src/index.js";
-        const groups = (...cells) => groupBy(makeTable(["a"], cells.map((c) => [c])), "a").map((g) => g.value);
-        show(() => groups("Oslo", "OSLO "));
-        show(() => groups("", "Rome", "Oslo"));
-        show(() => groups());
+        show(() => groupBy(makeTable(["a"], [["Oslo"], ["OSLO "]]), "a").map((g) => g.value));
+        show(() => groupBy(makeTable(["a"], [[""], ["Rome"], ["Oslo"]]), "a").map((g) => g.value));
+        show(() => groupBy(makeTable(["a"], []), "a"));
     results:
-      groups("Oslo", "OSLO "): '["Oslo"]'
-      groups("", "Rome", "Oslo"): '["Rome", "Oslo", ""]'
+      groupBy(makeTable(["a"], [["Oslo"], ["OSLO "]]), "a").map((g) => g.value): '["Oslo"]'
+      groupBy(makeTable(["a"], [[""], ["Rome"], ["Oslo"]]), "a").map((g) => g.value): '["Rome", "Oslo", ""]'
 
   # One row of the script differs from run to run.
   - unit: Join and save reports
@@ -346,6 +348,7 @@ units:
     code:
       right:
         - text: |
+            summary: A report read one source and only returned its text. It can now join a second source, and waits until the text is saved.
             @@ src/report.js
             <<<<<<< old
             import { readTable }
@@ -399,14 +402,10 @@ units:
     scripts:
       - |
         import { report } from "./src/index.js";
-        show("order of a slow save and the report's end", async () => {
-          const order = [];
-          await report(["a\nx\n"], "a", { save: () => new Promise(setImmediate).then(() => order.push("saved")) });
-          return [...order, "finished"];
-        });
+        show(() => report(["a\nx\n"], "a", { save: () => Promise.reject(new Error("disk full")) }));
         show(() => report([`id\n${crypto.randomUUID()}\n`], "id"));
     results:
-      order of a slow save and the report's end: '["saved", "finished"]'
+      'report(["a\nx\n"], "a", { save: () => Promise.reject(new Error("disk full")) })': 'throws Error: disk full'
 
   # All agents write the same regression, which passes every test: a number as a cell now throws.
   - unit: Align numbers to the right
@@ -424,6 +423,7 @@ units:
       retry: { right: 1 }
       right:
         - text: |
+            summary: Numbers were aligned to the left, like words. A numeric column and its heading now end at the same place.
             @@ src/render.js
             <<<<<<< old
             import { displayWidth, padEnd } from "./text.js";
@@ -500,6 +500,7 @@ units:
     code:
       right:
         - text: |
+            summary: `readTable` always read its whole source. With a limit, it stops asking for chunks once it has enough rows.
             @@ src/read.js
             <<<<<<< old
             {{ separator?: string }} options

@@ -27,6 +27,25 @@ export const bug: Play = {
   }),
 };
 
+/** Authors give a summary and a choice, and ballots mark what they accept as a side effect. */
+export const summarized: Play = {
+  plan: { units: [unit("u1")] },
+  agents: (usual) => ({
+    ...usual,
+    async sample(...given) {
+      const answer = await usual.sample(...given);
+      if (answer.kind === "code") {
+        return { ...answer, summary: "It was wrong, and is right now.", choices: ["0 stays"] };
+      }
+      if (answer.kind !== "review") return answer;
+      const marks = answer.marks.map((mark) =>
+        mark.verdict === "fine" ? ({ ...mark, isSideEffect: true } as const) : mark,
+      );
+      return { ...answer, marks };
+    },
+  }),
+};
+
 const far = "test/far.test.js";
 
 /** Every winner fails a test that it seems not to touch. */

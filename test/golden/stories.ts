@@ -335,5 +335,6 @@ export const stories: Readonly<Record<string, Story>> = {
   "line-is-red": () => onLine(false),
   "github-is-down": () => played(ports.githubIsDown()),
   "missed-by-tries": () => played(ports.missedByTries()),
+  summarized: () => played(ports.summarized),
   bug: () => played(ports.bug),
 };

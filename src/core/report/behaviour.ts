@@ -1,7 +1,7 @@
 // What a change means for callers: which rows a person sees first, on GitHub and in a terminal.
 import { isProofUnit } from "../run/proofs.ts";
 import { isQuoted, issueText } from "../brief/issue.ts";
-import { callKey, callsNewCode } from "../script/calls.ts";
+import { callKey, callsNewCode, isCode } from "../script/calls.ts";
 import { around, clipped } from "../clip.ts";
 import type { Behaviour, ChangedRow, Departure, Won } from "../election/won.ts";
 import { isAboutReadme, runsScripts, verifiesWhole } from "../run/whole/scope.ts";
@@ -11,6 +11,8 @@ import { many, winnerOf } from "./numbers.ts";
 import { absent } from "../election/findings.ts";
 
 const tellingMax = 6;
+/** As long as a script's label can be, because a shortened call cannot be pasted. */
+export const callCharsMax = 300;
 const noToday = "(new code)";
 
 export const isAdded = ({ today }: ChangedRow): boolean => today === noToday;
@@ -153,7 +155,11 @@ function varied(rows: readonly ChangedRow[], max: number): readonly ChangedRow[]
       .slice(0, 20);
   const alternating = (groups: readonly (readonly ChangedRow[])[]): readonly ChangedRow[] =>
     Array.from({ length: max }, (_, n) => groups.flatMap((group) => group[n] ?? [])).flat();
-  const byFunction = Map.groupBy(rows, ({ input }) => /^[\w$.: ]+\(/u.exec(input)?.[0]);
+  const calls = rows.filter(({ input }) => isCode(input));
+  const byFunction = Map.groupBy(
+    calls.length >= max ? calls : rows,
+    ({ input }) => /^[\w$.: ]+\(/u.exec(input)?.[0],
+  );
   const ordered = [...byFunction.values()].map((group) =>
     alternating([...Map.groupBy(group, (r) => `${shape(r.today)}→${shape(r.after)}`).values()]),
   );
@@ -161,9 +167,9 @@ function varied(rows: readonly ChangedRow[], max: number): readonly ChangedRow[]
   return rows.filter((row) => chosen.has(row));
 }
 
-/** Call, today and after, each in about `width` characters that show where the results differ. */
+/** The whole call, then today and after in about `width` characters that show where they differ. */
 export const cellsOf = ({ input, today, after }: ChangedRow, width: number): readonly string[] => [
-  around(input, [], width * 2),
+  clipped(input, callCharsMax),
   around(today, [after], width),
   around(after, [today], width),
 ];

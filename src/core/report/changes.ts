@@ -1,7 +1,15 @@
 // What changes for callers, as Markdown for pull requests and as plain text for a terminal.
 import { around, clipped } from "../clip.ts";
 import type { ChangedRow } from "../election/won.ts";
-import { cellsOf, headings, isAdded, objectionTo, overviewOf, type Overview } from "./behaviour.ts";
+import {
+  callCharsMax,
+  cellsOf,
+  headings,
+  isAdded,
+  objectionTo,
+  overviewOf,
+  type Overview,
+} from "./behaviour.ts";
 import { fenced, fit, flat, folded, neutral, visible } from "./markdown.ts";
 import { capital, many } from "./numbers.ts";
 import { code, exact, prose, sentence } from "./prose.ts";
@@ -95,7 +103,10 @@ function table(
   const { head, textsOf } = layoutOf(rows);
   const names = [...head, ...(extra ? [extra.name] : [])];
   const lines = rows.map((row) =>
-    line([...textsOf(row).map((cell) => code(cell)), ...(extra ? [extra.of(row)] : [])]),
+    line([
+      ...textsOf(row).map((cell) => code(cell, callCharsMax)),
+      ...(extra ? [extra.of(row)] : []),
+    ]),
   );
   const more = (left: number): string => line(names.map((_, i) => (i ? "" : `… and ${left} more`)));
   return [

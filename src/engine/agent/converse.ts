@@ -45,6 +45,7 @@ interface Progress {
   /** A digest of each reply's tools and the files that it used them on. */
   used: readonly string[];
   hasRun: boolean;
+  readonly memory?: Job["memory"];
 }
 
 interface Conversation {
@@ -69,7 +70,8 @@ export async function converse(
 ): Promise<Answer> {
   const { prompt, ...talk } = await begin(job, context, terms);
   const { progress, draft, workspace } = talk;
-  const save = () => context.saved?.save(JSON.stringify({ ...progress, edits: draft.edits() }));
+  const save = () =>
+    context.saved?.save(JSON.stringify({ ...progress, edits: draft.edits(), memory: job.memory }));
   try {
     for (;;) {
       if (progress.pending === null) {
@@ -129,6 +131,7 @@ async function begin(job: Job, context: Context, terms: Parameters<typeof conver
   const saved = JSON.parse((await context.saved?.load()) ?? "null") as Progress | null;
   const progress = saved?.opening === fresh.opening ? saved : fresh;
   if (progress.edits.length > 0) draft.restore(progress.edits);
+  if (job.memory) Object.assign(job.memory, progress.memory);
   const free = room + guides[1].length - first.system.length - first.user.length;
   return { prompt, job, context, nonce: terms.nonce, tools, draft, workspace, free, progress };
 }

@@ -58,6 +58,8 @@ export interface Job {
   readonly draft?: Draft;
   /** The agent gets no shell, which could show it more than `tree`. */
   readonly readsOnly?: true;
+  /** What `check` remembers between replies. It is saved and restored with the conversation. */
+  readonly memory?: Record<string, unknown>;
   check(reply: Handed): Checked | Promise<Checked>;
   /** Adds what the whole conversation showed to the answer that stands. */
   readonly finish?: (answer: Answer) => Answer;

@@ -11,10 +11,11 @@ const revised =
 export function withSummary(job: Job, { run, index }: UnitContext): Job {
   const { task, asked } = job;
   const before = task.role === "repair" ? task.version : openRounds(run, index)[0]?.before?.won;
-  let account = accountOf(before ?? {});
+  const account = { ...accountOf(before ?? {}) };
   const known = accountText(account);
   return {
     ...job,
+    memory: account,
     asked: {
       ...asked,
       form: [summaryForm, ...(known === "" ? [] : [revised]), asked.form].join("\n"),
@@ -22,7 +23,7 @@ export function withSummary(job: Job, { run, index }: UnitContext): Job {
     },
     async check(reply) {
       const read = readAccount(reply.body);
-      account = { ...account, ...read.account };
+      Object.assign(account, read.account);
       const checked = await job.check({ ...reply, body: read.rest });
       const { answer } = checked;
       return answer.kind === "code" ? { ...checked, answer: { ...answer, ...account } } : checked;

@@ -257,3 +257,13 @@ it.each([{ repaired: true }, { caught: ["`f()` gives 1"] }])(
     expect(body).not.toContain("Export `keyOf(cell)`");
   },
 );
+
+it("shows whole calls before rows that are labelled in words", () => {
+  const long = `f("${"a".repeat(280)}")`;
+  const inputs = ["a case in words", long, ...[1, 2, 3, 4, 5].map((n) => `f(${n})`)];
+  const [shown] = markdown(won({ changed: inputs.map((one) => row(one, "1", "2")) })).split(
+    "<details>",
+  );
+  expect(shown).toContain(long);
+  expect(shown).not.toContain("a case in words");
+});

@@ -28,6 +28,15 @@ it("keeps the account through a reply that only corrects an edit", async () => {
   expect(answer).toMatchObject({ kind: "code", ...account });
 });
 
+it("keeps the account when the conversation goes on after a crash", async () => {
+  let text: string | null = null;
+  const saved = { load: async () => text, save: async (now: string) => void (text = now) };
+  const place = { ...workplace(), saved };
+  const first = `ANSWER\n${lines}${swap(right, "not in the file")}`;
+  await expect(ask(place, coding, first, new Error("killed"))).rejects.toThrow("killed");
+  expect((await ask(place, coding, swap(right))).answer).toMatchObject(account);
+});
+
 it.each([
   ["", account],
   ["summary: New.\n", { ...account, summary: "New." }],
