@@ -32,7 +32,7 @@ export function askCode(
     sections: [
       ...sections,
       ["change", repairs ? task.version.diff : ""],
-      [repairs ? "refused" : "refused in earlier versions", refusedText(task.refused)],
+      [repairs ? "refused" : "refused earlier, whatever the unit says", refusedText(task.refused)],
       ["scripts that made these calls", scriptsBehind(task)],
     ],
   };
