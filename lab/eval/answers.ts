@@ -4,6 +4,7 @@ import {
   type Answer,
   type Observation,
   type Patch,
+  type Suite,
 } from "../../src/core/election/election.ts";
 import type { Observing, Task, TaskOf } from "../../src/core/election/task.ts";
 import { assert } from "../../src/core/kernel.ts";
@@ -31,12 +32,14 @@ export function answerTo(task: Task, agent: Agent, brief: Proposal, truth: Truth
     const lines = agent.random.between(5, 50);
     return { key, edits: [], diff: key, lines, flags: [], warned: [] };
   };
+  const suite = (): Suite => {
+    const tests = writeTests(agent);
+    const cases = Object.keys(tests);
+    return { kind: "tests", red: true, cases, ...patch(`${task.role} tests ${task.n}`, tests) };
+  };
   switch (task.role) {
-    case "tests": {
-      const tests = writeTests(agent);
-      const cases = Object.keys(tests);
-      return { kind: "tests", red: true, cases, ...patch(`tests ${task.n}`, tests) };
-    }
+    case "tests":
+      return suite();
     case "amend": {
       const fails = (): boolean => agent.errs(agent.issue.world.fixBreaks);
       return fails() && (!agent.replies() || fails()) ? failed("amended tests fail") : task.suite;
@@ -48,7 +51,9 @@ export function answerTo(task: Task, agent: Agent, brief: Proposal, truth: Truth
         return failed("an outdated test fails");
       }
       const code = codeFor(task, agent, truth);
-      return code ? { kind: "code", ...patch(code.key, code.results) } : failed("a test fails");
+      if (!code) return failed("a test fails");
+      const tests = task.role === "code" && task.withTests && { suite: suite() };
+      return { kind: "code", ...patch(code.key, code.results), ...tests };
     }
     case "script":
       return { kind: "script", text: scriptFor(task, agent, truth).join() };

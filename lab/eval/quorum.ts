@@ -114,6 +114,7 @@ function rulesOf(config: Config): Rules {
   const terms = { config, strata: variants, models: [{ name: "simulated", weight: 1 }] };
   return {
     ...config.vote,
+    withTests: config.vote.testAuthors === 0,
     rule: ruleOf(terms),
     observes: true,
     read: false,

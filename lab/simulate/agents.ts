@@ -1,7 +1,7 @@
 // Agents whose work is one word a file. The model's word says whether a sample errs on its own;
 // the problem says which errors all samples share.
 import type { Unit } from "../../src/core/brief/plan.ts";
-import type { Answer, Patch } from "../../src/core/election/election.ts";
+import type { Answer, Patch, Suite } from "../../src/core/election/election.ts";
 import type { TaskOf } from "../../src/core/election/task.ts";
 import { assert } from "../../src/core/kernel.ts";
 import type { Edit } from "../../src/core/patch/edit.ts";
@@ -96,6 +96,9 @@ function answerOf(problem: Problem, { unit: i, task }: Sampling, run: Run, word:
   if (unit === null) return { kind: "brief", brief: briefFor(problem, run, task.n, errs) };
   const trouble = troubleOf(problem, run, i);
   const published = run.single && run.units[0]?.branch !== null;
+  const isWrong = errs || trouble === "wrong tests";
+  const misreads = trouble === "misreading" && !("refused" in task && task.refused.length > 0);
+  const suite = testsOf(unit, misreads ? "misread" : isWrong ? "wrong" : word);
   switch (task.role) {
     case "brief":
       return { kind: "brief", brief: newBriefFor(unit, published, errs) };
@@ -103,8 +106,7 @@ function answerOf(problem: Problem, { unit: i, task }: Sampling, run: Run, word:
       if (unit.duty?.kind === "conformance") {
         return testsOf({ ...unit, tests: [`test/u1/conformance${task.round}`] }, "right");
       }
-      if (trouble === "misreading") return testsOf(unit, "misread");
-      return testsOf(unit, errs || trouble === "wrong tests" ? "wrong" : word);
+      return suite;
     case "amend":
       return errs ? failedTry : testsOf(unit, "amended");
     case "code":
@@ -113,7 +115,10 @@ function answerOf(problem: Problem, { unit: i, task }: Sampling, run: Run, word:
       const resists = trouble === "regression" && task.role === "repair" && word === "reworded";
       if (trouble === "too hard" || resists) return failedTry;
       const patch = patchOf(unit.files, errs ? word : (sharedText(trouble, task) ?? word));
-      return { kind: "code", ...patch, flags: trouble === "too large" ? ["large"] : [] };
+      const flags = trouble === "too large" ? ["large"] : [];
+      // Some authors forget their tests, so that a separate author has to be asked.
+      const brings = task.role === "code" && task.withTests && word !== "reworded";
+      return { kind: "code", ...patch, flags, ...(brings && { suite }) };
     }
     case "script":
       return { kind: "script", text: `script ${task.n}` };
@@ -131,7 +136,7 @@ function sharedText(trouble: Trouble | null, task: TaskOf<"code" | "repair">): s
   return trouble === "misreading" ? "misread" : trouble === "regression" ? trouble : null;
 }
 
-const testsOf = ({ tests }: Unit, word: string): Answer => ({
+const testsOf = ({ tests }: Unit, word: string): Suite => ({
   kind: "tests",
   red: true,
   cases: tests,

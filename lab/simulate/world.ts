@@ -1,4 +1,5 @@
 // One simulated run from one seed, with faults injected into every port.
+import { fullVote } from "../panels.ts";
 import { defaultConfig } from "../../src/core/config/config.ts";
 import type { Started } from "../../src/core/run/started.ts";
 import { runId } from "../../src/core/run/names.ts";
@@ -205,6 +206,7 @@ function startedBy(scene: Scene, delivery: number): Started {
     config: {
       ...defaultConfig,
       test: "test",
+      ...(seed % 3 === 0 && { vote: fullVote }),
       ...(asksForNumber(seed) ? { measures } : {}),
     },
     mode: "auto",

@@ -35,13 +35,20 @@ export function replyTo(asking: Asking): Reply {
   if (entry.missing) return no(`has no entry for ${entry.missing}`);
   switch (task.role) {
     case "tests":
-      return patchReply(asking, entry.tests, null, false);
+      return patchReply(asking, entry.tests, null, () => false);
     case "amend":
-      return patchReply(asking, entry.amend, task.suite, true);
-    case "code":
-      return patchReply(asking, entry.code, null, task.refused.length > 0);
+      return patchReply(asking, entry.amend, task.suite, () => true);
+    case "code": {
+      const entries = task.withTests ? [...entry.code, ...entry.tests] : entry.code;
+      return patchReply(
+        asking,
+        entries,
+        null,
+        (one) => task.refused.length > 0 && entry.code.includes(one),
+      );
+    }
     case "repair":
-      return patchReply(asking, entry.code, task.version, true);
+      return patchReply(asking, entry.code, task.version, () => true);
     case "script": {
       const idle = harnessFor(tree, pathsOf(unit))?.scriptOf("", ["0"]) ?? "";
       const script = entry.scripts[task.n % entry.scripts.length] ?? idle;
@@ -83,12 +90,15 @@ function briefReply({ book, prompt, chance }: Asking): Reply {
   return reply(pick(entry, tried !== undefined || task.round > 0, chance).text, entry.odds);
 }
 
-/** @param start what is applied already. @param told whether the prompt names refused results. */
+/**
+ * @param start what is applied already.
+ * @param isTold whether the prompt names what was refused in an entry's earlier answers.
+ */
 function patchReply(
   { prompt, syntax, chance }: Asking,
   entries: readonly Entry[],
   start: Patch | null,
-  told: boolean,
+  isTold: (entry: Entry) => boolean,
 ): Reply {
   const { tree, unit } = prompt.about;
   const [odds] = entries.map((one) => one.odds).toSorted((a, b) => usableShare(a) - usableShare(b));
@@ -99,11 +109,19 @@ function patchReply(
     return reply(tried, odds, "as it is");
   }
   const mode = tried === undefined ? "" : "anew";
+  const picked = entries.map(
+    (entry, i) => [entry, pick(entry, isTold(entry) || tried !== undefined, chance, i)] as const,
+  );
+  // Edits go out as they are written, so that a book can misquote a file.
+  if (!start && entries.every(({ target }) => !target)) {
+    return reply(
+      picked.map(([, { text }], i) => (i > 0 ? `\n${text}` : text)).join(""),
+      odds,
+      mode,
+    );
+  }
   let after = tree;
-  for (const [i, entry] of entries.entries()) {
-    const answer = pick(entry, told || tried !== undefined, chance, i);
-    // Edits go out as they are written, so that a book can misquote a file.
-    if (!entry.target && !start) return reply(answer.text, odds, mode);
+  for (const [entry, answer] of picked) {
     const next = withAnswer(after, entry, answer, syntax);
     if (!next.ok) return no(`has an answer that does not fit: ${next.error}`);
     after = next.value;

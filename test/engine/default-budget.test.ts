@@ -1,6 +1,7 @@
 // The default budget is enough for an ordinary issue at the default model's list prices.
 import nock from "nock";
 import { afterEach, expect, it } from "vitest";
+import { fullVote } from "../../lab/panels.ts";
 import { defaultConfig } from "../../src/core/config/config.ts";
 import { openModel } from "../../src/models/model.ts";
 import { unit } from "../../lab/simulate/plans.ts";
@@ -36,7 +37,7 @@ it("covers 23 calls or more that each read 12,000 new tokens and write 6,000", a
   const calls = new Set<Promise<unknown>>();
   const one = stage({
     plan: planOf(unit("u1")),
-    config: { budget: defaultConfig.budget, vote: defaultConfig.vote },
+    config: { budget: defaultConfig.budget, vote: fullVote },
     busy: () => (calls.size > 0 ? Promise.all(calls) : null),
     agents: (usual) => ({
       ...usual,

@@ -48,7 +48,8 @@ const secret = "a secret of good length";
 
 /** Two votes decide, and a unit that fails is put before a person at once. */
 export const settings =
-  "vote: {unanimous: 2, lead: 2, proposals: 1, strataMin: 1, replan: false}\n";
+  "vote: {unanimous: 2, lead: 2, proposals: 1, strataMin: 1, replan: false, " +
+  "ballots: 3, testAuthors: 2, scripts: 2}\n";
 
 /** What the repository holds: CI on pull requests, and these settings. */
 const files = {

@@ -1,6 +1,5 @@
 // Runs worth keeping: played in virtual time, recorded once, folded for ever.
-import { defaultConfig } from "../../src/core/config/config.ts";
-import type { Config } from "../../src/core/config/config.ts";
+import { defaultConfig, type Config } from "../../src/core/config/config.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { noRules } from "../../src/core/gate/rules.ts";
@@ -98,6 +97,12 @@ async function onLine(green: boolean): Promise<Stage> {
 }
 
 export const stories: Readonly<Record<string, Story>> = {
+  "own-tests": () =>
+    played({
+      plan: diamond,
+      troubles: { "Unit u2": "misreading", "Unit u3": "regression" },
+      config: { vote: defaultConfig.vote },
+    }),
   specification: () =>
     played(
       {

@@ -101,7 +101,7 @@ export function askBrief(
         ? modulesRule(bounds, bounds.modules)
         : bounds.splits
           ? "Write at least two units: repeat from `unit:`, with `after: 1` where one needs unit 1."
-          : "Each unit costs a dozen model calls, so one fix or feature is one unit. Split only " +
+          : "Each unit costs several agents, so one fix or feature is one unit. Split only " +
             `independent features, or what exceeds ${linesMax} lines or ${filesMax} files, ` +
             `into as few units as possible: repeat from \`unit:\`, with \`after: 1\` where ` +
             "one needs unit 1.",

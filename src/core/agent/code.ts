@@ -6,9 +6,33 @@ import type { Asked, Section } from "./question.ts";
 import { escaped } from "../script/escape.ts";
 
 const rules =
-  "What works for callers today must keep working, also with unusual input. Update comments and " +
-  "types that describe what you change. Change no test, even if the issue asks for tests: others " +
-  "write them. If your edits fail a check, you are told and can correct them.";
+  "Make the smallest change that does this and alters nothing else for callers. What works " +
+  "today must keep working, also with unusual input and other options. That wins over the way " +
+  "in which the unit says to build it; only a result that the issue asks for wins over that. " +
+  "Update comments and types that describe what you change. Quorum runs the tests when you " +
+  "answer, so you need not run them first: if a check fails, you get its output and can correct " +
+  "your edits.";
+
+const noTests = "Change no test, even if the issue asks for tests: others write them.";
+
+const withTests =
+  "Write the unit's tests with it, in the same answer: a few cases for what must hold " +
+  "afterwards (they fail today), and for what stays if no test covers it. They also run on other " +
+  "agents' code for this unit, so use only the public interface that exists or that the unit " +
+  "names, and assert nothing that issue and unit leave open. Correct or remove the existing " +
+  "tests that the unit calls outdated, and change no others.";
+
+/** How merged tests must read. @param citesIds whether their titles name requirements. */
+export const testStyle = (citesIds: boolean): string =>
+  "They are merged, so they must read like their neighbours: same file, style and helpers, " +
+  `titles that differ${citesIds ? "" : ", no requirement ids"}. ` +
+  "Add new rows at the end of a table.";
+
+/** What the tests of a unit owe to a specification. */
+export interface TestDuties {
+  readonly rule: string;
+  readonly section: Section;
+}
 
 const write =
   "You write the code of one unit of work. Build what the unit says and nothing else, the way a " +
@@ -24,13 +48,20 @@ export function askCode(
   sections: readonly Section[],
   task: TaskOf<"code" | "repair">,
   filesMax: number,
+  duties: TestDuties | null = null,
 ): Asked {
   const repairs = task.role === "repair";
+  const files = `Change at most ${filesMax} files`;
+  const tests =
+    !repairs && task.withTests
+      ? [`${files} besides tests.`, withTests, testStyle(duties !== null), duties?.rule ?? []]
+      : [noTests, `${files}.`];
   return {
-    task: `${repairs ? repair : write} ${rules} Change at most ${filesMax} files.`,
+    task: [repairs ? repair : write, rules, ...tests.flat()].join(" "),
     form: editForm,
     sections: [
       ...sections,
+      ...(duties ? [duties.section] : []),
       ["change", repairs ? task.version.diff : ""],
       [repairs ? "refused" : "refused earlier, whatever the unit says", refusedText(task.refused)],
       ["scripts that made these calls", scriptsBehind(task)],

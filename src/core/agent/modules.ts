@@ -25,7 +25,7 @@ const continued =
 export function modulesRule(bounds: Bounds, modules: ModuleBounds): string {
   const { linesMax, filesMax, unitsMax, parts } = bounds;
   return [
-    "Each unit costs a dozen model calls, so one fix or small feature is one unit. Divide new " +
+    "Each unit costs several agents, so one fix or small feature is one unit. Divide new " +
       `code of more than ${linesMax} lines into modules with fixed interfaces, repeating from ` +
       "`unit:`, in the project's language:",
     example,
@@ -95,8 +95,8 @@ export const scriptTask =
   "short, and let errors be thrown: only their class is compared. Use nothing random.";
 
 export const scriptAngles = [
-  "Your part: valid input, with each demand at its limits and demands combined.",
-  "Your part: input that is almost valid, and empty, extreme or unusual values.",
+  "valid input, with each demand at its limits and demands combined.",
+  "input that is almost valid, and empty, extreme or unusual values.",
 ] as const;
 
 export const reviewForm = `asked: 1-4 6

@@ -27,7 +27,7 @@ const noteMax = 600;
 export const remarksRule =
   "Maintainers reviewed the change for this unit. Their review comments amend issue and unit: " +
   "what a comment asks of the code must hold, and a question alone asks for no change. " +
-  "What they ask of tests concerns only the authors of tests.";
+  "What they ask of tests concerns only those who write tests.";
 
 export const revisionRule =
   "The change that they reviewed is already applied to the files that you see. Edit only what " +

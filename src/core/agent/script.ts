@@ -22,14 +22,18 @@ export const rowsRule =
   "yours, no loop, and no label in words.";
 
 const angles = [
-  "Your part: each demand of the issue at its limits, and every other path through the changed " +
+  "each demand of the issue at its limits, and every other path through the changed " +
     "lines, also from other functions.",
-  "Your part: what works today, with empty and missing values, other accepted types, options " +
+  "what works today, with empty and missing values, other accepted types, options " +
     "together, reuse and mutation of objects, order, and errors.",
 ] as const;
 
 const choices = (versions: TaskOf<"script">["versions"]): string =>
   versions.flatMap((one, i) => (one.choices ?? []).map((c) => `${letterOf(i)}: ${c}`)).join("\n");
+
+/** Authors take turns in the angles, and one who is alone takes them all. */
+const angleOf = (all: readonly string[], n: number, isAlone: boolean): string =>
+  isAlone ? `Cover ${all.join(" Also cover ")}` : `Your part: ${all[n % all.length]}`;
 
 /**
  * @param sections end with the versions.
@@ -39,12 +43,12 @@ export const askScript = (
   sections: readonly Section[],
   { n, versions }: TaskOf<"script">,
   instructions: string,
-  isNew = false,
+  { isNew = false, isAlone = false } = {},
 ): Asked => ({
   task: [isNew ? scriptTask : task, ...(versions.length > 1 ? [differences] : []), rowsRule].join(
     " ",
   ),
-  angle: (isNew ? scriptAngles[n % scriptAngles.length] : angles[n % angles.length]) ?? "",
+  angle: angleOf(isNew ? scriptAngles : angles, n, isAlone),
   form: `the script in one fenced block. ${instructions}`,
   sections: [...sections, ["choices of their authors", choices(versions)]],
 });

@@ -1,13 +1,9 @@
 // The questions for a unit's tests: from authors who never see its code.
 import type { TaskOf } from "../election/task.ts";
 import { editForm } from "../patch/format.ts";
-import { refusedText, scriptsText } from "./code.ts";
+import { refusedText, scriptsText, testStyle, type TestDuties } from "./code.ts";
 import type { Asked, Section } from "./question.ts";
 import { escaped } from "../script/escape.ts";
-
-const styleWith = (ids: string): string =>
-  "They are merged, so they must read like their neighbours: same file, style and helpers, " +
-  `titles that differ${ids}. Add new rows at the end of a table. Edit test files only.`;
 
 const write =
   "You write the tests of one unit of work before its code exists; others write the code. Write " +
@@ -31,9 +27,9 @@ const amend =
 export function askTests(
   sections: readonly Section[],
   task: TaskOf<"tests" | "amend">,
-  duties: { readonly rule: string; readonly section: Section } | null = null,
+  duties: TestDuties | null = null,
 ): Asked {
-  const style = styleWith(duties ? "" : ", no requirement ids");
+  const style = `${testStyle(duties !== null)} Edit test files only.`;
   if (duties && task.role === "tests") {
     const all = [...sections, duties.section];
     return { task: `${writeForSpec} ${duties.rule} ${style}`, form: editForm, sections: all };

@@ -31,7 +31,9 @@ function contractLines({ contract, contractNote = "" }: Requirement): string {
 /** What a unit builds, and the existing tests that change with it. */
 export function unitText(unit: Unit): string {
   const { title, does, outdated, packages = [], generate, mechanical } = unit;
-  const tests = outdated.map((name) => `Outdated test, rewritten by the test authors: ${name}`);
+  const tests = outdated.map(
+    (name) => `Outdated test, to be rewritten with the new tests: ${name}`,
+  );
   const added = packages.map((one) => `New package, added by Quorum: ${packageText(one)}`);
   const kinds = [
     unit.onlyTests && "Only tests change. They must pass on today's code, and fail if it breaks.",

@@ -62,17 +62,21 @@ const retired = {
 const vote = z
   .strictObject({
     /** k_u: unanimous votes that decide. */
-    unanimous: count(1, 50, 3),
+    unanimous: optional(1, 50),
     /** k_d: the lead that decides once there was any dissent. */
-    lead: count(1, 100, 5),
+    lead: optional(1, 100),
     votesMax: optional(1, 500),
     /** All samples of a unit's code, spoiled ones included. */
     samplesMax: optional(1, 1000),
-    proposals: count(1, 20, 2),
-    /** The panel for briefs and for results; more than half of it decides. */
-    ballots: count(1, 15, 3),
-    testAuthors: count(1, 9, 2),
-    scripts: count(0, 9, 2),
+    proposals: count(1, 20, 1),
+    /**
+     * The panel for briefs and for results; more than half of it decides. Null: one ballot, and a
+     * panel of three where something is contested.
+     */
+    ballots: z.number().int().min(1).max(15).nullable().default(null),
+    /** Agents who write only tests; 0 = each solution brings its own. */
+    testAuthors: count(0, 9, 0),
+    scripts: count(0, 9, 1),
     /** Strata that a winner needs votes from; 1 switches the demand off. */
     strataMin: count(1, 8, 2),
     /** Valid votes, all different, that end an election; below 2 no number does. */
@@ -85,7 +89,13 @@ const vote = z
     failuresDissent: z.boolean().default(false),
     ...retired.vote,
   })
-  .transform((given) => withCaps(given));
+  .transform((given) => withCaps({ ...given, ...marginsOf(given) }));
+
+/** 2–0 and 3–1 decide. An unset margin yields to a written one. */
+function marginsOf(given: Partial<Record<"unanimous" | "lead", number | undefined>>) {
+  const unanimous = given.unanimous ?? Math.min(2, given.lead ?? Infinity);
+  return { unanimous, lead: given.lead ?? Math.max(2, unanimous) };
+}
 
 interface Caps {
   readonly lead: number;

@@ -1,10 +1,10 @@
 // Versions as votes: which of them behave alike, which are out, and which is the best of a class.
-import { lint, type Patch } from "./election.ts";
+import { lint, type Patch, type Solution } from "./election.ts";
 import type { ResultFinding } from "./findings.ts";
 import { isRefused, type Ruled, type Ruling } from "./rulings.ts";
 
 export interface Candidate {
-  readonly patch: Patch;
+  readonly patch: Solution;
   /** Samples that wrote this text. */
   readonly authors: number;
   readonly findings: readonly Ruled[];

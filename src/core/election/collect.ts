@@ -43,16 +43,38 @@ const isSpoiled = (answer: Answer): answer is Spoiled => answer.kind === "spoile
 /** More than half of a panel. */
 export const majorityOf = (panel: number): number => Math.floor(panel / 2) + 1;
 
-/** Ballots of a panel: a majority of it first, then one more at a time until they settle it. */
+/** The size of the panel under the setting `vote.ballots`. */
+export const panelOf = (ballots: number | null): number => ballots ?? 3;
+
+interface Polling<K extends "approval" | "review"> {
+  /** The size of the panel; null where the first ballot may decide alone. */
+  readonly ballots: number | null;
+  /** Whether the first ballot leaves nothing for the rest of the panel to decide. */
+  suffices(ballot: AnswerOf<K>): boolean;
+  settles(ballots: readonly AnswerOf<K>[]): boolean;
+}
+
+/**
+ * Ballots of a panel: the first alone where it may decide, then a majority, then one more at a time
+ * until they settle it. `needed` of them have to agree.
+ */
 export function poll<K extends "approval" | "review">(
   election: Election,
   assignment: Assignment & { readonly role: K },
   round: number,
-  panel: number,
-  settles: (ballots: readonly AnswerOf<K>[]) => boolean,
-): Collected<K> {
-  for (let wanted = majorityOf(panel); ; wanted += 1) {
-    const got = collect<K>(election, assignment.role, assignment, round, wanted);
-    if (got.answers.length < wanted || wanted >= panel || settles(got.answers)) return got;
+  polling: Polling<K>,
+): Collected<K> & { readonly needed: number } {
+  const first = (wanted: number) =>
+    collect<K>(election, assignment.role, assignment, round, wanted);
+  if (polling.ballots === null) {
+    const got = first(1);
+    if (got.answers.every((one) => polling.suffices(one))) return { ...got, needed: 1 };
+  }
+  const panel = panelOf(polling.ballots);
+  const needed = majorityOf(panel);
+  for (let wanted = needed; ; wanted += 1) {
+    const got = first(wanted);
+    const isOver = got.answers.length < wanted || wanted >= panel || polling.settles(got.answers);
+    if (isOver) return { ...got, needed };
   }
 }

@@ -4,16 +4,9 @@ import type { Example } from "../brief/requirement.ts";
 import { flaggedField } from "../redflag/flagged-line.ts";
 import { type Ballot, type ClassId, cast, emptyTally, failedCheck } from "../vote/tally.ts";
 import { standing, type Standing, type StopRule } from "../vote/rule.ts";
-import {
-  bestOf,
-  candidatesOf,
-  disqualifying,
-  distinct,
-  dividingRows,
-  type Candidate,
-} from "./classes.ts";
+import { bestOf, candidatesOf, disqualifying, dividingRows, type Candidate } from "./classes.ts";
 import { failuresMax } from "./collect.ts";
-import { sampleAt, type Election, type Patch, type Sampled } from "./election.ts";
+import { sampleAt, type Election, type Patch, type Sampled, type Solution } from "./election.ts";
 import { wrongEnvironment } from "./environment.ts";
 import { examine, suitesOf, unexamined, type Examined, type Panels } from "./examine.ts";
 import { findingLine, questionOn } from "./question.ts";
@@ -67,13 +60,13 @@ export function decideUnit(
   let examined = unexamined;
   let repair: Repair | null = null;
   for (;;) {
-    const patches = samples.flatMap(({ answer }): Patch[] =>
+    const patches = samples.flatMap(({ answer }): Solution[] =>
       answer.kind === "code" ? [answer] : [],
     );
     if (repair?.patch) patches.push(repair.patch);
     const objection = sharedObjection(samples);
     if (objection !== null) return blocked(objection, patches[0]?.diff);
-    const next = examine(election, distinct(patches), examined, rules);
+    const next = examine(election, patches, examined, rules);
     if (next.kind !== "examined") return next;
     examined = next;
     const { ruled, scripts } = examined;
@@ -108,7 +101,8 @@ export function decideUnit(
       (one) => isRefused(one) && (rules.isNew === true || one.kind !== "case"),
     );
     const batch = Array.from({ length: now.short }, (_, i): Task => {
-      return { role: "code", round: 0, n: samples.length + i, refused, scripts };
+      const seat = { role: "code", round: 0, n: samples.length + i } as const;
+      return { ...seat, refused, scripts, ...(rules.withTests && { withTests: true }) };
     });
     const missing = batch.filter((task) => !sampleAt(election, task));
     if (missing.length > 0) return open([...missing, ...suitesOf(election, rules).tasks]);
@@ -116,7 +110,17 @@ export function decideUnit(
   }
 }
 
-/** What authors say against an interface, once two of them do. */
+/** What the ballots of an election refused, a line each. */
+export function faultsIn(election: Election, rules: Rules): readonly string[] {
+  const hasRefusal = election.samples.some(
+    ({ answer }) => answer.kind === "review" && answer.marks.some(isRefused),
+  );
+  let last: Examined["ruled"] = [];
+  if (hasRefusal) decideUnit(election, rules, ({ ruled }) => (last = ruled));
+  return last.filter(isRefused).map(findingLine);
+}
+
+/** What authors say against the brief, once two of them do. */
 function sharedObjection(samples: readonly Sampled[]): string | null {
   const causes = samples.flatMap(({ answer }) =>
     answer.kind === "spoiled" && answer.objects ? [answer.cause] : [],

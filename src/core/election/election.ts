@@ -17,7 +17,7 @@ export type Role =
   | "approval"
   /** Write the unit's tests without seeing its code. */
   | "tests"
-  /** Write the unit's code. */
+  /** Write the unit's code, and its tests too unless others do. */
   | "code"
   /** Write a script that prints what the code does. */
   | "script"
@@ -60,6 +60,22 @@ export interface Patch {
   readonly flagged?: readonly FlaggedLine[];
   /** Absent in tests, and where the run asks for no documentation. */
   readonly docs?: Docs;
+}
+
+/** One author's tests. */
+export interface Suite extends Patch {
+  readonly kind: "tests";
+  /** Some fail on today's code. */
+  readonly red: boolean;
+  /** The new ones that ran. */
+  readonly cases: readonly string[];
+  /** How many of `cases` fail on today's code; absent where that is not known. */
+  readonly redCases?: number;
+}
+
+/** Code, whose edits never include tests, and the usable tests that its author wrote with it. */
+export interface Solution extends Patch {
+  readonly suite?: Suite;
 }
 
 export type DocPart = "changelog" | "comments" | "readme";
@@ -105,15 +121,9 @@ export type Answer =
       }[];
     }
   /** From the roles `code` and `repair`. */
-  | ({ readonly kind: "code"; readonly breaches?: readonly Breach[] } & Patch)
-  /** From `tests` and `amend`. `red`: some fail on today's code. `cases`: the new ones that ran. */
-  | ({
-      readonly kind: "tests";
-      readonly red: boolean;
-      readonly cases: readonly string[];
-      /** How many of `cases` fail on today's code; absent where that is not known. */
-      readonly redCases?: number;
-    } & Patch)
+  | ({ readonly kind: "code"; readonly breaches?: readonly Breach[] } & Solution)
+  /** From `tests` and `amend`. */
+  | Suite
   | { readonly kind: "script"; readonly text: string }
   | { readonly kind: "review"; readonly marks: readonly Mark[] }
   | Spoiled;
@@ -127,7 +137,7 @@ export interface Spoiled {
   readonly cause: string;
   /** The diff of its last answer that applied. */
   readonly draft?: string;
-  /** Its author says that the unit cannot be built with the interfaces of the plan. */
+  /** Its author says that the unit cannot be built with the interfaces or tests of the plan. */
   readonly objects?: true;
   /** Its author says, in `cause`, that the test command or the environment is wrong. */
   readonly blamesEnvironment?: true;
@@ -224,14 +234,25 @@ export const sampleAt = ({ samples }: Election, { role, round, n }: Seat): Sampl
 export const observationOf = ({ observations }: Election, of: string): Observation | undefined =>
   observations.find((one) => one.of === of);
 
-/** Records a sample or an observation; one that is there already changes nothing. */
+/** Whether an observation holds the run of the suite with this key. */
+export const hasRun = ({ suites }: Observation, key: string): boolean =>
+  suites.some(({ suite }) => suite === key);
+
+/**
+ * Records a sample or an observation; what is there already changes nothing. Another observation of
+ * a version adds the suites that came with later solutions.
+ */
 export function recorded(election: Election, entry: Sampled | Observation): Election {
   const { samples, observations } = election;
   if ("role" in entry) {
     return sampleAt(election, entry) ? election : { observations, samples: [...samples, entry] };
   }
-  if (observationOf(election, entry.of)) return election;
-  return { samples, observations: [...observations, entry] };
+  const known = observationOf(election, entry.of);
+  if (!known) return { samples, observations: [...observations, entry] };
+  const later = entry.suites.filter(({ suite }) => !hasRun(known, suite));
+  if (later.length === 0) return election;
+  const both = { ...known, suites: [...known.suites, ...later] };
+  return { samples, observations: observations.map((one) => (one === known ? both : one)) };
 }
 
 /** The warning on a patch that the linter has new complaints about. */

@@ -1,17 +1,22 @@
 // From texts to judged behaviour: scripts are written once, every text is observed once, and every
 // finding is put to ballots once.
-import { collect, type Collected } from "./collect.ts";
-import { observationOf, today, type AnswerOf, type Election, type Patch } from "./election.ts";
+import { distinct } from "./classes.ts";
+import { collect, panelOf, type Collected } from "./collect.ts";
+import { hasRun, observationOf, today } from "./election.ts";
+import type { Election, Patch, Solution, Suite } from "./election.ts";
 import { findingsOf, type Finding } from "./findings.ts";
 import { isRefused, review, type Ruled, type Ruling } from "./rulings.ts";
-import { blocked, open, type Blocked, type Open } from "./task.ts";
+import { blocked, open, type Blocked, type Observing, type Open } from "./task.ts";
 
 export interface Panels {
-  /** 0 where the unit has no tests. */
+  /** Agents who write only tests; 0 where the unit has none, or its solutions bring them. */
   readonly testAuthors: number;
+  /** Whether each author of code writes tests too. */
+  readonly withTests?: boolean;
   /** 0 where nothing can be run. */
   readonly scripts: number;
-  readonly ballots: number;
+  /** Null: one ballot, and a panel where something is contested. */
+  readonly ballots: number | null;
   /** Whether a sandbox runs scripts and tests. */
   readonly observes: boolean;
   /** Whether the unit has a requirement that can only be read. */
@@ -22,7 +27,7 @@ export interface Panels {
 
 export interface Examined {
   readonly kind: "examined";
-  readonly suites: readonly AnswerOf<"tests">[];
+  readonly suites: readonly Suite[];
   readonly scripts: readonly string[];
   readonly ruled: readonly Ruled[];
   readonly rulings: ReadonlyMap<string, Ruling>;
@@ -43,29 +48,74 @@ export const unexamined: Examined = {
 export const suitesOf = (election: Election, { testAuthors }: Panels): Collected<"tests"> =>
   collect(election, "tests", { role: "tests" }, 0, testAuthors);
 
-/** @param versions distinct texts: those that were examined `before`, and new ones. */
-export function examine(
+/** The suites that solutions brought. While they bring none, one agent is asked for tests alone. */
+function broughtSuites(
+  election: Election,
+  solutions: readonly Solution[],
+  before: Examined,
+): Collected<"tests"> {
+  const answers = distinct([...before.suites, ...solutions.flatMap(({ suite }) => suite ?? [])]);
+  if (answers.length > 0) return { answers, tasks: [], cause: "" };
+  return collect(election, "tests", { role: "tests" }, 0, 1);
+}
+
+/** What is left to run: everything on a new version, and later solutions' suites on a known one. */
+function unobserved(
   election: Election,
   versions: readonly Patch[],
+  { scripts, suites }: Pick<Examined, "scripts" | "suites">,
+  { withTests }: Panels,
+): readonly Observing[] {
+  return [null, ...versions].flatMap((version): Observing[] => {
+    const known = observationOf(election, version?.key ?? today);
+    if (!known) return [{ version, scripts, suites: version ? suites : [] }];
+    const left = version && withTests ? suites.filter(({ key }) => !hasRun(known, key)) : [];
+    return left.length > 0 ? [{ version, scripts: [], suites: left, isKnown: true }] : [];
+  });
+}
+
+/** An election is decided from its start, so a batch must not see what later ones brought. */
+const laterSuites = ({ samples }: Election, known: readonly Suite[]): readonly string[] =>
+  samples
+    .flatMap(({ answer }) => (answer.kind === "code" && answer.suite ? [answer.suite.key] : []))
+    .filter((key) => !known.some((one) => one.key === key));
+
+/** Whether a case fails, versions differ in a result, or an earlier ballot has objected. */
+function isContested(all: readonly Finding[], before: Examined): boolean {
+  const rows = all.flatMap((one) => (one.kind === "result" ? [one.row] : []));
+  return (
+    all.some(({ kind }) => kind === "case") ||
+    new Set(rows).size < rows.length ||
+    before.ruled.some(({ objections }) => objections > 0)
+  );
+}
+
+/** @param solutions those that were examined `before`, and new ones. */
+export function examine(
+  election: Election,
+  solutions: readonly Solution[],
   before: Examined,
   panels: Panels,
 ): Open | Blocked | Examined {
-  if (versions.length === 0) return before;
-  const tests = suitesOf(election, panels);
+  if (solutions.length === 0) return before;
+  const versions = distinct(solutions);
+  const tests = panels.withTests
+    ? broughtSuites(election, solutions, before)
+    : suitesOf(election, panels);
   const written = collect(election, "script", { role: "script", versions }, 0, panels.scripts);
   const tasks = [...tests.tasks, ...written.tasks];
   if (tasks.length > 0) return open(tasks);
   const suites = tests.answers;
-  if (suites.length === 0 && panels.testAuthors > 0) {
+  if (suites.length === 0 && (panels.testAuthors > 0 || panels.withTests)) {
     return blocked(`no agent wrote usable tests: ${tests.cause}`, versions[0]?.diff);
   }
   const scripts = written.answers.map(({ text }) => text);
-  const observing = (panels.observes ? [null, ...versions] : [])
-    .filter((version) => !observationOf(election, version?.key ?? today))
-    .map((version) => ({ version, scripts, suites: version ? suites : [] }));
+  const observing = panels.observes
+    ? unobserved(election, versions, { scripts, suites }, panels)
+    : [];
   if (observing.length > 0) return open([], observing);
 
-  const all = findingsOf(election, versions, panels.read);
+  const all = findingsOf(election, versions, panels.read, laterSuites(election, suites));
   const fresh = all.filter(({ id }) => !before.rulings.has(id));
   // A result that seemed the only right one is judged again beside a rival: both may do.
   const rivalled = (one: Finding): boolean =>
@@ -79,8 +129,9 @@ export function examine(
   if (findings.some(({ required }) => required || unseen)) {
     const shown = versions.filter(({ key }) => findings.some((one) => one.versions.includes(key)));
     const assignment = { role: "review", versions: shown, suites, scripts, findings } as const;
+    const panel = isContested(all, before) ? panelOf(panels.ballots) : panels.ballots;
     const refusals = [...new Set(before.ruled.filter(isRefused).map(({ why }) => why))];
-    const result = review(election, { ...assignment, refusals }, rounds, panels.ballots);
+    const result = review(election, { ...assignment, refusals }, rounds, panel);
     if (result.kind !== "ruled") return result;
     [rulings, rounds] = [new Map([...rulings, ...result.rulings]), rounds + 1];
   }

@@ -60,22 +60,28 @@ const withoutPlaces = (error: string): string =>
 /**
  * All findings on versions that were observed, results first and in the order of the scripts.
  * @param read whether the unit has a requirement that can only be read.
+ * @param later keys of suites to leave out, because they came with solutions of a later batch.
  */
 export function findingsOf(
   election: Election,
   versions: readonly Patch[],
   read: boolean,
+  later: readonly string[] = [],
 ): readonly Finding[] {
   const base = observationOf(election, today);
-  if (!base) return find(election, versions, read, digestOf);
+  if (!base) return find(election, versions, read, later, digestOf);
   const memo = memos.get(base) ?? { ids: new Map<string, string>(), found: [] };
   memos.set(base, memo);
-  const given = [read, ...versions.map(({ key }) => observationOf(election, key) ?? key)];
+  const given = [
+    read,
+    later.join(),
+    ...versions.map(({ key }) => observationOf(election, key) ?? key),
+  ];
   const known = memo.found.find(
     (one) => one.given.length === given.length && one.given.every((part, i) => part === given[i]),
   );
   if (known) return known.findings;
-  const findings = find(election, versions, read, (...parts) => {
+  const findings = find(election, versions, read, later, (...parts) => {
     const text = JSON.stringify(parts);
     const id = memo.ids.get(text) ?? digestOf(...parts);
     memo.ids.set(text, id);
@@ -85,11 +91,17 @@ export function findingsOf(
   return findings;
 }
 
-function find(election: Election, versions: readonly Patch[], read: boolean, idOf: IdOf) {
+function find(
+  election: Election,
+  versions: readonly Patch[],
+  read: boolean,
+  later: readonly string[],
+  idOf: IdOf,
+) {
   const results = resultsOf(election, versions, idOf);
   const cases = versions.flatMap(({ key }) =>
     (observationOf(election, key)?.suites ?? []).flatMap(({ suite, failed }) =>
-      failed.map(({ name, error }): Finding => {
+      (later.includes(suite) ? [] : failed).map(({ name, error }): Finding => {
         const id = idOf(suite, name, withoutPlaces(error));
         return { kind: "case", id, versions: [key], required: true, suite, name, error };
       }),

@@ -1,5 +1,5 @@
 // What the ballots of a review come to, finding by finding.
-import { majorityOf, poll } from "./collect.ts";
+import { majorityOf, panelOf, poll } from "./collect.ts";
 import type { AnswerOf, Election, Mark } from "./election.ts";
 import type { Finding } from "./findings.ts";
 import { blocked, open, type Assignment, type Blocked, type Open } from "./task.ts";
@@ -22,25 +22,34 @@ export type Ruled = Finding & Ruling;
 export const isRefused = ({ verdict }: Pick<Mark, "verdict">): boolean =>
   verdict === "misses" || verdict === "breaks";
 
-/** One round of ballots. @returns the rulings by the ids of the findings, once they stand. */
+const objects = (mark: Mark): boolean => isRefused(mark) || mark.verdict === "open";
+
+/**
+ * One round of ballots. @returns the rulings by the ids of the findings, once they stand.
+ * @param panel null where a first ballot that objects to nothing decides alone.
+ */
 export function review(
   election: Election,
   assignment: Extract<Assignment, { readonly role: "review" }>,
   round: number,
-  panel: number,
+  panel: number | null,
 ): Open | Blocked | { readonly kind: "ruled"; readonly rulings: ReadonlyMap<string, Ruling> } {
   const { findings, versions } = assignment;
-  const needed = majorityOf(panel);
-  const ballots = poll(election, assignment, round, panel, (cast) =>
-    findings.every((finding) => {
-      const marks = marksOn(finding, cast);
-      const { verdict } = rulingOf(marks, needed);
-      // Where versions differ, `asked` divides the vote and `fine` does not: it takes a majority.
-      const divides = finding.kind === "result" && finding.versions.length < versions.length;
-      const plain = verdict !== "open" && !(verdict === "asked" && divides);
-      return plain || times(marks, verdict) >= needed;
-    }),
-  );
+  const majority = majorityOf(panelOf(panel));
+  const ballots = poll(election, assignment, round, {
+    ballots: panel,
+    suffices: (ballot) => !findings.some((one) => marksOn(one, [ballot]).some(objects)),
+    settles: (cast) =>
+      findings.every((finding) => {
+        const marks = marksOn(finding, cast);
+        const { verdict } = rulingOf(marks, majority);
+        // Where versions differ, `asked` divides the vote and `fine` does not: it takes a majority.
+        const divides = finding.kind === "result" && finding.versions.length < versions.length;
+        const plain = verdict !== "open" && !(verdict === "asked" && divides);
+        return plain || times(marks, verdict) >= majority;
+      }),
+  });
+  const { needed } = ballots;
   if (ballots.tasks.length > 0) return open(ballots.tasks);
   if (ballots.answers.length < needed) {
     return blocked(`too few usable ballots on the results: ${ballots.cause}`, versions[0]?.diff);
@@ -59,7 +68,7 @@ const times = (marks: readonly Mark[], verdict: Mark["verdict"]): number =>
   marks.filter((mark) => mark.verdict === verdict).length;
 
 function rulingOf(marks: readonly Mark[], needed: number): Ruling {
-  const against = marks.filter((mark) => isRefused(mark) || mark.verdict === "open");
+  const against = marks.filter(objects);
   const ruling = (verdict: Mark["verdict"], reasons: readonly Mark[]): Ruling => ({
     verdict,
     objections: against.length,

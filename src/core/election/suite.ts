@@ -17,6 +17,8 @@ export function suiteFor(
   { suites, ruled, scripts }: Examined,
 ): Open | Blocked | AnswerOf<"tests"> | null {
   const runs = observationOf(election, winner.patch.key)?.suites ?? [];
+  // Tests that were written with the code fit it best, so they win where they are as good.
+  const own = winner.patch.suite?.key;
   const [best] = suites
     .map((suite) => ({
       suite,
@@ -29,6 +31,7 @@ export function suiteFor(
         a.wrong.length - b.wrong.length ||
         a.suite.flags.length - b.suite.flags.length ||
         Number(a.suite.warned.includes(lint)) - Number(b.suite.warned.includes(lint)) ||
+        Number(b.suite.key === own) - Number(a.suite.key === own) ||
         b.passed.length - a.passed.length,
     );
   if (!best) return null;

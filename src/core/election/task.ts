@@ -19,7 +19,8 @@ export type Assignment =
   | { readonly role: "brief"; readonly faults: readonly string[] }
   | { readonly role: "approval"; readonly briefs: readonly Brief[] }
   | { readonly role: "tests" }
-  | ({ readonly role: "code" } & Lessons)
+  /** `withTests`: its author writes the unit's tests too. */
+  | ({ readonly role: "code"; readonly withTests?: true } & Lessons)
   | { readonly role: "script"; readonly versions: readonly Patch[] }
   | {
       readonly role: "review";
@@ -53,6 +54,8 @@ export interface Observing {
   /** Those of agents; the script of the brief's examples runs before them. */
   readonly scripts: readonly string[];
   readonly suites: readonly Patch[];
+  /** The version was observed before: only these suites are left to run, and no script. */
+  readonly isKnown?: true;
 }
 
 export interface Open {

@@ -29,7 +29,12 @@ export const isDecidedByProver = (started: Started, unit: Unit): boolean =>
 export function proofRules({ started, rule }: Run, unit: Unit): Partial<Rules> {
   if (!isProofUnit(started, unit)) return {};
   const first = { ...rule, unanimous: 1, lead: 1, strataMin: 1, weighted: false };
-  return { testAuthors: 0, scripts: 0, ...(isDecidedByProver(started, unit) && { rule: first }) };
+  return {
+    testAuthors: 0,
+    withTests: false,
+    scripts: 0,
+    ...(isDecidedByProver(started, unit) && { rule: first }),
+  };
 }
 
 /** The provers' results on a unit's verified tree. */

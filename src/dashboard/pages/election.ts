@@ -1,7 +1,7 @@
 // One election as it stands: its answers, what tells them apart, its red flags and its cost.
 import { letterOf, type Brief } from "../../core/brief/brief.ts";
 import { decideBrief } from "../../core/election/briefing.ts";
-import { majorityOf } from "../../core/election/collect.ts";
+import { majorityOf, panelOf } from "../../core/election/collect.ts";
 import { emptyElection, type Election, type Sampled } from "../../core/election/election.ts";
 import { capital, many } from "../../core/report/numbers.ts";
 import { briefPending, sampleNames, unitPending } from "../../core/report/progress.ts";
@@ -46,7 +46,7 @@ ${facts(issueLink(context, summary), `${name}, attempt ${poll.attempt}`)}</div>`
     figures(
       ["Samples", poll.samples, `${poll.spoiled} spoiled`],
       poll.of === "brief"
-        ? ["To win", many(majorityOf(ballots), "approval"), `of ${many(ballots, "ballot")}`]
+        ? ["To win", ...approvalsNeeded(ballots)]
         : ["To win", many(unanimous, "vote"), `or a lead of ${lead} after dissent`],
       ...usageFigures(poll.usage),
     ),
@@ -55,6 +55,12 @@ ${facts(issueLink(context, summary), `${name}, attempt ${poll.attempt}`)}</div>`
     section("samples", "Samples", [list(samples, "None has arrived yet."), pager]),
   ];
   return { tab: "Runs", title: `Election ${poll.id} · ${summary.title}`, body };
+}
+
+function approvalsNeeded(ballots: number | null): [string, string] {
+  const panel = panelOf(ballots);
+  if (ballots === null) return ["1 approval", `or ${majorityOf(panel)} of ${panel} after dissent`];
+  return [many(majorityOf(panel), "approval"), `of ${many(panel, "ballot")}`];
 }
 
 const seatName = ({ role, round, n }: Sampled): string =>
@@ -75,6 +81,7 @@ ${more && details(`${id}-text`, "Answer", more)}</li>`;
 
 function contentOf({ answer }: Sampled): Value {
   if (answer.kind === "tests") return diff(answer.diff);
+  if (answer.kind === "code") return answer.suite && diff(answer.suite.diff);
   if (answer.kind === "script") return answer.text && block(answer.text);
   if (answer.kind === "spoiled") return answer.draft && diff(answer.draft);
   if (answer.kind !== "review") return null;

@@ -53,7 +53,7 @@ export async function scriptJob(task: TaskOf<"script">, context: UnitContext): P
       [...unitSections(context), ["today's code", code], ...versionSections(task.versions, tree)],
       task,
       harness.instructions,
-      isNewCode(unit),
+      { isNew: isNewCode(unit), isAlone: context.run.started.config.vote.scripts === 1 },
     ),
     effort: 1 / 2,
     async check({ body }) {
@@ -151,11 +151,11 @@ export function reviewJob(given: TaskOf<"review">, context: UnitContext): Job {
 /** Runs the brief's examples, all scripts and each author's tests on one version. */
 export async function observe(action: ActionOf<"observe">, place: Workplace): Promise<Observation> {
   const { run, tree, sandbox } = place;
-  const { version, scripts, suites } = action.observing;
+  const { version, scripts, suites, isKnown } = action.observing;
   const unit = run.plan.units[action.unit];
   assert(unit !== undefined && sandbox !== null, "only a planned unit is observed, in a sandbox");
   const code = version?.edits ?? [];
-  const harness = harnessOf(tree, unit);
+  const harness = isKnown ? null : harnessOf(tree, unit);
   const examples = harness ? examplesScript(harness, requirementsOf(run, action.unit)) : "";
   const shown = harness && cellsOf(sandbox, harness, edited(tree, code), [examples, ...scripts]);
   const runs = suites.map(async ({ key, edits }) => {

@@ -6,6 +6,7 @@ import { interfaceSections } from "../../core/run/unit/interfaces.ts";
 import { isOthers } from "../../core/run/children/ownership.ts";
 import { askApproval, readApproval } from "../../core/agent/approval.ts";
 import { askBrief } from "../../core/agent/brief.ts";
+import { faultsOfRefusedBriefs } from "../../core/election/briefing.ts";
 import type { Section } from "../../core/agent/question.ts";
 import { spoiled } from "../../core/agent/reply.ts";
 import { briefMistakes, type Bounds } from "../../core/brief/mistakes.ts";
@@ -29,6 +30,7 @@ import { clipped } from "../../core/clip.ts";
 import { ran, type RunSandbox } from "../verification/sandbox.ts";
 import { tryBrief } from "./examples.ts";
 import {
+  faultsSection,
   codeOf,
   issueOf,
   issueSections,
@@ -260,6 +262,11 @@ function situation(context: Context): readonly Section[] {
     ["settled requirements, all that the brief is for", requirementsText(boundsOf(context).given)],
     ["the unit to split", unit && run.planning?.split ? toSplit(unit) : ""],
     ["the unit that the brief replaces, and whose failure it has to avoid", failure],
+    faultsSection(context),
+    [
+      "faults of refused briefs",
+      failure && faultsOfRefusedBriefs(run.briefing.election).join("\n"),
+    ],
     [
       "its best draft",
       phase?.kind === "briefing" && phase.otherwise.kind === "blocked"

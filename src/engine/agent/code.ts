@@ -4,7 +4,7 @@ import { onlyProves } from "../../core/run/proofs.ts";
 import { moveForm } from "../../core/patch/move.ts";
 import { mentionsWorkflows } from "../../core/patch/withheld.ts";
 import { missingExports } from "../../core/verify/exports.ts";
-import { asModuleJob, comparable, typesControl } from "./modules.ts";
+import { asModuleJob, comparable, mayRebrief, typesControl } from "./modules.ts";
 import { askCode, refusedText } from "../../core/agent/code.ts";
 import { spoiled } from "../../core/agent/reply.ts";
 import { isDocument } from "../../core/convention/conventions.ts";
@@ -31,6 +31,8 @@ import { cellsOf, examplesScript, harnessOf } from "./scripts.ts";
 import { withSummary } from "./summary.ts";
 import { edited, failuresIn, failuresText, isInside, tryTests } from "./suites.ts";
 import { importSection } from "../../core/agent/starter.ts";
+import { testDuties } from "../../core/run/spec/shown.ts";
+import { testSections, trySuite } from "./tests.ts";
 import { contractTries } from "./contracts.ts";
 
 const workflowNote =
@@ -48,11 +50,16 @@ const missedNote =
 export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitContext): Promise<Job> {
   const { unit, read } = context;
   if (unit.onlyTests) return onlyTestsJob(task, context);
-  const start = task.role === "repair" ? task.version.edits : reviewedEdits(context, "code");
+  const withTests = task.role === "code" && task.withTests === true;
+  const reviewed = (["code", "tests"] as const)
+    .slice(0, withTests ? 2 : 1)
+    .flatMap((role) => reviewedEdits(context, role));
+  const start = task.role === "repair" ? task.version.edits : reviewed;
   const { check: tryContracts, finish } = contractTries(context);
-  const patches = patching(context, "code", start, async (patch) => {
-    const tried = await tryContracts(await tryCode(patch, task, context));
-    return tryDocumentation(await tryDuty(await tryProofs(tried, context), context), context);
+  const patches = patching(context, withTests ? "both" : "code", start, async (patch, tests) => {
+    const tried = await tryContracts(await tryCode(patch, task, context, tests));
+    const whole = await tryDuty(await tryProofs(tried, context), context);
+    return trySuite(await tryDocumentation(whole, context), tests, context);
   });
   const chars = share(context, isLarge(unit) ? 62_000 : 20_000);
   const code = await read(patches.tree(), (sources) =>
@@ -72,13 +79,15 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
     ["workflows", mentionsWorkflows(issueOf(context.run)) ? workflowNote : ""],
     proofSection(context),
     ["code", code],
+    ...(withTests ? await testSections(context, patches.tree()) : []),
   ] as const;
   const filesPerUnitMax = filesMaxOf(unit, context.run.started.config.limits.filesPerUnitMax);
-  const asked = withDocumentation(askCode(sections, task, filesPerUnitMax), context);
+  const duties = withTests ? testDuties(context.run, unit) : null;
+  const asked = withDocumentation(askCode(sections, task, filesPerUnitMax, duties), context);
   const form = asked.form + moveForm(`${unit.title} ${unit.does}`);
   const note = missed === "" ? (red === "" ? "" : notApplied) : missedNote;
   const told = asked.task + (start.length === 0 ? note : "");
-  const effort = isLarge(unit) ? 1 : 2 / 3;
+  const effort = isLarge(unit) || withTests ? 1 : 2 / 3;
   return asModuleJob(
     withSummary(
       { task, asked: { ...asked, task: told, form }, effort, ...patches, finish },
@@ -88,10 +97,17 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
   );
 }
 
-async function tryCode(patch: Patch, lessons: Lessons, context: UnitContext): Promise<Checked> {
+const failedTry = ({ diff }: Patch, cause: string) => ({ ...spoiled("check", cause), draft: diff });
+
+async function tryCode(
+  patch: Patch,
+  lessons: Lessons,
+  context: UnitContext,
+  tests: Patch | undefined,
+): Promise<Checked> {
   const { sandbox, tree, unit } = context;
   const answer = { kind: "code", ...patch } as const;
-  const out = (cause: string) => ({ ...spoiled("check", cause), draft: patch.diff });
+  const out = (cause: string) => failedTry(patch, cause);
   const after = edited(tree, patch.edits);
   const missing = listed(missingExports(unit.interface, after, context.syntax));
   if (missing !== "") {
@@ -103,25 +119,43 @@ async function tryCode(patch: Patch, lessons: Lessons, context: UnitContext): Pr
     const cause = `the type check fails: ${types[0]?.replace(/\(\d+,\d+\)/u, "")}`;
     return failed(out(cause), `New type errors:\n${types.slice(0, 10).join("\n")}`);
   }
-  const tried = await tryTests(
-    { ...context, sandbox },
-    unit,
-    patch.edits,
-    [],
-    await wantedFor(after, context),
-  );
+  const existing = await tryExisting(patch, after, { ...context, sandbox }, tests);
+  if (existing) return existing;
+  const repeated = await repeatedIn(after, lessons, { ...context, sandbox });
+  if (repeated.length === 0)
+    return { answer: { ...answer, ...(await typed(patch, after, context)) } };
+  const problem = `Your code gives results that were refused:\n${refusedText(repeated)}`;
+  return failed(answer, problem, "If that cannot be avoided");
+}
+
+/**
+ * The existing tests run as they are, so that no edit of a test can hide what the code breaks.
+ * @param tests those of the same author, whose own try settles what fails for lack of new ones.
+ * @returns null where they find nothing.
+ */
+async function tryExisting(
+  patch: Patch,
+  after: Tree,
+  context: UnitContext & { readonly sandbox: RunSandbox },
+  tests: Patch | undefined,
+): Promise<Checked | null> {
+  const { unit } = context;
+  const answer = { kind: "code", ...patch } as const;
+  const tried = await tryTests(context, unit, patch.edits, [], await wantedFor(after, context));
   if (
     unit.tests.length > 0 &&
     (unit.mechanical !== undefined || patch.edits.some(({ kind }) => kind === "copy")) &&
     failuresIn(tried).length > 0
   ) {
     const problem = `Existing tests fail with your edits:\n${failuresText(failuresIn(tried))}`;
-    return failed(answer, problem, "If that is only because tests use the old path or name");
+    return tests
+      ? { answer }
+      : failed(answer, problem, "If that is only because tests use the old path or name");
   }
   if (tried.broken !== null && unit.outdated.length > 0) {
     // The authors' rewritten tests decide when the version is observed.
     const problem = `With your edits, ${tried.broken}:\n${tried.tail}`;
-    return failed(answer, problem, "If an outdated test alone is the cause");
+    return tests ? { answer } : failed(answer, problem, "If an outdated test alone is the cause");
   }
   const counts = (name: string): boolean => !isOutdated(name, unit.outdated);
   // A runner may report a group as failed beside the outdated test in it.
@@ -138,21 +172,17 @@ async function tryCode(patch: Patch, lessons: Lessons, context: UnitContext): Pr
     const cause =
       tried.broken ?? `existing tests fail: ${listed(failures.map(({ name }) => name))}`;
     const offer = "If they assert just what the issue calls wrong, so that they are outdated";
-    return failed(
-      out(cause),
-      `Existing tests fail with your edits:\n${failuresText(failures)}`,
-      offer,
-    );
+    const rewrites = tests !== undefined && /^-(?!--)/mu.test(tests.diff);
+    const edits = rewrites ? "your code (only those named outdated may change)" : "your edits";
+    const problem = `Existing tests fail with ${edits}:\n${failuresText(failures)}`;
+    const objects = rewrites && mayRebrief(context);
+    return failed({ ...failedTry(patch, cause), ...(objects && { objects }) }, problem, offer);
   }
-  if (tried.objects) {
+  if (tried.objects && !tests) {
     const problem = `No test fails, but the test command does:\n${tried.tail}`;
     return failed(answer, problem, "If that is only because the new tests are missing");
   }
-  const repeated = await repeatedIn(after, lessons, { ...context, sandbox });
-  if (repeated.length === 0)
-    return { answer: { ...answer, ...(await typed(patch, after, context)) } };
-  const problem = `Your code gives results that were refused:\n${refusedText(repeated)}`;
-  return failed(answer, problem, "If that cannot be avoided");
+  return null;
 }
 
 /** The test files of a try. None, which means all, once an attempt at the unit has failed. */

@@ -148,10 +148,17 @@ export function unitSections(context: UnitContext, words = wordsOf(context)): re
   ];
 }
 
+/** What ballots refused in the unit's earlier elections, also under an earlier brief. */
+export const faultsSection = ({ run, index }: Context): Section => [
+  "refused in earlier solutions, unless a maintainer has asked for it since",
+  (index === null ? undefined : run.units[index]?.faults?.join("\n")) ?? "",
+];
+
 /** Why earlier attempts at the unit failed. */
-export const evidenceSections = ({ run, index }: UnitContext): readonly Section[] => [
-  ["why earlier attempts failed", run.units[index]?.evidence.join("\n") ?? ""],
-  ["log of the failed CI jobs", run.units[index]?.ciLog ?? ""],
+export const evidenceSections = (context: UnitContext): readonly Section[] => [
+  faultsSection(context),
+  ["why earlier attempts failed", context.run.units[context.index]?.evidence.join("\n") ?? ""],
+  ["log of the failed CI jobs", context.run.units[context.index]?.ciLog ?? ""],
 ];
 
 /** Whether a unit's agents get more code to read, and more replies. */

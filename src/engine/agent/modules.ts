@@ -1,5 +1,5 @@
 // What differs for the agents of a plan of modules: their bounds, red flags and tries.
-import { codeRule, objectionIn } from "../../core/agent/modules.ts";
+import { codeRule, objectionIn, testsRule } from "../../core/agent/modules.ts";
 import { spoiled } from "../../core/agent/reply.ts";
 import { modulesIn } from "../../core/brief/interface.ts";
 import type { Bounds } from "../../core/brief/mistakes.ts";
@@ -37,12 +37,18 @@ export function moduleBounds({ run, tree, unit }: Context): Pick<Bounds, "module
   return { modules };
 }
 
+/** Whether the unit can still get a new brief, so that its authors may object to this one. */
+export const mayRebrief = ({ run, index }: UnitContext): boolean =>
+  run.started.config.vote.replan && !run.units[index]?.rebriefed;
+
 /** The job of a module's author, who may object to an interface while a new brief is possible. */
-export function asModuleJob(job: Job, { run, index, unit }: UnitContext): Job {
+export function asModuleJob(job: Job, context: UnitContext): Job {
+  const { unit } = context;
   if (!unit.interface && !unit.creates) return job;
-  const { vote } = run.started.config;
-  const mayObject = job.task.role === "code" && vote.replan && !run.units[index]?.rebriefed;
-  const task = `${job.asked.task} ${codeRule(mayObject)}`;
+  const mayObject = job.task.role === "code" && mayRebrief(context);
+  const tests = job.task.role === "code" && job.task.withTests && unit.interface;
+  const rules = [codeRule(mayObject), tests ? `In tests: ${testsRule}` : []];
+  const task = [job.asked.task, ...rules.flat()].join(" ");
   return {
     ...job,
     asked: { ...job.asked, task },

@@ -68,9 +68,9 @@ export const failed = (answer: Answer, problem: string, offer?: string): Checked
  */
 export function patching(
   context: UnitContext,
-  role: "code" | "tests",
+  role: Writes,
   start: readonly Edit[],
-  attempt: (patch: Patch) => Promise<Checked>,
+  attempt: Attempt,
 ): Required<Pick<Job, "tree" | "check" | "draft">> {
   const { tree, run } = context;
   const flagOn = (path: Path): string | null => {
@@ -79,13 +79,13 @@ export function patching(
     if (run.spec?.paths.includes(path) && !isAppended) return "protected";
     if (isOffLimits(path, pathsOf(context.unit)) || isOthers(run, path, context.index))
       return "protected";
-    return isTestPath(path, tree) === (role === "tests") ? null : "test-touched";
+    return role === "both" || isTestPath(path, tree) === (role === "tests") ? null : "test-touched";
   };
   const forbidden = (path: Path) => flagOn(path) && `${path} is not yours to change.`;
   const draft = openDraft(edited(tree, start), forbidden);
-  const attemptWith = (patch: Patch) => {
+  const attemptWith: Attempt = (patch, tests) => {
     const withheld = draft.withheld();
-    return attempt({ ...patch, ...(withheld && { withheld }) });
+    return attempt({ ...patch, ...(withheld && { withheld }) }, tests);
   };
   let tried: Answer | null = null;
   let toolUses = 0;
@@ -109,9 +109,7 @@ export function patching(
         return refuseUnapplied(errors, flag, draft);
       }
       const own = draft.solution(`${issueWithMaterial(run)} ${pathsOf(context.unit).join(" ")}`);
-      const patch = await patchOf(context, role, [...start, ...own]);
-      const checked =
-        "answer" in patch ? patch : await tryStyled(context, role, patch, attemptWith);
+      const checked = await tryEdits(context, role, [...start, ...own], attemptWith);
       tried = checked.answer;
       return isModular(run) && !stands ? withFlagsTold(checked) : checked;
     },
@@ -126,6 +124,52 @@ function refuseUnapplied(errors: readonly string[], flag: string | undefined, dr
     { ...answer, ...(withheld && { draft: withheld }) },
     unappliedText(errors, hasEdits),
     flag && hasEdits ? "If the rest is complete" : undefined,
+  );
+}
+
+/** What an author may edit. */
+type Writes = "code" | "tests" | "both";
+
+/** @param tests the other half of an answer that has both; `patch` is then its code. */
+type Attempt = (patch: Patch, tests?: Patch) => Promise<Checked>;
+
+/** `ownTests` come with the code that is judged, which must not special-case them. */
+type Judging = UnitContext & { readonly ownTests?: readonly Edit[] };
+
+/** A snapshot that a generator writes belongs to the code, whoever else has edited it. */
+const withoutGenerated = (tests: readonly Edit[], generated: readonly string[]) =>
+  tests.filter(({ path }) => !generated.includes(path));
+
+/** Code and tests of one answer are flagged and formatted apart, as if each had its own author. */
+async function tryEdits(
+  context: UnitContext,
+  role: Writes,
+  edits: readonly Edit[],
+  attempt: Attempt,
+): Promise<Checked> {
+  const isTest = (path: Path): boolean => role === "both" && isTestPath(path, context.tree);
+  const moved = edits.find((one) => one.kind === "copy" && isTest(one.from) !== isTest(one.path));
+  if (moved) {
+    const cause = `${moved.path} cannot be moved between code and tests; write it as a new file`;
+    return failed(spoiled("test-touched", cause), cause);
+  }
+  const { main = [], tests = [] } = Object.groupBy(edits, ({ path }) =>
+    isTest(path) ? "tests" : "main",
+  );
+  if (main.length === 0 && tests.length > 0 && !isRevision(context) && !context.unit.generate) {
+    const cause = "the edits change only tests, and the unit needs its code too";
+    return failed(spoiled("format", cause), cause);
+  }
+  const mainRole = role === "tests" ? role : "code";
+  const coding = { ...context, ownTests: tests };
+  const patch = await patchOf(coding, mainRole, main);
+  if ("answer" in patch) return patch;
+  const written = withoutGenerated(tests, regeneratedIn(patch.generation));
+  if (written.length === 0) return tryStyled(coding, mainRole, patch, (styled) => attempt(styled));
+  const suite = await patchOf(context, "tests", written);
+  if ("answer" in suite) return suite;
+  return tryStyled(coding, "code", patch, (code) =>
+    tryStyled(context, "tests", suite, (styled) => attempt(code, styled)),
   );
 }
 
@@ -147,7 +191,7 @@ function withFlagsTold(checked: Checked): Checked {
 
 /** The formatted text is what is flagged, tried and recorded. Complaints never spoil an answer. */
 async function tryStyled(
-  context: UnitContext,
+  context: Judging,
   role: "code" | "tests",
   written: Patch,
   attempt: (patch: Patch) => Promise<Checked>,
@@ -190,7 +234,7 @@ async function tryStyled(
 
 /** The edits with what generators add to them, unless a limit or a red flag spoils them. */
 async function patchOf(
-  context: UnitContext,
+  context: Judging,
   role: "code" | "tests",
   written: readonly Edit[],
 ): Promise<Patch | Checked> {
@@ -205,7 +249,7 @@ async function patchOf(
 }
 
 function judgeEdits(
-  context: UnitContext,
+  context: Judging,
   role: "code" | "tests",
   given: Pick<Patch, "edits" | "written" | "generation">,
 ): Patch | Checked {
@@ -235,7 +279,11 @@ function judgeEdits(
   const diff = clipped(ownDiff, diffCharsMax) + showGenerated(tree, made, generation);
   const lines = changedLines(withMoves(tree, moves), changes);
   const stale = generation?.stale ?? [];
-  const flags = flagWithGenerated(proposedIn(context, { role, changes, moves, stale }), made);
+  const tested = edited(tree, withoutGenerated(context.ownTests ?? [], [...regenerated]));
+  const flags = flagWithGenerated(
+    proposedIn({ ...context, tree: tested }, { role, changes, moves, stale }),
+    made,
+  );
   const spoiling = flags.filter(({ severity }) => severity === "spoil");
   if (spoiling[0]) {
     const { id, detail } = spoiling[0];

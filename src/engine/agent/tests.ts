@@ -1,4 +1,5 @@
-// The job of writing or amending tests. A try on today's code tells new cases from keeping ones.
+// The job of writing or amending tests, and the try of those that come with a solution. A try on
+// today's code tells new cases from keeping ones.
 import { moveForm } from "../../core/patch/move.ts";
 import { findPath } from "../../core/tree.ts";
 import { stemOf } from "../../core/brief/modules.ts";
@@ -6,8 +7,10 @@ import { testsRule } from "../../core/agent/modules.ts";
 import { spoiled } from "../../core/agent/reply.ts";
 import { askTests } from "../../core/agent/tests.ts";
 import { pathsOf } from "../../core/brief/plan.ts";
+import type { Section } from "../../core/agent/question.ts";
+import type { Tree } from "../../core/tree.ts";
 import { signatures, testExcerpts } from "../../core/context/excerpts.ts";
-import type { Patch } from "../../core/election/election.ts";
+import type { Patch, Suite } from "../../core/election/election.ts";
 import type { TaskOf } from "../../core/election/task.ts";
 import { isTestPath } from "../../core/redflag/paths.ts";
 import { listed } from "../../core/verify/verdict.ts";
@@ -28,34 +31,27 @@ export async function testsJob(
   task: TaskOf<"tests" | "amend">,
   context: UnitContext,
 ): Promise<Job> {
-  const { unit, sandbox, read, run } = context;
+  const { unit, sandbox, run } = context;
   const start = task.role === "amend" ? task.suite.edits : reviewedEdits(context, "tests");
   const patches = patching(context, "tests", start, async (patch) => {
-    if (sandbox === null) return { answer: { kind: "tests", ...patch, red: false, cases: [] } };
+    if (sandbox === null) return { answer: untried(patch) };
     const running = { ...context, sandbox };
     const amends = task.role === "amend";
     const checked = await (amends ? tryAmended(patch, task, running) : tryNew(patch, running));
     const owed = amends || checked.feedback ? null : untested(run, unit, patch);
     return owed ? failed(checked.answer, owed, "If this unit cannot show them") : checked;
   });
-  const large = isLarge(unit) || unit.outdated.length > 0;
-  const chars = share(context, task.role === "amend" ? 3000 : large ? 10_000 : 6000);
-  const shown = await read(
-    patches.tree(),
-    (sources) =>
-      [
-        ["today's interface", signatures(unit.files, sources, chars / 4)],
-        ["test files", testExcerpts(unit.tests, sources, wordsOf(context), chars)],
-      ] as const,
+  const chars = task.role === "amend" ? share(context, 3000) : testChars(context);
+  const signed = await context.read(patches.tree(), (sources) =>
+    signatures(unit.files, sources, chars / 4),
   );
-  const command = ["test command", run.findings?.test.shown ?? commandsOf(run).test ?? ""] as const;
   const asked = askTests(
     [
       ...unitSections(context),
       importSection(context.run.plan),
       ...evidenceSections(context),
-      command,
-      ...shown,
+      ["today's interface", signed],
+      ...(await testSections(context, patches.tree(), chars)),
     ],
     task,
     testDuties(run, unit),
@@ -64,6 +60,64 @@ export async function testsJob(
   const form = asked.form + moveForm(`${unit.title} ${unit.does}`);
   return { task, asked: { ...told, form }, effort: isLarge(unit) ? 1 : 2 / 3, ...patches };
 }
+
+const testChars = (context: UnitContext): number =>
+  share(context, isLarge(context.unit) || context.unit.outdated.length > 0 ? 10_000 : 6000);
+
+/** What an author of tests is shown of the existing ones. */
+export async function testSections(
+  context: UnitContext,
+  tree: Tree,
+  chars = testChars(context),
+): Promise<readonly Section[]> {
+  const { run, unit, read } = context;
+  const files = await read(tree, (sources) =>
+    testExcerpts(unit.tests, sources, wordsOf(context), chars),
+  );
+  return [
+    ["test command", run.findings?.test.shown ?? commandsOf(run).test ?? ""],
+    ["test files", files],
+  ];
+}
+
+const untried = (patch: Patch): Suite => ({ kind: "tests", ...patch, red: false, cases: [] });
+
+/**
+ * Continues the try of code with its author's tests, which must pass on it and fail without it.
+ * Code outlives tests that cannot be used, and a case that keeps failing is left to the ballots.
+ */
+export async function trySuite(
+  usual: Checked,
+  tests: Patch | undefined,
+  context: UnitContext,
+): Promise<Checked> {
+  const { answer: code, feedback } = usual;
+  const { sandbox, run, unit } = context;
+  if (!tests || code.kind !== "code") return usual;
+  if (sandbox === null) return { ...usual, answer: { ...code, suite: untried(tests) } };
+  const running = { ...context, sandbox };
+  const [own, today] = await Promise.all([
+    tryTests(running, unit, code.edits, tests.edits),
+    tryNew(tests, running),
+  ]);
+  const suite = today.answer.kind === "tests" ? today.answer : null;
+  const answer = suite ? { ...code, suite } : code;
+  const after = (problem: string, offer?: string) =>
+    failed(answer, feedback ? `${feedback.problem}\n${problem}` : problem, offer);
+  const failures = failuresIn(own);
+  if (failures.length > 0) {
+    return after(`Your tests fail with your code:\n${failuresText(failures)}`);
+  }
+  if (own.objects) return after(`No test fails, but the test command does:\n${own.tail}`);
+  // Tests that pass with the code fail today for lack of it, whatever their error says.
+  if (today.feedback && !suite?.red) {
+    return after(today.feedback.problem, suite ? unseenChange : undefined);
+  }
+  const owed = untested(run, unit, tests);
+  return owed ? after(owed, "If this unit cannot show them") : { ...usual, answer };
+}
+
+const unseenChange = "If the unit changes nothing that a test can see";
 
 async function tryNew(patch: Patch, context: Running): Promise<Checked> {
   const tried = await tryTests(context, context.unit, [], patch.edits);
@@ -90,7 +144,7 @@ async function tryNew(patch: Patch, context: Running): Promise<Checked> {
   }
   if (!red) {
     const problem = "All your cases pass on today's code, so none shows new behaviour.";
-    return failed(answer, problem, "If the unit changes nothing that a test can see");
+    return failed(answer, problem, unseenChange);
   }
   const slip = /^(?:Reference|Name)Error/u;
   const slips = tried.failed.filter(

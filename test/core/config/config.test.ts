@@ -52,7 +52,7 @@ describe("settings", () => {
 
   it.each([
     ["a lead below the unanimous margin", "vote: { unanimous: 6, lead: 5 }", /must not be smaller/],
-    ["a cap below the lead", "vote: { votesMax: 4 }", /votesMax must be at least/],
+    ["a cap below the lead", "vote: { lead: 5, votesMax: 4 }", /votesMax must be at least/],
     ["fewer samples than votes", "vote: { votesMax: 40, samplesMax: 23 }", /samplesMax at least/],
     ["an empty command", "test: ''", /^test: must not be empty$/],
     ["a long command", `test: ${"x".repeat(1001)}`, /^test: must have at most 1000 characters$/],
@@ -112,4 +112,19 @@ describe("the nearest word", () => {
     expect(nearest("abcdef", ["retry", "reject"])).toBeNull();
     expect(nearest("", ["ab", "abc"])).toBe("ab");
   });
+});
+
+it.each([
+  ["{}", 2, 2],
+  ["{lead: 1}", 1, 1],
+  ["{lead: 5}", 2, 5],
+  ["{unanimous: 1}", 1, 2],
+  ["{unanimous: 4}", 4, 4],
+])("lets an unset margin yield to a written one: %s", (vote, unanimous, lead) => {
+  expect(settings(`vote: ${vote}`).vote).toMatchObject({ unanimous, lead });
+});
+
+it.each(["{}", "{ballots: 3, testAuthors: 2}"])("reads stored votes as they were: %s", (text) => {
+  const { vote } = settings(`vote: ${text}`);
+  expect(settings(JSON.stringify({ vote })).vote).toEqual(vote);
 });

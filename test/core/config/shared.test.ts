@@ -55,7 +55,12 @@ it.each([
   ["a missing preset", {}, ".github/quorum.yml", "has no .github/quorum/a.yml"],
   ["a circle", { "quorum/a.yml": "extends: a" }, ".github:.github/quorum/a.yml", "extends itself"],
   ["a typo", { "quorum/a.yml": "tset: x" }, ".github:.github/quorum/a.yml", 'mean "test"'],
-  ["a contradiction", { "quorum/a.yml": "vote: {lead: 1}" }, ".github/quorum.yml", "vote.lead"],
+  [
+    "a contradiction",
+    { "quorum/a.yml": "vote: {unanimous: 3, lead: 1}" },
+    ".github/quorum.yml",
+    "vote.lead",
+  ],
 ])("names the file with %s", async (_what, shared, path, words) => {
   expect(await resolved({ "quorum.yml": "extends: a" }, shared)).toEqual({
     ok: false,

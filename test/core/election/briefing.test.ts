@@ -2,6 +2,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { letterOf } from "../../../src/core/brief/brief.ts";
+import { defaultConfig } from "../../../src/core/config/config.ts";
 import { decideBrief } from "../../../src/core/election/briefing.ts";
 import { emptyElection, recorded, type Answer } from "../../../src/core/election/election.ts";
 import type { Task } from "../../../src/core/election/task.ts";
@@ -21,7 +22,7 @@ function answerTo(task: Task, said = ""): Answer {
 
 function play(
   rounds: readonly (readonly string[])[],
-  vote = { proposals: 2, ballots: 3 },
+  vote: Parameters<typeof decideBrief>[1] = { proposals: 2, ballots: 3 },
   pick = 0,
 ) {
   const tasks: Task[] = [];
@@ -50,6 +51,22 @@ describe("the election of a brief", () => {
     const { end, tasks } = play([ballots]);
     expect(end).toMatchObject({ kind: "elected", brief: { reply } });
     expect(tasks).toHaveLength(2 + ballots.length);
+  });
+
+  it.each([
+    ["one approval", [["A"]], "brief approval"],
+    ["two against one objection", [["", "A", "A"]], "brief approval approval approval"],
+    [
+      "two after a refusal",
+      [
+        ["", ""],
+        ["A", "A"],
+      ],
+      "brief approval approval brief approval approval",
+    ],
+  ])("by default takes %s", (_, rounds, roles) => {
+    const { end, tasks } = play(rounds, defaultConfig.vote);
+    expect([end.kind, tasks.map(({ role }) => role).join(" ")]).toEqual(["elected", roles]);
   });
 
   it("never ties between equally good briefs", () => {

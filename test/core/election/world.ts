@@ -1,5 +1,6 @@
 // Plays an election to its end, with agents and versions whose behaviour a test states.
-import { defaultConfig } from "../../../src/core/config/config.ts";
+import { fullVote } from "../../../lab/panels.ts";
+import type { Config } from "../../../src/core/config/config.ts";
 import { decideUnit, type Decided, type Rules } from "../../../src/core/election/decide.ts";
 import { emptyElection, recorded, today } from "../../../src/core/election/election.ts";
 import type { Answer, Mark, Observation } from "../../../src/core/election/election.ts";
@@ -31,10 +32,13 @@ export interface World {
 }
 
 const plan = planOf({ ...unit("u1"), tests: ["test/a.test.js"] });
-export const { rules } = unitContext(
-  opened(plan, { ...sandboxed, strata: 4, vote: defaultConfig.vote }),
-  0,
-);
+export const rulesUnder = (config: Partial<Config>): Rules =>
+  unitContext(
+    opened(plan, { ...sandboxed, strata: 4, config: { ...sandboxed.config, ...config } }),
+    0,
+  ).rules;
+/** Every panel is asked in full, unless a world has other rules. */
+export const rules = rulesUnder({ vote: fullVote });
 
 const usual: Readonly<Record<string, Mark["verdict"]>> = {
   new: "asked",

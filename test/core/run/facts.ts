@@ -130,14 +130,16 @@ export function briefed(
   proposed: Brief | Plan,
   more: Partial<ElectionRef & Pick<Config["vote"], "proposals" | "ballots">> = {},
 ): readonly Event[] {
-  const { unit = null, attempt = 1, proposals = 1, ballots = 1 } = more;
+  const { unit = null, attempt = 1, proposals = 1, ballots } = more;
   const brief = "kind" in proposed ? proposed : briefOf(proposed, unit === null ? undefined : []);
   const briefs = Array.from({ length: proposals }, () => brief);
   const ballot = agreeing({ role: "approval", round: 0, n: 0, briefs });
   const poll = { unit, attempt };
   return [
     ...briefs.map((_, n) => answered(poll, "brief", n, { kind: "brief", brief })),
-    ...Array.from({ length: ballots / 2 + 1 }, (_, n) => answered(poll, "approval", n, ballot)),
+    ...Array.from({ length: (ballots ?? 1) / 2 + 1 }, (_, n) =>
+      answered(poll, "approval", n, ballot),
+    ),
   ];
 }
 

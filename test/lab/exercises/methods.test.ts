@@ -2,6 +2,7 @@
 import { describe, expect, it } from "vitest";
 import type { Checked } from "../../../lab/exercises/check.ts";
 import * as methods from "../../../lab/exercises/methods.ts";
+import { fullVote } from "../../../lab/panels.ts";
 import { defaultConfig } from "../../../src/core/config/config.ts";
 
 /** @param seen a letter for each result, in upper case where its assertion holds. */
@@ -37,6 +38,9 @@ describe("the methods", () => {
     ["elects a shared mistake", [subtle, subtle, subtle, right("a")], "wrong", 5],
     ["asks without a lead", [right("a"), subtle, right("b"), right("c"), subtle], "asked", 7],
   ])("the stop rule %s", (_, all, outcome, calls) => {
-    expect(methods.countedByResults(all, defaultConfig)).toEqual({ outcome, calls });
+    expect(methods.countedByResults(all, { ...defaultConfig, vote: fullVote })).toEqual({
+      outcome,
+      calls,
+    });
   });
 });

@@ -68,8 +68,12 @@ export function answerSummary(answer: Answer): string {
       const approved = answer.briefs.filter((one) => one.approved);
       return `approves ${approved.length} of ${answer.briefs.length}`;
     }
-    case "code":
-      return `${versionName(answer.key)}, ${many(answer.lines, "changed line")}`;
+    case "code": {
+      const code = `${versionName(answer.key)}, ${many(answer.lines, "changed line")}`;
+      const { suite } = answer;
+      if (!suite) return code;
+      return `${code}; ${suite.cases.length === 0 ? "tests " : ""}${answerSummary(suite)}`;
+    }
     case "tests":
       if (answer.cases.length === 0) return answer.red ? "red on today's code" : "written";
       return `${many(answer.cases.length, "new test")}${redPart(answer)}`;

@@ -173,7 +173,11 @@ export function rebriefed(run: Run, i: number, sample: Sampled): Run {
     title: j === 0 && title ? title : unit.title,
     requirements: unit.requirements.filter((id) => run.plan.units[i]?.requirements.includes(id)),
   }));
-  const after = planned(run, withRevisions(splitInPlace(run.plan, i, units), run.units), run.units);
+  const split = planned(run, withRevisions(splitInPlace(run.plan, i, units), run.units), run.units);
+  // The units that share the old one's work inherit what ballots found.
+  const { faults } = state;
+  const heirs = split.units.map((one, j) => (faults && !run.units[j] ? { ...one, faults } : one));
+  const after = { ...split, units: heirs };
   const branch = { ...run.branch, name: runBranch(run.started.run), lost: true };
   const isSplit = run.single && !run.review && units.length > 1;
   const grown = isSplit ? { ...after, single: false, branch } : after;

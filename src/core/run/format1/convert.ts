@@ -5,10 +5,13 @@ import { defaultConfig } from "../../config/config.ts";
 import type { Started } from "../started.ts";
 import type { OldPlan, OldRequirement, OldStarted } from "./event.ts";
 
-/** The first event, with today's defaults for the settings that it lacks. */
+/** Format 1 had no such settings. Upgraded journals were recorded under these values. */
+export const upgradedPanels = { proposals: 2, ballots: 3, testAuthors: 2, scripts: 2 } as const;
+
+/** The first event, with defaults for the settings that it lacks. */
 export function startedOf(old: OldStarted): Started {
   const { plan: _plan, cautions: _cautions, experience: _experience, parent, ...same } = old;
-  const vote = { ...defaultConfig.vote, ...old.config.vote };
+  const vote = { ...defaultConfig.vote, ...upgradedPanels, ...old.config.vote };
   const limits = { ...defaultConfig.limits, ...old.config.limits };
   return {
     ...same,

@@ -1,6 +1,7 @@
 // How an unfinished run of format 1 continues: merged units stay, and a new brief covers the rest.
 import { issueRefusal } from "../../brief/issue.ts";
 import { defaultConfig, withCaps, type Config } from "../../config/config.ts";
+import { upgradedPanels } from "./convert.ts";
 import type { Timed } from "../action.ts";
 import { briefingAgain } from "../election/briefs.ts";
 import { ruleOf } from "../begin.ts";
@@ -65,7 +66,7 @@ function withNewDefaults(config: Config): Config {
     ...config,
     vote: withCaps({
       ...vote,
-      proposals: chosen(vote.proposals, 5) ?? defaultConfig.vote.proposals,
+      proposals: chosen(vote.proposals, 5) ?? upgradedPanels.proposals,
       votesMax: chosen(vote.votesMax, 40),
       samplesMax: chosen(vote.samplesMax, 100),
       failuresDissent: chosen(vote.failuresDissent, true) ?? defaultConfig.vote.failuresDissent,

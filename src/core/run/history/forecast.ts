@@ -9,8 +9,12 @@ import {
 } from "../budget/spend.ts";
 import type { Run } from "../state.ts";
 
-/** The median run of docs/results.md sent 53,000 tokens in 17 calls, 4 or 5 for its brief. */
-const defaultInputTokensPerUnit = 40_000;
+/**
+ * With separate authors of tests, the median unit sent 40,000 tokens to nine agents. Solutions that
+ * bring their tests do the work of six of those.
+ */
+const defaultInputTokensPerUnit = ({ started }: Run): number =>
+  started.config.vote.testAuthors > 0 ? 40_000 : 27_000;
 
 /** The 90th percentile as a multiple of the median, while there are too few runs to rank. */
 const defaultSpread = 2.5;
@@ -46,7 +50,7 @@ export function forecastOf(run: Run): RunForecast {
   const alike = all.filter((cost) => (cost.units === 1) === (size === 1));
   const ranks = alike.length >= rankedMin;
   const basis = ranks ? alike : all;
-  const costs = priced(basis, spend);
+  const costs = priced(basis, spend, defaultInputTokensPerUnit(run));
   const total = (key: keyof Sum): Forecast => {
     const values = costs.map((cost) => cost[key]);
     const each = percentiles(values, ranks);
@@ -68,9 +72,9 @@ export function forecastOf(run: Run): RunForecast {
 }
 
 /** At least one cost of a unit. A missing price or share of output is that of this run so far. */
-function priced(costs: readonly Sum[], spend: Spend): readonly Sum[] {
+function priced(costs: readonly Sum[], spend: Spend, inputTokens: number): readonly Sum[] {
   const withOutput = spend.inputTokens > 0 ? spend.tokens / spend.inputTokens : 1;
-  const fallback = { microUsd: 0, tokens: defaultInputTokensPerUnit * withOutput };
+  const fallback = { microUsd: 0, tokens: inputTokens * withOutput };
   const price = spend.spent / Math.max(1, spend.tokens);
   return (costs.length > 0 ? costs : [fallback]).map((cost) => ({
     microUsd: cost.microUsd || cost.tokens * price,

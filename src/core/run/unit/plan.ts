@@ -82,6 +82,15 @@ export function withUnit(
 export const requirementsOf = (run: Run, i: number): readonly Requirement[] =>
   run.requirements.filter(({ id }) => run.plan.units[i]?.requirements.includes(id));
 
+/**
+ * Who writes a unit's tests. A model that is chosen for tests needs an author of its own, and a
+ * short prompt asks for code alone.
+ */
+function testWriters({ vote, roles, shortPrompts }: Started["config"]) {
+  const testAuthors = Math.max(vote.testAuthors, roles?.tests || shortPrompts ? 1 : 0);
+  return { testAuthors, withTests: testAuthors === 0 };
+}
+
 /** What the transitions of one unit need to know. */
 export function unitContext(run: Run, i: number): TransitionContext {
   const planUnit = run.plan.units[i];
@@ -92,7 +101,7 @@ export function unitContext(run: Run, i: number): TransitionContext {
     unit: planUnit,
     rules: {
       rule: run.rule,
-      testAuthors: planUnit.tests.length > 0 ? vote.testAuthors : 0,
+      ...(planUnit.tests.length > 0 ? testWriters(run.started.config) : { testAuthors: 0 }),
       scripts: observes ? vote.scripts : 0,
       ballots: vote.ballots,
       observes,

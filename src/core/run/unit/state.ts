@@ -22,6 +22,8 @@ export interface UnitState {
   readonly phase: UnitPhase;
   /** Why earlier attempts failed, newest last, at most three; goes into the prompts. */
   readonly evidence: readonly string[];
+  /** What ballots refused in its earlier elections, newest last; goes into the prompts. */
+  readonly faults?: readonly string[];
   /** The last winner that failed only in the whole suite, and the attempt that is shown it. */
   readonly missed?: { readonly diff: string; readonly attempt: number };
   /** Absent until a contract has refused an answer, or held for a winner. */

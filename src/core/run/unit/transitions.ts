@@ -1,7 +1,7 @@
 // The transitions of a unit until it is verified.
 import { isChild, type Unit } from "../../brief/plan.ts";
 import { isMidBatch, noteAwaited } from "../../election/awaited.ts";
-import { decideUnit, type Decided } from "../../election/decide.ts";
+import { decideUnit, faultsIn, type Decided } from "../../election/decide.ts";
 import {
   emptyElection,
   recorded,
@@ -20,6 +20,7 @@ import { withChecked } from "../contracts/record.ts";
 
 const inconclusiveMax = 4;
 const evidenceMax = 3;
+const faultsMax = 12;
 
 /** A unit that waits for all that it needs. */
 export const unitAtStart = (unit: Unit, attemptsMax: number): UnitState => ({
@@ -102,6 +103,13 @@ export function resultOf(election: Election, { rules, decide }: TransitionContex
   return result;
 }
 
+/** An election is dropped when it ends, and later briefs and authors must not repeat its faults. */
+function withFaults(state: UnitState, election: Election, context: TransitionContext): UnitState {
+  const found = context.unit.duty?.kind === "conformance" ? [] : faultsIn(election, context.rules);
+  if (found.length === 0) return state;
+  return { ...state, faults: [...new Set([...(state.faults ?? []), ...found])].slice(-faultsMax) };
+}
+
 /** Records a sample or an observation of the unit's election, and moves on when that decides. */
 export function counted(
   state: UnitState,
@@ -121,12 +129,12 @@ export function counted(
       return election === phase.election ? state : { ...state, phase: { ...phase, election } };
     case "blocked": {
       const { cause, question } = result;
-      const blocked: UnitState = { ...state, phase: result };
+      const blocked: UnitState = { ...withFaults(state, election, context), phase: result };
       if (result.blamesEnvironment) return blocked;
       return question ? blocked : rebriefing(remembering(blocked, cause), cause, context);
     }
     case "elected":
-      return elected(state, result.won, context);
+      return elected(withFaults(state, election, context), result.won, context);
   }
 }
 

@@ -1,5 +1,6 @@
 // How the elections of units with a duty differ from the usual one.
 import type { Duty } from "../../brief/plan.ts";
+import { panelOf } from "../../election/collect.ts";
 import { decideUnit, type Decided } from "../../election/decide.ts";
 import { observationOf, type Election } from "../../election/election.ts";
 import { open } from "../../election/task.ts";
@@ -12,7 +13,7 @@ export const roundOf = (run: Run, election: Election) =>
   decideRound(election, {
     batches: testBatches(run).length,
     measures: scripted(run).length,
-    ballots: run.started.config.vote.ballots,
+    ballots: panelOf(run.started.config.vote.ballots),
     last: run.whole?.last,
   });
 

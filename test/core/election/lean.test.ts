@@ -1,0 +1,126 @@
+// The default election: the fewest agents that can decide, and more of them only after dissent.
+import * as fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { defaultConfig } from "../../../src/core/config/config.ts";
+import { decideUnit, faultsIn } from "../../../src/core/election/decide.ts";
+import { emptyElection } from "../../../src/core/election/election.ts";
+import { code, tests } from "../run/facts.ts";
+import { play, rulesUnder, winner, type World } from "./world.ts";
+
+const { vote } = defaultConfig;
+const rules = rulesUnder({ vote });
+
+/** Solution n brings the suite `suite n`, except those that are listed as bare. */
+const lean = (world: World, bare: readonly number[] = []): World => ({
+  rules,
+  answer: ({ role, n }) =>
+    role === "code" && !bare.includes(n)
+      ? { ...code(world.code[n % world.code.length] ?? ""), suite: tests(`suite ${n}`) }
+      : undefined,
+  ...world,
+});
+
+const rolesIn = (world: World): string =>
+  play(world)
+    .tasks.map(({ role }) => role)
+    .join(" ");
+
+describe("by default", () => {
+  it("two solutions with tests are asked for side by side", () => {
+    const solution = { role: "code", withTests: true };
+    expect(decideUnit(emptyElection, rules)).toMatchObject({ tasks: [solution, solution] });
+  });
+
+  it("two that agree, one script and one ballot decide", () => {
+    const world = lean({ code: ["new", "new#2"] });
+    expect(rolesIn(world)).toBe("code code script review");
+    expect(winner(world)).toMatchObject({ votes: 2, runnerUp: 0 });
+  });
+
+  it("disagreement buys solutions until one class leads by two", () => {
+    const won = winner(lean({ code: ["new", "other", "new#2", "new#3"] }));
+    expect(won).toMatchObject({ votes: 3, runnerUp: 1, samples: 4 });
+  });
+
+  it.each<[string, World, number]>([
+    ["results differ", { code: ["new", "new wrong", "new"] }, 2],
+    ["a case fails", { code: ["new"], fails: (_, suite) => (suite === "suite 1" ? "no" : "") }, 2],
+    ["the first objects", { code: ["new"], judge: (_, n) => (n === 0 ? "breaks" : undefined) }, 3],
+  ])("the panel is asked where %s", (_, world, ballots) => {
+    const { asked, end } = play(lean(world));
+    expect(asked("review").filter(({ round }) => round === 0)).toHaveLength(ballots);
+    expect(end.kind).toBe("elected");
+  });
+
+  it("a repair is not left to one ballot, and its cause is remembered", () => {
+    const { asked, election } = play(lean({ code: ["new crash"], repair: "new new" }));
+    expect(asked("review").map(({ round }) => round)).toEqual([0, 0, 1, 1]);
+    expect(faultsIn(election, rules)).toEqual(["`f(1)` gives `crash`: it breaks"]);
+  });
+});
+
+describe("the tests that solutions bring", () => {
+  const divided = { code: ["new", "other", "new#2", "new#3", "new#4"] };
+
+  it("all run on all code, also on code that came before them", () => {
+    const { observations } = play(lean(divided)).election;
+    const runs = observations.flatMap(({ of, suites }) => (of === "today" ? [] : [suites.length]));
+    expect(runs).toEqual([4, 4, 4, 4]);
+  });
+
+  it("can put an earlier solution out, without a new question to earlier ballots", () => {
+    const world = lean({
+      ...divided,
+      fails: (version, suite) => (version === "new" && suite === "suite 2" ? "no" : undefined),
+      judge: (one) => (one.kind === "case" ? "misses" : undefined),
+    });
+    fc.assert(
+      fc.property(fc.array(fc.nat(9), { minLength: 1 }), (order) => {
+        const { end, asked } = play(world, order);
+        expect(end).toMatchObject({ won: { key: "new#2", votes: 3, runnerUp: 1, samples: 5 } });
+        const rounds = asked("review").flatMap((task) =>
+          "findings" in task && task.findings.some(({ kind }) => kind === "case") ? task.round : [],
+        );
+        expect(rounds).toEqual([1, 1]);
+      }),
+      { numRuns: 20 },
+    );
+  });
+
+  it("are merged with their own code where they are as good as others", () => {
+    const world = lean({ code: ["new#2", "new"] });
+    const flagged: World = {
+      ...world,
+      answer(task) {
+        const answer = world.answer?.(task);
+        return answer?.kind === "code" && task.n === 0 ? { ...answer, flags: ["stub"] } : answer;
+      },
+    };
+    expect(winner(flagged)).toMatchObject({ key: "new", cases: ["suite 1 works"] });
+    const fails = (_: string, suite: string) => (suite === "suite 1" ? "no" : undefined);
+    expect(winner({ ...flagged, fails })).toMatchObject({ key: "new", cases: ["suite 0 works"] });
+  });
+
+  it("make a separate author needless, unless nobody brings any", () => {
+    expect(rolesIn(lean({ code: ["new"] }, [0]))).toBe("code code script review");
+    expect(rolesIn(lean({ code: ["new"] }, [0, 1]))).toBe("code code tests script review");
+  });
+});
+
+describe("written settings", () => {
+  it.each([
+    [{ vote: { ...vote, testAuthors: 2 } }, "code code tests tests"],
+    [{ vote, roles: { tests: "other" } }, "code code tests"],
+    [{ vote, shortPrompts: true }, "code code tests"],
+  ])("keep authors of tests apart: %#", (config, roles) => {
+    const first = decideUnit(emptyElection, rulesUnder(config));
+    const tasks = first.kind === "open" ? first.tasks : [];
+    expect(tasks.map(({ role }) => role).join(" ")).toBe(roles);
+    expect(tasks.filter((task) => "withTests" in task)).toEqual([]);
+  });
+
+  it("of three ballots need two of them", () => {
+    const world = lean({ code: ["new"], rules: rulesUnder({ vote: { ...vote, ballots: 3 } }) });
+    expect(rolesIn(world)).toBe("code code script review review");
+  });
+});
