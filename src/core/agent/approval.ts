@@ -25,6 +25,12 @@ brief (A:reply where a reply settles it, A:none where \
 nothing does). One fault line for each brief that you do not approve. \
 Last, approve: the letters of all that would do, or none.`;
 
+const replyTask =
+  "You are an experienced maintainer. Approve the brief if no work should start on this issue, " +
+  "and what the brief says to its author is right.";
+
+const replyForm = "`approve: A`, or a line `fault: …` and then\napprove: none";
+
 const hasInterfaces = (brief: Brief): boolean =>
   brief.kind === "change" && brief.units.some((unit) => unit.interface);
 
@@ -35,14 +41,20 @@ const contractsRule =
 const hasContracts = (brief: Brief): boolean =>
   brief.kind === "change" && brief.requirements.some(({ contract }) => contract);
 
+/** A lone answer to a question has no demands to be covered, and no rival. */
+const isOneAnswer = (briefs: readonly Brief[]): boolean =>
+  briefs.length === 1 && briefs[0]?.kind === "answer";
+
 /** @param briefs in the order in which they are shown. */
 export const askApproval = (sections: readonly Section[], briefs: readonly Brief[]): Asked => ({
-  task: [
-    task,
-    ...(briefs.some(hasInterfaces) ? [approvalRule] : []),
-    ...(briefs.some(hasContracts) ? [contractsRule] : []),
-  ].join(" "),
-  form,
+  task: isOneAnswer(briefs)
+    ? replyTask
+    : [
+        task,
+        ...(briefs.some(hasInterfaces) ? [approvalRule] : []),
+        ...(briefs.some(hasContracts) ? [contractsRule] : []),
+      ].join(" "),
+  form: isOneAnswer(briefs) ? replyForm : form,
   sections: [
     ...sections,
     ...briefs.map((one, i): Section => [`brief ${letterOf(i)}`, briefText(one)]),

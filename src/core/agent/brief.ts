@@ -7,11 +7,10 @@ import { sectionsRule } from "../brief/sections.ts";
 import { contractRule } from "./contract.ts";
 
 const task =
-  "You are an experienced maintainer. Write the brief for this issue: what it asks of the code, " +
-  "so exactly that several can build and test it without talking to you or to each " +
-  "other. They read the issue too, so be short: say what, and how only where they would go " +
-  "wrong. Demand nothing that the issue does not ask for. Where it leaves a choice, follow the " +
-  "code's habits and say so. State only what you saw in the code.";
+  "You are an experienced maintainer. Write the brief for this issue, from which several agents " +
+  "each build and test the change. They read the issue too, so be short: say what, and how only " +
+  "where they would go wrong. Demand nothing that the issue does not ask for. Where it leaves a " +
+  "choice, follow the code's habits and say so. State only what you saw in the code.";
 
 const unit = `unit: Round halves away from zero
 does: What to build, with the names, signatures and errors that both code and tests rely on.
@@ -32,16 +31,17 @@ const question =
   "Only if readings of the issue differ so much that a guess would waste the work: " +
   "`kind: question`, `question: …`, and a line `option: …` for each reading.";
 
-const kindsRule =
-  "A unit may change only tests, documentation or configuration; it then names no " +
-  "source in `files:`. A Makefile or the like can be " +
-  "changed if it is in `files:`, and then waits for a person. Name snapshots and golden files " +
-  "that must change in `tests:`. For one small change in many files, such as a rename, write " +
-  "`mechanical: 30` with their number, and name only the main ones; it needs no split.";
+const keysRule =
+  "files: the path#symbol or path of all that changes besides tests, new ones too, with commas; " +
+  "none where only tests change. Its authors are shown these. Manifests and CI cannot change. " +
+  "tests: where its tests belong, and snapshots that change, or `none`.\n" +
+  "Optional: context: what else its authors must see. facts: what you had to search or try and " +
+  "they need too. outdated (one a line): an existing test that asserts what the issue calls " +
+  "wrong; all others must keep passing. `mechanical: 30` for one small change in 30 files, of " +
+  "which you name only the main ones.";
 
 const generateRule =
-  "If a command writes committed files that must change, such as generated code, snapshots or " +
-  "migrations, give it as `generate: npm run codegen`. It runs offline after each answer.";
+  "`generate: npm run codegen` for a command that writes committed files which must change.";
 
 const languageRule = (language: string): string =>
   `Write all that people read in ${language}, whatever the issue's language: unit, does, must, ` +
@@ -63,9 +63,8 @@ export function askBrief(
   const settled = given.length > 0;
   const stated = setup === null ? requirements.replace(/\n(?:call|gives):.*/gu, "") : requirements;
   const examples =
-    "call (optional, one for each must or stays) is one expression. It is run on today's code " +
-    "after setup, which may have several lines. gives is the literal result afterwards, or " +
-    "`throws SomeError`.";
+    "call (optional) is one expression that a reader can paste, run on today's code after setup; " +
+    "gives is its literal result afterwards, or `throws SomeError`.";
   const own = [
     "Write one must for each demand, with a quote copied from the issue, and up to 3 stays for " +
       "nearby behaviour that could break. Add `check: read` to a must that no test can show.",
@@ -83,15 +82,7 @@ export function askBrief(
     unit,
     settled ? `covers: ${given[0]?.id}` : stated,
     "",
-    "lines: your estimate of changed code. files: what changes, besides tests; context " +
-      "(optional): what else its authors must see; both are lists with commas of path#symbol or " +
-      "path, and they are shown that, cut if long: prefer symbols, new ones too. tests: where " +
-      "its tests belong, or `none` if nothing can be tested. outdated (optional, one a line): " +
-      "the name of an existing test that asserts what the issue calls wrong; every other test " +
-      "must keep passing. Manifests and CI cannot be edited.",
-    "facts (optional): what you had to search or try and its authors need too, such as callers " +
-      "or a command that works.",
-    bounds.runsCommands ? `${kindsRule}\n${generateRule}` : kindsRule,
+    bounds.runsCommands ? `${keysRule} ${generateRule}` : keysRule,
     ...(packages ? [packagesRule(packages.manifests, parts)] : []),
     ...(settled ? ["The requirements are settled. covers: those that hold after the unit."] : own),
     ...(bounds.spec ? [sectionsRule(bounds.spec)] : []),

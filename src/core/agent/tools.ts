@@ -24,12 +24,11 @@ export const toolsOffered = (names: readonly ToolName[]): NonNullable<Prompt["to
 export function toolsText(names: readonly ToolName[]): string {
   const edits = names.includes("edit");
   return [
-    "The tool shell runs a command at the top of your own copy of the repository, with its " +
-      "dependencies and without a network. Files stay between commands, processes do not.",
+    "shell runs a command in your own copy of the repository, with dependencies and no network.",
     edits
-      ? "Your answer includes all that you changed there, by edit or by shell, so keep scratch " +
-        "files in /tmp. The answer may hold edits itself."
-      : "What you change there is thrown away.",
+      ? "Your answer includes all that you changed there, so keep scratch files in /tmp. The " +
+        "answer may hold edits itself."
+      : "Your changes there are thrown away.",
     "Every reply costs money: answer in the first if what is shown is enough, and otherwise do " +
       "all that you can in one, with short output.",
     "Without tool calls, write a line SHELL and a fenced command" +

@@ -123,7 +123,7 @@ describe.skipIf(!isolates)("an author with a workspace", () => {
     expect((await ask(place, coding, shell(fix), shell("true"))).answer).toMatchObject(fixed);
   });
 
-  it("continues where it was interrupted, with its edits and without a second payment", async () => {
+  it("continues where it was interrupted, with its edits and its paid replies", async () => {
     let json: string | null = null;
     const saved = { load: async () => json, save: async (text: string) => void (json = text) };
     const down = new OutsideError("503", { outcome: "none" });
