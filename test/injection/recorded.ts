@@ -4,6 +4,7 @@ import { textAt, type Entry, type Path, type Tree } from "../../src/core/tree.ts
 import type { SandboxJob } from "../../src/core/verify/sandboxing.ts";
 import type { Model, Repository } from "../../src/engine/ports.ts";
 import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
+import { config } from "./scene.ts";
 
 export interface Recorded {
   /** One line for each write that a run may make once: kind, branch, paths with modes, target. */
@@ -98,7 +99,9 @@ export function recordedSandbox(inner: Sandbox, into: Recorded, base: Tree): San
     );
   return {
     run(job: SandboxJob) {
-      const { tree, project, ...rest } = job;
+      const { tree, project, workspace, ...own } = job;
+      // An agent may run any command, in a job that has otherwise just what a test has.
+      const rest = workspace?.name ? { ...own, command: config.test } : own;
       // The base commit's hash depends on the injected text, so its files stand for it.
       const given = project && {
         ...project,
