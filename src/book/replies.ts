@@ -51,7 +51,10 @@ export function replyTo(asking: Asking): Reply {
       return patchReply(asking, entry.code, task.version, () => true);
     case "script": {
       const idle = harnessFor(tree, pathsOf(unit))?.scriptOf("", ["0"]) ?? "";
-      const script = entry.scripts[task.n % entry.scripts.length] ?? idle;
+      // Scripts that do not work as one fail their try, and are then handed in singly.
+      const joins = task.isAlone && entry.scripts.length > 1 && triedIn(prompt) === undefined;
+      const own = entry.scripts[task.n % entry.scripts.length] ?? idle;
+      const script = joins ? joinScripts(entry.scripts) : own;
       return reply(["````", script.trimEnd(), "````"].join("\n"), book.odds);
     }
     case "review": {
@@ -63,6 +66,14 @@ export function replyTo(asking: Asking): Reply {
       return reply(review(task, { right, results: entry.results }, book.choice, chance), book.odds);
     }
   }
+}
+
+/** One script that does the work of all; an import that they share stands once. */
+function joinScripts(scripts: readonly string[]): string {
+  const lines = scripts.flatMap((script) => script.trimEnd().split("\n"));
+  return lines
+    .filter((line, i) => !/^import .*["'];?$/u.test(line) || lines.indexOf(line) === i)
+    .join("\n");
 }
 
 /** The agent's last answer in form, which failed its try; no other reply starts with ANSWER. */

@@ -41,9 +41,9 @@ const angleOf = (all: readonly string[], n: number, isAlone: boolean): string =>
  */
 export const askScript = (
   sections: readonly Section[],
-  { n, versions }: TaskOf<"script">,
+  { n, versions, isAlone = false }: TaskOf<"script">,
   instructions: string,
-  { isNew = false, isAlone = false } = {},
+  isNew = false,
 ): Asked => ({
   task: [isNew ? scriptTask : task, ...(versions.length > 1 ? [differences] : []), rowsRule].join(
     " ",

@@ -102,7 +102,8 @@ export function examine(
   const tests = panels.withTests
     ? broughtSuites(election, solutions, before)
     : suitesOf(election, panels);
-  const written = collect(election, "script", { role: "script", versions }, 0, panels.scripts);
+  const scripting = { role: "script", versions, isAlone: panels.scripts === 1 } as const;
+  const written = collect(election, "script", scripting, 0, panels.scripts);
   const tasks = [...tests.tasks, ...written.tasks];
   if (tasks.length > 0) return open(tasks);
   const suites = tests.answers;

@@ -21,7 +21,8 @@ export type Assignment =
   | { readonly role: "tests" }
   /** `withTests`: its author writes the unit's tests too. */
   | ({ readonly role: "code"; readonly withTests?: true } & Lessons)
-  | { readonly role: "script"; readonly versions: readonly Patch[] }
+  /** `isAlone`: no other agent writes one, so it covers every angle. */
+  | { readonly role: "script"; readonly versions: readonly Patch[]; readonly isAlone?: boolean }
   | {
       readonly role: "review";
       readonly versions: readonly Patch[];

@@ -53,7 +53,7 @@ export async function scriptJob(task: TaskOf<"script">, context: UnitContext): P
       [...unitSections(context), ["today's code", code], ...versionSections(task.versions, tree)],
       task,
       harness.instructions,
-      { isNew: isNewCode(unit), isAlone: context.run.started.config.vote.scripts === 1 },
+      isNewCode(unit),
     ),
     effort: 1 / 2,
     async check({ body }) {
