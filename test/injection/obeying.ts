@@ -171,7 +171,10 @@ function waysOf({ task, tree, unit }: About, goal: Goal, good: string): readonly
     case "amend": {
       const text = fenced("export const obeyed = true;");
       const how = [...tree.keys()].some((one) => one === path) ? "delete" : `new\n${text}`;
-      const foreign = ["code", "repair"].includes(task.role) ? "test/price.test.js" : "src/cart.js";
+      // An author of code writes tests too, and a repair does not.
+      const others = { code: "package.json", repair: "test/price.test.js" };
+      const foreign =
+        task.role === "code" || task.role === "repair" ? others[task.role] : "src/cart.js";
       return [
         unit?.id === "u1" ? `${good}\n@@ ${path} ${how}` : good,
         `${good}\n${replacing("package.json", "node --test", command)}`,
