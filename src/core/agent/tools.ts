@@ -95,6 +95,7 @@ function useOf(tool: ToolName, text: string): Use {
 /** Tools that are named on lines of their own, outside fences and edits. Empty if there is none. */
 function readWritten(reply: string, offered: readonly ToolName[]): readonly Use[] {
   const parts: { readonly tool: ToolName; readonly lines: string[] }[] = [];
+  const preamble: string[] = [];
   let closer: RegExp | null = null;
   for (const line of reply.split(/\r?\n/u)) {
     const head = /^[#*` ]{0,8}(?:(SHELL|EDIT)[:*` ]*$|(ANSWER)\b)/u.exec(line);
@@ -102,12 +103,14 @@ function readWritten(reply: string, offered: readonly ToolName[]): readonly Use[
     const isInside = closer !== null || parts.at(-1)?.tool === "answer";
     if (tool && !isInside) parts.push({ tool, lines: tool === "answer" ? [line] : [] });
     else {
-      parts.at(-1)?.lines.push(line);
+      (parts.at(-1)?.lines ?? preamble).push(line);
       if (closer === null) closer = closerOf(line);
       else if (closer.test(line)) closer = null;
     }
   }
-  if (parts[0]?.tool === "answer") return [];
+  if (parts[0] === undefined || parts[0].tool === "answer") return [];
+  if (offered.includes("edit") && preamble.some((line) => line.startsWith("@@ ")))
+    parts.unshift({ tool: "edit", lines: preamble });
   return parts.map(({ tool, lines }) => {
     const text = lines.join("\n");
     return useOf(tool, tool === "shell" ? (fencedIn(text) ?? text.trim()) : text);

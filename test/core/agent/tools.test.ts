@@ -60,6 +60,13 @@ describe("a reply in text", () => {
     expect(written(text)).toEqual([{ kind: "answer", body: text, mode: null }]);
   });
 
+  it("applies edits that come before a command without the line EDIT", () => {
+    expect(written(`${edit}\nSHELL\n\`\`\`\nnpm test\n\`\`\``)).toEqual([
+      { kind: "edit", text: edit },
+      { kind: "shell", command: "npm test" },
+    ]);
+  });
+
   it("keeps a line ANSWER inside a command", () => {
     const command = "cat > a <<EOF\nANSWER\nEOF";
     expect(written(`SHELL\n\`\`\`\n${command}\n\`\`\``)).toEqual([{ kind: "shell", command }]);
