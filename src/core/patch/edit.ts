@@ -24,6 +24,9 @@ interface Put {
   readonly over: string | null;
 }
 
+/** What commands and generators may add to an answer's edits, which are stored in the journal. */
+export const editCharsMax = 2_000_000;
+
 export const hashContent = (entry: Entry | undefined): string | null =>
   entry ? bytesToHex(sha256(toBytes(entry.content))) : null;
 

@@ -46,9 +46,10 @@ export async function scriptJob(task: TaskOf<"script">, context: UnitContext): P
     : await read(tree, (sources) => codeOf(unit, sources, wordsOf(context), share(context, 7000)));
   const version = edited(tree, task.versions[0]?.edits ?? []);
   /** A script that works, while its author is asked for rows that people can read. */
-  let usable: Answer | null = null;
+  const latest = { usable: null as Answer | null };
   return {
     task,
+    memory: { latest },
     asked: askScript(
       [...unitSections(context), ["today's code", code], ...versionSections(task.versions, tree)],
       task,
@@ -57,6 +58,7 @@ export async function scriptJob(task: TaskOf<"script">, context: UnitContext): P
     ),
     effort: 1 / 2,
     async check({ body }) {
+      const { usable } = latest;
       const text = fencedIn(body);
       if (text === null) {
         return usable ? { answer: usable } : malformed("The reply holds no complete fenced block.");
@@ -73,7 +75,7 @@ export async function scriptJob(task: TaskOf<"script">, context: UnitContext): P
           .filter((one) => !isDirectCall(one, text));
         // A few such rows are shown with their set-up, which costs less than another reply.
         if (usable || 3 * hidden.length <= after.rows.length) return { answer };
-        usable = answer;
+        latest.usable = answer;
         const problem = `${rowsRule} These are not:\n${hidden.slice(0, 3).join("\n")}`;
         return { answer, feedback: { problem, next } };
       }

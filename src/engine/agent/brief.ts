@@ -71,17 +71,17 @@ export async function briefJob(task: TaskOf<"brief">, context: Context): Promise
     faults,
     ["repository", text] as const,
   ];
-  let tried: Answer | null = null;
-  let examples: readonly string[] = [];
+  const latest = { tried: null as Answer | null, examples: [] as readonly string[] };
   return {
     task,
+    memory: { latest },
     asked: withWishes(
       askBrief(sections, { ...bounds, contracts }, harness?.setupExample ?? null),
       wishesOf(context),
     ),
     effort: 5 / 6,
     async check({ body, mode }) {
-      if (mode === "as it is" && tried !== null) return { answer: tried };
+      if (mode === "as it is" && latest.tried !== null) return { answer: latest.tried };
       const parsed = readBrief(body, bounds.given, bounds.spec);
       if (!parsed.ok) return malformed(parsed.error);
       const again = "Send the corrected brief, whole.";
@@ -99,22 +99,22 @@ export async function briefJob(task: TaskOf<"brief">, context: Context): Promise
       if (proposed.kind === "holds" && sandbox) {
         const checked = await tryHolds(
           proposed.reply,
-          { command: commandIn(body), examples },
+          { command: commandIn(body), examples: latest.examples },
           { ...context, sandbox },
         );
-        tried = checked.answer;
+        latest.tried = checked.answer;
         return checked;
       }
       if (proposed.kind !== "change") return { answer: { kind: "brief", brief: proposed } };
       const { brief, doubts: found } = await tryBrief(proposed, context);
       const doubts = [...(contracts ? contractMistakes(body) : []), ...found];
-      tried = { kind: "brief", brief };
-      examples = brief.requirements.flatMap(({ example: e }) =>
+      latest.tried = { kind: "brief", brief };
+      latest.examples = brief.requirements.flatMap(({ example: e }) =>
         e ? `${e.call} gives ${e.today}` : [],
       );
-      if (doubts.length === 0) return { answer: tried };
+      if (doubts.length === 0) return { answer: latest.tried };
       const next = `${again} Or reply \`ANSWER as it is\`: ${leftOut(contracts)} left out.`;
-      return { answer: tried, feedback: { problem: doubts.join("\n"), next } };
+      return { answer: latest.tried, feedback: { problem: doubts.join("\n"), next } };
     },
   };
 }

@@ -55,7 +55,7 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
     .slice(0, withTests ? 2 : 1)
     .flatMap((role) => reviewedEdits(context, role));
   const start = task.role === "repair" ? task.version.edits : reviewed;
-  const { check: tryContracts, finish } = contractTries(context);
+  const { check: tryContracts, finish, found } = contractTries(context);
   const patches = patching(context, withTests ? "both" : "code", start, async (patch, tests) => {
     const tried = await tryContracts(await tryCode(patch, task, context, tests));
     const whole = await tryDuty(await tryProofs(tried, context), context);
@@ -88,9 +88,10 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
   const note = missed === "" ? (red === "" ? "" : notApplied) : missedNote;
   const told = asked.task + (start.length === 0 ? note : "");
   const effort = isLarge(unit) || withTests ? 1 : 2 / 3;
+  const memory = { ...patches.memory, found };
   return asModuleJob(
     withSummary(
-      { task, asked: { ...asked, task: told, form }, effort, ...patches, finish },
+      { task, asked: { ...asked, task: told, form }, effort, ...patches, memory, finish },
       context,
     ),
     context,

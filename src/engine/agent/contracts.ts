@@ -69,8 +69,9 @@ export async function refusedUnasked(context: UnitContext): Promise<Answer | nul
 /** The contracts of one sample of code: `check` ends each try, `finish` records the refusals. */
 export function contractTries(context: UnitContext) {
   const { run, index, tree, sandbox } = context;
-  const breaches = new Map<string, Breach>();
+  const found = { breaches: [] as readonly Breach[] };
   return {
+    found,
     /** @param usual the try so far. No answer counts that a contract has not passed. */
     check: async (usual: Checked): Promise<Checked> => {
       const [{ answer, feedback }, contracts] = [usual, contractsOf(run, index)];
@@ -89,8 +90,7 @@ export function contractTries(context: UnitContext) {
         passedTests: !feedback,
         edits: ran && !feedback ? answer.edits : [],
       };
-      breaches.delete(answer.key);
-      breaches.set(answer.key, breach);
+      found.breaches = [...found.breaches.filter(({ key }) => key !== answer.key), breach];
       const out = { ...spoiled("check", breachCause(breach)), draft: answer.diff };
       // No edit would bring the library.
       if (!ran && result.cause === "library") return { answer: out };
@@ -104,8 +104,8 @@ export function contractTries(context: UnitContext) {
       );
     },
     finish: (answer: Answer): Answer =>
-      breaches.size > 0 && (answer.kind === "code" || answer.kind === "spoiled")
-        ? { ...answer, breaches: [...breaches.values()] }
+      found.breaches.length > 0 && (answer.kind === "code" || answer.kind === "spoiled")
+        ? { ...answer, breaches: found.breaches }
         : answer,
   };
 }

@@ -9,9 +9,9 @@ import { clipped } from "../../core/clip.ts";
 import { lookUp } from "../../core/context/requests.ts";
 import { digest } from "../../core/digest.ts";
 import type { Answer, Spoiled } from "../../core/election/election.ts";
-import type { Edit } from "../../core/patch/edit.ts";
 import { allSections } from "../../core/run/spec/shown.ts";
 import { isSectionRequest, lookUpSections } from "../../core/spec/outline.ts";
+import { treeDigest } from "../tree/trees.ts";
 import type { Call } from "./agents.ts";
 import { guideSection, malformed, type Checked, type Context, type Job } from "./job.ts";
 import { openDraft, type Draft } from "./draft.ts";
@@ -30,12 +30,11 @@ const outputCharsMax = 16_000;
 
 /** All that is saved of a conversation. */
 interface Progress {
-  /** The digest of its first messages. It is continued only with the same. */
-  readonly opening: string;
+  /** The digest of what it is about. It is continued only with the same. */
+  readonly subject: string;
   turns: readonly Turn[];
   /** A reply that is paid for, and not yet carried out. */
   pending: Answered | null;
-  edits: readonly Edit[];
   /** The last answer that was read, and the last one that counts. */
   last: Answer | null;
   usable: Answer | null;
@@ -45,7 +44,7 @@ interface Progress {
   /** A digest of each reply's tools and the files that it used them on. */
   used: readonly string[];
   hasRun: boolean;
-  readonly memory?: Job["memory"];
+  readonly memory: NonNullable<Job["memory"]>;
 }
 
 interface Conversation {
@@ -69,9 +68,8 @@ export async function converse(
   call: Call,
 ): Promise<Answer> {
   const { prompt, ...talk } = await begin(job, context, terms);
-  const { progress, draft, workspace } = talk;
-  const save = () =>
-    context.saved?.save(JSON.stringify({ ...progress, edits: draft.edits(), memory: job.memory }));
+  const { progress, workspace } = talk;
+  const save = () => context.saved?.save(JSON.stringify(progress));
   try {
     for (;;) {
       if (progress.pending === null) {
@@ -115,11 +113,12 @@ async function begin(job: Job, context: Context, terms: Parameters<typeof conver
     ...(mayRun && { tools: toolsOffered(tools) }),
     outputTokensMax,
   };
+  // An author's work holds however much of the code is shown. Others refer to what they were shown.
+  const question = job.draft ? job.asked.task + job.asked.form : first.system + first.user;
   const fresh: Progress = {
-    opening: digest(first.system + first.user),
+    subject: digest(treeDigest(draft.first) + question),
     turns: [],
     pending: null,
-    edits: [],
     last: null,
     usable: null,
     repliesLeft: replies ?? repliesMaxEver,
@@ -127,13 +126,19 @@ async function begin(job: Job, context: Context, terms: Parameters<typeof conver
     malformed: 0,
     used: [],
     hasRun: false,
+    memory: { draft: draft.memory, ...job.memory },
   };
-  const saved = JSON.parse((await context.saved?.load()) ?? "null") as Progress | null;
-  const progress = saved?.opening === fresh.opening ? saved : fresh;
-  if (progress.edits.length > 0) draft.restore(progress.edits);
-  if (job.memory) Object.assign(job.memory, progress.memory);
+  const progress = restore(fresh, (await context.saved?.load()) ?? null);
   const free = room + guides[1].length - first.system.length - first.user.length;
   return { prompt, job, context, nonce: terms.nonce, tools, draft, workspace, free, progress };
+}
+
+/** Continues from what was saved, if that is about the same. */
+function restore(fresh: Progress, json: string | null): Progress {
+  const saved = JSON.parse(json ?? "null") as Progress | null;
+  if (saved?.subject !== fresh.subject) return fresh;
+  for (const [name, part] of Object.entries(fresh.memory)) Object.assign(part, saved.memory[name]);
+  return { ...saved, memory: fresh.memory };
 }
 
 /** Short prompts do not have the issue, and readers of a specification have only its start. */

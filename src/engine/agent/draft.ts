@@ -1,8 +1,8 @@
 // An agent's edits so far: those that it wrote as text, and those that its commands made.
-import { redrafted, withoutScratch } from "../../core/agent/draft.ts";
+import { redrafted, redraftedOrAnew, withoutScratch } from "../../core/agent/draft.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
 import { editsBetween } from "../../core/patch/between.ts";
-import type { Edit } from "../../core/patch/edit.ts";
+import { editCharsMax, type Edit } from "../../core/patch/edit.ts";
 import { readEdits } from "../../core/patch/format.ts";
 import { withheldDiff } from "../../core/patch/withheld.ts";
 import { withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
@@ -12,12 +12,14 @@ import { edited } from "./suites.ts";
 export interface Draft {
   /** The tree that the agent first saw, which its edits apply to. */
   readonly first: Tree;
+  /** All of its state, which is saved and restored with the conversation. */
+  readonly memory: object;
   tree(): Tree;
   edits(): readonly Edit[];
   /** The edits that make an answer: without scratch files. */
-  solution(words: string): readonly Edit[];
-  /** Continues with the edits of a conversation that was saved, or with none. */
-  restore(edits: readonly Edit[]): void;
+  solution(issue: string, planned: readonly string[]): readonly Edit[];
+  /** Throws its edits away. */
+  clear(): void;
   /** Takes over what a command changed. @returns why each of the other changes is undone. */
   adopt(changes: readonly Change[]): readonly string[];
   /** @returns why each edit that was not applied could not be. */
@@ -35,49 +37,90 @@ export function openDraft(
   first: Tree,
   forbidden: (path: Path) => string | null = () => null,
 ): Draft {
-  let edits: readonly Edit[] = [];
-  let withheld: string | null = null;
-  let toolUses = 0;
-  const tree = () => edited(first, edits);
+  const memory = { edits: [] as readonly Edit[], withheld: null as string | null, toolUses: 0 };
+  const tree = () => edited(first, memory.edits);
+  const withhold = (edits: readonly Edit[]): void =>
+    void (memory.withheld = withheldDiff(first, edits) ?? memory.withheld);
   const apply: Draft["apply"] = (fresh) => {
-    withheld = withheldDiff(first, fresh) ?? withheld;
-    const draft = redrafted(first, edits, fresh, forbidden);
-    edits = draft.edits;
+    withhold(fresh);
+    // Starting over would throw away the work of tools, which no reply repeats.
+    const redraft = memory.toolUses === 0 ? redraftedOrAnew : redrafted;
+    const draft = redraft(first, memory.edits, fresh, forbidden);
+    memory.edits = draft.edits;
     return draft.errors;
   };
   return {
     first,
+    memory,
     tree,
     apply,
-    edits: () => edits,
-    withheld: () => withheld,
-    toolUses: () => toolUses,
-    solution: (words) => (toolUses === 0 ? edits : withoutScratch(edits, words)),
-    restore(saved) {
-      edits = saved;
-      if (saved.length > 0) toolUses += 1;
-    },
+    edits: () => memory.edits,
+    withheld: () => memory.withheld,
+    toolUses: () => memory.toolUses,
+    solution: (issue, planned) =>
+      memory.toolUses === 0 ? memory.edits : withoutScratch(memory.edits, issue, planned),
+    clear: () => void (memory.edits = []),
     adopt(changes) {
-      const refused = changes.filter(({ path }) => forbidden(path) !== null);
-      if (refused.length > 0)
-        withheld =
-          withheldDiff(first, editsBetween(first, withChanges(first, refused))) ?? withheld;
-      const allowed = changes.filter((one) => !refused.includes(one));
-      const next = editsBetween(first, withChanges(tree(), allowed));
+      const { allowed = [], refused = [] } = Object.groupBy(changes, ({ path }) =>
+        forbidden(path) === null ? "allowed" : "refused",
+      );
+      if (refused.length > 0) withhold(editsBetween(first, withChanges(first, refused)));
+      const all = editsAfter(first, memory.edits, allowed);
+      const large = findTooLarge(all, allowed);
+      const kept = allowed.filter(({ path }) => !large.has(path));
+      const next = large.size === 0 ? all : editsAfter(first, memory.edits, kept);
       const applied = applyEdits(first, next);
       if (!applied.ok) return [`all changes of this command. ${applied.error}`];
-      if (allowed.length > 0) [edits, toolUses] = [next, toolUses + 1];
-      return refused.flatMap(({ path }) => forbidden(path) ?? []);
+      if (kept.length > 0) [memory.edits, memory.toolUses] = [next, memory.toolUses + 1];
+      return [
+        ...refused.flatMap(({ path }) => forbidden(path) ?? []),
+        ...[...large].map((path) => `${path} makes your changes too large. ${largeAdvice}`),
+      ];
     },
     applyText(text) {
       const read = readEdits(text, tree());
       if (!read.ok) return read.error;
       if (read.value.length === 0) return 'There is no edit. Each starts with a line "@@ path".';
-      toolUses += 1;
+      memory.toolUses += 1;
       const errors = apply(read.value);
       return errors.length === 0 ? null : unappliedText(errors, errors.length < read.value.length);
     },
   };
+}
+
+/**
+ * Edits of files that were only edited, and not by this command, stay word for word, so that they
+ * are recognized when a reply repeats them.
+ */
+function editsAfter(first: Tree, edits: readonly Edit[], changes: readonly Change[]): Edit[] {
+  const redone = new Set(changes.map(({ path }) => path));
+  for (const { path, kind } of edits) {
+    if (!first.has(path) || kind === "copy" || kind === "delete") redone.add(path);
+  }
+  const kept = edits.filter(({ path }) => !redone.has(path));
+  const after = withChanges(edited(first, edits), changes);
+  return [...kept, ...editsBetween(edited(first, kept), after)];
+}
+
+const largeAdvice = "Keep build output in /tmp, and change a huge file with an edit.";
+
+/** The changed files with the longest edits, without which the others fit. */
+function findTooLarge(edits: readonly Edit[], changes: readonly Change[]): ReadonlySet<Path> {
+  const chars = new Map<Path, number>();
+  let total = 0;
+  for (const edit of edits) {
+    const { length } = JSON.stringify(edit);
+    chars.set(edit.path, (chars.get(edit.path) ?? 0) + length);
+    total += length;
+  }
+  const charsOf = ({ path }: Change): number => chars.get(path) ?? 0;
+  const large = new Set<Path>();
+  for (const change of changes.toSorted((a, b) => charsOf(b) - charsOf(a))) {
+    if (total <= editCharsMax) break;
+    large.add(change.path);
+    total -= charsOf(change);
+  }
+  return large;
 }
 
 export const unappliedText = (errors: readonly string[], areOthersApplied: boolean): string =>

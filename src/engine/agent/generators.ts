@@ -5,7 +5,7 @@ import type { Patch, Spoiled } from "../../core/election/election.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
 import { editsBetween } from "../../core/patch/between.ts";
-import type { Edit } from "../../core/patch/edit.ts";
+import { editCharsMax, type Edit } from "../../core/patch/edit.ts";
 import {
   findStale,
   probeGenerator,
@@ -26,8 +26,6 @@ import type { Workplace } from "./agents.ts";
 import type { UnitContext } from "./job.ts";
 import { edited } from "./suites.ts";
 
-/** Every answer's edits are stored in the journal. */
-const editCharsMax = 2_000_000;
 const shownCharsMax = 12_000;
 
 function generatingOf(run: Run, unit: Unit, base: Tree, sandbox: RunSandbox): Generating {

@@ -58,8 +58,11 @@ export interface Job {
   readonly draft?: Draft;
   /** The agent gets no shell, which could show it more than `tree`. */
   readonly readsOnly?: true;
-  /** What `check` remembers between replies. It is saved and restored with the conversation. */
-  readonly memory?: Record<string, unknown>;
+  /**
+   * All that `check` remembers between replies, as named objects of plain data. They are saved with
+   * the conversation, and restored in place.
+   */
+  readonly memory?: Readonly<Record<string, object>>;
   check(reply: Handed): Checked | Promise<Checked>;
   /** Adds what the whole conversation showed to the answer that stands. */
   readonly finish?: (answer: Answer) => Answer;

@@ -71,7 +71,7 @@ export function patching(
   role: Writes,
   start: readonly Edit[],
   attempt: Attempt,
-): Required<Pick<Job, "tree" | "check" | "draft">> {
+): Required<Pick<Job, "tree" | "check" | "draft" | "memory">> {
   const { tree, run } = context;
   const flagOn = (path: Path): string | null => {
     // A README that is the specification gets its examples appended, which `tryDuty` checks.
@@ -87,30 +87,30 @@ export function patching(
     const withheld = draft.withheld();
     return attempt({ ...patch, ...(withheld && { withheld }) }, tests);
   };
-  let tried: Answer | null = null;
-  let toolUses = 0;
+  const latest = { tried: null as Answer | null, toolUses: 0 };
   return {
     draft,
+    memory: { draft: draft.memory, latest },
     tree: () => draft.tree(),
     async check({ body, mode }) {
-      const hasNewWork = draft.toolUses() > toolUses;
+      const hasNewWork = draft.toolUses() > latest.toolUses;
       const hasEdits = draft.edits().length + start.length > 0;
       const stands = mode === "as it is" && (hasEdits || isRevision(context));
-      if (stands && tried !== null && !hasNewWork) return { answer: tried };
+      if (stands && latest.tried !== null && !hasNewWork) return { answer: latest.tried };
       const read = readEdits(body, draft.tree());
       if (!read.ok) return malformed(read.error);
       if (read.value.length === 0 && !stands && !hasNewWork)
         return malformed("The reply holds no edit.");
-      if (mode === "anew" && read.value.length > 0) draft.restore([]);
-      [tried, toolUses] = [null, draft.toolUses()];
+      if (mode === "anew" && read.value.length > 0) draft.clear();
+      [latest.tried, latest.toolUses] = [null, draft.toolUses()];
       const errors = draft.apply(read.value);
       if (errors.length > 0) {
         const flag = read.value.map(({ path }) => flagOn(path)).find((one) => one !== null);
         return refuseUnapplied(errors, flag, draft);
       }
-      const own = draft.solution(`${issueWithMaterial(run)} ${pathsOf(context.unit).join(" ")}`);
+      const own = draft.solution(issueWithMaterial(run), pathsOf(context.unit));
       const checked = await tryEdits(context, role, [...start, ...own], attemptWith);
-      tried = checked.answer;
+      latest.tried = checked.answer;
       return isModular(run) && !stands ? withFlagsTold(checked) : checked;
     },
   };

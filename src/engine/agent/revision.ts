@@ -43,7 +43,7 @@ export function withRemarks(job: Job, context: UnitContext): Job {
     form: answers ? `${notesForm}\n${job.asked.form}` : job.asked.form,
     sections: [...job.asked.sections, ...sections],
   };
-  return { ...job, asked, ...(answers && { check: noting(job, remarks) }) };
+  return { ...job, asked, ...(answers && noting(job, remarks)) };
 }
 
 function reviewedChange({ run, index, tree, base }: UnitContext): string {
@@ -52,18 +52,22 @@ function reviewedChange({ run, index, tree, base }: UnitContext): string {
 }
 
 /** An author of code who leaves a comment without a note is asked for it once. */
-function noting(job: Job, remarks: readonly Remark[]): Job["check"] {
-  let notes: Readonly<Record<string, string>> = {};
-  let mayAsk = job.task.role === "code" || job.task.role === "repair";
-  return async (reply) => {
-    notes = { ...notes, ...readNotes(reply.body, remarks) };
+function noting(job: Job, remarks: readonly Remark[]): Pick<Job, "check" | "memory"> {
+  const noted = {
+    notes: {} as Readonly<Record<string, string>>,
+    mayAsk: job.task.role === "code" || job.task.role === "repair",
+  };
+  const check: Job["check"] = async (reply) => {
+    noted.notes = { ...noted.notes, ...readNotes(reply.body, remarks) };
+    const { notes, mayAsk } = noted;
     const checked = await job.check(reply);
     if (checked.answer.kind !== "code" && checked.answer.kind !== "tests") return checked;
     const answer = { ...checked.answer, notes };
     const missing = remarks.flatMap(({ key }, i) => (key in notes ? [] : `COMMENT ${i + 1}`));
     if (checked.feedback || missing.length === 0 || !mayAsk) return { ...checked, answer };
-    mayAsk = false;
+    noted.mayAsk = false;
     const problem = `Your answer has no line for ${missing.join(", ")}.`;
     return { answer, feedback: { problem, next: "Write `ANSWER as it is`, then those lines." } };
   };
+  return { check, memory: { ...job.memory, noted } };
 }

@@ -17,12 +17,14 @@ import type { Checked, Context, Job } from "./job.ts";
 export async function starterJob(task: TaskOf<"brief">, context: Context): Promise<Job> {
   // There is nothing to run examples or tests on.
   const job = await briefJob(task, { ...context, sandbox: null });
-  let setup = readSetup("");
+  const starter = { setup: readSetup("") };
   return {
     ...job,
+    memory: { ...job.memory, starter },
     asked: { ...job.asked, form: `${job.asked.form}\n${starterRule}` },
     async check(reply) {
-      if (reply.mode !== "as it is") setup = readSetup(reply.body);
+      if (reply.mode !== "as it is") starter.setup = readSetup(reply.body);
+      const { setup } = starter;
       const checked = await job.check({ ...reply, body: withoutStarterLines(reply.body) });
       const { answer } = checked;
       if (answer.kind !== "brief" || answer.brief.kind !== "change") return checked;

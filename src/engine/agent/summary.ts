@@ -15,7 +15,7 @@ export function withSummary(job: Job, { run, index }: UnitContext): Job {
   const known = accountText(account);
   return {
     ...job,
-    memory: account,
+    memory: { ...job.memory, account },
     asked: {
       ...asked,
       form: [summaryForm, ...(known === "" ? [] : [revised]), asked.form].join("\n"),

@@ -1,6 +1,6 @@
 // What a reply is, and what becomes of edits over several replies.
 import { describe, expect, it } from "vitest";
-import { redrafted } from "../../../src/core/agent/draft.ts";
+import { redrafted, redraftedOrAnew } from "../../../src/core/agent/draft.ts";
 import { readReply, type Answered } from "../../../src/core/agent/reply.ts";
 import type { Edit } from "../../../src/core/patch/edit.ts";
 import { pathAt, treeOf } from "../patch/trees.ts";
@@ -86,7 +86,7 @@ describe("further edits", () => {
     ],
     ["stay where another does not apply", [], [swap("three", "3"), second], [second], 1],
   ])("%s", (_, earlier, fresh, edits, length) => {
-    const draft = redrafted(tree, earlier, fresh, () => null);
+    const draft = redraftedOrAnew(tree, earlier, fresh, () => null);
     expect([draft.edits, draft.errors.length]).toEqual([edits, length]);
   });
 

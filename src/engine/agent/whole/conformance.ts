@@ -124,6 +124,7 @@ function authorJob(
     asked,
     effort: 2 / 3,
     readsOnly: true,
+    memory: patches.memory,
     tree: () => visible(patches.tree(), context, path),
     check(reply) {
       const edits = readEdits(reply.body, tree);
