@@ -142,7 +142,8 @@ async function tryExisting(
 ): Promise<Checked | null> {
   const { unit } = context;
   const answer = { kind: "code", ...patch } as const;
-  const tried = await tryTests(context, unit, patch.edits, [], await wantedFor(after, context));
+  const wanted = await wantedFor(after, tests, context);
+  const tried = await tryTests(context, unit, patch.edits, [], wanted);
   if (
     unit.tests.length > 0 &&
     (unit.mechanical !== undefined || patch.edits.some(({ kind }) => kind === "copy")) &&
@@ -186,11 +187,18 @@ async function tryExisting(
   return null;
 }
 
-/** The test files of a try. None, which means all, once an attempt at the unit has failed. */
-async function wantedFor(after: Tree, { run, index, tree, read }: UnitContext) {
+/**
+ * The test files of a try. None, which means all, once an attempt at the unit has failed, and where
+ * its author edits other existing tests: later runs see those only as they are edited.
+ */
+async function wantedFor(after: Tree, tests: Patch | undefined, context: UnitContext) {
+  const { run, index, tree, read } = context;
   if (run.units[index]?.evidence.length) return [];
   const changed = changesBetween(tree, after).map(({ path }) => path);
-  return (await read(tree, (sources) => affectedTests(sources.index, after, changed))) ?? [];
+  const affected =
+    (await read(tree, (sources) => affectedTests(sources.index, after, changed))) ?? [];
+  const editsOthers = tests?.edits.some(({ path }) => tree.has(path) && !affected.includes(path));
+  return editsOthers ? [] : affected;
 }
 
 async function typed(

@@ -5,7 +5,9 @@ import { isolates } from "../../sandbox/opened.ts";
 import { append, ask, coding, inSandbox, observe, patchOf, right, source } from "./workplace.ts";
 import { suite, swap, testCase, workplace } from "./workplace.ts";
 
-const place = (await inSandbox())({ config: { vote: defaultConfig.vote } });
+const sandboxed = await inSandbox();
+const placeWith = (files = {}) => sandboxed({ config: { vote: defaultConfig.vote }, files });
+const place = placeWith();
 const solving = { ...coding, withTests: true } as const;
 const away = append(testCase("goes away from zero", -2.5, -3));
 const asItIs = "ANSWER as it is";
@@ -67,6 +69,24 @@ describe.skipIf(!isolates)("the try of code and tests", () => {
     const reply = swap("Math.floor(x)") + swap("round(2.5), 2", "round(2.5), 3", suite) + away;
     const { answer } = await ask(place, solving, reply, asItIs);
     expect(answer).toMatchObject({ kind: "spoiled", flag: "check", objects: true });
+  });
+
+  it("runs an edited test as it was, also where no import leads from it to the code", async () => {
+    const path = "test/price.test.mjs";
+    const indirect = [
+      'import assert from "node:assert/strict";',
+      'import { test } from "node:test";',
+      'import { currency } from "../src/money.mjs";',
+      'import { load } from "./load.mjs";',
+      'test("prices", () => assert.equal(load("ro" + "und")(-0.5) + currency, "0zloty"));\n',
+    ].join("\n");
+    const load = `import fs from "node:fs";
+export const load = (name) => eval(\`(\${fs.readFileSync(\`src/\${name}.mjs\`, "utf8").slice(7)})\`);\n`;
+    const files = { [path]: indirect, "test/load.mjs": load };
+    const reply = swap(right) + away + swap("(Math.abs(-0.5) - 0.5)", "(-0.5)", path);
+    const { answer, told } = await ask(placeWith(files), solving, reply, asItIs);
+    expect(told[0]).toMatch(/Existing tests fail[^]*prices/u);
+    expect(answer).toMatchObject({ kind: "spoiled", objects: true });
   });
 
   it("runs a later suite on a known version, and no script again", async () => {
