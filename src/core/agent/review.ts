@@ -187,6 +187,16 @@ export function readReview(
       }
     }
   }
+  // Any acceptance takes a case out of the tests, and `asked` may mean that the test is right.
+  const unclear = findings.findIndex(
+    ({ id, kind }) => kind === "case" && marks.get(id)?.verdict === "asked",
+  );
+  if (unclear >= 0) {
+    return no(
+      `Finding ${unclear + 1} is a failing test. Say \`misses\` or \`breaks\` if the test is ` +
+        "right, and `fine` with a reason if it is wrong.",
+    );
+  }
   const left = findings.flatMap(({ id, required }, i) => (required && !marks.has(id) ? i + 1 : []));
   return left.length > 0
     ? no(`No verdict was given on ${left.join(" ")}.`)

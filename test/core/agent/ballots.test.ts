@@ -92,6 +92,19 @@ describe("a ballot on results", () => {
     expect(read(text)).toBeNull();
   });
 
+  it("must say of a failing test whether it is right, and not pass over it in a range", () => {
+    const about = { suite: "s", name: "keeps 0", error: "1 != 0" };
+    const all: Finding[] = [
+      ...findings.slice(0, 1),
+      { kind: "case", id: "2", versions: [], required: true, ...about },
+    ];
+    expect(readReview("asked: 1-2", all)).toEqual({
+      ok: false,
+      error: expect.stringMatching(/^Finding 2 is a failing test/u),
+    });
+    expect(readReview("asked: 1-2\nfine: 2 - 0 may change", all).ok).toBe(true);
+  });
+
   it("may be its form's example", () => {
     const task = {
       role: "review",
