@@ -59,6 +59,26 @@ it("a ballot knows a right brief whatever its try noted about contracts", async 
   expect(text).toContain("approve: A");
 });
 
+describe("the scripts of a unit", () => {
+  const imported = 'import { round } from "./src/round.js";';
+  const scripts = [1, 2].map((n) => `${imported}\nshow(() => round(${n}));\n`);
+  const more = { units: [{ ...written.units[0], scripts }] };
+  const linesOf = async (isAlone: boolean, turns: Prompt["turns"] = []) => {
+    const { text } = await asker({ role: "script", versions: [], isAlone }, more, turns)(0);
+    return text.split("\n").filter((line) => line.includes("round"));
+  };
+  const first = [imported, "show(() => round(1));"];
+
+  it("are handed in as one by a single author, with a shared import once", async () => {
+    expect(await linesOf(true)).toEqual([...first, "show(() => round(2));"]);
+  });
+
+  it("stay apart among several authors, and once they have failed as one", async () => {
+    expect(await linesOf(false)).toEqual(first);
+    expect(await linesOf(true, [{ reply: "ANSWER\nboth", feedback: "It fails." }])).toEqual(first);
+  });
+});
+
 describe("replies", () => {
   const mixed = { odds: { ...never, right: 4, wrong: 1 } };
 
