@@ -61,6 +61,7 @@ export function gitHost(
         ...chosen,
         mode: "auto",
         keepsLarge: true,
+        acceptsGuesses: true,
         ciRoute: "none",
         ...(notes.length > 0 && { notes }),
         ...(await readHistoryTerms(repository, base.value, null)),

@@ -207,6 +207,8 @@ export const stories: Readonly<Record<string, Story>> = {
     await until(one, (run) => Boolean(run.units[0]?.gatePosted));
     return one;
   },
+  "accepts-guesses": () =>
+    played({ config: { vote: defaultConfig.vote }, terms: { acceptsGuesses: true } }),
   "wrong-environment": () =>
     played(
       {

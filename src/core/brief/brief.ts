@@ -33,9 +33,13 @@ export interface Question {
   readonly text: string;
   /** Answers that are chosen by their letters, A first; a person may answer in other words. */
   readonly options: readonly string[];
+  /** The statements of a script that the call in `text` relies on; absent where it needs none. */
+  readonly setup?: readonly string[];
   /** The id of the requirement whose contract is in question. */
   readonly contract?: string;
 }
+
+export const setupHeading = "The call relies on:";
 
 /** `A` for 0 … `Z` for 25, then `A1`, `B1`, …: how briefs, versions and options are called. */
 export const letterOf = (i: number): string =>

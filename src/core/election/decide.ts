@@ -1,25 +1,24 @@
 // The election of one unit. Code is drawn in batches of the fewest samples that could decide; each
 // batch is examined, the best version is repaired once, and classes of behaviour are counted.
-import type { Example } from "../brief/requirement.ts";
+import type { Question } from "../brief/brief.ts";
 import { flaggedField } from "../redflag/flagged-line.ts";
 import { type Ballot, type ClassId, cast, emptyTally, failedCheck } from "../vote/tally.ts";
 import { standing, type Standing, type StopRule } from "../vote/rule.ts";
 import { bestOf, candidatesOf, disqualifying, dividingRows, type Candidate } from "./classes.ts";
 import { failuresMax } from "./collect.ts";
+import { departuresOf } from "./departures.ts";
 import { sampleAt, type Election, type Patch, type Sampled, type Solution } from "./election.ts";
 import { wrongEnvironment } from "./environment.ts";
 import { examine, suitesOf, unexamined, type Examined, type Panels } from "./examine.ts";
 import { findingLine, questionOn } from "./question.ts";
-import { isRefused } from "./rulings.ts";
+import { isRefused, type Ruled } from "./rulings.ts";
 import { suiteFor } from "./suite.ts";
 import { blocked, open, type Blocked, type Open, type Task } from "./task.ts";
-import { behaviourOf, departuresOf, regression, type Won } from "./won.ts";
+import { behaviourOf, regression, type Won } from "./won.ts";
 import { contractQuestion } from "./breaches.ts";
 
 export interface Rules extends Panels {
   readonly rule: StopRule;
-  /** Those of the unit's requirements. */
-  readonly examples?: readonly Example[];
   /** The stratum of a sample, and what its vote weighs. */
   originOf(sample: Sampled): { readonly stratum: number; readonly weight: number };
 }
@@ -54,8 +53,6 @@ export function decideUnit(
   rules: Rules,
   watch?: (count: Recount) => void,
 ): Decided {
-  const hopeless = wrongEnvironment(election);
-  if (hopeless) return hopeless;
   const samples: Sampled[] = [];
   let examined = unexamined;
   let repair: Repair | null = null;
@@ -64,6 +61,8 @@ export function decideUnit(
       answer.kind === "code" ? [answer] : [],
     );
     if (repair?.patch) patches.push(repair.patch);
+    const hopeless = wrongEnvironment(samples);
+    if (hopeless) return hopeless;
     const objection = sharedObjection(samples);
     if (objection !== null) return blocked(objection, patches[0]?.diff);
     const next = examine(election, patches, examined, rules);
@@ -85,16 +84,15 @@ export function decideUnit(
     }
     const viable = best?.class == null ? undefined : best;
     const divided = viable?.findings.find(({ verdict }) => verdict === "open");
-    if (divided) {
-      return blocked("the ballots are divided", best?.patch.diff, questionOn(divided, candidates));
-    }
+    const ask = (one: Ruled) => questionOn(one, candidates, allScripts(scripts, rules));
+    if (divided) return blocked("the ballots are divided", best?.patch.diff, ask(divided));
     if (viable && now.kind === "elected") {
       return elected(election, viable, { ...now, cast: votes, candidates }, examined, rules);
     }
     // A version that works gives those who learn from the first batch their own three chances.
     const common = commonCause(viable ? votes.slice(rules.rule.unanimous) : votes);
     if (now.kind !== "open" || common.times >= failuresMax) {
-      return undecided(votes, candidates, examined);
+      return undecided(votes, candidates, examined, ask);
     }
     // Later authors learn of refused results, and of failed cases only in new code.
     const refused = ruled.filter(
@@ -119,6 +117,12 @@ export function faultsIn(election: Election, rules: Rules): readonly string[] {
   if (hasRefusal) decideUnit(election, rules, ({ ruled }) => (last = ruled));
   return last.filter(isRefused).map(findingLine);
 }
+
+/** The scripts by their numbers in findings: the first is the set-up of the brief's examples. */
+const allScripts = (written: readonly string[], { examples }: Rules): readonly string[] => [
+  examples?.[0]?.setup ?? "",
+  ...written,
+];
 
 /** What authors say against the brief, once two of them do. */
 function sharedObjection(samples: readonly Sampled[]): string | null {
@@ -177,12 +181,13 @@ function undecided(
   votes: readonly Vote[],
   candidates: readonly Candidate[],
   { ruled }: Examined,
+  ask: (finding: Ruled) => Question,
 ): Blocked {
   const drafts = votes.map(({ sample: { answer } }) => ("draft" in answer ? answer.draft : null));
   const best = bestOf(candidates);
   const draft = best?.patch.diff ?? drafts.find((one) => one !== null);
   const dividing = dividingRows(ruled)[0]?.[0];
-  if (dividing) return blocked("the agents are divided", draft, questionOn(dividing, candidates));
+  if (dividing) return blocked("the agents are divided", draft, ask(dividing));
   const { cause, times } = commonCause(votes);
   if (times === 0) return blocked("the limits under `vote` leave too few votes to decide", draft);
   const left = best?.refused.map(findingLine) ?? [];
@@ -206,14 +211,14 @@ function elected(
   winner: Candidate,
   count: Count,
   examined: Examined,
-  { observes, examples = [] }: Rules,
+  rules: Rules,
 ): Decided {
+  const { observes, examples = [] } = rules;
   const suite = suiteFor(election, winner, examined);
   if (suite !== null && suite.kind !== "tests") return suite;
   const { key, edits, diff, lines, flags, warned, docs, withheld } = winner.patch;
   const { summary, choices } = winner.patch;
-  const scripts = [examples[0]?.setup ?? "", ...examined.scripts];
-  const behaviour = behaviourOf(winner, examined.ruled, scripts);
+  const behaviour = behaviourOf(winner, examined.ruled, allScripts(examined.scripts, rules));
   const models = (agreed: boolean): readonly number[] =>
     count.cast.flatMap(({ sample, candidate }) =>
       candidate && (candidate.class === winner.class) === agreed ? [sample.model] : [],
@@ -221,7 +226,7 @@ function elected(
   // Without a sandbox, CI is what runs the tests.
   const isChecked = winner.patch.typesOnly ?? winner.patch.proves !== undefined;
   const tested = isChecked || (suite !== null && (suite.red || !observes));
-  const departures = departuresOf(winner, examples);
+  const departures = departuresOf(winner.findings, examples);
   const unrepaired = winner.refused.length > 0 ? [regression] : [];
   const won: Won = {
     ...behaviour,

@@ -1,5 +1,5 @@
 // Agents who say that the test command or the environment is wrong, so that no work can succeed.
-import type { Election } from "./election.ts";
+import type { Sampled } from "./election.ts";
 import { blocked, type Blocked } from "./task.ts";
 
 /** The agents' words, and the settings that a person can change. */
@@ -8,8 +8,11 @@ export const environmentCause = (words: readonly string[]): string =>
   `${words.map((one) => `“${one}”`).join("; ")}. If so, change \`test:\` or \`setup:\` in ` +
   ".github/quorum.yml (or --test), and start a new run";
 
-/** Ends an election once two authors say so, unless another has shown that the tests can pass. */
-export function wrongEnvironment({ samples }: Election): Blocked | null {
+/**
+ * Ends an election once two authors say so, unless another has shown that the tests can pass.
+ * @param samples of code, in whole batches, because an author who gives up answers first.
+ */
+export function wrongEnvironment(samples: readonly Sampled[]): Blocked | null {
   if (samples.some(({ answer }) => answer.kind === "code")) return null;
   const words = samples.flatMap(({ answer }) =>
     answer.kind === "spoiled" && answer.blamesEnvironment ? answer.cause : [],

@@ -1,7 +1,9 @@
 // From texts to judged behaviour: scripts are written once, every text is observed once, and every
 // finding is put to ballots once.
+import type { Example } from "../brief/requirement.ts";
 import { distinct } from "./classes.ts";
 import { collect, panelOf, type Collected } from "./collect.ts";
+import { departuresOf } from "./departures.ts";
 import { hasRun, observationOf, today } from "./election.ts";
 import type { Election, Patch, Solution, Suite } from "./election.ts";
 import { findingsOf, type Finding } from "./findings.ts";
@@ -23,6 +25,8 @@ export interface Panels {
   readonly read: boolean;
   /** Whether all of its code is new in a plan of modules. */
   readonly isNew?: boolean;
+  /** Those of the unit's requirements. */
+  readonly examples?: readonly Example[];
 }
 
 export interface Examined {
@@ -80,12 +84,17 @@ const laterSuites = ({ samples }: Election, known: readonly Suite[]): readonly s
     .flatMap(({ answer }) => (answer.kind === "code" && answer.suite ? [answer.suite.key] : []))
     .filter((key) => !known.some((one) => one.key === key));
 
-/** Whether a case fails, versions differ in a result, or an earlier ballot has objected. */
-function isContested(all: readonly Finding[], before: Examined): boolean {
+/** Whether a case fails, versions differ from each other or the brief, or a ballot has objected. */
+function isContested(
+  all: readonly Finding[],
+  before: Examined,
+  { examples = [] }: Panels,
+): boolean {
   const rows = all.flatMap((one) => (one.kind === "result" ? [one.row] : []));
   return (
     all.some(({ kind }) => kind === "case") ||
     new Set(rows).size < rows.length ||
+    departuresOf(all, examples).length > 0 ||
     before.ruled.some(({ objections }) => objections > 0)
   );
 }
@@ -130,7 +139,7 @@ export function examine(
   if (findings.some(({ required }) => required || unseen)) {
     const shown = versions.filter(({ key }) => findings.some((one) => one.versions.includes(key)));
     const assignment = { role: "review", versions: shown, suites, scripts, findings } as const;
-    const panel = isContested(all, before) ? panelOf(panels.ballots) : panels.ballots;
+    const panel = isContested(all, before, panels) ? panelOf(panels.ballots) : panels.ballots;
     const refusals = [...new Set(before.ruled.filter(isRefused).map(({ why }) => why))];
     const result = review(election, { ...assignment, refusals }, rounds, panel);
     if (result.kind !== "ruled") return result;

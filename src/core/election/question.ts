@@ -1,6 +1,7 @@
 // The question that decides: made of the one finding on which ballots or versions are divided.
 import type { Question } from "../brief/brief.ts";
 import { around, clipped } from "../clip.ts";
+import { setupFor } from "../script/calls.ts";
 import { resultsIn, type Candidate } from "./classes.ts";
 import { notReached, unsteady } from "./findings.ts";
 import { isRefused, type Ruled } from "./rulings.ts";
@@ -18,8 +19,15 @@ export function findingLine(finding: Ruled): string {
   }
 }
 
-/** The question about a finding; its options are the results that nobody refused. */
-export function questionOn(finding: Ruled, candidates: readonly Candidate[]): Question {
+/**
+ * The question about a finding; its options are the results that nobody refused.
+ * @param scripts by the numbers in findings.
+ */
+export function questionOn(
+  finding: Ruled,
+  candidates: readonly Candidate[],
+  scripts: readonly string[],
+): Question {
   const why = finding.why === "" ? "" : ` One ballot says: ${clipped(finding.why, 300)}`;
   if (finding.kind === "version") {
     return { text: `What should be different in the draft?${why}`, options: [] };
@@ -44,5 +52,10 @@ export function questionOn(finding: Ruled, candidates: readonly Candidate[]): Qu
     const note = result === finding.today ? `as today; ${votes}` : votes;
     return `${around(result, results, 200)} (${note})`;
   });
-  return { text: `What should \`${finding.input}\` give?${why}`, options };
+  const setup = setupFor(finding.input, scripts[finding.script] ?? "");
+  return {
+    text: `What should \`${finding.input}\` give?${why}`,
+    options,
+    ...(setup.length > 0 && { setup }),
+  };
 }

@@ -1,10 +1,9 @@
 // The winner of a unit as it is kept: its edits, how it won, and what it changes for callers.
-import type { Example } from "../brief/requirement.ts";
 import type { Edit } from "../patch/edit.ts";
 import { setupFor } from "../script/calls.ts";
 import { resultsIn, type Candidate } from "./classes.ts";
-import type { Docs } from "./election.ts";
-import type { Patch } from "./election.ts";
+import type { Departure } from "./departures.ts";
+import type { Docs, Patch } from "./election.ts";
 import { notReached, unsteady, type ResultFinding } from "./findings.ts";
 import { findingLine } from "./question.ts";
 import { isRefused, type Ruled } from "./rulings.ts";
@@ -31,15 +30,6 @@ interface OpenResult {
   readonly chosen: string;
   readonly others: readonly string[];
   readonly setup?: readonly string[];
-}
-
-/** An example of the brief for which the winner gives another result. */
-export interface Departure {
-  readonly call: string;
-  readonly today: string;
-  readonly result: string;
-  /** Empty where the brief says that the result stays. */
-  readonly expected: string;
 }
 
 export interface Behaviour {
@@ -139,22 +129,4 @@ function kindOf(one: Ruled): ChangedRow["kind"] {
   if (isRefused(one)) return "refused";
   if (one.objections > 0) return "doubted";
   return one.verdict === "asked" ? "asked" : "also";
-}
-
-/** The examples of the brief that a version contradicts, however either is spelled. */
-export function departuresOf({ findings }: Candidate, examples: readonly Example[]): Departure[] {
-  // Inside strings every character counts; outside, layout and the kind of brackets do not.
-  const plain = (text: string): string =>
-    text.replace(/(["'])((?:\\.|(?!\1)[^\\])*)\1|[\s,()[\]{}]/gu, "$2").replaceAll("\\", "");
-  return examples.flatMap(({ call, expected }) => {
-    const row = resultsIn(findings).find(
-      (one) => one.script === 0 && plain(one.input) === plain(call),
-    );
-    if (!row) return [];
-    const wanted = expected === "" ? row.today : expected;
-    const [got, said] = [plain(row.result), plain(wanted)];
-    if (wanted === unsteady || got === said || (said.startsWith("throws") && got.startsWith(said)))
-      return [];
-    return [{ call, today: row.today, result: row.result, expected }];
-  });
 }

@@ -1,9 +1,9 @@
 // What a change means for callers: which rows a person sees first, on GitHub and in a terminal.
 import { isProofUnit } from "../run/proofs.ts";
-import { isQuoted, issueText } from "../brief/issue.ts";
 import { callKey, callsNewCode, isCode } from "../script/calls.ts";
 import { around, clipped } from "../clip.ts";
-import type { Behaviour, ChangedRow, Departure, Won } from "../election/won.ts";
+import { isWrongGuess, type Departure } from "../election/departures.ts";
+import type { Behaviour, ChangedRow, Won } from "../election/won.ts";
 import { isAboutReadme, runsScripts, verifiesWhole } from "../run/whole/scope.ts";
 import type { Run } from "../run/state.ts";
 import { requirementsOf } from "../run/unit/plan.ts";
@@ -53,7 +53,7 @@ export function overviewOf(run: Run, i?: number): Overview | null {
   const also = varied(unasked, Math.max(tellingMax / 2, tellingMax - of("asked").length));
   const asked = varied(of("asked"), tellingMax - also.length);
   const departures = winners.flatMap((won) => won.departures ?? []);
-  const contradicted = departures.filter((one) => !isWrongGuess(one, run));
+  const contradicted = departures.filter((one) => !isWrongGuess(one, run.started.issue));
   const unchanged = winners.reduce((sum, won) => sum + won.unchanged, 0);
   const read = units.filter(({ won }) => won?.read);
   const served = new Set(units.flatMap(({ won, j }) => (won ? requirementsOf(run, j) : [])));
@@ -90,17 +90,6 @@ export function overviewOf(run: Run, i?: number): Overview | null {
         : []),
     ],
   };
-}
-
-/**
- * Whether the brief only guessed an example's result, such as the wording of an error, and the
- * winner changes it in a way that ballots accepted.
- */
-function isWrongGuess({ today, result, expected }: Departure, { started }: Run): boolean {
-  if (expected === "" || result === today) return false;
-  const value = expected.replace(/^throws [\w.]+: /u, "").replace(/^(["'])(.*)\1$/su, "$2");
-  const words = issueText(started.issue);
-  return !words.includes(value) && !isQuoted(value, words);
 }
 
 const departureLine = ({ call, today, result, expected }: Departure): string =>

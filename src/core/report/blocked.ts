@@ -1,10 +1,13 @@
 // What a person needs to unblock a run: the question that decides, and the best drafts.
-import { letterOf, type Question } from "../brief/brief.ts";
+import { letterOf, setupHeading, type Question } from "../brief/brief.ts";
+import { clipped } from "../clip.ts";
 import { allQuestions } from "../run/election/question.ts";
 import type { Run } from "../run/state.ts";
 import { fenced, fit, flat, folded, neutral } from "./markdown.ts";
 import { code, exact, prose } from "./prose.ts";
 import type { OpenQuestion } from "../run/children/event.ts";
+
+const setupCharsMax = 800;
 
 /** How a question is answered on GitHub. */
 export const chooseAsk = ({ options }: Question): string =>
@@ -31,12 +34,13 @@ export function questionMarkdown(run: Run): readonly string[] {
 /** @param needsIds whether to add the command with the question's id. */
 export function questionBlock(run: Run, open: OpenQuestion, needsIds: boolean): string {
   const { id, issue, unit, question } = open;
-  const { text, options } = question;
+  const { text, options, setup } = question;
   const own = unit === null || run.single ? "" : neutral(run.plan.units[unit]?.id ?? "", 12);
   const about = issue === run.started.issue.number ? own : `#${issue}`;
   const lines = options.map((one, i) => `- **${letterOf(i)}** ${option(one)}`);
   return [
     `**Question${about && ` about ${about}`}:** ${prose(text, 800)}`,
+    ...(setup ? [setupHeading, fenced(setup.join("\n"), setupCharsMax)] : []),
     ...fit(lines, 3000, (left) => `- … and ${left} more`),
     ...(needsIds ? [`\nComment ${code(`/quorum choose ${id}`, 60)} followed by your answer.`] : []),
   ].join("\n");
@@ -49,9 +53,17 @@ function option(text: string): string {
 }
 
 /** A question with its options for a terminal. */
-export const questionText = ({ text, options }: Question): string =>
+export const questionText = ({ text, options, setup }: Question): string =>
   [
     `Question: ${flat(text, 1200)}`,
+    ...(setup
+      ? [
+          setupHeading,
+          ...clipped(setup.join("\n"), setupCharsMax)
+            .split("\n")
+            .map((line) => `    ${exact(line)}`),
+        ]
+      : []),
     ...options.map((one, i) => `  ${letterOf(i)}  ${exact(one)}`),
   ].join("\n");
 

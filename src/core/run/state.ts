@@ -88,6 +88,8 @@ export interface HandledCommand {
 interface Decision {
   readonly by: string;
   readonly question: string;
+  /** As in `Question`. */
+  readonly setup?: readonly string[];
   readonly answer: string;
 }
 

@@ -1,9 +1,9 @@
 // How a run appears wherever it is named: its links, its state, and what it asks of people.
-import { letterOf } from "../../core/brief/brief.ts";
+import { letterOf, setupHeading } from "../../core/brief/brief.ts";
 import { capital } from "../../core/report/numbers.ts";
 import { issueOf, type RunId } from "../../core/run/names.ts";
 import { markup, type Html, type Value } from "../html.ts";
-import { line, mark, pill, prose, type Tone } from "../parts.ts";
+import { block, line, mark, pill, prose, type Tone } from "../parts.ts";
 import { nameOf, type Summary } from "../summary.ts";
 import type { Context } from "../viewer.ts";
 
@@ -56,6 +56,7 @@ export function needs(context: Context, run: Summary): Html {
     );
     const command = run.questions.length > 1 && prose(`Answer with \`/quorum choose ${id}\`.`);
     return markup`<p><b>${prose(question.text)}</b> ${command}</p>
+${question.setup && markup`<p>${setupHeading}</p>${block(question.setup.join("\n"), 800)}`}
 ${options.length > 0 && markup`<ul class="stack">${options}</ul>`}`;
   });
   const asks = run.asks.map(({ because, ask }) => {

@@ -18,7 +18,7 @@ function complaintIn(body: string): string | null {
   return clipped(words.replace(/\s+/gu, " "), wordsCharsMax);
 }
 
-/** A ballot checks a brief that says so; of a unit's authors, it takes two. */
+/** A ballot checks a brief that says so; of a unit's authors of code, it takes two. */
 export function withEnvironmentComplaint(job: Job, { sandbox }: Context): Job {
   if (sandbox === null || job.opening || !roles.includes(job.task.role)) return job;
   return {

@@ -2,6 +2,7 @@
 import { interfaceSections } from "../../core/run/unit/interfaces.ts";
 import type { Asked, Section } from "../../core/agent/question.ts";
 import { spoiled, type Handed } from "../../core/agent/reply.ts";
+import { setupHeading } from "../../core/brief/brief.ts";
 import { issueText } from "../../core/brief/issue.ts";
 import type { Unit } from "../../core/brief/plan.ts";
 import { requirementsText, unitText } from "../../core/brief/text.ts";
@@ -84,8 +85,12 @@ export const issueOf = (run: Run): string =>
     issueText(run.started.issue),
     ...reasonsText(run),
     ...droppedText(run.planning),
-    ...run.decisions.map(
-      (one) => `A maintainer was asked: ${one.question}\nTheir decision: ${one.answer}`,
+    ...run.decisions.map(({ question, setup, answer }) =>
+      [
+        `A maintainer was asked: ${question}`,
+        ...(setup ? [setupHeading, ...setup] : []),
+        `Their decision: ${answer}`,
+      ].join("\n"),
     ),
   ].join("\n\n");
 

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { defaultConfig } from "../../../src/core/config/config.ts";
 import { decideUnit, faultsIn } from "../../../src/core/election/decide.ts";
 import { emptyElection } from "../../../src/core/election/election.ts";
-import { code, tests } from "../run/facts.ts";
+import { code, spoiled, tests } from "../run/facts.ts";
 import { play, rulesUnder, winner, type World } from "./world.ts";
 
 const { vote } = defaultConfig;
@@ -52,11 +52,34 @@ describe("by default", () => {
     expect(end.kind).toBe("elected");
   });
 
+  it.each([
+    ["new", 1],
+    ["other", 2],
+  ])(
+    "where the brief expects %s of a result that is new, ballots number %d",
+    (expected, ballots) => {
+      const examples = [{ setup: "", call: "f(0)", expected, today: "old" }];
+      const { asked } = play(lean({ code: ["new"], script: 0, rules: { ...rules, examples } }));
+      expect(asked("review")).toHaveLength(ballots);
+    },
+  );
+
   it("a repair is not left to one ballot, and its cause is remembered", () => {
     const { asked, election } = play(lean({ code: ["new crash"], repair: "new new" }));
     expect(asked("review").map(({ round }) => round)).toEqual([0, 0, 1, 1]);
     expect(faultsIn(election, rules)).toEqual(["`f(1)` gives `crash`: it breaks"]);
   });
+});
+
+it("goes on where one author's tests pass, whenever two others blame the environment", () => {
+  const blaming = { ...spoiled("no cmake", "declined"), blamesEnvironment: true } as const;
+  const usual = lean({ code: ["-slip", "", "", "new", "new"] }, [0]);
+  const world: World = {
+    ...usual,
+    answer: (task) =>
+      task.role === "code" && [1, 2].includes(task.n) ? blaming : usual.answer?.(task),
+  };
+  expect([[1], [0]].map((order) => play(world, order).end.kind)).toEqual(["elected", "elected"]);
 });
 
 describe("the tests that solutions bring", () => {

@@ -127,6 +127,13 @@ describe("a winner", () => {
     );
   });
 
+  it("says of a departure that a ballot objected to it", () => {
+    const examples = [{ setup: "", call: "f(0)", expected: "other", today: "old" }];
+    const judge = (_: unknown, n: number) => (n === 0 ? "misses" : undefined);
+    const won = winner({ code: ["new"], script: 0, rules: { examples }, judge });
+    expect(won.departures).toMatchObject([{ result: "new", isDoubted: true }]);
+  });
+
   it("keeps its author's account, and the lines that its calls need", () => {
     const account = { summary: "It was wrong.", choices: ["0 stays"] };
     const answer = ({ role }: Task) => {

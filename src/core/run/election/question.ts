@@ -70,7 +70,8 @@ export function chosen(run: Run, { by, text, unit }: EventOf<"chosen">): Run {
   const question = own?.kind === "blocked" ? own.question : null;
   const answer = question && answerTo(question, text);
   if (!question || answer === null || contractAnswerProblem(question, answer)) return run;
-  const decision = { by: by.login, question: question.text, answer };
+  const { setup } = question;
+  const decision = { by: by.login, question: question.text, ...(setup && { setup }), answer };
   const after = revised({ ...run, decisions: [...run.decisions, decision] });
   if (unit === null)
     return run.phase.kind === "blocked" ? { ...after, phase: run.phase.resume } : run;

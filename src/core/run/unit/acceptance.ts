@@ -2,6 +2,8 @@
 import type { Sha } from "../../kernel.ts";
 import { reaches, type Reading } from "../../brief/measured.ts";
 import { measureLine, type Measure, type Requirement } from "../../brief/requirement.ts";
+import { isWrongGuess } from "../../election/departures.ts";
+import type { Won } from "../../election/won.ts";
 import { isAboutReadme, unverified, verifiesWhole } from "../whole/scope.ts";
 import type { EventOf } from "../event.ts";
 import type { Run } from "../state.ts";
@@ -77,9 +79,16 @@ export function toAccept(run: Run, i: number): readonly string[] {
   return [
     ...(won?.read && lines.length === 0 ? ["the change was read, not run"] : lines),
     ...(duty?.kind === "conformance" ? unverified(run) : []),
-    ...(won?.departs ? ["an example gives another result than the brief says"] : []),
+    ...(won && contradictsBrief(won, run)
+      ? ["an example gives another result than the brief says"]
+      : []),
     ...(revised ? [`a new brief changes existing tests: ${outdated.join(", ")}`] : []),
   ];
+}
+
+function contradictsBrief({ departs, departures = [] }: Won, { started }: Run): boolean {
+  if (!started.acceptsGuesses) return departs;
+  return departures.some((one) => !isWrongGuess(one, started.issue));
 }
 
 /** The numbers of unit `i` as measured on the commit that it is built onto. */

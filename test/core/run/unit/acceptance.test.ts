@@ -2,6 +2,9 @@
 import { describe, expect, it } from "vitest";
 import type { Config } from "../../../../src/core/config/config.ts";
 import type { Requirement } from "../../../../src/core/brief/requirement.ts";
+import type { Departure } from "../../../../src/core/election/departures.ts";
+import { winnerOf } from "../../../../src/core/report/numbers.ts";
+import { electedPhase } from "../../../../src/core/run/unit/state.ts";
 import { toAccept, measuresOf } from "../../../../src/core/run/unit/acceptance.ts";
 import type { Event } from "../../../../src/core/run/event.ts";
 import { allDue } from "../../../../src/core/run/next.ts";
@@ -26,6 +29,7 @@ import {
   startedWith,
   unit,
   verified,
+  type Settings,
 } from "../facts.ts";
 
 const measure = { metric: "p99_ms", op: "<=", value: 200 } as const;
@@ -133,6 +137,38 @@ describe("a measure", () => {
     expect(toAccept(last(accepted("measure"), { measures, test: null }), 1)).toHaveLength(1);
     const inherited = { ...accepted("measure"), measure: { ...measure, metric: "toString" } };
     expect(measuresOf(last(inherited), 1)).toEqual([]);
+  });
+});
+
+describe("a result other than the brief's example", () => {
+  const departure = { call: "f()", today: "1", result: "throws Error: at 8" };
+  const holdsGate = (more: Partial<Departure>, terms: Settings = { acceptsGuesses: true }) => {
+    const run = fold(
+      startedWith({ ...sandboxed, ...terms }),
+      { kind: "rehearsed", at: 0, because: null, tests: 3 },
+      briefed(briefOf(plan, [accepted("test")])),
+      lineOpened,
+      elect(0),
+    );
+    const departures = [{ ...departure, expected: "throws Error: at 7", ...more }];
+    const units = run.units.map((state) => {
+      const own = winnerOf(state);
+      return own ? { ...state, phase: electedPhase({ ...own, departs: true, departures }) } : state;
+    });
+    return toAccept({ ...run, units }, 0).length > 0;
+  };
+
+  it("needs no review where the brief only guessed, except in an older run", () => {
+    expect([holdsGate({}), holdsGate({}, {})]).toEqual([false, true]);
+  });
+
+  it.each<[string, Partial<Departure>]>([
+    ["the issue names the result", { expected: '"Body"' }],
+    ["the result was to stay", { expected: "" }],
+    ["nothing has changed", { result: "1" }],
+    ["a ballot objected", { isDoubted: true }],
+  ])("needs one where %s", (_, more) => {
+    expect(holdsGate(more)).toBe(true);
   });
 });
 
