@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { openProgress } from "../../src/cli/progress.ts";
 import { machineClock } from "../../src/clock.ts";
-import { heldBackFailures, wrongUnits } from "./heldback.ts";
+import { failuresOfFormat1, heldBackFailures, wrongUnits } from "./heldback.ts";
 import { contentWritesIn } from "./writes.ts";
 import { workAsAction } from "./action-demo.ts";
 import { conclusion, type Measured } from "./conclusion.ts";
@@ -66,7 +66,12 @@ export const verb: Verb = {
           const stop = interrupt.signal;
           const book = isAction ? resolve(textOf(values, "answers") ?? bundledBook) : null;
           const result = await play({ folder, chosen, opened, seed, stop, say, book });
-          const code = await conclude(result, opened, folder, seconds);
+          const code = await conclude(
+            { ...result, isFormat1: chosen.format === 1 },
+            opened,
+            folder,
+            seconds,
+          );
           await result.close();
           return code;
         } finally {
@@ -144,14 +149,14 @@ async function openBest(
 }
 
 async function conclude(
-  result: Played,
+  result: Played & { readonly isFormat1: boolean },
   opened: Opened,
   folder: string,
   seconds: () => number,
 ): Promise<number> {
   const { run, forge, repository, writes, spacingMsLeast, action } = result;
   const git = forge.repositoryDir(repository);
-  const judged = await judge(run, opened, git, folder);
+  const judged = await judge(run, opened, git, folder, result.isFormat1);
   const args = ["log", "--graph", "--oneline", "--decorate", "--branches", "-n", "60"];
   const graph = execFileSync("git", ["-C", git, ...args], { encoding: "utf8" });
   const creating = contentWritesIn(forge.admin.requests());
@@ -162,7 +167,13 @@ async function conclude(
 }
 
 /** The held-back tests and the library's own, on the run branch; none before a unit is done. */
-async function judge(run: Run, { sandbox }: Opened, git: string, folder: string) {
+async function judge(
+  run: Run,
+  { sandbox }: Opened,
+  git: string,
+  folder: string,
+  isFormat1: boolean,
+) {
   if (run.merged === 0) return { wrong: [], testsPassed: false };
   const into = join(folder, "line");
   const branch = runBranch(run.started.run);
@@ -173,7 +184,7 @@ async function judge(run: Run, { sandbox }: Opened, git: string, folder: string)
     sandbox.run({ tree, command: "npm test", limitMs: 60_000 }),
   ]);
   return {
-    wrong: wrongUnits(run, failures),
+    wrong: wrongUnits(run, isFormat1 ? failuresOfFormat1(failures) : failures),
     testsPassed: tests.kind === "finished" && tests.code === 0,
   };
 }

@@ -32,3 +32,7 @@ test("every column is looked at for itself", () => {
     " 9  c     7",
   ]);
 });
+
+test("a cell that is a number and not text is still printed", () => {
+  assert.deepEqual(linesOf(["n"], [[7]]), ["n", "-", "7"]);
+});

@@ -19,7 +19,7 @@ describe("the sample's answers", () => {
     expect(await plain.run({ tree, command, limitMs: 60_000 })).toMatchObject({ code: 0 });
   });
 
-  it("that are wrong fail held-back tests, but for the regression outside the issue", async () => {
+  it("that are wrong fail held-back tests", async () => {
     const passing: string[] = [];
     let before = sample.tree;
     for (const { right, wrong } of book.units.flatMap(({ code }) => code)) {
@@ -29,7 +29,7 @@ describe("the sample's answers", () => {
       }
       before = treeAfter(before, right[0]?.text ?? "") ?? before;
     }
-    expect(passing).toEqual(["src/render.js"]);
+    expect(passing).toEqual([]);
   });
 
   it("are needed: the library fails the held-back tests of all six files", async () => {
@@ -43,7 +43,7 @@ describe("the sample's answers", () => {
     }));
     const { run, line } = await play({ ...book, units }, { ...sample, ...unchecked });
     const wrong = wrongUnits(run, await heldBackFailures(line ?? sample.tree, plain));
-    expect(wrong.map(({ unit }) => unit).toSorted()).toEqual(["u1", "u2", "u3", "u4", "u6"]);
+    expect(wrong.map(({ unit }) => unit).toSorted()).toEqual(["u1", "u2", "u3", "u4", "u5", "u6"]);
   });
 });
 

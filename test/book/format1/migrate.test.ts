@@ -1,6 +1,6 @@
 // Books of format 1, as they were released, answer today's questions.
 import { describe, expect, it } from "vitest";
-import { heldBackFailures } from "../../../lab/demo/heldback.ts";
+import { failuresOfFormat1, heldBackFailures } from "../../../lab/demo/heldback.ts";
 import { readBrief } from "../../../src/core/brief/read.ts";
 import { treeOf } from "../../sandbox/job.ts";
 import { bookOf, config, plain, play, read, sample, textIn, unchecked } from "../stage.ts";
@@ -18,7 +18,7 @@ describe("a book of format 1", () => {
     const book = bookOf(read("test/book/format1/sample.yaml"));
     const { run, line } = await play(book, { ...sample, ...unchecked });
     expect([run.phase.kind, run.merged]).toEqual(["done", 6]);
-    expect([...(await heldBackFailures(line ?? sample.tree, plain))]).toEqual([]);
+    expect([...failuresOfFormat1(await heldBackFailures(line ?? sample.tree, plain))]).toEqual([]);
   });
 
   const part = { id: "u2", title: "Show", requirements: ["R2", "R3"], needs: ["u1"], part: "All." };
