@@ -13,14 +13,19 @@ export const harnessOf = (tree: Tree, unit: Unit): Harness | null =>
   harnessFor(tree, pathsOf({ ...unit, tests: [] }));
 
 /** What a script prints on a tree. Throws OutsideError where the sandbox cannot run it. */
-export const runScript = async (
+export async function runScript(
   sandbox: RunSandbox,
   harness: Harness,
   tree: Tree,
   script: string,
   time = 1,
-): Promise<ReturnType<typeof readRows>> =>
-  readRows(ran(await sandbox.command(harness.job(tree, script), time)).output);
+): Promise<ReturnType<typeof readRows>> {
+  const job = harness.job(tree, script);
+  const first = ran(await sandbox.command(job, time));
+  // The harness itself ends a row that hangs, so a job that runs out of time has a slow machine.
+  const isLate = first.kind === "limit" && first.which === "wall";
+  return readRows((isLate ? ran(await sandbox.command(job, time, true)) : first).output);
+}
 
 /** A script with one row for each example, in order; empty where there is none. */
 export function examplesScript(harness: Harness, requirements: readonly Requirement[]): string {

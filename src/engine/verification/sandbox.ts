@@ -33,10 +33,14 @@ export type Tested = SandboxOutcome & { readonly byExitCode?: boolean };
 export interface RunSandbox {
   /** @param base with it, a fault of the machine is retried, or thrown as an OutsideError. */
   tests(tree: Tree, time: number, scope?: Scope, base?: Tree): Promise<Tested>;
-  /** A command of Quorum's own: a script's, or a type check. */
+  /**
+   * A command of Quorum's own: a script's, or a type check.
+   * @param isPatient gives it several times as long.
+   */
   command(
     job: Pick<SandboxJob, "tree" | "command" | "library">,
     time: number,
+    isPatient?: boolean,
   ): Promise<SandboxOutcome>;
   /**
    * An agent's command in its workspace. It always runs, and may take as long as the tests.
@@ -148,8 +152,9 @@ export function openRunSandboxes(
           : once(job, time, of(scope)));
         return byExitCode ? { ...outcome, byExitCode } : outcome;
       },
-      async command(job, time) {
-        const limitMs = limits.scriptSeconds * 1000 + 2 * (run.findings?.buildMs ?? 0);
+      async command(job, time, isPatient) {
+        const usualMs = limits.scriptSeconds * 1000 + 2 * (run.findings?.buildMs ?? 0);
+        const limitMs = isPatient ? patience * usualMs : usualMs;
         return once({ ...job, ...(await shared(job.tree)), limitMs }, time, of("part"));
       },
       async step(command, tree, time, base) {

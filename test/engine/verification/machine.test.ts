@@ -1,6 +1,8 @@
 // What the machine does to a run of the tests is never held against a change.
 import { expect, it } from "vitest";
 import type { SandboxJob, SandboxOutcome } from "../../../src/core/verify/sandboxing.ts";
+import { mark, type Harness } from "../../../src/core/language/harness.ts";
+import { cellsOf } from "../../../src/engine/agent/scripts.ts";
 import { openRunSandboxes } from "../../../src/engine/verification/sandbox.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import { opened, planOf, unit } from "../../core/run/facts.ts";
@@ -32,7 +34,7 @@ function machine(...outcomes: SandboxOutcome[]) {
   };
   const sandbox = openRunSandboxes({ run: start })(run, () => {});
   const ofBase = () => sandbox.tests(base, 1, "base", base);
-  return { jobs, ofBase, ofChange: () => sandbox.tests(change, 1, "change", base) };
+  return { jobs, sandbox, ofBase, ofChange: () => sandbox.tests(change, 1, "change", base) };
 }
 
 it.each([
@@ -74,4 +76,23 @@ it("gives later jobs the time that the base needed", async () => {
   const { jobs, ofBase, ofChange } = machine(late, green(400));
   expect([await ofBase(), await ofChange()]).toEqual([green(400), green()]);
   expect(jobs).toEqual(["base 300", "base 900", "change 900"]);
+});
+
+it("gives a script that was stopped more time, instead of a row that did not end", async () => {
+  const asked = `${mark}input "f()"\n`;
+  const whole = { ...green(), output: `${asked}${mark}result "1"\n${mark}end ""\n` };
+  const stopped = { ...late, output: asked };
+  const { jobs, sandbox } = machine(stopped, whole, stopped, whole);
+  const harness: Harness = {
+    language: "any",
+    instructions: "",
+    setupExample: "",
+    job: (tree) => ({ tree, command: "run" }),
+    scriptOf: () => "",
+  };
+  expect(await cellsOf(sandbox, harness, change, ["f()"])).toEqual([
+    { script: 0, input: "f()", result: "1" },
+  ]);
+  const seconds = run.started.config.limits.scriptSeconds;
+  expect(jobs.slice(0, 2)).toEqual([`change ${seconds}`, `change ${3 * seconds}`]);
 });
