@@ -19,6 +19,9 @@ export function readOutcome(
   return { runner: exitCode, tests: new Map([["the test command", status]]), complete: true };
 }
 
+/** A syntax error in every language. */
+export const plantedFault = ") a planted fault (\n";
+
 /**
  * The tree with a syntax error in place of all its code, on which a command that tests anything
  * must fail. Tests, build files and the files that the command names stay as they are.
@@ -30,7 +33,7 @@ export function withPlantedFault(tree: Tree, command: string): Tree {
     if (typeof entry.content !== "string" || entry.mode === "120000") continue;
     const isNamed = words.has(path.slice(path.lastIndexOf("/") + 1));
     if (isNamed || isTestPath(path, tree) || protectedPath(path)) continue;
-    planted.set(path, { ...entry, content: ") a planted fault (\n" });
+    planted.set(path, { ...entry, content: plantedFault });
   }
   return planted;
 }

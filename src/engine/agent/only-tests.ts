@@ -5,12 +5,15 @@ import { testExcerpts } from "../../core/context/excerpts.ts";
 import type { Patch } from "../../core/election/election.ts";
 import type { TaskOf } from "../../core/election/task.ts";
 import { commandsOf } from "../../core/run/tests.ts";
+import { withChanges } from "../../core/tree.ts";
+import { plantedFault } from "../../core/verify/exit-code.ts";
+import type { RunSandbox } from "../verification/sandbox.ts";
 import { listed } from "../../core/verify/verdict.ts";
 import { codeOf, evidenceSections, share, unitSections, wordsOf } from "./job.ts";
 import type { Checked, Job, UnitContext } from "./job.ts";
 import { failed, patching } from "./patching.ts";
 import { reviewedEdits } from "./revision.ts";
-import { failuresIn, failuresText, tryTests } from "./suites.ts";
+import { failuresIn, failuresText, reportOf, tryTests } from "./suites.ts";
 import { withSummary } from "./summary.ts";
 
 export async function onlyTestsJob(
@@ -48,9 +51,28 @@ async function tryOnToday(patch: Patch, context: UnitContext): Promise<Checked> 
       `With your edits, these fail on today's code:\n${failuresText(failures)}`,
     );
   }
-  if (tried.fresh.length === 0 && patch.edits.every(({ path }) => !tree.has(path))) {
+  const areNew = patch.edits.every(({ path }) => !tree.has(path));
+  if (
+    tried.fresh.length === 0 &&
+    areNew &&
+    !(await showsInExitCode(patch, { ...context, sandbox }))
+  ) {
     const cause = "the test command runs no new case";
     return refuse(cause, `With your edits, ${cause}. Name and place tests like the existing ones.`);
   }
   return { answer: { kind: "code", ...patch, newCases: tried.fresh } };
+}
+
+/** An exit code names no cases, but the command fails if a file that it runs is broken. */
+async function showsInExitCode(
+  { edits }: Patch,
+  { run, tree, sandbox }: UnitContext & { readonly sandbox: RunSandbox },
+): Promise<boolean> {
+  if (!run.findings?.test.byExitCode) return false;
+  const entry = { mode: "100755", content: plantedFault } as const;
+  const broken = withChanges(
+    tree,
+    edits.map(({ path }) => ({ path, entry })),
+  );
+  return (await reportOf(sandbox, broken, 1, "part", tree)).code !== 0;
 }

@@ -201,7 +201,9 @@ async function tryExitCode(trials: readonly Trial[], search: Search) {
   );
   if (trial === undefined) return null;
   const tree = withPlantedFault(project.base.tree, trial.test.command);
-  const job = { ...jobOf(trial.test, search), tree };
+  const usual = jobOf(trial.test, search);
+  // A build that fails would end the job, even before a command that tests nothing.
+  const job = { ...usual, tree, setup: usual.setup ? `(${usual.setup}\n) || :` : null };
   const planted = await (sandbox.probe?.(job) ?? sandbox.run(job));
   if (planted.kind === "unavailable") return planted;
   if (planted.kind === "finished" && planted.code === 0) {

@@ -1,11 +1,14 @@
 // The try of a unit whose work is tests, in the real sandbox.
-import { describe, expect, it } from "vitest";
-import { isolates, needsBubblewrap } from "../../sandbox/opened.ts";
-import { append, ask, coding, fenced, inSandbox, right, suite, swap } from "./workplace.ts";
-import { testCase } from "./workplace.ts";
+import { afterAll, describe, expect, it } from "vitest";
+import { openRunSandboxes } from "../../../src/engine/verification/sandbox.ts";
+import { isolates, needsBubblewrap, opened } from "../../sandbox/opened.ts";
+import { append, ask, coding, fenced, right, suite, swap } from "./workplace.ts";
+import { imports, testCase, workplace } from "./workplace.ts";
 
-const sandboxed = await inSandbox();
-const place = () => sandboxed({ unit: { onlyTests: true, files: [suite], tests: [] } });
+const sandbox = isolates ? await opened() : null;
+afterAll(() => sandbox?.close());
+const benches = openRunSandboxes(sandbox);
+const place = () => workplace({ benches, unit: { onlyTests: true, files: [suite], tests: [] } });
 
 describe.skipIf(!isolates)(`tests alone${needsBubblewrap}`, () => {
   it.each([
@@ -17,5 +20,25 @@ describe.skipIf(!isolates)(`tests alone${needsBubblewrap}`, () => {
     const done = await ask(place(), coding, `ANSWER\n${edits}`, good);
     expect(done.told).toEqual([expect.stringContaining(problem)]);
     expect(done.answer).toMatchObject({ kind: "code", newCases: [expect.stringMatching(/down$/)] });
+  });
+
+  it("may be a new file where the exit code is the evidence, if the command runs it", async () => {
+    const named = place();
+    const test = { command: "node --test test/*.test.mjs", source: "--test", build: null };
+    const counts = { passed: 1, failed: 0, skipped: 0 };
+    const findings = {
+      test: { ...test, byExitCode: true },
+      counts,
+      red: [],
+      lines: [],
+      warnings: [],
+    } as const;
+    const run = { ...named.run, findings };
+    const plain = { ...named, run, sandbox: benches(run, () => {}) };
+    const file = (path: string) =>
+      `ANSWER anew\n@@ ${path} new\n${fenced(imports + testCase("down", 1.2, 1))}`;
+    const done = await ask(plain, coding, file("test/down.mjs"), file("test/down.test.mjs"));
+    expect(done.told).toEqual([expect.stringContaining("runs no new case")]);
+    expect(done.answer).toMatchObject({ kind: "code", edits: [{ path: "test/down.test.mjs" }] });
   });
 });

@@ -1,4 +1,5 @@
 // Which test command is chosen on the base, and what is said when none can verify a change.
+import { spawnSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
 import { defaultConfig } from "../../../src/core/config/config.ts";
 import { no, sha } from "../../../src/core/kernel.ts";
@@ -166,6 +167,19 @@ describe("a command that names no tests", () => {
   it("is refused if it passes on broken code", async () => {
     const { because } = await inspected([ended("")], given);
     expect(because).toContain("it printed nothing, and it passes even when the code is broken");
+  });
+
+  it("is refused if only `setup` fails on broken code", async () => {
+    const run = async ({ tree: tried, setup }: SandboxJob) => {
+      const build = `build() { ${tried === tree ? "true" : "false"}; }`;
+      return ended("", spawnSync("sh", ["-c", `${build}; ${setup}`]).status ?? 1);
+    };
+    const settings = { ...defaultConfig, ...given, setup: "build" };
+    expect(
+      await inspect(project, { ...settings, format: false, lint: false }, { run }),
+    ).toMatchObject({
+      because: expect.stringContaining("it passes even when the code is broken"),
+    });
   });
 
   it("is asked to name them, if it is a script around unittest", async () => {
