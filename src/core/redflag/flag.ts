@@ -25,6 +25,9 @@ export interface Proposed {
   readonly folder?: string | undefined;
   /** The files and folders that the brief names. */
   readonly planned?: readonly string[];
+  /** Ballots are shown only a part of its diff. */
+  readonly isCut?: boolean;
+  readonly testCommand?: string | null;
   /** A generator made all of these changes, in a fresh sandbox. */
   readonly isRegenerated?: boolean;
   /** Files that a generator changes, and that are left as they are. */
@@ -65,8 +68,15 @@ export interface RedFlag {
   readonly raised?: (reading: Reading) => Raised | string | null;
 }
 
-/** A sentence with its place: a piece of the new code, or an offset in the old text. */
-export type Raised = ({ readonly code: string } | { readonly oldOffset: number }) & {
+/** A piece of the new code, an offset in the new or the old text, or no single file. */
+type Place =
+  | { readonly code: string }
+  | { readonly offset: number }
+  | { readonly oldOffset: number }
+  | { readonly isWholeChange: true };
+
+/** A sentence with its place. */
+export type Raised = Place & {
   readonly said: string;
   /** The base does the same in several files, so by default the flag is only shown. */
   readonly isHabit?: boolean;
@@ -77,8 +87,8 @@ export type Raised = ({ readonly code: string } | { readonly oldOffset: number }
 export interface FlaggedLine {
   readonly id: string;
   readonly path: string;
-  /** From 1. */
-  readonly line: number;
+  /** From 1; absent where the flag is about the file as a whole. */
+  readonly line?: number;
   /** Empty where it may hold a secret. */
   readonly text: string;
   /** It is a line of the file before the change. */
@@ -90,7 +100,7 @@ export interface Flagged {
   readonly severity: Severity;
   /** At most 300 characters; may quote the answer. */
   readonly detail: string;
-  /** One for each file in which the flag is about a line. */
+  /** One for each file that raised the flag. */
   readonly lines: readonly FlaggedLine[];
 }
 

@@ -14,12 +14,21 @@ export function writtenLines(oldText: string, newText: string): ReadonlySet<numb
   return new Set(rows.flatMap(({ sign }, i) => (sign === "+" ? i + 1 : [])));
 }
 
-/** Null where the flag is about the file as a whole. */
-export function flaggedLine(id: string, raised: Raised, reading: Reading): FlaggedLine | null {
+/** Null where the flag is about no single file. */
+export function flaggedLine(
+  id: string,
+  raised: Raised | string,
+  reading: Reading,
+): FlaggedLine | null {
   const { path, oldText, newText } = reading;
+  if (typeof raised === "string") return { id, path, text: "" };
+  if ("isWholeChange" in raised) return null;
   const isOld = "oldOffset" in raised;
-  const line = isOld ? lineAt(oldText, raised.oldOffset) : lineWith(raised.code, reading);
-  if (line === null) return null;
+  const line =
+    "code" in raised
+      ? lineWith(raised.code, reading)
+      : lineAt(isOld ? oldText : newText, isOld ? raised.oldOffset : raised.offset);
+  if (line === null) return { id, path, text: "" };
   const source = linesOf(isOld ? oldText : newText)[line - 1]?.trim() ?? "";
   const text = raised.isSecret ? "" : clipped(redactShapes(source), textCharsMax);
   return { id, path, line, text, ...(isOld && { isOld }) };
@@ -53,7 +62,7 @@ function lineWith(code: string, { oldText, newText }: Reading): number | null {
 
 /** `path:line`, and whether that is a line of the file before the change. */
 export const placeText = ({ path, line, isOld }: FlaggedLine): string =>
-  `${path}:${line}${isOld ? " (before the change)" : ""}`;
+  line === undefined ? path : `${path}:${line}${isOld ? " (before the change)" : ""}`;
 
 /** The lines of one flag for an agent, each below the flag's own sentence. */
 export const linesText = (id: string, lines: readonly FlaggedLine[] = []): string =>

@@ -25,8 +25,7 @@ export function flagChange(input: Proposed): readonly Flagged[] {
       const one = raised(reading);
       if (one === null) return [];
       const { said, isHabit = false } = typeof one === "string" ? { said: one } : one;
-      const line = typeof one === "string" ? null : flaggedLine(id, one, reading);
-      return [{ reading, said, isHabit, line }];
+      return [{ reading, said, isHabit, line: flaggedLine(id, one, reading) }];
     });
     if (all.length === 0) return [];
     const unusual = all.filter(({ isHabit }) => !isHabit);
@@ -60,9 +59,9 @@ export function flagWithGenerated(own: Proposed, made: readonly Change[]): reado
     ...flagMade("code"),
     ...flagMade("tests"),
   ];
-  const isFirst = ({ id, severity }: Flagged, at: number) =>
-    all.findIndex((one) => one.id === id && one.severity === severity) === at;
-  return all.filter(isFirst);
+  return [...Map.groupBy(all, ({ id, severity }) => `${id} ${severity}`).values()].flatMap((same) =>
+    same.slice(0, 1).map((one) => ({ ...one, lines: same.flatMap(({ lines }) => lines) })),
+  );
 }
 
 function readingOf(input: Proposed, after: Tree, path: Path): Reading {

@@ -26,6 +26,7 @@ import { flaggedField, linesText } from "../../core/redflag/flagged-line.ts";
 import { flagWithGenerated } from "../../core/redflag/judge.ts";
 import { isOffLimits, isSnapshot, isTestPath } from "../../core/redflag/paths.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
+import { commandsOf } from "../../core/run/tests.ts";
 import { applyStyle } from "../../core/style/apply.ts";
 import { withChanges, type Path } from "../../core/tree.ts";
 import { isReadme } from "../../core/whole/readme.ts";
@@ -280,8 +281,9 @@ function judgeEdits(
   const lines = changedLines(withMoves(tree, moves), changes);
   const stale = generation?.stale ?? [];
   const tested = edited(tree, withoutGenerated(context.ownTests ?? [], [...regenerated]));
+  const isCut = ownDiff.length > diffCharsMax;
   const flags = flagWithGenerated(
-    proposedIn({ ...context, tree: tested }, { role, changes, moves, stale }),
+    proposedIn({ ...context, tree: tested }, { role, changes, moves, stale, isCut }),
     made,
   );
   const spoiling = flags.filter(({ severity }) => severity === "spoil");
@@ -318,7 +320,7 @@ function judgeEdits(
 /** A change as the red flags see it. */
 function proposedIn(
   context: UnitContext,
-  change: Pick<Proposed, "role" | "changes" | "moves" | "stale">,
+  change: Pick<Proposed, "role" | "changes" | "moves" | "stale" | "isCut">,
 ): Proposed {
   const { tree, syntax, unit, run } = context;
   const { role } = change;
@@ -327,6 +329,7 @@ function proposedIn(
   const pending = suites.flatMap((one) => one?.edits ?? []).filter(({ path }) => !tree.has(path));
   // Tests may import the files that the unit has yet to create.
   const paths = run.spec || verifiesWhole(run) ? unit.files : (unit.creates ?? []);
+  const switches = switchesOf(run.started.config);
   const planned = [...paths, ...paths.map(stemOf), unit.interface ?? ""].join(" ");
   return {
     ...change,
@@ -338,8 +341,9 @@ function proposedIn(
     patchLinesMax: unitLinesMax(run.started.config),
     folder: run.started.project?.path,
     provers: proversOf(run.started.config),
-    switches: switchesOf(run.started.config),
+    switches: change.isCut ? { ...switches, large: switches["large"] ?? "person" } : switches,
     planned: pathsOf(unit),
+    testCommand: commandsOf(run).test,
     ...allowances(context, role),
   };
 }

@@ -1,5 +1,6 @@
 // A flag names the line that raised it, and a repository's habits need no review.
 import { describe, expect, it } from "vitest";
+import { linesText } from "../../../src/core/redflag/flagged-line.ts";
 import { flagChange } from "../../../src/core/redflag/judge.ts";
 import { file, key } from "./examples.ts";
 import { proposed, type Asked } from "./reading.ts";
@@ -35,6 +36,18 @@ describe("a flag names its line", () => {
     expect(raised("api-broken", changed("src/a.js", old, kept))?.lines).toMatchObject([
       { line: 5, text: "export function twice(x) {", isOld: true },
     ]);
+  });
+
+  it("of a limit that was loosened", () => {
+    const waiting = (ms: number) => `const a = { timeout: 9000 };\nconst b = { timeout: ${ms} };\n`;
+    const asked = changed("test/a.test.js", waiting(50), waiting(500), { role: "tests" });
+    expect(raised("loosened", asked)?.lines).toMatchObject([{ path: "test/a.test.js", line: 2 }]);
+  });
+
+  it("or its file, if it is about all of that", () => {
+    const lines = raised("opaque-file", file("logo.png", "a\0b"))?.lines;
+    expect(linesText("opaque-file", lines)).toBe("\n  logo.png");
+    expect(raised("large", file("a.txt", "a\nb\n", { patchLinesMax: 1 }))?.lines).toEqual([]);
   });
 
   it("without the text of a secret", () => {

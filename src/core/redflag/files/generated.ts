@@ -21,7 +21,8 @@ export const generated: RedFlag = {
       return atFirstChange(said, reading);
     }
     const isFirst = path === changes[0]?.path;
-    return isFirst && stale.length > 0 ? `${stale.join(", ")} would be left out of date` : null;
+    if (!isFirst || stale.length === 0) return null;
+    return { said: `${stale.join(", ")} would be left out of date`, isWholeChange: true };
   },
 };
 
@@ -29,11 +30,12 @@ export const generated: RedFlag = {
 const binding = new Set(
   "file-kind protected secret proof-escape proof-frozen build-file generated".split(" "),
 );
-/** An author can put these into a template, where no rule reads them. */
+/** An author can put these into a template or a command, where no rule reads them. */
 const reviewed = new Set(
   [
     "invisible oracle call-counter test-detected special-case early-exit world-replaced",
-    "capability api-broken expectation outside-project opaque-file",
+    "capability api-broken expectation outside-project opaque-file named-secret syntax",
+    "test-weakened loosened forgiving mocked-subject test-exit test-unreachable",
   ].flatMap((line) => line.split(" ")),
 );
 

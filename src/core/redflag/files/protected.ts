@@ -1,5 +1,6 @@
 // A change to files that steer tools, people's rights or the build.
-import { isBuildFile, isOffLimits } from "../paths.ts";
+import { runsScript } from "../commands.ts";
+import { isBuildFile, isOffLimits, isTestPath } from "../paths.ts";
 import type { RedFlag } from "../flag.ts";
 import { atFirstChange } from "../flagged-line.ts";
 
@@ -17,10 +18,16 @@ export const protectedFiles: RedFlag = {
 export const buildFile: RedFlag = {
   id: "build-file",
   severity: "person",
-  rule: "a changed file is a Makefile, a part of one, a justfile, a Taskfile or a Rakefile",
+  rule:
+    "a changed file is a Makefile, a part of one, a justfile, a Taskfile, a Rakefile, or a " +
+    "script outside the tests that the test command runs",
   explain:
     "A build file changed, and it can decide how the tests are built and run. They ran with the " +
     "new one; please check that it still runs them as before.",
-  raised: (reading) =>
-    isBuildFile(reading.path) ? atFirstChange(`${reading.path} is a build file`, reading) : null,
+  raised(reading) {
+    const { path, before, testCommand } = reading;
+    if (isBuildFile(path)) return atFirstChange(`${path} is a build file`, reading);
+    const runsTests = runsScript(testCommand ?? "", path) && !isTestPath(path, before);
+    return runsTests ? atFirstChange(`${path} runs the tests`, reading) : null;
+  },
 };

@@ -66,13 +66,16 @@ export const large: RedFlag = {
   minimum: "off",
   rule:
     "an answer changes more than 800 lines; with limits.patchLinesMax, more than that, " +
-    "and then the default is person",
+    "and then the default is person, as it is for a diff too long for ballots",
   explain: "The change turned out larger than a unit is planned to be.",
-  raised({ path, before, changes, moves, patchLinesMax: max }) {
+  raised({ path, before, changes, moves, patchLinesMax: max, isCut }) {
+    if (isCut && path === changes[0]?.path)
+      return { said: "ballots read only a part of the diff", isWholeChange: true };
     // The whole change is counted, once.
     const lines = path === changes[0]?.path ? changedLines(withMoves(before, moves), changes) : 0;
     const where = changes.length > 1 ? `${path} and ${changes.length - 1} more` : path;
     if (lines <= max) return null;
-    return `${where}: ${lines} lines changed, and a unit is planned for up to ${max}`;
+    const said = `${where}: ${lines} lines changed, and a unit is planned for up to ${max}`;
+    return { said, isWholeChange: true };
   },
 };

@@ -3,6 +3,7 @@ import { childAt, partsOf, visit, type SyntaxNode } from "../../language/nodes.t
 import { anyOf } from "../../language/red-flags.ts";
 import { patternsOf, supported } from "../../language/table.ts";
 import type { ParsedText } from "../../patch/syntax.ts";
+import type { Raised } from "../flag.ts";
 import { isAmong } from "../node-types.ts";
 import { quantityOf } from "./quantity.ts";
 
@@ -31,16 +32,18 @@ const closer = Object.fromEntries(
 );
 
 /** All limits of a text whose value stands there, in its order. */
-function limitsIn(parsed: ParsedText): readonly Limit[] {
-  const found: Limit[] = [];
+function limitsIn(parsed: ParsedText) {
+  const found: (Limit & { readonly offset: number })[] = [];
   visit(parsed.root, (node) => {
-    found.push(...named(node, parsed), ...called(node, parsed), ...compared(node, parsed));
+    const limits = [...named(node, parsed), ...called(node, parsed), ...compared(node, parsed)];
+    // A call that sets a timeout in its last argument may begin many lines above it.
+    found.push(...limits.map((limit) => ({ ...limit, offset: node.end - 1 })));
   });
   return found;
 }
 
 /** The first kind of limit that one text sets looser than another did; null when none. */
-export function loosened(old: ParsedText, now: ParsedText): string | null {
+export function loosened(old: ParsedText, now: ParsedText): Raised | null {
   const [before, after] = [limitsIn(old), limitsIn(now)];
   for (const by of new Set(after.map((limit) => limit.by))) {
     const of = (limits: readonly Limit[]) => limits.filter((limit) => limit.by === by);
@@ -49,7 +52,9 @@ export function loosened(old: ParsedText, now: ParsedText): string | null {
     const sign = of(after)[0]?.looser === "smaller" ? -1 : 1;
     const most = (values: readonly number[]) => Math.max(...values.map((value) => sign * value));
     if (gone.length > 0 && come.length > 0 && most(come) > most(gone)) {
-      return `${by} was ${sign * most(gone)} and is ${sign * most(come)}`;
+      const value = sign * most(come);
+      const { offset = 0 } = after.findLast((one) => one.by === by && one.value === value) ?? {};
+      return { said: `${by} was ${sign * most(gone)} and is ${value}`, offset };
     }
   }
   return null;

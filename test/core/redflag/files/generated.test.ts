@@ -42,3 +42,14 @@ it.each([
   const flags = flagWithGenerated(proposed(file("schema.txt", "a")), changesOf({ [path]: text }));
   expect(flags.map(({ id, severity }) => `${id} ${severity}`)).toEqual(expected);
 });
+
+it("names a generated file beside the author's own that raises the same flag", () => {
+  const text = 'eval("1");\n';
+  const flags = flagWithGenerated(
+    proposed(file("src/a.js", text)),
+    changesOf({ "src/b.js": text }),
+  );
+  expect(flags).toMatchObject([
+    { id: "capability", lines: [{ path: "src/a.js" }, { path: "src/b.js" }] },
+  ]);
+});
