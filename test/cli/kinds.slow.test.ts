@@ -121,8 +121,8 @@ describe.skipIf(!isolates)(`a unit${needsBubblewrap}`, { timeout: 240_000 }, () 
     expect(done.changed).toEqual(["current", "limit.json", "logo.png", "test/limit.golden"]);
     expect(done.inRepo("ls-tree", "FETCH_HEAD", "current")).toMatch(/^120000/);
     expect(done.inRepo("cat-file", "-s", "FETCH_HEAD:logo.png")).toBe("2");
-    expect(done.said).toContain("opaque-file");
-    expect(done.said).toContain(": current, logo.png, test/limit.golden");
+    expect(done.said).toMatch(/opaque-file[^]*- current\s+- logo\.png/);
+    expect(done.said).toContain(": test/limit.golden");
   });
 
   it("waits for a review of its Makefile", async () => {

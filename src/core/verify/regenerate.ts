@@ -19,6 +19,8 @@ export interface Generator {
   readonly setup: string | null;
   /** The brief names it for the unit. Otherwise it is the repository's setup and build. */
   readonly isPlanned: boolean;
+  /** A model composed it, so what it writes outside the tests is judged like an agent's edits. */
+  readonly isImprovised: boolean;
 }
 
 export interface GeneratorJob extends Pick<Generator, "command" | "setup"> {
@@ -34,6 +36,8 @@ export interface Generating {
   readonly generators: readonly Generator[];
   /** The files and folders that the brief names. */
   readonly planned: readonly string[];
+  /** Beyond the files that are protected in every run. */
+  isProtected(path: Path, generator: Generator): boolean;
   /** Runs a job in a fresh sandbox, which reports the files that it changed. */
   execute(job: GeneratorJob): Promise<Exclude<SandboxOutcome, { readonly kind: "unavailable" }>>;
 }
@@ -147,8 +151,8 @@ const changedPaths = (before: Tree, after: Tree): readonly Path[] =>
     .sort();
 
 /**
- * The written tree with what the generators make of it. A file counts as regenerated only if they
- * produce it without the author's version of it.
+ * The written tree with what the generators make of it. A file counts as regenerated only if the
+ * repository's own produce it without the author's version of it, or if it belongs to the tests.
  * @param isThorough runs even a build that wrote no committed file on the base.
  */
 export async function regenerate(
@@ -182,14 +186,20 @@ export async function regenerate(
   const last = byHand.length === 0 ? first : await runWith([...sources, ...byHand]);
   if (!last.ok) return last;
   const { tree, writers, stale, drifting } = last.value;
-  const isOwn = (path: Path) =>
-    sources.includes(path) || (byHand.includes(path) && !isMarked(path));
+  const own = new Set([...sources, ...byHand]);
+  // An edited script can write any file and then erase its own edit, which nobody would see.
+  const hidesCause = sources.some((path) => writers.has(path));
+  const isRegenerated = (path: Path, { generator, outputs: usual }: Probe) =>
+    isTestPath(path, base) || (!generator.isImprovised && (!hidesCause || usual.has(path)));
   const differs = (path: Path) => !isSameEntry(base.get(path), tree.get(path));
-  const paths = [...writers.keys()].filter((path) => !isOwn(path) && differs(path)).sort();
-  const groups = Map.groupBy(paths, (path) => writers.get(path) ?? "");
+  const paths = [...writers]
+    .filter(([path, probe]) => !own.has(path) && differs(path) && isRegenerated(path, probe))
+    .map(([path]) => path)
+    .sort();
+  const groups = Map.groupBy(paths, (path) => writers.get(path)?.generator.command ?? "");
   return ok({
     tree,
-    regenerated: [...groups].map(([command, own]) => ({ command, paths: own })),
+    regenerated: [...groups].map(([command, group]) => ({ command, paths: group })),
     stale,
     drifting,
     undone: byHand.filter((path) => !differs(path)),
@@ -219,8 +229,8 @@ interface Pass extends Pick<Generation, "stale" | "drifting"> {
   readonly tree: Tree;
   /** Everything that the generators changed, whether or not it is taken. */
   readonly made: ReadonlyMap<Path, Entry | null>;
-  /** The command that wrote each file that is taken. */
-  readonly writers: ReadonlyMap<Path, string>;
+  /** The generator that wrote each file that is taken. */
+  readonly writers: ReadonlyMap<Path, Probe>;
 }
 
 async function runGenerators(
@@ -230,7 +240,7 @@ async function runGenerators(
   inputs: readonly Path[],
   time = 1,
 ): Promise<Result<Pass, Failure>> {
-  const [made, writers] = [new Map<Path, Entry | null>(), new Map<Path, string>()];
+  const [made, writers] = [new Map<Path, Entry | null>(), new Map<Path, Probe>()];
   const [stale, drifting] = [new Set<string>(), new Set<Path>()];
   let tree = start;
   for (const probe of probes) {
@@ -255,11 +265,11 @@ async function runGenerators(
         : given.planned.includes(path);
       if (!isPlanned && !tree.has(path) && isBuildOutput(path)) continue;
       const cause = causeOf(change, probe, given.base);
-      if (protectedPath(path)) {
+      if (protectedPath(path) || given.isProtected(path, generator)) {
         if (cause === "change") stale.add(path);
       } else if (cause === "change" || isPlanned) {
         taken.push(change);
-        writers.set(path, generator.command);
+        writers.set(path, probe);
       } else if (cause === "both") drifting.add(path);
     }
     const committed: ReadonlyMap<string, Entry> = tree;

@@ -15,6 +15,8 @@ import {
 import type { Generation } from "../../core/patch/generated.ts";
 import type { Generating, Generator } from "../../core/verify/regenerate.ts";
 import { isTestPath } from "../../core/redflag/paths.ts";
+import { isOthers } from "../../core/run/children/ownership.ts";
+import { isRepositoryCommand } from "../../core/redflag/commands.ts";
 import type { Run } from "../../core/run/state.ts";
 import { commandsOf } from "../../core/run/tests.ts";
 import { clipped } from "../../core/clip.ts";
@@ -31,12 +33,19 @@ const shownCharsMax = 12_000;
 function generatingOf(run: Run, unit: Unit, base: Tree, sandbox: RunSandbox): Generating {
   const { setup } = commandsOf(run);
   const generators: Generator[] = [];
-  if (setup !== null) generators.push({ command: setup, setup: null, isPlanned: false });
-  if (unit.generate) generators.push({ command: unit.generate, setup, isPlanned: true });
+  if (setup !== null)
+    generators.push({ command: setup, setup: null, isPlanned: false, isImprovised: false });
+  if (unit.generate) {
+    const isImprovised = !isRepositoryCommand(unit.generate, base);
+    generators.push({ command: unit.generate, setup, isPlanned: true, isImprovised });
+  }
+  const index = run.plan.units.findIndex(({ id }) => id === unit.id);
   return {
     base,
     generators,
     planned: pathsOf(unit),
+    isProtected: (path, { isImprovised }) =>
+      run.spec?.paths.includes(path) === true || (isImprovised && isOthers(run, path, index)),
     execute: async (job) => ran(await sandbox.generate(job)),
   };
 }

@@ -3,11 +3,13 @@ import { describe, expect, it } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
 import { combineEdits, type GeneratorJob } from "../../../src/core/verify/regenerate.ts";
 import { textAt } from "../../../src/core/tree.ts";
-import { explainStale } from "../../../src/engine/agent/generators.ts";
+import { explainStale, regenerateEdits } from "../../../src/engine/agent/generators.ts";
+import type { UnitContext } from "../../../src/engine/agent/job.ts";
 import { edited } from "../../../src/engine/agent/suites.ts";
 import { pathAt } from "../../core/patch/trees.ts";
 import { isolates, needsBubblewrap } from "../../sandbox/opened.ts";
-import { ask, coding, fenced, inSandbox, patchOf, right, swap, type Scene } from "./workplace.ts";
+import { ask, coding, fenced, inSandbox, patchOf, right, suite, swap } from "./workplace.ts";
+import type { Scene } from "./workplace.ts";
 
 const sandboxed = await inSandbox();
 
@@ -153,6 +155,53 @@ describe.skipIf(!isolates)(`generators${needsBubblewrap}`, { timeout: 120_000 },
     const own = patchOf(`${swap("64", "20", path)}@@ ${path} append\n${fenced("65")}`).edits;
     const both = edited(named.place.tree, combineEdits(named.edits, own));
     expect(textAt(both, pathAt(path))).toBe("64\n65\n");
+  });
+
+  it("leave an edit by hand flagged if they merely reformat it", async () => {
+    const done = await answer(withSetup("sed -i 's/= */= /' limit.gen"), raise + byHand("x=1"));
+    expect(done.answer).toMatchObject({ flags: ["generated"], generation: { regenerated: [] } });
+  });
+
+  it("count as regenerated only what a command of the repository wrote", async () => {
+    const own = await answer(
+      { files: { "gen.sh": generate }, unit: { generate: "sh gen.sh" } },
+      raise,
+    );
+    expect(own.answer).toMatchObject({ flags: [], lines: 2 });
+    const unit = { generate: "sh gen.sh && sed -i s/64/65/ limit.gen" };
+    const altered = await answer({ files: { "gen.sh": generate }, unit }, raise);
+    expect(altered.answer).toMatchObject({ flags: ["generated"], lines: 4 });
+  });
+
+  const stop = "echo 'debugger;' >> src/money.mjs";
+  it.each([
+    ["a model composed them", { unit: { generate: `grep -q 20 limit.txt || ${stop}` } }, raise],
+    [
+      "they erase the edit that made them write it",
+      withSetup("sh gen.sh", { files: { "gen.sh": `${generate}\n` } }),
+      `${raise}@@ gen.sh append\n${fenced(`${stop}; sed -i '$d' gen.sh`)}`,
+    ],
+  ])("are held to the rules for agents in a source file if %s", async (_, scene, edits) => {
+    const done = await answer(scene, edits);
+    expect(done.told[0]).toContain("breakpoint: src/money.mjs");
+  });
+
+  it("cannot weaken a test unseen, even one that the brief names", async () => {
+    const done = await answer({ unit: { generate: `sed -i /assert.equal/d ${suite}` } }, raise);
+    expect(done.answer).toMatchObject({ flags: expect.arrayContaining(["test-weakened"]) });
+  });
+
+  it("never write the specification", async () => {
+    const { place } = await answer({ files: { "SPEC.md": "20\n" } }, raise);
+    const [planned] = place.run.plan.units;
+    assert(planned !== undefined, "the plan has a unit");
+    const plan = { ...place.run.plan, units: [{ ...planned, generate: "cp limit.txt SPEC.md" }] };
+    const spec = { paths: ["SPEC.md"] } as unknown as NonNullable<typeof place.run.spec>;
+    const context = { ...place, run: { ...place.run, plan, spec }, unit: plan.units[0], index: 0 };
+    const made = await regenerateEdits(context as unknown as UnitContext, patchOf(raise).edits);
+    expect(made).toMatchObject({
+      value: { edits: [{ path: "limit.txt" }], generation: { stale: ["SPEC.md"] } },
+    });
   });
 
   it("show the author of a brief that its command fails", async () => {
