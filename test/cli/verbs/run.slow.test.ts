@@ -56,7 +56,7 @@ describe.skipIf(!isolates)(`a run on somebody's own repository${needsBubblewrap}
 
   it("merges its unit on a copy, and prints commands that fetch and merge it", () => {
     expect(good).toMatchObject({ code: 0, err: "" });
-    expect(good.out).toContain("“Round halves away from zero‹U+001B›[2J‹U+202E›”, labelled");
+    expect(good.out).toContain("“Round halves away from zero” on main");
     expect(good.out).not.toMatch(/\u001b|\u202e/);
     expect(good.out).toContain("note: `.github/Quorum.yml` is not read");
     expect(good.out).toContain("note: uncommitted changes are not part of the copy");

@@ -41,10 +41,9 @@ export function localLine(event: Event, run: Run): string | null {
       return `${idOf(run, event.unit)} committed as ${short(event.head)} in the local copy`;
     case "merged":
       return `${merged(event, run)} in the local copy`;
-    case "lineOpened":
-      return `the result is collected on the branch ${run.branch.name} of the local copy`;
     case "resumed":
       return "the run was resumed";
+    case "lineOpened":
     case "opened":
     case "looked":
     case "gatePosted":
