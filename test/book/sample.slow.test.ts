@@ -55,16 +55,18 @@ describe("a run on the sample", () => {
     return phase?.kind === "merged" ? phase.won : null;
   };
 
-  it("merges six right units in at most 120 calls, and asks in all eight roles", async () => {
+  it("merges six right units in at most 80 calls, without a separate author of tests", async () => {
     const { run, line, prompts } = ended;
     expect([run.phase.kind, run.merged]).toEqual(["done", 6]);
-    expect(run.spend.calls).toBeLessThanOrEqual(120);
+    expect(run.spend.calls).toBeLessThanOrEqual(80);
     expect([...(await heldBackFailures(line ?? sample.tree, plain))]).toEqual([]);
-    expect(new Set(prompts.map(({ about }) => about.task.role)).size).toBe(8);
+    const roles = new Set(prompts.map(({ about }) => about.task.role));
+    expect([...roles].sort().join(" ")).toBe("amend approval brief code repair review script");
   });
 
-  it("corrects the wrong case on which both test authors agree", () => {
-    expect(ended.prompts.some(({ user }) => user.includes('keyOf("1,50")'))).toBe(true);
+  it("corrects the wrong case that every agent writes", () => {
+    const turns = ended.prompts.flatMap((prompt) => prompt.turns ?? []);
+    expect(turns.some(({ reply }) => reply.includes('keyOf("1,50")'))).toBe(true);
     expect(textIn(ended.line, "test/key.test.js")).toContain('keyOf("1.50")');
   });
 
@@ -79,7 +81,7 @@ describe("a run on the sample", () => {
   });
 
   it("ignores the result that differs from run to run", () => {
-    expect(won(3)).toMatchObject({ changed: [{ after: '["saved", "finished"]' }], unchanged: 0 });
+    expect(won(3)).toMatchObject({ changed: [{ after: "throws Error: disk full" }], unchanged: 0 });
   });
 
   it("repairs the regression that all agents share, and keeps it as a test", () => {
