@@ -1,8 +1,8 @@
 // Removes staged files of sandboxes whose process was killed and could not tidy up by itself.
-import { spawnSync } from "node:child_process";
 import { lstatSync, readdirSync, readFileSync, readlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
+import { removeFolderNow } from "./install/disk.ts";
 
 export const stagePrefix = "stage-";
 const ownerFile = "owner";
@@ -37,9 +37,7 @@ export function sweep(temporary: string): void {
     const folder = join(temporary, name);
     if (name.startsWith(stagePrefix) && isOrphan(folder)) {
       // Agents' commands leave folders that are unreadable, or too deep for node:fs.
-      const options = { env: { PATH: "/usr/bin:/bin" }, stdio: "ignore" } as const;
-      spawnSync("chmod", ["-fR", "u+rwX", "--", folder], options);
-      spawnSync("rm", ["-rf", "--", folder], options);
+      removeFolderNow(folder);
     }
   }
 }

@@ -1,12 +1,14 @@
 // File operations on what an install wrote. None of them follows a link.
-import { execFile } from "node:child_process";
+import { execFile, spawnSync } from "node:child_process";
 import { lstat, readdir, rmdir, unlink } from "node:fs/promises";
 import { dirname, join } from "node:path";
+
+const env = { PATH: "/usr/bin:/bin" };
 
 /** Coreutils handle any depth, any name, and folders that change meanwhile; node:fs does not. */
 const coreutil = (program: string, ...args: string[]): Promise<string> =>
   new Promise((resolve) => {
-    execFile(program, args, { env: { PATH: "/usr/bin:/bin" } }, (_, output) => resolve(output));
+    execFile(program, args, { env }, (_, output) => resolve(output));
   });
 
 /** Disk usage of all that can be read. */
@@ -32,6 +34,12 @@ export async function makeWritable(folder: string): Promise<void> {
 export async function removeFolder(folder: string): Promise<void> {
   await makeWritable(folder);
   await coreutil("rm", "-rf", "--", folder);
+}
+
+/** The same for a caller that cannot wait. */
+export function removeFolderNow(folder: string): void {
+  spawnSync("chmod", ["-fR", "u+rwX", "--", folder], { env, stdio: "ignore" });
+  spawnSync("rm", ["-rf", "--", folder], { env, stdio: "ignore" });
 }
 
 /** Removes these paths, and the folders that held nothing else. Nothing may write meanwhile. */
