@@ -62,7 +62,7 @@ it.skipIf(!isolates)(
         "towncrier.toml": '[tool.towncrier]\ndirectory = "changelog.d"\nfilename = "NEWS.md"\n',
         "pull_request_template.md": "- [ ] Tests added\n- [ ] Changelog updated\n- [ ] Benchmarked",
         ".github/quorum.yml":
-          settings.replace("{", "{scripts: 0, testAuthors: 1, ") +
+          settings.replace("testAuthors: 2, scripts: 2", "testAuthors: 1, scripts: 0") +
           "test: node --test test/*.mjs\nlimits: {testRuns: 1}\n",
       },
     });

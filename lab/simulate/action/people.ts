@@ -105,8 +105,8 @@ function wanted(run: Run, family: readonly Run[]): string | null {
   if (run.phase.kind === "stopped") return "retry";
   if (run.phase.kind === "approval") return "approve";
   const live = family.filter((one) => !isOver(one));
-  const asking = live.find((one) => questionOf(one) !== null);
-  if (asking) return "choose A";
+  const question = live.map(questionOf).find((one) => one !== null)?.question;
+  if (question) return question.options.length > 0 ? "choose A" : "choose as the issue says";
   const isBlocked = (one: Run) => one.phase.kind === "blocked" || blockedUnits(one).length > 0;
   return live.some(isBlocked) ? "retry" : null;
 }

@@ -125,7 +125,12 @@ const missingNames = [
  */
 export function callsNewCode(call: string, today: string, diff: string): boolean {
   if (/^does not compile|^throws .*(?:Cannot find module '\.|No module named)/u.test(today)) {
-    const module = /(?:find module|module named) '.*?(\w+)(?:\.[cm]?[jt]sx?)?'/u.exec(today)?.[1];
+    const path = /(?:find module|module named) '([^']*)'/u.exec(today)?.[1];
+    const module =
+      path
+        ?.replace(/\.[cm]?[jt]sx?$/u, "")
+        .split(/\W/u)
+        .at(-1) || undefined;
     return module === undefined || new RegExp(`^\\+\\+\\+ .*\\b${module}\\b`, "mu").test(diff);
   }
   const name = missingNames.map((pattern) => pattern.exec(today)?.[1]).find(Boolean);
