@@ -132,7 +132,7 @@ describe.skipIf(!example.hasCoq)(`proofs${example.needsCoq}`, { timeout: 240_000
     const test = `"printf 'TAP version 13\\\\nok 1 - a\\\\n1..1\\\\n'"`;
     const { s, issue } = await started([first, second("auto", "trivial", "easy", "reflexivity")], {
       ...twoFiles,
-      ".github/quorum.yml": `provers: {coq: {}}\ntest: ${test}`,
+      ".github/quorum.yml": `provers: {coq: {}}\nvote: {unanimous: 3}\ntest: ${test}`,
     });
     const pull = await gated(s);
     expect(pull.gate).toBe("success");
@@ -140,7 +140,7 @@ describe.skipIf(!example.hasCoq)(`proofs${example.needsCoq}`, { timeout: 240_000
     expect(pull.body).toContain("Still proved: 1 other theorem.");
     expect(pull.body).toContain("Not proved: `Demo.Facts.double_same`.");
     const phase = s.run(issue).units[1]?.phase;
-    expect(phase).toMatchObject({ won: { votes: 2, runnerUp: 0 }, proof: { tests: 1 } });
+    expect(phase).toMatchObject({ won: { votes: 3, runnerUp: 0 }, proof: { tests: 1 } });
     expect(phase?.kind === "merged" && phase.won?.versions).toBeGreaterThan(1);
   });
 });
