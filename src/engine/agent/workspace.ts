@@ -1,5 +1,6 @@
 // The commands that an agent runs in its workspace, and what it is told about each.
 import { clipped } from "../../core/clip.ts";
+import { withoutCodes } from "../../core/terminal-codes.ts";
 import type { SandboxOutcome } from "../../core/verify/sandboxing.ts";
 import { ran, type RunSandbox } from "../verification/sandbox.ts";
 import type { Draft } from "./draft.ts";
@@ -40,7 +41,7 @@ export async function runCommand(
     listed("Undone", undone, (cause) => cause),
     listed("Not kept", leftOut, ({ path, cause }) => `${path} (${cause})`),
   ].flatMap((note) => (note === "" ? [] : `[${note}]`));
-  const output = outcome.output.replace(colourCodes, "").replaceAll("\0", "␀").trimEnd();
+  const output = withoutCodes(outcome.output).replaceAll("\0", "␀").trimEnd();
   if (output.length > charsMax) workspace.cut = output.split("\n");
   const text = [cutOutput(output, charsMax), ...notes].join("\n").trim();
   const hasFailed = outcome.kind === "limit" || outcome.code !== 0;
@@ -65,8 +66,6 @@ function listed<T>(heading: string, all: readonly T[], textOf: (one: T) => strin
   const rest = all.length > listedMax ? `, and ${all.length - listedMax} more` : "";
   return `${heading}: ${shown.join(", ")}${rest}`;
 }
-
-const colourCodes = /\u001b\[[\d;?]*[A-Za-z]/gu;
 
 const cutNote = (from: number, to: number): string =>
   `[Lines ${from}-${to} are cut. The command \`read-on ${from}\`, alone, shows them.]`;
