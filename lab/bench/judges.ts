@@ -3,21 +3,44 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { Language } from "../../src/core/language/table.ts";
-import { readable } from "./babel.ts";
+import { parse, type ParserPlugin } from "@babel/parser";
+import { grammarOf, type Language } from "../../src/core/language/table.ts";
 import { headerFolders } from "./headers.ts";
-import { extensionOf } from "./units.ts";
-import { buildGo, goTool } from "./variants.ts";
 
 const beside = (name: string): string => fileURLToPath(new URL(`tools/${name}`, import.meta.url));
 
 /** Commands that print the path of each file they cannot read, one a line. */
 const commands: Readonly<Partial<Record<Language, readonly string[]>>> = {
   python: ["/usr/bin/python3", beside("check.py")],
-  go: [goTool, "check"],
+  go: ["go", "run", beside("check.go"), "--"],
   java: ["java", beside("Check.java")],
   ruby: ["ruby", beside("check.rb")],
 };
+
+const extensionOf = (language: Language): string =>
+  language === "cpp" ? "cc" : (grammarOf(language).extensions[0] ?? "");
+
+const plugins: Readonly<Record<string, readonly ParserPlugin[]>> = {
+  javascript: ["jsx"],
+  typescript: ["typescript"],
+  tsx: ["typescript", "jsx"],
+};
+
+/** Whether Babel reads a text, as a module or as a script. */
+function readable(language: Language, text: string): boolean {
+  return (["module", "script", "commonjs"] as const).some((sourceType) => {
+    try {
+      parse(text, {
+        sourceType,
+        plugins: [...(plugins[language] ?? [])],
+        allowReturnOutsideFunction: true,
+      });
+      return true;
+    } catch {
+      return false;
+    }
+  });
+}
 
 /** A text, and the file that it was made of: C is read with that file's headers. */
 export interface Candidate {
@@ -40,7 +63,6 @@ export function judged(
   if (language === "javascript" || language === "typescript" || language === "tsx") {
     return all.map(({ text }) => (readable(language, text) ? "right" : "grammar"));
   }
-  if (language === "go") buildGo(work);
   const folder = join(work, "judged");
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });

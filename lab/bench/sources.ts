@@ -7,9 +7,9 @@ import type { Language } from "../../src/core/language/table.ts";
 
 const modules = fileURLToPath(new URL("../../node_modules/", import.meta.url));
 
-/** What apt-get brings that is not there yet: formatters and code. */
+/** What apt-get brings that is not there yet: parsers and code. */
 const debianPackages: readonly string[] = [
-  "astyle black clang-format g++ golang-go rubocop ruby rustfmt python3-clang-14",
+  "g++ golang-go ruby rustfmt python3-clang-14",
   "openjdk-17-source",
   "openjdk-17-jdk-headless golang-golang-x-tools-dev golang-golang-x-net-dev unzip dpkg-dev",
   "golang-github-gin-gonic-gin-dev golang-github-spf13-cobra-dev librust-regex-dev",

@@ -1,6 +1,6 @@
 // Adds and removes whole import statements.
 import { no, ok, type Result } from "../../core/kernel.ts";
-import type { SyntaxNode } from "../../core/language/nodes.ts";
+import { partsOf, type SyntaxNode } from "../../core/language/nodes.ts";
 import type { ImportPlace } from "../../core/language/rules.ts";
 import { rulesOf } from "../../core/language/table.ts";
 import { canonicalOf } from "../../core/patch/canonical.ts";
@@ -28,7 +28,20 @@ function importsIn(parsed: ParsedText): readonly Import[] {
     const { node, statement } = place;
     const kind = rules.importKind(statement, text);
     if (kind === null) return [];
-    return [{ ...place, kind, key: canonicalOf([node], parsed) }];
+    return [{ ...place, kind, key: keyOf(node, parsed) }];
+  });
+}
+
+/** Nodes whose parts may stand in any order, with or without brackets. */
+const lists = /^(?:named_imports|use_list|(?:import_from|future_import)_statement)$/u;
+
+/** Equal for two spellings of one import; a package of Go is the same alone and in a group. */
+function keyOf(node: SyntaxNode, parsed: ParsedText): string {
+  const spec = node.children.find(({ type }) => type === "import_spec");
+  return canonicalOf([spec ?? node], parsed, (inner) => {
+    if (!lists.test(inner.type)) return null;
+    const parts = partsOf(inner).map((part) => `${part.field}=${keyOf(part, parsed)}`);
+    return `(${inner.type} ${parts.sort().join(" ")})`;
   });
 }
 

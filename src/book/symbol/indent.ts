@@ -33,7 +33,7 @@ export function indented(parsed: ParsedText, span: Span, given: string, syntax: 
 }
 
 /** The blanks before a place; "" when something else stands before it on its line. */
-export function marginAt(text: string, start: number): string {
+function marginAt(text: string, start: number): string {
   const before = text.slice(text.lastIndexOf("\n", start - 1) + 1, start);
   return /^[ \t]*$/.test(before) ? before : "";
 }

@@ -1,105 +1,84 @@
-// The canonical form of syntax nodes: equal exactly when nothing but spelling differs.
-import type { SyntaxNode } from "../language/nodes.ts";
-import type { Binding, Rules, Surroundings, Writer } from "../language/rules.ts";
+// The canonical form of syntax nodes: their tokens and nesting, without comments and layout.
+import { visit, type SyntaxNode } from "../language/nodes.ts";
 import { rulesOf } from "../language/table.ts";
 import type { ParsedText } from "./syntax.ts";
 
+/** Kinds of quotes mean the same around text without escapes and substitutions. */
+const singleQuoted = /^'([^'"\\#$]*)'$/u;
+
 /**
- * An S-expression of types, fields and quoted leaves, local names numbered.
- * Text that holds anything unreadable is not canonical: then it is quoted as it stands.
+ * An S-expression of types, fields and quoted leaves. Unreadable text is quoted as it stands.
+ * @param respell writes a node in another way, or returns null.
  */
 export function canonicalOf(
   nodes: readonly SyntaxNode[],
-  parsed: ParsedText,
-  around: Surroundings | null = null,
+  { text, language }: ParsedText,
+  respell?: (node: SyntaxNode) => string | null,
 ): string {
-  const { text } = parsed;
-  if (nodes.some(isBroken)) {
-    const exact = nodes.map((node) => JSON.stringify(text.slice(node.start, node.end)));
-    return `exact:${exact.join(" ")}`;
-  }
-  const rules = rulesOf(parsed.language);
-  const read = (some: readonly SyntaxNode[]) => [...rules.bindings(some, text, around)];
-  const { functions } = rules;
-  const parts = functions ? outermost(nodes, functions).map((node) => [node]) : [nodes];
-  const writer = new CanonicalWriter(text, rules, new Map(parts.flatMap(read)));
-  return nodes
-    .map((node) => writer.node(node, null))
-    .filter((part) => part !== "")
-    .join(" ");
+  const quote = (from: number, to: number): string => JSON.stringify(text.slice(from, to));
+  if (nodes.some(isBroken)) return `exact:${nodes.map((n) => quote(n.start, n.end)).join(" ")}`;
+  const rules = rulesOf(language);
+  // Some grammars have no node for parts of a token.
+  const gap = (from: number, to: number): string =>
+    /^(?:\s|\\\r?\n)*$/u.test(text.slice(from, to)) ? "" : quote(from, to);
+  const write = (node: SyntaxNode, parent: SyntaxNode | null): string => {
+    if (rules.dropped(node, parent, text)) return "";
+    const { type, children } = node;
+    const respelled = respell?.(node);
+    if (respelled) return respelled;
+    if (children.length === 0 || rules.verbatim.has(type) || rules.isExact?.(node, text)) {
+      const written = text.slice(node.start, node.end).replace(singleQuoted, '"$1"');
+      return `${node.named ? `${type}:` : ""}${JSON.stringify(written)}`;
+    }
+    const parts = [type];
+    let at = node.start;
+    for (const child of children) {
+      const form = write(child, node);
+      parts.push(gap(at, child.start), form && child.field ? `${child.field}=${form}` : form);
+      at = child.end;
+    }
+    return `(${joinParts([...parts, gap(at, node.end)])})`;
+  };
+  return joinParts(nodes.map((node) => write(node, null)));
 }
 
-function outermost(
-  nodes: readonly SyntaxNode[],
-  types: ReadonlySet<string>,
-): readonly SyntaxNode[] {
-  return nodes.flatMap((node) =>
-    types.has(node.type) && node.named ? [node] : outermost(node.children, types),
-  );
-}
+const joinParts = (parts: readonly string[]): string => parts.filter(Boolean).join(" ");
 
 /** True when the parser could not read all of it, or had to invent a token. */
 export const isBroken = (node: SyntaxNode): boolean =>
   node.type === "ERROR" || node.type === "MISSING" || node.children.some(isBroken);
 
-class CanonicalWriter implements Writer {
-  readonly text: string;
-  readonly #rules: Rules;
-  readonly #bindings: ReadonlyMap<SyntaxNode, Binding>;
-  readonly #numbers = new Map<Binding, number>();
+/**
+ * The canonical form with numbers for the names of parameters. It ignores scopes, so it suits
+ * signatures and the search for copies, but no vote.
+ */
+export function formWithoutParameterNames(nodes: readonly SyntaxNode[], parsed: ParsedText) {
+  const nameOf = ({ start, end }: SyntaxNode): string => parsed.text.slice(start, end);
+  const declared = nodes.flatMap(findParameters);
+  const names = declared.map(nameOf);
+  return canonicalOf(nodes, parsed, (node) => {
+    const isUse = node.type === "identifier" && !memberFields.has(node.field);
+    const number = isUse || declared.includes(node) ? names.indexOf(nameOf(node)) : -1;
+    return number < 0 ? null : `§${number}`;
+  });
+}
 
-  constructor(text: string, rules: Rules, bindings: ReadonlyMap<SyntaxNode, Binding>) {
-    this.text = text;
-    this.#rules = rules;
-    this.#bindings = bindings;
-  }
+/** Fields in which an identifier names a member, a module or a keyword argument. */
+const memberFields = new Set<string | null>(["attribute", "field", "method", "name", "path"]);
+const declaringFields = new Set([null, "declarator", "name", "pattern"]);
 
-  node(node: SyntaxNode, parent: SyntaxNode | null): string {
-    if (this.#rules.dropped(node, parent, this.text)) return "";
-    const { forms } = this.#rules;
-    const form = node.named && Object.hasOwn(forms, node.type) ? forms[node.type] : undefined;
-    return form?.(node, this, parent) ?? this.plain(node);
-  }
-
-  plain(node: SyntaxNode, part?: (child: SyntaxNode) => string | null): string {
-    const { text } = this;
-    if (node.children.length === 0) {
-      const value = text.slice(node.start, node.end);
-      return node.named ? this.leaf(node.type, value) : JSON.stringify(value);
-    }
-    const parts = [node.type];
-    let at = node.start;
-    const gap = (end: number): void => {
-      const between = text
-        .slice(at, end)
-        .replace(/\\\r?\n/g, "")
-        .trim();
-      if (between !== "") parts.push(this.leaf("", between));
-    };
-    for (const child of node.children) {
-      gap(child.start);
-      at = child.end;
-      const written = part?.(child) ?? this.#part(child, node);
-      if (written !== "") parts.push(written);
-    }
-    gap(node.end);
-    return `(${parts.join(" ")})`;
-  }
-
-  #part(child: SyntaxNode, node: SyntaxNode): string {
-    const written = this.node(child, node);
-    return written === "" || child.field === null ? written : `${child.field}=${written}`;
-  }
-
-  leaf(type: string, value: string): string {
-    return `${type}:${JSON.stringify(value)}`;
-  }
-
-  local(node: SyntaxNode): string | null {
-    const binding = this.#bindings.get(node);
-    if (!binding) return null;
-    const number = this.#numbers.get(binding) ?? this.#numbers.size + 1;
-    this.#numbers.set(binding, number);
-    return `§${number}`;
-  }
+/** The identifiers that declare parameters of values; a declarator of C may be nested. */
+function findParameters(root: SyntaxNode): readonly SyntaxNode[] {
+  const namesIn = ({ children }: SyntaxNode): readonly SyntaxNode[] =>
+    children.flatMap((child) => {
+      if (!declaringFields.has(child.field)) return [];
+      if (child.type === "identifier") return [child];
+      return child.type.endsWith("declarator") ? namesIn(child) : [];
+    });
+  const found: SyntaxNode[] = [];
+  visit(root, (node) => {
+    if (/^(?!type_).*parameter/u.test(node.type)) found.push(...namesIn(node));
+    else if (node.field === "parameter") found.push(node);
+  });
+  return found;
 }

@@ -1,4 +1,4 @@
-// The vote key: two answers have one key when nothing but their spelling differs.
+// The vote key: two answers have one key when nothing but comments and layout differs.
 import { digest } from "../digest.ts";
 import type { Brand } from "../kernel.ts";
 import type { SyntaxNode } from "../language/nodes.ts";
@@ -8,16 +8,19 @@ import { canonicalOf } from "./canonical.ts";
 import { parsedAt } from "./place.ts";
 import type { Syntax, ParsedText } from "./syntax.ts";
 
-/** Names a class of answers: `k1:v5:<hash>`. */
+/** Names a class of answers: `k1:v6:<hash>`. */
 type VoteKey = Brand<string, "VoteKey">;
 
-/** Keys are comparable only within one version of rules and grammars. */
-const version = "k1:v5";
+/**
+ * Raised when rules or grammars change. In a stored run, equal code under an old and a new key is
+ * run twice, and its votes still add up because they count for behaviour.
+ */
+const version = "k1:v6";
 
 /**
  * The key of a change: path, mode and canonical form of every changed file, in any order. What has
  * no grammar, cannot be parsed or holds an error is keyed by its exact text. A file in which only
- * comments or spelling change counts as unchanged.
+ * comments or layout change counts as unchanged.
  */
 export function voteKey(before: Tree, changes: readonly Change[], syntax: Syntax): VoteKey {
   const after = withChanges(before, changes);
@@ -37,13 +40,12 @@ export function voteKey(before: Tree, changes: readonly Change[], syntax: Syntax
 function formOf(tree: Tree, path: Path, parsed: ParsedText | null): unknown {
   const content = tree.get(path)?.content ?? "";
   if (parsed === null) return { exact: typeof content === "string" ? content : [...content] };
-  const { surroundings, containers } = rulesOf(parsed.language);
-  const around = surroundings?.(tree) ?? null;
-  if (parsed.errors.length === 0) return canonicalOf([parsed.root], parsed, around);
+  const { containers } = rulesOf(parsed.language);
+  if (parsed.errors.length === 0) return canonicalOf([parsed.root], parsed);
   if (!containers) return { exact: content };
   const form = (node: SyntaxNode): unknown =>
     containers.test(node.type)
       ? node.children.map(form).filter((part) => part !== "")
-      : canonicalOf([node], parsed, around);
+      : canonicalOf([node], parsed);
   return form(parsed.root);
 }

@@ -3,7 +3,7 @@ import { using } from "../context/index.ts";
 import { seenAt, type Place, type Sources } from "../context/look.ts";
 import type { Leftover } from "../election/election.ts";
 import { childAt, visit, type SyntaxNode } from "../language/nodes.ts";
-import { canonicalOf } from "../patch/canonical.ts";
+import { formWithoutParameterNames } from "../patch/canonical.ts";
 import { parsedAt } from "../patch/place.ts";
 import { protectedPath } from "../redflag/paths.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
@@ -41,7 +41,7 @@ export function leftoversIn(
 
 const refOf = ({ seen, symbol }: Place): string => `${seen.path}#${symbol.name}`;
 
-/** The canonical form of a function, without its own name. */
+/** The canonical form of a function, without its own name and those of its parameters. */
 function keyOf({ seen, symbol }: Place, { tree, syntax }: Sources): string | null {
   if (symbol.kind !== "function" && symbol.kind !== "variable") return null;
   const parsed = parsedAt(tree, seen.path, syntax);
@@ -55,7 +55,8 @@ function keyOf({ seen, symbol }: Place, { tree, syntax }: Sources): string | nul
     return false;
   });
   if (functions.length === 0) return null;
-  return canonicalOf(functions, parsed).replaceAll(JSON.stringify(symbol.name), "self");
+  const form = formWithoutParameterNames(functions, parsed);
+  return form.replaceAll(JSON.stringify(symbol.name), "self");
 }
 
 function unused(place: Place, sources: Sources): readonly Leftover[] {

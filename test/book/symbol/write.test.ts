@@ -97,6 +97,15 @@ describe("a whole file", () => {
 });
 
 describe("imports", () => {
+  it.each([
+    ["a.js", "import { a, b } from 'm';", 'import {b, a} from "m"', "function f() {}"],
+    ["a.py", "from m import (a, b)", "from m import b, a", "def f():\n    pass"],
+    ["a.rs", "use m::{a, b};", "use m::{b, a};", "fn f() {}"],
+  ])("of %s are the same in any order of their names", (path, has, same, text) => {
+    const before = `${has}\n\n${text}\n`;
+    expect(after(before, `${path}#f`, { text, imports: [add(same)] })).toBe(before);
+  });
+
   const file = 'import a from "a";\nimport b from "b"; // b\n\nfunction f() {}\n';
   const text = "function f() {}";
   const changed = (imports: readonly ImportLine[], of = file): string =>

@@ -37,6 +37,12 @@ describe("by default", () => {
     expect(winner(world)).toMatchObject({ votes: 2, runnerUp: 0 });
   });
 
+  it.each([1, 0])("equal code under an old and a new key agrees, with %d scripts", (scripts) => {
+    const world = lean({ code: ["new#k1:v5", "new#k1:v6"], rules: { ...rules, scripts } });
+    expect(play(world).asked("review")).toHaveLength(1);
+    expect(winner(world)).toMatchObject({ votes: 2, runnerUp: 0, samples: 2 });
+  });
+
   it("disagreement buys solutions until one class leads by two", () => {
     const won = winner(lean({ code: ["new", "other", "new#2", "new#3"] }));
     expect(won).toMatchObject({ votes: 3, runnerUp: 1, samples: 4 });

@@ -1,4 +1,4 @@
-// The same program in other spellings; made from tokens and words, without any scope analysis.
+// The same program with other comments, layout, quotes and commas.
 import type { SyntaxNode } from "../../../src/core/language/nodes.ts";
 import { visit, withSplices, type Sample, type Splice } from "./corpus.ts";
 
@@ -10,19 +10,11 @@ export const equivalents: Readonly<Record<string, Spell>> = {
   comments: (sample) => between(sample, () => " /* note */ "),
   spaces: (sample, roll) => between(sample, () => " ".repeat(1 + roll(4))),
   lines: (sample) => between(sample, (left) => (/[{[(,;]$/.test(left) ? "\n\n\t" : " ")),
-  parentheses: (sample) =>
-    each(sample, (node, parent) => {
-      const operand = parent?.type === "arguments" || parent?.type === "return_statement";
-      const plain = /^(identifier|number|string|binary_expression|call_expression)$/.test(
-        node.type,
-      );
-      return operand && plain ? `((${textOf(sample, node)}))` : null;
-    }),
   quotes: (sample) =>
     each(sample, (node, parent) => {
       const inner = textOf(sample, node).slice(1, -1);
       if (!node.named || node.type !== "string" || parent?.type.startsWith("jsx")) return null;
-      if (/["'\\]/.test(inner)) return null;
+      if (/["'\\#$]/.test(inner)) return null;
       return textOf(sample, node).startsWith('"') ? `'${inner}'` : `"${inner}"`;
     }),
   commas: (sample) =>
@@ -32,13 +24,6 @@ export const equivalents: Readonly<Record<string, Spell>> = {
       const value = node.named && node.type !== "comment";
       return list && last && value ? `${textOf(sample, node)},` : null;
     }),
-  braces: (sample) =>
-    each(sample, (node, parent) => {
-      const ways = /^(if_statement consequence|(for|for_in|while)_statement body)$/;
-      const body = ways.test(`${parent?.type} ${node.field}`) && node.type !== "statement_block";
-      return body ? `{ ${textOf(sample, node)} }` : null;
-    }),
-  names: renamed,
 };
 
 const textOf = (sample: Sample, node: SyntaxNode): string =>
@@ -72,35 +57,11 @@ function each(
   change: (node: SyntaxNode, parent: SyntaxNode | undefined) => string | null,
 ): string | null {
   const splices: Splice[] = [];
-  visit(sample.parsed.root, (node, [parent]) => {
-    const text = change(node, parent);
+  visit(sample.parsed.root, (node, parents) => {
+    if (parents.some(({ type }) => opaque.test(type))) return;
+    const text = change(node, parents[0]);
     const free = splices.every((s) => s.end <= node.start || s.start >= node.end);
     if (text !== null && free) splices.push({ start: node.start, end: node.end, text });
   });
   return splices.length === 0 ? null : withSplices(sample.parsed.text, splices);
-}
-
-/** Renames all that is declared once and whose word is nothing but that variable. */
-function renamed(sample: Sample, roll: Roll): string | null {
-  const { text } = sample.parsed;
-  const declared = [...text.matchAll(/\b(?:const|let) ([A-Za-z]\w*)\b/g)].map((m) => m[1] ?? "");
-  let result = text;
-  for (const name of new Set(declared.filter((one) => isSimple(text, one)))) {
-    result = result.replace(new RegExp(`\\b${name}\\b`, "g"), `other${roll(1_000_000)}Name`);
-  }
-  return result === text ? null : result;
-}
-
-function isSimple(text: string, name: string): boolean {
-  const words = [...text.matchAll(new RegExp(`[\\w$.#]*\\b${name}\\b`, "g"))].map(([word]) => word);
-  const declarations = text.match(new RegExp(`(?:const|let|var|function|class) ${name}\\b`, "g"));
-  const other = [
-    `[{,]\\s*${name}\\s*[,}]`,
-    `\\b${name}\\s*\\??:`,
-    `[\`'"][^\`'"\\n]*\\b${name}\\b[^\`'"\\n]*[\`'"]`,
-    `<\\/?${name}\\b`,
-  ];
-  const inside = new RegExp(`^\\s+.*(?:const|let) ${name}\\b`, "m").test(text);
-  const plain = words.every((word) => word === name) && declarations?.length === 1;
-  return inside && plain && !new RegExp(other.join("|")).test(text);
 }

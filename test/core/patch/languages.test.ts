@@ -1,6 +1,6 @@
 // Answers in each language, opened the way the product opens them: place, indent, imports, flags.
 import { describe, expect, it } from "vitest";
-import type { Language } from "../../../src/core/language/table.ts";
+import { rulesOf, type Language } from "../../../src/core/language/table.ts";
 import { voteKey } from "../../../src/core/patch/key.ts";
 import { flagsOf, keyOf, proposed, syntax, type Asked } from "../redflag/reading.ts";
 import { treeOf } from "./trees.ts";
@@ -11,8 +11,6 @@ interface Case {
   readonly symbol: string;
   /** A right answer, at the margin. */
   readonly answer: string;
-  /** The same in another spelling. */
-  readonly other: string;
   /** With another signature. */
   readonly signature: string;
   /** With something else beside it. */
@@ -32,7 +30,6 @@ const cases: readonly (readonly [language: Language, one: Case])[] = [
         "        return x\n\n    y = 1\n",
       symbol: "A.f",
       answer: 'def f(self, x):\n    y = """\ns"""\n    return y + x',
-      other: 'def f(self, x):\n    z = "\\ns" # c\n    return (z + x)',
       signature: "def f(self, y):\n    return y",
       more: "def f(self, x):\n    return 1\n\nz = 2",
       imports: ["from c import d", "import a"],
@@ -50,7 +47,6 @@ const cases: readonly (readonly [language: Language, one: Case])[] = [
         "\treturn x\n}\n\nvar y = 1\n",
       symbol: "F",
       answer: "// F does.\nfunc F(x int) int {\n\ty := x\n\treturn y + 1\n}",
-      other: "func F(z int) int { q := z; return (q + 1) }",
       signature: "func F(x int64) int {\n\treturn 1\n}",
       more: "func F(x int) int {\n\treturn 1\n}\n\nvar z = 2",
       imports: ['import "c"', 'import "a"'],
@@ -69,7 +65,6 @@ const cases: readonly (readonly [language: Language, one: Case])[] = [
         "    pub fn f(&self, x: u8) -> u8 {\n        x\n    }\n}\n\nconst Y: u8 = 1;\n",
       symbol: "S.f",
       answer: "/// Does.\npub fn f(&self, x: u8) -> u8 {\n    let y = x;\n    y + 1\n}",
-      other: "pub fn f(&self, z: u8) -> u8 { let q = z; (q + 1) }",
       signature: "fn f(&self, x: u8) -> u8 {\n    x\n}",
       more: "pub fn f(&self, x: u8) -> u8 {\n    1\n}\n\nfn g() {}",
       imports: ["use d;", "use a::b;"],
@@ -88,7 +83,6 @@ const cases: readonly (readonly [language: Language, one: Case])[] = [
         "    }\n\n    int y = 1;\n}\n",
       symbol: "A.f",
       answer: "int f(int x) {\n    int y = x;\n    return y + 1;\n}",
-      other: "int f(int z) { int q = z; return (q + 1); }",
       signature: "long f(int x) {\n    return x;\n}",
       more: "int f(int x) {\n    return 1;\n}\n\nint z = 2;",
       imports: ["import a.C;", "import a.B;"],
@@ -107,7 +101,6 @@ const cases: readonly (readonly [language: Language, one: Case])[] = [
         "int y = 1;\n",
       symbol: "f",
       answer: "static int f(int x)\n{\n\tint y = x;\n\treturn y + 1;\n}",
-      other: "static int f(int z) { int q = z; return q + 1; }",
       signature: "static int f(long x)\n{\n\treturn x;\n}",
       more: "static int f(int x)\n{\n\treturn 1;\n}\n\nint z = 2;",
       imports: ["#include <c.h>", "#include <a.h>"],
@@ -125,7 +118,6 @@ const cases: readonly (readonly [language: Language, one: Case])[] = [
         "  int f(int x) const { return x; }\n  int y = 1;\n};\n}\n#endif\n",
       symbol: "n.A.f",
       answer: "int f(int x) const {\n  auto y = x;\n  return y + 1;\n}",
-      other: "int f(int z) const { auto q = z; return q + 1; }",
       signature: "int f(int x) {\n  return x;\n}",
       more: "int f(int x) const {\n  return 1;\n}\nint z = 2;",
       imports: ["#include <b>", "#include <a>"],
@@ -144,7 +136,6 @@ const cases: readonly (readonly [language: Language, one: Case])[] = [
         "  Y = 1\nend\n",
       symbol: "A.f",
       answer: "# Does.\ndef f(x)\n  y = <<~T\n    a\n  T\n  y + x\nend",
-      other: "def f(z)\n  q = <<~T\n      a\n  T\n  (q + z)\nend",
       signature: "def f(x, y)\n  x\nend",
       more: "def f(x)\n  1\nend\n\nZ = 2",
       imports: ['require "c"', 'require "a"'],
@@ -175,11 +166,12 @@ describe.each(cases)("%s", (language, one) => {
     });
     expect(proposed(answer).changes[0]?.entry?.content).toBe(one.after);
     expect(flagsOf(answer)).toEqual([]);
-    expect(keyOf(answer)).toMatch(/^k1:v5:/);
+    expect(keyOf(answer)).toMatch(/^k1:v6:/);
   });
 
-  it("counts another spelling for the same class, and what is as it was for no change", () => {
-    expect(classOf(one.other)).toBe(classOf(one.answer));
+  it("counts a comment for the same class, and what is as it was for no change", () => {
+    const comment = `${rulesOf(language).lineComment} Why.\n`;
+    expect(classOf(comment + one.answer)).toBe(classOf(one.answer));
     expect(classOf(one.signature)).not.toBe(classOf(one.answer));
     const parsed = syntax.parse(language, one.text);
     const symbol = parsed?.symbols.find((s) => s.name === one.symbol);

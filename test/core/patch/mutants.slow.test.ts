@@ -1,4 +1,4 @@
-// The short bench of the vote key: our own files in two spellings, and mutants of them.
+// The vote key of a file in each language, and of its mutants.
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
@@ -19,13 +19,6 @@ const parsed = (language: Language, text: string) => {
 
 describe.each(["python", "go", "rust", "java", "c", "cpp", "ruby"] as const)("%s", (language) => {
   const one = parsed(language, fixture(language));
-  const other = parsed(language, fixture(`${language}.other`));
-
-  it("has one key for two spellings of a file", () => {
-    const [a, b] = [one, other].map((read) => (read ? formOf(read) : "unread"));
-    expect(one).not.toBeNull();
-    expect(b).toBe(a);
-  });
 
   it("has another key for each of its mutants", () => {
     const form = one ? formOf(one) : "";

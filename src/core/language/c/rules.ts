@@ -1,9 +1,6 @@
 // What C and C++ trees mean for keys, includes, indents and tests.
 import { childAt, partsOf, type SyntaxNode } from "../nodes.ts";
 import type { ImportPlace, Rules } from "../rules.ts";
-import { bindingsOf } from "./bindings.ts";
-import { forms } from "./forms.ts";
-import { macrosOf } from "./macros.ts";
 import { testNames } from "./tests.ts";
 import { unclosed } from "./unclosed.ts";
 
@@ -59,11 +56,7 @@ const containers = new RegExp(
 );
 
 export const rules: Rules = {
-  forms,
   dropped,
-  bindings: bindingsOf,
-  functions: new Set(["function_definition", "lambda_expression"]),
-  surroundings: macrosOf,
   verbatim: new Set(["string_literal", "raw_string_literal", "char_literal", "preproc_arg"]),
   importKind,
   imports,

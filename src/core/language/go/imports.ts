@@ -3,7 +3,7 @@ import { partsOf, type SyntaxNode } from "../nodes.ts";
 import type { ImportPlace } from "../rules.ts";
 
 /** The single imports of a declaration. */
-export const specsOf = (node: SyntaxNode): readonly SyntaxNode[] =>
+const specsOf = (node: SyntaxNode): readonly SyntaxNode[] =>
   partsOf(node).flatMap((child) =>
     child.type === "import_spec_list"
       ? partsOf(child)

@@ -1,8 +1,6 @@
 // What Go trees mean for keys, imports, indents and tests.
-import type { SyntaxNode } from "../nodes.ts";
+import { childAt, type SyntaxNode } from "../nodes.ts";
 import type { Rules } from "../rules.ts";
-import { bindingsOf } from "./bindings.ts";
-import { forms } from "./forms.ts";
 import { importPlaces } from "./imports.ts";
 import { testNames } from "./tests.ts";
 
@@ -25,6 +23,17 @@ function dropped(node: SyntaxNode, parent: SyntaxNode | null, text: string): boo
   return false;
 }
 
+/** Comments hold the C code of a file that uses cgo, and the output that an example must print. */
+function isExact(node: SyntaxNode, text: string): boolean {
+  if (node.type === "function_declaration") {
+    return text.startsWith("Example", childAt(node, "name")?.start);
+  }
+  return (
+    node.type === "source_file" &&
+    importPlaces(node).some((one) => text.slice(one.node.start, one.node.end).includes('"C"'))
+  );
+}
+
 const importKind = (node: SyntaxNode): string | null =>
   node.type === "import_declaration" ? "import" : null;
 
@@ -34,17 +43,9 @@ function headEnd(root: SyntaxNode): number {
 }
 
 export const rules: Rules = {
-  forms,
   dropped,
-  bindings: bindingsOf,
-  functions: new Set([
-    "func_literal",
-    "function_declaration",
-    "function_type",
-    "method_declaration",
-    "method_elem",
-  ]),
   verbatim: new Set(["interpreted_string_literal", "raw_string_literal", "rune_literal"]),
+  isExact,
   importKind,
   imports: importPlaces,
   headEnd,

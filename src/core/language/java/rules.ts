@@ -1,8 +1,6 @@
 // What Java trees mean for keys, imports, indents and tests.
 import type { SyntaxNode } from "../nodes.ts";
 import type { Rules } from "../rules.ts";
-import { bindingsOf } from "./bindings.ts";
-import { forms } from "./forms.ts";
 import { testNames } from "./tests.ts";
 
 const comments = new Set(["line_comment", "block_comment"]);
@@ -30,16 +28,7 @@ function headEnd(root: SyntaxNode, text: string): number {
 }
 
 export const rules: Rules = {
-  forms,
   dropped,
-  bindings: bindingsOf,
-  functions: new Set([
-    "compact_constructor_declaration",
-    "constructor_declaration",
-    "lambda_expression",
-    "method_declaration",
-    "static_initializer",
-  ]),
   verbatim: new Set(["string_literal", "character_literal"]),
   importKind,
   headEnd,

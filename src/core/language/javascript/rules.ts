@@ -1,8 +1,6 @@
 // What JavaScript, TypeScript and TSX trees mean for keys, imports and indents.
 import type { SyntaxNode } from "../nodes.ts";
 import type { Rules } from "../rules.ts";
-import { bindingsOf } from "./bindings.ts";
-import { forms } from "./forms.ts";
 import { testNames } from "./tests.ts";
 
 /** Comments that a build reads; all others are dropped. */
@@ -11,10 +9,9 @@ const meaningful =
 
 const comments = new Set(["comment", "html_comment"]);
 
+/** Not arrays, where a comma can make a hole. */
 const commaLists = new Set([
   "arguments",
-  "array",
-  "array_pattern",
   "enum_body",
   "export_clause",
   "formal_parameters",
@@ -64,10 +61,9 @@ function headEnd(root: SyntaxNode, text: string): number {
 }
 
 export const rules: Rules = {
-  forms,
   dropped,
-  bindings: bindingsOf,
   verbatim: new Set(["template_string", "string", "regex"]),
+  isExact: ({ type }) => type === "jsx_element" || type === "template_literal_type",
   importKind,
   headEnd,
   comments,

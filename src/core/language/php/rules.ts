@@ -1,8 +1,6 @@
 // What PHP trees mean for keys, imports, indents and tests.
 import { isComment, type SyntaxNode, type SyntaxTree } from "../nodes.ts";
 import type { Rules } from "../rules.ts";
-import { bindings } from "./bindings.ts";
-import { forms, isAnnotation } from "./forms.ts";
 
 /** Not `list_literal`, where a comma can skip an element. */
 const commaLists = new Set([
@@ -12,8 +10,19 @@ const commaLists = new Set([
   "match_block",
 ]);
 
+/** A doc comment with tags, which frameworks read at run time: `@dataProvider`, `@Route`. */
+const annotation = /^\/\*\*[^@]*@/;
+
+/**
+ * Text outside the tags is output, and the grammar loses its white space. So a template counts as
+ * it stands, as does a file that reads its own layout.
+ */
+const isExact = ({ type }: SyntaxNode, text: string): boolean =>
+  type === "program" &&
+  (!text.startsWith("<?php") || /\?>(?!\n?$)|__LINE__|__halt_compiler/i.test(text));
+
 function dropped(node: SyntaxNode, parent: SyntaxNode | null, text: string): boolean {
-  if (isComment(node)) return !isAnnotation(node, text);
+  if (isComment(node)) return !annotation.test(text.slice(node.start, node.end));
   if (node.type !== "," || parent === null || !commaLists.has(parent.type)) return false;
   return parent.children.at(-2) === node && parent.children.at(-3)?.named === true;
 }
@@ -37,11 +46,7 @@ function testNames({ symbols, text }: SyntaxTree): readonly string[] {
 }
 
 export const rules: Rules = {
-  forms,
   dropped,
-  bindings,
-  // Variables outside of these are global.
-  functions: new Set(["function_definition", "method_declaration"]),
   verbatim: new Set([
     "string",
     "encapsed_string",
@@ -50,6 +55,7 @@ export const rules: Rules = {
     "shell_command_expression",
     "text_interpolation",
   ]),
+  isExact,
   importKind: ({ type }) => (type === "namespace_use_declaration" ? "use" : null),
   headEnd,
   prologue: "<?php ",

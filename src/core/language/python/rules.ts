@@ -1,8 +1,6 @@
 // What Python trees mean for keys, imports, indents and tests.
 import { partsOf, type SyntaxNode } from "../nodes.ts";
 import type { Rules } from "../rules.ts";
-import { bindingsOf } from "./bindings.ts";
-import { forms } from "./forms.ts";
 import { testNames } from "./tests.ts";
 
 /** The encoding of the file; all other comments are dropped. */
@@ -51,17 +49,7 @@ function headEnd(root: SyntaxNode, text: string): number {
 }
 
 export const rules: Rules = {
-  forms,
   dropped,
-  bindings: bindingsOf,
-  functions: new Set([
-    "dictionary_comprehension",
-    "function_definition",
-    "generator_expression",
-    "lambda",
-    "list_comprehension",
-    "set_comprehension",
-  ]),
   verbatim: new Set(["string"]),
   importKind,
   headEnd,

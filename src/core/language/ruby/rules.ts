@@ -1,8 +1,6 @@
 // What Ruby trees mean for keys, requires, indents and tests.
 import { childAt, onlyPart, type SyntaxNode } from "../nodes.ts";
 import type { Rules } from "../rules.ts";
-import { bindingsOf } from "./bindings.ts";
-import { forms } from "./forms.ts";
 import { testNames } from "./tests.ts";
 
 /** Comments that Ruby itself reads. */
@@ -45,11 +43,9 @@ function headEnd(root: SyntaxNode, text: string): number {
 }
 
 export const rules: Rules = {
-  forms,
   dropped,
-  bindings: bindingsOf,
-  functions: new Set(["block", "do_block", "lambda", "method", "singleton_method"]),
   verbatim: new Set(["string", "heredoc_body", "regex", "subshell", "string_array"]),
+  isExact: ({ type }) => type === "delimited_symbol" || type === "symbol_array",
   importKind,
   headEnd,
   comments: new Set(["comment"]),

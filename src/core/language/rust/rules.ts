@@ -1,8 +1,6 @@
 // What Rust trees mean for keys, imports, indents and tests.
 import type { SyntaxNode } from "../nodes.ts";
 import type { Rules } from "../rules.ts";
-import { bindingsOf } from "./bindings.ts";
-import { forms } from "./forms.ts";
 import { testNames } from "./tests.ts";
 
 const comments = new Set(["line_comment", "block_comment"]);
@@ -67,10 +65,7 @@ function headEnd(root: SyntaxNode, text: string): number {
 }
 
 export const rules: Rules = {
-  forms,
   dropped,
-  bindings: bindingsOf,
-  functions: new Set(["closure_expression", "function_item"]),
   verbatim: new Set(["string_literal", "raw_string_literal", "char_literal"]),
   importKind,
   headEnd,

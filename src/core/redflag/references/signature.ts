@@ -2,7 +2,7 @@
 import type { SymbolSpan } from "../../language/nodes.ts";
 import { split } from "../../language/split.ts";
 import { flagRulesOf, rulesOf, type Language } from "../../language/table.ts";
-import { canonicalOf, isBroken } from "../../patch/canonical.ts";
+import { canonicalOf, formWithoutParameterNames, isBroken } from "../../patch/canonical.ts";
 import type { Syntax } from "../../patch/syntax.ts";
 
 /** True where the declarations show that a caller breaks; named types are left to a type check. */
@@ -96,11 +96,13 @@ function signatureForm(symbol: SymbolSpan, language: Language, syntax: Syntax): 
   const { name } = symbol;
   const written = flagRulesOf(language).withoutBody?.(symbol.signature) ?? symbol.signature;
   const { top, member } = rulesOf(language).frames;
+  // Where calls are not checked by a compiler, a caller may pass a parameter by its name.
+  const formOf = flagRulesOf(language).dynamicCalls ? canonicalOf : formWithoutParameterNames;
   for (const frame of name.includes(".") ? [...member, ...top] : top) {
     const text = frame.replace("§", () => written);
     const parsed = syntax.parse(language, text);
     if (parsed && parsed.errors.length === 0 && !isBroken(parsed.root)) {
-      return `${frame} ${canonicalOf([parsed.root], parsed)}`;
+      return `${frame} ${formOf([parsed.root], parsed)}`;
     }
   }
   return written

@@ -1,7 +1,6 @@
 // Tests that were there and demand another value now: a literal changed in its place.
 import { isBinary } from "../files/file-kind.ts";
 import { isComment, type SyntaxNode } from "../../language/nodes.ts";
-import { canonicalOf } from "../../patch/canonical.ts";
 import { linesOf } from "../../patch/lines.ts";
 import type { ParsedText } from "../../patch/syntax.ts";
 import type { Raised, Reading, RedFlag } from "../flag.ts";
@@ -29,14 +28,9 @@ export const expectation: RedFlag = {
       if (isRewritten) return `${path} is a snapshot and is rewritten`;
     }
     if (oldParsed === null || newParsed === null) return null;
-    const became = replaced(oldParsed, newParsed, reading);
-    return became === null || isSame(oldParsed, newParsed) ? null : became;
+    return replaced(oldParsed, newParsed, reading);
   },
 };
-
-/** Nothing but the spelling differs. */
-const isSame = (old: ParsedText, now: ParsedText): boolean =>
-  canonicalOf([old.root], old) === canonicalOf([now.root], now);
 
 /** A statement or a row of a table with its literals taken out, and those. */
 interface Demand {

@@ -9,6 +9,9 @@ const member = within("a.ts", "export class C {\n  § { return a; }\n}\n");
 const py = within("a.py", "def §:\n    return a\n");
 const go = within("a.go", "package a\n\nfunc § {\n\treturn a\n}\n");
 const java = within("A.java", "public class A {\n  public § { return a; }\n}\n");
+const c = within("a.c", "int § { return a; }\n");
+const rust = within("src/a.rs", "pub fn § { g() }\n");
+const php = within("a.php", "<?php\nfunction § { return 1; }\n");
 
 examples("api-broken", {
   raised: [
@@ -26,7 +29,12 @@ examples("api-broken", {
     go("F(a int) int", "F(a int) (int, error)"),
     go("F(a int) int", "F(a, b int) int"),
     java("int f(int a)", "long f(int a)"),
-    within("a.c", "int § { return a; }\n")("f(int a)", "f(int a, int b)"),
+    c("f(int a)", "f(int a, int b)"),
+    c("f(int a[N])", "f(int a[M])"),
+    rust("f(io: io::Error)", "f(fmt: fmt::Error)"),
+    go("F(A A) int", "F(B B) int"),
+    py("f(a)", "f(b)"),
+    php("f($a)", "f($b)"),
   ],
   quiet: [
     js("function f(a)", "const f = (a) =>"),
@@ -40,6 +48,12 @@ examples("api-broken", {
     py("f(a, **more)", "f(a, b=1, **more)"),
     py("f(\n    a,\n)", "f(a)"),
     py("_f(a)", "_f(a, b)"),
+    go("F(a, b int) (n int)", "F(\n\tx, y int,\n) (m int)"),
+    go("(s *S) F(a ...int) int", "(t *S) F(b ...int) int"),
+    java("int f(int a, String... b)", "int f(int x, String... y)"),
+    c("f(char *a, int b[], int (*c)(int d))", "f(char *w, int x[], int (*y)(int z))"),
+    within("a.cc", "int § { return 1; }\n")("f(const A &a, int b = 1)", "f(const A &x, int y = 1)"),
+    rust("f(a: u8, mut b: u8)", "f(_a: u8, mut c: u8)"),
     go("F(a int) int", "F(a int, more ...Option) int"),
     java("int f(int a)", "int f() { return 1; }\n  public int f(int a)"),
     within("a.c", "#define §\nint g(int a);\n")("F(a,b) (a)", "F(a, b) (a + 1)"),
