@@ -1,20 +1,12 @@
 // Chooses the mutants of a contract's function, and counts those that the contract kills.
 import { no, ok, type Result } from "../kernel.ts";
-import { dialectOf } from "../language/mutant-tables.ts";
-import { type Mutant, mutantsOf } from "../language/mutants.ts";
+import { dialectOf, type Mutant, mutantsOf } from "../language/mutants.ts";
 import { childAt, partsOf, type SyntaxNode, type SyntaxTree, visit } from "../language/nodes.ts";
 import type { ParsedText, Syntax } from "../patch/syntax.ts";
 import type { Path } from "../tree.ts";
 import type { ContractResult, Strength, Survivor } from "./result.ts";
 
 const mutantsMax = 24;
-
-/** Other kinds mostly crash at once or change nothing, and so say little about a contract. */
-const kinds = ["operator", "negated", "off by one", "boolean", "literal", "dropped word"];
-
-/** Operators whose mutant seldom behaves differently, and words other than these negations. */
-const isTelling = ({ kind }: Mutant, before: string): boolean =>
-  kind === "dropped word" ? ["!", "not", "-"].includes(before) : !["is", "="].includes(before);
 
 /**
  * Mutants of one function that parse: of each kind in turn, spread over its text.
@@ -75,9 +67,7 @@ function candidatesIn(parsed: ParsedText, body: SyntaxNode): readonly Mutant[] {
   const isWithin = (one: Mutant, { start, end }: SyntaxNode) =>
     start <= one.start && one.end <= end;
   return [
-    ...mutantsOf({ ...parsed, root: body }).filter(
-      (one) => kinds.includes(one.kind) && isTelling(one, before(one)),
-    ),
+    ...mutantsOf({ ...parsed, root: body }),
     ...returned.map(({ start, end }) => ({ kind: "return value", start, end, text: nothing })),
   ].filter((one) => before(one) !== one.text && !idle.some((node) => isWithin(one, node)));
 }

@@ -1,16 +1,19 @@
 // Canonical forms by example: comments and layout count only where a program can observe them.
 import { describe, expect, it } from "vitest";
 import type { Language } from "../../../src/core/language/table.ts";
+import { canonicalOf, isBroken } from "../../../src/core/patch/canonical.ts";
+import type { ParsedText } from "../../../src/core/patch/syntax.ts";
 import { openSyntax } from "../../../src/syntax/open.ts";
-import { broken, formOf } from "./corpus.ts";
 
 const syntax = await openSyntax();
 
 type Pair = readonly [language: Language, what: string, a: string, b: string];
 
+const formOf = (parsed: ParsedText): string => canonicalOf([parsed.root], parsed);
+
 function form(language: Language, text: string): string {
   const parsed = syntax.parse(language, text);
-  if (!parsed || broken(parsed.root)) throw new Error(`does not parse: ${text}`);
+  if (!parsed || isBroken(parsed.root)) throw new Error(`does not parse: ${text}`);
   return formOf(parsed);
 }
 
