@@ -5,16 +5,12 @@ import { refusedText, scriptsText, testStyle, type TestDuties } from "./code.ts"
 import type { Asked, Section } from "./question.ts";
 import { escaped } from "../script/escape.ts";
 
-const write =
+const write = (hasSpec: boolean): string =>
   "You write the tests of one unit of work before its code exists; others write the code. Write " +
-  "a few cases through the public interface: for what must hold afterwards (they fail today), " +
-  "and for what stays if no test covers it (they pass today). Assert nothing that issue and " +
-  "unit leave open. Correct or remove the existing tests that the unit calls outdated, and " +
-  "change no others.";
-
-const writeForSpec = write
-  .replace("a few cases", "cases")
-  .replace("issue and unit", "issue, specification and unit");
+  `${hasSpec ? "cases" : "a few cases"} through the public interface: for what must hold ` +
+  "afterwards (they fail today), and for what stays if no test covers it (they pass today). " +
+  `Assert nothing that issue${hasSpec ? ", specification" : ""} and unit leave open. Correct or ` +
+  "remove the existing tests that the unit calls outdated, and change no others.";
 
 const amend =
   "The tests shown were written for the unit, and are already applied to the files that you see " +
@@ -30,11 +26,13 @@ export function askTests(
   duties: TestDuties | null = null,
 ): Asked {
   const style = `${testStyle(duties !== null)} Edit test files only.`;
-  if (duties && task.role === "tests") {
-    const all = [...sections, duties.section];
-    return { task: `${writeForSpec} ${duties.rule} ${style}`, form: editForm, sections: all };
+  if (task.role === "tests") {
+    return {
+      task: [write(duties !== null), duties?.rule ?? [], style].flat().join(" "),
+      form: editForm,
+      sections: duties ? [...sections, duties.section] : sections,
+    };
   }
-  if (task.role === "tests") return { task: `${write} ${style}`, form: editForm, sections };
   const { suite, wrong, keep, scripts } = task;
   return {
     task: `${amend} ${style}`,

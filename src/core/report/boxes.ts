@@ -4,7 +4,7 @@ import { typeOf, type ChangeType } from "../convention/title.ts";
 import type { Docs } from "../election/election.ts";
 import { regression } from "../election/won.ts";
 import type { Run } from "../run/state.ts";
-import { commandsOf } from "../run/tests.ts";
+import { shownTestCommand } from "../run/tests.ts";
 import { describedBy } from "../run/titles.ts";
 import type { Proof } from "../run/unit/state.ts";
 import { winnerOf } from "./numbers.ts";
@@ -33,7 +33,7 @@ export function shownBy(run: Run, i?: number): Shown {
     proofs: proofs.length === states.length ? proofs : [],
     docs: winners.flatMap(({ docs }) => docs ?? []),
     mayBreak: flags.includes("api-broken") || flags.includes(regression),
-    command: run.findings?.test.shown ?? commandsOf(run).test ?? "",
+    command: shownTestCommand(run),
   };
 }
 

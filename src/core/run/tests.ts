@@ -14,6 +14,10 @@ export function commandsOf({ started: { config }, findings }: Run) {
   };
 }
 
+/** The test command as people and agents read it; empty while none is known. */
+export const shownTestCommand = (run: Run): string =>
+  run.findings?.test.shown ?? commandsOf(run).test ?? "";
+
 /** Whether a run may continue with CI alone if it detects no usable test command. */
 export function mayUseCiAlone(started: Started): boolean {
   const { config, inheritedTest, pushUnverified } = started;

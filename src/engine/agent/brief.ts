@@ -42,7 +42,7 @@ import {
   type Context,
   type Job,
 } from "./job.ts";
-import { commandsOf } from "../../core/run/tests.ts";
+import { shownTestCommand } from "../../core/run/tests.ts";
 import { outlineSections, scopeOf } from "../../core/run/spec/shown.ts";
 import { withWishes } from "../../core/run/planning/wishes.ts";
 import type { Unit } from "../../core/brief/plan.ts";
@@ -252,7 +252,7 @@ function situation(context: Context): readonly Section[] {
     ["quotes", run.started.material?.images.length ? imageNote : ""],
     projectSection(run),
     ...outlineSections(run, unit),
-    ["test command", run.findings?.test.shown ?? commandsOf(run).test ?? ""],
+    ["test command", shownTestCommand(run)],
     briefProofSection(context),
     ["what Quorum adds", index === null && verifiesWhole(run) ? wholeNote : ""],
     ...interfaceSections(run, unit),

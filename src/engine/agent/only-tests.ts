@@ -4,7 +4,7 @@ import { spoiled } from "../../core/agent/reply.ts";
 import { testExcerpts } from "../../core/context/excerpts.ts";
 import type { Patch } from "../../core/election/election.ts";
 import type { TaskOf } from "../../core/election/task.ts";
-import { commandsOf } from "../../core/run/tests.ts";
+import { shownTestCommand } from "../../core/run/tests.ts";
 import { withChanges } from "../../core/tree.ts";
 import { plantedFault } from "../../core/verify/exit-code.ts";
 import type { RunSandbox } from "../verification/sandbox.ts";
@@ -32,8 +32,12 @@ export async function onlyTestsJob(
         ["test files", testExcerpts(unit.files, sources, words, chars)],
       ] as const,
   );
-  const command = ["test command", run.findings?.test.shown ?? commandsOf(run).test ?? ""] as const;
-  const sections = [...unitSections(context), ...evidenceSections(context), command, ...shown];
+  const sections = [
+    ...unitSections(context),
+    ...evidenceSections(context),
+    ["test command", shownTestCommand(run)],
+    ...shown,
+  ] as const;
   const asked = askOnlyTests(sections, task);
   return withSummary({ task, asked, effort: 2 / 3, ...patches }, context);
 }

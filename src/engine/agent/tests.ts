@@ -20,7 +20,7 @@ import type { Checked, Job, UnitContext } from "./job.ts";
 import { failed, patching } from "./patching.ts";
 import { isRevision, reviewedEdits } from "./revision.ts";
 import { failuresIn, failuresText, reportOf, tryTests } from "./suites.ts";
-import { commandsOf } from "../../core/run/tests.ts";
+import { shownTestCommand } from "../../core/run/tests.ts";
 import { testDuties, untested } from "../../core/run/spec/shown.ts";
 import { importSection } from "../../core/agent/starter.ts";
 
@@ -75,7 +75,7 @@ export async function testSections(
     testExcerpts(unit.tests, sources, wordsOf(context), chars),
   );
   return [
-    ["test command", run.findings?.test.shown ?? commandsOf(run).test ?? ""],
+    ["test command", shownTestCommand(run)],
     ["test files", files],
   ];
 }

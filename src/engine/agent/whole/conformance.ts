@@ -13,7 +13,7 @@ import { timedOut } from "../../../core/language/harness.ts";
 import { supportAt } from "../../../core/language/table.ts";
 import { editForm, readEdits } from "../../../core/patch/format.ts";
 import { isTestPath } from "../../../core/redflag/paths.ts";
-import { commandsOf } from "../../../core/run/tests.ts";
+import { shownTestCommand } from "../../../core/run/tests.ts";
 import { entryOf, scripted, testBatches } from "../../../core/run/whole/scope.ts";
 import { requirementsIn, sectionsText } from "../../../core/spec/section.ts";
 import { textAt, type Tree } from "../../../core/tree.ts";
@@ -114,7 +114,7 @@ function authorJob(
           form: editForm,
           sections: [
             ...shown,
-            ["test command", run.findings?.test.shown ?? commandsOf(run).test ?? ""],
+            ["test command", shownTestCommand(run)],
             ["imports of a neighbouring test, for framework and style", head],
             ["your new file", path],
           ],

@@ -5,7 +5,7 @@ import { reaches } from "../../../core/brief/measured.ts";
 import type { Duty } from "../../../core/brief/plan.ts";
 import { clipped } from "../../../core/clip.ts";
 import type { Patch } from "../../../core/election/election.ts";
-import { commandsOf } from "../../../core/run/tests.ts";
+import { shownTestCommand } from "../../../core/run/tests.ts";
 import { suitesWith } from "../../../core/run/whole/election.ts";
 import { dutyOf, entryOf, measurements, runsScripts } from "../../../core/run/whole/scope.ts";
 import { once } from "../../../core/runner/names.ts";
@@ -41,7 +41,7 @@ export async function dutySections(context: UnitContext): Promise<readonly Secti
         setup ? `${readmeRules} Use this import path: ${publicImport(run.plan, setup)}` : "",
       ],
       ["public interface", await read(tree, (sources) => declarationsText(entryOf(run), sources))],
-      ["test command", run.findings?.test.shown ?? commandsOf(run).test ?? ""],
+      ["test command", shownTestCommand(run)],
     ];
   }
   if (duty?.kind === "threshold") {
