@@ -56,6 +56,11 @@ describe("the estimate", () => {
     );
   });
 
+  it("counts a unit of 400 lines as four of the usual size", () => {
+    const run = after(history(10), planOf({ ...unit("u1"), lines: 400 }));
+    expect(statusComment(run)).toContain("usually $0.50, at most $1.10");
+  });
+
   it("counts a child run as a brief and two units", () => {
     const run = after(history(10), planOf(unit("u1"), childPart("u2")));
     expect(statusComment(run)).toMatch(/usually \$0\.50.* Assumes 1 child run of 2 units/);

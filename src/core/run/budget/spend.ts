@@ -93,6 +93,8 @@ export interface Forecast {
 export interface RunForecast {
   /** Units that the run works on itself, and those that are child runs. */
   readonly units: number;
+  /** How many units of the usual size those amount to; absent where none is larger. */
+  readonly size?: number;
   readonly children: number;
   /** The assumed average; absent without child runs. */
   readonly unitsPerChild?: number;

@@ -30,6 +30,9 @@ const linesPerUnit = 100;
 export const expectedUnits = ({ lines }: Unit): number =>
   Math.max(unitsPerChildMin, Math.round(lines / linesPerUnit));
 
+/** What a unit costs in units of the usual size: every agent writes or reads all of its lines. */
+const sizeOf = ({ lines }: Unit): number => Math.max(1, lines / linesPerUnit);
+
 /**
  * The cost of the whole run: what is spent, plus the units that are not merged yet. Percentiles of
  * units add up in full, because the units of a hard issue are hard together.
@@ -44,10 +47,11 @@ export function forecastOf(run: Run): RunForecast {
   const before = { microUsd: spend.spent, tokens: spend.tokens };
   const briefShare = run.briefing.election.samples.length / Math.max(1, spend.samples);
   const inParts = left.filter(isChild).reduce((sum, part) => sum + expectedUnits(part), 0);
-  const size = units + inParts;
+  const extra = left.reduce((sum, unit) => sum + (isChild(unit) ? 0 : sizeOf(unit) - 1), 0);
+  const size = units + extra + inParts;
   const all = run.started.unitCosts ?? [];
   // The mean of several units varies less than one unit does.
-  const alike = all.filter((cost) => (cost.units === 1) === (size === 1));
+  const alike = all.filter((cost) => (cost.units === 1) === (units + inParts === 1));
   const ranks = alike.length >= rankedMin;
   const basis = ranks ? alike : all;
   const costs = priced(basis, spend, defaultInputTokensPerUnit(run));
@@ -62,6 +66,7 @@ export function forecastOf(run: Run): RunForecast {
   };
   return {
     units,
+    ...(extra > 0 && { size: units + extra }),
     children,
     ...(children > 0 && { unitsPerChild: Math.round(inParts / children) }),
     tokens: total("tokens"),

@@ -42,8 +42,9 @@ export function pastOf(chunks: Iterable<readonly Event[]>): Past {
 }
 
 /**
- * What a run spent after its brief, per unit of that brief: retries and later splits are included,
- * child runs count by themselves. Null until it is done or in review: abandoned work looks cheap.
+ * What a run spent after its brief, per unit of the usual size: retries and later splits are
+ * included, child runs count by themselves.
+ * Null until it is done or in review: abandoned work looks cheap.
  */
 export function unitCostOf(run: Run): UnitCost | null {
   const { phase, review, forecast, spend, noChange } = run;
@@ -51,8 +52,9 @@ export function unitCostOf(run: Run): UnitCost | null {
   if ((phase.kind !== "done" && !review) || noChange || forecast === null || forecast.units === 0)
     return null;
   const actual = actualSpend(spend);
-  const microUsd = Math.round((actual.spent - forecast.before.microUsd) / forecast.units);
-  const tokens = Math.round((actual.tokens - forecast.before.tokens) / forecast.units);
+  const size = forecast.size ?? forecast.units;
+  const microUsd = Math.round((actual.spent - forecast.before.microUsd) / size);
+  const tokens = Math.round((actual.tokens - forecast.before.tokens) / size);
   return microUsd > 0 || tokens > 0 ? { microUsd, tokens, units: forecast.units } : null;
 }
 

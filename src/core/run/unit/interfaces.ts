@@ -45,7 +45,7 @@ function usedText({ plan, units, started }: Run, unit: Unit | null): string {
       left -= size;
     }
   }
-  const more = `\nNot shown, READ them if needed: ${omitted.slice(0, omittedMax).join(", ")}`;
+  const more = `\nNot shown, read them if needed: ${omitted.slice(0, omittedMax).join(", ")}`;
   return interfaceText(shown) + (omitted.length > 0 ? more : "");
 }
 
