@@ -8,12 +8,13 @@ import { contractRule } from "./contract.ts";
 
 const task =
   "You are an experienced maintainer. Write the brief for this issue, from which several agents " +
-  "each build and test the change. They read the issue too, so be short: say what, and how only " +
-  "where they would go wrong. Demand nothing that the issue does not ask for. Where it leaves a " +
-  "choice, follow the code's habits and say so. State only what you saw in the code.";
+  "each build and test the change. They read the issue and the code too, so repeat neither, and " +
+  "leave the how to them. Demand nothing that the issue does not ask for: results that it does " +
+  "not speak of stay as today. Where it leaves a choice, follow the code's habits and say so. " +
+  "State only what you saw in the code.";
 
 const unit = `unit: Round halves away from zero
-does: What to build, with the names, signatures and errors that both code and tests rely on.
+does: Two or three sentences, and any new names, signatures and errors that the issue leaves open.
 lines: 5
 files: src/round.js#round
 context: src/money.js#toCents
@@ -63,10 +64,10 @@ export function askBrief(
   const settled = given.length > 0;
   const stated = setup === null ? requirements.replace(/\n(?:call|gives):.*/gu, "") : requirements;
   const examples =
-    "call (optional) is one expression that a reader can paste, run on today's code after setup; " +
-    "gives is its literal result afterwards, or `throws SomeError`.";
+    "call (optional) is a single call that a reader can paste, not a list of calls; it is run on " +
+    "today's code after setup. gives is its literal result afterwards, or `throws SomeError`.";
   const own = [
-    "Write one must for each demand, with a quote copied from the issue, and up to 3 stays for " +
+    "Write one must for each demand, with a quote copied from the issue, and up to 2 stays for " +
       "nearby behaviour that could break. Add `check: read` to a must that no test can show.",
     ...(setup === null ? [] : [examples]),
     ...(metrics.length > 0

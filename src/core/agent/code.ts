@@ -7,8 +7,8 @@ import { escaped } from "../script/escape.ts";
 
 const rules =
   "Make the smallest change that does this and alters nothing else for callers. What works " +
-  "today must keep working, also with unusual input and other options. That wins over the way " +
-  "in which the unit says to build it; only a result that the issue asks for wins over that. " +
+  "today must keep its result, also with unusual input and other options. That wins over what " +
+  "the unit says; only a result that the issue itself asks for wins over that. " +
   "Update comments and types that describe what you change. Quorum runs the tests when you " +
   "answer, so you need not run them first: if a check fails, you get its output and can correct " +
   "your edits.";
@@ -40,8 +40,9 @@ const write =
 
 const repair =
   "The change shown was made for the unit, and reviewers refuse some of its results. It is " +
-  "already applied to the code that you see and edit. Fix the cause of those results, and keep " +
-  "its other results as they are. Where the unit prescribes what was refused, the reviewers win.";
+  "already applied to the code that you see and edit. Fix the cause of those results, for every " +
+  "input that it affects, and keep its other results as they are. Where the unit prescribes what was refused, the reviewers win. " +
+  "Tests for those results are added afterwards.";
 
 /** The question for new code, or for a repair. */
 export function askCode(

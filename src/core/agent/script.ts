@@ -13,8 +13,8 @@ const task =
   "unit's examples, which are run anyway.";
 
 const differences =
-  "First of all, for each difference between the versions, find an input on which they give " +
-  "different results.";
+  "First of all, where the versions differ, find an input of real use on which they give " +
+  "different results. Contrive none that no caller would send.";
 
 /** People read the rows in the pull request, where there is no script. */
 export const rowsRule =

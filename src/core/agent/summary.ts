@@ -13,7 +13,7 @@ export const summaryForm =
   "summary: what was wrong or missing and what the whole change does, in two or three plain " +
   "sentences\n" +
   "choice: one line for each thing that callers notice, the issue leaves open, and you decided; " +
-  "usually none";
+  "usually there is no such line";
 
 const field = /^[-*#` ]{0,4}(summary|choice)s?(?::\*\*|\*\*:|:)(.*)/iu;
 /** An edit begins here, and the text of a file may hold anything. */

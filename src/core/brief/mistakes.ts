@@ -3,7 +3,7 @@ import { entryMistakes, moduleMistakes, type ModuleBounds } from "./modules.ts";
 import { parseStoredPath } from "../tree.ts";
 import type { Brief } from "./brief.ts";
 import { isQuoted } from "./issue.ts";
-import { filesMaxOf, isChild, pathsOf, type Unit } from "./plan.ts";
+import { exemptFiles, filesMaxOf, isChild, pathsOf, type Unit } from "./plan.ts";
 import type { Requirement } from "./requirement.ts";
 import type { Package } from "../project/packages.ts";
 import { isSpecRequirement, sectionMistakes, type Scope } from "./sections.ts";
@@ -22,6 +22,8 @@ export interface Bounds {
   /** A person asked for several units. */
   readonly splits?: boolean;
   readonly filesMax: number;
+  /** Whether a file only tells of the code; a few such may come on top of `filesMax`. */
+  readonly isDocumentation?: (path: string) => boolean;
   readonly linesMax: number;
   /** Whether a unit may be a part for a child run. */
   readonly parts: boolean;
@@ -73,9 +75,10 @@ export function briefMistakes(brief: Brief, bounds: Bounds): readonly string[] {
 const commandCharsMax = 300;
 
 function unitMistakes(unit: Unit, earlier: readonly Unit[], bounds: Bounds): readonly string[] {
-  const { parts, mayWrite, isTest } = bounds;
+  const { parts, mayWrite, isTest, isDocumentation = () => false } = bounds;
   const filesMax = filesMaxOf(unit, bounds.filesMax);
-  const files = pathsOf({ ...unit, tests: [] }).filter((path) => !isTest(path)).length;
+  const paths = pathsOf({ ...unit, tests: [] }).filter((path) => !isTest(path));
+  const files = paths.length - exemptFiles(paths.length, paths.filter(isDocumentation).length);
   const rules: readonly (readonly [broken: boolean, mistake: string])[] = [
     [unit.title === "" || unit.does === "", "it needs a title and `does:`"],
     [

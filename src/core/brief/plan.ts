@@ -82,6 +82,12 @@ export const codePathsOf = (unit: Unit): readonly string[] => pathsOf({ ...unit,
 export const filesMaxOf = ({ mechanical = 0 }: Unit, usualMax: number): number =>
   Math.max(usualMax, 2 * mechanical);
 
+const docFilesMax = 3;
+
+/** How many of a change's files are beyond that limit: documentation that comes with code. */
+export const exemptFiles = (files: number, documents: number): number =>
+  documents === files ? 0 : Math.min(docFilesMax, documents);
+
 /** Whether a path is one of these files, or is in one of these folders. */
 export const owns = (owned: readonly string[], path: string): boolean =>
   owned.some((one) => path === one || path.startsWith(`${one}/`));

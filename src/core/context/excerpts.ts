@@ -1,4 +1,5 @@
 // The code that a brief refers to, for those who write the change and its tests.
+import { isDocument } from "../convention/conventions.ts";
 import { languageOf } from "../language/table.ts";
 import type { Path } from "../tree.ts";
 import { definitionsOf } from "./definitions.ts";
@@ -11,6 +12,7 @@ import {
   textIn,
   type Definition,
   type File,
+  type Part,
   type Range,
 } from "./file.ts";
 import { lastPart, nearestFirst, type Place, type Seen, type Sources } from "./look.ts";
@@ -57,6 +59,8 @@ function absence(path: Path, { tree }: Sources): string {
 const docCharsMax = 2000;
 /** Of a file that only gets a new symbol, the most similar ones are enough. */
 const surroundingsCharsMax = 4000;
+/** A document that changes beside code needs an edit or two, wherever they belong. */
+const sideDocumentCharsMax = 2500;
 
 /**
  * The referenced code verbatim with its imports, then what it calls, in at most `charsMax`.
@@ -71,13 +75,16 @@ export function excerpts(
   const view = openView(charsMax);
   const targets = targetsOf(refs, sources, view);
   for (const { file } of targets) addImports(view, file, charsMax / 5 / targets.length);
+  const hasCode = targets.some(({ file }) => !isDocument(file.path));
   const wanted = targets
     .flatMap(({ file, ranges }) =>
       (ranges.length > 0 ? ranges : [file]).map((range) => {
         const symbol = file.symbols.find((one) => one === range);
         const parts = symbol ? folded(file, symbol, docCharsMax) : [range];
         const size = parts.reduce((sum, part) => sum + textIn(file, part).length, 0);
-        const most = ranges.length > 0 ? charsMax : surroundingsCharsMax;
+        const isAside = hasCode && range === file && isDocument(file.path);
+        const usual = ranges.length > 0 ? charsMax : surroundingsCharsMax;
+        const most = isAside ? sideDocumentCharsMax : usual;
         // Symbols and lines were chosen with more care than whole files.
         return { file, range, parts, size, most, weight: range === file ? 1 : 3 };
       }),
@@ -178,7 +185,7 @@ export function signatures(refs: readonly string[], sources: Sources, charsMax: 
     const rows = file.symbols
       .filter((one) => ranges.some(({ from, to }) => from <= one.to && one.from <= to))
       .map((one) => `${one.name.includes(".") ? "  " : ""}${signatureOf(file, one)}`);
-    const more = `[more: READ ${file.path}]`;
+    const more = `[more in ${file.path}]`;
     return rows.length > 0 ? [{ rows: [`Signatures in ${file.path}:`, ...rows], more }] : [];
   });
   const needs = lists.map(({ rows, more }) => [...rows, more, ""].join("  ").length);
@@ -193,14 +200,17 @@ export function signatures(refs: readonly string[], sources: Sources, charsMax: 
 /**
  * Of each test file its imports and helpers, the tests most relevant to `words` and its last
  * lines; for a new file the beginning of its nearest neighbour. At most `charsMax`.
+ * @param changed references to the code under test; a test that is named after it comes first.
  */
 export function testExcerpts(
   refs: readonly string[],
   sources: Sources,
   words: string,
   charsMax: number,
+  changed: readonly string[] = [],
 ): string {
   const view = openView(charsMax);
+  const subjects = changed.flatMap((ref) => parseRef(ref)?.symbol ?? []).map(lastPart);
   const targets = targetsOf(refs, sources, view).toSorted((a, b) => a.file.to - b.file.to);
   const added = refs.flatMap((ref) => refPath(ref) ?? []).filter((path) => !sources.tree.has(path));
   for (const path of new Set(added)) {
@@ -210,7 +220,7 @@ export function testExcerpts(
     view.addStart(file, { from: importsOf(file)[0]?.from ?? 1, to: file.to }, share);
   }
   const wanted = targets.flatMap((target, i) => {
-    const tests = addTests(view, target, words, view.room() / (targets.length - i));
+    const tests = addTests(view, target, { words, subjects }, view.room() / (targets.length - i));
     return tests.map((test) => ({ file: target.file, test }));
   });
   for (const { file, test } of wanted) view.add(file, [test]);
@@ -229,10 +239,34 @@ function neighbourOf(path: Path, sources: Sources): File | null {
   return files.find((file) => testsIn(file).length > 0) ?? files[0] ?? null;
 }
 
-const testsMax = 5;
+/** Neighbours show the style and the place for new cases; more of them add only cost. */
+const testsMax = 2;
+
+interface Topic {
+  readonly words: string;
+  /** Names of the symbols that change. */
+  readonly subjects: readonly string[];
+}
+
+/** The tests that are most about a topic: those named after a subject, or else by its words. */
+function testsAbout(file: File, tests: readonly Part[], { words, subjects }: Topic) {
+  const bare = (name: string) => name.toLowerCase().replace(/^test|[\W_]/gu, "");
+  const own = tests.filter(({ name }) =>
+    subjects.some((one) => bare(name.split(" ").at(-1) ?? "") === bare(one)),
+  );
+  return own.length > 0 ? own : byRelevance(file, tests, words, 0.4).slice(0, testsMax);
+}
+
+/** The line that opens a test's body: the last one at its indentation that opens a block. */
+function bodyStart(file: File, test: Range): number {
+  const lines = textIn(file, test).split("\n");
+  const indent = lines[0]?.search(/\S/u);
+  const at = lines.findLastIndex((line) => line.search(/\S/u) === indent && /[:{]$/u.test(line));
+  return test.from + Math.max(0, at);
+}
 
 /** Returns the tests worth showing, which may fit into room that other files leave. */
-function addTests(view: View, { file, ranges }: Target, words: string, costMax: number): Range[] {
+function addTests(view: View, { file, ranges }: Target, topic: Topic, costMax: number): Range[] {
   if (view.add(file, [file], Math.min(3000, costMax))) return [];
   const floor = view.room() - costMax;
   const left = (): number => view.room() - floor;
@@ -241,7 +275,7 @@ function addTests(view: View, { file, ranges }: Target, words: string, costMax: 
   view.add(file, [{ from: Math.max(1, file.to - 5), to: file.to }], left() / 2);
   const tests = all.filter((one, i) => (all[i + 1]?.from ?? Infinity) > one.to);
   if (tests.length === 0) {
-    addRelevant(view, file, file, words, left());
+    addRelevant(view, file, file, topic.words, left());
     return [];
   }
   const groups = all.filter((one, i) => (all[i + 1]?.from ?? Infinity) <= one.to);
@@ -250,18 +284,17 @@ function addTests(view: View, { file, ranges }: Target, words: string, costMax: 
     ...test,
     name: [...groupsOf(test), test].map(({ name }) => name.replaceAll(".", " ")).join(" "),
   }));
-  const relevant = byRelevance(file, titled, words, 0.4).slice(0, testsMax);
+  const relevant = testsAbout(file, titled, topic);
   const named = ranges.filter((range) => range !== file);
   const best = [...named, ...(relevant.length > 0 ? relevant : tests.slice(-2))];
   for (const [i, test] of best.entries()) {
     const openings = groupsOf(test).map(({ from }) => ({ from, to: from }));
     if (!view.add(file, [...openings, test], left())) {
       if (i > 0) continue;
-      view.add(
-        file,
-        [...openings, { from: Math.max(test.from, test.to - 7), to: test.to }],
-        left(),
-      );
+      const last = (line: number) => ({ from: Math.max(test.from, line - 7), to: line });
+      view.add(file, [...openings, last(test.to)], left());
+      // New rows go at the end of a table, which stands above the body.
+      view.add(file, [last(bodyStart(file, test))], left() / 2);
       view.addStart(file, test, left() * 0.6);
     }
     const used = new Set(textIn(file, test).match(/[\w$]+/g));

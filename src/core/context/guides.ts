@@ -47,12 +47,12 @@ export function guidesText(tree: Tree, paths: readonly string[], charsMax: numbe
     .toSorted((a, b) => depthOf(b.guide) - depthOf(a.guide))
     .map(({ guide: { path, folder, text }, chars }) => {
       const scope = folder === "" ? "the whole repository" : `${folder}/`;
-      const rest = chars < text.length ? `\n[the rest is left out; READ ${path} shows it]` : "";
+      const rest = chars < text.length ? `\n[the rest is in ${path}]` : "";
       return `--- ${path}, for ${scope}\n${text.slice(0, chars).toWellFormed()}${rest}`;
     });
   const applied = new Set(["", ...paths.flatMap(upFrom)]);
   const others = [...files].flatMap(([folder, names]) => (applied.has(folder) ? [] : names));
-  const elsewhere = `--- for other folders, to READ before you change files there: `;
+  const elsewhere = `--- for other folders, to read before you change files there: `;
   return [
     ...parts,
     ...(others.length > 0 ? [elsewhere + others.slice(0, listedMax).join(", ")] : []),

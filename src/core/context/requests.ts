@@ -107,7 +107,7 @@ function show(
   charsMax: number,
   exact: boolean,
 ): string {
-  const view = openView(charsMax);
+  const view = openView(charsMax, "READ ");
   const large = places.filter(
     ({ file, range }) => !view.add(file, [range], charsMax / places.length),
   );

@@ -8,7 +8,7 @@ export interface View {
   has(file: File, range: Range): boolean;
   /**
    * Adds all ranges, or none if they cost more than `costMax` or the room that is left.
-   * @param of what they are taken from: its missing lines are replaced by a request for them.
+   * @param of what they are taken from: its missing lines are named.
    */
   add(file: File, ranges: readonly Range[], costMax?: number, of?: Range): boolean;
   /** Adds as many of the first lines as fit; false if none does. */
@@ -24,8 +24,11 @@ interface Chosen {
   readonly text: string;
 }
 
-/** An empty view whose text never exceeds `charsMax`. */
-export function openView(charsMax: number): View {
+/**
+ * An empty view whose text never exceeds `charsMax`.
+ * @param request stands before missing lines, for an agent that reads on with look-ups.
+ */
+export function openView(charsMax: number, request = ""): View {
   const files = new Map<Path, Chosen>();
   const notes = new Set<string>();
   let room = charsMax;
@@ -33,7 +36,7 @@ export function openView(charsMax: number): View {
     const before = files.get(file.path) ?? { shown: [], wanted: [], text: "" };
     const shown = merged(file, [...before.shown, ...ranges]);
     const wanted = of ? merged(file, [...before.wanted, of]) : before.wanted;
-    const text = render(file, shown, wanted);
+    const text = render(file, shown, wanted, request);
     return { shown, wanted, text, cost: text.length - before.text.length };
   };
   const add: View["add"] = (file, ranges, costMax = room, of) => {
@@ -88,7 +91,7 @@ function merged(file: File, ranges: readonly Range[]): readonly Range[] {
 export const headingOf = (file: File, { from, to }: Range): string =>
   `--- ${file.path} ${from}-${to}${to === file.to ? " (to the end)" : ""}`;
 
-function render(file: File, shown: readonly Range[], wanted: readonly Range[]): string {
+function render(file: File, shown: readonly Range[], wanted: readonly Range[], request: string) {
   const texts = shown.map((range) => {
     const lines = file.lines.slice(range.from - 1, range.to);
     const body = lines.map((line) => (line.length > 1000 ? cutLine(line, 200) : line)).join("\n");
@@ -96,7 +99,7 @@ function render(file: File, shown: readonly Range[], wanted: readonly Range[]): 
   });
   const gaps = wanted
     .flatMap((range) => without(range, shown))
-    .map(({ from, to }) => ({ from, text: `[not shown: READ ${file.path} ${from}-${to}]\n` }));
+    .map(({ from, to }) => ({ from, text: `[not shown: ${request}${file.path} ${from}-${to}]\n` }));
   const ordered = [...texts, ...gaps].sort((a, b) => a.from - b.from);
   return ordered.map((one) => one.text).join("");
 }

@@ -63,12 +63,14 @@ export const waivesReadme = (text: string): boolean => waivers.some((one) => one
 /** What an author is told beforehand. @param paths the files that the unit is to change. */
 export function expectedOf(given: Documenting, paths: readonly Path[]): readonly string[] {
   const { conventions, tree, syntax } = given;
+  const named = new Set<Path>();
   const lines = (conventions.docs ? paths.slice(0, 5) : []).flatMap((path) => {
     const neighbors = neighborsOf(tree, path, syntax);
     const readme = writableReadme(given, path);
-    const excerpt = readme && describedIn(readme.text, neighbors);
+    const excerpt = readme && !named.has(readme.path) && describedIn(readme.text, neighbors);
+    if (readme && excerpt) named.add(readme.path);
     return [
-      ...(areCommented(neighbors) ? ["Give each new public name a doc comment."] : []),
+      ...(areCommented(neighbors) ? ["If you add a public name, give it a doc comment."] : []),
       ...(readme && excerpt ? [askForReadme(readme, excerpt)] : []),
     ];
   });

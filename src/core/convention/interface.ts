@@ -82,6 +82,11 @@ export function describedIn(readme: string, neighbors: readonly Exported[]): str
   return excerptAt(readme, Math.max(...callable.map((one) => mentionIn(readme, one))));
 }
 
-/** From the start of the line at an offset. */
-export const excerptAt = (text: string, at: number): string =>
-  clipped(text.slice(text.lastIndexOf("\n", at) + 1), 600);
+const excerptCharsMax = 600;
+
+/** Whole lines from the one at an offset, so that an edit can quote them. */
+export function excerptAt(text: string, at: number): string {
+  const rest = text.slice(text.lastIndexOf("\n", at) + 1);
+  const end = rest.length > excerptCharsMax ? rest.lastIndexOf("\n", excerptCharsMax) : -1;
+  return end > 0 ? rest.slice(0, end) : clipped(rest, excerptCharsMax);
+}

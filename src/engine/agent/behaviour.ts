@@ -20,10 +20,12 @@ import { changesBetween } from "../tree/trees.ts";
 import type { Workplace } from "./agents.ts";
 import {
   codeOf,
+  goalsOf,
   malformed,
   share,
+  toRead,
   unitSections,
-  unitWords,
+  unitWithoutMeans,
   wordsOf,
   type Job,
   type UnitContext,
@@ -43,7 +45,9 @@ export async function scriptJob(task: TaskOf<"script">, context: UnitContext): P
   const long = task.versions.reduce((sum, { diff }) => sum + diff.length, 0) > 20_000;
   const code = long
     ? ""
-    : await read(tree, (sources) => codeOf(unit, sources, wordsOf(context), share(context, 7000)));
+    : await read(tree, (sources) =>
+        codeOf(toRead(unit), sources, wordsOf(context), share(context, 5000)),
+      );
   const version = edited(tree, task.versions[0]?.edits ?? []);
   /** A script that works, while its author is asked for rows that people can read. */
   const latest = { usable: null as Answer | null };
@@ -51,7 +55,11 @@ export async function scriptJob(task: TaskOf<"script">, context: UnitContext): P
     task,
     memory: { latest },
     asked: askScript(
-      [...unitSections(context), ["today's code", code], ...versionSections(task.versions, tree)],
+      [
+        ...unitSections(context, goalsOf(context)),
+        ["today's code", code],
+        ...versionSections(task.versions, tree),
+      ],
       task,
       harness.instructions,
       isNewCode(unit),
@@ -106,18 +114,6 @@ function versionSections(versions: readonly Patch[], base: Tree): readonly Secti
   });
 }
 
-/**
- * Ballots accept what the unit prescribes, even against the issue. So they read how a unit is to
- * be built only where it tells them which part of the work is this unit's.
- */
-function unitForBallots(context: UnitContext): string {
-  const { run, unit, index } = context;
-  const isWhole = run.plan.units.length === 1 && requirementsOf(run, index).length > 0;
-  return unitWords(
-    isWhole && !isNewCode(unit) ? { ...context, unit: { ...unit, does: "" } } : context,
-  );
-}
-
 const documented = "The repository expects documentation with a change; its wording is free.";
 
 /** A ballot on results. Every other one sees the versions in reverse, so no place is favoured. */
@@ -131,7 +127,7 @@ export function reviewJob(given: TaskOf<"review">, context: UnitContext): Job {
   );
   const setup = requirements.find(({ example }) => example)?.example?.setup ?? "";
   const sections = [
-    ...unitSections(context, `${unitForBallots(context)}\n${sentences}`),
+    ...unitSections(context, `${unitWithoutMeans(context)}\n${sentences}`),
     checkedSection(context),
     provedSection(context),
     ["documentation", versions.some(({ docs }) => docs?.brought.length) ? documented : ""] as const,

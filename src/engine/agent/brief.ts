@@ -26,6 +26,7 @@ import { resolvePath } from "../../core/tree.ts";
 import { mentionsWorkflows } from "../../core/patch/withheld.ts";
 import { isInFolder } from "../../core/project/folder.ts";
 import { homeOf } from "../../core/verify/dependencies.ts";
+import { isDocumentation } from "../../core/convention/documentation.ts";
 import { clipped } from "../../core/clip.ts";
 import { ran, type RunSandbox } from "../verification/sandbox.ts";
 import { tryBrief } from "./examples.ts";
@@ -38,6 +39,7 @@ import {
   malformed,
   projectSection,
   share,
+  toRead,
   type Checked,
   type Context,
   type Job,
@@ -160,8 +162,8 @@ export async function approvalJob(task: TaskOf<"approval">, context: Context): P
   const turned = <T>(list: readonly T[]) => (task.n % 2 === 0 ? list : list.toReversed());
   const briefs = turned(task.briefs);
   const units = briefs.flatMap((brief) => (brief.kind === "change" ? brief.units : []));
-  const refs = { files: units.flatMap((u) => u.files), context: units.flatMap((u) => u.context) };
-  const [words, chars] = [issueOf(run), share(context, 7000)];
+  const refs = toRead({ files: units.flatMap((unit) => unit.files) });
+  const [words, chars] = [issueOf(run), share(context, 5000)];
   const code = await read(tree, (sources) =>
     refs.files.length > 0
       ? codeOf(shownRefs(refs, context), sources, words, chars)
@@ -184,7 +186,7 @@ export async function approvalJob(task: TaskOf<"approval">, context: Context): P
 }
 
 function boundsOf({ run, index, tree, sandbox }: Context): Bounds {
-  const { config, parent } = run.started;
+  const { config, parent, conventions } = run.started;
   const { unitsMax, filesPerUnitMax, runDepthMax } = config.limits;
   // A pull request to the base branch cannot become one of several into the run branch.
   const published = run.single && run.units[0]?.branch !== null;
@@ -204,6 +206,7 @@ function boundsOf({ run, index, tree, sandbox }: Context): Bounds {
     unitsMax: index === null ? unitsMax : free,
     ...scopeOf(run, index === null ? null : (run.plan.units[index] ?? null)),
     filesMax: filesPerUnitMax,
+    isDocumentation: (path) => conventions !== undefined && isDocumentation(conventions, path),
     linesMax: unitLinesMax(config),
     parts: index === null && (parent?.depth ?? 0) < runDepthMax,
     metrics: Object.keys(config.measures),

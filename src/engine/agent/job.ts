@@ -3,6 +3,8 @@ import { interfaceSections } from "../../core/run/unit/interfaces.ts";
 import type { Asked, Section } from "../../core/agent/question.ts";
 import { spoiled, type Handed } from "../../core/agent/reply.ts";
 import { setupHeading } from "../../core/brief/brief.ts";
+import { isNewCode } from "../../core/brief/modules.ts";
+import { isDocument } from "../../core/convention/conventions.ts";
 import { issueText } from "../../core/brief/issue.ts";
 import type { Unit } from "../../core/brief/plan.ts";
 import { requirementsText, unitText } from "../../core/brief/text.ts";
@@ -141,6 +143,22 @@ export const unitWords = ({ run, unit, index }: UnitContext): string =>
 export const wordsOf = (context: UnitContext): string =>
   `${unitWords(context)}\n${requirementsText(requirementsOf(context.run, context.index))}`;
 
+/**
+ * Those who come after the solutions follow what the unit prescribes, even against the issue. So
+ * they read how it is to be built only where that tells them which part of the work is this unit's.
+ */
+export function unitWithoutMeans(context: UnitContext): string {
+  const { run, unit, index } = context;
+  const isWhole = run.plan.units.length === 1 && requirementsOf(run, index).length > 0;
+  return unitWords(
+    isWhole && !isNewCode(unit) ? { ...context, unit: { ...unit, does: "" } } : context,
+  );
+}
+
+/** The same with its requirements. */
+export const goalsOf = (context: UnitContext): string =>
+  `${unitWithoutMeans(context)}\n${requirementsText(requirementsOf(context.run, context.index))}`;
+
 /** What every agent of a unit reads first. */
 export function unitSections(context: UnitContext, words = wordsOf(context)): readonly Section[] {
   const { run, index } = context;
@@ -175,6 +193,12 @@ export const isLarge = ({ lines }: Unit): boolean => lines > 40;
 /** Characters of code for a first prompt: what is wanted, as far as room stays for the rest. */
 export const share = ({ room, run, unit }: Context, wanted: number): number =>
   Math.min(wanted, Math.floor(Math.max(room / 4, room * 0.72 - unitSpecText(run, unit).length)));
+
+/** What an agent that writes no code is shown first: the code that changes, without documents. */
+export function toRead({ files }: Pick<Unit, "files">): Pick<Unit, "files" | "context"> {
+  const code = files.filter((ref) => !isDocument(parseRef(ref)?.path ?? ""));
+  return { files: code.length > 0 ? code : files, context: [] };
+}
 
 /** The code that changes and then, in the room that it leaves, the code around it. */
 export function codeOf(

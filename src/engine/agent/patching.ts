@@ -6,7 +6,7 @@ import { isModular } from "../../core/run/unit/interfaces.ts";
 import { allowances } from "./modules.ts";
 import { stemOf } from "../../core/brief/modules.ts";
 import { isOthers } from "../../core/run/children/ownership.ts";
-import { filesMaxOf, pathsOf } from "../../core/brief/plan.ts";
+import { exemptFiles, filesMaxOf, pathsOf } from "../../core/brief/plan.ts";
 import { spoiled } from "../../core/agent/reply.ts";
 import { unitText } from "../../core/brief/text.ts";
 import { switchesOf, unitLinesMax } from "../../core/config/config.ts";
@@ -47,8 +47,6 @@ import { unitSpecText } from "../../core/run/spec/shown.ts";
 
 /** Room for twice the lines that a unit is planned to have. */
 const diffCharsMax = 120_000;
-/** Documentation that may come with code, beyond the limit of files. */
-const docFilesMax = 3;
 
 const unchanged =
   "the edits leave every file as it is (to make one executable, write `@@ path mode 755`)";
@@ -266,7 +264,7 @@ function judgeEdits(
   const moves = movesIn(edits, tree, withChanges(tree, changes));
   const { conventions } = run.started;
   const code = changes.filter(({ path }) => !conventions || !isDocumentation(conventions, path));
-  const docs = code.length === 0 ? 0 : Math.min(docFilesMax, changes.length - code.length);
+  const docs = exemptFiles(changes.length, changes.length - code.length);
   if (applied.value.length === 0 && !(edits.length === 0 && isRevision(context))) {
     return failed(spoiled("format", unchanged), unchanged);
   }

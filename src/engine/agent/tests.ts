@@ -15,7 +15,7 @@ import type { TaskOf } from "../../core/election/task.ts";
 import { isTestPath } from "../../core/redflag/paths.ts";
 import { listed } from "../../core/verify/verdict.ts";
 import type { RunSandbox } from "../verification/sandbox.ts";
-import { evidenceSections, isLarge, share, unitSections, wordsOf } from "./job.ts";
+import { evidenceSections, goalsOf, isLarge, share, unitSections, wordsOf } from "./job.ts";
 import type { Checked, Job, UnitContext } from "./job.ts";
 import { failed, patching } from "./patching.ts";
 import { isRevision, reviewedEdits } from "./revision.ts";
@@ -47,7 +47,7 @@ export async function testsJob(
   );
   const asked = askTests(
     [
-      ...unitSections(context),
+      ...unitSections(context, task.role === "amend" ? goalsOf(context) : wordsOf(context)),
       importSection(context.run.plan),
       ...evidenceSections(context),
       ["today's interface", signed],
@@ -72,7 +72,7 @@ export async function testSections(
 ): Promise<readonly Section[]> {
   const { run, unit, read } = context;
   const files = await read(tree, (sources) =>
-    testExcerpts(unit.tests, sources, wordsOf(context), chars),
+    testExcerpts(unit.tests, sources, wordsOf(context), chars, unit.files),
   );
   return [
     ["test command", shownTestCommand(run)],

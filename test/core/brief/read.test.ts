@@ -152,3 +152,12 @@ describe("the mistakes of a brief", () => {
     );
   });
 });
+
+it("does not count documentation beside code toward the limit of files", () => {
+  const documented = { ...bounds, isDocumentation: (path: string) => path.endsWith(".md") };
+  const mistakes = (files: string) =>
+    briefMistakes(read(`kind: change\n${unit(files)}tests: none\n${must}`), documented).join();
+  expect(mistakes("a.js, b.js, README.md")).not.toContain("at most 2 files");
+  expect(mistakes("a.js, b.js, c.js, README.md")).toContain("at most 2 files");
+  expect(mistakes("a.md, b.md, c.md")).toContain("at most 2 files");
+});

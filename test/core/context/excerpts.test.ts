@@ -2,7 +2,8 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { excerpts, refPath, signatures, testExcerpts } from "../../../src/core/context/excerpts.ts";
-import { files, pythonTest, shop, tableTest, total } from "./shop.ts";
+import { repository } from "./repository.ts";
+import { files, pythonTest, rows, shop, tableTest, total } from "./shop.ts";
 
 it("reads the path of a reference", () => {
   const refs = ["a.js", "a.js#A.#b", "a.js 1-8", "../a.js"];
@@ -19,7 +20,7 @@ it("shows a member with imports and what it calls, and says what is new", () => 
 
 it("shows the head and the relevant parts of a long file", () => {
   const text = excerpts(["src/long.js"], shop, "Fix step150", 1500);
-  expect(text).toMatch(/step0.*not shown: READ src\/long.js 13-450.*return a \+ 150/s);
+  expect(text).toMatch(/step0.*not shown: src\/long.js 13-450.*return a \+ 150/s);
 });
 
 it("shows signatures without bodies", () => {
@@ -35,6 +36,30 @@ it.each([
 ])("shows the author of %s what to build on", (path, parts) => {
   const text = testExcerpts([path], shop, "tax of the total", 1500);
   for (const part of parts) expect(text).toContain(part);
+});
+
+it("shows the end of a long table of cases, where new rows go", () => {
+  const table = `@pytest.mark.parametrize("net", [\n${rows(400, (i) => `    ${i},`)}])`;
+  const test = `${table}\ndef test_tax(net):\n${rows(12, (i) => `    check(net, ${i})`)}`;
+  const path = "test/test_tax.py";
+  const text = testExcerpts([path], repository({ [path]: test }), "tax", 1500);
+  expect(text).toMatch(/ 0,\n.*not shown.* 399,\n\]\)\ndef test_tax/s);
+});
+
+it("shows the test that is named after what changes, and no look-alikes", () => {
+  const test = (name: string) => `def test_${name}():\n    assert tax(${name.length}) == rate`;
+  const others = rows(200, (i) => `def test_other${i}():\n    pass`);
+  const path = "test/test_tax.py";
+  const sources = repository({ [path]: [test("tax_rate"), test("tax"), others].join("\n") });
+  const text = testExcerpts([path], sources, "tax rate", 1500, ["src/tax.py#tax"]);
+  expect(text).toContain(test("tax"));
+  expect(text).not.toContain("assert tax(8)");
+});
+
+it("gives a long document little room beside code, and all of it alone", () => {
+  const sources = repository({ ...files, "README.md": rows(900, (i) => `Use total ${i}.`) });
+  expect(excerpts(["src/cart.js", "README.md"], sources, "total", 9000).length).toBeLessThan(3000);
+  expect(excerpts(["README.md"], sources, "total", 9000).length).toBeGreaterThan(5000);
 });
 
 it("shows exactly the lines that each heading names, none twice, within the size", () => {

@@ -132,7 +132,7 @@ describe("the limit", () => {
   it("cuts the farthest file, and tells the agent and the person", () => {
     const tree = treeOf({ "AGENTS.md": `${top}!`, "a/AGENTS.md": near });
     expect(shown(tree, "a/x")).toContain(near);
-    expect(shown(tree, "a/x")).toContain(`${top}\n[the rest is left out; READ AGENTS.md shows it]`);
+    expect(shown(tree, "a/x")).toContain(`${top}\n[the rest is in AGENTS.md]`);
     expect(guideNotes(tree, defaultConfig)).toEqual([
       "`AGENTS.md`: not given to agents in full. The instruction files that apply to a folder " +
         `may have ${charsMax} characters together. Shorten them, or raise \`limits.contextTokensMax\`.`,

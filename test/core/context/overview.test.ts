@@ -14,7 +14,7 @@ it("shows the named symbol, its outline and its tests, but no benchmark", () => 
 
 it("folds a long docstring visibly", () => {
   const { text } = overview(shop, "tax is wrong", 10_000);
-  expect(text).toMatch(/Adds tax.*\[not shown: READ src\/tax.py 4-302\].*return 2/s);
+  expect(text).toMatch(/Adds tax.*\[not shown: src\/tax.py 4-302\].*return 2/s);
 });
 
 it("shows a document that the issue names", () => {
