@@ -4,55 +4,40 @@ import { describe, expect, it, type TestContext } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
 import { harnessFor } from "../../../src/core/script/harness.ts";
 import { readRows } from "../../../src/core/script/row.ts";
-import { job, treeOf } from "../../sandbox/job.ts";
+import { projectWith, treeOf } from "../../sandbox/job.ts";
 import { finished, isolates, opened } from "../../sandbox/opened.ts";
 
-function toolchainOf(tool: string) {
-  const ask = (program: string, ...words: string[]) => {
-    const { status, stdout } = spawnSync(program, words, { encoding: "utf8" });
-    return status === 0 ? stdout.trim() : "";
-  };
-  const go = tool === "go" && ask("go", "env", "GOROOT");
-  const rust = tool === "cargo" && ask("rustc", "--print", "sysroot");
-  return { slots: 1, ...(go ? { go } : {}), ...(rust ? { rust } : {}) };
-}
-
-async function lacks(tool: string): Promise<boolean> {
-  if (!isolates) return true;
-  const sandbox = await opened(toolchainOf(tool));
-  const outcome = await sandbox.run(job(`command -v ${tool}`));
-  await sandbox.close();
-  return finished(outcome).code !== 0;
-}
+const lacks = (tool: string): boolean => spawnSync("sh", ["-c", `command -v ${tool}`]).status !== 0;
 
 /** Runs the example import of the first file, then the statements, then the calls. */
 const runner =
-  (tool: string, files: Readonly<Record<string, string>>) =>
+  (files: Readonly<Record<string, string>>) =>
   async (test: TestContext, statements: readonly string[], calls: readonly string[] = []) => {
     const tree = treeOf(files);
     const harness = harnessFor(tree, Object.keys(files));
     assert(harness !== null, "the language has a harness");
     const script = harness.scriptOf([harness.setupExample, ...statements].join("\n"), calls);
-    const sandbox = await opened(toolchainOf(tool));
+    const sandbox = await opened({ slots: 1 });
     test.onTestFinished(() => sandbox.close());
-    const outcome = await sandbox.run({ ...harness.job(tree, script), limitMs: 150_000 });
+    const project = projectWith(tree);
+    const outcome = await sandbox.run({ ...harness.job(tree, script), project, limitMs: 150_000 });
     const read = readRows(finished(outcome).output);
     return { ...read, rows: read.rows.map(({ input, result }) => `${input} → ${result}`) };
   };
 
-const typescript = runner("node", {
+const typescript = runner({
   "src/a.ts": `import { Kind, Size } from "./b"; export { Size } from "./b.js";
 export function f(n: Size) { return { n, kind: Kind.B }; }`,
   "src/b.ts": "export enum Kind { A, B }\nexport type Size = number;",
 });
-const commonjs = runner("node", { "a.js": "let n = 0;\nmodule.exports = () => ++n;" });
-const python = runner("python3", { "src/a/__init__.py": "def f(n): return {'n': {1: 1}[n]}" });
-const ruby = runner("ruby", { "lib/a.rb": "def f(n)\n  [1 / n]\nend" });
-const go = runner("go", {
+const commonjs = runner({ "a.js": "let n = 0;\nmodule.exports = () => ++n;" });
+const python = runner({ "src/a/__init__.py": "def f(n): return {'n': {1: 1}[n]}" });
+const ruby = runner({ "lib/a.rb": "def f(n)\n  [1 / n]\nend" });
+const go = runner({
   "a.go": "package a\nfunc F(n int) (int, error) { return 1 / n, nil }\nfunc V() {}",
   "go.mod": "module example.test/a\ngo 1.12",
 });
-const rust = runner("cargo", {
+const rust = runner({
   "src/lib.rs": "pub fn f(n: i32) -> Option<i32> { Some(1 / n) }",
   "Cargo.toml": '[package]\nname = "a-b"\nversion = "0.1.0"',
 });
@@ -65,7 +50,7 @@ it("chooses the first path that has a harness, and keeps scripts out of the comm
   expect(harnessFor(tree, ["README.md", "../a.py"])).toBeNull();
 });
 
-describe.skipIf(!isolates)("a script", { timeout: 180_000 }, async () => {
+describe.skipIf(!isolates)("a script", { timeout: 180_000 }, () => {
   it("loads TypeScript, awaits in order, and survives missing imports", async (test) => {
     const script = [
       'import { g } from "./src/a"; import { h } from "./new";',
@@ -122,7 +107,7 @@ describe.skipIf(!isolates)("a script", { timeout: 180_000 }, async () => {
     });
   });
 
-  it.skipIf(await lacks("python3"))("runs in Python", async (test) => {
+  it.skipIf(lacks("python3"))("runs in Python", async (test) => {
     const script = ["from a import g, f", "async def h(): return object()", "show(lambda: f( 1 ))"];
     const calls = [
       "f(0)",
@@ -153,7 +138,7 @@ describe.skipIf(!isolates)("a script", { timeout: 180_000 }, async () => {
     `);
   });
 
-  it.skipIf(await lacks("ruby"))("runs in Ruby", async (test) => {
+  it.skipIf(lacks("ruby"))("runs in Ruby", async (test) => {
     const script = ['require "new"', "show { f(1) }"];
     const calls = ["f(0)", "New", "exit!(2)", "Object.new", "puts 'é'"];
     expect(await ruby(test, script, calls)).toMatchInlineSnapshot(`
@@ -172,12 +157,13 @@ describe.skipIf(!isolates)("a script", { timeout: 180_000 }, async () => {
     `);
   });
 
-  it.skipIf(await lacks("go"))("runs in Go", async (test) => {
+  it.skipIf(lacks("go"))("runs in Go", async (test) => {
     const script = [
       'import "example.test/a/missing"',
       "n := 1 // unused once its row is replaced",
       'for _, s := range []string{"é"} { show("loop", func() any { return a.G(s) }) }',
       'show("two", func() any { return a.F(1) })',
+      `show("long", func() any { return len("${"x".repeat(300)}") + a.G() })`,
     ];
     const calls = ["a.F(0)", "a.G(n)", "a.F(", "a.F(1 1)", "a.V()", "os.Exit(2)", "missing.F()"];
     expect(await go(test, script, [...calls, "&map[int]int{2: 1, 1: 2}"])).toMatchInlineSnapshot(`
@@ -187,6 +173,7 @@ describe.skipIf(!isolates)("a script", { timeout: 180_000 }, async () => {
         "rows": [
           "loop → does not compile: undefined: a.G",
           "two → (1, nil)",
+          "long → does not compile: undefined: a.G",
           "a.F(0) → panics: runtime error: integer divide by zero",
           "a.G(n) → does not compile: undefined: a.G",
           "a.F( → does not compile: syntax error",
@@ -200,7 +187,7 @@ describe.skipIf(!isolates)("a script", { timeout: 180_000 }, async () => {
     `);
   });
 
-  it.skipIf(await lacks("cargo"))("runs in Rust", async (test) => {
+  it.skipIf(lacks("cargo"))("runs in Rust", async (test) => {
     const script = ["use a_b::{f, g};", "use std::collections::HashSet;"];
     const calls = ["f(1)", "f(0)", 'g("é")', "std::process::exit(2)", "HashSet::from([3, 1, 2])"];
     expect(await rust(test, script, calls)).toMatchInlineSnapshot(`

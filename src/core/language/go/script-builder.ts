@@ -25,7 +25,9 @@ function scan(code, at, stops) {
 function editFor(line, column, message) {
   const code = source.replace(texts, (text) => "~".repeat(text.length));
   const start = source.split("\n").slice(0, line - 1).reduce((n, one) => n + one.length + 1, 0);
-  const at = start + column - 1;
+  // The compiler gives no column beyond 255. Such a line is a long row, whose call comes last.
+  const row = code.slice(start).split("\n", 1)[0].lastIndexOf("func(");
+  const at = start + (column ? column - 1 : Math.max(0, row));
   if (/imported.* not used|provides package|providing package|is not in std/.test(message)) {
     if (!/not used/.test(message)) console.log(message);
     return [at, source.indexOf('"', source.indexOf('"', at) + 1) + 1, '_ "fmt"'];
@@ -65,7 +67,7 @@ for (let round = 0; ; round += 1) {
   const built = spawnSync("go", ["build", ...flags], { cwd, encoding: "latin1" });
   if (built.status === 0) break;
   const errors = built.stderr ?? "go could not be started: " + built.error.message;
-  const found = [...errors.matchAll(/^(?:\S*quorumscript\/|\.\/)?script\.go:(\d+):(\d+): (.*)/gm)];
+  const found = [...errors.matchAll(/^(?:\S*quorumscript\/|\.\/)?script\.go:(\d+):(\d*):? (.*)/gm)];
   // Errors after a syntax error may only be its consequences.
   const edits = found.slice(0, /syntax error/.test(errors) ? 1 : undefined)
     .map(([, line, column, message]) => editFor(+line, +column, message)).filter(Boolean);
