@@ -33,8 +33,9 @@ const question =
   "`kind: question`, `question: …`, and a line `option: …` for each reading.";
 
 const keysRule =
-  "files: the path#symbol or path of all that changes besides tests, new ones too, with commas; " +
-  "none where only tests change. Its authors are shown these. Manifests and CI cannot change. " +
+  "files: the path#symbol or path of all that changes besides tests, new files and documents " +
+  "too, with commas; none where only tests change. Its authors are shown these. Manifests and " +
+  "CI cannot change. " +
   "tests: where its tests belong, and snapshots that change, or `none`.\n" +
   "Optional: context: what else its authors must see. facts: what you had to search or try and " +
   "they need too. outdated (one a line): an existing test that asserts what the issue calls " +
@@ -94,8 +95,8 @@ export function askBrief(
         : bounds.splits
           ? "Write at least two units: repeat from `unit:`, with `after: 1` where one needs unit 1."
           : "Each unit costs several agents, so one fix or feature is one unit. Split only " +
-            `independent features, or what exceeds ${linesMax} lines or ${filesMax} files, ` +
-            `into as few units as possible: repeat from \`unit:\`, with \`after: 1\` where ` +
+            `independent features, or what exceeds ${linesMax} lines or ${filesMax} files of ` +
+            `code, into as few units as possible: repeat from \`unit:\`, with \`after: 1\` where ` +
             "one needs unit 1.",
     ...(parts && !bounds.modules
       ? [`Beyond ${unitsMax} units, write \`part:\` for \`unit:\`; it is split later.`]

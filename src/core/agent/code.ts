@@ -41,8 +41,8 @@ const write =
 const repair =
   "The change shown was made for the unit, and reviewers refuse some of its results. It is " +
   "already applied to the code that you see and edit. Fix the cause of those results, for every " +
-  "input that it affects, and keep its other results as they are. Where the unit prescribes what was refused, the reviewers win. " +
-  "Tests for those results are added afterwards.";
+  "input that it affects, and keep its other results as they are. Where the unit prescribes what " +
+  "was refused, the reviewers win. Tests for those results are added afterwards.";
 
 /** The question for new code, or for a repair. */
 export function askCode(

@@ -27,7 +27,8 @@ breaks: 7 - round(null) gave 0 and now throws
 
 asked: a change of the kind that the issue asks for, also for inputs that it does not name.
 fine: a result as today; a change for input that fails today, or that is too contrived for any \
-real caller; a side effect that no solution could avoid; or each of several results of one call that would all do.
+real caller; or a side effect that no solution could avoid. Where versions give different results \
+for one call and each would do, all of them are fine and none is asked.
 misses: the issue asks for something else, also where the result is as today. A fault that \
 today's code has anyway and that the issue does not name is fine.
 breaks: a call that callers may make works today, and its result changes although the issue could \

@@ -74,7 +74,8 @@ export function briefText(brief: Brief): string {
         const declared = unit.interface
           ? `\nAbout ${unit.lines} lines. Interface: ${unit.interface}`
           : "";
-        return `${head}: ${unitText(unit)}\n${where}${declared}`;
+        const facts = unit.facts ? `\nIts author found out: ${unit.facts}` : "";
+        return `${head}: ${unitText(unit)}\n${where}${declared}${facts}`;
       });
       return [
         ...units,
