@@ -80,6 +80,7 @@ export function askReview(
   const failing = review.suites.filter(({ key }) =>
     findings.some((one) => one.kind === "case" && one.suite === key),
   );
+  const hasCalls = findings.some(({ kind }) => kind === "result");
   const listed = (required: boolean): string => {
     const some = findings.filter((one) => one.required === required);
     const rows = Map.groupBy(some, (one) => (one.kind === "result" ? one.row : one.id));
@@ -98,7 +99,10 @@ export function askReview(
       ...sections,
       ["refused earlier, whatever the unit says", review.refusals?.join("\n") ?? ""],
       ...failing.map(({ diff }): Section => ["new tests", diff]),
-      ["what the calls rely on", scriptsText(withoutRepeatedImports(review.scripts))],
+      [
+        "what the calls rely on",
+        hasCalls ? scriptsText(withoutRepeatedImports(given.scripts)) : "",
+      ],
       ["findings", listed(true)],
       ["unchanged", listed(false)],
     ],
@@ -134,8 +138,9 @@ function rowText(row: readonly Finding[], { versions, findings }: TaskOf<"review
     const who = letters.join(" ");
     const question = one.required ? ": does its text do what is asked?" : "";
     if (one.kind === "version") return `${number} version ${who} as a whole${question}`;
+    const where = who || "an earlier version, so judge only whether the test is right";
     if (one.kind === "case")
-      return `${number} the test "${one.name}" fails on ${who}:\n${clipped(one.error, 4 * chars)}`;
+      return `${number} the test "${one.name}" fails on ${where}:\n${clipped(one.error, 4 * chars)}`;
     if (!one.required || (row.length === 1 && one.result === one.today))
       return `${number} ${one.input} still gives ${around(one.result, [`${one.result}.`], 200)}`;
     const today = one.today && `  today: ${around(one.today, results, Math.min(240, chars))}\n`;

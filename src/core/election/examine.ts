@@ -137,7 +137,7 @@ export function examine(
   // A later text is read where an earlier one was refused for what no script shows.
   const unseen = before.ruled.some(({ kind, objections }) => kind === "version" && objections > 0);
   if (findings.some(({ required }) => required || unseen)) {
-    const shown = versions.filter(({ key }) => findings.some((one) => one.versions.includes(key)));
+    const shown = versionsToRead(versions, findings);
     const assignment = { role: "review", versions: shown, suites, scripts, findings } as const;
     const panel = isContested(all, before, panels) ? panelOf(panels.ballots) : panels.ballots;
     const refusals = [...new Set(before.ruled.filter(isRefused).map(({ why }) => why))];
@@ -148,6 +148,14 @@ export function examine(
   const judged = all.map((one) => ({ ...one, ...(rulings.get(one.id) ?? unopposed) }));
   const ruled = panels.isNew ? judged.map((one) => besideRivals(one, judged)) : judged;
   return { kind: "examined", suites, scripts, ruled, rulings, rounds };
+}
+
+/** A version that ballots have read is not shown again only because a later test fails on it. */
+function versionsToRead(versions: readonly Patch[], findings: readonly Finding[]) {
+  const named = (some: readonly Finding[]) =>
+    versions.filter(({ key }) => some.some((one) => one.versions.includes(key)));
+  const unread = named(findings.filter(({ kind }) => kind !== "case"));
+  return unread.length > 0 ? unread : named(findings);
 }
 
 /** New code differs in what nothing prescribes: results that are both accepted are equally good. */

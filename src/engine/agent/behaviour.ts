@@ -31,7 +31,7 @@ import {
   type UnitContext,
 } from "./job.ts";
 import { cellsOf, examplesScript, harnessOf, isSlip, runScript } from "./scripts.ts";
-import { edited, failuresIn, tryTests } from "./suites.ts";
+import { edited, failuresIn, leavesIn, tryTests } from "./suites.ts";
 import { checkedSection } from "./whole/duty.ts";
 import { withContract } from "../../core/brief/contracts.ts";
 
@@ -159,7 +159,7 @@ export async function observe(action: ActionOf<"observe">, place: Workplace): Pr
   const runs = suites.map(async ({ key, edits }) => {
     const tried = await tryTests({ ...place, sandbox }, unit, code, edits);
     const passed = tried.fresh.filter((name) => !tried.failed.some((one) => one.name === name));
-    return { suite: key, passed, failed: failuresIn(tried) };
+    return { suite: key, passed, failed: leavesIn(failuresIn(tried)) };
   });
   const [cells, tried] = await Promise.all([shown, Promise.all(runs)]);
   return {

@@ -29,7 +29,7 @@ import { failed, patching } from "./patching.ts";
 import { reviewedEdits } from "./revision.ts";
 import { cellsOf, examplesScript, harnessOf } from "./scripts.ts";
 import { withSummary } from "./summary.ts";
-import { edited, failuresIn, failuresText, isInside, tryTests } from "./suites.ts";
+import { edited, failuresIn, failuresText, leavesIn, tryTests } from "./suites.ts";
 import { importSection } from "../../core/agent/starter.ts";
 import { testDuties } from "../../core/run/spec/shown.ts";
 import { testSections, trySuite } from "./tests.ts";
@@ -160,13 +160,9 @@ async function tryExisting(
     return tests ? { answer } : failed(answer, problem, "If an outdated test alone is the cause");
   }
   const counts = (name: string): boolean => !isOutdated(name, unit.outdated);
-  // A runner may report a group as failed beside the outdated test in it.
-  const leaves = tried.failed.filter(
-    ({ name }) => !tried.failed.some((one) => isInside(one.name, name)),
-  );
   const failures = failuresIn({
     ...tried,
-    failed: leaves.filter(({ name }) => counts(name)),
+    failed: leavesIn(tried.failed).filter(({ name }) => counts(name)),
     // A failure may end the run before later tests.
     lost: tried.failed.length > 0 ? [] : tried.lost.filter(counts),
   });

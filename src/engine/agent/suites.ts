@@ -151,9 +151,12 @@ function asOnBase(base: Reported, part: Reported): Tried | null {
   return { fresh: [], lost: [], failed: [], broken: null, objects: false, tail: "" };
 }
 
-/** Whether a test belongs to a group. */
-export const isInside = (name: string, group: string): boolean =>
+const isInside = (name: string, group: string): boolean =>
   name.startsWith(`${group} > `) || name.startsWith(`${group}/`);
+
+/** Without the groups that a runner reports as failed beside a test in them. */
+export const leavesIn = (failed: SuiteRun["failed"]): SuiteRun["failed"] =>
+  failed.filter(({ name }) => !failed.some((one) => isInside(one.name, name)));
 
 const failedMax = 20;
 

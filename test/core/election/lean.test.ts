@@ -116,6 +116,20 @@ describe("the tests that solutions bring", () => {
     );
   });
 
+  it("do not bring a version that was read before the ballots again", () => {
+    const { asked } = play(
+      lean({
+        ...divided,
+        fails: (version, suite) => (version === "new" && suite === "suite 2" ? "no" : undefined),
+        judge: (one) => (one.kind === "case" ? "misses" : undefined),
+      }),
+    );
+    const shown = asked("review").flatMap((task) =>
+      task.role === "review" && task.round === 1 ? task.versions.map(({ key }) => key) : [],
+    );
+    expect(new Set(shown)).toEqual(new Set(["new#2", "new#3"]));
+  });
+
   it("are merged with their own code where they are as good as others", () => {
     const world = lean({ code: ["new#2", "new"] });
     const flagged: World = {

@@ -81,7 +81,7 @@ describe.skipIf(!isolates)("the author of a script", () => {
 
   it("is told to find where versions differ, and what their authors chose", async () => {
     const { seen, told } = await ask(sandboxed(), task, fenced(direct));
-    expect(seen[0]).toMatch(/input on which they give different results[^]*A: -0 stays/u);
+    expect(seen[0]).toMatch(/of real use on which they give different results[^]*A: -0 stays/u);
     expect(told).toEqual([]);
   });
 

@@ -13,7 +13,7 @@ import { noSandbox } from "../../verification/sandbox.ts";
 import type { Workplace } from "../agents.ts";
 import type { Context } from "../job.ts";
 import { runScript } from "../scripts.ts";
-import { failuresIn, isInside, tryTests } from "../suites.ts";
+import { failuresIn, leavesIn, tryTests } from "../suites.ts";
 
 /** Runs test files together. `failed` holds every failing case, without their groups. */
 export async function runSuites(
@@ -30,7 +30,7 @@ export async function runSuites(
   return {
     ...tried,
     passed: tried.fresh.filter((name) => !names.includes(name)),
-    failed: tried.failed.filter(({ name }) => !names.some((one) => isInside(one, name))),
+    failed: leavesIn(tried.failed),
   };
 }
 
