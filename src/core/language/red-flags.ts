@@ -58,6 +58,8 @@ export interface FlagRules {
   readonly withoutBody?: (signature: string) => string;
   /** A symbol can move between the files of a folder without breaking callers. */
   readonly exportsByFolder?: true;
+  /** Files that nothing includes, so that their classes and structures stay their own. */
+  readonly keepsClassesLocal?: RegExp;
   /** Without it, any change to a signature but a new optional parameter breaks callers. */
   readonly dynamicCalls?: DynamicCalls;
   /** Manifests, lockfiles and tool settings that Quorum never writes, in lowercase. */

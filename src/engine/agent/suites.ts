@@ -119,11 +119,12 @@ export async function tryTests(
     cases.lost.length > 0 || (before.code === 0 && tests.length > 0 && cases.fresh.length === 0);
   const stopped = after.limit === "wall" ? "did not end in time" : `hit the ${after.limit} limit`;
   const unbuilt = newlyUnbuilt(before, after).length > 0;
-  const unrun = !after.complete || unbuilt || unloaded || (unexplained && absent);
+  const unrun = !after.complete || unbuilt || (unexplained && absent);
   // An exit code cannot say whether only outdated tests fail; the rewritten tests will.
   const isUnclear = byExitCode && after.code !== 0 && tests.length === 0 && outdated.length > 0;
   const unclear = isUnclear ? "the test command fails" : null;
-  const failure = unrun ? "the tests do not build, load or run to their end" : unclear;
+  const whole = unloaded ? "a test file fails as a whole, or does not load" : unclear;
+  const failure = unrun ? "the tests do not build, load or run to their end" : whole;
   return {
     ...cases,
     failed: byExitCode

@@ -102,6 +102,7 @@ export const redFlags: FlagRules = {
     /\bwill_return\s*\(\s*(?:__wrap_)?(?<name>\w+)\s*,/,
     /\b(?:EXPECT|ON)_CALL\s*\([^,;]*?\b(?<of>\w+)[\s)]*,\s*(?<name>\w+)\b/,
   ],
+  keepsClassesLocal: /\.(?:c|cc|cpp|cxx)$/,
   assertionErrors: /\(\s*\.\.\.\s*\)|Assert|Fail/,
   outlivesCall: declaredBy(
     /\bstatic\b|^(?!return|typedef|struct|class|using)\w[\w: <>]*\s\*?(?=\w+\s*(?:=|;|\{))/,

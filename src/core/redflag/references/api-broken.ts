@@ -27,7 +27,7 @@ export const apiBroken: RedFlag = {
     if (after.has(path) && newParsed === null) return null;
     if (reading.unreleased?.includes(path)) return null;
     const symbols = symbolsAfter(reading);
-    for (const old of oldParsed.symbols.filter(isPublic)) {
+    for (const old of offeredBy(path, oldParsed.symbols)) {
       const kept = symbols.filter(({ name, exported }) => exported && name === old.name);
       const oldOffset = Math.max(
         old.start,
@@ -45,6 +45,16 @@ export const apiBroken: RedFlag = {
 
 export const isPublic = ({ exported, name, signature }: SymbolSpan): boolean =>
   exported && !/(?:^|\.)(?:#|_(?!_\w+__$))/.test(name) && !/^private\s/.test(signature);
+
+/** The symbols of a file that other files can use. */
+function offeredBy(path: string, symbols: readonly SymbolSpan[]): readonly SymbolSpan[] {
+  const types = supportAt(path)?.redFlags.keepsClassesLocal?.test(path)
+    ? symbols.filter(({ kind }) => kind === "class")
+    : [];
+  const isLocal = (one: SymbolSpan): boolean =>
+    types.some(({ start, end }) => start <= one.start && one.end <= end);
+  return symbols.filter((one) => isPublic(one) && !isLocal(one));
+}
 
 /** The file's symbols, or those of its folder where the folder exports them. */
 function symbolsAfter({ path, changes, after, newParsed, syntax }: Reading): readonly SymbolSpan[] {

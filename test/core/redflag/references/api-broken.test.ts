@@ -4,6 +4,7 @@ import { code, examples, f, file } from "../examples.ts";
 const changed = (path: string, old: string, text: string, more = {}) =>
   file(path, text, { files: { [path]: old }, ...more });
 const api = "export function f(a) {\n  return a;\n}\n\nexport const g = (a) => a + 1;\n";
+const struct = (size: number) => `struct S {\n  int stacks[${size}];\n};\n`;
 
 examples("api-broken", {
   raised: [
@@ -19,8 +20,10 @@ examples("api-broken", {
     ),
     changed("src/a.rs", "pub fn f(a: u8) -> u8 {\n    a\n}\n", "fn f(a: u8) -> u8 {\n    a\n}\n"),
     changed("a.rb", "def f(a)\n  a\nend\n", "def f(a, b)\n  a + b\nend\n"),
+    changed("src/a.h", struct(17), struct(18)),
   ],
   quiet: [
+    changed("src/a.c", struct(17), struct(18)),
     changed("a/_b.py", "def f(a):\n    return a\n", ""),
     changed("src/a.js", api, `${api}export const h = 1;\n`),
     changed("src/a.js", api, api.replace("return a;", "return a + 1;")),
