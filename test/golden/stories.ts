@@ -64,11 +64,11 @@ const isBlocked = (run: Run): boolean =>
   run.phase.kind === "blocked" || blockedUnits(run).length > 0;
 
 /** The run asks a question, and a maintainer chooses the first option. */
-async function decided(play: Play, unit: number | null): Promise<Stage> {
+async function decided(play: Play, unit: number | null, more = {}): Promise<Stage> {
   const one = stage(play);
   await until(one, isBlocked);
   const said = { at: one.time.now(), by: maintainer, key: "comment 1", text: "a" };
-  void one.engine().tell(one.started.run, { kind: "chosen", unit, ...said });
+  void one.engine().tell(one.started.run, { kind: "chosen", unit, ...said, ...more });
   await one.play();
   return one;
 }
@@ -167,6 +167,10 @@ export const stories: Readonly<Record<string, Story>> = {
   "chosen-for-run": () => decided({ plan: { units: [unit("u1")] }, unclear: true }, null),
   "chosen-for-unit": () =>
     decided({ troubles: { "Unit u1": "ambiguous" }, config: voting({ scripts: 1 }) }, 0),
+  "chosen-among-solutions": () =>
+    decided({ troubles: { "Unit u1": "ambiguous" }, config: voting({ scripts: 1 }) }, 0, {
+      keepsSolutions: true,
+    }),
   repaired: () => played({ troubles: { "Unit u1": "regression" }, config: voting({ scripts: 1 }) }),
   "new-brief": () =>
     played({ troubles: { "Unit u1": "too hard" }, config: voting({ replan: true }) }),

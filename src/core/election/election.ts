@@ -226,6 +226,12 @@ export interface Election {
 
 export const emptyElection: Election = { samples: [], observations: [] };
 
+/** What was written and run, without the ballots and all that followed from them. */
+export const unjudged = ({ samples, observations }: Election): Election => ({
+  samples: samples.filter(({ role }) => role === "code" || role === "tests" || role === "script"),
+  observations,
+});
+
 /** The sample of a seat, once it has arrived. */
 export const sampleAt = ({ samples }: Election, { role, round, n }: Seat): Sampled | undefined =>
   samples.find((one) => one.role === role && one.round === round && one.n === n);

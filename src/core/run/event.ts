@@ -53,6 +53,8 @@ export type CommandEvent =
       readonly text: string;
       /** The issue of the descendant that asked; absent for the run's own question. */
       readonly issue?: number;
+      /** Absent in older journals, where every answer was followed by new solutions. */
+      readonly keepsSolutions?: true;
     })
   /** `pull`: where it was written; absent for the issue. */
   | (Sent & { readonly kind: "fixRequested"; readonly text: string; readonly pull?: number })

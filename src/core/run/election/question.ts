@@ -5,7 +5,7 @@ import { answerTo } from "../../brief/brief.ts";
 import { lastNumber } from "../../brief/plan.ts";
 import type { EventOf } from "../event.ts";
 import type { Run } from "../state.ts";
-import { retried } from "../unit/transitions.ts";
+import { decided, retried } from "../unit/transitions.ts";
 import { withUnitRevised, revised } from "../unit/plan.ts";
 import { contractAnswered, contractAnswerProblem } from "../contracts/edits.ts";
 
@@ -58,14 +58,14 @@ export function addressed<Q extends OpenQuestion>(open: readonly Q[], reply: str
 export function routed(run: Run, event: EventOf<"chosen">): EventOf<"chosen"> {
   const { asked, text } = addressed(allQuestions(run), event.text);
   const below = asked && asked.issue !== run.started.issue.number && { issue: asked.issue };
-  return { ...event, text, unit: asked?.unit ?? null, ...below };
+  return { ...event, text, unit: asked?.unit ?? null, ...below, keepsSolutions: true };
 }
 
 /**
  * The answer becomes part of the issue for all later agents, and a requirement of the unit that
  * asked. An answer to no question changes nothing.
  */
-export function chosen(run: Run, { by, text, unit }: EventOf<"chosen">): Run {
+export function chosen(run: Run, { by, text, unit, keepsSolutions }: EventOf<"chosen">): Run {
   const own = unit === null ? run.phase : run.units[unit]?.phase;
   const question = own?.kind === "blocked" ? own.question : null;
   const answer = question && answerTo(question, text);
@@ -85,5 +85,7 @@ export function chosen(run: Run, { by, text, unit }: EventOf<"chosen">): Run {
   const units = run.plan.units.map((one, i) =>
     i === unit ? { ...one, requirements: [...one.requirements, id] } : one,
   );
-  return withUnitRevised({ ...after, requirements, plan: { units } }, unit, retried);
+  // Words of the person's own may ask for what no solution and no call has tried.
+  const resumed = keepsSolutions && question.options.includes(answer) ? decided : retried;
+  return withUnitRevised({ ...after, requirements, plan: { units } }, unit, resumed);
 }

@@ -118,6 +118,8 @@ export type UnitPhase =
       readonly draft: string | null;
       /** Its own budget blocks it: the limit, and the election to continue. */
       readonly paused?: { readonly budget: BudgetLimit; readonly phase: UnitPhase };
+      /** The election that asks the question, without the ballots that an answer outdates. */
+      readonly unjudged?: { readonly onto: Sha; readonly election: Election };
     };
 
 export type ElectedPhase = Extract<UnitPhase, { readonly kind: "elected" }>;

@@ -5,6 +5,7 @@ import { decideUnit, faultsIn, type Decided } from "../../election/decide.ts";
 import {
   emptyElection,
   recorded,
+  unjudged,
   type Election,
   type Observation,
   type Sampled,
@@ -129,7 +130,10 @@ export function counted(
       return election === phase.election ? state : { ...state, phase: { ...phase, election } };
     case "blocked": {
       const { cause, question } = result;
-      const blocked: UnitState = { ...withFaults(state, election, context), phase: result };
+      const isKept = question && question.options.length > 0 && !context.decide;
+      const kept = isKept && { unjudged: { onto: phase.onto, election: unjudged(election) } };
+      const known = withFaults(state, election, context);
+      const blocked: UnitState = { ...known, phase: { ...result, ...kept } };
       if (result.blamesEnvironment) return blocked;
       return question ? blocked : rebriefing(remembering(blocked, cause), cause, context);
     }
@@ -207,6 +211,17 @@ export function retried(before: UnitState, context: TransitionContext): UnitStat
   const { paused } = before.phase;
   const funded = { ...state, spend: noSpend };
   return paused ? { ...funded, phase: paused.phase } : restarted(funded, context);
+}
+
+/**
+ * A person chose one of the results that the solutions showed. They and their runs are kept, and
+ * new ballots hold them against the answer; on a branch that has moved, they are written again.
+ */
+export function decided(before: UnitState, context: TransitionContext): UnitState {
+  const state = retried(before, context);
+  const kept = before.phase.kind === "blocked" ? before.phase.unjudged : undefined;
+  if (state.phase.kind !== "voting" || kept?.onto !== state.phase.onto) return state;
+  return { ...state, phase: { ...state.phase, election: kept.election } };
 }
 
 export const noSpend: Sum = { microUsd: 0, tokens: 0 };

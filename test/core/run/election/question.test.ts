@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { questionOf } from "../../../../src/core/run/election/question.ts";
 import type { Event } from "../../../../src/core/run/event.ts";
 import { requirementsOf } from "../../../../src/core/run/unit/plan.ts";
+import { eventsOf } from "../../../golden/golden.ts";
 import {
   briefed,
   failing,
@@ -69,5 +70,24 @@ describe("the questions of units", () => {
     });
     expect(requirementsOf(after, 1)).toHaveLength(1);
     expect(stateOf(after, 0)).toMatchObject({ attempt: 2, phase: { kind: "voting" } });
+  });
+});
+
+describe("the solutions that led to a question", () => {
+  const events = eventsOf("chosen-among-solutions");
+  const at = events.findIndex(({ kind }) => kind === "chosen");
+  const rolesAfter = (text: string, more = {}): readonly string[] => {
+    const answer = { ...chose(0, text), ...more };
+    const { phase } = stateOf(fold(...events.slice(0, at), answer), 0);
+    return phase.kind === "voting" ? phase.election.samples.map(({ role }) => role) : ["none"];
+  };
+
+  it("are judged again after a letter, without their ballots", () => {
+    expect(rolesAfter("A", { keepsSolutions: true })).toEqual(["tests", "code", "code", "script"]);
+  });
+
+  it("are written anew after a person's own words, and in older journals", () => {
+    expect(rolesAfter("Throw an error.", { keepsSolutions: true })).toEqual([]);
+    expect(rolesAfter("A")).toEqual([]);
   });
 });
