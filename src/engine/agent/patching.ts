@@ -201,11 +201,17 @@ async function tryStyled(
   const made = regeneratedIn(written.generation);
   const own = written.edits.filter(({ path }) => !made.includes(path));
   const paths = own.map(({ path }) => path);
-  const { edits, complaints, lines } = await applyStyle(
-    tools,
-    { base, tree: edited(base, written.edits), paths, isAhead: role === "tests" },
-    async (tree, command) => ran(await sandbox.command({ tree, command }, 1)).output,
-  );
+  const draft = { base, tree: edited(base, written.edits), paths, isAhead: role === "tests" };
+  const styled = (isUnbuilt: boolean) =>
+    applyStyle(
+      tools,
+      draft,
+      async (tree, command) => ran(await sandbox.command({ tree, command, isUnbuilt }, 1)).output,
+    );
+  // A build often takes longer than the tools, which were probed without it. It may settle complaints.
+  const quick = await styled(true);
+  const needsBuild = quick.complaints.length > 0 && Boolean(run.findings?.test.build);
+  const { edits, complaints, lines } = needsBuild ? await styled(false) : quick;
   const all = [...own, ...edits];
   const patch =
     edits.length === 0

@@ -35,10 +35,11 @@ export interface RunSandbox {
   tests(tree: Tree, time: number, scope?: Scope, base?: Tree): Promise<Tested>;
   /**
    * A command of Quorum's own: a script's, or a type check.
+   * @param job with `isUnbuilt`, it runs without the detected build step.
    * @param isPatient gives it several times as long.
    */
   command(
-    job: Pick<SandboxJob, "tree" | "command" | "library">,
+    job: Pick<SandboxJob, "tree" | "command" | "library"> & { readonly isUnbuilt?: boolean },
     time: number,
     isPatient?: boolean,
   ): Promise<SandboxOutcome>;
@@ -152,10 +153,11 @@ export function openRunSandboxes(
           : once(job, time, of(scope)));
         return byExitCode ? { ...outcome, byExitCode } : outcome;
       },
-      async command(job, time, isPatient) {
+      async command({ isUnbuilt, ...job }, time, isPatient) {
         const usualMs = limits.scriptSeconds * 1000 + 2 * (run.findings?.buildMs ?? 0);
         const limitMs = isPatient ? patience * usualMs : usualMs;
-        return once({ ...job, ...(await shared(job.tree)), limitMs }, time, of("part"));
+        const unbuilt = isUnbuilt && { setup: run.started.config.setup };
+        return once({ ...job, ...(await shared(job.tree)), ...unbuilt, limitMs }, time, of("part"));
       },
       async step(command, tree, time, base) {
         const terms = {
