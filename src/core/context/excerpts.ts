@@ -298,7 +298,11 @@ function addTests(view: View, { file, ranges }: Target, topic: Topic, costMax: n
       view.addStart(file, test, left() * 0.6);
     }
     const used = new Set(textIn(file, test).match(/[\w$]+/g));
-    for (const helper of file.symbols.filter(({ name }) => used.has(lastPart(name)))) {
+    // Members of other classes only share a name with what the test uses.
+    const near = file.symbols.filter(
+      (one) => !one.name.includes(".") || groupsOf(test).some((group) => contains(group, one)),
+    );
+    for (const helper of near.filter(({ name }) => used.has(lastPart(name)))) {
       view.add(file, [helper], left() / 2);
     }
     // Set-up and tables of cases stand between the start of a group and its first test.

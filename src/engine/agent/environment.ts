@@ -5,7 +5,7 @@ import type { Role } from "../../core/election/election.ts";
 import type { Context, Job } from "./job.ts";
 
 const roles: readonly Role[] = ["brief", "code", "tests"];
-const wordsCharsMax = 300;
+const wordsCharsMax = 500;
 
 const form =
   "Only if no right work could pass, because the test command is wrong or the environment lacks " +

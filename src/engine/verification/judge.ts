@@ -6,7 +6,7 @@ import {
   type Baseline,
 } from "../../core/verify/baseline.ts";
 import { controlTree, seesFailure, type Ran } from "../../core/verify/control.ts";
-import { casesOf, retiredIn, tailOf } from "../../core/verify/cases.ts";
+import { casesOf, errorsOf, retiredIn, tailOf } from "../../core/verify/cases.ts";
 import { exitCode } from "../../core/verify/exit-code.ts";
 import { protect } from "../../core/verify/protect.ts";
 import { listed, verdict, type Verdict } from "../../core/verify/verdict.ts";
@@ -211,11 +211,18 @@ const flakyNote = ({ flaky }: Baseline): string =>
 
 type Refusal = Exclude<Verdict, { readonly kind: "passed" }>;
 
-function refused(result: Refusal, base: Baseline, { ran, output }: Attempt): Said {
+function refused(result: Refusal, base: Baseline, after: Attempt): Said {
   const because = result.because + flakyNote(base);
   return result.kind === "failed"
-    ? said("failed", `${because}\n${tailOf(output, 1200)}`, ran.tests.size)
-    : said("inconclusive", because, ran.tests.size);
+    ? said("failed", `${because}\n${failureText(base, after)}`, after.ran.tests.size)
+    : said("inconclusive", because, after.ran.tests.size);
+}
+
+/** The end of the output, unless that may be about a test which fails on the base too. */
+function failureText(base: Baseline, { ran, output }: Attempt): string {
+  const own = [...base.tests.values()].includes("failed") ? casesOf(base, ran).failed : [];
+  const errors = errorsOf(ran, output, own.slice(0, 2)).map(({ error }) => error);
+  return errors.join("\n") || tailOf(output, 1200);
 }
 
 /** What is judged must be what is pushed: a change of protected files never passes. */

@@ -30,6 +30,8 @@ const exhausted =
   /\b(?:ENOMEM|ENOSPC|EMFILE|EAGAIN)\b|No space left|Cannot allocate mem|temporarily unavailable/u;
 const timedOut =
   /\btimed out\b|\bTimeout(?:Error|Expired|Exception)\b|\bTimeout (?:of |\(?>)|exceeded timeout/iu;
+/** A test of a timeout fails with an ordinary assertion when the machine is too slow for it. */
+const isTimed = /time[_ ]?out/iu;
 
 /**
  * The outcome that may be held against the tree. One that looks like the machine's doing is
@@ -80,7 +82,9 @@ function strainIn(outcome: Ended, known: Ended, byExitCode: boolean): string | n
     (name) => report.tests.get(name) === "failed" && tests.get(name) === "passed",
   );
   const starved = errorsOf(report, output, broken.slice(0, 50))
-    .filter(({ error }) => timedOut.test(error) || exhausted.test(error))
+    .filter(
+      ({ name, error }) => isTimed.test(name) || timedOut.test(error) || exhausted.test(error),
+    )
     .map(({ name }) => name);
   return starved.length === 0 ? null : `ran out of time or resources in ${listed(starved)}`;
 }

@@ -237,3 +237,15 @@ describe("one test that fails with the change, after two passes on the base", ()
     expect(await judge(candidate(fixed), tests)).toMatchObject({ verdict });
   });
 });
+
+it("quotes the error of the test that the change breaks, not of one that fails anyway", async () => {
+  const point = (n: number, name: string, error: string) =>
+    `not ok ${n} - ${name}\n  ---\n  error: '${error}'\n  ...\n`;
+  const end = `${point(2, "old", "always so")}ok 3 - c\n1..3\n# duration_ms 1\n`;
+  const [before, after] = [`ok 1 - a\n${end}`, point(1, "a", "1 !== 2") + end];
+  const { because } = await judge(candidate(changed({ "src/a.js": "new" })), async (tree) =>
+    finished(isBase(tree) ? before : after, 1),
+  );
+  expect(because).toContain("1 !== 2");
+  expect(because).not.toContain("always so");
+});

@@ -15,10 +15,10 @@ const green = (seconds = 1): SandboxOutcome => ({
   output: "ok 1 - a\n1..1\n# duration_ms 1\n",
   ms: seconds * 1000,
 });
-const red = (error: string): SandboxOutcome => ({
+const red = (error: string, name = "a"): SandboxOutcome => ({
   kind: "finished",
   code: 1,
-  output: `not ok 1 - a\n  ---\n  error: '${error}'\n  ...\n1..1\n# duration_ms 1\n`,
+  output: `not ok 1 - ${name}\n  ---\n  error: '${error}'\n  ...\n1..1\n# duration_ms 1\n`,
   ms: 1,
 });
 const late = { kind: "limit", which: "wall", output: "", ms: 1 } as const;
@@ -58,6 +58,25 @@ it.each([
   await ofBase();
   expect([await ofChange(), await ofChange()]).toEqual([result, result]);
   expect(jobs).toEqual(["base 300", "change 300", ...more]);
+});
+
+it("repeats a test of a timeout, whatever its error says", async () => {
+  const timed = { ...green(), output: "ok 1 - test_timeout\n1..1\n# duration_ms 1\n" };
+  const { ofBase, ofChange } = machine(timed, red("1 !== 2", "test_timeout"), timed, timed);
+  await ofBase();
+  expect(await ofChange()).toEqual(timed);
+});
+
+it("leaves the detected build out of a command that asks for that", async () => {
+  const setups: unknown[] = [];
+  const start = async ({ setup }: SandboxJob) => (setups.push(setup), green());
+  const test = { command: "check", source: "", build: { command: "make", source: "" } };
+  const counts = { passed: 1, failed: 0, skipped: 0 };
+  const findings = { test, counts, red: [], lines: [], warnings: [] };
+  const sandbox = openRunSandboxes({ run: start })({ ...run, findings }, () => {});
+  for (const isUnbuilt of [true, false])
+    await sandbox.command({ tree: base, command: "lint", isUnbuilt }, 1);
+  expect(setups).toEqual([null, expect.stringContaining("make")]);
 });
 
 it.each([
