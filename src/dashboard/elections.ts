@@ -73,8 +73,11 @@ export function notePoll(polls: Polls, { before, event, after, used }: Step, foc
   if (isOpen(before, poll)) poll.result = resultOf(poll, after, index);
   if (id !== focus) return;
   const entry = event.kind === "answered" ? event.sample : event.observation;
+  // After a person's choice, an election begins with the solutions of the one that asked.
+  const phase = isOpen(before, poll) ? unpaused(state?.phase) : undefined;
+  const start = phase?.kind === "voting" ? phase.election : emptyElection;
   poll.record = {
-    election: recorded(poll.record?.election ?? emptyElection, entry),
+    election: recorded(poll.record?.election ?? start, entry),
     context: poll.record?.context ?? (index === null ? null : unitContext(before, index)),
   };
 }

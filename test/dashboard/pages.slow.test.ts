@@ -46,6 +46,13 @@ it("follows an election from its first answer to its winner", async () => {
   expect(end).toContain(` ${calls.length} model calls`);
 });
 
+it("shows the solutions that an election kept after a person's choice", async () => {
+  const { journal, get } = stage();
+  const { play, path } = add(journal, "chosen-among-solutions");
+  play();
+  expect((await get(`${path}/u1-2`)).text).toMatch(/Version right Elected/);
+});
+
 it("lists what waits with its question, command and issue, until it is answered", async () => {
   const { journal, get, pass } = stage();
   const asking = add(journal, "chosen-for-unit");
