@@ -159,7 +159,8 @@ export async function observe(action: ActionOf<"observe">, place: Workplace): Pr
   const runs = suites.map(async ({ key, edits }) => {
     const tried = await tryTests({ ...place, sandbox }, unit, code, edits);
     const passed = tried.fresh.filter((name) => !tried.failed.some((one) => one.name === name));
-    return { suite: key, passed, failed: leavesIn(failuresIn(tried)) };
+    const failed = failuresIn({ ...tried, failed: leavesIn(tried.failed) });
+    return { suite: key, passed, failed };
   });
   const [cells, tried] = await Promise.all([shown, Promise.all(runs)]);
   return {
