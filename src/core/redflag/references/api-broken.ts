@@ -52,7 +52,7 @@ function offeredBy(path: string, symbols: readonly SymbolSpan[]): readonly Symbo
     ? symbols.filter(({ kind }) => kind === "class")
     : [];
   const isLocal = (one: SymbolSpan): boolean =>
-    types.some(({ start, end }) => start <= one.start && one.end <= end);
+    types.some((type) => one === type || one.name.startsWith(`${type.name}.`));
   return symbols.filter((one) => isPublic(one) && !isLocal(one));
 }
 

@@ -21,6 +21,7 @@ examples("api-broken", {
     changed("src/a.rs", "pub fn f(a: u8) -> u8 {\n    a\n}\n", "fn f(a: u8) -> u8 {\n    a\n}\n"),
     changed("a.rb", "def f(a)\n  a\nend\n", "def f(a, b)\n  a + b\nend\n"),
     changed("src/a.h", struct(17), struct(18)),
+    changed("src/a.c", "struct S {\n  int n;\n} shared;\n", "struct S {\n  int n;\n};\n"),
   ],
   quiet: [
     changed("src/a.c", struct(17), struct(18)),
