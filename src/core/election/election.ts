@@ -30,7 +30,7 @@ export type Role =
 
 /** Code or tests that apply, carry no spoiling red flag, and were tried. */
 export interface Patch {
-  /** The vote key: patches that differ in spelling alone have the same. */
+  /** The vote key: patches that differ only in comments and layout have the same. */
   readonly key: string;
   readonly edits: readonly Edit[];
   /** How many of the edits the agent wrote, where the rest come from generators and formatters. */

@@ -31,7 +31,7 @@ const exhausted =
 const timedOut =
   /\btimed out\b|\bTimeout(?:Error|Expired|Exception)\b|\bTimeout (?:of |\(?>)|exceeded timeout/iu;
 /** A test of a timeout fails with an ordinary assertion when the machine is too slow for it. */
-const isTimed = /time[_ ]?out/iu;
+const isTimed = /time[_ ]?out(?!put)/iu;
 
 /**
  * The outcome that may be held against the tree. One that looks like the machine's doing is
