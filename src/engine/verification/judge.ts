@@ -83,19 +83,16 @@ export async function judge(candidate: Candidate, given: Tests): Promise<Judged>
   if (result.kind !== "passed") return missed(refused(result, baseline, after));
   const { fresh } = casesOf(baseline, after.ran);
   const own = without(given, deletions?.others);
-  const checks = [
-    repeat(candidate, tree, fresh, tests, own),
-    controlled(base, tree, runs, tests, near),
-    candidate.script && brokenStep(candidate.script, base, tree),
-  ] as const;
-  // They run side by side. Each ends before any decides, so that no job outlives the verification.
-  await Promise.allSettled(checks);
-  const unsteady = await checks[0];
+  const unsteady = await repeat(candidate, tree, fresh, tests, own);
   if (unsteady)
     return { ...unsteady, tests: unsteady.verdict === "failed" ? after.ran.tests.size : 0 };
-  const all = await checks[1];
+  const control = controlled(base, tree, runs, tests, near);
+  const script = candidate.script && brokenStep(candidate.script, base, tree);
+  // They run side by side. Both end before one decides, so that no job outlives the verification.
+  await Promise.allSettled([control, script]);
+  const all = await control;
   if (all.verdict !== "passed") return all;
-  const broken = await checks[2];
+  const broken = await script;
   if (broken) return said("failed", broken, all.tests);
   const red = [...after.ran.tests.keys()].filter((name) =>
     [baseline, after.ran].every((report) => report.tests.get(name) === "failed"),

@@ -52,8 +52,8 @@ it("runs the whole suite once on a change that passes", async () => {
       "change 1: near far own",
       "change 1: own",
       "change 2: own",
-      "control 1: near own",
       "change 3: own",
+      "control 1: near own",
     ],
   });
 });
