@@ -1,6 +1,5 @@
 // The election of one unit. Code is drawn in batches of the fewest samples that could decide; each
 // batch is examined, the best version is repaired once, and classes of behaviour are counted.
-import type { Question } from "../brief/brief.ts";
 import { flaggedField } from "../redflag/flagged-line.ts";
 import { type Ballot, type ClassId, cast, emptyTally, failedCheck } from "../vote/tally.ts";
 import { standing, type Standing, type StopRule } from "../vote/rule.ts";
@@ -10,7 +9,7 @@ import { departuresOf } from "./departures.ts";
 import { sampleAt, type Election, type Patch, type Sampled, type Solution } from "./election.ts";
 import { wrongEnvironment } from "./environment.ts";
 import { examine, suitesOf, unexamined, type Examined, type Panels } from "./examine.ts";
-import { findingLine, questionOn } from "./question.ts";
+import { findingLine, questionOn, resultsOn } from "./question.ts";
 import { isRefused, type Ruled } from "./rulings.ts";
 import { suiteFor } from "./suite.ts";
 import { blocked, open, type Blocked, type Open, type Task } from "./task.ts";
@@ -84,8 +83,9 @@ export function decideUnit(
     }
     const viable = best?.class == null ? undefined : best;
     const divided = viable?.findings.find(({ verdict }) => verdict === "open");
-    const ask = (one: Ruled) => questionOn(one, candidates, allScripts(scripts, rules));
-    if (divided) return blocked("the ballots are divided", best?.patch.diff, ask(divided));
+    const ask = (cause: string, one: Ruled) =>
+      asking(cause, one, candidates, { best, scripts: allScripts(scripts, rules) });
+    if (divided) return ask("the ballots are divided", divided);
     if (viable && now.kind === "elected") {
       return elected(election, viable, { ...now, cast: votes, candidates }, examined, rules);
     }
@@ -116,6 +116,18 @@ export function faultsIn(election: Election, rules: Rules): readonly string[] {
   let last: Examined["ruled"] = [];
   if (hasRefusal) decideUnit(election, rules, ({ ruled }) => (last = ruled));
   return last.filter(isRefused).map(findingLine);
+}
+
+/** The election waits for a person's answer about a finding. */
+function asking(
+  cause: string,
+  finding: Ruled,
+  candidates: readonly Candidate[],
+  { best, scripts }: { readonly best: Candidate | undefined; readonly scripts: readonly string[] },
+): Blocked {
+  const asked = blocked(cause, best?.patch.diff, questionOn(finding, candidates, scripts));
+  if (finding.kind !== "result") return asked;
+  return { ...asked, among: { row: finding.row, results: resultsOn(finding, candidates).results } };
 }
 
 /** The scripts by their numbers in findings: the first is the set-up of the brief's examples. */
@@ -181,13 +193,13 @@ function undecided(
   votes: readonly Vote[],
   candidates: readonly Candidate[],
   { ruled }: Examined,
-  ask: (finding: Ruled) => Question,
+  ask: (cause: string, finding: Ruled) => Blocked,
 ): Blocked {
   const drafts = votes.map(({ sample: { answer } }) => ("draft" in answer ? answer.draft : null));
   const best = bestOf(candidates);
   const draft = best?.patch.diff ?? drafts.find((one) => one !== null);
   const dividing = dividingRows(ruled)[0]?.[0];
-  if (dividing) return blocked("the agents are divided", draft, ask(dividing));
+  if (dividing) return { ...ask("the agents are divided", dividing), draft: draft ?? null };
   const { cause, times } = commonCause(votes);
   if (times === 0) return blocked("the limits under `vote` leave too few votes to decide", draft);
   const left = best?.refused.map(findingLine) ?? [];

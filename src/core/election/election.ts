@@ -222,14 +222,16 @@ export interface Leftover {
 export interface Election {
   readonly samples: readonly Sampled[];
   readonly observations: readonly Observation[];
+  /** Results that a person chose, by their row. No ballot can overrule them. */
+  readonly chosen?: Readonly<Record<string, string>>;
 }
 
 export const emptyElection: Election = { samples: [], observations: [] };
 
 /** What was written and run, without the ballots and all that followed from them. */
-export const unjudged = ({ samples, observations }: Election): Election => ({
-  samples: samples.filter(({ role }) => role === "code" || role === "tests" || role === "script"),
-  observations,
+export const unjudged = (election: Election): Election => ({
+  ...election,
+  samples: election.samples.filter(({ role }) => ["code", "tests", "script"].includes(role)),
 });
 
 /** The sample of a seat, once it has arrived. */
@@ -251,14 +253,14 @@ export const hasRun = ({ suites }: Observation, key: string): boolean =>
 export function recorded(election: Election, entry: Sampled | Observation): Election {
   const { samples, observations } = election;
   if ("role" in entry) {
-    return sampleAt(election, entry) ? election : { observations, samples: [...samples, entry] };
+    return sampleAt(election, entry) ? election : { ...election, samples: [...samples, entry] };
   }
   const known = observationOf(election, entry.of);
-  if (!known) return { samples, observations: [...observations, entry] };
+  if (!known) return { ...election, observations: [...observations, entry] };
   const later = entry.suites.filter(({ suite }) => !hasRun(known, suite));
   if (later.length === 0) return election;
   const both = { ...known, suites: [...known.suites, ...later] };
-  return { samples, observations: observations.map((one) => (one === known ? both : one)) };
+  return { ...election, observations: observations.map((one) => (one === known ? both : one)) };
 }
 
 /** The warning on a patch that the linter has new complaints about. */

@@ -145,9 +145,20 @@ export function examine(
     if (result.kind !== "ruled") return result;
     [rulings, rounds] = [new Map([...rulings, ...result.rulings]), rounds + 1];
   }
-  const judged = all.map((one) => ({ ...one, ...(rulings.get(one.id) ?? unopposed) }));
+  const judged = all.map((one) => ({
+    ...one,
+    ...(asChosen(one, election) ?? rulings.get(one.id) ?? unopposed),
+  }));
   const ruled = panels.isNew ? judged.map((one) => besideRivals(one, judged)) : judged;
   return { kind: "examined", suites, scripts, ruled, rulings, rounds };
+}
+
+/** The ruling on a result in a row that a person has decided. */
+function asChosen(one: Finding, { chosen }: Election): Ruling | null {
+  if (one.kind !== "result" || chosen?.[one.row] === undefined) return null;
+  if (one.result !== chosen[one.row])
+    return { verdict: "misses", objections: 1, why: `a maintainer chose ${chosen[one.row]}` };
+  return { verdict: one.result === one.today ? "fine" : "asked", objections: 0, why: "" };
 }
 
 /** A version that ballots have read is not shown again only because a later test fails on it. */

@@ -3,7 +3,7 @@ import type { Question } from "../brief/brief.ts";
 import { around, clipped } from "../clip.ts";
 import { setupFor } from "../script/calls.ts";
 import { resultsIn, type Candidate } from "./classes.ts";
-import { notReached, unsteady } from "./findings.ts";
+import { notReached, unsteady, type ResultFinding } from "./findings.ts";
 import { isRefused, type Ruled } from "./rulings.ts";
 
 /** A finding in one line, such as "`f(0)` gives 1: the issue asks for an error". */
@@ -17,6 +17,20 @@ export function findingLine(finding: Ruled): string {
     case "version":
       return `the ballots object to the change${why}`;
   }
+}
+
+/** What each author's version gives in a row unless it was refused, and the results to choose. */
+export function resultsOn(finding: ResultFinding, candidates: readonly Candidate[]) {
+  const given = candidates.flatMap(({ findings, authors }) =>
+    resultsIn(findings)
+      .filter((one) => one.row === finding.row && !isRefused(one))
+      .flatMap(({ result }) => Array.from({ length: authors }, () => result)),
+  );
+  const known =
+    [notReached, unsteady].includes(finding.today) || finding.today.startsWith("does not compile")
+      ? []
+      : [finding.today];
+  return { given, results: [...new Set([...given, ...known])] };
 }
 
 /**
@@ -37,16 +51,7 @@ export function questionOn(
     const text = `Is the test "${finding.name}" right? The code fails it with: ${error}.${why}`;
     return { text, options: ["The test is right", "The code is right"] };
   }
-  const given = candidates.flatMap(({ findings, authors }) =>
-    resultsIn(findings)
-      .filter((one) => one.row === finding.row && !isRefused(one))
-      .flatMap(({ result }) => Array.from({ length: authors }, () => result)),
-  );
-  const known =
-    [notReached, unsteady].includes(finding.today) || finding.today.startsWith("does not compile")
-      ? []
-      : [finding.today];
-  const results = [...new Set([...given, ...known])];
+  const { given, results } = resultsOn(finding, candidates);
   const options = results.map((result) => {
     const votes = `${given.filter((one) => one === result).length} of ${given.length} agents`;
     const note = result === finding.today ? `as today; ${votes}` : votes;

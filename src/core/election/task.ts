@@ -66,6 +66,12 @@ export interface Open {
 }
 
 /** An election that ended without a winner. */
+/** The call that a question is about, and the result behind each of its options. */
+export interface Among {
+  readonly row: string;
+  readonly results: readonly string[];
+}
+
 export interface Blocked {
   readonly kind: "blocked";
   /** One sentence without a full stop; may quote models and tests. */
@@ -74,6 +80,7 @@ export interface Blocked {
   readonly question: Question | null;
   /** The diff of the best answer. */
   readonly draft: string | null;
+  readonly among?: Among;
   /** Neither another answer nor a new brief can help. */
   readonly blamesEnvironment?: true;
 }

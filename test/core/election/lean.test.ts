@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { defaultConfig } from "../../../src/core/config/config.ts";
 import { decideUnit, faultsIn } from "../../../src/core/election/decide.ts";
 import { emptyElection } from "../../../src/core/election/election.ts";
+import { findingsOf } from "../../../src/core/election/findings.ts";
 import { code, spoiled, tests } from "../run/facts.ts";
 import { play, rulesUnder, winner, type World } from "./world.ts";
 
@@ -74,6 +75,19 @@ describe("by default", () => {
     const { asked, election } = play(lean({ code: ["new crash"], repair: "new new" }));
     expect(asked("review").map(({ round }) => round)).toEqual([0, 0, 1, 1]);
     expect(faultsIn(election, rules)).toEqual(["`f(1)` gives `crash`: it breaks"]);
+  });
+});
+
+it("lets no ballot accept another result than the one that a person chose", () => {
+  const { election, end } = play(lean({ code: ["new"] }));
+  expect(end.kind).toBe("elected");
+  const versions = election.samples.flatMap(({ answer }) => (answer.kind === "code" ? answer : []));
+  const changed = findingsOf(election, versions.slice(0, 1), false).flatMap((one) =>
+    one.kind === "result" && one.result !== one.today ? one : [],
+  );
+  const chosen = Object.fromEntries(changed.map(({ row, today }) => [row, today]));
+  expect(decideUnit({ ...election, chosen }, rules)).toMatchObject({
+    tasks: [{ role: "repair", refused: changed.map(({ row }) => ({ row, verdict: "misses" })) }],
   });
 });
 

@@ -5,7 +5,7 @@ import { answerTo } from "../../brief/brief.ts";
 import { lastNumber } from "../../brief/plan.ts";
 import type { EventOf } from "../event.ts";
 import type { Run } from "../state.ts";
-import { decided, retried } from "../unit/transitions.ts";
+import { decided } from "../unit/transitions.ts";
 import { withUnitRevised, revised } from "../unit/plan.ts";
 import { contractAnswered, contractAnswerProblem } from "../contracts/edits.ts";
 
@@ -86,6 +86,8 @@ export function chosen(run: Run, { by, text, unit, keepsSolutions }: EventOf<"ch
     i === unit ? { ...one, requirements: [...one.requirements, id] } : one,
   );
   // Words of the person's own may ask for what no solution and no call has tried.
-  const resumed = keepsSolutions && question.options.includes(answer) ? decided : retried;
-  return withUnitRevised({ ...after, requirements, plan: { units } }, unit, resumed);
+  const option = keepsSolutions ? question.options.indexOf(answer) : -1;
+  return withUnitRevised({ ...after, requirements, plan: { units } }, unit, (state, context) =>
+    decided(state, option, context),
+  );
 }

@@ -5,6 +5,7 @@ import type { Reading } from "../../brief/measured.ts";
 import type { Unit } from "../../brief/plan.ts";
 import type { Decided, Rules } from "../../election/decide.ts";
 import type { Election } from "../../election/election.ts";
+import type { Among } from "../../election/task.ts";
 import type { Won } from "../../election/won.ts";
 import type { CiReading } from "../../gate/confirm.ts";
 import type { Deferral } from "../../gate/rules.ts";
@@ -119,7 +120,7 @@ export type UnitPhase =
       /** Its own budget blocks it: the limit, and the election to continue. */
       readonly paused?: { readonly budget: BudgetLimit; readonly phase: UnitPhase };
       /** The election that asks the question, without the ballots that an answer outdates. */
-      readonly unjudged?: { readonly onto: Sha; readonly election: Election };
+      readonly unjudged?: Among & { readonly onto: Sha; readonly election: Election };
     };
 
 export type ElectedPhase = Extract<UnitPhase, { readonly kind: "elected" }>;

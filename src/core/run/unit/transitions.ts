@@ -130,10 +130,12 @@ export function counted(
       return election === phase.election ? state : { ...state, phase: { ...phase, election } };
     case "blocked": {
       const { cause, question } = result;
-      const isKept = question && question.options.length > 0 && !context.decide;
-      const kept = isKept && { unjudged: { onto: phase.onto, election: unjudged(election) } };
+      const { among, ...asked } = result;
+      const kept = among && {
+        unjudged: { ...among, onto: phase.onto, election: unjudged(election) },
+      };
       const known = withFaults(state, election, context);
-      const blocked: UnitState = { ...known, phase: { ...result, ...kept } };
+      const blocked: UnitState = { ...known, phase: { ...asked, ...(!context.decide && kept) } };
       if (result.blamesEnvironment) return blocked;
       return question ? blocked : rebriefing(remembering(blocked, cause), cause, context);
     }
@@ -214,14 +216,17 @@ export function retried(before: UnitState, context: TransitionContext): UnitStat
 }
 
 /**
- * A person chose one of the results that the solutions showed. They and their runs are kept, and
- * new ballots hold them against the answer; on a branch that has moved, they are written again.
+ * A person chose an option of the unit's question. Where that is the result of a call, the
+ * solutions and their runs are kept, and judged again; on a branch that has moved, they are not.
  */
-export function decided(before: UnitState, context: TransitionContext): UnitState {
+export function decided(before: UnitState, option: number, context: TransitionContext): UnitState {
   const state = retried(before, context);
   const kept = before.phase.kind === "blocked" ? before.phase.unjudged : undefined;
-  if (state.phase.kind !== "voting" || kept?.onto !== state.phase.onto) return state;
-  return { ...state, phase: { ...state.phase, election: kept.election } };
+  const result = kept?.results[option];
+  if (state.phase.kind !== "voting" || kept?.onto !== state.phase.onto || result === undefined)
+    return state;
+  const chosen = { ...kept.election.chosen, [kept.row]: result };
+  return { ...state, phase: { ...state.phase, election: { ...kept.election, chosen } } };
 }
 
 export const noSpend: Sum = { microUsd: 0, tokens: 0 };
