@@ -74,6 +74,7 @@ describe("a suppression", () => {
       "gate",
       1,
     ],
+    ["in its other form for one line", "// eslint-disable-line no-console\n", { files }, "warn", 1],
     ["of the whole file", "/* eslint-disable */\n", { files }, "gate", 1],
     ["behind a usual one", `${usual}// @ts-ignore\n`, { files }, "gate", 2],
     ["that the settings name", usual, { files, switches: { suppression: "gate" } }, "gate", 1],

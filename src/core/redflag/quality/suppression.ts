@@ -46,12 +46,19 @@ function newSuppressions(reading: Reading): readonly string[] {
 const kindOf = (text: string): string => text.replace(/\s+/gu, "").toLowerCase();
 const kindsIn = (text: string): readonly string[] => (text.match(directive) ?? []).map(kindOf);
 
+const forOneLine = /-(?:next-)?line$/u;
+
+/** A switch for one line reaches no further than the same switch in any of its forms. */
+const covers = (used: string, kind: string): boolean =>
+  used === kind ||
+  (forOneLine.test(kind) && used.replace(forOneLine, "") === kind.replace(forOneLine, ""));
+
 function isHabit(found: string, { before }: Reading): boolean {
   const isUsed = (kind: string): boolean => {
     let files = 0;
     for (const [path, { content }] of before) {
       if (typeof content !== "string" || languageOf(path) === null || foreign.test(path)) continue;
-      if (kindsIn(content).includes(kind)) files += 1;
+      if (kindsIn(content).some((one) => covers(one, kind))) files += 1;
       if (files === habitFilesMin) return true;
     }
     return false;
