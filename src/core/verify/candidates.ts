@@ -16,6 +16,8 @@ export interface TestCommand extends Found {
   readonly isSecondary?: true;
   /** A person named it and its output names no tests, so its exit code is the evidence. */
   readonly byExitCode?: true;
+  /** On the base it needed more than `limits.testSeconds`, so each of its runs gets more. */
+  readonly isSlow?: true;
 }
 
 export interface TestSettings extends Pick<

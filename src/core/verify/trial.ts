@@ -119,14 +119,24 @@ const marks = {
 };
 
 /** How far tests got before a limit. Without a report, the usual result lines are counted. */
-export function limitText({ which, output }: Extract<Ended, { readonly kind: "limit" }>): string {
+function countsSoFar(output: string): Counts {
   const report = readReport(output);
   const marked = (mark: RegExp): number =>
     plainLines(output).filter((line) => mark.test(line.slice(0, 500))).length;
-  const counts =
-    report.tests.size > 0
-      ? countsOf(report)
-      : { passed: marked(marks.passed), failed: marked(marks.failed), skipped: 0 };
+  return report.tests.size > 0
+    ? countsOf(report)
+    : { passed: marked(marks.passed), failed: marked(marks.failed), skipped: 0 };
+}
+
+/** Whether time ran out amid passing tests, not before the first or after the last. */
+export const isCutShort = (outcome: SandboxOutcome): boolean =>
+  outcome.kind === "limit" &&
+  outcome.which === "wall" &&
+  !readReport(outcome.output).complete &&
+  countsSoFar(outcome.output).passed > 0;
+
+export function limitText({ which, output }: Extract<Ended, { readonly kind: "limit" }>): string {
+  const counts = countsSoFar(output);
   const limit =
     which === "wall"
       ? "the tests took longer than limits.testSeconds in .github/quorum.yml allows"

@@ -16,6 +16,7 @@ import { withPlantedFault } from "../../core/verify/exit-code.ts";
 import { hasNoCode } from "../../core/verify/no-code.ts";
 import type { Prepared, Project, SandboxJob } from "../../core/verify/sandboxing.ts";
 import {
+  isCutShort,
   namesWith,
   noCommand,
   refusalOf,
@@ -27,6 +28,7 @@ import {
 } from "../../core/verify/trial.ts";
 import { causeIn } from "../../core/verify/cause.ts";
 import { probeStyle, type Execute } from "../../core/style/tools.ts";
+import { testLimitMs } from "./machine.ts";
 import { withoutInstall } from "./project.ts";
 import type { TrialSandbox } from "./sandbox.ts";
 
@@ -127,13 +129,24 @@ const ownTree = ({ base, folder = "" }: Project) => subtree(base.tree, folder);
 const works = ({ problem, counts }: Trial): boolean => problem === null && counts.passed > 0;
 const isGreen = (trial: Trial): boolean => works(trial) && trial.counts.failed === 0;
 
-const jobOf = ({ command, build }: TestCommand, { project, settings }: Search): SandboxJob => ({
+const jobOf = (test: TestCommand, { project, settings }: Search): SandboxJob => ({
   tree: project.base.tree,
   project,
-  command,
-  setup: setupWith(settings.setup, build),
-  limitMs: settings.limits.testSeconds * 1000,
+  command: test.command,
+  setup: setupWith(settings.setup, test.build),
+  limitMs: testLimitMs(settings.limits, test),
 });
+
+/**
+ * A detected suite that was still passing tests at its limit is run again with more time, because
+ * the next candidate may be a small part of it.
+ */
+async function runCandidate(test: TestCommand, search: Search) {
+  const outcome = await search.sandbox.run(jobOf(test, search));
+  if (test.command === search.settings.test || !isCutShort(outcome)) return { outcome, test };
+  const slow = { ...test, isSlow: true } as const;
+  return { outcome: await search.sandbox.run(jobOf(slow, search)), test: slow };
+}
 
 async function tryAll(
   candidates: readonly TestCommand[],
@@ -148,12 +161,12 @@ async function tryAll(
     if (isVerbose ? trials.some(works) : !isWorthTrying(test, trials, search.settings)) continue;
     if (test.isSecondary && hasMainSuite(trials, search)) continue;
     search.progress.trying?.(test);
-    const outcome = await search.sandbox.run(jobOf(test, search));
+    const { outcome, test: tried } = await runCandidate(test, search);
     if (outcome.kind === "unavailable") {
       const because = `the sandbox cannot load this repository: ${outcome.because}`;
       return outcome.lasting ? { kind: "unusable", because } : outcome;
     }
-    const trial = trialOf(test, outcome);
+    const trial = trialOf(tried, outcome);
     trials.push(trial);
     search.progress.tried?.(trial);
     if (trials.length > 1 || test.byExitCode || test.command !== search.settings.test) continue;

@@ -1,4 +1,5 @@
 // Tells a run of the tests that the machine spoiled from one that the change did.
+import type { TestCommand } from "../../core/verify/candidates.ts";
 import { errorsOf } from "../../core/verify/cases.ts";
 import { causeIn } from "../../core/verify/cause.ts";
 import { readOutcome } from "../../core/verify/exit-code.ts";
@@ -23,6 +24,11 @@ interface Doubted {
 
 /** A slow machine gets up to this many times `limits.testSeconds`. */
 export const patience = 3;
+
+/** The time for one run of the tests. */
+export const testLimitMs = (limits: { readonly testSeconds: number }, test?: TestCommand): number =>
+  limits.testSeconds * 1000 * (test?.isSlow ? patience : 1);
+
 /** A change may take this many times as long as the base takes just now, and at least a minute. */
 const [slowerMax, retryMsMin] = [4, 60_000];
 const killed = 137;

@@ -8,7 +8,7 @@ import type { Project, Sandbox, SandboxJob, SandboxOutcome } from "../../core/ve
 import { Aborted } from "../loop/abort.ts";
 import { OutsideError } from "../ports.ts";
 import { treeDigest } from "../tree/trees.ts";
-import { patience, withoutMachineFaults } from "./machine.ts";
+import { patience, testLimitMs, withoutMachineFaults } from "./machine.ts";
 import { openOutcomes, type Kept } from "./outcomes.ts";
 
 /** The whole suite on a commit or on a change of it, or a part of the suite on either. */
@@ -137,6 +137,7 @@ export function openRunSandboxes(
     const of = (scope: Scope): Use => ({ owner, scope, tested });
     const { test: command, setup } = commandsOf(run);
     const { limits } = run.started.config;
+    const testMs = testLimitMs(limits, run.findings?.test);
     const shared = async (tree: Tree) => ({
       tree,
       setup,
@@ -146,7 +147,7 @@ export function openRunSandboxes(
     return {
       async tests(tree, time, scope = "change", base) {
         if (command === null) throw noSandbox();
-        const job = { ...(await shared(tree)), command, limitMs: limits.testSeconds * 1000 };
+        const job = { ...(await shared(tree)), command, limitMs: testMs };
         const byExitCode = run.findings?.test.byExitCode ?? false;
         const outcome = await (base
           ? fairly({ job, base: { ...job, ...(await shared(base)) }, byExitCode }, time, of(scope))
@@ -163,7 +164,7 @@ export function openRunSandboxes(
         const terms = {
           command,
           setup: run.started.config.setup,
-          limitMs: limits.testSeconds * 1000,
+          limitMs: testMs,
         };
         const jobOn = async (one: Tree) => ({ ...(await shared(one)), ...terms });
         if (!base) return once(await jobOn(tree), time, of("part"));

@@ -125,6 +125,13 @@ describe("the chosen command", () => {
   });
 });
 
+it("gives a detected suite that is still passing tests more time before it takes another", async () => {
+  const late = { kind: "limit", which: "wall", output: points(true, true), ms: 1 } as const;
+  const { findings, jobs } = await inspected([late, tap(true, true, true)]);
+  expect(jobs.map(({ limitMs }) => limitMs)).toEqual([300_000, 900_000]);
+  expect(findings?.test).toMatchObject({ command: commands[0], isSlow: true });
+});
+
 describe("an unusable base is run once, and the cause is named", () => {
   const dump = "Error: EROFS: read-only file system, open 'x' {\n  errno: -30,\n  code: 'EROFS'\n}";
   const stopped = (output: string) => ({ kind: "limit", which: "wall", output, ms: 1 }) as const;
