@@ -1,8 +1,6 @@
 // How often the cost estimate holds: `node lab/bench/cost.ts [SEEDS]` (lab/bench/README.md).
-import { readFileSync } from "node:fs";
 import type { Event } from "../../src/core/run/event.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
-import { percentiles } from "../../src/core/run/history/forecast.ts";
 import { unitCostOf } from "../../src/core/run/history/past.ts";
 import type { Forecast, UnitCost } from "../../src/core/run/budget/spend.ts";
 import type { Run } from "../../src/core/run/state.ts";
@@ -45,11 +43,4 @@ for (const n of [1, 3, 9, 50]) {
   });
   report(`simulated, history of ${n}`, trials);
   for (const [name, some] of Map.groupBy(trials, ({ group }) => group)) report(`  ${name}`, some);
-}
-
-const page = readFileSync(new URL("../../docs/results.md", import.meta.url), "utf8");
-const real = [...page.matchAll(/^\| \S+ \| right[^|]*\| \d+ \| (\d+) /gm)].map((m) => Number(m[1]));
-for (const n of [1, 3, 9, 21]) {
-  const trial = (actual: number, i: number) => ({ ...percentiles(before(real, i, n)), actual });
-  report(`evaluation, history of ${n}`, real.map(trial));
 }
