@@ -139,8 +139,10 @@ function rowText(row: readonly Finding[], { versions, findings }: TaskOf<"review
     const question = one.required ? ": does its text do what is asked?" : "";
     if (one.kind === "version") return `${number} version ${who} as a whole${question}`;
     const where = who || "an earlier version, so judge only whether the test is right";
-    if (one.kind === "case")
-      return `${number} the test "${one.name}" fails on ${where}:\n${clipped(one.error, 4 * chars)}`;
+    if (one.kind === "case") {
+      const error = clipped(one.error, 4 * chars);
+      return `${number} the test "${one.name}" fails on ${where}:\n${error}`;
+    }
     if (!one.required || (row.length === 1 && one.result === one.today))
       return `${number} ${one.input} still gives ${around(one.result, [`${one.result}.`], 200)}`;
     const today = one.today && `  today: ${around(one.today, results, Math.min(240, chars))}\n`;

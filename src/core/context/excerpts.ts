@@ -1,5 +1,4 @@
 // The code that a brief refers to, for those who write the change and its tests.
-import { isDocument } from "../convention/conventions.ts";
 import { languageOf } from "../language/table.ts";
 import type { Path } from "../tree.ts";
 import { definitionsOf } from "./definitions.ts";
@@ -17,7 +16,7 @@ import {
 } from "./file.ts";
 import { lastPart, nearestFirst, type Place, type Seen, type Sources } from "./look.ts";
 import { addRelevant, byRelevance, outlineOf, testsIn } from "./parts.ts";
-import { isAuxiliary } from "./places.ts";
+import { isAuxiliary, isDocument } from "./places.ts";
 import { parseRef, rangesOf, similarPaths, type Ref } from "./refs.ts";
 import { docLine, shownAs } from "./signature.ts";
 import { fitting, openView, sharesOf, type View } from "./view.ts";

@@ -17,3 +17,7 @@ const auxiliary = /(?:^|\/)(?:\.|(?:bench\w*|perf|examples?|docs?|scripts|fixtur
 /** True for what accompanies the product: benchmarks, examples, docs, tool settings, typings. */
 export const isAuxiliary = (path: string): boolean =>
   auxiliary.test(path) || /\.(?:config|bench|d|test-d)\.\w+$/.test(path);
+
+/** Other text files, such as requirements.txt, are read by programs. */
+export const isDocument = (file: string): boolean =>
+  /\.(?:md|mdx|markdown|rst|adoc)$|^docs?\/.*\.txt$/iu.test(file);

@@ -60,9 +60,5 @@ export interface PastCommit {
   readonly isMerge: boolean;
 }
 
-/** Other text files, such as requirements.txt, are read by programs. */
-export const isDocument = (file: string): boolean =>
-  /\.(?:md|mdx|markdown|rst|adoc)$|^docs?\/.*\.txt$/iu.test(file);
-
 /** How many of the latest commits are read. */
 export const historyMax = 100;

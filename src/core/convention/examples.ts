@@ -8,7 +8,7 @@ import { readText } from "../project/read.ts";
 import type { readRows } from "../script/row.ts";
 import type { Path, Tree } from "../tree.ts";
 import { isStated } from "../whole/readme.ts";
-import { isDocument } from "./conventions.ts";
+import { isDocument } from "../context/places.ts";
 
 export interface Example {
   readonly path: Path;

@@ -1,6 +1,7 @@
 // Puts a title into the repository's form. A breaking change is never guessed, so there is no `!`.
 import { clipped } from "../clip.ts";
-import { isDocument, word, type TitleForm } from "./conventions.ts";
+import { word, type TitleForm } from "./conventions.ts";
+import { isDocument } from "../context/places.ts";
 import { capitalize, conventionalParts } from "./history.ts";
 
 /** What is known of a change. */

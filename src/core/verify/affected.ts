@@ -3,7 +3,7 @@ import { positionOf } from "../context/facts.ts";
 import type { Index } from "../context/index.ts";
 import { stemOf } from "../context/look.ts";
 import { nameHash } from "../context/words.ts";
-import { isDocument } from "../convention/conventions.ts";
+import { isDocument } from "../context/places.ts";
 import { folderOf } from "../language/modules.ts";
 import { supportAt } from "../language/table.ts";
 import { anyFile, anyProgram, moduleName } from "../language/testing.ts";

@@ -7,7 +7,7 @@ import { missingExports } from "../../core/verify/exports.ts";
 import { asModuleJob, comparable, mayRebrief, typesControl } from "./modules.ts";
 import { askCode, refusedText } from "../../core/agent/code.ts";
 import { spoiled } from "../../core/agent/reply.ts";
-import { isDocument } from "../../core/convention/conventions.ts";
+import { isDocument } from "../../core/context/places.ts";
 import type { Patch } from "../../core/election/election.ts";
 import type { Lessons, TaskOf } from "../../core/election/task.ts";
 import { isTestPath } from "../../core/redflag/paths.ts";

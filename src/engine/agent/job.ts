@@ -4,7 +4,7 @@ import type { Asked, Section } from "../../core/agent/question.ts";
 import { spoiled, type Handed } from "../../core/agent/reply.ts";
 import { setupHeading } from "../../core/brief/brief.ts";
 import { isNewCode } from "../../core/brief/modules.ts";
-import { isDocument } from "../../core/convention/conventions.ts";
+import { isDocument } from "../../core/context/places.ts";
 import { issueText } from "../../core/brief/issue.ts";
 import type { Unit } from "../../core/brief/plan.ts";
 import { requirementsText, unitText } from "../../core/brief/text.ts";
@@ -133,7 +133,7 @@ export function guideSection({ role }: Task, { run, unit, tree, room }: Context)
 }
 
 /** An amendment lists its pull request's tests as outdated only so that they may be changed. */
-export const unitWords = ({ run, unit, index }: UnitContext): string =>
+const unitWords = ({ run, unit, index }: UnitContext): string =>
   isAmendment(run, index) && unit.outdated.length > 0
     ? `${unitText({ ...unit, outdated: [] })}\n` +
       "The tests that this pull request added stay, except where what is asked for outdates them."

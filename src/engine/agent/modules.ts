@@ -5,7 +5,7 @@ import { modulesIn } from "../../core/brief/interface.ts";
 import type { Bounds } from "../../core/brief/mistakes.ts";
 import { codePathsOf, owns, type Unit } from "../../core/brief/plan.ts";
 import { blocksOf } from "../../core/blocks.ts";
-import { isDocument } from "../../core/convention/conventions.ts";
+import { isDocument } from "../../core/context/places.ts";
 import type { Cell, Patch } from "../../core/election/election.ts";
 import { supportAt } from "../../core/language/table.ts";
 import { parsedAt } from "../../core/patch/place.ts";

@@ -208,7 +208,7 @@ async function tryStyled(
       draft,
       async (tree, command) => ran(await sandbox.command({ tree, command, isUnbuilt }, 1)).output,
     );
-  // A build often takes longer than the tools, which were probed without it. It may settle complaints.
+  // The tools were probed without the build, which is often slow. It may settle a complaint.
   const quick = await styled(true);
   const needsBuild = quick.complaints.length > 0 && Boolean(run.findings?.test.build);
   const { edits, complaints, lines } = needsBuild ? await styled(false) : quick;

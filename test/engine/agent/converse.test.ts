@@ -123,7 +123,11 @@ describe("an agent", () => {
     const example = { setup, call: "round(1)", expected: "zebra", today: "1" };
     const requirements = place.run.requirements.map((one) => ({ ...one, example }));
     const where = { ...place, run: { ...place.run, requirements } };
-    const shown = { versions: [patch("a")], suites: [], scripts: [], findings: [] };
+    const call = { row: "r", script: 0, input: "round(1)", today: "1", result: "2" };
+    const findings = [
+      { kind: "result", id: "f", versions: ["a"], required: true, ...call } as const,
+    ];
+    const shown = { versions: [patch("a")], suites: [], scripts: [], findings };
     const [seen] = (await ask(where, { role: "review", ...shown })).seen;
     expect([seen?.includes(setup), seen?.includes("zebra")]).toEqual([true, false]);
     expect((await ask(where, coding)).seen[0]).toContain("zebra");

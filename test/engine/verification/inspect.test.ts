@@ -125,7 +125,7 @@ describe("the chosen command", () => {
   });
 });
 
-it("gives a detected suite that is still passing tests more time before it takes another", async () => {
+it("gives more time to a detected suite whose tests are still passing", async () => {
   const late = { kind: "limit", which: "wall", output: points(true, true), ms: 1 } as const;
   const { findings, jobs } = await inspected([late, tap(true, true, true)]);
   expect(jobs.map(({ limitMs }) => limitMs)).toEqual([300_000, 900_000]);

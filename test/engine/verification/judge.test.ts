@@ -238,7 +238,7 @@ describe("one test that fails with the change, after two passes on the base", ()
   });
 });
 
-it("quotes the error of the test that the change breaks, not of one that fails anyway", async () => {
+it("quotes the error of the broken test, not of one that fails anyway", async () => {
   const point = (n: number, name: string, error: string) =>
     `not ok ${n} - ${name}\n  ---\n  error: '${error}'\n  ...\n`;
   const end = `${point(2, "old", "always so")}ok 3 - c\n1..3\n# duration_ms 1\n`;

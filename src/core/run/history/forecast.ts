@@ -92,7 +92,7 @@ function priced(costs: readonly Sum[], spend: Spend, inputTokens: number): reado
  * their distribution.
  * @param alike false where the values come from other kinds of runs, so that ranks say too little.
  */
-export function percentiles(values: readonly number[], alike = true): Forecast {
+function percentiles(values: readonly number[], alike = true): Forecast {
   const sorted = values.toSorted((a, b) => a - b);
   const middle = (sorted.length - 1) / 2;
   const median = ((sorted[Math.floor(middle)] ?? 0) + (sorted[Math.ceil(middle)] ?? 0)) / 2;
