@@ -196,20 +196,22 @@ export function signatures(refs: readonly string[], sources: Sources, charsMax: 
   return view.text();
 }
 
+const noUnit = { files: [], outdated: [] };
+
 /**
  * Of each test file its imports and helpers, the tests most relevant to `words` and its last
  * lines; for a new file the beginning of its nearest neighbour. At most `charsMax`.
- * @param changed references to the code under test; a test that is named after it comes first.
+ * @param unit a test that is named after the code that it changes, or is outdated, comes first.
  */
 export function testExcerpts(
   refs: readonly string[],
   sources: Sources,
   words: string,
   charsMax: number,
-  changed: readonly string[] = [],
+  unit: { readonly files: readonly string[]; readonly outdated: readonly string[] } = noUnit,
 ): string {
   const view = openView(charsMax);
-  const subjects = changed.flatMap((ref) => parseRef(ref)?.symbol ?? []).map(lastPart);
+  const subjects = unit.files.flatMap((ref) => parseRef(ref)?.symbol ?? []).map(lastPart);
   const targets = targetsOf(refs, sources, view).toSorted((a, b) => a.file.to - b.file.to);
   const added = refs.flatMap((ref) => refPath(ref) ?? []).filter((path) => !sources.tree.has(path));
   for (const path of new Set(added)) {
@@ -219,7 +221,12 @@ export function testExcerpts(
     view.addStart(file, { from: importsOf(file)[0]?.from ?? 1, to: file.to }, share);
   }
   const wanted = targets.flatMap((target, i) => {
-    const tests = addTests(view, target, { words, subjects }, view.room() / (targets.length - i));
+    const tests = addTests(
+      view,
+      target,
+      { words, subjects, outdated: unit.outdated },
+      view.room() / (targets.length - i),
+    );
     return tests.map((test) => ({ file: target.file, test }));
   });
   for (const { file, test } of wanted) view.add(file, [test]);
@@ -245,15 +252,21 @@ interface Topic {
   readonly words: string;
   /** Names of the symbols that change. */
   readonly subjects: readonly string[];
+  readonly outdated: readonly string[];
 }
 
-/** The tests that are most about a topic: those named after a subject, or else by its words. */
-function testsAbout(file: File, tests: readonly Part[], { words, subjects }: Topic) {
+/** Outdated tests, then those named after a subject, or else those most about the words. */
+function testsAbout(file: File, tests: readonly Part[], { words, subjects, outdated }: Topic) {
   const bare = (name: string) => name.toLowerCase().replace(/^test|[\W_]/gu, "");
+  const titles = outdated.map((one) => bare(one.split(/::| > /u).at(-1) ?? "")).filter(Boolean);
+  const old = tests.filter(({ name }) => titles.some((title) => bare(name).endsWith(title)));
   const own = tests.filter(({ name }) =>
     subjects.some((one) => bare(name.split(" ").at(-1) ?? "") === bare(one)),
   );
-  return own.length > 0 ? own : byRelevance(file, tests, words, 0.4).slice(0, testsMax);
+  return [
+    ...old,
+    ...(own.length > 0 ? own : byRelevance(file, tests, words, 0.4).slice(0, testsMax)),
+  ];
 }
 
 /** The line that opens a test's body: the last one at its indentation that opens a block. */

@@ -72,7 +72,7 @@ export async function testSections(
 ): Promise<readonly Section[]> {
   const { run, unit, read } = context;
   const files = await read(tree, (sources) =>
-    testExcerpts(unit.tests, sources, wordsOf(context), chars, unit.files),
+    testExcerpts(unit.tests, sources, wordsOf(context), chars, unit),
   );
   return [
     ["test command", shownTestCommand(run)],

@@ -46,12 +46,14 @@ it("shows the end of a long table of cases, where new rows go", () => {
   expect(text).toMatch(/ 0,\n.*not shown.* 399,\n\]\)\ndef test_tax/s);
 });
 
-it("shows the test that is named after what changes, and no look-alikes", () => {
+it("shows outdated tests and the one named after what changes, and no look-alikes", () => {
   const test = (name: string) => `def test_${name}():\n    assert tax(${name.length}) == rate`;
   const others = rows(200, (i) => `def test_other${i}():\n    pass`);
   const path = "test/test_tax.py";
   const sources = repository({ [path]: [test("tax_rate"), test("tax"), others].join("\n") });
-  const text = testExcerpts([path], sources, "tax rate", 1500, ["src/tax.py#tax"]);
+  const unit = { files: ["src/tax.py#tax"], outdated: [`${path}::test_other77`] };
+  const text = testExcerpts([path], sources, "tax rate", 1500, unit);
+  expect(text).toContain("def test_other77():");
   expect(text).toContain(test("tax"));
   expect(text).not.toContain("assert tax(8)");
 });
