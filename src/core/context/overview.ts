@@ -18,19 +18,22 @@ const symbolsMax = 8;
 const minorCharsMax = 2200;
 /** A symbol that scores less than this part of the best is not worth its tokens. */
 const scoreShareMin = 0.4;
+/** How surely a word must name a symbol: as code or in the title, and defined in few files. */
+const namedMin = 0.5;
 /** The weight of a file outside the project. */
 const outside = 0.1;
 
 /**
  * @param words the issue, its title on the first line.
  * @param folder of a project: files elsewhere count less, unless the issue names them.
+ * @param onlyNamed shows no code but that of symbols which the issue names; outlines remain.
  * @returns at most `charsMax` of text, and up to 10 source files, the likeliest first.
  */
 export function overview(
   sources: Sources,
   words: string,
   charsMax: number,
-  folder = "",
+  { folder = "", onlyNamed = false } = {},
 ): { readonly text: string; readonly paths: readonly string[] } {
   const query = keywords(`${words.split("\n", 1).join("")}\n${words}`);
   const weight = (path: string) => (isInFolder(folder, path) || words.includes(path) ? 1 : outside);
@@ -62,9 +65,14 @@ export function overview(
   for (const file of namedDocuments(sources, words)) {
     addRelevant(view, file, file, query, view.room() / 4);
   }
-  addCalled(view, addBodies(view, symbols, query), sources, charsMax * 0.12);
-  for (const file of symbols.length === 0 ? ordered.slice(0, 2) : []) {
-    addRelevant(view, file, file, query, view.room() / 2);
+  if (onlyNamed) {
+    const isNamed = ({ symbol }: Located) => (names.get(lastPart(symbol.name)) ?? 0) >= namedMin;
+    addBodies(view, symbols.filter(isNamed), query);
+  } else {
+    addCalled(view, addBodies(view, symbols, query), sources, charsMax * 0.12);
+    for (const file of symbols.length === 0 ? ordered.slice(0, 2) : []) {
+      addRelevant(view, file, file, query, view.room() / 2);
+    }
   }
   return { text: [map, view.text()].filter(Boolean).join("\n"), paths };
 }

@@ -49,8 +49,7 @@ export function readEdits(text: string, tree: Tree = new Map()): Result<readonly
       const { edit } = read.value;
       if (edit) edits.push(edit);
       if (edit?.kind === "copy") edits.push({ kind: "delete", path: edit.from });
-      const takesBlocks = !edit || edit.kind === "copy" || edit.kind === "mode";
-      [path, at] = [takesBlocks ? read.value.path : null, read.value.end];
+      [path, at] = [edit?.kind === "delete" ? null : read.value.path, read.value.end];
     }
   }
   return ok(edits);

@@ -38,6 +38,7 @@ import {
   issueWithMaterial,
   malformed,
   projectSection,
+  searchesItself,
   share,
   toRead,
   type Checked,
@@ -62,7 +63,10 @@ export async function briefJob(task: TaskOf<"brief">, context: Context): Promise
   const bounds = { ...boundsOf(context), ...moduleBounds(context) };
   const words = unit ? `${unitText(unit)} ${unit.files.join(" ")}` : bounds.issue;
   const { text, paths } = await read(tree, (sources) =>
-    overview(sources, words, share(context, 10_000), context.run.started.project?.path),
+    overview(sources, words, share(context, 10_000), {
+      folder: context.run.started.project?.path,
+      onlyNamed: searchesItself(context),
+    }),
   );
   const harness = sandbox && harnessFor(tree, paths);
   const contracts = bounds.given.length === 0 && offersContracts(bounds.issue, paths, context);
@@ -167,7 +171,7 @@ export async function approvalJob(task: TaskOf<"approval">, context: Context): P
   const code = await read(tree, (sources) =>
     refs.files.length > 0
       ? codeOf(shownRefs(refs, context), sources, words, chars)
-      : overview(sources, words, chars, run.started.project?.path).text,
+      : overview(sources, words, chars, { folder: run.started.project?.path }).text,
   );
   return {
     task: { ...task, briefs },

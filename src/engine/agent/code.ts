@@ -20,9 +20,18 @@ import { isOutdated } from "../../core/verify/cases.ts";
 import { newTypeErrors, typeCommand } from "../../core/verify/types.ts";
 import { listed } from "../../core/verify/verdict.ts";
 import { ran, type RunSandbox } from "../verification/sandbox.ts";
-import { codeOf, evidenceSections, isLarge, issueOf, share, unitSections, wordsOf } from "./job.ts";
+import {
+  codeOf,
+  evidenceSections,
+  isLarge,
+  issueOf,
+  searchesItself,
+  share,
+  unitSections,
+  wordsOf,
+} from "./job.ts";
 import type { Checked, Job, UnitContext } from "./job.ts";
-import { tryDocumentation, withDocumentation } from "./documentation.ts";
+import { tryDocumentation, withDocumentation, withNamedDocuments } from "./documentation.ts";
 import { filesMaxOf } from "../../core/brief/plan.ts";
 import { onlyTestsJob } from "./only-tests.ts";
 import { failed, patching } from "./patching.ts";
@@ -61,9 +70,10 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
     const whole = await tryDuty(await tryProofs(tried, context), context);
     return trySuite(await tryDocumentation(whole, context), tests, context);
   });
-  const chars = share(context, isLarge(unit) ? 62_000 : 20_000);
+  const chars = share(context, !isLarge(unit) ? 20_000 : searchesItself(context) ? 32_000 : 62_000);
+  const refs = shownRefs(withNamedDocuments(unit, context.tree), context);
   const code = await read(patches.tree(), (sources) =>
-    codeOf(shownRefs(unit, context), sources, wordsOf(context), chars),
+    codeOf(refs, sources, wordsOf(context), chars),
   );
   const state = context.run.units[context.index];
   const red = state?.ciLog ? (state.pushedWon?.diff ?? "") : "";

@@ -168,7 +168,9 @@ async function takeTurn(sample: Answered, talk: Conversation): Promise<Answer | 
     repliesNote(progress, context),
     isLastChance ? `Write a line ANSWER, then:\n${job.asked.form}` : "",
   ].filter((note) => note !== "");
-  const reply = checked?.malformed ? clipped(sample.text, 2000) : sample.text;
+  // An author sends the same work again, so it must still see all of it.
+  const isLost = checked?.malformed && (!job.draft || "kind" in uses);
+  const reply = isLost ? clipped(sample.text, 2000) : sample.text;
   progress.turns = [...progress.turns, turnOf(sample, reply, told, notes)];
   return null;
 }

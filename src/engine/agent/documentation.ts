@@ -8,6 +8,7 @@ import { examplesOnlyIn, faultsIn } from "../../core/convention/examples.ts";
 import type { Example, Fault } from "../../core/convention/examples.ts";
 import { exportsOf } from "../../core/convention/interface.ts";
 import { typeOf } from "../../core/convention/title.ts";
+import { isDocument } from "../../core/context/places.ts";
 import { digest } from "../../core/digest.ts";
 import { supportAt } from "../../core/language/table.ts";
 import { isTestPath, protectedPath } from "../../core/redflag/paths.ts";
@@ -16,7 +17,7 @@ import { isAmendment } from "../../core/run/review/begin.ts";
 import { describedBy } from "../../core/run/titles.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
 import { harnessFor } from "../../core/script/harness.ts";
-import { resolvePath, type Path, type Tree } from "../../core/tree.ts";
+import { findPath, resolvePath, type Path, type Tree } from "../../core/tree.ts";
 import type { Checked, UnitContext } from "./job.ts";
 import { failed } from "./patching.ts";
 import { runScript } from "./scripts.ts";
@@ -55,6 +56,14 @@ function documenting({ run, unit, index, tree, syntax }: UnitContext): Documenti
 
 const plannedPaths = ({ tree, unit }: UnitContext): readonly Path[] =>
   codePathsOf(unit).flatMap((path) => resolvePath(tree, path) ?? []);
+
+/** A brief may ask for an edit of a document in its words alone, and authors must see it too. */
+export function withNamedDocuments(unit: Unit, tree: Tree): Unit {
+  const words = unit.does.match(/[\w./-]{0,200}\w/gu) ?? [];
+  const named = words.filter((word) => isDocument(word) && findPath(tree, word) !== null);
+  const planned = codePathsOf(unit);
+  return { ...unit, files: [...unit.files, ...named.filter((path) => !planned.includes(path))] };
+}
 
 /** The question for code, with what the repository expects. */
 export function withDocumentation(asked: Asked, context: UnitContext): Asked {

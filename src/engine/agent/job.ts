@@ -190,6 +190,13 @@ export const evidenceSections = (context: UnitContext): readonly Section[] => [
 /** Whether a unit's agents get more code to read, and more replies. */
 export const isLarge = ({ lines }: Unit): boolean => lines > 40;
 
+/**
+ * Whether agents find code with a shell, which costs less than sending them guesses. Short prompts
+ * are for models that cannot.
+ */
+export const searchesItself = ({ sandbox, run: { started } }: Context): boolean =>
+  sandbox !== null && !started.config.shortPrompts && started.config.limits.repliesMax !== 1;
+
 /** Characters of code for a first prompt: what is wanted, as far as room stays for the rest. */
 export const share = ({ room, run, unit }: Context, wanted: number): number =>
   Math.min(wanted, Math.floor(Math.max(room / 4, room * 0.72 - unitSpecText(run, unit).length)));

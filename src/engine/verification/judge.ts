@@ -8,6 +8,7 @@ import {
 import { controlTree, seesFailure, type Ran } from "../../core/verify/control.ts";
 import { casesOf, errorsOf, retiredIn, tailOf } from "../../core/verify/cases.ts";
 import { exitCode } from "../../core/verify/exit-code.ts";
+import { caseFilesIn } from "../../core/verify/narrow.ts";
 import { protect } from "../../core/verify/protect.ts";
 import { listed, verdict, type Verdict } from "../../core/verify/verdict.ts";
 import type { EventOf } from "../../core/run/event.ts";
@@ -65,12 +66,14 @@ export async function judge(candidate: Candidate, given: Tests): Promise<Judged>
   const tests: Tests = (of, time) => given(of, time, of === base ? "base" : "change");
   const before = await attempt(tests, base, 1);
   if (before.kind !== "ran") return said("inconclusive", `on the base, ${before.because}`, 0);
-  const near = restored.length > 0 ? null : without(given, deletions?.unaffected);
+  const unaffected = restored.length > 0 ? [] : (deletions?.unaffected ?? []);
+  // They run twice, here and as the control, which saves nothing where they are most of the suite.
+  const near = 3 * unaffected.length < caseFilesIn(tree).length ? null : without(given, unaffected);
   const early = near && (await failsEarly(candidate, tree, before, near));
   if (early) return early;
   const runs = await compare(candidate, tree, before, tests);
   const missed = (judged: Said): Judged =>
-    near && judged.verdict === "failed" ? { ...judged, missed: true } : judged;
+    unaffected.length > 0 && judged.verdict === "failed" ? { ...judged, missed: true } : judged;
   if ("verdict" in runs) return missed(runs);
   const { after, baseline, result } = runs;
   if (restored.length > 0) return touched(restored, result, after);

@@ -12,6 +12,17 @@ it("shows the named symbol, its outline and its tests, but no benchmark", () => 
   expect(text).not.toMatch(/bench|step1/);
 });
 
+it("leaves guessed code out for an agent that can search", () => {
+  const [named, guessed] = [
+    "`total` is wrong",
+    "The cart's sum is wrong: the total is too low",
+  ].map((issue) => overview(shop, `Bug\n${issue}`, 10_000, { onlyNamed: true }).text);
+  expect(named).toContain(total);
+  expect(guessed).toContain("Outline of src/cart.js");
+  expect(guessed).not.toContain(total);
+  expect(overview(shop, "Bug\nthe total is too low", 10_000).text).toContain(total);
+});
+
 it("folds a long docstring visibly", () => {
   const { text } = overview(shop, "tax is wrong", 10_000);
   expect(text).toMatch(/Adds tax.*\[not shown: src\/tax.py 4-302\].*return 2/s);

@@ -61,10 +61,16 @@ describe("reading edits", () => {
     [`@@ a\n${block("a\n=======\nc")}`, /several/],
     [one.replace("=======\n", ""), /no "=======" line/],
     [block(), /names no file/],
+    [`@@ a delete\n${block()}`, /names no file/],
     ["@@ ../a delete", /not a valid path/],
     ["@@ -1,2 +1,2 @@", /Unified diffs/],
   ])("says what is wrong with %j", (text, error) => {
     expect(read(text)).toMatch(error);
+  });
+
+  it.each(["new", "append"])("applies a block after `%s` to the same file", (kind) => {
+    const edits = readEdits(`@@ a ${kind}\n${fenced("a")}\n${block()}`);
+    expect(edits).toMatchObject({ value: [{ path: "a" }, { kind: "replace", path: "a" }] });
   });
 
   it("gives back whatever edits were written", () => {

@@ -10,15 +10,15 @@ const filesOf = (...names: string[]) =>
   Object.fromEntries(names.map((name) => [file(name), 'test("it", f);\n']));
 const deleting = (...names: string[]) =>
   names.map((name) => ({ path: pathAt(file(name)), entry: null }));
-const base = treeOf({ "src/a.js": "old", ...filesOf("near", "far") });
 
 type Passes = (name: string, run: { tree: Tree; time: number; isBase: boolean }) => boolean;
 
 /**
  * Each file is one test. Like the engine's sandbox, it runs nothing twice.
  * @param forgesIn the test whose call makes the changed code print a report of its own.
+ * @param more further affected files, which report nothing.
  */
-async function judged(passes: Passes, forgesIn = "") {
+async function judged(passes: Passes, forgesIn = "", more: string[] = []) {
   const runs = new Set<string>();
   const tests: Tests = (tree, time) => {
     const names = ["near", "far", "own"].filter((name) => tree.has(pathAt(file(name))));
@@ -32,8 +32,8 @@ async function judged(passes: Passes, forgesIn = "") {
     return Promise.resolve({ kind: "finished", code: names.some(fails) ? 1 : 0, output, ms: 1 });
   };
   const candidate = {
-    base,
-    tree: treeOf({ "src/a.js": "new", ...filesOf("near", "far", "own") }),
+    base: treeOf({ "src/a.js": "old", ...filesOf("near", "far", ...more) }),
+    tree: treeOf({ "src/a.js": "new", ...filesOf("near", "far", "own", ...more) }),
     elected: { paths: [pathAt(file("own"))], names: ["own"] },
     outdated: [],
     runs: 3,
@@ -56,6 +56,18 @@ it("runs the whole suite once on a change that passes", async () => {
       "control 1: near own",
     ],
   });
+});
+
+it("does not run the affected tests apart where they are most of the suite", async () => {
+  const { verdict, runs } = await judged(() => true, "", ["more"]);
+  expect(verdict).toBe("passed");
+  expect(runs.filter((run) => run.includes("near"))).toEqual([
+    "base 1: near far",
+    "change 1: near far own",
+    "control 1: near far own",
+  ]);
+  const breaksFar: Passes = (name, { isBase }) => isBase || name !== "far";
+  expect(await judged(breaksFar, "", ["more"])).toMatchObject({ verdict: "failed", missed: true });
 });
 
 it("refuses a change that breaks an affected test without the whole suite", async () => {
