@@ -61,6 +61,7 @@ export function gitHost(
         ...chosen,
         mode: "auto",
         keepsLarge: true,
+        worksAhead: true,
         acceptsGuesses: true,
         ciRoute: "none",
         ...(notes.length > 0 && { notes }),

@@ -9,7 +9,7 @@ import { unit } from "../../lab/simulate/plans.ts";
 import { awaited } from "../../src/core/run/unit/packages.ts";
 import { treeOf } from "../core/patch/trees.ts";
 import { wanted } from "../core/run/answers.ts";
-import { maintainer } from "../core/run/facts.ts";
+import { maintainer, planOf } from "../core/run/facts.ts";
 import { diamond, eventful } from "../engine/eventful.ts";
 import { heldCi } from "../engine/held-ci.ts";
 import { inner, parted, twiceRed } from "../engine/parted.ts";
@@ -209,6 +209,16 @@ export const stories: Readonly<Record<string, Story>> = {
       }),
     });
     await until(one, (run) => Boolean(run.units[0]?.gatePosted));
+    return one;
+  },
+  async "solved-ahead"() {
+    const one = stage({
+      plan: planOf(unit("u1"), unit("u2", ["u1"]), unit("u3", ["u2"])),
+      troubles: { "Unit u1": "too large" },
+      config: { vote: defaultConfig.vote },
+      terms: { keepsLarge: true, worksAhead: true },
+    });
+    await until(one, (run) => run.units[2]?.phase.kind === "elected");
     return one;
   },
   "accepts-guesses": () =>

@@ -27,6 +27,7 @@ import { actionFailed, settledBy } from "./retries.ts";
 import { aboutReview, isAboutReview } from "./review/transitions.ts";
 import type { Run } from "./state.ts";
 import { measured } from "./unit/acceptance.ts";
+import { withUnitsAhead } from "./unit/ahead.ts";
 import { deferralChanged } from "./unit/deferral.ts";
 import { filesPrepared } from "./unit/packages.ts";
 import { revised, withUnitRevised } from "./unit/plan.ts";
@@ -58,7 +59,9 @@ function current(run: Run | null, event: Event): Run {
   }
   if (run.phase.kind === "failed" && !countsAfterFailure(event)) return run;
   const noted = settledBy("ci" in event ? withReruns(run, event) : run, event);
-  const after = withBriefTime(run, withRounds(step(noted, event)), event.at);
+  const unit = "unit" in event && typeof event.unit === "number" ? event.unit : null;
+  const stepped = withUnitsAhead(noted, withRounds(step(noted, event)), unit);
+  const after = withBriefTime(run, stepped, event.at);
   return after === run || after.at >= event.at ? after : { ...after, at: event.at };
 }
 

@@ -70,6 +70,8 @@ export interface Started {
   readonly announcesReady?: true;
   /** A winner is never replaced for its size. Older runs split it once, under a new brief. */
   readonly keepsLarge?: true;
+  /** Units are solved while one that they need waits for a review. In older runs they wait. */
+  readonly worksAhead?: true;
   /** A brief's wrong guess at a result needs no review. In older runs it holds the gate. */
   readonly acceptsGuesses?: true;
   readonly ciRoute: CiRoute;

@@ -37,7 +37,7 @@ export async function sample(
   }
   const isVoting = unit !== null && run.units[unit]?.phase.kind === "voting";
   const files = isVoting ? preparedFiles(run, unit) : [];
-  const tree = withFiles(await trees.start(run, action.onto), files);
+  const tree = withFiles(await trees.start(run, action.onto, unit), files);
   const base = await baseFor(unit, { run, trees });
   const { images: shown, lost } = await images(run);
   const place = {
@@ -96,7 +96,7 @@ export async function observe(
   { run, agents, trees, sandbox, now }: ActionContext,
 ): Outcome<"observe"> {
   const { unit, attempt, onto } = action;
-  const tree = withFiles(await trees.start(run, onto), preparedFiles(run, unit));
+  const tree = withFiles(await trees.start(run, onto, unit), preparedFiles(run, unit));
   const base = await baseFor(unit, { run, trees });
   const observation = await agents.observe(action, { run, tree, ...base, sandbox });
   return [{ kind: "observed", at: now(), unit, attempt, observation }];

@@ -2,11 +2,12 @@
 import { isChild } from "../../core/brief/plan.ts";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
-import { no, ok, type Result, type Sha } from "../../core/kernel.ts";
+import { assert, no, ok, type Result, type Sha } from "../../core/kernel.ts";
 import { withChanges, type Change, type Entry, type Tree } from "../../core/tree.ts";
 import type { Won } from "../../core/election/won.ts";
 import { branchOf } from "../../core/run/children/parent.ts";
 import type { Manual } from "../../core/run/unit/manual.ts";
+import type { Ahead } from "../../core/run/unit/state.ts";
 import type { Merge } from "../../core/run/review/state.ts";
 import type { Run } from "../../core/run/state.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
@@ -28,8 +29,11 @@ export interface Trees {
   at(run: Run, commit: Sha): Promise<Tree>;
   /** The tree of the final pull request at `head`, merged with a commit of its base. */
   merged(run: Run, head: Sha, merge: Merge): Promise<Merged>;
-  /** What a unit starts from: the tree at `onto`, or the merge that an amendment completes. */
-  start(run: Run, onto: Sha): Promise<Tree>;
+  /**
+   * What a unit starts from: the tree at `onto`, or the merge that an amendment completes.
+   * @param unit whose election it is for; one that runs ahead also gets the winners that it needs.
+   */
+  start(run: Run, onto: Sha, unit?: number | null): Promise<Tree>;
   /** The tree at a commit after a unit's edits, with the changes; an error when they do not fit. */
   built(run: Run, unit: number, onto: Sha): Promise<Built>;
   /** The same without manual changes: a winner's edits, or with null the child run's work. */
@@ -38,6 +42,21 @@ export interface Trees {
 
 /** Indexes are cached by the identity of a tree, so an amendment's samples share one. */
 const merges = new WeakMap<Tree, { readonly base: Sha; readonly merged: Merged }>();
+
+/** The same for the samples of a unit that runs ahead. */
+const treesAhead = new WeakMap<Ahead, Tree>();
+
+function withWinners(start: Tree, ahead: Ahead): Tree {
+  const tree =
+    treesAhead.get(ahead) ??
+    ahead.winners.reduce((before, edits) => {
+      const changes = applyEdits(before, edits);
+      assert(changes.ok, "a winner's edits apply to the tree that it was elected on");
+      return withChanges(before, changes.value);
+    }, start);
+  treesAhead.set(ahead, tree);
+  return tree;
+}
 
 /** Keeps the last few trees; concurrent readers of one commit share one request. */
 export function openTrees(ports: Pick<Ports, "repository">): Trees {
@@ -73,9 +92,12 @@ export function openTrees(ports: Pick<Ports, "repository">): Trees {
       merges.set(own, { base, merged });
       return merged;
     },
-    async start(run, onto) {
+    async start(run, onto, unit = null) {
       const merge = run.amendments?.merges;
-      return merge ? (await trees.merged(run, onto, merge)).tree : await trees.at(run, onto);
+      if (merge) return (await trees.merged(run, onto, merge)).tree;
+      const { ahead, attempt } = (unit === null ? undefined : run.units[unit]) ?? {};
+      const tree = await trees.at(run, onto);
+      return ahead?.onto === onto && ahead.attempt === attempt ? withWinners(tree, ahead) : tree;
     },
     async built(run, unit, onto) {
       const base = await trees.start(run, onto);

@@ -220,6 +220,7 @@ async function start(
     notifies: true,
     announcesReady: true,
     keepsLarge: true,
+    worksAhead: true,
     acceptsGuesses: true,
     ...ciTerms(place, run, base, { url, hasOtherCi: otherCi.length > 0 }),
     ...(otherCi.length > 0 && { otherCi }),

@@ -10,6 +10,7 @@ import type { ElectionRef } from "../event.ts";
 import { nextPollAt } from "../poll-times.ts";
 import { isAmendment } from "../review/begin.ts";
 import type { Run } from "../state.ts";
+import { isParked } from "./ahead.ts";
 import { isMisdescribed } from "./completing.ts";
 import { deferralOf, mustDequeue, recheckAt } from "./deferral.ts";
 import { isUnprepared, mayPrepare } from "./packages.ts";
@@ -31,7 +32,7 @@ export function unitActions(run: Run, i: number): Timed[] {
   // Child runs keep working while their parent is blocked.
   const isFollowed = state?.phase.kind === "child" && state.child?.run;
   if (isFollowed && run.phase.kind === "blocked") return childActions(run, i, state);
-  if (!state || run.phase.kind !== "units") return [];
+  if (!state || run.phase.kind !== "units" || isParked(run, i)) return [];
   const { phase } = state;
   if (state.takeover && (phase.kind === "voting" || phase.kind === "elected")) {
     const { head: onto, lost } = run.branch;

@@ -46,7 +46,8 @@ export function openUnits(run: Run): Run {
   return after;
 }
 
-function starting(run: Run, i: number, target: Sha): Run {
+/** Makes a waiting unit active, with its first election on `target`. */
+export function starting(run: Run, i: number, target: Sha): Run {
   const state = run.units[i];
   if (!state) return run;
   const begun = unit.begun(state, unitContext(run, i), target);

@@ -87,7 +87,7 @@ export function merged(
   if (state.phase.kind !== "elected") return state;
   const { won, proof, measured } = state.phase;
   const { head, commit } = event;
-  const { pushedWon: _merged, deferred: _over, ...rest } = state;
+  const { pushedWon: _merged, deferred: _over, ahead: _begun, ...rest } = state;
   return { ...rest, phase: { kind: "merged", won, proof, measured, head, commit } };
 }
 

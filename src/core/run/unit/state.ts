@@ -10,6 +10,7 @@ import type { Won } from "../../election/won.ts";
 import type { CiReading } from "../../gate/confirm.ts";
 import type { Deferral } from "../../gate/rules.ts";
 import type { Instant, Sha } from "../../kernel.ts";
+import type { Edit } from "../../patch/edit.ts";
 import type { BudgetLimit, Sum } from "../budget/spend.ts";
 import type { Child, Dropped } from "../children/event.ts";
 import type { Manual } from "./manual.ts";
@@ -21,6 +22,8 @@ export interface UnitState {
   /** Attempts allowed before a person is asked; grows with each retry. */
   readonly attemptsMax: number;
   readonly phase: UnitPhase;
+  /** Present if it began before all that it needs was merged. */
+  readonly ahead?: Ahead;
   /** Why earlier attempts failed, newest last, at most three; goes into the prompts. */
   readonly evidence: readonly string[];
   /** What ballots refused in its earlier elections, newest last; goes into the prompts. */
@@ -69,6 +72,17 @@ export interface UnitState {
   readonly child: Child | null;
   /** Pull requests of earlier child runs that are still to be closed. */
   readonly dropped: readonly Dropped[];
+}
+
+/** The code on which a unit's election runs while a unit that it needs waits for a review. */
+export interface Ahead {
+  /** The attempt of that election; later ones wait for the merges. */
+  readonly attempt: number;
+  /** The commit of the unit that waits, and the run branch's head that this was built on. */
+  readonly onto: Sha;
+  readonly branchHead: Sha;
+  /** The edits of the units in between, which have no commit yet, in the order of their needs. */
+  readonly winners: readonly (readonly Edit[])[];
 }
 
 /**

@@ -2,6 +2,7 @@
 // every other pull request stale, so its CI run and its writes would have been in vain.
 import { gate, type GateInput } from "../../gate/gate.ts";
 import type { Run } from "../state.ts";
+import { isParked } from "./ahead.ts";
 import { deferralOf } from "./deferral.ts";
 import { conclusionOf, inputOf } from "./verdict.ts";
 
@@ -18,7 +19,7 @@ export function aheadOf(run: Run): number | null {
 export function mayOpen(run: Run, i: number): boolean {
   const elected = run.active.flatMap((j) => {
     const phase = run.units[j]?.phase;
-    return phase?.kind === "elected" ? [{ j, phase }] : [];
+    return phase?.kind === "elected" && !isParked(run, j) ? [{ j, phase }] : [];
   });
   const queue = elected.filter(({ phase }) => phase.push === null);
   const next = queue.find(({ phase }) => phase.verifiedOnto === run.branch.head) ?? queue[0];

@@ -1,0 +1,86 @@
+// Units are solved while one that they need waits for a review, and nothing of them is pushed.
+import { expect, it } from "vitest";
+import { unit } from "../../lab/simulate/plans.ts";
+import { defaultConfig } from "../../src/core/config/config.ts";
+import { headline } from "../../src/core/report/headline.ts";
+import { unitWait } from "../../src/core/report/waits.ts";
+import { planOf } from "../core/run/facts.ts";
+import { minute, stage, type Play } from "./stage.ts";
+
+const hour = 60 * minute;
+const chain = planOf(unit("u1"), unit("u2", ["u1"]), unit("u3", ["u1", "u2"]));
+
+/** A run whose first unit waits for a review, with the files that each unit's agents were given. */
+async function held(play: Play = {}) {
+  const given: { unit: number | null; role: string; paths: string[] }[] = [];
+  const one = stage({
+    plan: chain,
+    config: { vote: defaultConfig.vote },
+    terms: { keepsLarge: true, worksAhead: true },
+    agents: (usual) => ({
+      ...usual,
+      sample(action, place, call) {
+        const paths = [...place.tree.keys()].filter((path) => path.endsWith("s1.txt")).sort();
+        given.push({ unit: action.unit, role: action.task.role, paths });
+        return usual.sample(action, place, call);
+      },
+    }),
+    ...play,
+    troubles: { "Unit u1": "too large", ...play.troubles },
+  });
+  await one.play(hour);
+  const phases = () => one.run().units.map(({ phase }) => phase.kind);
+  const approve = () => {
+    const pull = one.github.pulls.find(({ number }) => number === one.run().units[0]?.pull);
+    pull?.approvedBy.push("ann");
+    return one.play(24 * hour);
+  };
+  return { one, given, phases, approve };
+}
+
+it("solves a chain of units on each other, and buys nothing after the approval", async () => {
+  const { one, given, phases, approve } = await held();
+  expect(phases()).toEqual(["elected", "elected", "elected"]);
+  expect(given.find(({ unit: i }) => i === 1)?.paths).toEqual(["u1/s1.txt"]);
+  expect(given.find(({ unit: i }) => i === 2)?.paths).toEqual(["u1/s1.txt", "u2/s1.txt"]);
+  expect(one.run().units.slice(1)).toMatchObject([{ branch: null }, { branch: null }]);
+  expect(headline(one.run()).state).toBe("needs a person");
+  expect(unitWait(one.run(), 2).words).toBe("has a winner, and is waiting for u1 to be merged");
+  const samples = given.length;
+  await approve();
+  expect(one.run()).toMatchObject({ phase: { kind: "done" }, merged: 3 });
+  expect(given).toHaveLength(samples);
+  expect(one.violations()).toEqual([]);
+});
+
+it("lets independent units pass those that wait with a winner", async () => {
+  const plan = planOf(unit("u1"), unit("u2", ["u1"]), unit("u3"), unit("u4", ["u3"]));
+  const { one, phases, approve } = await held({ plan });
+  expect(phases()).toEqual(["elected", "elected", "merged", "merged"]);
+  await approve();
+  expect(one.run()).toMatchObject({ phase: { kind: "done" }, merged: 4 });
+  expect(one.violations()).toEqual([]);
+});
+
+it("does not begin a unit whose needs no one tree holds", async () => {
+  const plan = planOf(unit("u1"), unit("u2", ["u1"]), unit("u3", ["u1"]), unit("u4", ["u2", "u3"]));
+  const { phases } = await held({ plan });
+  expect(phases()).toEqual(["elected", "elected", "elected", "waiting"]);
+});
+
+it("builds nothing on a unit whose CI is red", async () => {
+  const { given } = await held({ green: () => false });
+  expect(given.filter(({ unit: i }) => i === 1)).toEqual([]);
+});
+
+it("writes the new brief of a unit that failed only after the merges, on their code", async () => {
+  const { one, given, phases, approve } = await held({ troubles: { "Unit u3": "too hard" } });
+  const briefs = () => given.filter(({ unit: i, role }) => i === 2 && role === "brief");
+  expect(phases()).toEqual(["elected", "elected", "briefing"]);
+  expect(briefs()).toEqual([]);
+  expect(headline(one.run()).state).toBe("needs a person");
+  await approve();
+  expect(briefs()[0]?.paths).toEqual(["u1/s1.txt", "u2/s1.txt"]);
+  expect(one.run().phase.kind).toBe("done");
+  expect(one.violations()).toEqual([]);
+});
