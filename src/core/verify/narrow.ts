@@ -18,7 +18,8 @@ export function caseFilesIn(tree: Tree): readonly Path[] {
 
 /**
  * The deletions that leave only the wanted test files, those that they or the command name, and
- * those that hold an outdated test. None where a wanted path is a fixture that any test may read.
+ * those that hold an outdated test. A wanted fixture stands for the test files that name it; where
+ * none does, any test may read it, and nothing is deleted.
  */
 export function narrowing(
   tree: Tree,
@@ -27,18 +28,21 @@ export function narrowing(
   command: string,
 ): readonly Change[] {
   const files = caseFilesIn(tree);
-  if (!wanted.every((path) => caseFile.test(path) || files.some((one) => one === path))) return [];
+  const containing = (text: string) => files.filter((path) => textAt(tree, path)?.includes(text));
+  const reading = wanted
+    .filter((path) => !caseFile.test(path) && !files.some((one) => one === path))
+    .map((path) => containing(path.slice(path.lastIndexOf("/") + 1)));
   const holding = outdated.map((name) => {
     const title =
       name
         .replace(/\[.*$/u, "")
         .split(/::| > /u)
         .at(-1) ?? "";
-    const method = title.replace(/^\w+\.(?=\w+$)/u, "");
-    return files.filter((path) => textAt(tree, path)?.includes(method));
+    return containing(title.replace(/^\w+\.(?=\w+$)/u, ""));
   });
-  if (holding.some(({ length }) => length === 0)) return [];
-  const kept = [...files.filter((path) => wanted.includes(path)), ...holding.flat()];
+  const found = [...reading, ...holding];
+  if (found.some(({ length }) => length === 0)) return [];
+  const kept = [...files.filter((path) => wanted.includes(path)), ...found.flat()];
   const naming = [command, ...kept.map((path) => textAt(tree, path))].join("\n");
   const stem = (path: string): string =>
     path.slice(path.lastIndexOf("/") + 1, path.lastIndexOf("."));

@@ -81,7 +81,7 @@ describe("cases", () => {
 describe("narrowing", () => {
   const [a, b, c] = ["tests/test_a.py", "tests/test_b.py", "tests/test_c.py"];
   const tree = treeOf({
-    [a]: "",
+    [a]: 'read("data/plan.sql")',
     [b]: "def test_old(): pass",
     [c]: "import test_b",
     "tests/conftest.py": "",
@@ -94,7 +94,8 @@ describe("narrowing", () => {
     ["keeps what the command names", a, [], `pytest ${b}`, [c]],
     ["keeps the file of an outdated test", a, ["T::test_old[1]"], "pytest", [c]],
     ["keeps all where an outdated test is not found", a, ["generated"], "pytest", []],
-    ["keeps all for a fixture", "tests/conftest.py", [], "pytest", []],
+    ["keeps the files that name a fixture", "tests/data/plan.sql", [], "pytest", [b, c]],
+    ["keeps all for a fixture that none names", "tests/conftest.py", [], "pytest", []],
     ["keeps all in a compiled language", "a_test.go", [], "go test", []],
   ])("%s", (_, wanted, outdated, command, gone) => {
     expect(narrowing(tree, [wanted], outdated, command).map(({ path }) => path)).toEqual(gone);
