@@ -4,6 +4,8 @@ import { unit } from "../../lab/simulate/plans.ts";
 import { defaultConfig } from "../../src/core/config/config.ts";
 import { headline } from "../../src/core/report/headline.ts";
 import { unitWait } from "../../src/core/report/waits.ts";
+import { dueIn } from "../../src/core/run/next.ts";
+import type { Run } from "../../src/core/run/state.ts";
 import { planOf } from "../core/run/facts.ts";
 import { minute, stage, type Play } from "./stage.ts";
 
@@ -83,4 +85,17 @@ it("writes the new brief of a unit that failed only after the merges, on their c
   expect(briefs()[0]?.paths).toEqual(["u1/s1.txt", "u2/s1.txt"]);
   expect(one.run().phase.kind).toBe("done");
   expect(one.violations()).toEqual([]);
+});
+
+it("keeps watching a pushed unit that gains a need from a revised interface", async () => {
+  const plan = planOf(unit("u1"), unit("u2", ["u1"]), unit("u3", ["u1"]));
+  const opened: Run[] = [];
+  const { approve } = await held({
+    plan,
+    watch: (event, run) => void (event.kind === "opened" && event.unit === 1 && opened.push(run)),
+  });
+  await approve();
+  const units = plan.units.with(1, unit("u2", ["u1", "u3"]));
+  const due = opened.slice(0, 1).flatMap((run) => dueIn({ ...run, plan: { units } }, 1));
+  expect(due.map(({ action }) => action.kind)).toContain("pollPull");
 });

@@ -12,7 +12,9 @@ import { verdictOf } from "./verdict.ts";
 
 /** The unmerged unit that a unit which began ahead waits for; null for any other unit. */
 export function awaitedBy(run: Run, i: number): number | null {
-  if (!run.units[i]?.ahead) return null;
+  const state = run.units[i];
+  // A new brief can add a need later. A pushed unit goes on, because others queue behind it.
+  if (!state?.ahead || state.branch !== null) return null;
   return needsOf(run, i).find((j) => run.units[j]?.phase.kind !== "merged") ?? null;
 }
 
@@ -80,7 +82,7 @@ function baseAfter(run: Run, j: number): Omit<Ahead, "attempt"> | null {
   const state = run.units[j];
   if (state?.phase.kind !== "elected" || state.phase.won === null) return null;
   const { won, push } = state.phase;
-  if (state.ahead && isParked(run, j)) {
+  if (state.ahead?.attempt === state.attempt && isParked(run, j)) {
     return { ...state.ahead, winners: [...state.ahead.winners, combineEdits(won.code, won.tests)] };
   }
   if (push === null || !awaitsReview(run, j, state)) return null;
