@@ -1,11 +1,14 @@
 // Units are solved while one that they need waits for a review, and nothing of them is pushed.
 import { expect, it } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
+import { splitInPlace } from "../../src/core/brief/split.ts";
 import { defaultConfig } from "../../src/core/config/config.ts";
 import { headline } from "../../src/core/report/headline.ts";
+import { stage as stageOf } from "../../src/core/report/stage.ts";
 import { unitWait } from "../../src/core/report/waits.ts";
 import { dueIn } from "../../src/core/run/next.ts";
 import type { Run } from "../../src/core/run/state.ts";
+import { planned } from "../../src/core/run/unit/plan.ts";
 import { planOf } from "../core/run/facts.ts";
 import { minute, stage, type Play } from "./stage.ts";
 
@@ -80,6 +83,7 @@ it("writes the new brief of a unit that failed only after the merges, on their c
   const briefs = () => given.filter(({ unit: i, role }) => i === 2 && role === "brief");
   expect(phases()).toEqual(["elected", "elected", "briefing"]);
   expect(briefs()).toEqual([]);
+  expect(stageOf(one.run(), 2)).toBe("waiting");
   expect(headline(one.run()).state).toBe("needs a person");
   await approve();
   expect(briefs()[0]?.paths).toEqual(["u1/s1.txt", "u2/s1.txt"]);
@@ -98,4 +102,12 @@ it("keeps watching a pushed unit that gains a need from a revised interface", as
   const units = plan.units.with(1, unit("u2", ["u1", "u3"]));
   const due = opened.slice(0, 1).flatMap((run) => dueIn({ ...run, plan: { units } }, 1));
   expect(due.map(({ action }) => action.kind)).toContain("pollPull");
+});
+
+it("needs a person when a parked unit waits for one that has not begun", async () => {
+  const { one } = await held({ plan: planOf(unit("u1"), unit("u2", ["u1"]), unit("u3", ["u2"])) });
+  const run = one.run();
+  const plan = splitInPlace(run.plan, 0, [unit("u1"), unit("u2", ["u1"], 1, "half")]);
+  const units = plan.units.with(1, unit("u2", ["u4"]));
+  expect(headline(planned(run, { units }, run.units)).state).toBe("needs a person");
 });

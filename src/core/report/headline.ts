@@ -16,6 +16,7 @@ import { budgetOf } from "../run/budget/limits.ts";
 import { budgetAsk } from "./budget.ts";
 import { readingProgress } from "./coverage.ts";
 import { haltAsk, reviewAsks, reviewProgress, reviewState } from "./review.ts";
+import { parkedBehind } from "../run/unit/ahead.ts";
 import { ciRouteOf } from "../run/unit/plan.ts";
 import { finalExcuseAsks } from "./red-ci.ts";
 import { approvalAsk, settingAsk } from "./workflow-token.ts";
@@ -66,11 +67,12 @@ function stateOf(run: Run): Pick<Headline, "state" | "doing"> {
     case "approval":
       return { state: "waiting for approval", doing: "the brief is ready" };
     case "units": {
-      const waits = run.active.map((i) => unitWait(run, i));
+      const underWay = run.active.filter((i) => parkedBehind(run, i) === null);
+      const waits = underWay.map((i) => unitWait(run, i));
       const held = waits.length > 0 && waits.every((w) => w.on === "person");
       if (held) return { state: "needs a person", doing: "the work is waiting for you" };
       if (waits.length === 0) return { state: "working", doing: "starting the work" };
-      return { state: "working", doing: `${many(run.active.length, "unit")} in progress` };
+      return { state: "working", doing: `${many(underWay.length, "unit")} in progress` };
     }
     case "closing":
       return { state: asks(run).length > 0 ? "needs a person" : "working", doing: closing(run) };

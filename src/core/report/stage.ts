@@ -1,10 +1,12 @@
 // Where a unit stands, in one or two words for a table.
 import type { Run } from "../run/state.ts";
+import { parkedBehind } from "../run/unit/ahead.ts";
 import { isUnprepared } from "../run/unit/packages.ts";
 
 export function stage(run: Run, i: number): string {
   const phase = run.units[i]?.phase;
   if (isUnprepared(run, i)) return "new packages";
+  if (phase?.kind !== "elected" && parkedBehind(run, i) !== null) return "waiting";
   switch (phase?.kind) {
     case "blocked":
       return phase.question ? "has a question" : "blocked";

@@ -5,7 +5,7 @@ import { unreachable } from "../kernel.ts";
 import { isChild } from "../brief/plan.ts";
 import { conditionNames, needsPerson, type Condition } from "../gate/gate.ts";
 import { dueIn } from "../run/next.ts";
-import { awaitedBy, isParked } from "../run/unit/ahead.ts";
+import { parkedBehind } from "../run/unit/ahead.ts";
 import { deferralOf } from "../run/unit/deferral.ts";
 import { aheadOf, turnOf } from "../run/unit/turns.ts";
 import type { Run } from "../run/state.ts";
@@ -53,11 +53,10 @@ export function unitWait(run: Run, i: number): Wait {
   const state = run.units[i];
   if (!state) return wait("nothing", "is not in the plan");
   const { phase } = state;
-  const need = phase.kind !== "blocked" && isParked(run, i) ? awaitedBy(run, i) : null;
+  const need = parkedBehind(run, i);
   if (need !== null) {
-    const on = unitWait(run, need).on === "person" ? "person" : "units";
     const what = `is waiting for ${run.plan.units[need]?.id ?? ""} to be merged`;
-    return wait(on, phase.kind === "elected" ? `has a winner, and ${what}` : what);
+    return wait("units", phase.kind === "elected" ? `has a winner, and ${what}` : what);
   }
   switch (phase.kind) {
     case "waiting":

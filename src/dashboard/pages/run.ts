@@ -7,6 +7,7 @@ import { unitWait } from "../../core/report/waits.ts";
 import { budgetOf } from "../../core/run/budget/limits.ts";
 import { parseRunId } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
+import { parkedBehind } from "../../core/run/unit/ahead.ts";
 import { isOpen, type Polls } from "../elections.ts";
 import type { Page } from "../frame.ts";
 import { markup, type Html, type Value } from "../html.ts";
@@ -87,7 +88,8 @@ function unitRow(subject: Subject, unit: Unit, i: number): Html {
   const state = run.units[i];
   const wait = unitWait(run, i);
   const isActive = run.phase.kind === "units" || state?.phase.kind === "blocked";
-  const resting = state?.phase.kind === "waiting" || !isActive ? "plain" : "busy";
+  const isWaiting = state?.phase.kind === "waiting" || parkedBehind(run, i) !== null;
+  const resting = isWaiting || !isActive ? "plain" : "busy";
   const tone: Tone = wait.on === "nothing" ? "good" : wait.on === "person" ? "warn" : resting;
   const child = parseRunId(state?.child?.run ?? "");
   const won = winnerOf(state);

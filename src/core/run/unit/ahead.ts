@@ -11,7 +11,7 @@ import type { Ahead, UnitState } from "./state.ts";
 import { verdictOf } from "./verdict.ts";
 
 /** The unmerged unit that a unit which began ahead waits for; null for any other unit. */
-export function awaitedBy(run: Run, i: number): number | null {
+function awaitedBy(run: Run, i: number): number | null {
   const state = run.units[i];
   // A new brief can add a need later. A pushed unit goes on, because others queue behind it.
   if (!state?.ahead || state.branch !== null) return null;
@@ -23,6 +23,10 @@ export function isParked(run: Run, i: number): boolean {
   const state = run.units[i];
   return state !== undefined && !isVotingAhead(state) && awaitedBy(run, i) !== null;
 }
+
+/** The unit whose merge a parked one waits for; null if it is not parked, or is blocked too. */
+export const parkedBehind = (run: Run, i: number): number | null =>
+  run.units[i]?.phase.kind !== "blocked" && isParked(run, i) ? awaitedBy(run, i) : null;
 
 const isVotingAhead = ({ phase, attempt, ahead }: UnitState): boolean =>
   phase.kind === "voting" && attempt === ahead?.attempt;
