@@ -1,14 +1,18 @@
 // Units are solved while one that they need waits for a review, and nothing of them is pushed.
 import { expect, it } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
+import { interfaceText } from "../../src/core/brief/interface.ts";
 import { splitInPlace } from "../../src/core/brief/split.ts";
 import { defaultConfig } from "../../src/core/config/config.ts";
 import { headline } from "../../src/core/report/headline.ts";
 import { stage as stageOf } from "../../src/core/report/stage.ts";
 import { unitWait } from "../../src/core/report/waits.ts";
+import { contractsOf } from "../../src/core/run/contracts/binding.ts";
 import { dueIn } from "../../src/core/run/next.ts";
 import type { Run } from "../../src/core/run/state.ts";
+import { interfaceSections } from "../../src/core/run/unit/interfaces.ts";
 import { planned } from "../../src/core/run/unit/plan.ts";
+import { contracted } from "../core/run/contracts/facts.ts";
 import { planOf } from "../core/run/facts.ts";
 import { minute, stage, type Play } from "./stage.ts";
 
@@ -110,4 +114,13 @@ it("needs a person when a parked unit waits for one that has not begun", async (
   const plan = splitInPlace(run.plan, 0, [unit("u1"), unit("u2", ["u1"], 1, "half")]);
   const units = plan.units.with(1, unit("u2", ["u4"]));
   expect(headline(planned(run, { units }, run.units)).state).toBe("needs a person");
+});
+
+it("gives a unit the interfaces and contracts of the unmerged units below it", async () => {
+  const { one } = await held();
+  const declared = interfaceText([{ path: "u1/s1.txt", code: "export function say(): string;" }]);
+  const plan = { units: chain.units.with(0, { ...unit("u1"), interface: declared }) };
+  const run = { ...one.run(), plan, requirements: [contracted] };
+  expect(interfaceSections(run, unit("u2", ["u1"]))[1]?.[1]).toBe(declared);
+  expect([0, 1, 2].map((i) => contractsOf(run, i).length)).toEqual([0, 0, 1]);
 });

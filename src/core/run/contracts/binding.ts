@@ -4,6 +4,7 @@ import type { Contract } from "../../contract/contract.ts";
 import { contractText } from "../../contract/text.ts";
 import { digest } from "../../digest.ts";
 import type { Run } from "../state.ts";
+import { builtOn } from "../unit/upstream.ts";
 
 export type Contracted = Requirement & { readonly contract: Contract };
 
@@ -17,11 +18,13 @@ export const contractKey = ({ id, contract }: Contracted): string =>
  * A contract binds the last of the units that meet its requirement, and every unit after that. That
  * of a `stays` binds each of its units.
  */
-export function contractsOf({ requirements, plan, units }: Run, i: number): readonly Contracted[] {
+export function contractsOf(run: Run, i: number): readonly Contracted[] {
+  const { requirements, plan } = run;
+  const isPresent = builtOn(run, i);
   return requirements.filter(hasContract).filter(({ id, kind }) => {
     const serving = plan.units.flatMap((unit, j) => (unit.requirements.includes(id) ? [j] : []));
     if (kind === "stays" && serving.includes(i)) return true;
-    return serving.length > 0 && serving.every((j) => j === i || units[j]?.phase.kind === "merged");
+    return serving.length > 0 && serving.every((j) => j === i || isPresent(j));
   });
 }
 

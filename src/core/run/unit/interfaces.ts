@@ -5,6 +5,7 @@ import { interfaceText, modulesIn, type Module } from "../../brief/interface.ts"
 import { codePathsOf, owns, type Plan, type Unit } from "../../brief/plan.ts";
 import type { ChildView, Parent } from "../children/event.ts";
 import type { Run } from "../state.ts";
+import { builtOn } from "./upstream.ts";
 
 /** Whether the run, or its parent, has a plan of modules. */
 export const isModular = ({ plan, started }: Run): boolean =>
@@ -26,9 +27,12 @@ function upstreamOf({ units }: Plan, unit: Unit): readonly Unit[] {
 const omittedMax = 20;
 
 /** Whole modules while they fit, nearest first; then a few by name. */
-function usedText({ plan, units, started }: Run, unit: Unit | null): string {
-  const merged = new Set(plan.units.filter((_, i) => units[i]?.phase.kind === "merged"));
-  const upstream = unit ? upstreamOf(plan, unit).filter((one) => merged.has(one)) : [];
+function usedText(run: Run, unit: Unit | null): string {
+  const { plan, started } = run;
+  const index = plan.units.findIndex(({ id }) => id === unit?.id);
+  const isPresent = builtOn(run, index);
+  const present = new Set(plan.units.filter((_, j) => isPresent(j)));
+  const upstream = unit ? upstreamOf(plan, unit).filter((one) => present.has(one)) : [];
   const revised = plan.units.flatMap(({ revises = [] }) => revises);
   const modules = [
     ...upstream.flatMap((one) => modulesIn(one.interface)),
