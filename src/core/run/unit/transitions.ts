@@ -218,15 +218,19 @@ export function retried(before: UnitState, context: TransitionContext): UnitStat
 /**
  * A person chose an option of the unit's question. Where that is the result of a call, the
  * solutions and their runs are kept, and judged again; on a branch that has moved, they are not.
+ * An election that ran ahead continues on its own tree.
  */
 export function decided(before: UnitState, option: number, context: TransitionContext): UnitState {
   const state = retried(before, context);
   const kept = before.phase.kind === "blocked" ? before.phase.unjudged : undefined;
   const result = kept?.results[option];
-  if (state.phase.kind !== "voting" || kept?.onto !== state.phase.onto || result === undefined)
-    return state;
+  if (state.phase.kind !== "voting" || !kept || result === undefined) return state;
   const chosen = { ...kept.election.chosen, [kept.row]: result };
-  return { ...state, phase: { ...state.phase, election: { ...kept.election, chosen } } };
+  const phase = { ...state.phase, onto: kept.onto, election: { ...kept.election, chosen } };
+  if (before.ahead?.attempt === before.attempt) {
+    return { ...state, phase, ahead: { ...before.ahead, attempt: state.attempt } };
+  }
+  return kept.onto === state.phase.onto ? { ...state, phase } : state;
 }
 
 export const noSpend: Sum = { microUsd: 0, tokens: 0 };

@@ -6,8 +6,10 @@ import { requirementsOf } from "../../../../src/core/run/unit/plan.ts";
 import { eventsOf } from "../../../golden/golden.ts";
 import {
   briefed,
+  commit,
   failing,
   fold,
+  line,
   maintainer,
   opened,
   planOf,
@@ -84,6 +86,18 @@ describe("the solutions that led to a question", () => {
 
   it("are judged again after a letter, without their ballots", () => {
     expect(rolesAfter("A", { keepsSolutions: true })).toEqual(["tests", "code", "code", "script"]);
+  });
+
+  it("are kept on their own tree where the unit ran ahead of the run branch", () => {
+    const asked = fold(...events.slice(0, at));
+    const [state, onto] = [stateOf(asked, 0), asked.branch.head ?? line];
+    const ahead = { attempt: state.attempt, onto, branchHead: commit("9"), winners: [] };
+    const branch = { ...asked.branch, head: ahead.branchHead };
+    const run = { ...asked, branch, units: asked.units.with(0, { ...state, ahead }) };
+    const answer = { ...chose(0, "A"), keepsSolutions: true } as const;
+    const after = stateOf(plus(run, answer), 0);
+    expect(after).toMatchObject({ phase: { onto }, ahead: { attempt: after.attempt } });
+    expect(after.phase).toHaveProperty("election.samples.length", 4);
   });
 
   it("are written anew after a person's own words, and in older journals", () => {
