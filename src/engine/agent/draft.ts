@@ -57,8 +57,10 @@ export function openDraft(
     edits: () => memory.edits,
     withheld: () => memory.withheld,
     toolUses: () => memory.toolUses,
-    solution: (issue, planned) =>
-      memory.toolUses === 0 ? memory.edits : withoutScratch(memory.edits, issue, planned),
+    solution(issue, planned) {
+      const edits = withoutRewrites(first, memory.edits);
+      return memory.toolUses === 0 ? edits : withoutScratch(edits, issue, planned);
+    },
     clear: () => void (memory.edits = []),
     adopt(changes) {
       const { allowed = [], refused = [] } = Object.groupBy(changes, ({ path }) =>
@@ -100,6 +102,15 @@ function editsAfter(first: Tree, edits: readonly Edit[], changes: readonly Chang
   const kept = edits.filter(({ path }) => !redone.has(path));
   const after = withChanges(edited(first, edits), changes);
   return [...kept, ...editsBetween(edited(first, kept), after)];
+}
+
+/**
+ * A file that is deleted and created again would overwrite whatever others change in it before the
+ * merge. Small edits keep such a change, or fail.
+ */
+function withoutRewrites(first: Tree, edits: readonly Edit[]): readonly Edit[] {
+  const hasRewrite = edits.some(({ kind, path }) => kind === "create" && first.has(path));
+  return hasRewrite ? editsBetween(first, edited(first, edits)) : edits;
 }
 
 const largeAdvice = "Keep build output in /tmp, and change a huge file with an edit.";

@@ -1,5 +1,6 @@
 // An agent's edits, as its text and its commands change them by turns: none is lost or doubled.
 import { describe, expect, it } from "vitest";
+import { applyEdits } from "../../../src/core/patch/apply.ts";
 import type { Change } from "../../../src/core/tree.ts";
 import { openDraft, type Draft } from "../../../src/engine/agent/draft.ts";
 import { changesOf, pathAt, treeOf } from "../../core/patch/trees.ts";
@@ -29,6 +30,15 @@ describe("an edit", () => {
     draft.adopt(changesOf({ "b.txt": "new\n" }));
     draft.applyText(append);
     expect(filesOf(draft)).toEqual({ "a.txt": once, "b.txt": "new\n" });
+  });
+
+  it("that writes a file anew keeps what others change in it meanwhile", () => {
+    const draft = opened();
+    draft.applyText("@@ a.txt delete\n@@ a.txt new\n```\n1\ntwo\n```");
+    const reviewed = treeOf({ "a.txt": "one\ntwo\nthree\n" });
+    expect(applyEdits(reviewed, draft.solution("", []))).toMatchObject({
+      value: [{ entry: { content: "1\ntwo\nthree\n" } }],
+    });
   });
 
   it("that fits only the original file does not throw the work of commands away", () => {
