@@ -66,6 +66,20 @@ describe("an agent", () => {
     });
   });
 
+  it("still sees all of a long change that it has to send again", async () => {
+    const long = `${"// work\n".repeat(500)}>>>>>>> new`;
+    const { prompts } = await ask(place, coding, `ANSWER\n${long}`, swap(right));
+    expect(prompts[1]?.turns?.[0]?.reply).toContain(long);
+  });
+
+  it("sees a document that only the unit's words name", async () => {
+    const files = { "NEWS.md": "Halves used to round up.\n", "FAQ.md": "Why zloty?\n" };
+    const named = workplace({ files, unit: { does: "Mention it in NEWS.md." } });
+    const { seen } = await ask(named, coding, swap(right));
+    expect(seen[0]).toContain("Halves used to round up.");
+    expect(seen[0]).not.toContain("Why zloty?");
+  });
+
   it("is not asked again after a refusal", async () => {
     expect(await ask(place, coding, { kind: "refused", text: "No.", usage })).toMatchObject({
       answer: { flag: "refusal" },
