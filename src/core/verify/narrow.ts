@@ -20,15 +20,17 @@ export function caseFilesIn(tree: Tree): readonly Path[] {
  * The deletions that leave only the wanted test files, those that they or the command name, and
  * those that hold an outdated test. A wanted fixture stands for the test files that name it; where
  * none does, any test may read it, and nothing is deleted.
+ * @param base still has the outdated tests that the change removes or renames.
  */
 export function narrowing(
-  tree: Tree,
+  { base, tree }: { readonly base: Tree; readonly tree: Tree },
   wanted: readonly string[],
   outdated: readonly string[],
   command: string,
 ): readonly Change[] {
   const files = caseFilesIn(tree);
-  const containing = (text: string) => files.filter((path) => textAt(tree, path)?.includes(text));
+  const containing = (text: string) =>
+    files.filter((path) => [tree, base].some((one) => textAt(one, path)?.includes(text)));
   const reading = wanted
     .filter((path) => !caseFile.test(path) && !files.some((one) => one === path))
     .map((path) => containing(path.slice(path.lastIndexOf("/") + 1)));

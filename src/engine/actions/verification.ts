@@ -129,7 +129,7 @@ async function judgeUnit(
   const only = (wanted: readonly Path[]) =>
     wanted.length === 0 || run.findings?.test.byExitCode
       ? []
-      : narrowing(tree, wanted, outdated, commandsOf(run).test ?? "");
+      : narrowing({ base, tree }, wanted, outdated, commandsOf(run).test ?? "");
   const affected = (await agents.affected?.(base, tree)) ?? [];
   const deletions = { unaffected: only(affected), others: only(paths) };
   const candidate = { base, prepared, tree, elected, outdated, runs, script, deletions };

@@ -79,7 +79,7 @@ export async function tryTests(
   const others =
     wanted.length === 0 || byExitCode
       ? []
-      : narrowing(edited(tree, tests), wanted, outdated, command);
+      : narrowing({ base: tree, tree: edited(tree, tests) }, wanted, outdated, command);
   const part = (of: Tree, time = 1) =>
     reportOf(sandbox, withChanges(of, others), time, "part", tree);
   if (others.length > 0 && tests.length === 0) {
