@@ -1,4 +1,5 @@
 // Divides the repositories among the workers: each leases an equal share of the shards.
+import pLimit from "p-limit";
 import type { RunId } from "../core/run/names.ts";
 import { causeOf, type Log } from "../engine/log.ts";
 import { OutsideError } from "../engine/ports.ts";
@@ -47,7 +48,7 @@ export interface Sharded {
 }
 
 export interface Owner {
-  /** A shard was loaded. */
+  /** Shards were loaded. */
   gained(): void;
   /** Stops all work for these repositories if none is in progress. @returns whether it did. */
   release(wanted: (repository: number) => boolean): boolean;
@@ -71,6 +72,9 @@ const lease = `
   )
   select size, array(select id from held union select id from taken order by id) as ids from share`;
 
+/** More would keep the queries of running work waiting for a connection. */
+const loadsAtOnceMax = 4;
+
 /**
  * Takes free shards up to the worker's share, and hands over the idle ones beyond it.
  * @returns one round, which never rejects. Rounds must not overlap.
@@ -79,20 +83,27 @@ export function balancing(parts: ShardParts, stores: readonly Sharded[], owner: 
   const { db, member, writer, owned } = parts;
   const failing = new Set<number>();
 
-  /** A shard that cannot be loaded does not hold up the others. The next round tries it again. */
-  async function gain(shard: number): Promise<void> {
-    const loads = Promise.all(stores.map((store) => store.load(shard)));
-    const loaded = await loads.catch((error: unknown) => {
+  /** Null where the shard cannot be loaded. The next round tries it again. */
+  const load = (shard: number) =>
+    Promise.all(stores.map((store) => store.load(shard))).catch((error: unknown) => {
       const level = failing.has(shard) ? "debug" : "warn";
       log[level]({ shard, because: causeOf(error) }, "a shard was not loaded; it is retried");
       failing.add(shard);
+      return null;
     });
+
+  /** All are read before any run resumes, because its work would delay the reading of the rest. */
+  async function gain(ids: readonly number[]): Promise<void> {
+    const loaded = await pLimit(loadsAtOnceMax).map(ids, load);
     member.check();
-    if (!loaded) return;
-    failing.delete(shard);
-    owned.uses.set(shard, 0);
-    for (const add of loaded) add();
-    owner.gained();
+    for (const [i, shard] of ids.entries()) {
+      const adds = loaded[i];
+      if (!adds) continue;
+      failing.delete(shard);
+      owned.uses.set(shard, 0);
+      for (const add of adds) add();
+    }
+    if (loaded.some(Boolean)) owner.gained();
   }
 
   function handOver(shard: number): void {
@@ -108,7 +119,7 @@ export function balancing(parts: ShardParts, stores: readonly Sharded[], owner: 
     const [row] = await db.query<{ size: number; ids: number[] }>(lease, [member.id]);
     if (!row) return;
     const before = owned.uses.size;
-    for (const shard of row.ids) if (!owned.uses.has(shard)) await gain(shard);
+    await gain(row.ids.filter((shard) => !owned.uses.has(shard)));
     for (const shard of row.ids.toReversed()) if (owned.uses.size > row.size) handOver(shard);
     if (owned.uses.size !== before) log.info({ shards: owned.uses.size }, "shards leased");
   }
