@@ -30,6 +30,8 @@ const rule =
   "toward the limit of files. Examples that you add are run: state results as `f(1) // => 2` " +
   "or as doctests.";
 
+const isReadme = (path: string): boolean => /(?:^|\/)readme\b/iu.test(path);
+
 /** Null where nothing is asked: a unit with a duty has checks of its own. */
 function documenting({ run, unit, index, tree, syntax }: UnitContext): Documenting | null {
   const { conventions, issue, run: id } = run.started;
@@ -38,8 +40,7 @@ function documenting({ run, unit, index, tree, syntax }: UnitContext): Documenti
   const slug = [...words.slice(0, 4), digest(`${id}/${unit.id}`).slice(0, 6)].join("-");
   const isInternal = ["refactor", "test"].includes(typeOf(describedBy(run, index)));
   const isKept = (path: string) => run.spec?.paths.some((one) => one === path) === true;
-  const namesReadme = (one: Unit) =>
-    codePathsOf(one).some((path) => /(?:^|\/)readme\b/iu.test(path));
+  const namesReadme = (one: Unit) => codePathsOf(one).some(isReadme);
   const isLeftToOthers = run.plan.units.slice(index + 1).some(namesReadme);
   const said = [unit.does, issue.body, ...requirementsOf(run, index).map(({ says }) => says)];
   return {
@@ -60,7 +61,9 @@ const plannedPaths = ({ tree, unit }: UnitContext): readonly Path[] =>
 /** A brief may ask for an edit of a document in its words alone, and authors must see it too. */
 export function withNamedDocuments(unit: Unit, tree: Tree): Unit {
   const words = unit.does.match(/[\w./-]{0,200}\w/gu) ?? [];
-  const named = words.filter((word) => isDocument(word) && findPath(tree, word) !== null);
+  const named = words
+    .filter((word) => isDocument(word) && findPath(tree, word) !== null)
+    .filter((path) => !isReadme(path) || !waivesReadme(unit.does));
   const planned = codePathsOf(unit);
   return { ...unit, files: [...unit.files, ...named.filter((path) => !planned.includes(path))] };
 }
