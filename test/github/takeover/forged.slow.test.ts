@@ -114,9 +114,8 @@ it("counts a file each time that a run names it", async () => {
   const paths = Array.from({ length: 130 }, (_, n) => path.replace("/0.", `/${1000 + n}.`));
   await forge(s, Object.fromEntries(paths.map((one) => [one, big])));
   (await installApp(s)).start();
-  // Virtual time does not wait while so much is unpacked.
-  const lastComment = () => s.pass(minute).then(async () => (await s.comments(issue)).at(-1)?.body);
-  await expect.poll(lastComment).toContain("more than 128 MiB");
+  await s.pass(minute);
+  expect((await s.comments(issue)).at(-1)?.body).toContain("more than 128 MiB");
 });
 
 it.each([
