@@ -52,7 +52,9 @@ const bodyBytesMax = 40 * 1024 * 1024;
 /** Makes the server; the caller lets it listen. */
 export function makeServer(parts: ServerParts): Server {
   let nth = 0;
-  return createServer((request, response) => {
+  // A client in this process may block it for seconds. A connection that expired meanwhile would be
+  // closed under that client's next request.
+  return createServer({ keepAliveTimeout: 0 }, (request, response) => {
     if (parts.sites.some((site) => site(request, response))) return;
     nth += 1;
     serve(parts, request, response, nth).catch((error: unknown) => {
