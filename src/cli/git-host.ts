@@ -63,6 +63,7 @@ export function gitHost(
         keepsLarge: true,
         worksAhead: true,
         acceptsGuesses: true,
+        settlesByBallot: true,
         ciRoute: "none",
         ...(notes.length > 0 && { notes }),
         ...(await readHistoryTerms(repository, base.value, null)),

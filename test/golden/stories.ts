@@ -223,6 +223,12 @@ export const stories: Readonly<Record<string, Story>> = {
   },
   "accepts-guesses": () =>
     played({ config: { vote: defaultConfig.vote }, terms: { acceptsGuesses: true } }),
+  "settles-by-ballot": () =>
+    played({
+      plan: planOf({ ...unit("u1"), lines: 400 }),
+      config: { vote: defaultConfig.vote },
+      terms: { keepsLarge: true, settlesByBallot: true },
+    }),
   "wrong-environment": () =>
     played(
       {

@@ -39,7 +39,7 @@ export const resultsIn = (findings: readonly Ruled[]): readonly (ResultFinding &
 
 /**
  * Rows on which accepted results differ, unless the ballots call each of them as good as the
- * others: there, at most one can be right.
+ * others, or one prevails: there, at most one can be right.
  */
 export function dividingRows(
   findings: readonly Ruled[],
@@ -50,7 +50,7 @@ export function dividingRows(
     (one) => !isRefused(one) && one.versions.some((key) => !out.includes(key)),
   );
   return [...Map.groupBy(accepted, ({ row }) => row).values()].filter(
-    (row) => row.length > 1 && row.some(({ verdict }) => verdict === "asked"),
+    (row) => row.length > 1 && row.some((one) => one.verdict === "asked" && !one.prevails),
   );
 }
 
@@ -80,10 +80,11 @@ export const distinct = <P extends Patch>(patches: readonly P[]): readonly P[] =
   patches.filter(({ key }, i) => patches.findIndex((one) => one.key === key) === i);
 
 /**
- * The candidate with the fewest refused results, side effects that another avoids, objections, red
- * flags and missing documentation; then one that ballots have read; then one that changes every
- * file that most of them change; then one that the linter accepts and whose examples ran; then the
- * one whose results most others share, that most wrote, and that is smallest.
+ * The candidate with the fewest refused results, side effects that another avoids, and objections;
+ * then the most results that prevail; then the fewest red flags and gaps in its documentation; then
+ * one that ballots have read; then one that changes every file that most of them change; then one
+ * that the linter accepts and whose examples ran; then the one whose results most others share,
+ * that most wrote, and that is smallest.
  */
 export function bestOf(candidates: readonly Candidate[]): Candidate | undefined {
   const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
@@ -107,6 +108,7 @@ export function bestOf(candidates: readonly Candidate[]): Candidate | undefined 
       ({ isSideEffect, row }) => isSideEffect && unchangedRows.has(row),
     ).length,
     sum(one.findings.map(({ objections }) => objections)),
+    -one.findings.filter(({ prevails }) => prevails).length,
     one.patch.flags.length,
     one.patch.docs?.lacks.length ?? 0,
     one.findings.some(({ kind, unread }) => kind === "version" && unread) ? 1 : 0,

@@ -14,6 +14,8 @@ export interface Ruling {
   readonly unread?: true;
   /** As in `Mark`. */
   readonly isSideEffect?: true;
+  /** Its rivals would do, but the ballots prefer it. That ranks versions and divides no vote. */
+  readonly prevails?: true;
 }
 
 export type Ruled = Finding & Ruling;

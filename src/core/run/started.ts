@@ -74,6 +74,8 @@ export interface Started {
   readonly worksAhead?: true;
   /** A brief's wrong guess at a result needs no review. In older runs it holds the gate. */
   readonly acceptsGuesses?: true;
+  /** In a large unit, ballots settle what they can. Older runs buy votes on every difference. */
+  readonly settlesByBallot?: true;
   readonly ciRoute: CiRoute;
   /** The CI systems besides GitHub Actions that the base showed; absent for none. */
   readonly otherCi?: readonly string[];

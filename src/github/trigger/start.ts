@@ -222,6 +222,7 @@ async function start(
     keepsLarge: true,
     worksAhead: true,
     acceptsGuesses: true,
+    settlesByBallot: true,
     ...ciTerms(place, run, base, { url, hasOtherCi: otherCi.length > 0 }),
     ...(otherCi.length > 0 && { otherCi }),
     ...(await readHistoryTerms(context.repository(place.repository), base, sender)),

@@ -5,7 +5,9 @@ import { defaultConfig } from "../../../src/core/config/config.ts";
 import { decideUnit, faultsIn } from "../../../src/core/election/decide.ts";
 import { emptyElection } from "../../../src/core/election/election.ts";
 import { findingsOf } from "../../../src/core/election/findings.ts";
-import { code, spoiled, tests } from "../run/facts.ts";
+import type { Started } from "../../../src/core/run/started.ts";
+import { unitContext } from "../../../src/core/run/unit/plan.ts";
+import { code, opened, planOf, sandboxed, spoiled, tests, unit } from "../run/facts.ts";
 import { play, rulesUnder, winner, type World } from "./world.ts";
 
 const { vote } = defaultConfig;
@@ -179,5 +181,49 @@ describe("written settings", () => {
   it("of three ballots need two of them", () => {
     const world = lean({ code: ["new"], rules: rulesUnder({ vote: { ...vote, ballots: 3 } }) });
     expect(rolesIn(world)).toBe("code code script review review");
+  });
+});
+
+describe("where ballots call one result asked for and accept another", () => {
+  const rulesFor = (lines: number, terms: Partial<Started> = { settlesByBallot: true }) => {
+    const plan = planOf({ ...unit("u1"), tests: ["test/a.test.js"], lines });
+    const config = { ...sandboxed.config, vote };
+    return unitContext(opened(plan, { ...sandboxed, strata: 4, config, ...terms }), 0).rules;
+  };
+  const large = rulesFor(151);
+  const differing = ["new plain", "new new", "new plain#2", "new plain#3"];
+
+  it("a large unit takes the version with that result, and lists the other", () => {
+    const won = winner(lean({ code: differing, rules: large }));
+    expect(won).toMatchObject({ key: "new new", samples: 2, votes: 2 });
+    expect(won.open).toEqual([{ input: "f(1)", chosen: "new", others: ["plain"] }]);
+  });
+
+  it.each([
+    ["a small unit", rulesFor(150)],
+    ["a large unit of an older run", rulesFor(400, {})],
+  ])("%s buys more votes", (_, own) => {
+    const won = winner(lean({ code: differing, rules: own }));
+    expect(won).toMatchObject({ key: "new plain", samples: 4, votes: 3, runnerUp: 1 });
+  });
+
+  it("a large unit buys more votes if both results are asked for", () => {
+    const won = winner(lean({ code: ["new", "other", "new#2", "new#3"], rules: large }));
+    expect(won).toMatchObject({ samples: 4, votes: 3, runnerUp: 1 });
+  });
+
+  it("a large unit buys more votes if a ballot objects to the result", () => {
+    const judge: World["judge"] = (one, ballot) =>
+      ballot === 0 && one.kind === "result" && one.input === "f(1)" && one.result === "new"
+        ? "breaks"
+        : undefined;
+    const won = winner(lean({ code: differing, rules: large, judge }));
+    expect(won).toMatchObject({ key: "new plain", samples: 4 });
+  });
+
+  it("a winner that keeps today's result in such a row says so", () => {
+    const won = winner(lean({ code: ["new new old", "old old new"], rules: large }));
+    expect(won.key).toBe("new new old");
+    expect(won.open).toContainEqual({ input: "f(2)", chosen: "old", others: ["new"] });
   });
 });

@@ -92,6 +92,9 @@ function testWriters({ vote, roles, shortPrompts }: Started["config"]) {
   return { testAuthors, withTests: testAuthors === 0 };
 }
 
+/** Above this planned size, any two solutions differ in some edge case, so votes never settle. */
+const votedLinesMax = 150;
+
 /** What the transitions of one unit need to know. */
 export function unitContext(run: Run, i: number): TransitionContext {
   const planUnit = run.plan.units[i];
@@ -107,6 +110,7 @@ export function unitContext(run: Run, i: number): TransitionContext {
       ballots: vote.ballots,
       observes,
       isNew: isNewCode(planUnit),
+      settlesByBallot: run.started.settlesByBallot === true && planUnit.lines > votedLinesMax,
       read: openRounds(run, i).length > 0 || requirementsOf(run, i).some(({ read }) => read),
       examples: requirementsOf(run, i).flatMap(({ example }) => example ?? []),
       originOf: (sample) => originOf(run.started, sample),
