@@ -212,7 +212,7 @@ function startedBy(scene: Scene, delivery: number): Started {
     mode: "auto",
     // Numbers are not measured again after an update.
     ...(seed % 2 === 0 && !asksForNumber(seed) && { follows: true }),
-    ...(seed % 7 !== 0 && { worksAhead: true, settlesByBallot: true }),
+    ...(seed % 7 !== 0 && { worksAhead: true }),
     ciRoute: "units",
     sandboxed: true,
     strata: 4,

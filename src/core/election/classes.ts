@@ -54,6 +54,23 @@ export function dividingRows(
   );
 }
 
+/**
+ * Marks the results that prevail. They do only if the ballots ask for just one result in every
+ * dividing row, and one version gives all of those: half a solution must not win without a vote.
+ */
+export function settledByBallot(findings: readonly Ruled[]): readonly Ruled[] {
+  const preferred = dividingRows(findings).map((row) =>
+    row.filter((one) => one.verdict !== "fine"),
+  );
+  const all: readonly Ruled[] = preferred.flat();
+  const isClear = all.length === preferred.length && all.every((one) => one.objections === 0);
+  const isComplete = (key: string): boolean =>
+    all.every(({ versions }) => versions.includes(key)) &&
+    disqualifying(findingsOn(key, findings)).length === 0;
+  if (!isClear || !all[0]?.versions.some(isComplete)) return findings;
+  return findings.map((one) => (all.includes(one) ? { ...one, prevails: true } : one));
+}
+
 /** @param patches one for each sample, in their order. @returns one candidate for each text. */
 export function candidatesOf(
   patches: readonly Patch[],
@@ -80,11 +97,11 @@ export const distinct = <P extends Patch>(patches: readonly P[]): readonly P[] =
   patches.filter(({ key }, i) => patches.findIndex((one) => one.key === key) === i);
 
 /**
- * The candidate with the fewest refused results, side effects that another avoids, and objections;
- * then the most results that prevail; then the fewest red flags and gaps in its documentation; then
- * one that ballots have read; then one that changes every file that most of them change; then one
- * that the linter accepts and whose examples ran; then the one whose results most others share,
- * that most wrote, and that is smallest.
+ * Of the candidates with the results that prevail, the one with the fewest refused results, side
+ * effects that another avoids, objections, red flags and missing documentation; then one that
+ * ballots have read; then one that changes every file that most of them change; then one that the
+ * linter accepts and whose examples ran; then the one whose results most others share, that most
+ * wrote, and that is smallest.
  */
 export function bestOf(candidates: readonly Candidate[]): Candidate | undefined {
   const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
@@ -103,12 +120,12 @@ export function bestOf(candidates: readonly Candidate[]): Candidate | undefined 
   );
   const rank = (one: Candidate): readonly number[] => [
     one.class === null ? 1 : 0,
+    -one.findings.filter(({ prevails }) => prevails).length,
     one.refused.length,
     resultsIn(one.findings).filter(
       ({ isSideEffect, row }) => isSideEffect && unchangedRows.has(row),
     ).length,
     sum(one.findings.map(({ objections }) => objections)),
-    -one.findings.filter(({ prevails }) => prevails).length,
     one.patch.flags.length,
     one.patch.docs?.lacks.length ?? 0,
     one.findings.some(({ kind, unread }) => kind === "version" && unread) ? 1 : 0,

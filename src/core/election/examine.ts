@@ -1,7 +1,7 @@
 // From texts to judged behaviour: scripts are written once, every text is observed once, and every
 // finding is put to ballots once.
 import type { Example } from "../brief/requirement.ts";
-import { distinct } from "./classes.ts";
+import { distinct, settledByBallot } from "./classes.ts";
 import { collect, panelOf, type Collected } from "./collect.ts";
 import { departuresOf } from "./departures.ts";
 import { hasRun, observationOf, today } from "./election.ts";
@@ -25,7 +25,7 @@ export interface Panels {
   readonly read: boolean;
   /** Whether all of its code is new in a plan of modules. */
   readonly isNew?: boolean;
-  /** Whether the only result in a row that ballots call asked for prevails without more votes. */
+  /** Whether results that the ballots prefer may prevail without more votes. */
   readonly settlesByBallot?: boolean;
   /** Those of the unit's requirements. */
   readonly examples?: readonly Example[];
@@ -151,7 +151,8 @@ export function examine(
     ...one,
     ...(asChosen(one, election) ?? rulings.get(one.id) ?? unopposed),
   }));
-  const ruled = judged.map((one) => besideRivals(one, judged, panels));
+  const compared = panels.isNew ? judged.map((one) => besideRivals(one, judged)) : judged;
+  const ruled = panels.settlesByBallot ? settledByBallot(compared) : compared;
   return { kind: "examined", suites, scripts, ruled, rulings, rounds };
 }
 
@@ -171,20 +172,12 @@ function versionsToRead(versions: readonly Patch[], findings: readonly Finding[]
   return unread.length > 0 ? unread : named(findings);
 }
 
-/**
- * The ruling on a result that is asked for, where the ballots accept another in its row too. New
- * code differs in what nothing prescribes, so there both are equally good.
- */
-function besideRivals(one: Ruled, all: readonly Ruled[], panels: Panels): Ruled {
-  if (!panels.isNew && !panels.settlesByBallot) return one;
+/** New code differs in what nothing prescribes: results that are both accepted are equally good. */
+function besideRivals(one: Ruled, all: readonly Ruled[]): Ruled {
   if (one.kind !== "result" || one.verdict !== "asked") return one;
-  const rivals = all
-    .filter((other) => other !== one && other.kind === "result" && other.row === one.row)
-    .map(({ verdict }) => verdict);
-  if (!rivals.includes("asked") && !rivals.includes("fine")) return one;
-  if (panels.isNew) return { ...one, verdict: "fine" };
-  const isSettled = !rivals.includes("asked") && !rivals.includes("open") && one.objections === 0;
-  return isSettled ? { ...one, prevails: true } : one;
+  const row = all.filter((other) => other.kind === "result" && other.row === one.row);
+  const accepted = row.filter(({ verdict }) => verdict === "asked" || verdict === "fine");
+  return accepted.length > 1 ? { ...one, verdict: "fine" } : one;
 }
 
 const unopposed: Ruling = { verdict: "fine", objections: 0, why: "", unread: true };

@@ -103,9 +103,8 @@ export function behaviourOf(
   const accepted = resultsIn(ruled).filter((one) => one.objections === 0 && !one.unread);
   const open = results.flatMap((own): OpenResult[] => {
     const others = accepted.filter((one) => one.row === own.row && isOtherChoice(one, own));
-    // Keeping today's result needs no maintainer's check, unless the ballots prefer another.
-    const isPlain = own.result === own.today && !others.some(({ prevails }) => prevails);
-    if (others.length === 0 || own.objections > 0 || isPlain) return [];
+    // Keeping today's result is no decision that a maintainer has to check.
+    if (others.length === 0 || own.objections > 0 || own.result === own.today) return [];
     return [{ ...callOf(own), chosen: own.result, others: others.map(({ result }) => result) }];
   });
   return {

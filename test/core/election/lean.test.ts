@@ -221,9 +221,23 @@ describe("where ballots call one result asked for and accept another", () => {
     expect(won).toMatchObject({ key: "new plain", samples: 4 });
   });
 
-  it("a winner that keeps today's result in such a row says so", () => {
-    const won = winner(lean({ code: ["new new old", "old old new"], rules: large }));
-    expect(won.key).toBe("new new old");
-    expect(won.open).toContainEqual({ input: "f(2)", chosen: "old", others: ["new"] });
+  it("a side effect does not hand the win to the version that does less", () => {
+    const won = winner(lean({ code: ["new old old", "new new plain"], rules: large }));
+    expect(won).toMatchObject({ key: "new new plain", samples: 2 });
+  });
+
+  it("a regression in the fuller version is repaired", () => {
+    const world = { code: ["new old old", "new new crash"], repair: "new new old", rules: large };
+    expect(winner(lean(world))).toMatchObject({ key: "new new old", samples: 2, flags: [] });
+  });
+
+  it.each([
+    ["each version has half of what is asked for", ["new new old", "new old new"]],
+    ["the fuller version is out", ["new old old", "wrong new old"]],
+    ["another row stays divided", ["new new old", "other old old"]],
+  ])("a large unit buys more votes if %s", (_, first) => {
+    const later = [1, 2, 3, 4].map((n) => `new new new#${n}`);
+    const won = winner(lean({ code: [...first, ...later], rules: large }));
+    expect(won.key).toMatch(/^new new new/u);
   });
 });
