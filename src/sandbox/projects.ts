@@ -119,7 +119,11 @@ export function openProjects(
       const job = withLibraryFiles(given);
       if (job.project === undefined) return workshop.run(job, combined());
       const { host, covered, tasks } = await plan(job.project);
-      const provisions: Partial<Provision>[] = [host.provision, ...covered.map(environmentOf)];
+      const provisions: Partial<Provision>[] = [
+        host.provision,
+        { env: job.project.recipe?.env ?? {} },
+        ...covered.map(environmentOf),
+      ];
       const releases: (() => void)[] = [];
       try {
         for (const { key, task } of tasks) {

@@ -5,7 +5,7 @@ export const floors: readonly (readonly string[])[] = [
   "kernel tree encoding digest sanitize blocks spelling clip redact nearest terminal-codes"
     .split(" ")
     .map((name) => `${name}.ts`),
-  ["checkout", "language", "runner", "project", "proof"],
+  ["checkout", "language", "runner", "project", "proof", "recipe"],
   ["vote", "patch", "brief", "config", "context", "script", "contract", "redflag", "style", "spec"],
   ["material", "verify", "gate", "election", "agent", "whole", "target", "convention", "risk"],
   ["run"],

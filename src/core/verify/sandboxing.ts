@@ -2,6 +2,7 @@
 import type { Result, Sha } from "../kernel.ts";
 import type { Library } from "../language/properties.ts";
 import type { InstallOptions } from "../project/tooling.ts";
+import type { Recipe } from "../recipe/recipe.ts";
 import type { Change, Tree } from "../tree.ts";
 
 /** One verification: a tree, the command that judges it, and what it may use. */
@@ -46,6 +47,8 @@ export interface Project {
   readonly manifests: Tree;
   /** The folder of a monorepo's project, whose dependencies alone are installed. */
   readonly folder?: string;
+  /** Absent in the runs of earlier releases, whose jobs keep the environment that they had. */
+  readonly recipe?: Recipe;
   /** Jobs get Quorum's own Node, whichever version the repository or the host has. */
   readonly usesOwnNode?: true;
   /** With `enabled: false`, nothing is installed. */

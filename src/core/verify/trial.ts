@@ -1,6 +1,7 @@
 // One run of a candidate test command on the base: whether it can verify changes, and why not.
 import { clipped } from "../clip.ts";
 import type { Found } from "../project/tooling.ts";
+import type { Recipe } from "../recipe/recipe.ts";
 import { plainLines, type Report, type Status } from "../runner/reader.ts";
 import type { StyleTool } from "../style/tools.ts";
 import type { TestCommand } from "./candidates.ts";
@@ -16,6 +17,8 @@ type Counts = Readonly<Record<Status, number>>;
 /** What the journal keeps about the test command of a run. */
 export interface Findings extends Prepared {
   readonly test: TestCommand;
+  /** What every job of the run gets. */
+  readonly recipe?: Recipe;
   readonly counts: Counts;
   /** The first tests that fail on the base. */
   readonly red: readonly string[];

@@ -16,7 +16,11 @@ export async function projectOf(run: Run, trees: Trees, of: Tree): Promise<Proje
   const { review, amendments } = run;
   const head = (review?.update ?? amendments?.merges)?.base ?? review?.base?.common ?? base.head;
   const tree = await trees.at(run, head);
-  const project = baseProject(repository, { head, tree }, config, chosen?.path);
+  const recipe = run.findings?.recipe;
+  const project = {
+    ...baseProject(repository, { head, tree }, config, chosen?.path),
+    ...(recipe && { recipe }),
+  };
   const manifests = manifestsFor(run, tree, of);
   if (manifests !== tree) return { ...project, manifests };
   // A run from before toolchain detection keeps the Node that its recorded results come from.

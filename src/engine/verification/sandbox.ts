@@ -206,6 +206,7 @@ export function jobKey({ command, setup, limitMs, tree, project }: SandboxJob): 
     project.base.head,
     project.install,
     project.folder,
+    project.recipe,
     treeDigest(project.manifests),
   ];
   return JSON.stringify([command, setup, limitMs, treeDigest(tree), given]);

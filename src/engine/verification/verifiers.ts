@@ -1,5 +1,6 @@
 // Finds out what verifies a repository's changes: its provers, its tests, or both.
 import { proversOf } from "../../core/proof/table.ts";
+import { statedRecipe } from "../../core/recipe/stated.ts";
 import type { TestSettings } from "../../core/verify/candidates.ts";
 import type { Project, SandboxJob } from "../../core/verify/sandboxing.ts";
 import { noCommand } from "../../core/verify/trial.ts";
@@ -21,14 +22,14 @@ export async function findVerifiers(
   progress: Progress & { proving?(lines: readonly string[]): void } = {},
 ): Promise<Verifiers> {
   const provers = proversOf(settings);
-  if (provers.length === 0) return inspect(project, settings, sandbox, progress);
+  if (provers.length === 0) return findTests(project, settings, sandbox, progress);
   const execute = (job: SandboxJob) => sandbox.probe?.(job) ?? sandbox.run(job);
   const tried = await inspectProvers(provers, project.base.tree, execute).catch(unavailable);
   if ("kind" in tried) return tried;
   const { lines, because } = tried;
   progress.proving?.(lines);
   if (because !== null) return { kind: "unusable", because };
-  const tests = await inspect(project, settings, sandbox, progress);
+  const tests = await findTests(project, settings, sandbox, progress);
   const isExpected = settings.test !== null || settings.inheritedTest !== undefined;
   if (tests.kind === "found" && (isExpected || tests.trial.report.tests.size > 0)) {
     return {
@@ -40,6 +41,17 @@ export async function findVerifiers(
   const why = tests.kind === "found" || tests.because === noCommand ? "" : `: ${tests.because}`;
   const note = `note: only proofs and documentation can change, because no tests run${why}`;
   return { kind: "proofs", lines: [...lines, note] };
+}
+
+async function findTests(
+  project: Project,
+  settings: TestSettings,
+  sandbox: TrialSandbox,
+  progress: Progress,
+): Promise<Inspection> {
+  const recipe = statedRecipe();
+  const result = await inspect({ ...project, recipe }, settings, sandbox, progress);
+  return result.kind === "found" ? { ...result, findings: { ...result.findings, recipe } } : result;
 }
 
 function unavailable(error: unknown): Inspection {
