@@ -1,4 +1,7 @@
 // The recipe that a repository states itself, read at no cost.
+import type { Tree } from "../tree.ts";
 import type { Recipe } from "./recipe.ts";
 
-export const statedRecipe = (): Recipe => ({ source: "the manifests" });
+export const statedRecipe = (_tree: Tree, _settings: object): Recipe => ({
+  source: "the manifests",
+});

@@ -49,7 +49,7 @@ async function findTests(
   sandbox: TrialSandbox,
   progress: Progress,
 ): Promise<Inspection> {
-  const recipe = statedRecipe();
+  const recipe = statedRecipe(project.base.tree, settings);
   const result = await inspect({ ...project, recipe }, settings, sandbox, progress);
   return result.kind === "found" ? { ...result, findings: { ...result.findings, recipe } } : result;
 }
