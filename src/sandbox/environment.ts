@@ -1,7 +1,6 @@
 // The variables that a command inside sees: a fixed few, and what the job adds after a check.
+import { reservedVariable } from "../core/recipe/schema.ts";
 
-const reserved =
-  /^(?:PATH|HOME|TMPDIR|IFS|ENV|BASH_ENV|SHELLOPTS|NODE_OPTIONS|NODE_PATH|LD_.*|DYLD_.*)$/u;
 const secretive = /TOKEN|SECRET|KEY|PASS|CREDENTIAL|AUTH|PRIVATE/iu;
 const valueLengthMax = 1024;
 
@@ -24,7 +23,7 @@ export function refusedVariable(env: Readonly<Record<string, string>>): string |
     if (!/^[A-Z][A-Z0-9_]{0,63}$/u.test(name)) {
       return `${JSON.stringify(name)} is not a valid variable name.`;
     }
-    if (reserved.test(name)) return `The variable ${name} is set by the sandbox itself.`;
+    if (reservedVariable.test(name)) return `The variable ${name} is set by the sandbox itself.`;
     if (secretive.test(name)) return `The variable ${name} could hold a secret.`;
     if (value.length > valueLengthMax || value.includes("\0")) {
       return `The value of ${name} has a zero byte or more than ${valueLengthMax} characters.`;
