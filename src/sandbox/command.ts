@@ -34,6 +34,12 @@ interface Bounds {
   readonly spaceMaxMb: number;
 }
 
+interface Script extends Readonly<Record<"mark" | "setup" | "command" | "shell", string>> {
+  /** The commands that start and stop the job's servers. */
+  readonly start?: string | undefined;
+  readonly stop?: string | undefined;
+}
+
 /** Descriptors as bubblewrap sees them. */
 const descriptors = { options: 3, seccomp: 4, status: 5 } as const;
 
@@ -96,15 +102,16 @@ export function options(
 }
 
 /** Run by the shell inside: nothing generated has run before the word $1 is printed. */
-const inside = ({ copies }: Storage, shell: string): string =>
+const inside = ({ copies }: Storage, { shell, start, stop }: Script): string =>
   [
     "exec 2>&1",
     ...copies.map(
       ({ from, at }) => `/bin/cp -a --remove-destination ${from.join("/. ")}/. ${at}/ || exit`,
     ),
+    ...(start === undefined ? [] : [`${start} || exit`]),
     `printf '%s\\n' "$1"`,
     'if [ -n "$2" ]; then /bin/sh -c "$2" || exit; fi',
-    `exec ${shell} -c "$3"`,
+    stop === undefined ? `exec ${shell} -c "$3"` : `${shell} -c "$3"; code=$?; ${stop}; exit $code`,
   ].join("; ");
 
 /** A limit can only be lowered, so it must not exceed this process's own. */
@@ -123,7 +130,7 @@ export function isolated(
   outside: Outside,
   bounds: Bounds,
   storage: Storage,
-  job: Readonly<Record<"mark" | "setup" | "command" | "shell", string>>,
+  job: Script,
 ): readonly string[] {
   const seconds = Math.ceil(bounds.limitMs / 1000);
   const processor = seconds * bounds.cores;
@@ -155,7 +162,7 @@ export function isolated(
     "--",
     "/bin/sh",
     "-c",
-    inside(storage, job.shell),
+    inside(storage, job),
     "sh",
     job.mark,
     job.setup,

@@ -74,7 +74,7 @@ export async function runJob(
   if (typeof storage !== "string") {
     await rm(join(storage.tree, ".git"), { recursive: true, force: true });
   }
-  return job.signal?.aborted ? aborted : outcomeOf(ended, mark);
+  return job.signal?.aborted ? aborted : outcomeOf(ended, mark, provision);
 }
 
 /** Runs a command in a workspace's folder, and returns only when none of its processes is left. */
@@ -93,7 +93,11 @@ export async function runInKept(
   }
   if (job.signal?.aborted) return aborted;
   // Bubblewrap reports no exit code when it is killed itself.
-  return outcomeOf(storage.stop?.aborted ? { ...ended, status: '"exit-code": 137' } : ended, mark);
+  return outcomeOf(
+    storage.stop?.aborted ? { ...ended, status: '"exit-code": 137' } : ended,
+    mark,
+    provision,
+  );
 }
 
 async function storageOf(tree: string, placement: Placement, limits: Limits): Promise<Storage> {
@@ -124,8 +128,9 @@ function launch(
   const plain = plainEnvironment(insidePath(provision.path), insideHome, "/tmp");
   const env = { ...plain, ...provision.env, ...job.env };
   const cores = availableParallelism();
+  const { servers } = provision;
   const bounds = {
-    limitMs: job.limitMs,
+    limitMs: job.limitMs + (servers?.startLimitMs ?? 0),
     spaceMaxMb: limits.spaceMaxMb,
     cores,
     processesMax: processesMax(cores, outside, mounted.wrapper.length > 0),
@@ -137,7 +142,12 @@ function launch(
   writeFileSync(optionsAt, `${words.join("\0")}\0`, { mode: 0o600 });
   const shell = job.workspace === undefined ? "/bin/sh" : agentShell;
   const script = { mark: job.mark, setup: job.setup ?? "", command: job.command, shell };
-  const [program = "", ...args] = isolated(tools, outside, bounds, mounted, script);
+  // Only the servers of a workspace leave data that anybody reads again.
+  const around = { start: servers?.start, stop: stop && servers?.stop };
+  const [program = "", ...args] = isolated(tools, outside, bounds, mounted, {
+    ...script,
+    ...around,
+  });
   const files = [optionsAt, seccomp].map((path) => openSync(path, "r"));
   const ending = supervise({
     program,
@@ -147,6 +157,7 @@ function launch(
     files,
     reports: true,
     limitMs: job.limitMs,
+    startLimitMs: servers?.startLimitMs,
     memoryMaxBytes: limits.memoryMaxMb * 1024 * 1024,
     ends: [end, job.signal, stop],
   });
@@ -155,10 +166,13 @@ function launch(
 }
 
 /** A limit counts first; then only a run that printed our mark and reported its exit code. */
-function outcomeOf(ended: Ended, mark: string): SandboxOutcome {
+function outcomeOf(ended: Ended, mark: string, { servers }: Provision): SandboxOutcome {
   const { limit, ms } = ended;
   const started = ended.output.startsWith(`${mark}\n`);
   const output = started ? ended.output.slice(mark.length + 1) : "";
+  if (limit !== null && !started && servers !== undefined) {
+    return unavailable(`The services reached the job's ${limit} limit while they started.`);
+  }
   if (limit !== null) return { kind: "limit", which: limit, output, ms };
   const said = (ended.complaint || ended.output).trim() || "it gave no reason";
   if (!started) return unavailable(`The sandbox could not start: ${said}.`);

@@ -22,6 +22,17 @@ export interface Provision {
   readonly env: Readonly<Record<string, string>>;
   /** A later one hides an earlier one. Jobs change only their own view of them. */
   readonly layers: readonly Layer[];
+  readonly servers?: Servers | undefined;
+}
+
+/** Shell commands of Quorum's own around a job. */
+export interface Servers {
+  /** Runs before anything of the job. It is silent unless it fails; the job then has no verdict. */
+  readonly start: string;
+  /** How long `start` may take, which does not count towards the job's limit. */
+  readonly startLimitMs: number;
+  /** Runs after each command of a workspace, whose servers keep their data. */
+  readonly stop: string;
 }
 
 /** Later provisions take precedence, also on PATH. */
@@ -30,6 +41,7 @@ export const combined = (...all: readonly Partial<Provision>[]): Provision => ({
   path: all.toReversed().flatMap((one) => one.path ?? []),
   env: Object.fromEntries(all.flatMap((one) => Object.entries(one.env ?? {}))),
   layers: all.flatMap((one) => one.layers ?? []),
+  servers: all.findLast((one) => one.servers !== undefined)?.servers,
 });
 
 /** Who a job is on the host: null keeps the caller's own uid, which must not be 0. */

@@ -18,6 +18,8 @@ interface Launch {
   /** Whether bubblewrap reports on the next descriptor that it started and how it ended. */
   readonly reports: boolean;
   readonly limitMs: number;
+  /** If present, the limit until the first output; `limitMs` counts from then. */
+  readonly startLimitMs?: number | undefined;
   readonly memoryMaxBytes: number;
   /** Kills the program when one of them is aborted. */
   readonly ends?: readonly (JobSignal | undefined)[];
@@ -124,7 +126,13 @@ export function supervise(launch: Launch): Promise<Ended> {
     });
     const complaint = keep(child.stderr, complaintKeptBytes);
     const { status, killAll } = watchChild(child, launch);
-    const wall = setTimeout(() => stop("wall"), Math.min(launch.limitMs, timerMaxMs));
+    const stopAfter = (ms: number) => setTimeout(() => stop("wall"), Math.min(ms, timerMaxMs));
+    let wall = stopAfter(launch.startLimitMs ?? launch.limitMs);
+    const restartClock = (): void => {
+      clearTimeout(wall);
+      wall = stopAfter(launch.limitMs);
+    };
+    if (launch.startLimitMs !== undefined) child.stdout?.once("data", restartClock);
     const memory = setInterval(() => {
       const root = childIn(status.text()) ?? child.pid;
       if (root !== undefined && heldBytes(root) > launch.memoryMaxBytes) stop("memory");
@@ -132,6 +140,7 @@ export function supervise(launch: Launch): Promise<Ended> {
     for (const end of launch.ends ?? []) end?.addEventListener("abort", killAll);
     const stopWatching = (): void => {
       for (const end of launch.ends ?? []) end?.removeEventListener("abort", killAll);
+      child.stdout?.off("data", restartClock);
       clearTimeout(wall);
       clearInterval(memory);
     };

@@ -16,7 +16,7 @@ export interface Recipe {
 }
 
 /** A server on the loopback of each job, which starts from a clean copy of its prepared data. */
-interface Service {
+export interface Service {
   readonly kind: "postgres" | "mysql" | "redis" | "mongodb";
   /** Such as "16". The nearest version that can be had is used. */
   readonly version?: string;
@@ -26,7 +26,11 @@ interface Service {
   readonly hosts?: readonly string[];
   readonly user?: string;
   readonly password?: string;
+  /** For MySQL, where "" is none. By default `password`. */
+  readonly rootPassword?: string;
   readonly databases?: readonly string[];
+  /** For PostgreSQL, besides those of its contrib. */
+  readonly extensions?: readonly ("pgvector" | "postgis")[];
 }
 
 interface RecipeInstall {

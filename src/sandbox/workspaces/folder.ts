@@ -120,7 +120,7 @@ async function sync({ folder }: Visit, tree: Tree): Promise<void> {
 /** Runs a step of Quorum's own. */
 function launch({ site, folder, job, provision }: Visit, command: string, layers: Kept["layers"]) {
   const step = { ...job, command, setup: null, limitMs: preparingLimitMs };
-  return site.launch(step, provision, { top: folder.top, layers });
+  return site.launch(step, { ...provision, servers: undefined }, { top: folder.top, layers });
 }
 
 function requireSuccess(outcome: SandboxOutcome, step: string): void {
