@@ -1,8 +1,7 @@
 // Gives each job what its project needs: the host's toolchains and the layers of its installs.
 import { no, ok } from "../core/kernel.ts";
 import type { Install } from "../core/project/tooling.ts";
-import type { Tree } from "../core/tree.ts";
-import { dependenciesOf } from "../core/verify/dependencies.ts";
+import { installsOf } from "../core/verify/dependencies.ts";
 import type { Project, Sandbox, SandboxJob } from "../core/verify/sandboxing.ts";
 import { hold, layerIn } from "./install/cache.ts";
 import { environmentOf } from "./install/install.ts";
@@ -13,18 +12,6 @@ import type { InstallSettings } from "./install/settings.ts";
 import { libraryInstall, libraryInstalls, withLibraryFiles, withoutLibrary } from "./library.ts";
 import { combined, type Provision, type Workshop } from "./provision.ts";
 import { aborted } from "./supervise.ts";
-
-const detected = new WeakMap<Tree, { options: string; installs: readonly Install[] }>();
-
-/** Asked for every job, so each tree is read once. */
-function installsOf(project: Project): readonly Install[] {
-  const options = `${project.install.scripts} ${project.folder ?? ""}`;
-  const known = detected.get(project.manifests);
-  if (known?.options === options) return known.installs;
-  const installs = dependenciesOf(project).flatMap((one) => one.installs);
-  detected.set(project.manifests, { options, installs });
-  return installs;
-}
 
 function managerOf(install: Install): readonly Install[] {
   const { managerOnly: command, manager, registries, programs, env } = install;
@@ -61,7 +48,15 @@ async function planFor(
   const scope = [checkout, project.id, ...host.lines, ...host.provision.path];
   const taskOf = (install: Install, tree = project.manifests) => {
     const routes = routesOf(settings, project, install.registries);
-    const task = { install, routes, tree, toolchains: host.provision };
+    const env = project.recipe?.env ?? {};
+    const task = {
+      install,
+      routes,
+      tree,
+      toolchains: host.provision,
+      env,
+      owner: [checkout, project.id],
+    };
     return { task, key: cacheKey(task, scope) };
   };
   const tasks = (project.install.enabled === false ? [] : wanted).map((one) => taskOf(one));
@@ -130,7 +125,8 @@ export function openProjects(
           const result = await installer.obtain(key, task, job.signal);
           if (job.signal?.aborted) return aborted;
           if (!result.ok && result.error.lasting) continue;
-          if (!result.ok) return { kind: "unavailable", ...result.error };
+          if (!result.ok)
+            return { kind: "unavailable", because: result.error.because, lasting: false };
           const { folder } = result.value;
           releases.push(hold(folder));
           provisions.push({ ...environmentOf(task.install), layers: [layerIn(folder)] });

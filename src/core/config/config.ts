@@ -134,7 +134,7 @@ const limits = z.strictObject({
 
 const install = z.strictObject({
   enabled: z.boolean().default(true),
-  scripts: z.boolean().default(false),
+  scripts: z.literal([true, false, "offline"]).default("offline"),
 });
 
 const branch = z

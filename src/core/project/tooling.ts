@@ -28,8 +28,8 @@ export interface ToolchainNeed {
 }
 
 export interface InstallOptions {
-  /** Whether the install scripts of dependencies may run. */
-  readonly scripts: boolean;
+  /** Whether the install scripts of dependencies run: with the registries, without, or not at all. */
+  readonly scripts: boolean | "offline";
 }
 
 /**
@@ -41,6 +41,8 @@ export interface Install extends Found {
   readonly manager: string;
   /** Installs only the package manager, for a checkout that already has its packages. */
   readonly managerOnly?: string;
+  /** Runs after the command, with `env` and no registries, and must succeed. */
+  readonly build?: string;
   /** Fills build caches after the command, with `env` and no registries. It is allowed to fail. */
   readonly precompile?: string;
   /** Runs in every later job: updates what the install copied from the base's own sources. */

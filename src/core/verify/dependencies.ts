@@ -3,7 +3,8 @@ import { packagingOf } from "../brief/packages.ts";
 import { supportAt, supported } from "../language/table.ts";
 import { inFolder, isInFolder, pathIn, subtree, upFrom } from "../project/folder.ts";
 import type { Install, ToolchainNeed, Tooling } from "../project/tooling.ts";
-import { parseStoredPath, type Path } from "../tree.ts";
+import { parseStoredPath, type Path, type Tree } from "../tree.ts";
+import { recipeInstall } from "./recipe-install.ts";
 import type { Project } from "./sandboxing.ts";
 
 interface Dependencies {
@@ -15,11 +16,28 @@ interface Dependencies {
   readonly toolchains: readonly ToolchainNeed[];
 }
 
-type Scope = Pick<Project, "manifests" | "install" | "folder">;
+type Scope = Pick<Project, "manifests" | "install" | "folder" | "recipe">;
 
-/** By language. A project gets nothing of a language that it does not use. */
+const known = new WeakMap<Tree, { options: string; installs: readonly Install[] }>();
+
+/** The recipe's install, or else the detected ones. Asked for every job, so a tree is read once. */
+export function installsOf(project: Scope): readonly Install[] {
+  const { manifests, install, folder, recipe } = project;
+  const options = JSON.stringify([install.scripts, folder, recipe?.source, recipe?.install]);
+  const earlier = known.get(manifests);
+  if (earlier?.options === options) return earlier.installs;
+  const detected = dependenciesOf(project).flatMap((one) => one.installs);
+  const installs = recipe?.install
+    ? [recipeInstall({ ...recipe, install: recipe.install }, manifests, install.scripts, detected)]
+    : detected;
+  known.set(manifests, { options, installs });
+  return installs;
+}
+
+/** What is detected, by language. A project gets nothing of a language that it does not use. */
 export function dependenciesOf(project: Scope): readonly Dependencies[] {
-  const { manifests, install, folder: own = "" } = project;
+  const { manifests, folder: own = "" } = project;
+  const install = { scripts: project.install.scripts === true };
   const trees = new Map(upFrom(own).map((folder) => [folder, subtree(manifests, folder)]));
   return supported.flatMap((support) => {
     const { tooling } = support;
@@ -69,10 +87,11 @@ const top = /^\/w(?=\/)/u;
 
 function placed(install: Install, folder: string): Install {
   if (folder === "") return install;
-  const { command, precompile, refresh, source, inputs, programs, env } = install;
+  const { command, build, precompile, refresh, source, inputs, programs, env } = install;
   return {
     ...install,
     command: inFolder(folder, command),
+    ...(build !== undefined && { build: inFolder(folder, build) }),
     ...(precompile !== undefined && { precompile: inFolder(folder, precompile) }),
     ...(refresh !== undefined && { refresh: inFolder(folder, refresh) }),
     source: `${folder}/${source}`,

@@ -67,6 +67,8 @@ export interface PrepareFailure {
   readonly because: string;
   /** A retry cannot help. */
   readonly lasting: boolean;
+  /** The end of what the failed command printed. */
+  readonly output?: string;
 }
 
 /** What a sandbox needs of an AbortSignal, a type that core does not have. */

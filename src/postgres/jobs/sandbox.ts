@@ -51,8 +51,8 @@ const noSandbox = unavailable(
   "No worker has a working sandbox. Start one that has; a worker's log says why it has none.",
 );
 
-const keyOf = ({ id, folder, install, manifests }: Project): string =>
-  JSON.stringify([id, folder, install, treeDigest(manifests)]);
+const keyOf = ({ id, folder, install, recipe, manifests }: Project): string =>
+  JSON.stringify([id, folder, install, recipe, treeDigest(manifests)]);
 
 export function queuedSandbox(place: Place, ask: Ask, presence: Presence): Required<Sandbox> {
   const trees = openTreeSender(place);
@@ -166,7 +166,8 @@ export function queuedSandbox(place: Place, ask: Ask, presence: Presence): Requi
       const response = await perform<Prepared>(project, pack, signal);
       preparations.delete(key);
       if (response.kind !== "done") {
-        return no({ because: response.because, lasting: response.lasting ?? false });
+        const { kind: _, ...failure } = response;
+        return no({ ...failure, lasting: failure.lasting ?? false });
       }
       preparations.set(key, preparation);
       const [oldest = ""] = preparations.keys();

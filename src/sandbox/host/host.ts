@@ -78,7 +78,8 @@ export function openHost(
     const covered = new Set<string>();
     const dependencies = dependenciesOf(project);
     let needs = needsOf(project, dependencies);
-    for (const one of local?.installed ?? []) {
+    // A recipe's install would be mixed with the checkout's packages.
+    for (const one of project.recipe?.install ? [] : (local?.installed ?? [])) {
       const { tooling } = supportOf(one.language);
       const { folder, installs = [] } = dependencies.find((its) => its.tooling === tooling) ?? {};
       // The checkout's packages are those of its top.
@@ -111,7 +112,7 @@ export function openHost(
   }
 
   return async (project) => {
-    const options = `${project.install.enabled} ${project.usesOwnNode} ${project.folder}`;
+    const options = `${project.install.enabled} ${project.usesOwnNode} ${project.folder} ${JSON.stringify(project.recipe)}`;
     const known = byOptions.get(options) ?? new WeakMap<Tree, Hosted>();
     byOptions.set(options, known);
     const found = known.get(project.manifests) ?? (await hosted(project));

@@ -8,6 +8,8 @@ import { mebibyte, type InstallSettings } from "./settings.ts";
 
 type Problems = ReadonlyMap<string, Problem>;
 
+const outputCharactersMax = 6000;
+
 export const failure = (install: Install, cause: string, lasting: boolean): PrepareFailure => ({
   because: `${install.manager} could not install the dependencies (${install.source}). ${cause}`,
   lasting,
@@ -28,6 +30,30 @@ export function failureOf(
   problems: Problems,
   settings: InstallSettings,
 ): PrepareFailure | null {
+  const causes = describeProblems(install, problems, settings);
+  return failureWith(install, outcome, settings, { causes, mayPass: hasOutage(problems) });
+}
+
+/** The same for the step that has no network. */
+export function buildFailureOf(
+  install: Install,
+  outcome: SandboxOutcome,
+  problems: Problems,
+  settings: InstallSettings,
+): PrepareFailure | null {
+  const wanted = listed([...problems.keys()]);
+  const causes = [
+    `The build after the download failed. It has no network${wanted && `, and asked for ${wanted}`}.`,
+  ];
+  return failureWith(install, outcome, settings, { causes, mayPass: false });
+}
+
+function failureWith(
+  install: Install,
+  outcome: SandboxOutcome,
+  settings: InstallSettings,
+  { causes, mayPass }: { readonly causes: readonly string[]; readonly mayPass: boolean },
+): PrepareFailure | null {
   if (outcome.kind === "unavailable") {
     return failure(install, outcome.because, outcome.lasting ?? false);
   }
@@ -41,13 +67,10 @@ export function failureOf(
     outcome.kind === "limit"
       ? limits[outcome.which]
       : `It exited with ${outcome.code}: ${errorLines(outcome.output) || "no output"}`;
-  const causes = [
-    ...describeProblems(install, problems, settings),
-    ...describeScripts(install, outcome.output),
-    ending,
-  ];
+  const text = [...causes, ...describeScripts(install, outcome.output), ending].join(" ");
   const isDiskFull = /ENOSPC|No space left on device/iu.test(outcome.output);
-  return failure(install, causes.join(" "), !hasOutage(problems) && !isDiskFull);
+  const output = stripVTControlCharacters(outcome.output.slice(-outputCharactersMax));
+  return { ...failure(install, text, !mayPass && !isDiskFull), output };
 }
 
 export function describeScripts(install: Install, output: string): string[] {

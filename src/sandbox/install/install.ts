@@ -19,6 +19,10 @@ export interface InstallTask {
   readonly tree: Tree;
   readonly toolchains: Provision;
   readonly routes: readonly Route[];
+  /** The recipe's variables. */
+  readonly env?: Readonly<Record<string, string>>;
+  /** Names the repository. Installs with the same owner share their downloads. */
+  readonly owner?: readonly string[];
 }
 
 interface Installed {
@@ -39,11 +43,17 @@ export const environmentOf = ({ programs, env }: Install) => ({
   env,
 });
 
+/** A workflow's own proxy or certificates would keep the package manager from Quorum's proxy. */
+const withoutProxySettings = (env: Readonly<Record<string, string>>) =>
+  Object.fromEntries(
+    Object.entries(env).filter(([name]) => !/proxy$|_(?:ca|cafile|cert|cert_dir)$/iu.test(name)),
+  );
+
 /** On success, the draft's layer holds what the install added, and none of the tree's own files. */
 export async function runInstall(
   workshop: Workshop,
   settings: InstallSettings,
-  { install, tree, toolchains, routes }: InstallTask,
+  { install, tree, toolchains, routes, env: stated = {} }: InstallTask,
   { draft, signal }: { readonly draft: string; readonly signal: AbortSignal },
 ): Promise<Result<Installed, PrepareFailure>> {
   // Loaded on demand: most starts install nothing.
@@ -52,14 +62,24 @@ export async function runInstall(
   const stop = new AbortController();
   const job = { tree, limitMs: settings.limitMs, signal: AbortSignal.any([signal, stop.signal]) };
   const { path, env } = environmentOf(install);
+  const own = { path, env: withoutProxySettings(stated) };
   const run = (command: string, more: Partial<Provision>) =>
-    workshop.run({ ...job, command }, combined(toolchains, { path }, more), layer);
+    workshop.run({ ...job, command }, combined(toolchains, own, more), layer);
 
   async function steps(): Promise<Result<Installed, PrepareFailure>> {
     const network = { routes, outbound: settings.outbound };
     const { outcome, problems } = await withRegistries(workshop, network, install.command, run);
     const failure = explain.failureOf(install, outcome, problems, settings);
     if (failure !== null) return no(failure);
+    if (install.build !== undefined) {
+      // A proxy without routes relays nothing, and tells which addresses the scripts wanted.
+      const offline = { ...network, routes: [] };
+      const built = await withRegistries(workshop, offline, install.build, (command, access) =>
+        run(command, combined({ env }, access)),
+      );
+      const broken = explain.buildFailureOf(install, built.outcome, built.problems, settings);
+      if (broken !== null) return no(broken);
+    }
     if (install.precompile !== undefined) await run(install.precompile, { env });
     await makeWritable(draft);
     await removePaths(layer.tree, withSubmodules(tree).keys());

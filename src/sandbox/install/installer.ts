@@ -31,10 +31,12 @@ function digestOf(entry: Entry | undefined): string | null {
  * The registries count, so that a repository that loses one also loses its packages.
  * @param scope the project's id and the versions of its toolchains.
  */
-export function cacheKey({ install, tree, routes }: InstallTask, scope: readonly string[]): string {
+export function cacheKey(task: InstallTask, scope: readonly string[]): string {
+  const { install, tree, routes, env = {} } = task;
   const parts = [
     [process.arch, ...scope],
-    [install.command, install.precompile],
+    [install.command, install.build, install.precompile, install.programs],
+    Object.entries(env).toSorted(([a], [b]) => (a < b ? -1 : 1)),
     install.inputs.toSorted().map((path) => [path, digestOf(tree.get(path))]),
     routes.map(({ url, upstream, authorization }) => [url, upstream, authorization !== null]),
   ];

@@ -2,6 +2,7 @@
 import { parse } from "yaml";
 import { z } from "zod";
 import { no, ok, type Result } from "../../core/kernel.ts";
+import { npm } from "../../core/language/registries.ts";
 import { registerSecrets } from "../../engine/secrets.ts";
 
 /** Requests below `url` are sent to the same place below `upstream`. Both end with a slash. */
@@ -150,7 +151,9 @@ export function resolve(routes: readonly Route[], url: URL): { route: Route; tar
     const target = URL.parse(route.upstream.slice(0, -1) + rest + url.search);
     return target?.origin === new URL(route.upstream).origin ? { route, target } : null;
   }
-  return null;
+  // Yarn's default registry is an alias of npm's, so operators have only one to configure.
+  const isYarn = url.origin === "https://registry.yarnpkg.com";
+  return isYarn ? resolve(routes, new URL(npm + url.pathname + url.search)) : null;
 }
 
 /** URL resolves plain dot segments, but servers also decode, fold or strip `;parameters`. */

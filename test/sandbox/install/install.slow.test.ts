@@ -27,7 +27,7 @@ async function scene(postinstall?: string, env: Record<string, string> = {}) {
 
 const failed = (text: string, lasting: boolean) => ({
   ok: false,
-  error: { because: expect.stringContaining(text), lasting },
+  error: expect.objectContaining({ because: expect.stringContaining(text), lasting }),
 });
 
 describe.runIf(isolates)(`an install${needsBubblewrap}`, () => {
@@ -88,5 +88,39 @@ describe.runIf(isolates)(`an install${needsBubblewrap}`, () => {
     const { sandbox, project, cache } = await scene(script, { [name]: "1" });
     expect(await sandbox.prepare?.(project)).toEqual(failed(name, true));
     expect(readdirSync(cache)).toEqual([]);
+  });
+});
+
+describe.runIf(isolates)(`a recipe's install${needsBubblewrap}`, () => {
+  const download = "npm ci; mkdir ~/bin; echo echo $COLOUR > ~/bin/colour; chmod +x ~/bin/*";
+  const install = { download, build: "npm rebuild", files: ["package-lock.json"], path: ["~/bin"] };
+  const offline = { scripts: "offline" } as const;
+
+  it("runs scripts only in its build, and is cached by its variables", async () => {
+    const { output } = await scene("echo $npm_config_offline >> built");
+    const colour = (COLOUR: string) => {
+      const env = { COLOUR, NO_PROXY: "*", npm_config_https_proxy: "none" };
+      const recipe = { source: "the settings", env, install };
+      return output("colour; cat node_modules/sign/built; echo $GOPROXY", {
+        recipe,
+        install: offline,
+      });
+    };
+    expect([await colour("red"), await colour("blue")]).toEqual([
+      "red\ntrue\noff\n",
+      "blue\ntrue\noff\n",
+    ]);
+  });
+
+  it("fails with the output of a build that asks a registry, which it cannot reach", async () => {
+    const { sandbox, project, alias, requests } = await scene();
+    const build = `echo compiling; curl -fsS ${alias}late; echo done`;
+    const recipe = { source: "the settings", install: { download: "true", build, files: [] } };
+    const prepared = await sandbox.prepare?.({ ...project, recipe });
+    expect(prepared).toEqual(failed(`no network, and asked for ${alias}late`, true));
+    expect(prepared).toMatchObject({
+      error: { output: expect.stringMatching(/^compiling\n.*403\n$/u) },
+    });
+    expect(requests).toEqual([]);
   });
 });

@@ -2,6 +2,7 @@
 import { hasFile, readText, shellWord } from "../../project/read.ts";
 import type { Install, TestCandidate, ToolchainNeed, Tooling } from "../../project/tooling.ts";
 import type { Tree } from "../../tree.ts";
+import { offlineVariables, registriesOf } from "../registries.ts";
 
 export const tooling: Tooling = { toolchains, installs, hasMember, testCandidates };
 
@@ -41,14 +42,9 @@ function installs(tree: Tree): readonly Install[] {
       inputs: [...tree.keys()].filter((path) =>
         /(?:^|\/)(?:go\.(?:mod|sum|work|work\.sum)|vendor\/modules\.txt)$/u.test(path),
       ),
-      registries: [
-        "https://proxy.golang.org/",
-        "https://sum.golang.org/",
-        // The proxy redirects to this bucket for large modules.
-        "https://storage.googleapis.com/proxy-golang-org-prod/",
-      ],
+      registries: registriesOf.go,
       programs: [],
-      env: { GOPROXY: "off" },
+      env: offlineVariables.go,
     },
   ];
 }

@@ -8,6 +8,7 @@ import type {
   Tooling,
 } from "../../project/tooling.ts";
 import type { Tree } from "../../tree.ts";
+import { registriesOf } from "../registries.ts";
 import { installer } from "./installer.ts";
 
 export const tooling: Tooling = { toolchains, installs, testCandidates };
@@ -52,7 +53,7 @@ function installs(tree: Tree, { scripts }: InstallOptions): readonly Install[] {
       command: `GEM_HOME=$HOME/.gems ruby -e ${shellWord(installer)} ${mode}`,
       shown: "bundle install",
       inputs: filesLike(tree, /^Gemfile(?:\.lock)?$|^\.bundle\/config$|\.gemspec$/),
-      registries: ["https://rubygems.org/", "https://index.rubygems.org/"],
+      registries: registriesOf.ruby,
       programs: ["~/.gems/bin"],
       env: { GEM_HOME: "/home/u/.gems" },
       skippedScripts: (output) => [...new Set(output.match(/(?<=^Not built: )[\w.-]+$/gm))],

@@ -2,6 +2,7 @@
 import { field, hasFile, readText, readToml, stringsOf } from "../../project/read.ts";
 import type { Install, TestCandidate, ToolchainNeed, Tooling } from "../../project/tooling.ts";
 import type { Tree } from "../../tree.ts";
+import { offlineVariables, registriesOf } from "../registries.ts";
 
 export const tooling: Tooling = { toolchains, installs, hasMember, testCandidates };
 
@@ -66,10 +67,10 @@ function installs(tree: Tree): readonly Install[] {
           path,
         ),
       ),
-      registries: ["https://index.crates.io/", "https://static.crates.io/"],
+      registries: registriesOf.cargo,
       programs: [],
       // Without debug information and incremental state, builds are a fraction of the size.
-      env: { CARGO_NET_OFFLINE: "true", CARGO_INCREMENTAL: "0", CARGO_PROFILE_DEV_DEBUG: "0" },
+      env: { ...offlineVariables.cargo, CARGO_INCREMENTAL: "0", CARGO_PROFILE_DEV_DEBUG: "0" },
     },
   ];
 }

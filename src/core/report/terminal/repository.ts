@@ -7,7 +7,7 @@ import { isTestPath } from "../../redflag/paths.ts";
 import type { ChosenProject } from "../../target/project.ts";
 import type { Tree } from "../../tree.ts";
 import { languagesIn, type TestCommand } from "../../verify/candidates.ts";
-import { dependenciesOf } from "../../verify/dependencies.ts";
+import { installsOf } from "../../verify/dependencies.ts";
 import type { Project } from "../../verify/sandboxing.ts";
 import { resultText, shown, type Findings, type Trial } from "../../verify/trial.ts";
 import { listed } from "../../verify/verdict.ts";
@@ -44,7 +44,7 @@ export function staticRows(project: Project): readonly Row[] {
   const languages = mainLanguages(subtree(base.tree, folder)).map(
     ({ name, files }) => `${name} (${many(files, "file")})`,
   );
-  const installs = dependenciesOf(project).flatMap((one) => one.installs);
+  const installs = installsOf(project);
   const managers = installs.map(({ manager, source }) => `${manager}, from ${source}`);
   if (managers.length === 0) managers.push("nothing to install");
   const texts = install.enabled === false ? ["turned off in the settings"] : managers;

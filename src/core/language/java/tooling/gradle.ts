@@ -3,7 +3,8 @@
 import { readText, shellWord } from "../../../project/read.ts";
 import type { Install, ToolchainNeed } from "../../../project/tooling.ts";
 import type { Tree } from "../../../tree.ts";
-import { centralRegistries, installPrelude, withReports } from "./jvm.ts";
+import { registriesOf } from "../../registries.ts";
+import { installPrelude, withReports } from "./jvm.ts";
 
 export const gradleTest = withReports("gradle --offline -q --continue test", "test-results/*");
 
@@ -31,11 +32,7 @@ export const gradleInstall = (tree: Tree, source: string): Install => ({
     "rm -rf ~/.gradle/daemon",
   ].join("\n"),
   inputs: [...tree.keys()].filter((path) => input.test(path)),
-  registries: [
-    ...centralRegistries,
-    "https://plugins.gradle.org/m2/",
-    "https://plugins-artifacts.gradle.org/",
-  ],
+  registries: registriesOf.gradle,
   programs: [],
   env: { GRADLE_OPTS: "-Dorg.gradle.daemon=false" },
 });

@@ -1,24 +1,19 @@
 // What the commands for Maven and Gradle share.
 
-export const central = "https://repo.maven.apache.org/maven2/";
-export const centralRegistries = [central, "https://repo1.maven.org/maven2/"];
-
 /** A build is too short to gain from the optimizing compiler. */
 export const quickStart = "-XX:TieredStopAtLevel=1";
 
-/**
- * The first lines of an install. Java reads neither HTTPS_PROXY nor SSL_CERT_FILE, so `$jvm` gets
- * options for both. The rest runs in a copy of the tree, so that no compiled class is cached.
- */
-export const installPrelude = [
-  "set -e",
+/** Java reads neither HTTPS_PROXY nor SSL_CERT_FILE, so `$jvm` gets options for both. */
+export const proxyOptions = [
   "t=$(mktemp -d); proxy=${HTTPS_PROXY#*//}; host=${proxy%:*}; port=${proxy#*:}",
   'keytool -importcert -noprompt -file "$SSL_CERT_FILE" -keystore $t/trust -storepass changeit',
   `jvm="${quickStart} -Dhttps.proxyHost=$host -Dhttps.proxyPort=$port"`,
   'jvm="$jvm -Dhttp.proxyHost=$host -Dhttp.proxyPort=$port -Dhttp.nonProxyHosts="',
   'jvm="$jvm -Djavax.net.ssl.trustStore=$t/trust -Djavax.net.ssl.trustStorePassword=changeit"',
-  "cp -R . $t/tree; cd $t/tree",
 ];
+
+/** The rest of an install runs in a copy of the tree, so that no compiled class is cached. */
+export const installPrelude = ["set -e", ...proxyOptions, "cp -R . $t/tree; cd $t/tree"];
 
 /** Prints every module's reports after a command, in a fixed order, without fixtures. */
 export const withReports = (command: string, folder: string): string =>

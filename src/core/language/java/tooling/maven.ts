@@ -2,7 +2,8 @@
 import { readText } from "../../../project/read.ts";
 import type { Install } from "../../../project/tooling.ts";
 import type { Tree } from "../../../tree.ts";
-import { central, centralRegistries, installPrelude, quickStart, withReports } from "./jvm.ts";
+import { central, offlineVariables, registriesOf } from "../../registries.ts";
+import { installPrelude, quickStart, withReports } from "./jvm.ts";
 
 /** Without the option, one failing test would skip every module that depends on its own. */
 export const mavenTest = withReports(
@@ -46,8 +47,8 @@ export function mavenInstall(tree: Tree): Install {
         : []),
     ].join("\n"),
     inputs: [...tree.keys()].filter((path) => /(?:^|\/)pom\.xml$|^\.mvn\//u.test(path)),
-    registries: centralRegistries,
+    registries: registriesOf.maven,
     programs: ["~/.maven/bin"],
-    env: { MAVEN_ARGS: "--offline", MAVEN_OPTS: quickStart },
+    env: { ...offlineVariables.maven, MAVEN_OPTS: quickStart },
   };
 }

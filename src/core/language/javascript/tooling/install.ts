@@ -2,25 +2,19 @@
 import { readText } from "../../../project/read.ts";
 import type { Install, InstallOptions } from "../../../project/tooling.ts";
 import type { Tree } from "../../../tree.ts";
+import { npm, offlineVariables, registriesOf } from "../../registries.ts";
 import { localPackages, refreshCommand } from "./local-packages.ts";
 import { managerOf, type Manager } from "./manager.ts";
 import { workspaceOf } from "./workspace.ts";
 
 export const berryProxy = "YARN_HTTP_PROXY=$HTTP_PROXY YARN_HTTPS_PROXY=$HTTPS_PROXY";
-export const registry = "https://registry.npmjs.org";
+export const registry = npm;
 const managerHome = "~/.package-manager";
 const settings =
   /^(?:\.npmrc|\.yarnrc(?:\.yml)?|pnpm-workspace\.yaml|\.pnpmfile\.\w+|(?:\.yarn|patches)\/.*)$/u;
 
 /** Makes node-gyp use the headers of the running Node.js, which it would otherwise download. */
 export const localHeaders = `npm_config_nodedir="$(node -p 'path.dirname(process.execPath)')/.."`;
-
-const offline = {
-  npm_config_offline: "true",
-  npm_config_update_notifier: "false",
-  pnpm_config_verify_deps_before_run: "false",
-  YARN_ENABLE_NETWORK: "0",
-};
 
 export const commitsPackages = (tree: Tree): boolean =>
   [...tree.keys()].some((path) => path.startsWith("node_modules/"));
@@ -42,7 +36,7 @@ export function installs(tree: Tree, { scripts }: InstallOptions): readonly Inst
   const steps = [
     ...(scripts ? [`export ${localHeaders}`] : []),
     ...managerSetup(tree, manager),
-    installCommand(manager, scripts),
+    installCommand(manager, scripts === true),
     "rm -rf ~/.npm ~/.cache/yarn ~/.cache/pnpm",
     scripts ? removeOwnBuild : listScripts,
   ];
@@ -54,9 +48,9 @@ export function installs(tree: Tree, { scripts }: InstallOptions): readonly Inst
       ...(local.length > 0 && { refresh: refreshCommand(local) }),
       source: manager.lockfile ?? "package.json",
       inputs: paths.filter((path) => files.has(path) || settings.test(path)).sort(),
-      registries: [`${registry}/`],
+      registries: registriesOf.npm,
       programs: ["node_modules/.bin", ...(manager.spec === null ? [] : [`${managerHome}/bin`])],
-      env: offline,
+      env: offlineVariables.npm,
       skippedScripts,
     },
   ];
@@ -98,8 +92,8 @@ function installCommand({ program, isBerry, lockfile }: Manager, scripts: boolea
   }
   // Projects from before npm 7 often have peer ranges that conflict.
   const verb = lockfile === null ? "install --no-package-lock" : "ci";
-  const npm = `npm ${verb} --engine-strict=false${off}`;
-  return `{ ${npm} || ${npm} --legacy-peer-deps; }`;
+  const call = `npm ${verb} --engine-strict=false${off}`;
+  return `{ ${call} || ${call} --legacy-peer-deps; }`;
 }
 
 /** What the repository's own scripts built from the base must not stand in for changed sources. */

@@ -11,6 +11,7 @@ import {
 } from "../../../project/read.ts";
 import type { Install, InstallOptions } from "../../../project/tooling.ts";
 import type { Tree } from "../../../tree.ts";
+import { offlineVariables, registriesOf } from "../../registries.ts";
 import { styleRequirements } from "../style.ts";
 import { pytestSource } from "./candidates.ts";
 import { installer } from "./installer.ts";
@@ -18,7 +19,7 @@ import { extensionBuild, isPackage, sourceRoots } from "./layout.ts";
 import { requirementsOf, selected } from "./requirements.ts";
 import { sessionsOf } from "./sessions.ts";
 
-export const registries = ["https://pypi.org/simple/", "https://files.pythonhosted.org/"];
+export const registries = registriesOf.python;
 const manifests = ["pyproject.toml", "setup.py", "setup.cfg"];
 
 /** None if the repository declares nothing: its tests then use the host's packages. */
@@ -73,9 +74,7 @@ export function installs(tree: Tree, { scripts }: InstallOptions): readonly Inst
       env: {
         VIRTUAL_ENV: "/w/.venv",
         UV_PYTHON: "/w/.venv",
-        UV_NO_SYNC: "1",
-        UV_OFFLINE: "1",
-        PIP_NO_INDEX: "1",
+        ...offlineVariables.python,
       },
       skippedScripts: (output) =>
         output.match(/(?<=^Not installed, needs a build: )[\w.-]+$/gm) ?? [],
