@@ -5,6 +5,7 @@ import { join } from "node:path";
 export const offline = {
   QUORUM_PUBLIC_REGISTRIES: "0",
   QUORUM_REGISTRIES_PATH: "",
+  QUORUM_MICROMAMBA: "off",
   QUORUM_CACHE: join(tmpdir(), `quorum-test-cache-${process.getuid?.()}`),
   ANTHROPIC_API_KEY: "",
   no_proxy: "*",

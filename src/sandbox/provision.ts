@@ -1,11 +1,21 @@
 // What a job gets in addition to its tree and the system's programs.
+import type { Result } from "../core/kernel.ts";
 import type { Install } from "../core/project/tooling.ts";
-import type { Prepared, Project, SandboxJob, SandboxOutcome } from "../core/verify/sandboxing.ts";
+import type {
+  JobSignal,
+  Prepared,
+  PrepareFailure,
+  Project,
+  SandboxJob,
+  SandboxOutcome,
+} from "../core/verify/sandboxing.ts";
 
 /** A file or folder of the host, read-only at a path inside. */
 export interface Mount {
   readonly from: string;
   readonly at: string;
+  /** The cache's entry that it lies in, which is kept from eviction while a job runs. */
+  readonly entry?: string;
 }
 
 /** Two host folders: files that lie below a job's tree, and files of its HOME. */
@@ -54,16 +64,54 @@ export interface Hosted extends Prepared {
   covers(install: Install): boolean;
 }
 
-/** The sandbox as the code that prepares projects sees it. */
-export interface Workshop {
+export interface CondaRequest {
+  /** Lower-case letters and digits. The environment is mounted at `/opt/conda/LABEL`. */
+  readonly label: string;
+  readonly main?: {
+    readonly name: string;
+    /** Semver ranges, of which the first that conda-forge has is used. */
+    readonly ranges: readonly string[];
+    /** Narrows the first range, if that leaves a version. */
+    readonly preferred?: string | undefined;
+  };
+  /** Each is `name` or `name=version`; any other text is refused. */
+  readonly packages?: readonly string[] | undefined;
+}
+
+export interface CondaEnvironment {
+  /** Its mount, and its programs on PATH. */
+  readonly provision: Provision;
+  /** Its folder inside. */
+  readonly prefix: string;
+  /** Of the main package. */
+  readonly version: string | null;
+  readonly isCached: boolean;
+}
+
+export interface Conda {
+  /** Never rejects. For an environment that is in the cache, it only reads that folder. */
+  provide(
+    request: CondaRequest,
+    project: Pick<Project, "id">,
+    signal?: JobSignal,
+  ): Promise<Result<CondaEnvironment, PrepareFailure>>;
+}
+
+/** What it takes to run an install. */
+export interface Workbench {
   /**
    * @param into two existing folders that are the job's /w and HOME and keep what it writes, its
    * tree included. The provision's layers are then left out.
    */
   run(job: SandboxJob, provision: Provision, into?: Layer): Promise<SandboxOutcome>;
-  host(project: Project): Promise<Hosted>;
   /** Owns the files of every layer, and must be able to reach layers and mounts. */
   readonly owner: Outside;
   /** A temporary folder that the owner can pass through; removed when the sandbox closes. */
   readonly folder: string;
+}
+
+/** The sandbox as the code that prepares projects sees it. */
+export interface Workshop extends Workbench {
+  host(project: Project, signal?: JobSignal): Promise<Hosted>;
+  readonly conda: Conda;
 }

@@ -1,5 +1,5 @@
 // Where the programs that build the sandbox are, and where npm is.
-import { accessSync, constants, realpathSync } from "node:fs";
+import { accessSync, constants, realpathSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { no, ok, type Result } from "../core/kernel.ts";
 import type { Tools } from "./command.ts";
@@ -19,10 +19,10 @@ export function findTools(folders: readonly string[]): Result<Tools, string> {
   return ok({ bwrap, prlimit, setpriv, timeout });
 }
 
-function isExecutable(path: string): boolean {
+export function isExecutable(path: string): boolean {
   try {
     accessSync(path, constants.X_OK);
-    return true;
+    return statSync(path).isFile();
   } catch {
     return false;
   }

@@ -7,7 +7,7 @@ import type { Install } from "../../core/project/tooling.ts";
 import type { Tree } from "../../core/tree.ts";
 import type { PrepareFailure } from "../../core/verify/sandboxing.ts";
 import { insideHome, insideTree } from "../command.ts";
-import { combined, type Provision, type Workshop } from "../provision.ts";
+import { combined, type Provision, type Workbench } from "../provision.ts";
 import { layerIn } from "./cache.ts";
 import { bytesIn, makeWritable, removePaths } from "./disk.ts";
 import * as explain from "./explain.ts";
@@ -51,7 +51,7 @@ const withoutProxySettings = (env: Readonly<Record<string, string>>) =>
 
 /** On success, the draft's layer holds what the install added, and none of the tree's own files. */
 export async function runInstall(
-  workshop: Workshop,
+  workshop: Workbench,
   settings: InstallSettings,
   { install, tree, toolchains, routes, env: stated = {} }: InstallTask,
   { draft, signal }: { readonly draft: string; readonly signal: AbortSignal },

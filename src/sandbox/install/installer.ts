@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import type { Entry } from "../../core/tree.ts";
 import type { JobSignal, PrepareFailure } from "../../core/verify/sandboxing.ts";
-import type { Workshop } from "../provision.ts";
+import type { Workbench } from "../provision.ts";
 import { makeCacheFolder } from "./cache-folder.ts";
 import { evict, hold, publish, readEntry, withDraft } from "./cache.ts";
 import { failure } from "./explain.ts";
@@ -44,7 +44,7 @@ export function cacheKey(task: InstallTask, scope: readonly string[]): string {
 }
 
 /** Touches no file until something is to be installed. */
-export function openInstaller(workshop: Workshop, settings: InstallSettings) {
+export function openInstaller(workshop: Workbench, settings: InstallSettings) {
   const share = sharedWork<Obtained>();
   /** Lasting failures and incomplete installs. Jobs reuse them; the next run tries again. */
   const setbacks = new Map<string, Obtained>();

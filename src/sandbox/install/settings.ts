@@ -7,6 +7,7 @@ import { complaintsOn } from "../../core/config/variables.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { registerSecrets } from "../../engine/secrets.ts";
 import { proxiesIn } from "../../http.ts";
+import { isExecutable } from "../tools.ts";
 import { parseRegistries, type Registry } from "./registries.ts";
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -14,6 +15,8 @@ type Environment = Readonly<Record<string, string | undefined>>;
 export interface InstallSettings {
   readonly registries: readonly Registry[];
   readonly allowsPublic: boolean;
+  /** The path of the program that reads conda-forge; "off"; or empty for the pinned release. */
+  readonly micromamba: string;
   /** Whether several owners are served, so that a registry's `repositories` apply. */
   readonly isShared: boolean;
   /** The operator's own proxy; empty for none. */
@@ -28,6 +31,9 @@ export const variables = {
   QUORUM_REGISTRIES_PATH: "YAML file that lists private registries, mirrors and their credentials",
   QUORUM_PUBLIC_REGISTRIES:
     "1, the default, lets installs read their package manager's public registries; 0 does not",
+  QUORUM_MICROMAMBA:
+    "absolute path of the micromamba that fetches toolchains and servers from conda-forge, or " +
+    "`off`; by default a pinned release is downloaded from there",
   QUORUM_INSTALL_SECONDS: "seconds that one install may take; default 900",
   QUORUM_INSTALL_MB: "MiB of disk that one install may take; default 5000",
   QUORUM_CACHE_MB: "MiB above which the least recently used installs are removed; default 20000",
@@ -61,6 +67,10 @@ export function readInstallSettings(
   }
   const allowsPublic = text("QUORUM_PUBLIC_REGISTRIES") || "1";
   if (!/^[01]$/u.test(allowsPublic)) complain("QUORUM_PUBLIC_REGISTRIES", "is neither 0 nor 1");
+  const micromamba = text("QUORUM_MICROMAMBA").replace(/^(?:off|0|false|no)$/iu, "off");
+  if (!["", "off"].includes(micromamba) && !(isAbsolute(micromamba) && isExecutable(micromamba))) {
+    complain("QUORUM_MICROMAMBA", "is neither `off` nor the absolute path of a program");
+  }
   const userCache = (): string =>
     isAbsolute(text("XDG_CACHE_HOME"))
       ? join(text("XDG_CACHE_HOME"), "quorum")
@@ -68,6 +78,7 @@ export function readInstallSettings(
   const settings = {
     registries: registries.ok ? registries.value : [],
     allowsPublic: allowsPublic === "1",
+    micromamba,
     isShared: data !== null,
     outbound: proxiesIn(env),
     folder: resolve(text("QUORUM_CACHE") || (data ?? userCache()), "dependencies"),
