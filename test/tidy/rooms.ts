@@ -27,7 +27,13 @@ export const edges = [
 ] as const;
 
 /** Packages that core may import. */
-export const corePackages = ["zod", "yaml", "smol-toml", "@noble/hashes"] as const;
+export const corePackages = [
+  "zod",
+  "yaml",
+  "smol-toml",
+  "@noble/hashes",
+  "@actions/expressions",
+] as const;
 
 /** Packages that belong to one edge; entries may wire them. */
 export const ownPackages: readonly (readonly [name: RegExp, edge: string])[] = [

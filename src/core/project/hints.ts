@@ -21,7 +21,7 @@ export function hintsIn(tree: Tree): readonly Found[] {
   for (const [pattern, scriptsIn] of places) {
     for (const path of [...tree.keys()].filter((one) => pattern.test(one)).sort()) {
       if ((tree.get(path)?.content.length ?? 0) > charsMax) continue;
-      for (const command of scriptsIn(tree, path).flatMap(commandsIn)) {
+      for (const command of scriptsIn(tree, path).flatMap(plainCommandsIn)) {
         if (!sources.has(command)) sources.set(command, path);
       }
     }
@@ -45,15 +45,20 @@ function codeIn(tree: Tree, path: string): readonly string[] {
   });
 }
 
-const untilSeparator = /(?:"[^"]*"|'[^']*'|>&|[^;&])+/gu;
+/** A command that is sent to the background keeps its `&`. */
+const untilSeparator = /(?:"[^"]*"|'[^']*'|\$\{\{.*?\}\}|>&|[^;&])+(?:&(?!&))?/gu;
 
-function commandsIn(script: string): readonly string[] {
-  return script
+/** The single commands of a script, without comments. */
+export const commandsIn = (script: string): readonly string[] =>
+  script
     .replace(/ ?\\\n\s*/gu, " ")
     .split("\n")
     .filter((line) => line.length <= commandCharsMax)
-    .map((line) => line.replace(/ ?\$\{\{.*?\}\}|^\s*\$ |(?:^|\s)#[^"']*$/gu, ""))
-    .flatMap((line) => line.match(untilSeparator) ?? [])
-    .map((command) => command.trim())
+    .flatMap((line) => line.replace(/(?:^|\s)#[^"']*$/u, "").match(untilSeparator) ?? [])
+    .flatMap((command) => command.trim() || []);
+
+/** Without expressions and a guide's prompt. */
+const plainCommandsIn = (script: string): readonly string[] =>
+  commandsIn(script)
+    .map((command) => command.replace(/ ?\$\{\{.*?\}\}|^\$ |&$/gu, "").trim())
     .filter((command) => /^[\w.]/u.test(command));
-}

@@ -13,6 +13,8 @@ export interface Recipe {
   readonly env?: Readonly<Record<string, string>>;
   /** Replaces the detected installs. */
   readonly install?: RecipeInstall;
+  /** The services that the workflow starts and that cannot be provided, for a warning. */
+  readonly lacks?: readonly string[];
 }
 
 /** A server on the loopback of each job, which starts from a clean copy of its prepared data. */

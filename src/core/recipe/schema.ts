@@ -4,7 +4,7 @@ import { parsePath } from "../tree.ts";
 import type { Recipe } from "./recipe.ts";
 
 /** A recipe before it is known where it comes from. */
-export type RecipeFields = Omit<Recipe, "source">;
+export type RecipeFields = Omit<Recipe, "source" | "lacks">;
 
 /** The main programs by which toolchains are named. */
 const programs = [
@@ -51,7 +51,7 @@ export const commandShape = z
   .regex(...readable);
 
 const comparison = String.raw`(?:[<>]=?|[=^~])?\d+(?:\.(?:\d+|[x*])){0,2}`;
-export const rangeShape = z
+const rangeShape = z
   .string()
   .trim()
   .max(200)
@@ -72,6 +72,10 @@ const name = z
   .string()
   .regex(/^\w[\w.-]{0,62}$/, "must be at most 63 letters, digits, `_`, `.` and `-`");
 
+const password = z
+  .string()
+  .regex(/^[ -~]{0,100}$/, "must be at most 100 printable ASCII characters");
+
 const host = z
   .string()
   .regex(/^[A-Za-z][\w-]{0,62}(?:\.[A-Za-z][\w-]{0,62}){0,3}$/, "must be a host name, such as db");
@@ -86,11 +90,13 @@ export const serviceShape = z.strictObject({
   port: z.int().min(1024).max(65_535).exactOptional(),
   hosts: z.array(host).max(5).exactOptional(),
   user: name.exactOptional(),
-  password: z
-    .string()
-    .regex(/^[ -~]{0,100}$/, "must be at most 100 printable ASCII characters")
-    .exactOptional(),
+  password: password.exactOptional(),
+  rootPassword: password.exactOptional(),
   databases: z.array(name).max(10).exactOptional(),
+  extensions: z
+    .array(z.enum(["pgvector", "postgis"]))
+    .max(2)
+    .exactOptional(),
 });
 
 export const usualPorts = { postgres: 5432, mysql: 3306, redis: 6379, mongodb: 27_017 } as const;

@@ -4,9 +4,11 @@ import { languageOf, supportAt, supported, supportOf, type Language } from "../l
 import { inFolder, subtree } from "../project/folder.ts";
 import { hintsIn } from "../project/hints.ts";
 import type { Found, TestCandidate, TestScript } from "../project/tooling.ts";
+import type { RecipeSettings } from "../recipe/stated.ts";
 import type { ChosenProject } from "../target/project.ts";
 import { isTestPath } from "../redflag/paths.ts";
 import { textAt, type Tree } from "../tree.ts";
+import { workflowCommands, type WorkflowCommands } from "./workflow.ts";
 
 export interface TestCommand extends Found {
   /** Runs before it, after the settings' `setup`. */
@@ -20,10 +22,10 @@ export interface TestCommand extends Found {
   readonly isSlow?: true;
 }
 
-export interface TestSettings extends Pick<
-  Config,
-  "test" | "setup" | "format" | "lint" | "limits" | "provers"
-> {
+export interface TestSettings
+  extends
+    RecipeSettings,
+    Pick<Config, "test" | "setup" | "format" | "lint" | "limits" | "provers"> {
   /** Where `test` comes from, if not from the settings file. No other command is tried then. */
   readonly testSource?: string | undefined;
   readonly project?: ChosenProject | undefined;
@@ -78,10 +80,59 @@ export function testCandidates(tree: Tree, settings: TestSettings): readonly Tes
   const isReplaced = isInner && project.test === undefined && !testSource;
   const own = test === null || isReplaced ? [] : [{ command: test, source, build: null }];
   const { main, detected } = isInner ? inner : detectedIn(tree, "", test, source);
-  const build = setup === null ? (main.find((one) => one.build)?.build ?? null) : null;
-  const all = [...own, ...own.map((one) => ({ ...one, build })), ...(testSource ? [] : detected)];
+  const workflow = workflowCommands(tree, settings);
+  const detectedBuild = setup === null ? (main.find((one) => one.build)?.build ?? null) : null;
+  const builds = [
+    afterPreparation(workflow?.preparation ?? null, detectedBuild),
+    ...(workflow?.isUsual === false ? [workflow.build] : []),
+  ];
+  const all = [
+    ...own,
+    ...builds.flatMap((build) => own.map((one) => ({ ...one, build }))),
+    ...(testSource ? [] : withWorkflow(detected, workflow, tree, project?.path ?? "")),
+  ];
   const keys = all.map((one) => JSON.stringify([one.command, one.build?.command]));
   return all.filter((_, i) => keys.indexOf(keys[i] ?? "") === i).slice(0, candidatesMax);
+}
+
+/**
+ * The first detected command keeps its place, because Quorum knows how to make it name its tests.
+ * A script of the repository's own comes next, and other forms of the same suite come last.
+ */
+function withWorkflow(
+  detected: readonly TestCommand[],
+  workflow: WorkflowCommands | null,
+  tree: Tree,
+  folder: string,
+): readonly TestCommand[] {
+  if (workflow === null) return detected;
+  const { preparation, test, isUsual } = workflow;
+  const prepared = (one: TestCommand) => ({
+    ...one,
+    build: afterPreparation(preparation, one.build),
+  });
+  const inner = workflow.folder === folder ? [] : detectedIn(tree, workflow.folder, null).main;
+  const all = [...detected, ...inner];
+  const others = all.findIndex(({ command }) => command !== all[0]?.command);
+  const first = others < 0 ? all : all.slice(0, others);
+  const stated = test ? [workflow.build, preparation].map((build) => ({ ...test, build })) : [];
+  const isKnown = isUsual && all.length > 0;
+  return [
+    ...first.map(prepared),
+    ...(isKnown ? [] : stated),
+    // A step of the workflow may fail here, where the tests do without it.
+    ...first,
+    ...all.map(prepared),
+  ];
+}
+
+function afterPreparation(preparation: Found | null, build: Found | null): Found | null {
+  if (preparation === null || build === null) return preparation ?? build;
+  return {
+    command: `${preparation.command} && (${build.command}\n)`,
+    shown: `${preparation.command} && ${build.shown ?? build.command}`,
+    source: `${preparation.source} and ${build.source}`,
+  };
 }
 
 function detectedIn(whole: Tree, folder: string, test: string | null, source = "the settings") {

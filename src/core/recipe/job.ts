@@ -1,0 +1,193 @@
+// One job of a workflow with one entry of its matrix: what it sets up, and which commands it runs.
+import { commandsIn } from "../project/hints.ts";
+import { entriesOf, field, pathFrom, readText, readYaml } from "../project/read.ts";
+import type { Tree } from "../tree.ts";
+import { purposeOf, splitCommand, type Purpose } from "./commands.ts";
+import { fillIn, holds, isDecided, type Contexts } from "./expressions.ts";
+import {
+  actionService,
+  containerService,
+  runnerService,
+  servicesContext,
+  type StatedService,
+} from "./services.ts";
+
+type Variables = Readonly<Record<string, string>>;
+
+export interface Step {
+  /** One command, without the variables in front of it. */
+  readonly program: string;
+  readonly purpose: Purpose;
+  readonly folder: string;
+  /** Those of the workflow, the job, the step and the command, as far as they are known. */
+  readonly env: Variables;
+  /** It means the same outside its script, and outside GitHub's runner. */
+  readonly isPlain: boolean;
+}
+
+export interface Job {
+  /** By main program, as the workflow writes them; empty where it names none. */
+  readonly versions: Variables;
+  readonly services: readonly StatedService[];
+  /** In their order, up to the last test. */
+  readonly steps: readonly Step[];
+}
+
+const stepsMax = 100;
+
+/** For each main program: the actions that set it up, their input, and its container images. */
+const toolchains = [
+  ["python3", /\/setup-(?:python|uv|pdm)$/u, "python-version", /^python$/u],
+  ["node", /\/setup-node$/u, "node-version", /^node$/u],
+  ["go", /\/setup-go$/u, "go-version", /^golang$/u],
+  ["java", /\/setup-java$/u, "java-version", /^(?:eclipse-temurin|openjdk|amazoncorretto)$/u],
+  ["ruby", /\/setup-ruby$/u, "ruby-version", /^ruby$/u],
+  ["php", /\/setup-php$/u, "php-version", /^php$/u],
+  ["bun", /\/setup-bun$/u, "bun-version", /^bun$/u],
+  ["deno", /\/setup-deno$/u, "deno-version", /^deno$/u],
+  ["cargo", /rust-toolchain$|^actions-rs\/toolchain$/u, "toolchain", /^rust$/u],
+  ["gradle", /\/setup-gradle$|\/gradle-build-action$/u, "gradle-version", null],
+  ["cmake", /setup-cmake$/u, "cmake-version", null],
+] as const;
+
+/** @param matrix undefined if another job computes it. */
+export function readJob(tree: Tree, workflow: unknown, job: unknown, matrix?: object): Job {
+  const given = { ...(matrix && { matrix }), env: {} };
+  const top = withVariables(given, field(workflow, "env"));
+  const container = field(job, "container");
+  const image = fillIn(field(container, "image") ?? container, top);
+  const services = entriesOf(field(job, "services")).flatMap(
+    ([label, one]) => containerService(label, one, image !== "", top) ?? [],
+  );
+  const outer = { ...top, job: { services: servicesContext(services) } };
+  let contexts = withVariables(withVariables(outer, field(container, "env")), field(job, "env"));
+  const usualFolder = [job, workflow]
+    .map((one) => field(one, "defaults", "run", "working-directory"))
+    .find((one) => one !== undefined);
+  const versions = imageVersions(image);
+  const steps: Step[] = [];
+  for (const step of stepsOf(tree, job)) {
+    const own = withVariables(contexts, field(step, "env"));
+    if (holds(field(step, "if"), own) === false) continue;
+    const [action = "", ref = ""] = fillIn(field(step, "uses"), own).toLowerCase().split("@");
+    // Such a job tests what another one packaged, with settings that fail on the sources.
+    if (action === "actions/download-artifact") break;
+    Object.assign(versions, actionVersions(tree, action, ref, field(step, "with"), own));
+    const script = fillIn(field(step, "run"), own);
+    const folder = fillIn(field(step, "working-directory") ?? usualFolder, own);
+    const commands = readScript(tree, script, folder, own.env);
+    const started = commands.map(({ program }) => runnerService(program));
+    services.push(
+      ...[actionService(action, field(step, "with"), own), ...started].filter((one) => !!one),
+    );
+    steps.push(...commands.filter((_, i) => !started[i]));
+    contexts = { ...contexts, env: { ...contexts.env, ...handedOn(script) } };
+  }
+  const end = steps.findLastIndex(({ purpose }) => purpose === "test") + 1;
+  const called = steps.slice(0, end).flatMap(({ program, purpose }) => {
+    const name = /^(?:python|node|ruby|bun|deno)(?=3? )/u.exec(program)?.[0];
+    return name && purpose === "test" ? [[name === "python" ? "python3" : name, ""] as const] : [];
+  });
+  return {
+    versions: { ...Object.fromEntries(called), ...versions },
+    services,
+    steps: steps.slice(0, end),
+  };
+}
+
+/** A variable whose value is not known hides an outer one of its name. */
+function withVariables<Known extends Contexts>(contexts: Known, table: unknown) {
+  const own = entriesOf(table).map(([name, value]) => [name, fillIn(value, contexts)] as const);
+  const all = Object.entries({ ...contexts.env, ...Object.fromEntries(own) });
+  return { ...contexts, env: Object.fromEntries(all.filter(([, value]) => isDecided(value))) };
+}
+
+/** With the steps of the repository's own composite actions in their place. */
+function stepsOf(tree: Tree, job: unknown): readonly unknown[] {
+  const listed = (owner: unknown) => entriesOf(field(owner, "steps")).slice(0, stepsMax);
+  const all = listed(job).flatMap(([, step]) => {
+    const uses = field(step, "uses");
+    if (typeof uses !== "string" || !uses.startsWith("./") || field(step, "if")) return [step];
+    const [yml, yaml] = ["yml", "yaml"].map((end) => pathFrom("", `${uses}/action.${end}`));
+    const action = readYaml(tree, yml ?? "") ?? readYaml(tree, yaml ?? "");
+    return listed(field(action, "runs")).map(([, inner]) => inner);
+  });
+  return all.slice(0, stepsMax);
+}
+
+function imageVersions(image: string): Record<string, string> {
+  const [name = "", tag = ""] = (image.split("/").at(-1) ?? "").split(":");
+  const program = toolchains.find(([, , , images]) => images?.test(name))?.[0];
+  return program ? { [program]: /^[\d.]*/u.exec(tag)?.[0] ?? "" } : {};
+}
+
+function actionVersions(
+  tree: Tree,
+  action: string,
+  ref: string,
+  inputs: unknown,
+  contexts: Contexts,
+): Variables {
+  const [program, , input = ""] = toolchains.find(([, actions]) => actions.test(action)) ?? [];
+  if (program === undefined) return {};
+  const file = fillIn(field(inputs, `${input}-file`), contexts);
+  // A file with more than a version is a manifest, which detection reads.
+  const inFile = /^\s*(\S+)\s*$/u.exec(readText(tree, pathFrom("", file)) ?? "")?.[1];
+  const inRef = program === "cargo" && /^1\.\d+/u.test(ref) ? ref : undefined;
+  const version = fillIn(field(inputs, input), contexts) || (inFile ?? inRef ?? "");
+  // These two actions also serve repositories that take the version from elsewhere.
+  return version === "" && /uv$|pdm$|gradle/u.test(action) ? {} : { [program]: version };
+}
+
+const assignment = /(\w+)=(?:"([^"$`\\]*)"|'([^']*)'|([^\s"'$`\\~]*))(?= |$)/gu;
+
+const assignedIn = (text: string): Variables =>
+  Object.fromEntries(
+    [...text.matchAll(assignment)].map(([, name, ...values]) => [name, values.join("")]),
+  );
+
+/** Variables that a step sets for the later ones. */
+function handedOn(script: string): Variables {
+  const lines = isBranching(script) ? [] : commandsIn(script);
+  const pattern = /^echo (["']?)(\w+)=([^"'$`\\]*)\1 *>> *"?\$\{?GITHUB_ENV/u;
+  return Object.fromEntries(
+    lines.flatMap((line) => {
+      const [, , name, value = ""] = pattern.exec(line) ?? [];
+      return name === undefined ? [] : [[name, value.trim()]];
+    }),
+  );
+}
+
+const isBranching = (script: string): boolean =>
+  /^[ \t]*(?:if|for|while|until|case) |<</mu.test(script);
+
+function readScript(tree: Tree, script: string, start: string, outer: Variables): readonly Step[] {
+  const enter = (from: string, to: string) =>
+    pathFrom(from && `${from}/`, to.replace(/^\$\{\{ *github\.workspace *\}\}/u, "."));
+  const steps: Step[] = [];
+  const isStraight = !isBranching(script);
+  let [folder, env] = [enter("", start), outer];
+  for (const command of commandsIn(script).slice(0, stepsMax)) {
+    const { variables, program } = splitCommand(command);
+    const target = /^cd (\S+)$/u.exec(program)?.[1];
+    if (target !== undefined) folder = enter(folder, target);
+    else if (program.startsWith("export ")) env = { ...env, ...assignedIn(program) };
+    else {
+      const known = { ...env, ...assignedIn(variables) };
+      const used = [...program.matchAll(/\$\{?(\w*)/gu)].map(([, name = ""]) => name);
+      const isPlain =
+        isStraight &&
+        used.every((name) => name === "PWD" || Object.hasOwn(known, name)) &&
+        !/`|&$/u.test(program) &&
+        !/^\.\.|[$~]/u.test(folder);
+      steps.push({
+        program,
+        purpose: purposeOf(program, folder, tree),
+        folder,
+        env: known,
+        isPlain,
+      });
+    }
+  }
+  return steps;
+}

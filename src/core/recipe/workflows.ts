@@ -1,0 +1,217 @@
+// Finds the jobs of a repository's workflows that run tests, and the one that stands for them.
+import { supportAt } from "../language/table.ts";
+import { isInFolder } from "../project/folder.ts";
+import { entriesOf, field, readYaml, stringsOf } from "../project/read.ts";
+import type { Tree } from "../tree.ts";
+import { testedBy } from "./commands.ts";
+import { fillIn, holds } from "./expressions.ts";
+import { readJob, type Job, type Step } from "./job.ts";
+import { standsFor } from "./services.ts";
+
+/** With the entry of its matrix that needs least. */
+export interface TestJob extends Job {
+  /** The path of its workflow. */
+  readonly source: string;
+  /** The `versions` of each entry that runs the tests on Linux. */
+  readonly allVersions: readonly Job["versions"][];
+  /** By its name, it is not the usual suite, but a benchmark or a test of the whole system. */
+  readonly isSpecial: boolean;
+  readonly hasUsualName: boolean;
+}
+
+type Entry = Readonly<Record<string, unknown>>;
+
+const charsMax = 100_000;
+const workflowsMax = 50;
+const jobsMax = 30;
+/** GitHub allows no larger matrix. */
+const entriesMax = 256;
+/** Of one matrix, and of all. Past the second limit, only the first entry of a job is read. */
+const [readEntriesMax, allReadEntriesMax] = [48, 400];
+
+const unrelated = /(?:^|[^a-z])(?:lint\w*|release|deploy\w*|publish\w*|cd|codeql)(?:$|[^a-z])/u;
+const special =
+  /e2e|end.to.end|browser|playwright|cypress|bench|fuzz|nightly|cover|docs|msrv|min.?ver|minimal|experimental|sonar|packag|smoke|example|downstream|sanitiz|valgrind|miri|wasm/u;
+const otherSystem = /windows|macos|darwin/iu;
+const unusualVersion =
+  /pypy|graal|jruby|truffle|nightly|beta|alpha|canary|head|dev$|-ea|rc\.?\d|\dt$/iu;
+
+const known = new WeakMap<Tree, readonly TestJob[]>();
+
+export function testJobsIn(tree: Tree): readonly TestJob[] {
+  const jobs = known.get(tree) ?? readWorkflows(tree);
+  known.set(tree, jobs);
+  return jobs;
+}
+
+/**
+ * The job that tests most of the code in a folder; null if none tests any of it.
+ * @param folder that of a monorepo's project, or "".
+ */
+export function mainTestJob(tree: Tree, folder: string): TestJob | null {
+  const rated = testJobsIn(tree).flatMap((job) => {
+    const tests = testsOf(job, folder);
+    const isOwn = tests[0]?.folder === folder;
+    // A few files of another language are no reason to prefer a job.
+    const quarters = Math.round(4 * shareTestedBy(tests, tree, folder));
+    const isAbove = folder !== "" && !isOwn;
+    const cost = [job.isSpecial, isAbove, -quarters, !isOwn, lacksAnything(job), !job.hasUsualName];
+    return tests.length > 0 ? [{ job, cost }] : [];
+  });
+  return cheapest(rated)?.job ?? null;
+}
+
+/** The steps that test a folder: first those that run in it, then those below and above it. */
+export const testsOf = ({ steps }: Job, folder: string): readonly Step[] =>
+  steps
+    .filter(({ purpose }) => purpose === "test")
+    .filter(
+      (step) => isInFolder(step.folder, `${folder}/`) || isInFolder(folder, `${step.folder}/`),
+    )
+    .toSorted((a, b) => Number(b.folder === folder) - Number(a.folder === folder));
+
+/** The share of a folder's source files that lie where the steps run, in a language they test. */
+export function shareTestedBy(steps: readonly Step[], tree: Tree, folder: string): number {
+  const reaches = steps.map((step) => ({
+    place: step.folder,
+    languages: testedBy(step.program, step.folder, tree).map(supportAt),
+  }));
+  const sources = [...tree.keys()].filter((path) => isInFolder(folder, path) && supportAt(path));
+  const tested = sources.filter((path) =>
+    reaches.some(
+      ({ place, languages }) =>
+        isInFolder(place, path) && (languages.length === 0 || languages.includes(supportAt(path))),
+    ),
+  );
+  return tested.length / (sources.length || 1);
+}
+
+/** The first cost decides, then the second, and at last the order. */
+const cheapest = <Rated extends { readonly cost: readonly (number | boolean)[] }>(
+  rated: readonly Rated[],
+): Rated | undefined =>
+  rated.toSorted(
+    (a, b) => a.cost.map((one, i) => Number(one) - Number(b.cost[i])).find(Boolean) ?? 0,
+  )[0];
+
+/** Whether it starts anything that a sandbox cannot have. */
+const lacksAnything = ({ services, steps }: Job): boolean =>
+  services.some(({ service }) => service === null) ||
+  steps.some(({ purpose }) => purpose === "outside");
+
+function readWorkflows(tree: Tree): readonly TestJob[] {
+  const paths = [...tree.keys()]
+    .filter((path) => /^\.github\/workflows\/[^/]+\.ya?ml$/u.test(path))
+    .filter((path) => (tree.get(path)?.content.length ?? 0) <= charsMax)
+    .sort()
+    .slice(0, workflowsMax);
+  let left = allReadEntriesMax;
+  return paths.flatMap((source) => {
+    const workflow = readYaml(tree, source);
+    if (!runsOnChanges(field(workflow, "on"))) return [];
+    const file = source.replace(/^.*\/|\.ya?ml$/gu, "").toLowerCase();
+    return entriesOf(field(workflow, "jobs"))
+      .slice(0, jobsMax)
+      .flatMap(([key, job]) => {
+        const id = key.toLowerCase();
+        const isUnrelated =
+          unrelated.test(id) || (unrelated.test(file) && !/\bci\b|test/u.test(file));
+        if (isUnrelated && !id.includes("test")) return [];
+        const entries = linuxEntries(job).slice(0, Math.max(1, Math.min(readEntriesMax, left)));
+        left -= entries.length;
+        const read = readEntries(tree, workflow, job, entries);
+        const isSpecial = isUnrelated || special.test(`${file} ${id}`);
+        const hasUsualName = /^(?:unit.?)?tests?$|^(?:unit|ci|build)$/u.test(id);
+        return read ? [{ ...read, source, isSpecial, hasUsualName }] : [];
+      });
+  });
+}
+
+/** Not only on a schedule, by hand, or for tags. */
+function runsOnChanges(on: unknown): boolean {
+  const events = [...stringsOf(on), ...entriesOf(on).map(([name]) => name)];
+  const isForTags = !!field(on, "push", "tags") && !field(on, "push", "branches");
+  return events.some(
+    (name) =>
+      /^(?:pull_request|merge_group|workflow_call)/u.test(name) || (name === "push" && !isForTags),
+  );
+}
+
+/** Undefined stands for the entries of a matrix that another job computes. */
+function linuxEntries(job: unknown): readonly (Entry | undefined)[] {
+  const matrix = field(job, "strategy", "matrix");
+  const isComputed = [matrix, ...entriesOf(matrix).map(([, axis]) => axis)].some(
+    (one) => typeof one === "string",
+  );
+  return (isComputed ? [undefined] : expand(matrix)).filter((entry) => {
+    const contexts = entry ? { matrix: entry } : {};
+    const labels = stringsOf(field(job, "runs-on")).map((one) => fillIn(one, contexts));
+    return !otherSystem.test(labels.join(" ")) && holds(field(job, "if"), contexts) !== false;
+  });
+}
+
+/** All combinations, less `exclude`. An `include` extends those that it fits, or else is one more. */
+function expand(matrix: unknown): readonly Entry[] {
+  const axes = entriesOf(matrix).filter(([name]) => name !== "include" && name !== "exclude");
+  const listed = (key: string) =>
+    entriesOf(field(matrix, key))
+      .slice(0, entriesMax)
+      .map(([, one]) => Object.fromEntries(entriesOf(one)));
+  const agrees = (entry: Entry, other: Entry, keys: readonly string[]) =>
+    keys.every((key) => JSON.stringify(entry[key]) === JSON.stringify(other[key]));
+  const excluded = listed("exclude");
+  let entries: readonly Entry[] = axes.length > 0 ? [{}] : [];
+  for (const [name, values] of axes) {
+    entries = entries
+      .flatMap((entry) => entriesOf(values).map(([, value]) => ({ ...entry, [name]: value })))
+      .slice(0, entriesMax);
+  }
+  entries = entries.filter(
+    (entry) => !excluded.some((one) => agrees(entry, one, Object.keys(one))),
+  );
+  const added: Entry[] = [];
+  for (const extra of listed("include")) {
+    const shared = axes.map(([name]) => name).filter((name) => Object.hasOwn(extra, name));
+    if (!entries.some((entry) => agrees(entry, extra, shared))) added.push(extra);
+    entries = entries.map((entry) =>
+      agrees(entry, extra, shared) ? { ...entry, ...extra } : entry,
+    );
+  }
+  return entries.length + added.length > 0 ? [...entries, ...added] : [{}];
+}
+
+const valuesOf = (entry: Entry = {}): readonly string[] =>
+  Object.values(entry).flatMap((value) => (typeof value === "string" ? value.toLowerCase() : []));
+
+function readEntries(
+  tree: Tree,
+  workflow: unknown,
+  definition: unknown,
+  entries: readonly (Entry | undefined)[],
+): (Job & Pick<TestJob, "allVersions">) | null {
+  const allValues = [...new Set(entries.flatMap(valuesOf))];
+  const rated = entries.flatMap((entry) => {
+    const read = readJob(tree, workflow, definition, entry);
+    // A job starts all its services even if the matrix has an entry for each, and one for SQLite.
+    const own = valuesOf(entry);
+    const namesOne = own.some(
+      (value) => value.includes("sqlite") || read.services.some((one) => standsFor(value, one)),
+    );
+    const services = read.services.filter(
+      (one) =>
+        !namesOne ||
+        own.some((value) => standsFor(value, one)) ||
+        !allValues.some((value) => standsFor(value, one)),
+    );
+    const job = { ...read, services };
+    const isUnusual =
+      field(entry, "experimental") === true ||
+      Object.values(job.versions).some((one) => unusualVersion.test(one));
+    return job.steps.length > 0
+      ? [{ job, cost: [isUnusual, lacksAnything(job), services.length] }]
+      : [];
+  });
+  const best = cheapest(rated);
+  const usual = rated.filter(({ cost }) => cost[0] === best?.cost[0]);
+  return best ? { ...best.job, allVersions: usual.map(({ job }) => job.versions) } : null;
+}

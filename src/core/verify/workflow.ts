@@ -1,0 +1,153 @@
+// What the test workflow runs: as commands for the sandbox, and as the measure of a chosen suite.
+import { clipped } from "../clip.ts";
+import { inFolder } from "../project/folder.ts";
+import { shellWord } from "../project/read.ts";
+import type { Found } from "../project/tooling.ts";
+import { callsRunner, testedBy } from "../recipe/commands.ts";
+import type { Step } from "../recipe/job.ts";
+import { statedRecipe, variablesOf, type RecipeSettings } from "../recipe/stated.ts";
+import {
+  mainTestJob,
+  shareTestedBy,
+  testJobsIn,
+  testsOf,
+  type TestJob,
+} from "../recipe/workflows.ts";
+import type { Tree } from "../tree.ts";
+import type { Status } from "../runner/reader.ts";
+
+interface Settings extends RecipeSettings {
+  readonly setup: string | null;
+  readonly test: string | null;
+  readonly inheritedTest?: Found | undefined;
+}
+
+/** A test command, and its results on the base. */
+interface Suite {
+  readonly test: Found & { readonly byExitCode?: true };
+  readonly counts: Readonly<Record<Status, number>>;
+}
+
+export interface WorkflowCommands {
+  /** What any test command needs before it, such as a folder or a migration. */
+  readonly preparation: Found | null;
+  /** The same with the workflow's builds, for its own test command. */
+  readonly build: Found | null;
+  readonly test: Found | null;
+  /** The test command calls a runner or `make`, and so is what detection finds in another form. */
+  readonly isUsual: boolean;
+  /** Where the tests run. */
+  readonly folder: string;
+}
+
+const databaseClient = /^(?:createdb|createuser|psql|mysql|mysqladmin) /u;
+const outsideTree = /(?:^| )["']?(?:~|\/(?!tmp\b|dev\/null))/u;
+
+export function workflowCommands(tree: Tree, settings: Settings): WorkflowCommands | null {
+  const folder = settings.project?.path ?? "";
+  const job = mainTestJob(tree, folder);
+  const first = job && testsOf(job, folder)[0];
+  if (!first) return null;
+  const { services = [], env = {} } = statedRecipe(tree, settings);
+  const before = job.steps
+    .slice(0, job.steps.indexOf(first))
+    .filter(({ purpose, isPlain }) => isPlain && (purpose === "preparation" || purpose === "build"))
+    .filter(({ program }) => !outsideTree.test(program))
+    .filter(({ program }) => services.length > 0 || !databaseClient.test(program));
+  // A migration or a copy may need what was built before it.
+  const needed = before.slice(0, before.findLastIndex(({ purpose }) => purpose !== "build") + 1);
+  const found = (steps: readonly Step[]) => commandOf(steps, job.source, env);
+  const hasSetup = settings.setup !== null;
+  return {
+    preparation: hasSetup ? null : found(needed),
+    build: hasSetup ? null : found(before),
+    test: first.isPlain ? found([first]) : null,
+    isUsual: callsRunner(first.program) || first.program.startsWith("make "),
+    folder: first.folder,
+  };
+}
+
+/** @param given the variables that every job has. */
+function commandOf(
+  steps: readonly Step[],
+  source: string,
+  given: Readonly<Record<string, string>>,
+): Found | null {
+  const commands = steps.map((step) => {
+    const taken = variablesOf(step);
+    const variables = Object.entries(step.env)
+      .filter(([name]) => !Object.hasOwn(given, name) && /^\w+$/u.test(name))
+      .filter(([name]) => Object.hasOwn(taken, name) || step.program.includes(name))
+      .map(([name, value]) => `export ${name}=${shellWord(value)}`);
+    const enter = step.folder === "" ? [] : [`cd ${shellWord(`./${step.folder}`)}`];
+    // A job may start from a tree in which an earlier one made the folder.
+    const program = step.program.replace(/^mkdir (?!-p)/u, "mkdir -p ");
+    const parts = [...enter, ...variables, program];
+    return parts.length > 1 || /\|/u.test(program) ? `(${parts.join(" && ")})` : program;
+  });
+  return commands.length > 0 ? { command: commands.join(" && "), source } : null;
+}
+
+/** More failing or skipped tests than this share are not the usual few. */
+const usualShare = 0.1;
+/** The tests of another job count only if they are for this share of the source files. */
+const largeShare = 0.2;
+
+/**
+ * Why a suite that works is plainly much less than CI runs; null if nothing shows that, or if a
+ * person or a parent run chose the command or the recipe.
+ */
+export function shortfallOf(tree: Tree, settings: Settings, suite: Suite): string | null {
+  if (settings.test ?? settings.recipe ?? settings.inheritedTest) return null;
+  const folder = settings.project?.path ?? "";
+  const job = mainTestJob(tree, folder);
+  const first = job && testsOf(job, folder)[0];
+  if (!first) return null;
+  if (suite.counts.passed === 0 && !suite.test.byExitCode) {
+    return `no test passed, but ${stepText(job, first)}`;
+  }
+  return uncoveredTests(tree, folder, job, suite.test) ?? missedTests(tree, settings, job, suite);
+}
+
+const stepText = ({ source }: TestJob, { program, folder }: Step): string =>
+  `${source} runs \`${clipped(program, 80)}\`${folder && ` in ${clipped(folder, 80)}`}`;
+
+/** Names a test step for another language, or for another folder than the command's. */
+function uncoveredTests(tree: Tree, folder: string, main: TestJob, test: Found): string | null {
+  const covered = [test.command, test.shown ?? ""].flatMap((one) => testedBy(one, "", tree));
+  const place = testsOf(main, folder)[0]?.folder ?? folder;
+  const isConfined = place !== folder && test.command.startsWith(inFolder(place, ""));
+  for (const job of new Set([main, ...testJobsIn(tree).filter((one) => !one.isSpecial)])) {
+    const uncovered = testsOf(job, folder).find((step) => {
+      const tested = testedBy(step.program, step.folder, tree);
+      const isKnown = covered.length > 0 && tested.length > 0;
+      const isOther = isKnown && !tested.some((one) => covered.includes(one));
+      if (!isOther && !(isConfined && step.folder !== place)) return false;
+      return job === main || shareTestedBy([step], tree, folder) >= largeShare;
+    });
+    if (uncovered) return `${stepText(job, uncovered)}, which the command does not cover`;
+  }
+  return null;
+}
+
+/** Names what may explain that many tests fail or are skipped. */
+function missedTests(
+  tree: Tree,
+  settings: Settings,
+  job: TestJob,
+  { counts }: Suite,
+): string | null {
+  const missed = counts.failed + counts.skipped;
+  const all = missed + counts.passed;
+  if (missed <= usualShare * all) return null;
+  const many = `${missed} of ${all} tests fail or are skipped`;
+  const { lacks = [], services = [] } = statedRecipe(tree, settings);
+  if (lacks.length > 0) return `${many}, and ${job.source} starts ${lacks.join(", ")}`;
+  const omitted = job.steps.find(({ purpose }) => purpose === "outside");
+  if (omitted) return `${many}, and ${stepText(job, omitted)} before them`;
+  const served = testJobsIn(tree).find(
+    (one) => !one.isSpecial && one.services.length > services.length,
+  );
+  if (served) return `${many}, and another job of ${served.source} starts more services`;
+  return counts.failed > usualShare * all ? `${many}, although ${job.source} runs them` : null;
+}
