@@ -1,5 +1,6 @@
 // The commands that test a run's changes, whether configured or detected.
 import { hasProvers } from "./proofs.ts";
+import { withJunitFiles } from "../runner/junit-file.ts";
 import { setupWith } from "../verify/candidates.ts";
 import type { Run } from "./state.ts";
 import type { EventOf } from "./event.ts";
@@ -8,15 +9,16 @@ import { revised } from "./unit/plan.ts";
 
 /** Use this in place of `config.test` and `config.setup`. `test` is null while none is known. */
 export function commandsOf({ started: { config }, findings }: Run) {
+  const test = findings?.test.command ?? config.test;
   return {
-    test: findings?.test.command ?? config.test,
+    test: test && withJunitFiles(test),
     setup: setupWith(config.setup, findings?.test.build ?? null),
   };
 }
 
 /** The test command as people and agents read it; empty while none is known. */
 export const shownTestCommand = (run: Run): string =>
-  run.findings?.test.shown ?? commandsOf(run).test ?? "";
+  run.findings?.test.shown ?? run.findings?.test.command ?? run.started.config.test ?? "";
 
 /** Whether a run may continue with CI alone if it detects no usable test command. */
 export function mayUseCiAlone(started: Started): boolean {

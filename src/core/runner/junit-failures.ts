@@ -21,6 +21,8 @@ export const whyJunit: FailureReader = (_, whole) => {
       test = caseOf(list);
       continue;
     }
+    // The command's own output says more than this, which is all that Bun writes.
+    if (end === "/" && list.trim() === 'type="AssertionError"') continue;
     const from = match.index + tag.length;
     const near = end === "/" ? "" : text.slice(from, from + bodyMax);
     const close = near.indexOf(`</${name}>`);

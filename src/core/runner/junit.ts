@@ -37,7 +37,7 @@ export const readJunit: Reader = (_, lines) => {
   let garbled = false;
   const close = (one: Open): void => {
     if (one.name === "testcase") {
-      found.add(pathOf(one.attributes), one.status);
+      found.add(nestedPathOf(one, stack) ?? pathOf(one.attributes), one.status);
       for (const outer of stack) count(outer, one.status);
       const suite = stack.at(-1);
       if (suite && isNested(suite, one)) suite.hasNested = true;
@@ -115,6 +115,12 @@ function agrees({ attributes, inside, hasNested }: Open): boolean {
 function worse(status: Status, element: string): Status {
   if (element === "failure" || element === "error") return "failed";
   return element === "skipped" && status === "passed" ? "skipped" : status;
+}
+
+/** Bun's class names are reversed and lack the file, but its suites nest like its tests. */
+function nestedPathOf(test: Open, [root, ...suites]: readonly Open[]): readonly string[] | null {
+  if (root?.attributes["name"] !== "bun test") return null;
+  return [...suites, test].map(({ attributes }) => attributes["name"] ?? "");
 }
 
 /** The parts of a test case's name. ctest repeats the name as the class. */

@@ -1,6 +1,7 @@
 // Finds the line of a command's output that says why it failed.
 import { clipped } from "../clip.ts";
 import { supported } from "../language/table.ts";
+import { splitAtJunit } from "../runner/junit-file.ts";
 import { plainLines } from "../runner/reader.ts";
 
 /** The most specific first. */
@@ -22,7 +23,7 @@ const charsMax = 240;
 export const readableLines = (output: string): readonly string[] =>
   supported.reduce(
     (lines, { testing }) => (testing.readable ? lines.map(testing.readable) : lines),
-    plainLines(output),
+    plainLines(splitAtJunit(output).printed),
   );
 
 /** One line of plain text: the likeliest cause, else the last line with words; "" for none. */

@@ -2,11 +2,17 @@
 import { failuresMax, type Failure } from "../runner/failure.ts";
 import { plainLines, shortLines, type Report } from "../runner/reader.ts";
 import { sumOf } from "../runner/in-turn.ts";
+import { splitAtJunit } from "../runner/junit-file.ts";
 import { runners } from "./runners.ts";
 
 export type { Report, Status } from "../runner/reader.ts";
 
 const nothing: Report = { runner: "unknown", tests: new Map(), complete: false };
+
+function reportLines(output: string): readonly string[] {
+  const { printed, reports } = splitAtJunit(output);
+  return plainLines(reports ?? printed);
+}
 
 /**
  * Reads what a test command printed, by the table of runners.
@@ -14,7 +20,7 @@ const nothing: Report = { runner: "unknown", tests: new Map(), complete: false }
  * An incomplete summary that names no test yields to one that does. Never throws.
  */
 export function readReport(output: string): Report {
-  const whole = plainLines(output);
+  const whole = reportLines(output);
   const lines = shortLines(whole);
   const all = runners.flatMap(({ id, read, none }): readonly Report[] => {
     const report = read(lines, whole);
@@ -38,7 +44,7 @@ export function readReport(output: string): Report {
  * @returns at most 500; none where the runner is not known or says nothing. Never throws.
  */
 export function readFailures({ runner }: Report, output: string): readonly Failure[] {
-  const whole = plainLines(output);
+  const whole = reportLines(output);
   const lines = shortLines(whole);
   return runners
     .filter(({ id }) => runner.split("+").includes(id))
