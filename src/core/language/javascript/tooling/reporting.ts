@@ -47,7 +47,8 @@ const vitest: Rewrite = (args) => [
     /^(?:run|watch|dev|--(?:run|watch|ui|(?:no-)?coverage)(?:[=.].*)?)$/u,
     /^--(?:reporters?|outputFile.*|bail)$/u,
   ),
-  `--coverage.enabled=false --reporter=verbose --reporter=json --outputFile.json=${reportFile}`,
+  // Before version 1, a value in `--coverage.enabled=false` is a text, and so counts as true.
+  `--no-coverage --reporter=verbose --reporter=json --outputFile.json=${reportFile}`,
 ];
 
 const mocha: Rewrite = (args) => [
