@@ -1,4 +1,5 @@
 // A whole run in memory: the real engine, rules and agents, a simulated GitHub, real tests as CI.
+import { commandLimitMs } from "../../src/core/verify/time-limits.ts";
 import type { Config } from "../../src/core/config/config.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { IssueSnapshot } from "../../src/core/run/started.ts";
@@ -107,7 +108,7 @@ const jobOf = (config: Config, tree: Tree) => ({
   tree,
   command: config.test ?? "false",
   setup: config.setup,
-  limitMs: config.limits.testSeconds * 1000,
+  limitMs: commandLimitMs(config.limits),
 });
 
 /** Virtual time that is paused while a real process is in progress. */

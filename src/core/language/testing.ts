@@ -16,6 +16,8 @@ export interface Testing {
   readonly standalonePaths?: RegExp;
   /** Recognizes more such files by their content. */
   readonly isStandalone?: (path: string, text: string) => boolean;
+  /** Test files that may share helpers, which only a suite that is too long leaves out. */
+  readonly compiledTests?: { readonly paths: RegExp; readonly sharesFolder: boolean };
   /** The module names that a text imports. Absent where code is also loaded without an import. */
   readonly importsIn?: (text: string) => readonly string[];
   /** Its runners put the file's path before the name of a test. */

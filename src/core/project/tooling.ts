@@ -10,6 +10,12 @@ export interface Tooling {
   readonly hasMember?: (tree: Tree, folder: string) => boolean;
   /** @param hints commands that the repository's workflows and guides run. */
   readonly testCandidates?: (tree: Tree, hints: readonly Found[]) => readonly TestCandidate[];
+  /** The build, type check and linter, which verify a repository that has no tests. */
+  readonly checks?: (tree: Tree) => readonly Check[];
+}
+
+export interface Check extends Found {
+  readonly isLinter: boolean;
 }
 
 /** A command, and where it was found, such as "the test script of package.json". */

@@ -16,9 +16,20 @@ export interface TestCommand extends Found {
   readonly script?: TestScript;
   /** It tests a language other than the main one. */
   readonly isSecondary?: true;
-  /** A person named it and its output names no tests, so its exit code is the evidence. */
+  /** Its output names no tests, so its exit code is the evidence. */
   readonly byExitCode?: true;
-  /** On the base it needed more than `limits.testSeconds`, so each of its runs gets more. */
+  /** The repository has no tests. The command is its build, type check and linter, if any. */
+  readonly isBuildOnly?: true;
+  /** The whole suite takes longer than the limit, so each job runs only some of its files. */
+  readonly part?: {
+    /** The size of the test files that fit into one job. */
+    readonly charsMax: number;
+    /** A workflow has a step that runs tests. */
+    readonly isInWorkflows: boolean;
+  };
+  /** How long it took on the base, and was allowed to. Absent in the runs of earlier releases. */
+  readonly time?: { readonly baseMs: number; readonly limitMs: number };
+  /** In the runs of earlier releases: it needed more than `limits.testSeconds`, and gets more. */
   readonly isSlow?: true;
 }
 
@@ -31,6 +42,8 @@ export interface TestSettings
   readonly project?: ChosenProject | undefined;
   /** The only candidate of a child run. */
   readonly inheritedTest?: TestCommand | undefined;
+  /** It keeps its parent's kind of evidence and time limits. */
+  readonly isChildRun?: boolean;
 }
 
 const kinds: readonly TestCandidate["kind"][] = [

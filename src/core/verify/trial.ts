@@ -2,6 +2,7 @@
 import { clipped } from "../clip.ts";
 import type { Found } from "../project/tooling.ts";
 import type { Recipe } from "../recipe/recipe.ts";
+import { junitPath } from "../runner/junit-file.ts";
 import { plainLines, type Report, type Status } from "../runner/reader.ts";
 import type { StyleTool } from "../style/tools.ts";
 import type { TestCommand } from "./candidates.ts";
@@ -37,6 +38,8 @@ export interface Trial {
   readonly counts: Counts;
   /** Why the command cannot verify a change; null if it can. A suite may be empty. */
   readonly problem: string | null;
+  /** About checks that were left out of the command. */
+  readonly warnings?: readonly string[];
 }
 
 /** A command in one short line. */
@@ -52,7 +55,11 @@ export const countsText = ({ passed, failed, skipped }: Counts): string =>
 
 /** How the base fared. An exit code gives no counts. */
 export const resultText = ({ test, counts }: Pick<Findings, "test" | "counts">): string =>
-  test.byExitCode ? "passed by exit code" : countsText(counts);
+  test.isBuildOnly
+    ? "none exist"
+    : test.byExitCode
+      ? "passed by exit code"
+      : countsText(counts) + (test.part ? " in a sample" : "");
 
 const countsOf = (report: Report): Counts => ({
   passed: namesWith(report, "passed").length,
@@ -77,6 +84,7 @@ function problemOf({ test, outcome, report, counts }: Omit<Trial, "problem">): s
   const { code, output } = outcome;
   const ended = (): string =>
     `it ended with exit code ${code}: ${causeIn(output) || "it printed nothing"}`;
+  if (test.byExitCode && code !== 0) return ended();
   if (counts.passed === 0 && counts.failed > 0) {
     return `0 of ${report.tests.size} pass; the first error: ${firstError(report, output)}`;
   }
@@ -86,7 +94,8 @@ function problemOf({ test, outcome, report, counts }: Omit<Trial, "problem">): s
       report.runner === "unknown"
         ? "its output names no tests"
         : `the output of ${name} does not name every test, or contradicts its own counts`;
-    if (code !== 0) return `${what}; ${ended()}`;
+    // Where the command failed, that is why its report is missing.
+    if (code !== 0) return report.runner === "unknown" ? ended() : `${ended()}; ${what}`;
     return output.trim() === "" ? `${what}; it printed nothing` : what;
   }
   if (isEmptyCtest({ test, report })) return "CTest knows no tests here";
@@ -132,17 +141,21 @@ function countsSoFar(output: string): Counts {
 }
 
 /** Whether time ran out amid passing tests, not before the first or after the last. */
-export const isCutShort = (outcome: SandboxOutcome): boolean =>
+const isCutShort = (outcome: SandboxOutcome): boolean =>
   outcome.kind === "limit" &&
   outcome.which === "wall" &&
   !readReport(outcome.output).complete &&
   countsSoFar(outcome.output).passed > 0;
 
-export function limitText({ which, output }: Extract<Ended, { readonly kind: "limit" }>): string {
+export function limitText({
+  which,
+  output,
+  ms,
+}: Extract<Ended, { readonly kind: "limit" }>): string {
   const counts = countsSoFar(output);
   const limit =
     which === "wall"
-      ? "the tests took longer than limits.testSeconds in .github/quorum.yml allows"
+      ? `the tests were stopped at their time limit, after ${Math.round(ms / 1000)} s`
       : `the tests were stopped at the sandbox's ${which} limit`;
   if (counts.passed + counts.failed === 0) return limit;
   const then = which === "wall" ? "the process never ended:" : "then";
@@ -160,15 +173,25 @@ export function refusalOf(trial: Trial, all: readonly Trial[]): string {
   const { test, problem } = trial;
   const what = problem?.replace(/\.$/u, "") ?? "no test ran";
   const after = test.build ? `, after \`${shown(test.build)}\`` : "";
-  return `\`${shown(test)}\` on the base${after}: ${what}. ${adviceOn(trial, all)}`;
+  const [refusal, ran] = [`\`${shown(test)}\` on the base${after}: ${what}`, ranText(test)];
+  return [refusal, adviceOn(trial, all), ...(ran ? [ran] : [])].join(". ");
+}
+
+/** Quorum's own options can be the cause of a failure. Null where the short form hides none. */
+export function ranText(test: Found): string | null {
+  const whole = test.command.replace(/\s+/gu, " ");
+  return whole === shown(test) ? null : `The exact command was \`${clipped(whole, 400)}\``;
 }
 
 function adviceOn({ test, outcome, report }: Trial, all: readonly Trial[]): string {
   if (outcome.kind === "limit") {
-    const raise = outcome.which === "wall" ? "Raise that limit, or set" : "Set";
-    return report.complete && outcome.which === "wall"
-      ? `Close what the tests leave open, or set ${setting} to a command that exits`
-      : `${raise} ${setting} to a part of the tests`;
+    if (outcome.which !== "wall") return `Set ${setting} to a part of the tests`;
+    if (report.complete)
+      return `Close what the tests leave open, or set ${setting} to a command that exits`;
+    return isCutShort(outcome)
+      ? `Raise limits.testSeconds, or set ${setting} to a part of the tests`
+      : "No test was seen to pass: if they wait for a server or for input, set " +
+          `${setting} to a command that does not; if they are slow, raise limits.testSeconds`;
   }
   if (outcome.code === 127) return `Install that program, or change ${setting}`;
   if (isEmptyCtest({ test, report }))
@@ -185,7 +208,7 @@ function adviceOn({ test, outcome, report }: Trial, all: readonly Trial[]): stri
     .map(({ command }) => `\`${command}\``);
   const named =
     examples.length === 0
-      ? "prints a JUnit XML or TAP report"
+      ? `writes JUnit XML to ${junitPath}.xml`
       : `names each test, such as ${examples.join(", ")}`;
   return (
     `Set ${setting} to a command that exits with an error when a test fails, ` +

@@ -20,6 +20,7 @@ import type { Manual } from "../../core/run/unit/manual.ts";
 import { withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
 import { narrowing } from "../../core/verify/narrow.ts";
 import { protect } from "../../core/verify/protect.ts";
+import { commandLimitMs } from "../../core/verify/time-limits.ts";
 import type { SandboxOutcome } from "../../core/verify/sandboxing.ts";
 import type { ActionContext, Outcome } from "./context.ts";
 import { adopted, branchElsewhere, pushedTo } from "./outside-changes.ts";
@@ -41,7 +42,13 @@ export async function testBase(
 ): Outcome<"testBase"> {
   const { base, config, testSource, inheritedTest } = run.started;
   const project = await projectOf(run, trees, await trees.at(run, base.head));
-  const settings = { ...config, testSource, inheritedTest, project: run.started.project };
+  const settings = {
+    ...config,
+    testSource,
+    inheritedTest,
+    isChildRun: inheritedTest !== undefined,
+    project: run.started.project,
+  };
   const result = await findVerifiers(project, settings, sandbox.trials);
   const hasCi = mayUseCiAlone(run.started);
   const event = { kind: "rehearsed", at: now(), tests: 0 } as const;
@@ -216,7 +223,7 @@ async function readings(
   if (sandbox === null) throw noSandbox();
   const { setup } = commandsOf(run);
   const project = await projectOf(run, trees, tree);
-  const limitMs = run.started.config.limits.testSeconds * 1000;
+  const limitMs = commandLimitMs(run.started.config.limits);
   const list: Reading[] = [];
   for (const { requirement, measure: wanted, command } of of) {
     const outcome = await runJob(sandbox, { tree, project, command, setup, limitMs, signal });

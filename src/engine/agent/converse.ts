@@ -1,5 +1,6 @@
 // One agent's conversation: it uses its tools until an answer passes its check. Money and the
 // model's window bound it, and it is saved at each step, so that no reply is bought twice.
+import { commandLimitMs } from "../../core/verify/time-limits.ts";
 import type { Turn } from "../../core/agent/prompt.ts";
 import { opening, quoted, within, type Section, type Terms } from "../../core/agent/question.ts";
 import { spoiled, type Answered, type Handed } from "../../core/agent/reply.ts";
@@ -91,12 +92,13 @@ export async function converse(
 /** The first messages, the tools, and the progress that was saved, if any. */
 async function begin(job: Job, context: Context, terms: Parameters<typeof converse>[2]) {
   const { run, unit, tree, room, sandbox } = context;
-  const { repliesMax, outputTokensMax, testSeconds } = run.started.config.limits;
+  const { limits } = run.started.config;
+  const { repliesMax, outputTokensMax } = limits;
   const replies = repliesMax === undefined ? null : Math.ceil(repliesMax * job.effort);
   const draft = job.draft ?? openDraft(job.tree?.() ?? tree);
   const mayRun = sandbox !== null && !job.opening && !job.readsOnly && replies !== 1;
   const workspace = mayRun
-    ? { name: terms.workspace, draft, sandbox, limitSeconds: testSeconds }
+    ? { name: terms.workspace, draft, sandbox, limitSeconds: commandLimitMs(limits) / 1000 }
     : null;
   const own: ToolName[] = job.draft ? ["shell", "edit", "answer"] : ["shell", "answer"];
   const tools = mayRun ? own : [];

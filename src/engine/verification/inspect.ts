@@ -2,7 +2,10 @@
 import { cautionsOf } from "../../core/checkout/cautions.ts";
 import { ok } from "../../core/kernel.ts";
 import { inFolder, subtree } from "../../core/project/folder.ts";
-import { isTestPath } from "../../core/redflag/paths.ts";
+import type { Found } from "../../core/project/tooling.ts";
+import { recipeWarnings } from "../../core/recipe/describe.ts";
+import { withJunitFiles } from "../../core/runner/junit-file.ts";
+import { withChanges } from "../../core/tree.ts";
 import {
   hasMainTests,
   isMainRunner,
@@ -16,7 +19,6 @@ import { withPlantedFault } from "../../core/verify/exit-code.ts";
 import { hasNoCode } from "../../core/verify/no-code.ts";
 import type { Prepared, Project, SandboxJob } from "../../core/verify/sandboxing.ts";
 import {
-  isCutShort,
   namesWith,
   noCommand,
   refusalOf,
@@ -28,11 +30,20 @@ import {
 } from "../../core/verify/trial.ts";
 import { causeIn } from "../../core/verify/cause.ts";
 import { probeStyle, type Execute } from "../../core/style/tools.ts";
-import { testLimitMs } from "./machine.ts";
+import { charsIn, samplePart, suiteFilesIn } from "../../core/verify/part.ts";
+import { baseLimitMs, commandLimitMs, testLimitMs } from "../../core/verify/time-limits.ts";
+import {
+  checksOf,
+  hasTestFiles,
+  joinChecks,
+  lacksTests,
+  workflowsRunTests,
+} from "../../core/verify/untested.ts";
 import { withoutInstall } from "./project.ts";
 import type { TrialSandbox } from "./sandbox.ts";
 
 export type Inspection =
+  /** In a repository without tests, `findings.test.isBuildOnly` is set. */
   | {
       readonly kind: "found";
       readonly findings: Findings;
@@ -40,8 +51,8 @@ export type Inspection =
       /** The job that ran the tests, to run them again. */
       readonly job: SandboxJob;
     }
-  /** No command can verify a change; says why and what to do. */
-  | { readonly kind: "unusable"; readonly because: string }
+  /** The install fails, or there are tests that no command runs; says why and what to do. */
+  | { readonly kind: "unusable"; readonly because: string; readonly timedOut?: true }
   /** There is no code yet, and so no command; a starter can provide both. */
   | { readonly kind: "empty"; readonly because: string }
   /** A retry may help. */
@@ -55,6 +66,10 @@ export interface Progress {
 
 const nothing: Prepared = { lines: [], warnings: [] };
 const limitsMax = 2;
+/** A suite that took longer is not run again only to see whether a few red tests turn green. */
+const repeatMsMax = 60_000;
+/** What a part of a long suite should take at most. */
+const partMsMax = 100_000;
 
 /** Runs each candidate once on the base and calls no model. Rejects only if the sandbox does. */
 export async function inspect(
@@ -64,16 +79,21 @@ export async function inspect(
   progress: Progress = {},
 ): Promise<Inspection> {
   const candidates = testCandidates(project.base.tree, settings);
+  const search = { project, settings, sandbox, progress };
   if (candidates.length === 0) {
     const isEmpty = project.install.enabled !== false && hasNoCode(project.base.tree);
-    return { kind: isEmpty ? "empty" : "unusable", because: noCommand };
+    if (isEmpty) return { kind: "empty", because: noCommand };
+    if (!isUntested([], search)) return { kind: "unusable", because: noCommand };
   }
-  const search = { project, settings, sandbox, progress };
   const prepared = (await sandbox.prepare?.(project)) ?? ok(nothing);
   if (prepared.ok) {
     const given = {
       ...prepared.value,
-      warnings: [...prepared.value.warnings, ...cautionsOf(project.base.tree)],
+      warnings: [
+        ...prepared.value.warnings,
+        ...recipeWarnings(project.recipe),
+        ...cautionsOf(project.base.tree),
+      ],
     };
     // Formatters and linters are probed while the tests run, unless they are to be shown first.
     const styled = withStyle(given, search);
@@ -88,7 +108,7 @@ export async function inspect(
   const styled = await withStyle({ lines: [], warnings: [because] }, rest);
   const result = await tryAll(candidates.slice(0, 2), styled, rest);
   const suffices = settings.test === null ? isGreen : works;
-  if (result.kind === "found" && suffices(result.trial)) {
+  if (result.kind === "found" && !result.trial.test.isBuildOnly && suffices(result.trial)) {
     return lasting ? result : { ...result, findings: { ...result.findings, withoutInstall: true } };
   }
   return { kind: lasting ? "unusable" : "unavailable", because };
@@ -105,7 +125,7 @@ type Styled = Pick<Findings, "lines" | "warnings" | "style">;
 
 /** Adds the formatters and linters. */
 async function withStyle(given: Prepared, { project, settings, sandbox }: Search): Promise<Styled> {
-  const job = { project, setup: settings.setup, limitMs: settings.limits.testSeconds * 1000 };
+  const job = { project, setup: settings.setup, limitMs: commandLimitMs(settings.limits) };
   const execute: Execute = async (tree, command) => {
     const probe = { ...job, tree, command };
     const outcome = await (sandbox.probe?.(probe) ?? sandbox.run(probe));
@@ -129,90 +149,138 @@ const ownTree = ({ base, folder = "" }: Project) => subtree(base.tree, folder);
 const works = ({ problem, counts }: Trial): boolean => problem === null && counts.passed > 0;
 const isGreen = (trial: Trial): boolean => works(trial) && trial.counts.failed === 0;
 
-const jobOf = (test: TestCommand, { project, settings }: Search): SandboxJob => ({
-  tree: project.base.tree,
-  project,
-  command: test.command,
-  setup: setupWith(settings.setup, test.build),
-  limitMs: testLimitMs(settings.limits, test),
-});
+const suiteOf = ({ command }: TestCommand, { folder }: Project) => ({ command, folder });
 
-/**
- * A detected suite that was still passing tests at its limit is run again with more time, because
- * the next candidate may be a small part of it.
- */
-async function runCandidate(test: TestCommand, search: Search) {
-  const outcome = await search.sandbox.run(jobOf(test, search));
-  if (test.command === search.settings.test || !isCutShort(outcome)) return { outcome, test };
-  const slow = { ...test, isSlow: true } as const;
-  return { outcome: await search.sandbox.run(jobOf(slow, search)), test: slow };
+function jobOf(test: TestCommand, { project, settings }: Search): SandboxJob {
+  const { tree } = project.base;
+  const isDivisible = suiteFilesIn(tree, project.folder).length > 1;
+  return {
+    tree: test.part ? withChanges(tree, samplePart(tree, suiteOf(test, project)).deletions) : tree,
+    project,
+    command: withJunitFiles(test.command),
+    setup: setupWith(settings.setup, test.build),
+    limitMs: settings.isChildRun
+      ? (test.time?.limitMs ?? testLimitMs(settings.limits, test))
+      : baseLimitMs(settings.limits, isDivisible),
+  };
 }
+
+type Failed = Exclude<Inspection, { readonly kind: "found" }>;
+
+async function tryCommand(test: TestCommand, search: Search): Promise<Trial | Failed> {
+  search.progress.trying?.(test);
+  const outcome = await search.sandbox.run(jobOf(test, search));
+  if (outcome.kind !== "unavailable") return trialOf(test, outcome);
+  const because = `the sandbox cannot load this repository: ${outcome.because}`;
+  return outcome.lasting ? { kind: "unusable", because } : outcome;
+}
+
+const isTimedOut = ({ outcome }: Trial): boolean =>
+  outcome.kind === "limit" && outcome.which === "wall";
 
 async function tryAll(
   candidates: readonly TestCommand[],
   styled: Styled | Promise<Styled>,
   search: Search,
 ): Promise<Inspection> {
-  const trials: Trial[] = [];
-  const queue = [...candidates];
-  let verbose: readonly TestCommand[] = [];
-  for (const test of queue) {
-    const isVerbose = verbose.includes(test);
-    if (isVerbose ? trials.some(works) : !isWorthTrying(test, trials, search.settings)) continue;
-    if (test.isSecondary && hasMainSuite(trials, search)) continue;
-    search.progress.trying?.(test);
-    const { outcome, test: tried } = await runCandidate(test, search);
-    if (outcome.kind === "unavailable") {
-      const because = `the sandbox cannot load this repository: ${outcome.because}`;
-      return outcome.lasting ? { kind: "unusable", because } : outcome;
-    }
-    const trial = trialOf(tried, outcome);
-    trials.push(trial);
-    search.progress.tried?.(trial);
-    if (trials.length > 1 || test.byExitCode || test.command !== search.settings.test) continue;
-    verbose = verboseForms(trial);
-    queue.splice(1, 0, ...verbose);
-  }
+  const trials = await tryInTurn(candidates, search);
+  if ("kind" in trials) return trials;
   const named = chosen(trials, search);
-  const hidesTests = named?.counts.passed === 0 && hasTestFiles(search.project);
-  const plain = named === undefined || hidesTests ? await tryExitCode(trials, search) : null;
-  if (plain && "kind" in plain) return plain;
-  const [trial, prepared] = [plain?.problem === null ? plain : named, await styled];
-  if (trial === undefined) {
-    const failed = trials.filter(({ problem }) => problem !== null);
-    const telling = plain ?? failed.find(({ report }) => report.tests.size > 0) ?? failed[0];
-    const given = prepared.lines.length > 0 ? [`it ran with ${prepared.lines.join("; ")}`] : [];
-    const reasons = [
-      telling ? refusalOf(telling, trials) : noCommand,
-      ...prepared.warnings,
-      ...given,
-    ];
-    return {
-      kind: "unusable",
-      because: reasons.map((one) => one.replace(/\.$/u, "")).join(". Note: "),
-    };
-  }
-  const findings = findingsOf(trial, trials, prepared);
+  const hidesTests = named?.counts.passed === 0 && hasTestFiles(ownTree(search.project));
+  const weaker = named === undefined || hidesTests ? await tryWeaker(trials, search) : null;
+  if (weaker && "kind" in weaker) return weaker;
+  const [trial, prepared] = [weaker?.problem === null ? weaker : named, await styled];
+  if (trial === undefined) return refusal(weaker, trials, prepared);
+  const findings = findingsOf(withTime(trial, search), trials, prepared);
   return { kind: "found", findings, trial, job: jobOf(trial.test, search) };
 }
 
-/**
- * A command that a person named, and that passes without naming tests, is judged by its exit code.
- * It must fail on broken code, or it could never show a new test failing.
- */
-async function tryExitCode(trials: readonly Trial[], search: Search) {
-  const { settings, project, sandbox } = search;
-  const trial = trials.find(
-    ({ test, outcome, counts }) =>
-      [
-        settings.test,
-        settings.project?.test && inFolder(settings.project.path, settings.project.test),
-      ].includes(test.command) &&
-      outcome.kind === "finished" &&
-      outcome.code === 0 &&
-      counts.failed === 0,
+async function tryInTurn(candidates: readonly TestCommand[], search: Search) {
+  const trials: Trial[] = [];
+  const queue = [...candidates];
+  let verbose: readonly TestCommand[] = [];
+  for (const [i, test] of queue.entries()) {
+    const isVerbose = verbose.includes(test);
+    const isSettled = trials.some((one) => works(one) && (isGreen(one) || one === trials.at(-1)));
+    if (isVerbose ? isSettled : !isWorthTrying(test, trials, search.settings)) continue;
+    if (test.isSecondary && hasMainSuite(trials, search)) continue;
+    const trial = await tryCommand(test, search);
+    if ("kind" in trial) return trial;
+    trials.push(trial);
+    search.progress.tried?.(trial);
+    // The other candidates are other spellings of this suite, or small parts of it.
+    if (isTimedOut(trial)) break;
+    if (isVerbose || test.byExitCode || search.settings.isChildRun) continue;
+    verbose = verboseForms(trial);
+    queue.splice(i + 1, 0, ...verbose);
+  }
+  return trials;
+}
+
+/** Where no whole suite names its tests: a part of one, an exit code, or else the build. */
+async function tryWeaker(trials: readonly Trial[], search: Search): Promise<Trial | Failed | null> {
+  const late = trials.find(isTimedOut);
+  const part = late ? await tryPart(late, search) : null;
+  if (part) return part;
+  let plain: Trial | Failed | null = null;
+  for (const trial of trials.filter((one) => mayCountByExitCode(one, trials, search))) {
+    plain = await tryPlantedFault(trial, search);
+    if ("kind" in plain || plain.problem === null) return plain;
+  }
+  return isUntested(trials, search) ? await tryChecks(trials, search) : plain;
+}
+
+/** A sample of the test files shows whether parts work, and how many files fit into one. */
+async function tryPart(whole: Trial, search: Search): Promise<Trial | Failed | null> {
+  const { project, settings } = search;
+  const { tree } = project.base;
+  const { files, deletions } = samplePart(tree, suiteOf(whole.test, project));
+  // A complete report means that the tests were over, and something else kept the process alive.
+  if (deletions.length === 0 || whole.report.complete) return null;
+  if (whole.test.part || settings.isChildRun) return null;
+  const part = { charsMax: 0, isInWorkflows: workflowsRunTests(tree) };
+  const trial = await tryCommand({ ...whole.test, part }, search);
+  if ("kind" in trial) return trial;
+  if (!works(trial)) return null;
+  const partMs = Math.min(partMsMax, jobOf(whole.test, search).limitMs / 3);
+  const bySample = (charsIn(tree, files) * partMs) / Math.max(1, trial.outcome.ms);
+  // The sample may be quicker than the rest, which is known to need at least the whole limit.
+  const byWhole =
+    (charsIn(tree, suiteFilesIn(tree, project.folder)) * partMs) / Math.max(1, whole.outcome.ms);
+  const { script, ...test } = whole.test;
+  return {
+    ...trial,
+    test: {
+      ...test,
+      // The whole script would run the whole suite.
+      ...(script && { script: { ...script, whole: null } }),
+      part: { ...part, charsMax: Math.floor(Math.min(bySample, byWhole)) },
+    },
+  };
+}
+
+/** Beside an inherited command, `test` only repeats it. */
+const commandsOfPerson = ({ test, project, inheritedTest }: TestSettings): readonly string[] =>
+  [test, project?.test && inFolder(project.path, project.test)].flatMap((one) =>
+    one && !inheritedTest ? one : [],
   );
-  if (trial === undefined) return null;
+
+/**
+ * A detected command needs test files, or no agent could add a case to it, and must not hide a
+ * suite whose tests fail.
+ */
+function mayCountByExitCode(trial: Trial, all: readonly Trial[], search: Search): boolean {
+  const { test, outcome, counts, report } = trial;
+  if (outcome.kind !== "finished" || outcome.code !== 0 || counts.failed > 0) return false;
+  if (search.settings.isChildRun) return false;
+  if (commandsOfPerson(search.settings).includes(test.command)) return true;
+  const hidesSuite = makefile.test(test.source) && all.some((one) => one.counts.failed > 0);
+  return !report.complete && !hidesSuite && hasTestFiles(ownTree(search.project));
+}
+
+/** The command must fail on broken code, or it could never show a new test failing. */
+async function tryPlantedFault(trial: Trial, search: Search): Promise<Trial | Failed> {
+  const { project, sandbox } = search;
   const tree = withPlantedFault(project.base.tree, trial.test.command);
   const usual = jobOf(trial.test, search);
   // A build that fails would end the job, even before a command that tests nothing.
@@ -226,9 +294,48 @@ async function tryExitCode(trials: readonly Trial[], search: Search) {
   return trialOf({ ...trial.test, byExitCode: true }, trial.outcome);
 }
 
-function hasTestFiles(project: Project): boolean {
-  const tree = ownTree(project);
-  return [...tree.keys()].some((path) => isTestPath(path, tree));
+/** Settings that name a test command or a prover say what verifies changes. */
+function isUntested(trials: readonly Trial[], { project, settings }: Search): boolean {
+  const stated = [...commandsOfPerson(settings), ...Object.keys(settings.provers ?? {})];
+  return stated.length === 0 && !settings.isChildRun && lacksTests(ownTree(project), trials);
+}
+
+/** The checks that pass on the base. One that fails there could only refuse every change. */
+async function tryChecks(trials: readonly Trial[], search: Search): Promise<Trial | Failed> {
+  const checks = checksOf(search.project.base.tree, search.settings, trials);
+  const all = await tryCommand(joinChecks(checks), search);
+  if ("kind" in all || isGreen(all) || checks.length === 0) return all;
+  const passing: Found[] = [];
+  const leftOut: string[] = [];
+  for (const check of checks) {
+    const one =
+      checks.length === 1 ? all : await tryCommand(joinChecks([...passing, check]), search);
+    if ("kind" in one) return one;
+    if (isGreen(one)) passing.push(check);
+    else leftOut.push(`\`${shown(check)}\` is not used, because on the base ${one.problem}`);
+  }
+  const rest = await tryCommand(joinChecks(passing), search);
+  return "kind" in rest ? rest : { ...rest, warnings: leftOut };
+}
+
+function refusal(weaker: Trial | null, trials: readonly Trial[], prepared: Styled): Inspection {
+  const failed = trials.filter(({ problem }) => problem !== null);
+  const late = failed.find(isTimedOut);
+  const telling = late ?? weaker ?? failed.find(({ report }) => report.tests.size > 0) ?? failed[0];
+  const given = prepared.lines.length > 0 ? [`it ran with ${prepared.lines.join("; ")}`] : [];
+  const reasons = [
+    telling ? refusalOf(telling, trials) : noCommand,
+    ...prepared.warnings,
+    ...given,
+  ];
+  const because = reasons.map((one) => one.replace(/\.$/u, "")).join(". Note: ");
+  return { kind: "unusable", because, ...(late && { timedOut: true }) };
+}
+
+function withTime(trial: Trial, search: Search): Trial {
+  if (search.settings.isChildRun) return trial;
+  const time = { baseMs: Math.ceil(trial.outcome.ms), limitMs: jobOf(trial.test, search).limitMs };
+  return { ...trial, test: { ...trial.test, time } };
 }
 
 /** Another language's tests say nothing about the main one, so they never replace its suite. */
@@ -250,6 +357,8 @@ function isWorthTrying(
   if (last === undefined) return true;
   // A red test may have ended the command early, or lack a build step: one more is tried.
   if (isGreen(last) || trials.slice(0, -1).some(works)) return false;
+  const { passed, failed } = last.counts;
+  if (works(last) && last.outcome.ms > repeatMsMax && 10 * failed < passed) return false;
   if (trials.filter(({ outcome }) => outcome.kind === "limit").length >= limitsMax) return false;
   // The same command is repeated only with a build step, which may fix an error or produce tests.
   const same = trials.find(({ test }) => test.command === next.command);
@@ -289,13 +398,14 @@ function chosen(trials: readonly Trial[], search: Search): Trial | undefined {
   // An empty suite is accepted, unless it hides tests that another command could not run.
   if (trials.some(({ report }) => report.tests.size > 0)) return undefined;
   return trials
-    .slice(0, hasTestFiles(search.project) ? 1 : undefined)
+    .slice(0, hasTestFiles(ownTree(search.project)) ? 1 : undefined)
     .find(({ problem }) => problem === null);
 }
 
 function findingsOf(trial: Trial, [first = trial]: readonly Trial[], prepared: Styled): Findings {
   const { test, counts, report, outcome } = trial;
-  const isReplaced = first.problem !== null && first.test.command !== test.command;
+  const isReplaced =
+    first.problem !== null && first.test.command !== test.command && !test.isBuildOnly;
   const replaced = `\`${shown(first.test)}\` (${first.test.source}) is not used: ${first.problem}`;
   return {
     test,
@@ -304,7 +414,7 @@ function findingsOf(trial: Trial, [first = trial]: readonly Trial[], prepared: S
       .slice(0, 5)
       .map((name) => name.slice(0, 200)),
     ...prepared,
-    warnings: [...prepared.warnings, ...(isReplaced ? [replaced] : [])],
+    warnings: [...prepared.warnings, ...(trial.warnings ?? []), ...(isReplaced ? [replaced] : [])],
     ...(test.build && { buildMs: Math.ceil(outcome.ms) }),
   };
 }

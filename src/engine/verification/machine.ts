@@ -1,9 +1,9 @@
 // Tells a run of the tests that the machine spoiled from one that the change did.
-import type { TestCommand } from "../../core/verify/candidates.ts";
 import { errorsOf } from "../../core/verify/cases.ts";
 import { causeIn } from "../../core/verify/cause.ts";
 import { readOutcome } from "../../core/verify/exit-code.ts";
 import type { SandboxOutcome } from "../../core/verify/sandboxing.ts";
+import { patience, slowerMax } from "../../core/verify/time-limits.ts";
 import { listed } from "../../core/verify/verdict.ts";
 import { OutsideError } from "../ports.ts";
 
@@ -22,15 +22,8 @@ interface Doubted {
   } | null;
 }
 
-/** A slow machine gets up to this many times `limits.testSeconds`. */
-export const patience = 3;
-
-/** The time for one run of the tests. */
-export const testLimitMs = (limits: { readonly testSeconds: number }, test?: TestCommand): number =>
-  limits.testSeconds * 1000 * (test?.isSlow ? patience : 1);
-
-/** A change may take this many times as long as the base takes just now, and at least a minute. */
-const [slowerMax, retryMsMin] = [4, 60_000];
+/** A change that is run again gets at least a minute. */
+const retryMsMin = 60_000;
 const killed = 137;
 const exhausted =
   /\b(?:ENOMEM|ENOSPC|EMFILE|EAGAIN)\b|No space left|Cannot allocate mem|temporarily unavailable/u;
@@ -74,7 +67,7 @@ export async function withoutMachineFaults(doubted: Doubted): Promise<SandboxOut
 function strainIn(outcome: Ended, known: Ended, byExitCode: boolean): string | null {
   if (outcome.kind === "limit") {
     return outcome.which === "wall"
-      ? `did not end in ${patience} times limits.testSeconds`
+      ? `did not end in ${patience} times their time limit`
       : `hit the sandbox's ${outcome.which} limit`;
   }
   const { code, output } = outcome;

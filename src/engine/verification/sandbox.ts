@@ -2,13 +2,15 @@
 import { ok } from "../../core/kernel.ts";
 import type { GeneratorJob } from "../../core/verify/regenerate.ts";
 import type { Run } from "../../core/run/state.ts";
-import type { Tree } from "../../core/tree.ts";
+import { samplePart } from "../../core/verify/part.ts";
+import { commandLimitMs, patience, testLimitMs } from "../../core/verify/time-limits.ts";
+import { withChanges, type Change, type Tree } from "../../core/tree.ts";
 import { commandsOf } from "../../core/run/tests.ts";
 import type { Project, Sandbox, SandboxJob, SandboxOutcome } from "../../core/verify/sandboxing.ts";
 import { Aborted } from "../loop/abort.ts";
 import { OutsideError } from "../ports.ts";
 import { treeDigest } from "../tree/trees.ts";
-import { patience, testLimitMs, withoutMachineFaults } from "./machine.ts";
+import { withoutMachineFaults } from "./machine.ts";
 import { openOutcomes, type Kept } from "./outcomes.ts";
 
 /** The whole suite on a commit or on a change of it, or a part of the suite on either. */
@@ -23,6 +25,8 @@ interface Use extends Pick<Kept, "owner"> {
 interface Suite {
   readonly job: SandboxJob;
   readonly base: SandboxJob;
+  /** The jobs keep the limit with which the base was tried, so that they find its outcome. */
+  readonly limitMs: number;
   readonly byExitCode: boolean;
 }
 
@@ -44,7 +48,7 @@ export interface RunSandbox {
     isPatient?: boolean,
   ): Promise<SandboxOutcome>;
   /**
-   * An agent's command in its workspace. It always runs, and may take as long as the tests.
+   * An agent's command in its workspace. It always runs.
    * @param start the tree before the agent's first edit, which `git diff` compares with.
    */
   shell(workspace: string, tree: Tree, command: string, start?: Tree): Promise<SandboxOutcome>;
@@ -107,12 +111,12 @@ export function openRunSandboxes(
 
   /** Like `once`, but what is remembered is the outcome without faults of the machine. */
   function fairly(suite: Suite, time: number, use: Use): Promise<SandboxOutcome> {
-    const { job, base, byExitCode } = suite;
+    const { job, base, byExitCode, limitMs: usualMs } = suite;
     return once(job, time, use, async (box) => {
       const again = (limitMs: number) => runJob(box, { ...job, limitMs });
       const baseAgain = async (limitMs: number) => {
         const outcome = await runJob(box, { ...base, limitMs });
-        if (outcome.kind === "finished" && outcome.ms > job.limitMs) slow.add(use.owner);
+        if (outcome.kind === "finished" && outcome.ms > usualMs) slow.add(use.owner);
         else slow.delete(use.owner);
         return outcome;
       };
@@ -123,8 +127,8 @@ export function openRunSandboxes(
         });
       const isFirstOfBase = time === 1 && jobKey(job) === jobKey(base);
       return withoutMachineFaults({
-        outcome: await again((slow.has(use.owner) ? patience : 1) * job.limitMs),
-        limitMs: job.limitMs,
+        outcome: await again((slow.has(use.owner) ? patience : 1) * usualMs),
+        limitMs: usualMs,
         byExitCode,
         again: isFirstOfBase ? baseAgain : again,
         base: isFirstOfBase ? null : { known, again: baseAgain },
@@ -137,7 +141,8 @@ export function openRunSandboxes(
     const of = (scope: Scope): Use => ({ owner, scope, tested });
     const { test: command, setup } = commandsOf(run);
     const { limits } = run.started.config;
-    const testMs = testLimitMs(limits, run.findings?.test);
+    const test = run.findings?.test;
+    const [testMs, commandMs] = [testLimitMs(limits, test), commandLimitMs(limits)];
     const shared = async (tree: Tree) => ({
       tree,
       setup,
@@ -147,10 +152,14 @@ export function openRunSandboxes(
     return {
       async tests(tree, time, scope = "change", base) {
         if (command === null) throw noSandbox();
-        const job = { ...(await shared(tree)), command, limitMs: testMs };
-        const byExitCode = run.findings?.test.byExitCode ?? false;
+        const jobOn = async (one: Tree) => ({
+          ...(await shared(scope === "part" ? one : withinLimit(one, run))),
+          command,
+          limitMs: test?.time?.limitMs ?? testMs,
+        });
+        const [job, byExitCode] = [await jobOn(tree), test?.byExitCode ?? false];
         const outcome = await (base
-          ? fairly({ job, base: { ...job, ...(await shared(base)) }, byExitCode }, time, of(scope))
+          ? fairly({ job, base: await jobOn(base), byExitCode, limitMs: testMs }, time, of(scope))
           : once(job, time, of(scope)));
         return byExitCode ? { ...outcome, byExitCode } : outcome;
       },
@@ -161,26 +170,29 @@ export function openRunSandboxes(
         return once({ ...job, ...(await shared(job.tree)), ...unbuilt, limitMs }, time, of("part"));
       },
       async step(command, tree, time, base) {
-        const terms = {
-          command,
-          setup: run.started.config.setup,
-          limitMs: testMs,
-        };
+        // The base's time says nothing about what its script does besides the tests.
+        const limitMs = Math.max(testMs, commandMs);
+        const terms = { command, setup: run.started.config.setup, limitMs };
         const jobOn = async (one: Tree) => ({ ...(await shared(one)), ...terms });
         if (!base) return once(await jobOn(tree), time, of("part"));
-        const suite = { job: await jobOn(tree), base: await jobOn(base), byExitCode: true };
+        const suite = {
+          job: await jobOn(tree),
+          base: await jobOn(base),
+          byExitCode: true,
+          limitMs,
+        };
         return fairly(suite, time, of("part"));
       },
       async shell(name, tree, text, start) {
         if (sandbox === null) throw noSandbox();
         const job = { ...(await shared(tree)), command: text, workspace: { name, start } };
-        return runJob(sandbox, { ...job, limitMs: limits.testSeconds * 1000 });
+        return runJob(sandbox, { ...job, limitMs: commandMs });
       },
       release: async (workspace) => sandbox?.release?.(workspace),
       async generate({ isBase, time = 1, ...job }) {
         const whole = { ...(await shared(job.tree)), ...job, workspace: { name: null } };
         const use = { ...of(isBase ? "base" : "part"), tested: () => {} };
-        return once({ ...whole, limitMs: limits.testSeconds * 1000 }, time, use);
+        return once({ ...whole, limitMs: commandMs }, time, use);
       },
       prove: (job) => once({ ...job, signal }, 1, of("part")),
       trials: {
@@ -193,6 +205,20 @@ export function openRunSandboxes(
     };
   };
 }
+
+/** Where the whole suite is too long, its sample stands in for it. */
+function withinLimit(tree: Tree, { findings, started }: Run): Tree {
+  if (!findings?.test.part) return tree;
+  const suite = { command: findings.test.command, folder: started.project?.path };
+  return withChanges(tree, samplePart(tree, suite).deletions);
+}
+
+/** The sandbox whose tests run without these files, on the base and on a change alike. */
+export const withoutFiles = (sandbox: RunSandbox, deletions: readonly Change[]): RunSandbox => ({
+  ...sandbox,
+  tests: (tree, time, _, base) =>
+    sandbox.tests(withChanges(tree, deletions), time, "part", base && withChanges(base, deletions)),
+});
 
 /** The tests of changes to a base, without faults of the machine. */
 export const testsOn =

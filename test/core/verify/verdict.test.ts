@@ -193,6 +193,6 @@ describe("what to set where tests are not named", () => {
       return refusalOf(trial, [trial]);
     };
     expect(advice("check")).toContain(`such as \`${command}\``);
-    expect(advice(command)).toMatch(/JUnit XML or TAP report$/);
+    expect(advice(command)).toMatch(/writes JUnit XML to \/tmp\/quorum-junit\.xml$/);
   });
 });

@@ -90,7 +90,11 @@ describe("the chosen command", () => {
 
   it("of a child run is its parent's, built after `setup`", async () => {
     const inheritedTest = { command: "t", source: "s", build: { command: "b", source: "s" } };
-    const { jobs } = await inspected([ended("")], { inheritedTest, setup: "cd x # y" });
+    const { jobs } = await inspected([ended("")], {
+      inheritedTest,
+      isChildRun: true,
+      setup: "cd x # y",
+    });
     expect(jobs).toMatchObject([{ command: "t", setup: "(cd x # y\n) && (b\n)" }]);
   });
 
@@ -125,13 +129,6 @@ describe("the chosen command", () => {
   });
 });
 
-it("gives more time to a detected suite whose tests are still passing", async () => {
-  const late = { kind: "limit", which: "wall", output: points(true, true), ms: 1 } as const;
-  const { findings, jobs } = await inspected([late, tap(true, true, true)]);
-  expect(jobs.map(({ limitMs }) => limitMs)).toEqual([300_000, 900_000]);
-  expect(findings?.test).toMatchObject({ command: commands[0], isSlow: true });
-});
-
 describe("an unusable base is run once, and the cause is named", () => {
   const dump = "Error: EROFS: read-only file system, open 'x' {\n  errno: -30,\n  code: 'EROFS'\n}";
   const stopped = (output: string) => ({ kind: "limit", which: "wall", output, ms: 1 }) as const;
@@ -146,7 +143,7 @@ describe("an unusable base is run once, and the cause is named", () => {
     ],
     ["127: sh: 1: cargo: not found. Install", ended("sh: 1: cargo: not found\na\nb\nc\n", 127)],
     ["2 passed, 1 failed, the process never ended", stopped(points(true, true, false))],
-    ["base: the tests took longer than limits.testSeconds", stopped("")],
+    ["base: the tests were stopped at their time limit, after 0 s. No test was", stopped("")],
     ["cannot load this repository: big", { kind: "unavailable", because: "big", lasting: true }],
   ])("%s", async (text, outcome) => {
     const { kind, because, jobs } = await inspected([outcome], given);
@@ -197,17 +194,22 @@ describe("a command that names no tests", () => {
       ended(`test_a (t.A) ... ok\n${end}`),
     ];
     const { findings } = await inspected(outcomes, given);
-    expect(findings?.test).toEqual({ command: "check -v 2", source: "--test", build: null });
+    expect(findings?.test).toMatchObject({ command: "check -v 2", source: "--test", build: null });
   });
 
-  it("is refused if it was only detected", async () => {
-    expect((await inspected([totals])).because).toContain("Set `test:`");
+  it("is judged so too if it was detected, once no candidate has named its tests", async () => {
+    const run = async (job: SandboxJob) => (job.tree === tree ? totals : ended("", 2));
+    expect(await inspect(project, { ...defaultConfig, lint: false }, { run })).toMatchObject({
+      findings: { test: { command: commands[0], byExitCode: true } },
+    });
+    expect((await inspected([totals])).because).toContain("passes even when the code is broken");
   });
 
   it("is refused if it is CTest without tests, which no new file would change", async () => {
     const { because } = await inspected([ended("Test project /w\nNo tests were found!!!\n")]);
     expect(because).toMatch(/CTest knows no tests here. Set `test:` .* and `setup:`/u);
-    const cmake = { ...project, base: { ...project.base, tree: treeOf({ "CMakeLists.txt": "" }) } };
+    const sources = treeOf({ "CMakeLists.txt": "", "test/spec.txt": "" });
+    const cmake = { ...project, base: { ...project.base, tree: sources } };
     const run = async () => ended('<?xml version="1.0"?>\n<testsuite tests="0">\n</testsuite>\n');
     expect(await inspect(cmake, defaultConfig, { run })).toMatchObject({
       because: expect.stringContaining("CTest knows no tests here"),

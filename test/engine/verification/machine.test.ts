@@ -80,7 +80,7 @@ it("leaves the detected build out of a command that asks for that", async () => 
 });
 
 it.each([
-  ["did not end in 3 times limits.testSeconds", [late, late]],
+  ["did not end in 3 times their time limit", [late, late]],
   ["hit the sandbox's memory limit", [memory, memory]],
   ["ran out of time or resources in a", [starved, starved, starved]],
 ])("pauses if the base's tests too %s, and tries anew afterwards", async (cause, outcomes) => {

@@ -44,7 +44,7 @@ it.runIf(isolates)("leaves each forged run out, says why, and continues the othe
     ["another run", { run: `${s.id}/1-aaaa` }],
     ["invalid field", {}, '{"kind":"called","at":1,"microUsd":-1000000}'],
     ["beyond the maximum", {}, '{"kind":"budgetRaised","at":1,"limit":"runUsd","amount":1e9}'],
-    ["settings are not valid", JSON.parse(line.replace(/"testSeconds":\d+/, '"testSeconds":1e9'))],
+    ["settings are not valid", JSON.parse(line.replace(/"ciMinutes":\d+/, '"ciMinutes":1e9'))],
     ["do not fit together", {}, '{"kind":"nonsense","at":1}'],
     ["damaged", {}, "{"],
   ];

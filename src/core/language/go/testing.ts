@@ -13,6 +13,7 @@ export const testing: Testing = {
       isExample: true,
     },
   ],
+  compiledTests: { paths: /_test\.go$/u, sharesFolder: true },
   withFailingTest,
   readable: readableGo,
   noise: /^\s*(?:=== (?:RUN|PAUSE|CONT)|--- PASS)/u,

@@ -21,6 +21,7 @@ export const testing: Testing = {
       why: whyJunit,
     },
   ],
+  compiledTests: { paths: /Tests?\.java$/u, sharesFolder: false },
   withFailingTest,
   noise:
     /^\s+at (?:app\/\/)?(?:org\.(?:junit|gradle|apache\.maven)|java\.base)\b|^\s*<testcase .*\/>$/u,

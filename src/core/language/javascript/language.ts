@@ -13,6 +13,7 @@ import { style } from "./style.ts";
 import { testing } from "./testing.ts";
 import { hasMember } from "./tooling/workspace.ts";
 import { testCandidates } from "./tooling/candidates.ts";
+import { checks } from "./tooling/checks.ts";
 import { installs } from "./tooling/install.ts";
 import { toolchains } from "./tooling/node-version.ts";
 
@@ -57,5 +58,5 @@ export const javascript: LanguageSupport<"javascript" | "typescript" | "tsx"> = 
   packaging,
   starters,
   testing,
-  tooling: { toolchains, installs, hasMember, testCandidates },
+  tooling: { toolchains, installs, hasMember, testCandidates, checks },
 };

@@ -1,0 +1,82 @@
+// Recognizes a repository without tests, and finds the checks that it has in their place.
+import { supported } from "../language/table.ts";
+import { inFolder, subtree } from "../project/folder.ts";
+import { hintsIn } from "../project/hints.ts";
+import type { Found } from "../project/tooling.ts";
+import { isTestPath } from "../redflag/paths.ts";
+import { textAt, type Tree } from "../tree.ts";
+import { hasMainTests, makefile, type TestCommand, type TestSettings } from "./candidates.ts";
+import type { Trial } from "./trial.ts";
+
+export const hasTestFiles = (tree: Tree): boolean =>
+  [...tree.keys()].some((path) => isTestPath(path, tree));
+
+const testWord = /(?<=.)\btests?\b|\b(?:pytest|unittest|runtests|ctest|tox|nox|rspec|phpunit)\b/u;
+const runnerWord = /\b(?:jest|vitest|mocha|nextest)\b|\bmvnw? .*\bverify\b|gradlew? .*\bcheck\b/u;
+
+/** Whether a workflow has a step that plainly runs tests. */
+export const workflowsRunTests = (tree: Tree): boolean =>
+  hintsIn(tree).some(
+    ({ command, source }) =>
+      source.startsWith(".github/workflows/") &&
+      !/\binstall\b|^echo /u.test(command) &&
+      (testWord.test(command) || runnerWord.test(command)),
+  );
+
+const saysNoTests = /\bno tests? (?:specified|(?:files? |were )?found|ran)\b|\bRan 0 tests\b/iu;
+
+/**
+ * True only where nothing points to tests. One that cannot run is a fault to mend, and no reason
+ * to go on without tests.
+ * @param trials of all candidates.
+ */
+export function lacksTests(tree: Tree, trials: readonly Trial[]): boolean {
+  const mayHideTests = ({ outcome, report }: Trial): boolean =>
+    report.tests.size > 0 ||
+    outcome.kind === "limit" ||
+    (outcome.code !== 0 && !saysNoTests.test(outcome.output));
+  if (hasTestFiles(tree) || hasMainTests(tree) || trials.some(mayHideTests)) return false;
+  return trials.length > 0 || !workflowsRunTests(tree);
+}
+
+/** The build, type check and linter, and candidates that passed without testing anything named. */
+export function checksOf(
+  whole: Tree,
+  { project, lint }: TestSettings,
+  trials: readonly Trial[],
+): readonly Found[] {
+  const folder = project?.path ?? "";
+  const tree = subtree(whole, folder);
+  const stated = supported
+    .flatMap(({ tooling }) => tooling?.checks?.(tree) ?? [])
+    .filter(({ isLinter }) => !isLinter || lint !== false);
+  const own = (stated.length > 0 ? stated : ofMakefile(tree)).map(({ command, source }): Found => ({
+    command: folder === "" ? command : inFolder(folder, command),
+    source,
+    shown: command,
+  }));
+  const builds = own.length > 0 ? [] : trials.flatMap(({ test }) => test.build ?? []).slice(0, 1);
+  const scripts = trials
+    .filter(
+      ({ outcome, report }) => outcome.kind === "finished" && !outcome.code && !report.complete,
+    )
+    .map(({ test }) => test);
+  return [...own, ...builds, ...scripts.slice(0, 1)];
+}
+
+/** Only a target whose name says that it builds: the first one may as well deploy. */
+function ofMakefile(tree: Tree): readonly Found[] {
+  const source = [...tree.keys()].find((path) => makefile.test(path));
+  const target = source && /^(?:build|all)(?= *:(?!=))/mu.exec(textAt(tree, source) ?? "");
+  return target ? [{ command: `make ${target[0]}`, source }] : [];
+}
+
+/** The checks as one command, whose exit code stands in for tests. */
+export const joinChecks = (checks: readonly Found[]): TestCommand => ({
+  command: checks.map(({ command }) => `(${command}\n)`).join(" && ") || "true",
+  shown: checks.map(({ command, shown }) => shown ?? command).join(" && "),
+  source: [...new Set(checks.map(({ source }) => source))].join(", "),
+  build: null,
+  byExitCode: true,
+  isBuildOnly: true,
+});
