@@ -63,7 +63,8 @@ export function writeEtc(folder: string, root = "/"): readonly Mount[] {
   };
   for (const name of globSync(copied, { cwd: join(root, "etc") })) copy(name);
   for (const [name, text] of Object.entries(own)) write(name, text);
-  makeFolders(folder, "alternatives");
+  // /etc is read-only inside, so the folders that mounts cover must exist beforehand.
+  for (const name of ["alternatives", "chromium.d"]) makeFolders(folder, name);
   const usr = join(root, "usr");
   const covers = globSync(hidden, { cwd: usr })
     .flatMap((name) => resolved(join(usr, name)) ?? [])

@@ -11,6 +11,8 @@ import { routesFor } from "./install/registries.ts";
 import type { InstallSettings } from "./install/settings.ts";
 import { libraryInstall, libraryInstalls, withLibraryFiles, withoutLibrary } from "./library.ts";
 import { combined, type Provision, type Workshop } from "./provision.ts";
+import { type Browser, openBrowser } from "./services/browser.ts";
+import { openServices } from "./services/services.ts";
 import { aborted } from "./supervise.ts";
 
 function managerOf(install: Install): readonly Install[] {
@@ -39,6 +41,7 @@ async function planFor(
   settings: InstallSettings,
   checkout: string,
   project: Project,
+  browser: Browser,
 ) {
   const host = await workshop.host(project);
   const all = installsOf(project);
@@ -48,7 +51,7 @@ async function planFor(
   const scope = [checkout, project.id, ...host.lines, ...host.provision.path];
   const taskOf = (install: Install, tree = project.manifests) => {
     const routes = routesOf(settings, project, install.registries);
-    const env = project.recipe?.env ?? {};
+    const env = { ...browser.installEnv, ...project.recipe?.env };
     const task = {
       install,
       routes,
@@ -60,7 +63,7 @@ async function planFor(
     return { task, key: cacheKey(task, scope) };
   };
   const tasks = (project.install.enabled === false ? [] : wanted).map((one) => taskOf(one));
-  return { host, missing, covered, tasks, taskOf };
+  return { host, browser, missing, covered, tasks, taskOf };
 }
 
 /**
@@ -73,7 +76,9 @@ export function openProjects(
   checkout = "",
 ): Required<Pick<Sandbox, "run" | "prepare">> {
   const installer = openInstaller(workshop, settings);
-  const plan = (project: Project) => planFor(workshop, settings, checkout, project);
+  const [serve, browserOf] = [openServices(workshop, settings), openBrowser(workshop.folder)];
+  const plan = (project: Project) =>
+    planFor(workshop, settings, checkout, project, browserOf(project));
 
   /** A library that cannot be installed stops no job: the repository may have its own copy. */
   async function library(job: SandboxJob, project: Project, releases: (() => void)[]) {
@@ -91,8 +96,11 @@ export function openProjects(
 
   return {
     async prepare(project, signal) {
-      const { host, missing, tasks, taskOf } = await plan(project);
-      const [lines, warnings] = [[...host.lines], [...host.warnings]];
+      const { host, browser, missing, tasks, taskOf } = await plan(project);
+      const [lines, warnings] = [
+        [...host.lines, ...browser.lines],
+        [...host.warnings, ...browser.warnings],
+      ];
       if (missing.length > tasks.length) {
         warnings.push("Dependencies are not installed, because `install.enabled` is false.");
       }
@@ -107,16 +115,24 @@ export function openProjects(
         );
         warnings.push(...result.value.warnings);
       }
-      return ok({ lines, warnings });
+      const served = await serve(project, { isRetried: true, signal });
+      if (served.failure !== null) return no(served.failure);
+      return ok({ lines: [...lines, ...served.lines], warnings });
     },
 
     async run(given) {
       const job = withLibraryFiles(given);
       if (job.project === undefined) return workshop.run(job, combined());
-      const { host, covered, tasks } = await plan(job.project);
+      const { host, browser, covered, tasks } = await plan(job.project);
+      const served = await serve(job.project, { isRetried: false, signal: job.signal });
+      if (job.signal?.aborted) return aborted;
+      if (served.failure?.lasting === false) return { kind: "unavailable", ...served.failure };
       const provisions: Partial<Provision>[] = [
         host.provision,
+        served.provision,
         { env: job.project.recipe?.env ?? {} },
+        // It comes later, because a workflow's paths to a browser are those of another machine.
+        browser.provision,
         ...covered.map(environmentOf),
       ];
       const releases: (() => void)[] = [];

@@ -36,7 +36,7 @@ export interface Provision {
 }
 
 /** Shell commands of Quorum's own around a job. */
-export interface Servers {
+interface Servers {
   /** Runs before anything of the job. It is silent unless it fails; the job then has no verdict. */
   readonly start: string;
   /** How long `start` may take, which does not count towards the job's limit. */

@@ -14,7 +14,7 @@ import { type Machine, unavailable } from "./job.ts";
 import { type Limits, limitsOf } from "./limits.ts";
 import { canReadChildren } from "./memory.ts";
 import { openProjects } from "./projects.ts";
-import type { Workshop } from "./provision.ts";
+import type { Conda, Workshop } from "./provision.ts";
 import { missingTool, noChildren, noFolder, notLinux, type SandboxRefusal } from "./refusal.ts";
 import { type Retest, retested } from "./retest.ts";
 import { openRunner } from "./runner.ts";
@@ -41,6 +41,8 @@ export interface SandboxOptions extends Partial<Limits> {
   /** Where bwrap, setpriv, prlimit and timeout are looked for; the system's folders by default. */
   readonly toolFolders?: readonly string[];
   readonly retest?: Retest;
+  /** Where toolchains and servers come from; conda-forge by default. */
+  readonly conda?: Conda;
 }
 
 export interface OpenSandbox extends Sandbox {
@@ -122,7 +124,7 @@ function assemble(
   const runner = openRunner({ ...machine, end: end.signal }, stage, identities, slots);
   const { workspaces } = runner;
   const bench = { run: holdingMounts(runner.run), owner, folder: stage.folder };
-  const conda = openConda(bench, stage, wanted.install);
+  const conda = wanted.conda ?? openConda(bench, stage, wanted.install);
   const { node = process.execPath, env = process.env, local = null, workflow = null } = wanted;
   const host = openHost(stage, bench, { node: realpathSync(node), env, local, workflow });
   const workshop: Workshop = { ...bench, host, conda };

@@ -1,0 +1,235 @@
+// Jobs have the servers of their recipe. The programs are real, but no test downloads them.
+import { chmodSync, existsSync, globSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { assert, no, ok } from "../../src/core/kernel.ts";
+import type { Service } from "../../src/core/recipe/recipe.ts";
+import type { Project, SandboxJob } from "../../src/core/verify/sandboxing.ts";
+import { readInstallSettings } from "../../src/sandbox/install/settings.ts";
+import { combined, type Conda, type CondaRequest } from "../../src/sandbox/provision.ts";
+import type { OpenSandbox } from "../../src/sandbox/sandbox.ts";
+import { processesWith } from "./host.ts";
+import { job, projectWith, treeOf } from "./job.ts";
+import { eventually, finished, isolates, needsBubblewrap, opened } from "./opened.ts";
+
+/** `.ci/run` makes a conda-forge environment for each of the other servers in this folder. */
+const servers = process.env["TEST_SERVERS"] ?? "/nowhere";
+const prefixes: Readonly<Record<string, string | undefined>> = {
+  postgresql: globSync("/usr/lib/postgresql/*/bin/initdb").map((path) => dirname(dirname(path)))[0],
+  ...Object.fromEntries(
+    ["mysql-server", "redis-server", "mongodb"]
+      .filter((name) => existsSync(join(servers, name)))
+      .map((name) => [name, join(servers, name)]),
+  ),
+};
+const lacks = (name: string): boolean => prefixes[name] === undefined;
+const needs = (name: string): string => (lacks(name) ? ` (skipped: ${name} is not here)` : "");
+
+const requests: CondaRequest[] = [];
+const conda: Conda = {
+  async provide(request) {
+    requests.push(request);
+    const prefix = request.packages?.includes("postgis")
+      ? undefined
+      : prefixes[request.main?.name ?? ""];
+    if (prefix === undefined) return no({ because: "conda-forge lacks it.", lasting: true });
+    const provision = combined({ mounts: [{ from: prefix, at: prefix }] });
+    return ok({ provision, prefix, version: "1.2", isCached: true });
+  },
+};
+
+/** Every sign that a shell, SQL or a settings file gives a meaning to. */
+const odd = `-a'b"c\`d\\e $(touch /tmp/ran); é%_#`;
+
+const having = (...services: Service[]): Project => ({
+  ...projectWith(treeOf({})),
+  recipe: { source: "ci.yml", services, env: { ODD: odd, NODE_OPTIONS: "", PGDATA: "/nowhere" } },
+});
+
+describe.skipIf(!isolates)(`services${needsBubblewrap}`, { timeout: 120_000 }, () => {
+  let cache = "";
+  let sandbox: OpenSandbox;
+  const printed = async (project: Project, command: string, more: Partial<SandboxJob> = {}) =>
+    finished(await sandbox.run(job(command, { project, limitMs: 60_000, ...more }))).output;
+  const inWorkspace = (name: string, project: Project, command: string) =>
+    printed(project, command, { workspace: { name } });
+
+  async function prepared(...services: Service[]): Promise<Project> {
+    const project = having(...services);
+    const result = await sandbox.prepare?.(project);
+    expect(result?.ok || result?.error.because).toBe(true);
+    return project;
+  }
+
+  beforeAll(async () => {
+    cache = mkdtempSync(join(tmpdir(), "services-"));
+    chmodSync(cache, 0o755);
+    const install = readInstallSettings({ QUORUM_CACHE: cache }, null);
+    assert(install.ok, "the settings are wrong");
+    sandbox = await opened({ install: install.value, conda });
+  });
+  afterAll(async () => {
+    await sandbox.close();
+    rmSync(cache, { recursive: true });
+  });
+
+  it.each<[string, Service[]]>([
+    ["Its port is 80", [{ kind: "redis", port: 80 }]],
+    ["is not a host name", [{ kind: "redis", hosts: ["db\n10.0.0.1 other"] }]],
+    ["has a line break", [{ kind: "postgres", password: "a\nb" }]],
+    ["conda-forge lacks it", [{ kind: "postgres", extensions: ["postgis"] }]],
+  ])("are refused because %s, and jobs run without them", async (cause, services) => {
+    const project = having(...services);
+    expect(await sandbox.prepare?.(project)).toEqual(
+      no({ because: expect.stringMatching(`a service from ci.yml.*${cause}`), lasting: true }),
+    );
+    expect(await printed(project, "ls -A /tmp; echo ran")).toBe("ran\n");
+  });
+
+  describe.skipIf(lacks("postgresql"))(`PostgreSQL${needs("postgresql")}`, () => {
+    const plain = having({ kind: "postgres", version: "9.6" });
+    const psql = (sql: string) => `psql -U postgres -Atqc '${sql}'`;
+    const migration = psql("create table t (id serial); insert into t default values");
+
+    it("is named in the plan, and is prepared once", async () => {
+      expect(await sandbox.prepare?.(plain)).toMatchObject(
+        ok({ lines: ["service: PostgreSQL 1.2 at localhost:5432"] }),
+      );
+      expect(requests.at(-1)?.main?.ranges[0]).toBe("10");
+      const identity = psql("select system_identifier from pg_control_system()");
+      const first = await printed(plain, identity);
+      expect(first).toMatch(/^\d+\n$/u);
+      expect(await printed(plain, identity)).toBe(first);
+      expect(readdirSync(join(cache, "dependencies"))).toHaveLength(1);
+    });
+
+    it("needs no password, and has UTF-8, contrib and Debian's socket", async () => {
+      const sql = "create extension pgcrypto; show server_encoding";
+      const order = "select min(x) from (values ($$B$$), ($$a$$)) as v (x)";
+      const command = `${psql(sql)} -h localhost; ${psql(order)} -h /var/run/postgresql`;
+      expect(await printed(plain, command)).toBe("UTF8\na\n");
+    });
+
+    it("is up for setup, clean in each job, and gone after it", async () => {
+      for (const _ of [1, 2]) {
+        const command = `${psql("select nothing")} 2>/dev/null; ${psql("table t")}`;
+        expect(await printed(plain, command, { setup: migration })).toBe("1\n");
+      }
+      await eventually(() => expect(processesWith("-D/tmp/.services/")).toEqual([]));
+    });
+
+    it("keeps a workspace's data, also after a command was killed", async () => {
+      const workspace = { name: "kept" };
+      const insert = psql("insert into t default values returning id");
+      expect(await printed(plain, insert, { workspace, setup: migration })).toBe("2\n");
+      const killed = job("sleep 60", { project: plain, workspace, limitMs: 100 });
+      expect(await sandbox.run(killed)).toMatchObject({ kind: "limit", output: "" });
+      expect(await inWorkspace("kept", plain, psql("table t"))).toBe("1\n2\n");
+      expect(await inWorkspace("other", plain, psql("table t"))).toContain("does not exist");
+    });
+
+    it("starts again from clean data in a workspace that has damaged its own", async () => {
+      await inWorkspace("damaged", plain, "rm /tmp/.services/*/data/PG_VERSION");
+      expect(await inWorkspace("damaged", plain, psql("select 1"))).toBe("1\n");
+    });
+
+    it("gives no verdict, but its own cause, when it cannot start", async () => {
+      await inWorkspace(
+        "blocked",
+        plain,
+        "mkdir /tmp/blocked; mv /tmp/.s.PGSQL.5432 /tmp/old; mkdir /tmp/.s.PGSQL.5432",
+      );
+      const outcome = await sandbox.run(
+        job("true", { project: plain, workspace: { name: "blocked" } }),
+      );
+      expect(outcome).toMatchObject({
+        kind: "unavailable",
+        because: expect.stringMatching(/PostgreSQL 1.2 did not start.*could not bind Unix/su),
+      });
+    });
+
+    it("takes any text as user, password and database, beside a second server", async () => {
+      const own = { user: odd, password: odd, databases: [odd, "two"], hosts: ["db"], port: 5433 };
+      const project = await prepared({ kind: "postgres" }, { kind: "postgres", ...own });
+      const command = `${psql("show port")}
+        export PGHOST=db PGPORT=5433 PGUSER="$ODD" PGDATABASE="$ODD"
+        PGPASSWORD="$ODD" psql -Atc 'select current_database(), current_setting($$is_superuser$$)'
+        PGPASSWORD="$ODD" PGDATABASE=two psql -Atc 'select 2'
+        PGPASSWORD=wrong psql -c '' 2>&1 | grep -c 'password authentication failed'`;
+      expect(await printed(project, command)).toBe(`5432\n${odd}|on\n2\n1\n`);
+    });
+
+    it("says why its data cannot be prepared, and leaves jobs the other services", async () => {
+      const project = having(
+        { kind: "postgres", version: "9.6" },
+        { kind: "postgres", user: "pg_x", port: 5434 },
+        { kind: "redis", port: 5432 },
+      );
+      const cause = /psql failed: .*"pg_x" is reserved.*Another service has its port 5432/su;
+      expect(await sandbox.prepare?.(project)).toEqual(
+        no({ because: expect.stringMatching(cause), lasting: true }),
+      );
+      expect(await printed(project, psql("select 1"))).toBe("1\n");
+    });
+
+    it("leaves System V shared memory refused", async () => {
+      expect(await printed(plain, "ipcmk -M 56")).toContain("Operation not permitted");
+    });
+  });
+
+  it.skipIf(lacks("mysql-server"))(
+    `MySQL has its accounts, time zones and a workspace's data${needs("mysql-server")}`,
+    async () => {
+      const user = odd.slice(0, 20);
+      const own = { user, password: odd, rootPassword: "top", databases: [odd], hosts: ["db"] };
+      const project = await prepared({ kind: "mysql", ...own });
+      const mysql = `MYSQL_PWD="$ODD" mysql -Nr -h db --user="$(printf %.20s "$ODD")" --database="$ODD" -e`;
+      const zone = "select hour(convert_tz('2020-01-01', 'UTC', 'Asia/Dubai'))";
+      const command = `${mysql} 'create table t (n int); insert into t values (7)'
+      MYSQL_PWD=top mysql -N -u root -h 127.0.0.1 -e "create database more; ${zone}"
+      mysql -u root -e '' 2>&1 | grep -c 'Access denied'`;
+      expect(await inWorkspace("mysql", project, command)).toBe("4\n1\n");
+      expect(await inWorkspace("mysql", project, `${mysql} 'select n from t'`)).toBe("7\n");
+    },
+  );
+
+  it.skipIf(lacks("redis-server"))(
+    `Redis has its password and a workspace's data${needs("redis-server")}`,
+    async () => {
+      const project = await prepared({
+        kind: "redis",
+        user: "app",
+        password: odd,
+        hosts: ["cache"],
+      });
+      const cli = 'REDISCLI_AUTH="$ODD" redis-cli -h cache';
+      expect(await inWorkspace("redis", project, `${cli} set a 7; redis-cli get a`)).toMatch(
+        /^OK\nNOAUTH/u,
+      );
+      expect(await inWorkspace("redis", project, `${cli} --user app get a`)).toBe("7\n");
+      expect(await printed(project, `${cli} get a`)).toBe("\n");
+    },
+  );
+
+  it.skipIf(lacks("mongodb"))(`MongoDB has its root user${needs("mongodb")}`, async () => {
+    // `hello` asks how the user "admin.app" may sign in, which only an existing user can.
+    const script = `
+      const text = (name, value) => Buffer.from("\\x02" + name + "\\0" + String.fromCharCode(value.length + 1) + "\\0\\0\\0" + value + "\\0");
+      const sized = (...parts) => Buffer.concat([Buffer.from([Buffer.concat(parts).length + 4, 0, 0, 0]), ...parts]);
+      const hello = sized(text("isMaster", "1"), text("saslSupportedMechs", "admin.app"), text("$db", "admin"), Buffer.of(0));
+      const socket = require("node:net").connect(27018, "mongo");
+      socket.write(sized(Buffer.from(Int32Array.of(1, 0, 2013, 0).buffer), Buffer.of(0), hello));
+      socket.on("data", (reply) => { console.log(reply.includes("SCRAM-SHA-256")); socket.destroy(); });`;
+    const project = await prepared({
+      kind: "mongodb",
+      user: "app",
+      password: odd,
+      port: 27_018,
+      hosts: ["mongo"],
+    });
+    expect(await printed(project, "node ask.cjs", { tree: treeOf({ "ask.cjs": script }) })).toBe(
+      "true\n",
+    );
+  });
+});
