@@ -44,10 +44,10 @@ function flatten(value: object, prefix = ""): [string, unknown][] {
   });
 }
 
-/** Also the optional ones; red flags have a table of their own. */
+/** Also the optional ones; red flags have a table of their own, and toolchains one row. */
 const keysBelow = (path: readonly string[]): string[] =>
   keysAt(path).flatMap((key) => {
-    const inner = key === "redFlags" ? [] : keysBelow([...path, key]);
+    const inner = ["redFlags", "toolchains"].includes(key) ? [] : keysBelow([...path, key]);
     return inner.length > 0 ? inner : [[...path, key].join(".")];
   });
 

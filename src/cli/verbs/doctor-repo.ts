@@ -1,8 +1,12 @@
 // `doctor --repo`: what a run would find out about a repository, printed as it becomes known.
-import { lstatSync, mkdirSync, writeFileSync } from "node:fs";
+import { lstatSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { settingsPaths } from "../../core/config/file.ts";
+import { settingsWith, staysDetected } from "../../core/config/write.ts";
+import { decodeText } from "../../core/encoding.ts";
 import { subtree } from "../../core/project/folder.ts";
+import { recipeLines, recipeWarnings } from "../../core/recipe/describe.ts";
+import { statedRecipe } from "../../core/recipe/stated.ts";
 import { flat, visible } from "../../core/report/markdown.ts";
 import {
   commandRows,
@@ -12,7 +16,6 @@ import {
   repeats,
   rowOf,
   rowText,
-  settingsText,
   staticRows,
   trialRow,
   type Row,
@@ -25,7 +28,7 @@ import {
 } from "../../core/verify/candidates.ts";
 import { noCodeText } from "../../core/report/starter.ts";
 import type { Prepared, Project, Sandbox } from "../../core/verify/sandboxing.ts";
-import { namesWith, shown, trialOf, type Trial } from "../../core/verify/trial.ts";
+import { namesWith, shown, trialOf, type Findings, type Trial } from "../../core/verify/trial.ts";
 import { listed } from "../../core/verify/verdict.ts";
 import type { Inspection } from "../../engine/verification/inspect.ts";
 import { findVerifiers, type Verifiers } from "../../engine/verification/verifiers.ts";
@@ -51,7 +54,11 @@ export const doctorRepo = (repo: string, values: Values): Promise<number> =>
     const checkout = openCheckout(repo);
     const [test, name] = [textOf(values, "test"), textOf(values, "project")];
     const others = name === null ? Object.keys(settingsOf(checkout).projects ?? {}) : [];
-    if (values["write"]) requireNoSettings(checkout);
+    if (values["write"] && name !== null) {
+      throw new Refusal("--write sets the commands of the whole repository; omit it or --project.");
+    }
+    // What prevents writing is said before the tests take their time.
+    if (values["write"]) settingsFileOf(checkout);
     const screen = openScreen(values["json"] === true);
     try {
       screen.show(repositoryRow(checkout));
@@ -60,7 +67,10 @@ export const doctorRepo = (repo: string, values: Values): Promise<number> =>
       screen.show(...read.notes.map((note) => ({ name: "note", text: flat(note, 800) })));
       const result = await examine({ checkout, ...read, runs, screen }, interrupt.signal);
       const findings = result.kind === "found" ? result.findings : null;
-      if (findings && values["write"]) screen.show(writeSettings(checkout, findings.test));
+      if (findings && values["write"]) {
+        const detected = testCandidates(read.project.base.tree, settingsOf(checkout));
+        screen.show(writeSettings(checkout, findings, detected));
+      }
       const verdict = verdictOn(result);
       const ready = verdict.name === "ready";
       const json = { ready, verdict: verdict.text, rows: screen.rows, findings };
@@ -133,7 +143,9 @@ async function examine(examination: Examination, stop: AbortSignal): Promise<Ver
     settings.setup === null
       ? []
       : [{ name: "setup", text: `${flat(settings.setup, 80)} (from the settings)` }];
-  screen.show(...staticRows(project), ...setup, ...first.flatMap(commandRows));
+  const recipe = statedRecipe(project.base.tree, settings);
+  const stated = preparedRows({ lines: recipeLines(recipe), warnings: recipeWarnings(recipe) });
+  screen.show(...staticRows(project), ...stated, ...setup, ...first.flatMap(commandRows));
   screen.doing("starting the sandbox");
   const sandbox = await openLocalSandbox(provisionsOf(checkout));
   try {
@@ -181,6 +193,7 @@ async function runTests(examination: Examination, sandbox: Sandbox) {
   screen.show(...(await redAndFlaky(result, sandbox, examination.runs)));
   const warnings = findings.warnings.filter((text) => !problems.some((one) => text.endsWith(one)));
   screen.showNew(
+    ...recipeLines(findings.recipe).map(rowOf),
     ...preparedRows({ ...findings, warnings }),
     ...limitRows(subtree(project.base.tree, project.folder ?? ""), findings),
   );
@@ -210,7 +223,8 @@ async function redAndFlaky(
   return rows(`${listed(baseline.flaky) || "none"} in ${done} runs`);
 }
 
-function requireNoSettings(checkout: Checkout): void {
+/** The settings file of the work tree, or the name of a new one. Links are never written through. */
+function settingsFileOf(checkout: Checkout): { name: string; text: string | null } {
   const entry = (name: string) => lstatSync(join(checkout.path, name), { throwIfNoEntry: false });
   const folder = dirname(settingsPaths[0]);
   if (entry(folder)?.isDirectory() === false) {
@@ -218,19 +232,43 @@ function requireNoSettings(checkout: Checkout): void {
       `${folder} is a file or a link, so --write cannot create the settings there.`,
     );
   }
-  const existing = settingsPaths.find((name) => entry(name) ?? checkout.read(name) !== null);
-  if (existing === undefined) return;
-  throw new Refusal(`${existing} exists, and --write never overwrites. Edit it, or omit --write.`);
+  const [name, second] = settingsPaths.filter((one) => entry(one) ?? checkout.read(one) !== null);
+  if (name === undefined) return { name: settingsPaths[0], text: null };
+  if (second) throw new Refusal(`--write needs one settings file: delete ${name} or ${second}.`);
+  if (entry(name)?.isFile() !== true) {
+    throw new Refusal(`${name} is deleted or is no regular file, so --write cannot add to it.`);
+  }
+  return { name, text: decodeText(readFileSync(join(checkout.path, name), "latin1")) };
 }
 
-function writeSettings(checkout: Checkout, test: TestCommand): Row {
-  const file = join(checkout.path, settingsPaths[0]);
+function writeSettings(
+  checkout: Checkout,
+  findings: Findings,
+  candidates: readonly TestCommand[],
+): Row {
+  const { name, text } = settingsFileOf(checkout);
+  const pinsCommands = !staysDetected(findings.test, candidates);
+  const written = settingsWith(text, { ...findings, pinsCommands });
+  const refusal = (because: string) =>
+    new Refusal(`The settings were not written: ${visible(because)}`);
+  if (!written.ok) throw refusal(`${name}: ${written.error.join("; ")}`);
+  const { added } = written.value;
+  if (text !== null && added.length === 0) {
+    return {
+      name: "settings",
+      text: `nothing to add to ${name}; --write never overwrites a setting`,
+    };
+  }
+  const file = join(checkout.path, name);
   try {
     mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, settingsText(test), { flag: "wx" });
+    const lineEnd = text !== null && readFileSync(file).includes("\r") ? "\r\n" : "\n";
+    writeFileSync(file, written.value.text.replaceAll("\n", lineEnd), {
+      flag: text === null ? "wx" : "w",
+    });
   } catch (error) {
-    const because = error instanceof Error ? error.message : String(error);
-    throw new Refusal(`The settings were not written: ${visible(because)}`);
+    throw refusal(error instanceof Error ? error.message : String(error));
   }
-  return { name: "settings", text: `wrote ${settingsPaths[0]}; commit it to use it` };
+  const what = text === null ? `wrote ${name}` : `added ${added.join(", ")} to ${name}`;
+  return { name: "settings", text: `${what}; commit it to use it` };
 }

@@ -1,6 +1,7 @@
 // A repository's settings, `.github/quorum.yml` on the base branch: small, strict, with limits.
 import { provers } from "./provers.ts";
 import { z } from "zod";
+import { commandShape as command, recipeShape } from "../recipe/schema.ts";
 import { parsePath } from "../tree.ts";
 import { parseBaseBranch } from "./branch.ts";
 import { retiredFlags, switches } from "./red-flags.ts";
@@ -13,13 +14,6 @@ export const usdMax = 10_000;
 export const tokensMax = 1e12;
 const usd = z.number().min(0).max(usdMax).nullable().default(null);
 const tokens = z.number().int().min(1).max(tokensMax).nullable().default(null);
-/** No process can be started with a null byte, and nobody could read the others in a log. */
-const command = z
-  .string()
-  .trim()
-  .min(1)
-  .max(1000)
-  .regex(/^[^\u0000-\u0008\u000b-\u001f\u007f]*$/, "contains a control character");
 
 /** Null: detected. False: turned off. */
 const styleCommand = z
@@ -150,6 +144,7 @@ export const projectShape = z.strictObject({
     .refine((path) => parsePath(path) !== null, "not a folder inside the repository"),
   setup: command.optional(),
   test: command.optional(),
+  recipe: recipeShape.optional(),
   format: styleCommand,
   lint: styleCommand,
   budget: z
@@ -194,6 +189,8 @@ export const schema = z.strictObject({
   install: install.prefault({}),
   setup: command.nullable().default(null),
   test: command.nullable().default(null),
+  /** Each of its fields replaces what the workflow states. */
+  recipe: recipeShape.optional(),
   format: styleCommand,
   lint: styleCommand,
   /**

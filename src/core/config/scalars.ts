@@ -1,5 +1,6 @@
-// Numbers and booleans that were typed as text, converted only where a setting expects them.
-import type { Document } from "yaml";
+// Numbers and booleans that were typed as text, and the reverse, converted only where a setting
+// expects it.
+import { isScalar, type Document } from "yaml";
 import type { z } from "zod";
 
 /** Replaces each value that an issue is about, if it has only one possible meaning. */
@@ -12,7 +13,14 @@ export function convertScalars(document: Document, issues: readonly z.core.$ZodI
         ? issue.expected === typeof value
         : issue.code === "invalid_value" && issue.values.includes(value);
     if (value !== null && expected) document.setIn(issue.path, value);
+    if (issue.code === "invalid_type" && issue.expected === "string") keepAsTyped(document, issue.path);
   }
+}
+
+/** In a recipe, `3.10` is a version and not the number 3.1, and `true` is a variable's text. */
+function keepAsTyped(document: Document, path: readonly PropertyKey[]): void {
+  const node = document.getIn(path, true);
+  if (path.includes("recipe") && isScalar(node) && node.value !== null) node.value = node.source;
 }
 
 function scalarOf(text: string): number | boolean | null {

@@ -1,6 +1,7 @@
 // What Quorum found out about a repository's tests, for the terminal and the status comment.
 import { pathsOf } from "../brief/plan.ts";
 import type { Found } from "../project/tooling.ts";
+import { recipeLines } from "../recipe/describe.ts";
 import type { Run } from "../run/state.ts";
 import { concerns } from "../style/tools.ts";
 import { resultText, shown, type Findings } from "../verify/trial.ts";
@@ -15,6 +16,7 @@ const redText = ({ red, counts }: Findings): string =>
 export function findingLines(findings: Findings): readonly string[] {
   const { test, counts, lines, warnings } = findings;
   return [
+    ...recipeLines(findings.recipe),
     ...lines,
     ...(test.build ? [`build: ${sourced(test.build)}`] : []),
     `test command: ${sourced(test)}`,

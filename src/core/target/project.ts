@@ -70,9 +70,10 @@ const upTo = (path: string) => (slash: RegExpExecArray) => path.slice(0, slash.i
 /** A run's settings: those of the repository, except where the project has its own. */
 export function settingsFor(config: Config, project: ChosenProject | null): Config {
   if (project === null) return config;
-  const { path, setup, test, budget } = project;
+  const { path, setup, test, budget, recipe } = project;
   return {
     ...config,
+    ...(recipe && { recipe: { ...config.recipe, ...recipe } }),
     setup: setup === undefined ? config.setup : inFolder(path, setup),
     test: test === undefined ? config.test : inFolder(path, test),
     budget: {

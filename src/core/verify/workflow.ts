@@ -90,6 +90,8 @@ function commandOf(
 
 /** More failing or skipped tests than this share are not the usual few. */
 const usualShare = 0.1;
+/** Fewer are not worth paying a setup agent for, however small the suite is. */
+const missedMin = 5;
 /** The tests of another job count only if they are for this share of the source files. */
 const largeShare = 0.2;
 
@@ -139,7 +141,7 @@ function missedTests(
 ): string | null {
   const missed = counts.failed + counts.skipped;
   const all = missed + counts.passed;
-  if (missed <= usualShare * all) return null;
+  if (missed < missedMin || missed <= usualShare * all) return null;
   const many = `${missed} of ${all} tests fail or are skipped`;
   const { lacks = [], services = [] } = statedRecipe(tree, settings);
   if (lacks.length > 0) return `${many}, and ${job.source} starts ${lacks.join(", ")}`;

@@ -53,11 +53,29 @@ describe.skipIf(!isolates)(
       expect(parseConfig(readFileSync(file, "utf8"))).toMatchObject({
         value: { test: expect.stringContaining("test") },
       });
-      writeFileSync(file, "# mine");
-      expect((await quorum(["doctor", "--repo", repo, "--write"])).err).toContain(
-        "never overwrites",
-      );
-      expect(readFileSync(file, "utf8")).toBe("# mine");
+      writeFileSync(file, "test: mine");
+      expect((await quorum(["doctor", "--repo", repo, "--write"])).out).toContain("nothing to add");
+      expect(readFileSync(file, "utf8")).toBe("test: mine");
+    });
+
+    it("gets the variables and steps of its workflow, which doctor adds to the settings", async () => {
+      const repo = mkdtempSync(join(folder, "repo-"));
+      const steps = [{ run: "mkdir data" }, { run: "npm test", env: { SECRET_FOLDER: "data" } }];
+      halves.repository(repo, {
+        "package.json": JSON.stringify({ scripts: { test: "node --test" } }),
+        "a.test.js":
+          'require("node:test")("a", () => require("fs").statSync(process.env.SECRET_FOLDER));',
+        ".github/workflows/ci.yml": JSON.stringify({ on: "push", jobs: { test: { steps } } }),
+        ".github/quorum.yml": "# mine\r\napproval: always\r\n",
+      });
+      const { out } = await quorum(["doctor", "--repo", repo, "--runs", "1", "--write"]);
+      expect(out).toMatch(/^recipe +variables SECRET_FOLDER \(from .github\/workflows\/ci.yml\)$/m);
+      expect(out).toMatch(/^tests +1 passed, 0 failed/m);
+      const text = readFileSync(join(repo, ".github/quorum.yml"), "utf8");
+      expect(text).toMatch(/^# mine\r\napproval: always\r\n/);
+      expect(parseConfig(text)).toMatchObject({
+        value: { setup: "mkdir -p data", recipe: { env: { SECRET_FOLDER: "data" } } },
+      });
     });
 
     it("is not ready if no test passes", async () => {

@@ -1,8 +1,8 @@
 // A winner must pass what the base passes beside its named tests: script steps and builds.
 import { expect, it } from "vitest";
 import { defaultConfig } from "../../../src/core/config/config.ts";
+import { staysDetected } from "../../../src/core/config/write.ts";
 import { assert } from "../../../src/core/kernel.ts";
-import { settingsText } from "../../../src/core/report/terminal/repository.ts";
 import type { Tree } from "../../../src/core/tree.ts";
 import { testCandidates } from "../../../src/core/verify/candidates.ts";
 import { judge } from "../../../src/engine/verification/judge.ts";
@@ -52,7 +52,8 @@ it.each<[string[], string[], string]>([
 });
 
 it("written settings do not pin a command that leaves out part of the script", () => {
-  expect(settingsText(detected("ava && tsd"))).toContain("\n# test: ava\n");
+  const test = detected("ava && tsd");
+  expect([staysDetected(test, [test]), staysDetected(test, [])]).toEqual([true, false]);
 });
 
 const red =

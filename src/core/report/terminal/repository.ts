@@ -1,6 +1,4 @@
-// The output of `doctor --repo`, and the settings file that it writes.
-import { stringify } from "yaml";
-import { parseConfig } from "../../config/parse.ts";
+// The output of `doctor --repo`.
 import { languageOf, supportOf } from "../../language/table.ts";
 import { subtree } from "../../project/folder.ts";
 import { isTestPath } from "../../redflag/paths.ts";
@@ -9,7 +7,7 @@ import type { Tree } from "../../tree.ts";
 import { languagesIn, type TestCommand } from "../../verify/candidates.ts";
 import { installsOf } from "../../verify/dependencies.ts";
 import type { Project } from "../../verify/sandboxing.ts";
-import { resultText, shown, type Findings, type Trial } from "../../verify/trial.ts";
+import { resultText, type Findings, type Trial } from "../../verify/trial.ts";
 import { listed } from "../../verify/verdict.ts";
 import { sourced } from "../findings.ts";
 import { flat } from "../markdown.ts";
@@ -101,20 +99,4 @@ export function limitRows(tree: Tree, { counts }: Findings): readonly Row[] {
       `compare ${unscripted.join(" or ")} solutions by calling them; tests and ballots decide`,
     counts.passed === 0 && "find regressions with existing tests, because there are none",
   ].flatMap((text) => (text === false ? [] : { name: "cannot", text }));
-}
-
-/** The settings file. A command that Quorum generates stays detected, so that it stays current. */
-export function settingsText(test: TestCommand): string {
-  const head = "# Quorum's settings for this repository.\nversion: 1\n";
-  const steps = Object.entries({ ...(test.build && { setup: test.build }), test });
-  const pinned = steps
-    .map(
-      ([key, { command, source }]) =>
-        `\n# From ${flat(source)}\n` + stringify({ [key]: command }, { lineWidth: 0 }),
-    )
-    .join("");
-  const isPlain = !test.script && steps.every(([, { command }]) => command.length <= 200);
-  if (isPlain && parseConfig(head + pinned).ok) return head + pinned;
-  const detected = steps.map(([key, found]) => `# ${key}: ${flat(shown(found))}\n`).join("");
-  return `${head}\n# Detected from ${flat(test.source)}. Set to override.\n${detected}`;
 }
