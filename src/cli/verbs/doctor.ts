@@ -18,7 +18,11 @@ import { readSettings, variables as appVariables } from "../../github/settings.t
 import { openModel } from "../../models/model.ts";
 import { selfCheck } from "../../models/self-check.ts";
 import { parseSettings, type ModelSettings } from "../../models/settings.ts";
+import { routesToChannel } from "../../sandbox/conda/conda.ts";
+import { pinned } from "../../sandbox/conda/micromamba.ts";
+import { readInstallSettings } from "../../sandbox/install/settings.ts";
 import { openSandbox } from "../../sandbox/sandbox.ts";
+import { isExecutable, systemFolders } from "../../sandbox/tools.ts";
 import { readProcess, withoutSandbox, type Environment } from "../../settings.ts";
 import { helpAsInvoked } from "../invocation.ts";
 import { openAccount } from "../account.ts";
@@ -71,6 +75,7 @@ export const verb: Verb = {
     const findings = [
       ...versions(),
       caged,
+      condaForge(env),
       ...(await model(env)),
       await app(env, wanted.includes("start")),
       await own(env, caged.state === "good"),
@@ -99,6 +104,31 @@ async function sandbox(): Promise<Finding> {
     state: "good",
     lines: ["available; the isolation self-test passed"],
   };
+}
+
+/** Where the toolchains and servers that this machine lacks would come from. Downloads nothing. */
+function condaForge(env: Environment): Finding {
+  const name = "conda-forge";
+  const settings = readInstallSettings(env, null);
+  if (!settings.ok) return { name, state: "bad", lines: settings.error };
+  const routes = routesToChannel(settings.value, null);
+  if (!routes.ok) {
+    const effect = "tests get only the toolchains and servers of this machine";
+    return { name, state: "unset", lines: [routes.error.because, effect] };
+  }
+  const use = "gives the toolchains and servers that this machine lacks";
+  const { micromamba } = settings.value;
+  if (micromamba !== "") return { name, state: "good", lines: [`${use}, by ${micromamba}`] };
+  if (systemFolders.some((folder) => isExecutable(`${folder}/bzip2`))) {
+    const client = `micromamba ${pinned.version} is downloaded when it is first needed`;
+    return { name, state: "good", lines: [`${use}; ${client}`] };
+  }
+  const lines = [
+    "micromamba, which fetches missing toolchains and servers, cannot be unpacked without bzip2",
+    `Install bzip2. Or unpack ${pinned.url} (SHA-256 ${pinned.sha256}) elsewhere, and set ` +
+      "QUORUM_MICROMAMBA to the path of its bin/micromamba.",
+  ];
+  return { name, state: "unset", lines };
 }
 
 /** The account of each day's money, then the model that is asked for one small edit from it. */

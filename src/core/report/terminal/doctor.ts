@@ -15,6 +15,7 @@ export const subjects = [
   "git",
   "bubblewrap",
   "sandbox",
+  "conda-forge",
   "state folder",
   "model",
   "GitHub App",

@@ -50,6 +50,8 @@ describe("what a machine is ready for", () => {
              bubblewrap was seen
       BAD  sandbox
              sandbox was seen
+      ok   conda-forge
+             conda-forge was seen
       ok   state folder
              state folder was seen
       --   model
