@@ -6,9 +6,9 @@ import type { Brand } from "../../core/kernel.ts";
 export type Spec = Brand<string, "Spec">;
 
 const specPattern =
-  /^([a-z\d_][a-z\d_.-]{0,63})\s*(?:(==?|[<>]=?)\s*(\d[\w.]{0,31}?)(?:\.?\*)?)?$/u;
+  /^([a-z\d_][a-z\d_.+-]{0,79})\s*(?:(==?|[<>]=?)\s*(\d[\w.]{0,31}?)(?:\.?\*)?)?$/u;
 /** micromamba takes these for files. */
-const fileName = /\.(?:conda|bz2|ya?ml|json|txt|lock)$/u;
+const fileName = /\.(?:conda|bz2|whl|gz)$/u;
 const release = /^\d+(?:\.\d+)*$/u;
 /** Their second number changes what programs can rely on, as the first does elsewhere. */
 const minorLines = /^(?:python|ruby|rust|go-nocgo)$/u;

@@ -3,6 +3,7 @@ import { execFileSync } from "node:child_process";
 import { hash } from "node:crypto";
 import { chmodSync } from "node:fs";
 import { join } from "node:path";
+import { zstdCompressSync } from "node:zlib";
 import { assert } from "../../../src/core/kernel.ts";
 import { channel } from "../../../src/sandbox/conda/micromamba.ts";
 import { readInstallSettings } from "../../../src/sandbox/install/settings.ts";
@@ -57,12 +58,18 @@ function pack({ name, version, files, depends = [] }: Package) {
   return { file: `${name}-${version}-0.tar.bz2`, content, record };
 }
 
+function indexOf(subdir: string, packages: object) {
+  const content = zstdCompressSync(JSON.stringify({ info: { subdir }, packages }));
+  return [`/${subdir}/repodata.json.zst`, content] as const;
+}
+
 /** While `state.status` is not 200, every request is answered with it. */
 export async function tinyChannel(packages: readonly Package[], entry: object = {}) {
   const packed = packages.map(pack);
   const records = Object.fromEntries(packed.map(({ file, record }) => [file, record]));
   const served = new Map<string, string | Buffer>([
-    ["/noarch/repodata.json", JSON.stringify({ info: { subdir: "noarch" }, packages: records })],
+    ...["linux-64", "linux-aarch64"].map((subdir) => indexOf(subdir, {})),
+    indexOf("noarch", records),
     ...packed.map(({ file, content }) => [`/noarch/${file}`, content] as const),
   ]);
   const state = { status: 200 };
