@@ -46,6 +46,29 @@ export const summarized: Play = {
   }),
 };
 
+/** The whole suite runs into its limit, so the unit is verified by a part of it. */
+export function longSuite(): Play {
+  const files = Array.from({ length: 12 }, (_, i) => [`test/t${i}.test.js`, "right"]);
+  return {
+    plan: { units: [unit("u1")] },
+    base: treeOf(Object.fromEntries(files)),
+    sandbox: (inner) => ({
+      run: async (job) =>
+        job.tree.size < files.length
+          ? inner.run(job)
+          : { kind: "limit", which: "wall", output: "", ms: job.limitMs },
+    }),
+  };
+}
+
+/** The detected command is a build, so the unit waits for a review. */
+export const withoutTests: Play = {
+  plan: { units: [{ ...unit("u1"), tests: [] }] },
+  base: treeOf({ "a.sh": "right", Makefile: "build:\n\tsh a.sh\n" }),
+  config: { test: null },
+  terms: { detectsTests: true },
+};
+
 const far = "test/far.test.js";
 
 /** Every winner fails a test that it seems not to touch. */

@@ -362,6 +362,8 @@ export const stories: Readonly<Record<string, Story>> = {
   "line-is-red": () => onLine(false),
   "github-is-down": () => played(ports.githubIsDown()),
   "missed-by-tries": () => played(ports.missedByTries()),
+  "long-suite": () => played(ports.longSuite()),
+  "without-tests": () => played(ports.withoutTests),
   summarized: () => played(ports.summarized),
   bug: () => played(ports.bug),
 };

@@ -17,7 +17,8 @@ export interface GateInput {
   readonly targetHead: Sha | null;
   /** A sandbox is configured: then the unit must have passed in it, on `builtOnto`. */
   readonly sandboxed: boolean;
-  readonly byExitCode?: true;
+  /** What passes in the sandbox; by default "named tests". */
+  readonly checks?: string;
   readonly verifiedOnto: Sha | null;
   /** Present if the settings name provers: the reports of the verification on `verifiedOnto`. */
   readonly proofs?: { readonly tools: readonly string[]; readonly replaceTests: boolean };
@@ -33,7 +34,7 @@ export interface GateInput {
   } | null;
   /** Reviewers have asked for something that is not answered yet. */
   readonly hasRemarks?: boolean;
-  /** Flags on the winners that ask for a person's approving review. */
+  /** Red flags and weak evidence, which ask for a person's approving review. */
   readonly flags: readonly string[];
   /** People who must approve exactly `head`, whatever the flags. */
   readonly approvalsMin?: number;
@@ -140,7 +141,7 @@ function current(input: GateInput): Condition {
 
 function verified(input: GateInput): Condition {
   const kind = "verified";
-  const evidence = input.byExitCode ? "the test command" : "named tests";
+  const evidence = input.checks ?? "named tests";
   return input.verifiedOnto !== null && input.verifiedOnto === input.builtOnto
     ? {
         kind,

@@ -2,6 +2,7 @@
 import { hasUngatedUnit, lacksReport } from "../run/proofs.ts";
 import { amendmentFlags, approvalsMissing } from "../run/review/gate.ts";
 import type { Run } from "../run/state.ts";
+import { weaknessOfRun } from "../run/unit/evidence.ts";
 import { neutral } from "./markdown.ts";
 import { many } from "./numbers.ts";
 import { approvalAsk, unstartedNote } from "./workflow-token.ts";
@@ -35,7 +36,11 @@ export function finalGate(run: Run, draft: boolean) {
 export function unreviewedGate(run: Run) {
   const missing = many(approvalsMissing(run), "more approving review");
   const flags = neutral(amendmentFlags(run).join(", "), 300);
-  const why = flags ? `A later fix has red flags (${flags}), so the gate` : "`merge.approvals`";
+  const weakness = run.started.config.merge.approvals ? null : weaknessOfRun(run);
+  const other = weakness
+    ? `A fix was added later, and ${weakness}, so the gate`
+    : "`merge.approvals`";
+  const why = flags ? `A later fix has red flags (${flags}), so the gate` : other;
   return {
     status: "completed",
     conclusion: "action_required",

@@ -36,6 +36,8 @@ import { summaryMarkdown } from "./summary.ts";
 import { packageList } from "./packages.ts";
 import { coverageMarkdown } from "./coverage.ts";
 import { isPartial } from "../run/planning/edits.ts";
+import { shown as shownCommand } from "../verify/trial.ts";
+import { evidenceLines, partLines } from "./evidence.ts";
 import { contractsMarkdown } from "./contracts.ts";
 
 interface PullText {
@@ -83,7 +85,12 @@ export function unitPull(run: Run, i: number): PullText {
     ...decisionList(run),
     ...(risk?.shown ?? []),
     "### How it was checked",
-    [...voteLines(run, i), ...testLines(run, i), ...documentationLines(run, i)].join("\n"),
+    [
+      ...voteLines(run, i),
+      ...evidenceLines(run),
+      ...testLines(run, i),
+      ...documentationLines(run, i),
+    ].join("\n"),
     ...contractsMarkdown(run, run.single ? undefined : i),
     ...(run.single ? [costMarkdown(run)] : []),
     folded("Brief", brief.join("\n\n")),
@@ -155,7 +162,12 @@ function testLines(run: Run, i: number): readonly string[] {
   const { tests = 0, own = [], runs = 1, red = [] } = phase.proof ?? {};
   const outcome = red.length > 0 ? "ran with no new failure" : "passed";
   const passed = tests > 0 ? `${many(tests, "named test")} ${outcome}` : outcome;
-  if (run.findings?.test.byExitCode) return [exitCodeLine(run, i, where)];
+  const test = run.findings?.test;
+  if (test?.isBuildOnly)
+    return shownCommand(test) === ""
+      ? []
+      : [`- Sandbox: ${code(shownCommand(test), 120)} passed ${where}.`];
+  if (test?.byExitCode) return [exitCodeLine(run, i, where)];
   const steady =
     own.length > 0 ? `, its ${many(own.length, "new one")} in ${many(runs, "run")}` : "";
   return [
@@ -165,6 +177,7 @@ function testLines(run: Run, i: number): readonly string[] {
       800,
       (left) => `  - … and ${left} more`,
     ),
+    ...partLines(phase.proof ?? {}),
     ...(red.length > 0 ? ["- These tests fail with and without this change:"] : []),
     ...fit(
       red.map((name) => `  - ${code(name, 120)}`),
@@ -269,6 +282,7 @@ export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false):
     ...decisionList(run),
     ...(risk?.shown ?? []),
     "### How it was checked",
+    ...evidenceLines(run),
     ...documentationLines(run),
     ...contractsMarkdown(run),
     reviewTable(run, 14_000),

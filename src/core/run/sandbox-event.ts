@@ -3,6 +3,7 @@ import type { Checked } from "../proof/verdict.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { Reading } from "../brief/measured.ts";
 import type { Observation } from "../election/election.ts";
+import type { PartRun } from "../verify/part.ts";
 import type { ContractsChecked } from "./contracts/event.ts";
 
 export type SandboxEvent =
@@ -23,6 +24,8 @@ export type SandboxEvent =
       readonly own?: { readonly names: readonly string[]; readonly runs: number };
       /** The first tests that fail both on the base and with the unit. */
       readonly red?: readonly string[];
+      /** With `passed`, where the whole suite is too long to run. */
+      readonly part?: PartRun;
       /** With `failed`: only the whole suite shows the failure, so no try could have. */
       readonly missed?: true;
       /** With `passed`, where contracts bind the unit. */

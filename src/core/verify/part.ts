@@ -13,6 +13,19 @@ export interface Part {
   readonly deletions: readonly Change[];
 }
 
+/** What the journal keeps of a part: how many test files ran, and the first of them. */
+export interface PartRun {
+  readonly files: readonly string[];
+  readonly ran: number;
+  readonly all: number;
+}
+
+export const recordOf = ({ files, deletions }: Part): PartRun => ({
+  files: files.slice(0, 20).map((path) => path.slice(0, 200)),
+  ran: files.length,
+  all: files.length + deletions.length,
+});
+
 /** The test files that can be left out, in the order of their paths. */
 export function suiteFilesIn(tree: Tree, folder = ""): readonly Path[] {
   const compiled = [...tree.keys()].filter(
@@ -51,8 +64,7 @@ export function samplePart(tree: Tree, { command, folder }: Suite): Part {
  * @param affected by imports; null where any may be.
  */
 export function partFor(
-  tree: Tree,
-  changed: readonly Path[],
+  { base, tree, changed }: { base: Tree; tree: Tree; changed: readonly Path[] },
   affected: readonly string[] | null,
   { command, folder, charsMax }: Suite & { readonly charsMax: number },
 ): Part {
@@ -74,7 +86,7 @@ export function partFor(
   const ranked = all
     .filter((path) => !chosen.includes(path))
     .map((path) => ({ path, nearness: nearnessOf(path) }))
-    .filter(({ nearness }) => nearness > 0 || affected === null || chosen.length === 0)
+    .filter(({ nearness }) => nearness > 0 || affected === null)
     .sort((a, b) => b.nearness - a.nearness);
   let room = charsMax;
   for (const [i, { path }] of ranked.slice(0, rankedMax).entries()) {
@@ -85,6 +97,11 @@ export function partFor(
     chosen.push(...added);
     room -= chars;
     if (room <= 0) break;
+  }
+  // Many runners print no report if they find no test, and the base lacks the new files.
+  if (!chosen.some((path) => base.has(path))) {
+    const { files } = samplePart(base, { command, folder });
+    chosen.push(...files.filter((path) => tree.has(path)).slice(0, 1));
   }
   return partWith(chosen, all, tree, command);
 }

@@ -12,6 +12,7 @@ import { isCi, unheard } from "../../core/gate/systems.ts";
 import type { Sha } from "../../core/kernel.ts";
 import type { Run } from "../../core/run/state.ts";
 import { actionsApp } from "../../core/run/workflow-token.ts";
+import { ciRunsTheRest } from "../../core/run/unit/evidence.ts";
 import { usesSandbox } from "../../core/run/unit/plan.ts";
 import type { GitHubContext } from "./context.ts";
 import { triage, type Polled } from "./red-ci.ts";
@@ -91,8 +92,12 @@ async function settle(first: Checks, asked: Asked, context: GitHubContext): Prom
   if (verdict.kind === "red") return { ci: "red", because, failed: verdict.failed };
   if (verdict.kind === "pending") return pending(because, verdict.awaited);
   const ran = verdict.passed.filter((one) => required.length > 0 || isCi(one));
-  if (!usesSandbox(run) && !ran.some(({ conclusion }) => conclusion === "success")) {
+  const hasSuccess = ran.some(({ conclusion }) => conclusion === "success");
+  if (!usesSandbox(run) && !hasSuccess) {
     return pending(`no check has run the code, and there is no sandbox (${because})`);
+  }
+  if (run.findings?.test.part && ciRunsTheRest(run) && !hasSuccess) {
+    return pending(`no check has run the tests that the sandbox left out (${because})`);
   }
   if (demanded && mayLackPushJobs(run, verdict.passed)) {
     return pending(

@@ -21,6 +21,7 @@ import { withChanges, type Change, type Path, type Tree } from "../../core/tree.
 import { narrowing } from "../../core/verify/narrow.ts";
 import { protect } from "../../core/verify/protect.ts";
 import { commandLimitMs } from "../../core/verify/time-limits.ts";
+import { hasTestFiles } from "../../core/verify/untested.ts";
 import type { SandboxOutcome } from "../../core/verify/sandboxing.ts";
 import type { ActionContext, Outcome } from "./context.ts";
 import { adopted, branchElsewhere, pushedTo } from "./outside-changes.ts";
@@ -29,8 +30,9 @@ import { OutsideError } from "../ports.ts";
 import { withFiles } from "../tree/prepared.ts";
 import { treeDigest } from "../tree/trees.ts";
 import { judgeFinal } from "../verification/final.ts";
-import { judge, said, type Judged } from "../verification/judge.ts";
-import { noSandbox, runJob, testsOn } from "../verification/sandbox.ts";
+import { said, type Judged } from "../verification/judge.ts";
+import { noSandbox, runJob } from "../verification/sandbox.ts";
+import { judgeWithinLimit } from "../verification/part.ts";
 import { judgeWithProofs } from "../verification/proofs.ts";
 import { findVerifiers } from "../verification/verifiers.ts";
 import { projectOf } from "../verification/project.ts";
@@ -54,7 +56,9 @@ export async function testBase(
   const event = { kind: "rehearsed", at: now(), tests: 0 } as const;
   if (result.kind === "found") {
     const tests = result.trial.report.tests.size;
-    if (tests === 0 && hasCi) return [{ ...event, because: "the detected command ran no tests" }];
+    // CI may run test files that the command does not find.
+    if (tests === 0 && hasCi && hasTestFiles(project.base.tree))
+      return [{ ...event, because: "the detected command ran no tests" }];
     return [{ ...event, because: null, tests, findings: result.findings }];
   }
   if (result.kind === "proofs") return [{ ...event, because: null, provers: result.lines }];
@@ -137,12 +141,12 @@ async function judgeUnit(
     wanted.length === 0 || run.findings?.test.byExitCode
       ? []
       : narrowing({ base, tree }, wanted, outdated, commandsOf(run).test ?? "");
-  const affected = (await agents.affected?.(base, tree)) ?? [];
-  const deletions = { unaffected: only(affected), others: only(paths) };
+  const affected = (await agents.affected?.(base, tree)) ?? null;
+  const deletions = { unaffected: only(affected ?? []), others: only(paths) };
   const candidate = { base, prepared, tree, elected, outdated, runs, script, deletions };
   const change = { base, tree, refs: run.plan.units[unit]?.files ?? [] };
   const judged = await judgeWithProofs(run, change, sandbox, () =>
-    judge(candidate, testsOn(sandbox, base)),
+    judgeWithinLimit(run, candidate, sandbox, affected),
   );
   if (judged.verdict === "inconclusive") sandbox.forget();
   const planned = run.plan.units[unit];

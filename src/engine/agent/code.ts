@@ -38,7 +38,7 @@ import { failed, patching } from "./patching.ts";
 import { reviewedEdits } from "./revision.ts";
 import { cellsOf, examplesScript, harnessOf } from "./scripts.ts";
 import { withSummary } from "./summary.ts";
-import { edited, failuresIn, failuresText, leavesIn, tryTests } from "./suites.ts";
+import { checksOf, edited, failuresIn, failuresText, leavesIn, tryTests } from "./suites.ts";
 import { importSection } from "../../core/agent/starter.ts";
 import { testDuties } from "../../core/run/spec/shown.ts";
 import { testSections, trySuite } from "./tests.ts";
@@ -88,6 +88,7 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
     ...(await dutySections(context)),
     ["workflows", mentionsWorkflows(issueOf(context.run)) ? workflowNote : ""],
     proofSection(context),
+    checksOf(context.run),
     ["code", code],
     ...(withTests ? await testSections(context, patches.tree()) : []),
   ] as const;
@@ -153,7 +154,12 @@ async function tryExisting(
   const { unit } = context;
   const answer = { kind: "code", ...patch } as const;
   const wanted = await wantedFor(after, tests, context);
-  const tried = await tryTests(context, unit, patch.edits, [], wanted);
+  const rewritten = tests?.edits.map(({ path }) => path);
+  const tried = await tryTests(context, unit, patch.edits, [], wanted, rewritten);
+  if (context.run.findings?.test.isBuildOnly && failuresIn(tried).length > 0) {
+    const problem = `The repository's checks fail with your edits:\n${tried.tail}`;
+    return failed(failedTry(patch, "the build, type check or linter fails"), problem);
+  }
   if (
     unit.tests.length > 0 &&
     (unit.mechanical !== undefined || patch.edits.some(({ kind }) => kind === "copy")) &&
@@ -199,12 +205,13 @@ async function tryExisting(
  */
 async function wantedFor(after: Tree, tests: Patch | undefined, context: UnitContext) {
   const { run, index, tree, read } = context;
-  if (run.units[index]?.evidence.length) return [];
+  const canRunAll = !run.findings?.test.part;
+  if (canRunAll && run.units[index]?.evidence.length) return [];
   const changed = changesBetween(tree, after).map(({ path }) => path);
   const affected =
     (await read(tree, (sources) => affectedTests(sources.index, after, changed))) ?? [];
   const editsOthers = tests?.edits.some(({ path }) => tree.has(path) && !affected.includes(path));
-  return editsOthers ? [] : affected;
+  return canRunAll && editsOthers ? [] : affected;
 }
 
 async function typed(

@@ -76,8 +76,10 @@ function staysMissing(result: string, unit: Unit, tree: Tree): boolean {
 
 async function unknownTests(
   { units }: Change,
-  { sandbox, tree }: Workplace,
+  { run, sandbox, tree }: Workplace,
 ): Promise<readonly string[]> {
+  // Only a whole suite that names its tests shows which do not exist.
+  if (run.findings?.test.part || run.findings?.test.byExitCode) return [];
   const outdated = units.flatMap((unit) => unit.outdated);
   if (sandbox === null || outdated.length === 0) return [];
   const names = [...(await reportOf(sandbox, tree)).tests.keys()];

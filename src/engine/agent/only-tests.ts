@@ -13,7 +13,7 @@ import { codeOf, evidenceSections, share, unitSections, wordsOf } from "./job.ts
 import type { Checked, Job, UnitContext } from "./job.ts";
 import { failed, patching } from "./patching.ts";
 import { reviewedEdits } from "./revision.ts";
-import { failuresIn, failuresText, reportOf, tryTests } from "./suites.ts";
+import { checksOf, failuresIn, failuresText, reportOf, tryTests } from "./suites.ts";
 import { withSummary } from "./summary.ts";
 
 export async function onlyTestsJob(
@@ -36,6 +36,7 @@ export async function onlyTestsJob(
     ...unitSections(context),
     ...evidenceSections(context),
     ["test command", shownTestCommand(run)],
+    checksOf(run),
     ...shown,
   ] as const;
   const asked = askOnlyTests(sections, task);
@@ -73,6 +74,8 @@ async function showsInExitCode(
   { run, tree, sandbox }: UnitContext & { readonly sandbox: RunSandbox },
 ): Promise<boolean> {
   if (!run.findings?.test.byExitCode) return false;
+  // Nothing runs them here, so they are read, and a person reviews them.
+  if (run.findings.test.isBuildOnly) return true;
   const entry = { mode: "100755", content: plantedFault } as const;
   const broken = withChanges(
     tree,

@@ -1,11 +1,15 @@
 // Test runs during an election: the existing tests on new code, and one author's tests on any code.
+import { checksSection } from "../../core/agent/evidence.ts";
+import type { Section } from "../../core/agent/question.ts";
+import type { Run } from "../../core/run/state.ts";
+import { commandLimitMs } from "../../core/verify/time-limits.ts";
 import type { Unit } from "../../core/brief/plan.ts";
 import type { SuiteRun } from "../../core/election/election.ts";
 import { assert } from "../../core/kernel.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
 import type { Edit } from "../../core/patch/edit.ts";
 import { pathIn } from "../../core/project/folder.ts";
-import { withChanges, type Tree } from "../../core/tree.ts";
+import { withChanges, type Path, type Tree } from "../../core/tree.ts";
 import {
   baselineOf,
   maybeFlaky,
@@ -26,7 +30,8 @@ import { exitCode, readOutcome } from "../../core/verify/exit-code.ts";
 import { combineEdits } from "../../core/verify/regenerate.ts";
 import type { Workplace } from "./agents.ts";
 import { machineFault } from "../verification/machine.ts";
-import { ran, type RunSandbox, type Scope } from "../verification/sandbox.ts";
+import { partOf } from "../verification/part.ts";
+import { ran, withoutFiles, type RunSandbox, type Scope } from "../verification/sandbox.ts";
 import { commandsOf } from "../../core/run/tests.ts";
 
 /** The tree after edits that were applied to it before. */
@@ -36,6 +41,9 @@ export function edited(tree: Tree, edits: readonly Edit[]): Tree {
   assert(changes.ok, "recorded edits apply to the tree that they were written for");
   return withChanges(tree, changes.value);
 }
+
+export const checksOf = ({ findings, started }: Run): Section =>
+  checksSection(findings?.test, commandLimitMs(started.config.limits));
 
 /** The report of a tree's tests. Throws OutsideError where the sandbox cannot run them. */
 export async function reportOf(
@@ -64,20 +72,25 @@ interface Tried extends Pick<Cases, "fresh" | "lost"> {
 /**
  * Runs the tests with code, new tests, or both, and compares them with the unchanged tree.
  * @param wanted the only test files to run, where those work without the others; none for all.
+ * @param required test files that run even where the suite is too long for all that are wanted.
  */
 export async function tryTests(
-  { run, tree, sandbox }: Workplace & { readonly sandbox: RunSandbox },
+  { run, tree, sandbox: given }: Workplace & { readonly sandbox: RunSandbox },
   { outdated }: Pick<Unit, "outdated">,
   code: readonly Edit[],
   tests: readonly Edit[],
   wanted: readonly string[] = tests.map(({ path }) => path),
+  required: readonly Path[] = [],
 ): Promise<Tried> {
   const paths = tests.map(({ path }) => path);
   const command = commandsOf(run).test ?? "";
   const changed = edited(tree, combineEdits(code, tests));
   const byExitCode = run.findings?.test.byExitCode === true;
+  const change = { base: tree, tree: tests.length > 0 ? edited(tree, tests) : changed };
+  const near = partOf(run, change, wanted.length > 0 ? wanted : null, required);
+  const sandbox = near ? withoutFiles(given, near.deletions) : given;
   const others =
-    wanted.length === 0 || byExitCode
+    wanted.length === 0 || byExitCode || near
       ? []
       : narrowing({ base: tree, tree: edited(tree, tests) }, wanted, outdated, command);
   const part = (of: Tree, time = 1) =>
@@ -131,7 +144,7 @@ export async function tryTests(
       ? cases.failed.map((name) => ({ name, error: tailOf(after.output, 4000) }))
       : errorsOf(after, after.output, cases.failed),
     broken: after.limit === null ? failure : `the tests ${stopped}`,
-    objects: unexplained && before.code === 0 && !narrowed,
+    objects: unexplained && before.code === 0 && !narrowed && !near,
     tail: tailOf(after.output),
   };
 }

@@ -19,7 +19,7 @@ import { evidenceSections, goalsOf, isLarge, share, unitSections, wordsOf } from
 import type { Checked, Job, UnitContext } from "./job.ts";
 import { failed, patching } from "./patching.ts";
 import { isRevision, reviewedEdits } from "./revision.ts";
-import { failuresIn, failuresText, reportOf, tryTests } from "./suites.ts";
+import { checksOf, failuresIn, failuresText, reportOf, tryTests } from "./suites.ts";
 import { shownTestCommand } from "../../core/run/tests.ts";
 import { testDuties, untested } from "../../core/run/spec/shown.ts";
 import { importSection } from "../../core/agent/starter.ts";
@@ -50,6 +50,7 @@ export async function testsJob(
       ...unitSections(context, task.role === "amend" ? goalsOf(context) : wordsOf(context)),
       importSection(context.run.plan),
       ...evidenceSections(context),
+      checksOf(run),
       ["today's interface", signed],
       ...(await testSections(context, patches.tree(), chars)),
     ],

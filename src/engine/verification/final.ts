@@ -7,8 +7,8 @@ import type { Tree } from "../../core/tree.ts";
 import type { ActionContext } from "../actions/context.ts";
 import { withFiles } from "../tree/prepared.ts";
 import { changesBetween } from "../tree/trees.ts";
-import { judge, type Judged } from "./judge.ts";
-import { testsOn } from "./sandbox.ts";
+import type { Judged } from "./judge.ts";
+import { judgeWithinLimit } from "./part.ts";
 import { hasContract } from "../../core/run/contracts/binding.ts";
 import { withContracts } from "./contracts.ts";
 
@@ -36,7 +36,7 @@ export async function judgeFinal(
     script: run.findings?.test.script && { ...run.findings.test.script, run: sandbox.step },
   };
   const judged = await judgeWithProofs(run, { base, tree, refs: [] }, sandbox, () =>
-    judge(candidate, testsOn(sandbox, base)),
+    judgeWithinLimit(run, candidate, sandbox),
   );
   if (judged.verdict === "inconclusive") sandbox.forget();
   return await withContracts(judged, sandbox, tree, run.requirements.filter(hasContract));

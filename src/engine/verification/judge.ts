@@ -30,6 +30,8 @@ export interface Candidate {
   readonly outdated: readonly string[];
   /** How often its own tests must pass before they are trusted; at least 1. */
   readonly runs: number;
+  /** The gate asks a person if no test runs, so that does not keep it from passing. */
+  readonly mayLackTests?: boolean;
   readonly script?: ScriptCheck | undefined;
   /** Deletions of the test files that it cannot touch, and of all but the elected ones. */
   readonly deletions?: Readonly<Record<"unaffected" | "others", readonly Change[]>>;
@@ -41,6 +43,7 @@ export interface Judged extends Said {
   /** With `passed`: its own new tests, and in how many runs each of them passed. */
   readonly own?: NonNullable<EventOf<"verified">["own"]>;
   readonly red?: readonly string[];
+  readonly part?: NonNullable<EventOf<"verified">["part"]>;
   readonly missed?: true;
   readonly contracts?: NonNullable<EventOf<"verified">["contracts"]>;
   readonly provers?: NonNullable<EventOf<"verified">["provers"]>;
@@ -77,12 +80,8 @@ export async function judge(candidate: Candidate, given: Tests): Promise<Judged>
   if ("verdict" in runs) return missed(runs);
   const { after, baseline, result } = runs;
   if (restored.length > 0) return touched(restored, result, after);
-  // No other solution of a unit without tests would make a test run.
-  if (
-    before.ran.tests.size + after.ran.tests.size + candidate.elected.paths.length === 0 &&
-    after.ran.complete
-  )
-    return said("inconclusive", "`test:` runs no tests, and this change brings none", 0);
+  const named = before.ran.tests.size + after.ran.tests.size + candidate.elected.paths.length;
+  if (named === 0 && after.ran.complete) return withoutTests(candidate, tree, runs);
   if (result.kind !== "passed") return missed(refused(result, baseline, after));
   const { fresh } = casesOf(baseline, after.ran);
   const own = without(given, deletions?.others);
@@ -105,6 +104,18 @@ export async function judge(candidate: Candidate, given: Tests): Promise<Judged>
     ...(fresh.length > 0 && { own: { names: bounded(fresh), runs: candidate.runs } }),
     ...(red.length > 0 && { red: bounded(red) }),
   };
+}
+
+/** No other solution of a unit without tests would make a test run. The command may still build. */
+async function withoutTests(candidate: Candidate, tree: Tree, { before, after }: Runs) {
+  if (!candidate.mayLackTests)
+    return said("inconclusive", "`test:` runs no tests, and this change brings none", 0);
+  if (after.ran.code !== 0 && after.ran.code !== before.ran.code) {
+    const because = `the test command ends with exit code ${after.ran.code}`;
+    return said("failed", `${because}\n${tailOf(after.output, 1200)}`, 0);
+  }
+  const broken = candidate.script && (await brokenStep(candidate.script, candidate.base, tree));
+  return broken ? said("failed", broken, 0) : said("passed", "no test ran", 0);
 }
 
 /** If the comparison fails, the base is run again to exclude flaky tests. */

@@ -132,6 +132,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
       because,
       tests: n,
       red: fc.constantFrom(["red"], undefined),
+      part: fc.constant(undefined),
       missed: fc.constantFrom(true, undefined),
       provers: fc.constantFrom([], undefined),
       own: fc.constantFrom({ names: ["t"], runs: 3 }, undefined),

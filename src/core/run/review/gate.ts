@@ -1,6 +1,7 @@
 // What the gate says of the final pull request's head after it became ready.
 import { lacksReport } from "../proofs.ts";
 import type { Run } from "../state.ts";
+import { weaknessOfRun } from "../unit/evidence.ts";
 import { isAmendment } from "./begin.ts";
 import { isCiRunning } from "./update.ts";
 
@@ -22,9 +23,16 @@ export function standingOf(run: Run): Standing {
 
 /** How many more people must approve the final pull request's head. */
 export function approvalsMissing(run: Run): number {
-  const forFlags = amendmentFlags(run).length > 0 ? 1 : 0;
+  const forFlags = hasUnreviewedFix(run) ? 1 : 0;
   const required = Math.max(run.started.config.merge.approvals ?? 0, forFlags);
   return Math.max(0, required - (run.review?.approvedBy.length ?? 0));
+}
+
+function hasUnreviewedFix(run: Run): boolean {
+  const isAmended = run.units.some(
+    ({ phase }, i) => isAmendment(run, i) && phase.kind === "merged",
+  );
+  return amendmentFlags(run).length > 0 || (isAmended && weaknessOfRun(run) !== null);
 }
 
 /** The red flags of pushed amendments, which had no gate of their own to ask for a person. */
@@ -55,7 +63,7 @@ export function isFirstGate(run: Run): boolean {
   const { review, branch, started } = run;
   if (review?.gate !== null || review.first !== branch.head || lacksReport(run)) return false;
   // Approvals come and go, so from the first poll on, the gate follows them.
-  const countsApprovals = !!started.config.merge.approvals || amendmentFlags(run).length > 0;
+  const countsApprovals = !!started.config.merge.approvals || hasUnreviewedFix(run);
   if (countsApprovals && review.base) return false;
   return standingOf(run) !== "failed";
 }

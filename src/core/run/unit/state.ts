@@ -1,4 +1,5 @@
 // The state of one unit; each phase carries only its own data.
+import type { PartRun } from "../../verify/part.ts";
 import type { Checked } from "../../proof/verdict.ts";
 import type { Question } from "../../brief/brief.ts";
 import type { Reading } from "../../brief/measured.ts";
@@ -167,6 +168,7 @@ export interface Proof {
   readonly runs: number;
   /** The first tests that fail both on the base and with the unit. */
   readonly red?: readonly string[];
+  readonly part?: PartRun;
   readonly provers?: readonly Checked[];
 }
 

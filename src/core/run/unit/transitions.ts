@@ -171,7 +171,7 @@ export function verified(
 ): UnitState {
   const { phase } = state;
   if (event.attempt !== state.attempt || phase.kind !== "elected") return state;
-  const { verdict, because, onto, tests, own, red, provers } = event;
+  const { verdict, because, onto, tests, own, red, part, provers } = event;
   if (verdict === "inconclusive") return inconclusive(state, event.at, because);
   if (verdict === "failed") {
     const known = event.missed && phase.won ? returned(state, phase.won) : state;
@@ -185,6 +185,7 @@ export function verified(
     own: own?.names ?? [],
     runs,
     ...(red && { red }),
+    ...(part && { part }),
     ...(provers && { provers }),
   };
   const checked = withChecked(state, event.contracts, phase.proof !== null);

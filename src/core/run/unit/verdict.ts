@@ -4,6 +4,7 @@ import { gate, needsPerson, type GateInput, type Verdict } from "../../gate/gate
 import type { Sha } from "../../kernel.ts";
 import { toAccept, measuredOf } from "./acceptance.ts";
 import { advisoryFlags } from "./advisories.ts";
+import { weaknessOfUnit } from "./evidence.ts";
 import type { GateConclusion } from "../action.ts";
 import { childFlags } from "../children/parent.ts";
 import { awaitsRound } from "../mend/remarks.ts";
@@ -30,7 +31,7 @@ export function inputOf(run: Run, i: number): GateInput {
     builtOnto: phase?.push?.onto ?? null,
     targetHead: run.branch.head,
     sandboxed: usesSandbox(run),
-    ...(run.findings?.test.byExitCode && { byExitCode: true }),
+    ...checksOf(run),
     verifiedOnto: phase?.verifiedOnto ?? null,
     ...(hasProvers(run.started) && {
       proofs: {
@@ -46,11 +47,18 @@ export function inputOf(run: Run, i: number): GateInput {
       ...(state?.manual?.flags ?? []),
       ...childFlags(state),
       ...advisoryFlags(state),
+      ...[weaknessOfUnit(run, i) ?? []].flat(),
     ],
     approvalsMin: run.branch.name === base.branch && !parent ? (config.merge.approvals ?? 0) : 0,
     measures: measuredOf(run, i, phase?.push?.onto ?? null),
     toAccept: toAccept(run, i),
   };
+}
+
+function checksOf({ findings }: Run): Pick<GateInput, "checks"> {
+  if (findings?.test.isBuildOnly) return { checks: "the checks that need no tests" };
+  if (findings?.test.part) return { checks: "the new and the affected tests" };
+  return findings?.test.byExitCode ? { checks: "the test command" } : {};
 }
 
 /** Whether a number of the unit is still to be measured on the tree built onto `onto`. */

@@ -1,0 +1,136 @@
+// What the inspection finds where tests are missing or slow, and the time limits that follow.
+import { describe, expect, it } from "vitest";
+import { defaultConfig } from "../../../src/core/config/config.ts";
+import { sha } from "../../../src/core/kernel.ts";
+import type { TestSettings } from "../../../src/core/verify/candidates.ts";
+import { partFor } from "../../../src/core/verify/part.ts";
+import type { SandboxJob, SandboxOutcome } from "../../../src/core/verify/sandboxing.ts";
+import { testLimitMs } from "../../../src/core/verify/time-limits.ts";
+import { inspect } from "../../../src/engine/verification/inspect.ts";
+import { pathAt, treeOf } from "../../core/patch/trees.ts";
+
+const ended = (output: string, code = 0, ms = 1) =>
+  ({ kind: "finished", code, output, ms }) as const;
+const passing = "TAP version 13\nok 1 - a\n1..1\n";
+const late = ({ limitMs }: SandboxJob) =>
+  ({ kind: "limit", which: "wall", output: "", ms: limitMs }) as const;
+const scripts = (all: Record<string, string>) => ({
+  "package.json": JSON.stringify({ scripts: all }),
+  "a.js": "",
+});
+
+async function inspected(
+  files: Record<string, string>,
+  outcomeOf: (job: SandboxJob) => SandboxOutcome,
+  settings: Partial<TestSettings> = {},
+) {
+  const tree = treeOf(files);
+  const base = { head: sha("1".repeat(40)), tree };
+  const jobs: SandboxJob[] = [];
+  const result = await inspect(
+    { id: "a/b", base, manifests: tree, install: { scripts: false } },
+    { ...defaultConfig, format: false, lint: false, ...settings },
+    { run: async (job) => (jobs.push(job), outcomeOf(job)) },
+  );
+  return { result, jobs, test: result.kind === "found" ? result.findings.test : null };
+}
+
+describe("a repository has no tests", () => {
+  const placeholder = (job: SandboxJob) =>
+    job.command === "npm test" ? ended("Error: no test specified", 1) : ended("");
+
+  it.each([
+    ["npm run build && npm run typecheck", scripts({ typecheck: "tsc", build: "vite build" })],
+    ["npm run build", scripts({ test: "exit 1", build: "vite build" })],
+    ["make all", { "a.zig": "", Makefile: "deploy:\n\tship\nall:\n\tzig build\n" }],
+    ["", { "a.sh": "echo" }],
+  ])("and is checked by `%s`", async (shown, files) => {
+    expect((await inspected(files, placeholder)).test).toMatchObject({ shown, isBuildOnly: true });
+  });
+
+  const ci = "on: push\njobs: {a: {steps: [{run: 'zig build test ${{ matrix.a }}'}]}}";
+  it.each<[string, Record<string, string>, Partial<TestSettings>?]>([
+    ["it has test files", { "a.zig": "", "tests/a.zig": "" }],
+    ["its workflow runs some", { "a.zig": "", ".github/workflows/ci.yml": ci }],
+    ["its test script fails", scripts({ test: "sh check.sh" })],
+    ["a person names a command", { "a.sh": "" }, { test: "check" }],
+  ])("unless %s", async (_, files, settings = {}) => {
+    const { result } = await inspected(files, () => ended("connection refused", 1), settings);
+    expect(result.kind).toBe("unusable");
+  });
+});
+
+describe("a suite that runs into its limit", () => {
+  const cases = Array.from({ length: 20 }, (_, i) => [`test/t${i}.test.js`, "x".repeat(100)]);
+  const files = {
+    ...scripts({ test: "xo && node --test" }),
+    Makefile: "test:\n\tnode --test\n",
+    ...Object.fromEntries(cases),
+  };
+  const isWhole = ({ tree }: SandboxJob) => tree.size > 20;
+
+  it("is run in parts whose size follows from a sample, and never by its script", async () => {
+    const slow = (job: SandboxJob) => (isWhole(job) ? late(job) : ended(passing, 0, 80_000));
+    const { test, jobs } = await inspected(files, slow);
+    expect(jobs.map(isWhole)).toEqual([true, false]);
+    expect(test).toMatchObject({ part: { charsMax: 250 }, script: { whole: null } });
+    const again = await inspected(files, slow, { inheritedTest: test ?? undefined });
+    expect([again.test?.part, again.jobs.map(isWhole)]).toEqual([test?.part, [false]]);
+  });
+
+  it("is refused for that, and tried in no other spelling, if a part hangs too", async () => {
+    const { result, jobs } = await inspected(files, late);
+    expect(new Set(jobs.map(({ command }) => command)).size).toBe(1);
+    expect(result).toMatchObject({
+      timedOut: true,
+      because: expect.stringContaining("after 600 s"),
+    });
+  });
+});
+
+it("shows the options of Quorum's own with which a command failed", async () => {
+  const files = { ...scripts({ test: "vitest" }), "a.test.js": "" };
+  const { result } = await inspected(files, () => ended("Error: unknown option", 1));
+  expect(result).toMatchObject({
+    because: expect.stringMatching(
+      /^`vitest` on the base: it ended with exit code 1: Error: unknown option\..*run --no-coverage/u,
+    ),
+  });
+});
+
+it.each<[number | undefined, number | null, number]>([
+  [undefined, 3, 120],
+  [undefined, 280, 1120],
+  [300, 280, 300],
+  [10, 3, 10],
+  [300, null, 900],
+])("with testSeconds %s and a base of %s s, tests get %s s", (testSeconds, base, seconds) => {
+  const measured = base ? { time: { baseMs: base * 1000, limitMs: 0 } } : { isSlow: true as const };
+  const test = { command: "t", source: "s", build: null, ...measured };
+  expect(testLimitMs({ testSeconds }, test)).toBe(seconds * 1000);
+});
+
+describe("the part for a change", () => {
+  const filesFor = (files: Record<string, string>, changed: string, charsMax: number) => {
+    const tree = treeOf(files);
+    const change = { base: tree, tree, changed: [pathAt(changed)] };
+    return partFor(change, null, { command: "t", charsMax }).files;
+  };
+
+  it("has the nearest files that fit, with those whose helpers they import", () => {
+    const files = {
+      "tests/test_a.py": "import other",
+      "tests/test_b.py": "import cart",
+      "tests/test_cart.py": "from test_z import make",
+      "tests/test_z.py": "",
+    };
+    expect(filesFor(files, "shop/cart.py", 1)).toEqual(["tests/test_cart.py", "tests/test_z.py"]);
+    expect(filesFor(files, "shop/cart.py", 40)).toContain("tests/test_b.py");
+    expect(filesFor(files, "shop/cart.py", 40)).not.toContain("tests/test_a.py");
+  });
+
+  it("keeps a Go package whole", () => {
+    const files = { "a/x_test.go": "package a", "b/x_test.go": "package b", "b/y_test.go": "" };
+    expect(filesFor(files, "b/cart.go", 1)).toEqual(["b/x_test.go", "b/y_test.go"]);
+  });
+});
