@@ -2,15 +2,16 @@
 import { no, ok } from "../core/kernel.ts";
 import type { Install } from "../core/project/tooling.ts";
 import { installsOf } from "../core/verify/dependencies.ts";
-import type { Project, Sandbox, SandboxJob } from "../core/verify/sandboxing.ts";
+import type { PrepareFailure, Project, Sandbox, SandboxJob } from "../core/verify/sandboxing.ts";
 import { hold, layerIn } from "./install/cache.ts";
 import { environmentOf } from "./install/install.ts";
 import { cacheKey, openInstaller } from "./install/installer.ts";
 import { runOnline } from "./install/online.ts";
 import { routesFor } from "./install/registries.ts";
 import type { InstallSettings } from "./install/settings.ts";
+import { unavailable } from "./job.ts";
 import { libraryInstall, libraryInstalls, withLibraryFiles, withoutLibrary } from "./library.ts";
-import { combined, type Provision, type Workshop } from "./provision.ts";
+import { combined, type HostingOptions, type Provision, type Workshop } from "./provision.ts";
 import { type Browser, openBrowser } from "./services/browser.ts";
 import { openServices } from "./services/services.ts";
 import { aborted } from "./supervise.ts";
@@ -29,6 +30,13 @@ function refreshed(job: SandboxJob): SandboxJob {
   return { ...job, setup: all.map((step) => `(${step}\n)`).join(" && ") };
 }
 
+/** A toolchain that is missing, or has another version, is the likely cause of a failed install. */
+function withLacks(failure: PrepareFailure, lacks: readonly PrepareFailure[]): PrepareFailure {
+  const all = [...lacks, failure];
+  const because = all.map((one) => one.because).join(" ");
+  return { ...failure, because, lasting: all.every(({ lasting }) => lasting) };
+}
+
 const routesOf = (settings: InstallSettings, project: Project, registries: readonly string[]) =>
   routesFor(
     settings.registries,
@@ -41,9 +49,9 @@ async function planFor(
   settings: InstallSettings,
   checkout: string,
   project: Project,
-  browser: Browser,
+  { browser, ...options }: HostingOptions & { readonly browser: Browser },
 ) {
-  const host = await workshop.host(project);
+  const host = await workshop.host(project, options);
   const all = installsOf(project);
   const missing = all.filter((install) => !host.covers(install));
   const covered = all.filter((install) => !missing.includes(install));
@@ -77,8 +85,8 @@ export function openProjects(
 ): Required<Pick<Sandbox, "run" | "prepare">> {
   const installer = openInstaller(workshop, settings);
   const [serve, browserOf] = [openServices(workshop, settings), openBrowser(workshop.folder)];
-  const plan = (project: Project) =>
-    planFor(workshop, settings, checkout, project, browserOf(project));
+  const plan = (project: Project, options?: HostingOptions) =>
+    planFor(workshop, settings, checkout, project, { ...options, browser: browserOf(project) });
 
   /** A library that cannot be installed stops no job: the repository may have its own copy. */
   async function library(job: SandboxJob, project: Project, releases: (() => void)[]) {
@@ -96,7 +104,11 @@ export function openProjects(
 
   return {
     async prepare(project, signal) {
-      const { host, browser, missing, tasks, taskOf } = await plan(project);
+      const { host, browser, missing, tasks, taskOf } = await plan(project, {
+        signal,
+        isRetried: true,
+      });
+      if (host.failure !== null) return no(host.failure);
       const [lines, warnings] = [
         [...host.lines, ...browser.lines],
         [...host.warnings, ...browser.warnings],
@@ -108,7 +120,7 @@ export function openProjects(
       for (const { key } of [...tasks, ...libraries]) installer.forget(key);
       for (const { key, task } of tasks) {
         const result = await installer.obtain(key, task, signal);
-        if (!result.ok) return no(result.error);
+        if (!result.ok) return no(withLacks(result.error, host.lacks));
         const { manager, source } = task.install;
         lines.push(
           `install: ${manager}, from ${source}${result.value.isCached ? " (cached)" : ""}`,
@@ -123,9 +135,10 @@ export function openProjects(
     async run(given) {
       const job = withLibraryFiles(given);
       if (job.project === undefined) return workshop.run(job, combined());
-      const { host, browser, covered, tasks } = await plan(job.project);
+      const { host, browser, covered, tasks } = await plan(job.project, { signal: job.signal });
       const served = await serve(job.project, { isRetried: false, signal: job.signal });
       if (job.signal?.aborted) return aborted;
+      if (host.failure?.lasting === false) return unavailable(host.failure.because);
       if (served.failure?.lasting === false) return { kind: "unavailable", ...served.failure };
       const provisions: Partial<Provision>[] = [
         host.provision,

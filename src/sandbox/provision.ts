@@ -62,6 +62,16 @@ export interface Hosted extends Prepared {
   readonly provision: Provision;
   /** Whether the checkout already has what this install would add. */
   covers(install: Install): boolean;
+  /** The warnings about toolchains that are missing, which may explain why an install fails. */
+  readonly lacks: readonly PrepareFailure[];
+  /** Why the recipe's packages are missing. */
+  readonly failure: PrepareFailure | null;
+}
+
+export interface HostingOptions {
+  readonly signal?: JobSignal | undefined;
+  /** Tries again to get what was missing for earlier jobs. */
+  readonly isRetried?: boolean;
 }
 
 export interface CondaRequest {
@@ -76,6 +86,8 @@ export interface CondaRequest {
   };
   /** Each is `name` or `name=version`; any other text is refused. */
   readonly packages?: readonly string[] | undefined;
+  /** Leaves out the packages that these depend on. */
+  readonly isAlone?: boolean | undefined;
 }
 
 export interface CondaEnvironment {
@@ -85,6 +97,8 @@ export interface CondaEnvironment {
   readonly prefix: string;
   /** Of the main package. */
   readonly version: string | null;
+  /** Of every package in it, by name. */
+  readonly versions: ReadonlyMap<string, string>;
   readonly isCached: boolean;
 }
 
@@ -112,6 +126,6 @@ export interface Workbench {
 
 /** The sandbox as the code that prepares projects sees it. */
 export interface Workshop extends Workbench {
-  host(project: Project, signal?: JobSignal): Promise<Hosted>;
+  host(project: Project, options?: HostingOptions): Promise<Hosted>;
   readonly conda: Conda;
 }

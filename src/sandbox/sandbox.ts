@@ -126,7 +126,11 @@ function assemble(
   const bench = { run: holdingMounts(runner.run), owner, folder: stage.folder };
   const conda = wanted.conda ?? openConda(bench, stage, wanted.install);
   const { node = process.execPath, env = process.env, local = null, workflow = null } = wanted;
-  const host = openHost(stage, bench, { node: realpathSync(node), env, local, workflow });
+  const host = openHost(
+    stage,
+    { ...bench, conda },
+    { node: realpathSync(node), env, local, workflow },
+  );
   const workshop: Workshop = { ...bench, host, conda };
   const projects = openProjects(workshop, wanted.install, local?.path);
   const test = () => selfTest(projects, wanted.arch, stage.folder);

@@ -33,9 +33,10 @@ interface Access {
   readonly signal: JobSignal | undefined;
 }
 
-const hourMs = 3_600_000;
+/** A package that was missing may appear, so a lasting failure is not remembered for longer. */
+const failureLifeMs = 10 * 60_000;
 /** The index is large, and is read only for an environment that is not in the cache. */
-const indexLifeMs = 7 * 24 * hourMs;
+const indexLifeMs = 7 * 24 * 60 * 60_000;
 const packagesMax = 50;
 const searchResult = z.object({
   result: z.object({ pkgs: z.array(z.object({ version: z.string() })) }),
@@ -87,7 +88,7 @@ export function openConda(
   const channel = openChannel(bench, stage, settings);
 
   async function provide(request: CondaRequest, access: Access): Outcome<CondaEnvironment> {
-    const { label, main } = request;
+    const { label, main, isAlone = false } = request;
     const specs = parseSpecs(request.packages ?? []);
     if (!specs.ok) return specs;
     const name = main && parseSpec(main.name);
@@ -100,7 +101,7 @@ export function openConda(
     let versions: Result<readonly string[], PrepareFailure> | undefined;
     for (const [index, range] of ranges.entries()) {
       const preferred = (index > 0 ? nearby : null) ?? main?.preferred ?? "*";
-      const key = keyOf(access.scope, prefix, name, range, preferred, specs.value);
+      const key = keyOf(access.scope, prefix, name, range, preferred, specs.value, isAlone);
       const cached = await channel.find(key);
       if (cached !== null) return ok(await environmentIn(cached, prefix, name, true));
       const all = [...specs.value];
@@ -112,7 +113,8 @@ export function openConda(
         all.unshift(spec);
       }
       const source = [...(name ? [`${name} ${range}`] : []), ...specs.value].join(", ");
-      const made = await channel.create(key, micromamba.createCommand(prefix, all), source, access);
+      const command = micromamba.createCommand(prefix, all, isAlone);
+      const made = await channel.create(key, command, source, access);
       return made.ok ? ok(await environmentIn(made.value, prefix, name, false)) : made;
     }
     if (versions?.ok === false) return versions;
@@ -155,11 +157,14 @@ async function environmentIn(
   isCached: boolean,
 ): Promise<CondaEnvironment> {
   const mount = mountOf(entry, micromamba.results.environment, prefix);
-  const records = main === undefined ? [] : await readdir(join(mount.from, "conda-meta"));
-  const installed = records.map((file) => /^(.+)-([^-]+)-[^-]+\.json$/u.exec(file) ?? []);
-  const version = installed.find(([, name]) => name === main)?.[2] ?? null;
+  const versions = new Map<string, string>();
+  for (const file of await readdir(join(mount.from, "conda-meta"))) {
+    const [, name, version] = /^(.+)-([^-]+)-[^-]+\.json$/u.exec(file) ?? [];
+    if (name !== undefined && version !== undefined) versions.set(name, version);
+  }
+  const version = (main && versions.get(main)) ?? null;
   const provision = combined({ mounts: [mount], path: [`${prefix}/bin`] });
-  return { provision, prefix, version, isCached };
+  return { provision, prefix, version, versions, isCached };
 }
 
 /** The client, the index, each search and each environment are one install each. */
@@ -182,8 +187,7 @@ function openChannel(bench: Workbench, stage: Pick<Stage, "reachable">, settings
     mounts: readonly Mount[],
     { routes, signal }: Access,
   ): Outcome<string> {
-    // The installer remembers a lasting failure, but the channel and the settings of a mirror change.
-    if (Date.now() - forgottenAt > hourMs) {
+    if (Date.now() - forgottenAt > failureLifeMs) {
       for (const one of tried) installer.forget(one);
       tried.clear();
       forgottenAt = Date.now();

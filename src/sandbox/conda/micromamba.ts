@@ -8,11 +8,12 @@ import type { Spec } from "./versions.ts";
 
 export const channel = "https://conda.anaconda.org/conda-forge/";
 
-const builds = {
-  x64: ["linux-64", "8761c382127e6363bd9e0a2451aa3ef90d071a79133f736e2f759a3bf13040dd"],
-  arm64: ["linux-aarch64", "e705ffeed90ce0659eb546e4b1e1028c9eaf0bc9cc854867b19ac5ce0ba5852f"],
+const checksums = {
+  "linux-64": "8761c382127e6363bd9e0a2451aa3ef90d071a79133f736e2f759a3bf13040dd",
+  "linux-aarch64": "e705ffeed90ce0659eb546e4b1e1028c9eaf0bc9cc854867b19ac5ce0ba5852f",
 } as const;
-const [platform, sha256] = builds[process.arch === "arm64" ? "arm64" : "x64"];
+export const platform = process.arch === "arm64" ? "linux-aarch64" : "linux-64";
+const sha256 = checksums[platform];
 const version = "2.9.0";
 
 /** The release that is fetched unless the operator names a program. */
@@ -50,7 +51,7 @@ const micromamba = (verb: string): string =>
   `MAMBA_ROOT_PREFIX=/w/root MAMBA_USE_SHARDED_REPODATA=false ${insideClient} ${verb} --no-rc ` +
   `--override-channels --channel ${channel.slice(0, -1)} --ssl-verify "$SSL_CERT_FILE"`;
 
-export const indexCommand = `${micromamba("search")} --json micromamba >/dev/null`;
+export const indexCommand = `${micromamba("search")} no-such-package`;
 
 /** The index is read-only, because a package's Python runs while an environment is made. */
 const withIndex = (verb: string, rest: string): string =>
@@ -65,9 +66,9 @@ export const searchCommand = (name: Spec): string =>
   withIndex("search", `--json ${shellWord(name)} >${results.search}`);
 
 /** @param prefix where jobs will have it: packages hold their own path. */
-export function createCommand(prefix: string, specs: readonly Spec[]): string {
+export function createCommand(prefix: string, specs: readonly Spec[], isAlone: boolean): string {
   const places = `--prefix /w/${results.environment} --relocate-prefix ${prefix}`;
-  const options = `--yes --quiet --skip-run-link-scripts ${places}`;
+  const options = `--yes --skip-run-link-scripts ${isAlone ? "--no-deps " : ""}${places}`;
   const create = withIndex("create", `${options} ${specs.map(shellWord).join(" ")}`);
   // Jobs may run as other users than the one who owns the files.
   return `${create} && chmod -R a+rX ${results.environment}`;

@@ -1,6 +1,7 @@
 // The toolchains that can be chosen by version: where they are installed, and which parts jobs see.
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { platform } from "../conda/micromamba.ts";
 
 interface Kit {
   readonly title: string;
@@ -28,11 +29,30 @@ interface Kit {
   /** Programs beside it that must come before Quorum's own on PATH. */
   readonly companions?: readonly string[];
   readonly env?: (root: string) => Readonly<Record<string, string>>;
+  /** Absent if it is not taken from conda-forge. */
+  readonly conda?: CondaKit;
+}
+
+interface CondaKit {
+  readonly name: string;
+  /** Newer versions are taken only on request, because many packages and plugins lag behind. */
+  readonly preferred?: string;
+  /** Leaves out its dependencies, which are another toolchain. */
+  readonly isAlone?: boolean;
+  readonly packages?: readonly string[];
+  /** Packages that it needs on a host without a C compiler. */
+  readonly linker?: readonly string[];
+  /** Variables for a host that has one. */
+  readonly withCompiler?: Readonly<Record<string, string>>;
+  /** The installation's folder below the environment's, if that exists. */
+  readonly root?: string;
 }
 
 /** The defaults of version managers' variables, below the home folder. */
 export const homes: Readonly<Record<string, string>> = {
   ASDF_DATA_DIR: ".asdf",
+  BUN_INSTALL: ".bun",
+  DENO_INSTALL: ".deno",
   FNM_DIR: ".local/share/fnm",
   GOPATH: "go",
   GRADLE_USER_HOME: ".gradle",
@@ -65,6 +85,26 @@ const kits: Readonly<Record<string, Kit>> = {
     locate: ["node", "-p", "process.execPath"],
     parts: ["bin/{npm,npx}", "include/node", "lib/node_modules/npm", libraries],
     companions: ["npm", "npx"],
+    conda: { name: "nodejs", preferred: "<=24" },
+  },
+  bun: {
+    title: "Bun",
+    plugins: ["bun"],
+    places: ["$BUN_INSTALL"],
+    version: "--version",
+    locate: ["bun", "-p", "process.execPath"],
+    parts: [],
+    aliases: ["bunx"],
+    conda: { name: "bun" },
+  },
+  deno: {
+    title: "Deno",
+    plugins: ["deno"],
+    places: ["$DENO_INSTALL"],
+    version: "--version",
+    locate: ["deno", "eval", "console.log(Deno.execPath())"],
+    parts: [],
+    conda: { name: "deno" },
   },
   python3: {
     title: "Python",
@@ -77,6 +117,7 @@ const kits: Readonly<Record<string, Kit>> = {
     globals: /^site-packages\/(?!pip\b)|^test\/(?!support|__init__)|\.opt-\d\.pyc$/u,
     packages: "lib/python*/site-packages",
     aliases: ["python"],
+    conda: { name: "python", preferred: "<=3.13" },
   },
   go: {
     title: "Go",
@@ -94,6 +135,7 @@ const kits: Readonly<Record<string, Kit>> = {
     versionIn: (root) => /^go1\S+/u.exec(readFileSync(join(root, "VERSION"), "utf8"))?.[0] ?? "",
     locate: ["go", "env", "GOROOT"],
     parts: ["bin/gofmt", "pkg/{tool,include,linux_*}", "{src,lib,go.env,VERSION}"],
+    conda: { name: "go-nocgo", withCompiler: { CGO_ENABLED: "1", CC: "cc", CXX: "c++" } },
   },
   cargo: {
     title: "Rust",
@@ -102,6 +144,7 @@ const kits: Readonly<Record<string, Kit>> = {
     version: "--version",
     locate: ["rustc", "--print", "sysroot"],
     parts: ["bin/{cargo-*,clippy-driver,rustc,rustdoc,rustfmt}", "lib/rustlib", libraries],
+    conda: { name: "rust", linker: ["c-compiler"] },
   },
   java: {
     title: "Java",
@@ -117,6 +160,7 @@ const kits: Readonly<Record<string, Kit>> = {
           )?.[1] ?? ""),
     parts: ["bin/*", "{lib,jre,jmods,include,release}", "conf/{security,logging.properties}"],
     env: (root) => ({ JAVA_HOME: root }),
+    conda: { name: "openjdk", preferred: "<=21", root: "lib/jvm" },
   },
   mvn: {
     title: "Maven",
@@ -125,6 +169,7 @@ const kits: Readonly<Record<string, Kit>> = {
     version: "--version",
     versionIn: jar("maven-core"),
     parts: ["bin/*", "{boot,lib}", "conf/logging"],
+    conda: { name: "maven", preferred: "3", isAlone: true },
   },
   gradle: {
     title: "Gradle",
@@ -137,6 +182,7 @@ const kits: Readonly<Record<string, Kit>> = {
     version: "--version",
     versionIn: jar("gradle-launcher"),
     parts: ["lib"],
+    conda: { name: "gradle", isAlone: true },
   },
   ruby: {
     title: "Ruby",
@@ -147,6 +193,12 @@ const kits: Readonly<Record<string, Kit>> = {
     parts: ["bin/{gem,bundle,bundler,rake,rspec}", "lib/ruby", "include/ruby*", libraries],
     system: ["/var/lib/gems"],
     packages: "lib/ruby/gems",
+    // It compiles gems with conda-forge's compilers. These packages hide none of the host's.
+    conda: {
+      name: "ruby",
+      preferred: "<=3",
+      packages: [`gcc_${platform}`, `gxx_${platform}`, "make"],
+    },
   },
   php: {
     title: "PHP",
@@ -163,6 +215,7 @@ const kits: Readonly<Record<string, Kit>> = {
     places: [],
     version: "--version",
     parts: ["bin/ctest", "share/cmake*", libraries],
+    conda: { name: "cmake", preferred: "<=3", linker: ["c-compiler", "cxx-compiler", "make"] },
   },
 };
 

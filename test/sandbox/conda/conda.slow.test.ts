@@ -1,0 +1,191 @@
+// Toolchains and packages that the host lacks, from a channel on a listener of the test's own.
+import { chmodSync, readdirSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { assert } from "../../../src/core/kernel.ts";
+import type { Recipe } from "../../../src/core/recipe/recipe.ts";
+import type { Project } from "../../../src/core/verify/sandboxing.ts";
+import { channel, pinned } from "../../../src/sandbox/conda/micromamba.ts";
+import type { InstallSettings } from "../../../src/sandbox/install/settings.ts";
+import { write } from "../../cli/halves.ts";
+import { scratch } from "../install/registry.ts";
+import { job, projectWith, treeOf } from "../job.ts";
+import { finished, isolates, opened } from "../opened.ts";
+import { micromamba, printing, tinyChannel } from "./channel.ts";
+
+const nodes = ["2.0.0", "3.1.0", "3.2.0", "5.0.0", "6.0.0"].map((version) =>
+  printing("nodejs", version, "node"),
+);
+
+const projectOf = (
+  recipe: Omit<Recipe, "source">,
+  files: Record<string, string> = {},
+): Project => ({
+  ...projectWith(treeOf({ "README.md": "", ...files })),
+  install: { scripts: false },
+  recipe: { source: "ci.yml", ...recipe },
+});
+
+/** On a host with Node 2.0.0, besides the system's and Quorum's own. */
+async function open(install: InstallSettings) {
+  const home = scratch();
+  write(home, { "node/bin/node": "#!/bin/sh\necho host 2.0.0" });
+  chmodSync(join(home, "node/bin/node"), 0o755);
+  const sandbox = await opened({ install, env: { HOME: home, PATH: `${home}/node/bin` } });
+  onTestFinished(() => sandbox.close());
+  const { prepare } = sandbox;
+  assert(prepare !== undefined, "the sandbox prepares projects");
+  return {
+    prepare,
+    output: async (project: Project, command: string) =>
+      finished(await sandbox.run(job(command, { project }))).output,
+  };
+}
+
+describe.skipIf(!isolates || micromamba === undefined)("conda-forge", () => {
+  it("gives the version that is asked for, read-only, and later needs no channel", async () => {
+    const { settings, requests } = await tinyChannel(nodes);
+    const project = projectOf({ toolchains: { node: "3" } });
+    const first = await open(settings());
+    expect(await first.prepare(project)).toEqual({
+      ok: true,
+      value: {
+        lines: ["toolchain: Node 3.2.0 from conda-forge (ci.yml asks for 3)"],
+        warnings: [],
+      },
+    });
+    expect(await first.output(project, "node; touch /opt/conda/node/bin/x")).toMatch(
+      /^node 3\.2\.0\n.*Read-only file system/u,
+    );
+    requests.length = 0;
+    const second = await open(settings({ QUORUM_MICROMAMBA: "/usr/bin/false" }));
+    expect(await second.output({ ...project, id: "other/one" }, "node")).toBe("node 3.2.0\n");
+    expect(requests).toEqual([]);
+  });
+
+  it("is not asked if the host has the version, or for a run of an earlier release", async () => {
+    const { settings, requests } = await tinyChannel(nodes);
+    const { output } = await open(settings());
+    const tree = treeOf({ "package.json": "{}", ".nvmrc": "3" });
+    const earlier = { ...projectWith(tree), install: { scripts: false } };
+    expect(await output(earlier, "node -v")).not.toContain("3.2.0");
+    const stated = projectOf(
+      { toolchains: { node: "2" } },
+      { "package.json": "{}", ".nvmrc": "3" },
+    );
+    expect(await output(stated, "node")).toBe("host 2.0.0\n");
+    const disabled = {
+      ...projectOf({ toolchains: { node: "3" } }),
+      install: projectWith(tree).install,
+    };
+    expect(await output(disabled, "node -v")).not.toContain("3.2.0");
+    expect(requests).toEqual([]);
+  });
+
+  it("gives the nearest version with a warning, and reads the index once", async () => {
+    const { settings, requests } = await tinyChannel(nodes);
+    const { prepare, output } = await open(settings());
+    const project = projectOf({ toolchains: { node: "3.4.1" } });
+    const prepared = await prepare(project);
+    expect(prepared.ok && prepared.value.warnings[0]).toContain(
+      "ci.yml asks for Node 3.4.1, which was not found; tests run with 3.2.0.",
+    );
+    expect(await output(project, "node")).toBe("node 3.2.0\n");
+    const asked = requests.map(({ method, url }) => `${method} ${url}`);
+    expect(asked.filter((one) => one === "GET /noarch/repodata.json.zst")).toHaveLength(1);
+  });
+
+  it("falls back on the host during an outage, and tries again for the next run", async () => {
+    const { settings, state } = await tinyChannel(nodes);
+    const { prepare, output } = await open(settings());
+    const project = projectOf({ toolchains: { node: "3" } });
+    state.status = 408;
+    const prepared = await prepare(project);
+    expect(prepared.ok && prepared.value.warnings.join()).toMatch(
+      /asks for Node 3, which was not found; tests run with .*registry is unavailable/u,
+    );
+    expect(await prepare(projectOf({ packages: ["nodejs"] }))).toMatchObject({
+      error: { lasting: false },
+    });
+    state.status = 200;
+    await prepare(project);
+    expect(await output(project, "node")).toBe("node 3.2.0\n");
+  });
+
+  it("makes an environment again after it was evicted", async () => {
+    const { settings, cache } = await tinyChannel(nodes);
+    const { output } = await open(settings());
+    const project = projectOf({ toolchains: { node: "5" } });
+    expect(await output(project, "node")).toBe("node 5.0.0\n");
+    for (const name of readdirSync(cache)) rmSync(join(cache, name), { recursive: true });
+    expect(await output(project, "node")).toBe("node 5.0.0\n");
+  });
+
+  it("lets installs and tests find packages, which hide no toolchain and run no script", async () => {
+    const files = {
+      "bin/sign-config": "#!/bin/sh\necho PREFIX_PLACEHOLDER\n",
+      "bin/.libsign-post-link.sh": "exit 1\n",
+      "include/sign.h": "#define SIGN 7\n",
+      "lib/pkgconfig/sign.pc": "Name: sign\nDescription: sign\nVersion: 1.2\n",
+    };
+    const { settings } = await tinyChannel([
+      ...nodes,
+      printing("pkg-config", "1"),
+      { name: "libsign", version: "1.2", files, depends: ["nodejs"] },
+      { name: "libsign", version: "2.0", files },
+    ]);
+    const { prepare, output } = await open(settings());
+    const project = projectOf({
+      toolchains: { node: "2" },
+      packages: ["libsign=1"],
+      install: { download: "sign-config >found", files: [] },
+    });
+    const prepared = await prepare(project);
+    expect(prepared.ok && prepared.value.lines).toContain("packages: libsign 1.2 from conda-forge");
+    const command = "cat found; node; cat $CPATH/sign.h; ls $LD_LIBRARY_PATH/pkgconfig";
+    expect(await output(project, command)).toBe(
+      "/opt/conda/packages\nhost 2.0.0\n#define SIGN 7\nsign.pc\n",
+    );
+  });
+
+  it.each([
+    ["other::libsign", /"other::libsign" is not a conda-forge package/u],
+    ["absent", /packages are missing.*absent.*does not exist/u],
+  ])("refuses the package %s", async (name, because) => {
+    const { prepare } = await open((await tinyChannel(nodes)).settings());
+    const error = { because: expect.stringMatching(because), lasting: true };
+    expect(await prepare(projectOf({ packages: [name] }))).toMatchObject({ error });
+  });
+
+  it.each([
+    ["QUORUM_MICROMAMBA is off", { QUORUM_MICROMAMBA: "off" }],
+    ["QUORUM_PUBLIC_REGISTRIES is 0", { QUORUM_REGISTRIES_PATH: "" }],
+  ])("a refusal names program, version and remedy if %s", async (cause, env) => {
+    const { settings, requests } = await tinyChannel([printing("bun", "0.5.0")]);
+    const { prepare } = await open(settings(env));
+    const install = { download: "exit 127", files: [] };
+    const prepared = await prepare(projectOf({ toolchains: { bun: "0.5" }, install }));
+    expect(prepared.ok || prepared.error.because).toMatch(
+      new RegExp(`ci.yml asks for Bun 0.5, which was not found.*${cause}.*Install Bun on`, "u"),
+    );
+    expect(requests).toEqual([]);
+  });
+
+  it("shares nothing with a repository that may not read the mirror", async () => {
+    const { settings } = await tinyChannel(nodes, { repositories: ["octo/*"] });
+    const { output } = await open(settings());
+    const project = projectOf({ toolchains: { node: "3" } });
+    expect(await output(project, "node")).toBe("node 3.2.0\n");
+    expect(await output({ ...project, id: "other/one" }, "node -v")).not.toContain("3.2.0");
+  });
+
+  it("refuses a downloaded micromamba that has another checksum", async () => {
+    const { settings, served } = await tinyChannel(nodes);
+    served.set(pinned.url.slice(channel.length - 1), "something else");
+    const { prepare } = await open(settings({ QUORUM_MICROMAMBA: "" }));
+    const prepared = await prepare(projectOf({ packages: ["nodejs"] }));
+    expect(prepared.ok || prepared.error.because).toMatch(
+      /does not have the SHA-256 checksum.*set QUORUM_MICROMAMBA/u,
+    );
+  });
+});
