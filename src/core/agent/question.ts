@@ -55,7 +55,8 @@ export function within(asked: Asked, charsMax: number): Asked {
 
 export interface Terms {
   readonly nonce: string;
-  readonly variant: number;
+  /** Null for an agent that is the only one for its question. */
+  readonly variant: number | null;
   /** Null where their number is not limited. */
   readonly replies: number | null;
   /** None where the agent can only look things up. */
@@ -81,7 +82,8 @@ export function opening(asked: Asked, { nonce, variant, replies, tools }: Terms)
     `To answer, ${how} a line ANSWER (short notes may precede it), then:\n${form}`,
   ];
   const shown = sections.filter(([, text]) => text.trim() !== "");
-  const own = [angle ?? [], habits[variant % variants] ?? []].flat().join(" ");
+  const habit = variant === null ? undefined : habits[variant % variants];
+  const own = [angle ?? [], habit ?? []].flat().join(" ");
   const user = [...shown.map((one) => quoted(one, nonce)), own].join("\n");
   return {
     system: system.join("\n\n"),

@@ -8,6 +8,7 @@ import { fencedIn, handedIn, readReply, type Answered, type Handed } from "./rep
 const tools = {
   shell: { parameter: "command", description: "Runs a bash command in the repository." },
   edit: { parameter: "edits", description: "Applies edits in the form that starts with @@." },
+  try: { parameter: "recipe", description: "Installs and runs the tests by a recipe in YAML." },
   answer: { parameter: "answer", description: "Hands in your answer." },
 } as const;
 
@@ -20,8 +21,17 @@ export const toolsOffered = (names: readonly ToolName[]): NonNullable<Prompt["to
     return { name, description, parameters: { type: "object", properties, required: [parameter] } };
   });
 
+const setupToolsText =
+  "try runs a recipe from nothing and shows the result. answer does the same, and ends your work " +
+  "if the recipe is accepted, so answer at once where the cause is plain. shell runs a command " +
+  "in a scratch copy with the environment of the last recipe, at first the detected one; a " +
+  "command that starts with the word `online` also reaches the registries. Nothing that you do " +
+  "there becomes part of a recipe. Every reply costs money: do all that you can in one, with " +
+  "short output. Without tool calls, write a line SHELL or TRY and a fenced block.";
+
 /** What a prompt says about the tools. */
 export function toolsText(names: readonly ToolName[]): string {
+  if (names.includes("try")) return setupToolsText;
   const edits = names.includes("edit");
   return [
     "shell runs a command in your own copy of the repository, with dependencies and no network.",
@@ -40,7 +50,7 @@ export function toolsText(names: readonly ToolName[]): string {
 export type Use =
   | Handed
   | { readonly kind: "shell"; readonly command: string }
-  | { readonly kind: "edit"; readonly text: string }
+  | { readonly kind: "edit" | "try"; readonly text: string }
   | { readonly kind: "requests"; readonly lines: readonly string[] }
   | { readonly kind: "invalid"; readonly problem: string };
 
@@ -83,7 +93,8 @@ function useOf(tool: ToolName, text: string): Use {
         ? { kind: "invalid", problem: "The command is empty, or holds a null byte." }
         : { kind: "shell", command: text };
     case "edit":
-      return { kind: "edit", text };
+    case "try":
+      return { kind: tool, text };
     case "answer": {
       const hasHead = /^\W*ANSWER\b/u.test(text);
       const hasMode = /^(?:as it is|anew)\b/u.test(text);
@@ -98,7 +109,7 @@ function readWritten(reply: string, offered: readonly ToolName[]): readonly Use[
   const preamble: string[] = [];
   let closer: RegExp | null = null;
   for (const line of reply.split(/\r?\n/u)) {
-    const head = /^[#*` ]{0,8}(?:(SHELL|EDIT)[:*` ]*$|(ANSWER)\b)/u.exec(line);
+    const head = /^[#*` ]{0,8}(?:(SHELL|EDIT|TRY)[:*` ]*$|(ANSWER)\b)/u.exec(line);
     const tool = offered.find((one) => one === (head?.[1] ?? head?.[2])?.toLowerCase());
     const isInside = closer !== null || parts.at(-1)?.tool === "answer";
     if (tool && !isInside) parts.push({ tool, lines: tool === "answer" ? [line] : [] });

@@ -1,21 +1,13 @@
 // The actions of an election: drawing a sample and observing a version of the code.
-import { thinkingUsedUp } from "../../core/agent/reply.ts";
 import type { ActionOf } from "../../core/run/action.ts";
-import { keyOf } from "../../core/run/action-table.ts";
-import { replacementsFor } from "../../core/run/election/models.ts";
 import { openRounds } from "../../core/run/mend/remarks.ts";
 import { isAmendment } from "../../core/run/review/begin.ts";
-import { dueIn } from "../../core/run/next.ts";
 import { preparedFiles } from "../../core/run/unit/packages.ts";
 import { usesSandbox } from "../../core/run/unit/plan.ts";
 import type { ActionContext, Outcome } from "./context.ts";
+import { openCalls, replacesModels } from "./calls.ts";
 import { dutyOf } from "../../core/run/whole/scope.ts";
-import { drawFor } from "../agent/draws.ts";
-import { needsRaisedLimit, withRaisedLimit } from "../agent/output-limit.ts";
-import { call, mustWait } from "../budget/model-call.ts";
-import { Aborted } from "../loop/abort.ts";
 import { withFiles } from "../tree/prepared.ts";
-import { OutsideError } from "../ports.ts";
 import { withUnseenImages } from "../../core/run/election/samples.ts";
 
 /**
@@ -25,16 +17,11 @@ import { withUnseenImages } from "../../core/run/election/samples.ts";
  */
 export async function sample(
   action: ActionOf<"sample">,
-  { run, loaded, ports, agents, trees, images, sandbox, spending, signal }: ActionContext,
+  context: ActionContext,
 ): Outcome<"sample"> {
+  const { run, ports, agents, trees, images, sandbox } = context;
   const { unit, attempt, task } = action;
-  const names = replacementsFor(loaded.run, agents.models);
-  if (names) {
-    // All samples that are due get here, and start again once the first has recorded it.
-    if (!loaded.noted.some(({ kind }) => kind === "modelsReplaced"))
-      spending.charge(loaded, { kind: "modelsReplaced", at: ports.clock.now(), names });
-    return [];
-  }
+  if (replacesModels(context)) return [];
   const isVoting = unit !== null && run.units[unit]?.phase.kind === "voting";
   const files = isVoting ? preparedFiles(run, unit) : [];
   const tree = withFiles(await trees.start(run, action.onto, unit), files);
@@ -47,36 +34,9 @@ export async function sample(
     images: shown,
     sandbox: usesSandbox(run) ? sandbox : null,
   };
-  const key = keyOf(action);
-  const drawn = drawFor(loaded.run, action, agents.models);
-  const windowTokens = ports.model.windowTokens?.(drawn.how) ?? null;
-  const blind = new Set<string>();
-  const onStep = (step: string): void => {
-    if (loaded.steps.has(action)) loaded.steps.set(action, step);
-  };
-  const own = { windowTokens, saved: loaded.conversations.of(key), onStep };
-  const answer = await agents.sample(action, { ...place, ...own }, async (prompt) => {
-    signal.throwIfAborted();
-    const sent = () => (loaded.raisedLimits.has(drawn.model) ? withRaisedLimit(prompt) : prompt);
-    // Nothing is awaited between this check and the reservation in `call`.
-    while (mustWait(sent(), drawn.how, unit, loaded, ports)) {
-      await loaded.headroom.released(signal);
-      signal.throwIfAborted();
-    }
-    if (!dueIn(loaded.run, unit ?? "run").some((one) => one.key === key)) throw new Aborted();
-    const wasRaised = loaded.raisedLimits.has(drawn.model);
-    const reply = await call(sent(), drawn, unit, loaded, ports, spending, signal);
-    if (!wasRaised && needsRaisedLimit(prompt, reply)) {
-      loaded.raisedLimits.add(drawn.model);
-      const name = agents.models[drawn.how.model] ?? "the model";
-      const cause = `${name}: ${thinkingUsedUp(prompt.outputTokensMax)}`;
-      throw new OutsideError(`${cause}; it is now ${sent().outputTokensMax}`, { outcome: "none" });
-    }
-    if (reply.kind === "answered" && reply.imagesLeftOut)
-      blind.add(agents.models[drawn.how.model] ?? "");
-    return reply;
-  });
-  const sample = { role: task.role, round: task.round, n: task.n, model: drawn.model, answer };
+  const { call, model, blind, ...own } = openCalls(action, context);
+  const answer = await agents.sample(action, { ...place, ...own }, call);
+  const sample = { role: task.role, round: task.round, n: task.n, model, answer };
   const unseen = blind.size + lost.length > 0 && { unseenImages: { models: [...blind], lost } };
   return [{ kind: "answered", at: ports.clock.now(), unit, attempt, sample, ...unseen }];
 }

@@ -1,7 +1,6 @@
 // One agent's conversation: it uses its tools until an answer passes its check. Money and the
 // model's window bound it, and it is saved at each step, so that no reply is bought twice.
-import { commandLimitMs } from "../../core/verify/time-limits.ts";
-import type { Turn } from "../../core/agent/prompt.ts";
+import type { About, Image, Turn } from "../../core/agent/prompt.ts";
 import { opening, quoted, within, type Section, type Terms } from "../../core/agent/question.ts";
 import { spoiled, type Answered, type Handed } from "../../core/agent/reply.ts";
 import { readUses, toolsOffered, type ToolName, type Use } from "../../core/agent/tools.ts";
@@ -9,14 +8,19 @@ import { withinWindow } from "../../core/agent/window.ts";
 import { clipped } from "../../core/clip.ts";
 import { lookUp } from "../../core/context/requests.ts";
 import { digest } from "../../core/digest.ts";
+import type { Config } from "../../core/config/config.ts";
 import type { Answer, Spoiled } from "../../core/election/election.ts";
 import { allSections } from "../../core/run/spec/shown.ts";
 import { isSectionRequest, lookUpSections } from "../../core/spec/outline.ts";
+import type { Tree } from "../../core/tree.ts";
+import { commandLimitMs } from "../../core/verify/time-limits.ts";
+import { messagesOf } from "../budget/tokens.ts";
+import { OutsideError } from "../ports.ts";
 import { treeDigest } from "../tree/trees.ts";
-import type { Call } from "./agents.ts";
+import { tooLong, type Call, type Workplace } from "./agents.ts";
 import { guideSection, malformed, type Checked, type Context, type Job } from "./job.ts";
 import { openDraft, type Draft } from "./draft.ts";
-import { runCommand, type Workspace } from "./workspace.ts";
+import { runCommand, type Shell, type Workspace } from "./workspace.ts";
 
 /** Answers that the author of a large unit may hand in; each costs a run of the tests. */
 const answersMax = 6;
@@ -28,6 +32,37 @@ const repeatsMax = 3;
 const repliesMaxEver = 250;
 const charsPerRequest = 5000;
 const outputCharsMax = 16_000;
+const charsPerToken = 3.6;
+/** No question fits into fewer characters. */
+const roomMin = 5000;
+
+/** Any result of a conversation. */
+interface Kinded {
+  readonly kind: string;
+}
+
+/** A job, whether or not it belongs to an election. */
+export interface Dialogue<Result = Kinded> extends Omit<Job, "task" | "check" | "finish"> {
+  check(reply: Handed): Checked<Result> | Promise<Checked<Result>>;
+  /** The tool `try`, which the agent gets in place of `edit`. */
+  tryRecipe?(text: string): Promise<{ readonly text: string; readonly hasFailed: boolean }>;
+  /** Whether the next reply is the last, after so many with tools. */
+  mustAnswer?(replies: number): boolean;
+}
+
+/** What a conversation knows besides its job. */
+interface Surroundings extends Pick<Workplace, "saved" | "onStep"> {
+  readonly about: About;
+  readonly limits: Config["limits"];
+  /** Characters that the whole conversation may hold. */
+  readonly room: number;
+  readonly sandbox: Shell | null;
+  readonly guides?: Section;
+  readonly images?: readonly Image[];
+  lookUp(lines: readonly string[], files: Tree, charsMax: number): Promise<string>;
+}
+
+type OwnTerms = Pick<Terms, "nonce" | "variant"> & { readonly workspace: string };
 
 /** All that is saved of a conversation. */
 interface Progress {
@@ -37,8 +72,8 @@ interface Progress {
   /** A reply that is paid for, and not yet carried out. */
   pending: Answered | null;
   /** The last answer that was read, and the last one that counts. */
-  last: Answer | null;
-  usable: Answer | null;
+  last: Kinded | null;
+  usable: Kinded | null;
   repliesLeft: number;
   answersLeft: number;
   malformed: number;
@@ -49,8 +84,8 @@ interface Progress {
 }
 
 interface Conversation {
-  readonly job: Job;
-  readonly context: Context;
+  readonly job: Dialogue;
+  readonly context: Surroundings;
   readonly nonce: string;
   readonly tools: readonly ToolName[];
   readonly draft: Draft;
@@ -61,13 +96,53 @@ interface Conversation {
   readonly progress: Progress;
 }
 
-/** Talks until an answer passes its check or no reply is left; the last usable one stands. */
-export async function converse(
-  job: Job,
-  context: Context,
-  terms: Pick<Terms, "nonce" | "variant"> & { readonly workspace: string },
+/**
+ * Calls `work` with the characters that its conversation may hold. Where the model's window is not
+ * known, what exceeds it goes on in less room.
+ */
+export async function inShrinkingRoom<T>(
+  tokens: number,
   call: Call,
-): Promise<Answer> {
+  work: (room: number, call: Call) => Promise<T>,
+): Promise<T> {
+  let sentChars = Infinity;
+  const measured: Call = (prompt) => {
+    sentChars = messagesOf(prompt).reduce((sum, { content }) => sum + content.length, 0);
+    return call(prompt);
+  };
+  for (let room = tokens * charsPerToken; ; room = Math.min(room / 2, sentChars * 0.75)) {
+    room = Math.max(room, roomMin);
+    try {
+      return await work(room, measured);
+    } catch (error) {
+      if (!(error instanceof OutsideError) || error.cause !== tooLong || room <= roomMin)
+        throw error;
+    }
+  }
+}
+
+/** The conversation of a sample in an election. */
+export function converse(job: Job, context: Context, terms: OwnTerms, call: Call): Promise<Answer> {
+  const { run, unit, tree, images = [] } = context;
+  const surroundings: Surroundings = {
+    ...context,
+    about: { task: job.task, unit, part: run.started.parent?.title ?? null, tree },
+    limits: run.started.config.limits,
+    ...(!job.opening && { guides: guideSection(job.task, context) }),
+    // Short prompts do not have the issue, and readers of a specification have only its start.
+    images: job.opening || job.task.role === "reading" ? [] : images,
+    lookUp: (lines, files, charsMax) => serveRequests(lines, files, context, charsMax),
+  };
+  return converseIn<Answer>(job, surroundings, terms, call);
+}
+
+/** Talks until an answer passes its check or no reply is left; the last usable one stands. */
+export async function converseIn<Result extends Kinded>(
+  job: Dialogue<Result>,
+  context: Surroundings,
+  terms: OwnTerms,
+  call: Call,
+): Promise<Result | Spoiled> {
   const { prompt, ...talk } = await begin(job, context, terms);
   const { progress, workspace } = talk;
   const save = () => context.saved?.save(JSON.stringify(progress));
@@ -80,7 +155,7 @@ export async function converse(
         await save();
       }
       const end = await takeTurn(progress.pending, talk);
-      if (end) return end;
+      if (end) return end as Result | Spoiled;
       progress.pending = null;
       await save();
     }
@@ -90,28 +165,27 @@ export async function converse(
 }
 
 /** The first messages, the tools, and the progress that was saved, if any. */
-async function begin(job: Job, context: Context, terms: Parameters<typeof converse>[2]) {
-  const { run, unit, tree, room, sandbox } = context;
-  const { limits } = run.started.config;
+async function begin(job: Dialogue, context: Surroundings, terms: OwnTerms) {
+  const { about, limits, room, sandbox, images = [] } = context;
   const { repliesMax, outputTokensMax } = limits;
   const replies = repliesMax === undefined ? null : Math.ceil(repliesMax * job.effort);
-  const draft = job.draft ?? openDraft(job.tree?.() ?? tree);
+  const draft = job.draft ?? openDraft(job.tree?.() ?? about.tree);
   const mayRun = sandbox !== null && !job.opening && !job.readsOnly && replies !== 1;
   const workspace = mayRun
     ? { name: terms.workspace, draft, sandbox, limitSeconds: commandLimitMs(limits) / 1000 }
     : null;
-  const own: ToolName[] = job.draft ? ["shell", "edit", "answer"] : ["shell", "answer"];
-  const tools = mayRun ? own : [];
+  const own: ToolName[] = job.tryRecipe ? ["try"] : job.draft ? ["edit"] : [];
+  const tools: ToolName[] = mayRun ? ["shell", ...own, "answer"] : [];
   // The guides have room of their own, so that neither they nor the code are cut for the other.
-  const guides: Section = job.opening ? ["", ""] : guideSection(job.task, context);
+  const guides = context.guides ?? ["", ""];
   const asked = within(job.asked, room * 0.9);
   const first =
-    job.opening?.(terms.variant) ??
+    job.opening?.(terms.variant ?? 0) ??
     opening({ ...asked, sections: [guides, ...asked.sections] }, { ...terms, replies, tools });
   const prompt = {
-    about: { task: job.task, unit, part: run.started.parent?.title ?? null, tree },
+    about,
     ...first,
-    ...imagesFor(job, context),
+    ...(images.length > 0 && { images }),
     ...(mayRun && { tools: toolsOffered(tools) }),
     outputTokensMax,
   };
@@ -143,14 +217,10 @@ function restore(fresh: Progress, json: string | null): Progress {
   return { ...saved, memory: fresh.memory };
 }
 
-/** Short prompts do not have the issue, and readers of a specification have only its start. */
-const imagesFor = ({ opening: own, task }: Job, { images = [] }: Context) =>
-  own || task.role === "reading" || images.length === 0 ? {} : { images };
-
 /** Carries out one reply and adds its turn. @returns the answer, where the conversation ends. */
-async function takeTurn(sample: Answered, talk: Conversation): Promise<Answer | null> {
+async function takeTurn(sample: Answered, talk: Conversation): Promise<Kinded | null> {
   const { progress, job, nonce, context } = talk;
-  const uses = readUses(sample, talk.tools, context.run.started.config.limits.outputTokensMax);
+  const uses = readUses(sample, talk.tools, context.limits.outputTokensMax);
   const { results, checked } =
     "kind" in uses ? { results: [], checked: unusable(uses, talk) } : await useTools(uses, talk);
   const isRepeated = checked ? countAnswer(checked, progress) : false;
@@ -164,7 +234,7 @@ async function takeTurn(sample: Answered, talk: Conversation): Promise<Answer | 
     told.push(`${quoted(["problem", problem], nonce)}\n${next}`);
   }
   const isLastChance = checked?.malformed === true && progress.malformed === malformedMax;
-  if (isLastChance) progress.repliesLeft = 1;
+  if (isLastChance || job.mustAnswer?.(progress.used.length)) progress.repliesLeft = 1;
   const notes = [
     !checked && isLooping(progress) ? "You are repeating yourself." : "",
     repliesNote(progress, context),
@@ -187,14 +257,17 @@ function turnOf(sample: Answered, reply: string, told: string[], notes: string[]
   return { reply, calls, ...(sample.native && { native: sample.native }), feedback };
 }
 
-function repliesNote({ repliesLeft }: Progress, { run }: Context): string {
+function repliesNote({ repliesLeft }: Progress, { limits }: Surroundings): string {
   if (repliesLeft === 1) return "One reply is left, and it must be the answer.";
-  const isLimited = run.started.config.limits.repliesMax !== undefined;
+  const isLimited = limits.repliesMax !== undefined;
   return isLimited ? `${repliesLeft} replies are left.` : "";
 }
 
 /** Records a checked answer. @returns whether it is the same draft with the same failure again. */
-function countAnswer({ answer, malformed: isUnread }: Checked, progress: Progress): boolean {
+function countAnswer(
+  { answer, malformed: isUnread }: Checked<Kinded>,
+  progress: Progress,
+): boolean {
   if (isUnread) {
     progress.malformed += 1;
     return false;
@@ -207,7 +280,7 @@ function countAnswer({ answer, malformed: isUnread }: Checked, progress: Progres
   return isRepeated;
 }
 
-function unusable({ flag, cause }: Spoiled, { tools }: Conversation): Checked {
+function unusable({ flag, cause }: Spoiled, { tools }: Conversation): Checked<never> {
   if (flag === "refusal" || flag === "filter") return { answer: spoiled(flag, cause) };
   const checked = malformed(cause, flag);
   if (flag !== "truncation" || !tools.includes("edit")) return checked;
@@ -247,7 +320,7 @@ async function useTools(uses: readonly Use[], talk: Conversation) {
 }
 
 /** An author who will not stop working is asked again, and then its workspace is its answer. */
-async function withoutAnswer({ progress, job, draft }: Conversation): Promise<Checked> {
+async function withoutAnswer({ progress, job, draft }: Conversation): Promise<Checked<Kinded>> {
   const hasWork = job.draft !== undefined && draft.toolUses() > 0;
   return hasWork && progress.malformed > 0
     ? job.check({ kind: "answer", body: "", mode: "as it is" })
@@ -255,7 +328,7 @@ async function withoutAnswer({ progress, job, draft }: Conversation): Promise<Ch
 }
 
 async function useTool(use: Use, talk: Conversation, charsMax: number) {
-  const { context, draft, workspace, progress } = talk;
+  const { job, context, draft, workspace, progress } = talk;
   if (use.kind === "shell" && workspace) {
     context.onStep?.(`runs ${clipped(use.command.trim().replace(/\s+/gu, " "), 80)}`);
     const { hasRun } = progress;
@@ -268,22 +341,28 @@ async function useTool(use: Use, talk: Conversation, charsMax: number) {
     const problem = draft.applyText(use.text);
     return { text: problem ?? "Applied.", hasFailed: problem !== null };
   }
+  if (use.kind === "try" && job.tryRecipe) return job.tryRecipe(use.text);
   if (use.kind === "requests") {
     context.onStep?.("reads");
-    return { text: await serveRequests(use.lines, talk, charsMax), hasFailed: false };
+    const files = workspace ? draft.tree() : (job.tree?.() ?? context.about.tree);
+    return { text: await context.lookUp(use.lines, files, charsMax), hasFailed: false };
   }
   return { text: use.kind === "invalid" ? use.problem : "There is no such tool.", hasFailed: true };
 }
 
 /** Look-ups, which need no sandbox: in the files, and in the sections of a specification. */
-async function serveRequests(lines: readonly string[], talk: Conversation, charsMax: number) {
-  const { read, tree, run } = talk.context;
+async function serveRequests(
+  lines: readonly string[],
+  files: Tree,
+  context: Context,
+  charsMax: number,
+) {
+  const { read, tree, run } = context;
   const asked = run.spec ? lines.filter(isSectionRequest) : [];
   const others = lines.filter((line) => !asked.includes(line));
   const share = (Math.min(charsMax, 60_000) * asked.length) / lines.length;
   const sections =
     asked.length > 0 ? `${lookUpSections(asked, allSections(run, tree), share)}\n\n` : "";
   const chars = Math.min(charsMax - sections.length, charsPerRequest * (lines.length + 2));
-  const files = talk.workspace ? talk.draft.tree() : (talk.job.tree?.() ?? tree);
   return sections + (await read(files, (sources) => lookUp(others, sources, chars)));
 }

@@ -49,18 +49,23 @@ export interface Drawn {
  * when a person has to act before the model can be used, or when it is not configured any more.
  * @param names the configured models, with at least one of the run's.
  */
-export function drawFor(run: Run, action: ActionOf<"sample">, names: readonly string[]): Drawn {
+export function drawFor(
+  run: Run,
+  action: ActionOf<"sample" | "testBase">,
+  names: readonly string[],
+): Drawn {
   const { started } = run;
-  const { n } = action.task;
+  // The setup agent works alone and explores, like the author of the first brief.
+  const { role, n } = action.kind === "sample" ? action.task : ({ role: "brief", n: 0 } as const);
   const key = keyOf(action);
-  const own = modelForRole(started, action.task.role) ?? modelOf(started, n);
+  const own = modelForRole(started, role) ?? modelOf(started, n);
   const model = workingModel(run, key, own, names);
   const how = {
     model: names.indexOf(started.models[model]?.name ?? ""),
     variant: variantOf(started, n) % variants,
     temperature: temperatureOf(variantOf(started, n), roundOf(started, n)),
     seed: seedOf(`${started.seed}/${key}`),
-    effort: efforts[action.task.role],
+    effort: efforts[role],
   };
   return { how, model };
 }

@@ -10,7 +10,7 @@ import type { Unit } from "../../core/brief/plan.ts";
 import { requirementsText, unitText } from "../../core/brief/text.ts";
 import { excerpts } from "../../core/context/excerpts.ts";
 import type { Sources } from "../../core/context/look.ts";
-import type { Answer } from "../../core/election/election.ts";
+import type { Answer, Spoiled } from "../../core/election/election.ts";
 import type { Task } from "../../core/election/task.ts";
 import type { Syntax } from "../../core/patch/syntax.ts";
 import type { Run } from "../../core/run/state.ts";
@@ -38,9 +38,9 @@ export interface Context extends Workplace {
 
 export type UnitContext = Context & { readonly index: number; readonly unit: Unit };
 
-export interface Checked {
+export interface Checked<Result = Answer> {
   /** What the sample comes to if nothing better follows. */
-  readonly answer: Answer;
+  readonly answer: Result | Spoiled;
   /** What failed, and what the agent can do about it; absent where the answer is final. */
   readonly feedback?: { readonly problem: string; readonly next: string };
   /** The reply could not be read at all. */
@@ -72,7 +72,7 @@ export interface Job {
 }
 
 /** A reply that is not in the form. */
-export const malformed = (problem: string, flag = "format"): Checked => ({
+export const malformed = (problem: string, flag = "format"): Checked<never> => ({
   answer: spoiled(flag, problem),
   feedback: {
     problem,

@@ -9,21 +9,19 @@ import { isTestPath } from "../../core/redflag/paths.ts";
 import { keyOf } from "../../core/run/action-table.ts";
 import { variantOf } from "../../core/run/election/origin.ts";
 import { affectedTests } from "../../core/verify/affected.ts";
-import { messagesOf } from "../budget/tokens.ts";
 import { changesBetween } from "../tree/trees.ts";
-import { tooLong, type Agents, type Call } from "./agents.ts";
+import type { Agents } from "./agents.ts";
 import { mayStartProject } from "../../core/run/starter.ts";
 import { starterJob } from "./starter.ts";
 import { openIndexes, type Indexes } from "../tree/indexes.ts";
 import { isBranchVersion } from "../../core/whole/round.ts";
 import { observeBranch } from "./whole/checks.ts";
 import { conformanceJob } from "./whole/conformance.ts";
-import { OutsideError } from "../ports.ts";
 import { inTurns, type Turns } from "../tree/turns.ts";
 import { observe, reviewJob, scriptJob } from "./behaviour.ts";
 import { approvalJob, briefJob } from "./brief.ts";
 import { codeJob } from "./code.ts";
-import { converse } from "./converse.ts";
+import { converse, inShrinkingRoom } from "./converse.ts";
 import { refusedUnasked } from "./contracts.ts";
 import type { Context, Job } from "./job.ts";
 import { withEnvironmentComplaint } from "./environment.ts";
@@ -33,10 +31,6 @@ import { shortened } from "./short.ts";
 import { testsJob } from "./tests.ts";
 import { readingJob } from "./reading.ts";
 import { measureStrength } from "../contract/strength.ts";
-
-const charsPerToken = 3.6;
-/** No question fits into fewer characters. */
-const roomMin = 5000;
 
 /**
  * @param turns when others have theirs while code is read.
@@ -77,14 +71,7 @@ export function openAgents(
         workspace: digest(`${started.seed} ${started.run} ${keyOf(action)}`),
       };
       const tokens = conversationTokens(started.config, place.windowTokens ?? null);
-      // Where the window is not known, what exceeds it goes on in less room.
-      let sentChars = Infinity;
-      const measured: Call = (prompt) => {
-        sentChars = messagesOf(prompt).reduce((sum, { content }) => sum + content.length, 0);
-        return call(prompt);
-      };
-      for (let room = tokens * charsPerToken; ; room = Math.min(room / 2, sentChars * 0.75)) {
-        room = Math.max(room, roomMin);
+      return inShrinkingRoom(tokens, call, async (room, measured) => {
         const context = { ...place, index, unit, syntax, read, room };
         const own = index !== null && unit ? { ...context, index, unit } : null;
         const refused = own && task.role === "code" ? await refusedUnasked(own) : null;
@@ -92,14 +79,9 @@ export function openAgents(
         const usual = await jobOf(task, context);
         if (usual === null) return { kind: "script", text: "" };
         const job = withEnvironmentComplaint(own ? withRemarks(usual, own) : usual, context);
-        try {
-          const answer = await converse(job, context, terms, measured);
-          return job.finish?.(answer) ?? answer;
-        } catch (error) {
-          if (!(error instanceof OutsideError) || error.cause !== tooLong || room <= roomMin)
-            throw error;
-        }
-      }
+        const answer = await converse(job, context, terms, measured);
+        return job.finish?.(answer) ?? answer;
+      });
     },
   };
 }

@@ -5,10 +5,12 @@ import type { SandboxOutcome } from "../../core/verify/sandboxing.ts";
 import { ran, type RunSandbox } from "../verification/sandbox.ts";
 import type { Draft } from "./draft.ts";
 
+export type Shell = Pick<RunSandbox, "shell" | "release">;
+
 export interface Workspace {
   readonly name: string;
   readonly draft: Draft;
-  readonly sandbox: RunSandbox;
+  readonly sandbox: Shell;
   readonly limitSeconds: number;
   /** The lines of the latest output that was cut, so that a slow command need not run again. */
   cut?: readonly string[];
