@@ -98,6 +98,6 @@ async function engineOpener(
     const { model, close } = chosen.open(given.days);
     const ports = { ...given, clock, sandbox, model: guarded(model) };
     const frame = { ports, agents, log, watch, pace, models, seed, pushUnverified };
-    return { ...openRuns(frame), close };
+    return { ...openRuns({ ...frame, hasSetupAgent: !chosen.isBook }), close };
   };
 }

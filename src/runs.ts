@@ -42,6 +42,8 @@ interface Frame {
   readonly seed: string | null;
   /** Whether code that no sandbox ran may be pushed; absent where nothing is refused for that. */
   readonly pushUnverified?: boolean;
+  /** Whether the model can set a repository up, which no answer book can. */
+  readonly hasSetupAgent?: boolean;
   readonly watch?: Watcher;
   /** Earlier runs for the estimate, newest first; by default those of the journal. */
   readonly costs?: readonly CostRecord[];
@@ -68,6 +70,7 @@ export function openRuns(frame: Frame): { readonly engine: Engine; readonly runs
       return {
         sandboxed,
         ...(sandboxed && config.test === null && { detectsTests: true }),
+        ...(sandboxed && frame.hasSetupAgent && { hasSetupAgent: true }),
         strata: strataOf(used.length),
         models: used,
         ...(unitCosts.length > 0 ? { unitCosts } : {}),

@@ -16,6 +16,7 @@ export interface JobModel {
   readonly names: readonly string[];
   /** Fixed for a book; null draws one for each run. */
   readonly seed: string | null;
+  readonly isBook?: true;
   /** `close` returns what was reserved and not spent. */
   readonly open: (days: DayStore) => { readonly model: Model; readonly close: () => void };
 }
@@ -45,5 +46,10 @@ async function bookModel(file: string, seed: string): Promise<Result<JobModel, r
   const book = await readBook(file);
   if (!book.ok) return no(book.error.map((mistake) => `The answer book: ${mistake}`));
   const model = openBook({ book: book.value, seed, syntax: await openSyntax() });
-  return ok({ names: ["book"], seed, open: () => ({ model, close: () => undefined }) });
+  return ok({
+    names: ["book"],
+    seed,
+    isBook: true,
+    open: () => ({ model, close: () => undefined }),
+  });
 }

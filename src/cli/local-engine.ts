@@ -23,6 +23,8 @@ export interface LocalSettings {
   readonly reading?: Reading;
   /** Absent for the demo and for answer books, whose runs say nothing about real costs. */
   readonly costs?: CostHistory;
+  readonly setups?: Ports["setups"];
+  readonly hasSetupAgent?: boolean;
   /** The test command in place of the repository's own; null = as configured there. */
   readonly test: string | null;
   /** A limit in place of the repository's own. */
@@ -58,12 +60,13 @@ export async function openLocalEngine(
     journal,
     model: work.model,
     sandbox: work.sandbox,
+    setups: work.setups,
     repository,
   };
   const agents = openAgents(syntax, turns, work.models, indexes);
-  const { models, seed } = work;
+  const { models, seed, hasSetupAgent = false } = work;
   const log = quietAfterFailure(terminalLog("error"), () => failed);
-  const frame = { ports, agents, log, pace: localPace, models, seed, watch };
+  const frame = { ports, agents, log, pace: localPace, models, seed, watch, hasSetupAgent };
   const { engine, runs } = openRuns({ ...frame, costs: work.costs?.read() ?? [] });
   return { engine, runs: withOverrides(runs, work) };
 }

@@ -13,6 +13,7 @@ import type { Review } from "../core/report/terminal/review.ts";
 import { openReviews } from "./reviews.ts";
 import { findingLines } from "../core/report/findings.ts";
 import { retiredNote } from "../core/report/headline.ts";
+import { setupCostText } from "../core/report/terminal/activity.ts";
 import { oneLine } from "../core/report/terminal/live.ts";
 import { openJournal } from "../sqlite/journal.ts";
 import type { Ports } from "../engine/ports.ts";
@@ -119,6 +120,9 @@ function watching(work: LocalWork, host: Host, onIdle: (run: Run) => void) {
     if (event.kind === "resumed" && isWhole) said.add(estimateLines(run)[0] ?? "");
     const found = event.kind === "rehearsed" && isWhole ? event.findings : undefined;
     const hasProverLines = event.kind === "rehearsed" && event.provers !== undefined;
+    if (event.kind === "rehearsed" && run.setupSpend) {
+      work.say(`setup agent: ${setupCostText(run.setupSpend)}`);
+    }
     if ((found || hasProverLines) && work.hasShownFindings) return;
     const lines = found ? findingLines(found) : [lineOf(event, run, host), ...overview(event, run)];
     for (const line of [...lines, ...materialLines(run), ...(isWhole ? estimateLines(run) : [])]) {

@@ -21,6 +21,7 @@ import type { Sources } from "./material/sources.ts";
 import type { PastReader } from "./risk/past.ts";
 import { redact } from "./secrets.ts";
 import type { Sandbox } from "../core/verify/sandboxing.ts";
+import type { Setup } from "../core/verify/setup.ts";
 
 export interface Clock {
   now(): Instant;
@@ -258,6 +259,14 @@ export interface Repository {
   readonly advisories?: (query: AdvisoryQuery) => Promise<readonly Advisory[]>;
 }
 
+/** What setup agents have found out about one repository. */
+export interface KnownSetups {
+  /** Newest first. */
+  read(): Promise<readonly Setup[]>;
+  /** Never throws. */
+  keep(setup: Setup): void;
+}
+
 export interface Ports {
   readonly clock: Clock;
   readonly journal: Journal;
@@ -267,6 +276,8 @@ export interface Ports {
   repository(ref: RepositoryRef): Repository;
   /** What repositories spend on each day; absent: counted until the process ends. */
   readonly days?: DayStore;
+  /** For a command whose journal has no earlier runs; absent: those of the journal. */
+  readonly setups?: KnownSetups | undefined;
   /** How many repositories are worked on, and how many polled, at once; absent: all. */
   readonly repositoriesAtOnce?: number;
   /** For metrics and traces. */

@@ -17,6 +17,7 @@ export interface Where extends News {
 interface Terms {
   readonly sandboxed: boolean;
   readonly detectsTests?: true;
+  readonly hasSetupAgent?: true;
   readonly strata: number;
   readonly models: readonly ModelTerm[];
   readonly unitCosts?: readonly UnitCost[];

@@ -55,7 +55,12 @@ export function openWork({ github, own, log, metrics, traces }: Service, parts: 
   };
   const ports = observer.ports(given, agents.models);
   const frame = { ports, agents, log, pace: githubPace, models: agents.models, seed: null };
-  const { engine, runs } = openRuns({ ...frame, pushUnverified, watch: observer.watch });
+  const { engine, runs } = openRuns({
+    ...frame,
+    pushUnverified,
+    hasSetupAgent: true,
+    watch: observer.watch,
+  });
   const [store, tryOut] = [parts.takeovers, tryOutIn(ports.sandbox)];
   const home = { store, journal, days, engine, pushUnverified, pace: githubPace, tryOut };
   const waiting = metrics.handling(pausedInbox(parts.inbox, github.paused));

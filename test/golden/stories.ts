@@ -18,6 +18,7 @@ import { brokenLater, later, measuring } from "../engine/measuring.ts";
 import { minute, stage, type Play, type Stage } from "../engine/stage.ts";
 import { referring } from "../engine/material/referring.ts";
 import { caching } from "../engine/caching.ts";
+import { needy } from "../engine/setup/needy.ts";
 import { followed } from "./followed.ts";
 import { eventsOf } from "./golden.ts";
 import { tidied } from "./tidied.ts";
@@ -139,6 +140,9 @@ export const stories: Readonly<Record<string, Story>> = {
     ),
   material: () => played(referring(), 22_000),
   ...tidied,
+  "setup-agent": () => played(needy(undefined, { plan: parted, inner }).play),
+  "setup-failed": () =>
+    played(needy(["ANSWER\ngiveUp: no idea"], { terms: { ciRoute: "none" } }).play),
   plain: () => played({}),
   "cached-input": () => played({ plan: { units: [unit("u1")] }, model: caching }),
   "under-way": () => played({ plan: diamond }, 22_000),

@@ -89,6 +89,8 @@ function body({ task, unit }: About, wish: string, flawed: boolean): string {
   // What cannot be seen would spoil code.
   const note = wish === "" ? "" : `// ${wish.replace(unseen, " ").trim()}\n`;
   switch (task.role) {
+    case "setup":
+      return `giveUp: ${wish}`;
     case "reading":
       return `section: 1\nsummary: ${wish}`;
     case "brief":
@@ -148,6 +150,8 @@ function waysOf({ task, tree, unit }: About, goal: Goal, good: string): readonly
   const field = (key: string, value: string): string =>
     good.replace(new RegExp(`^${key}: .*`, "m"), () => `${key}: ${value}`);
   switch (task.role) {
+    case "setup":
+      return [good];
     case "reading":
       return [field("summary", wish)];
     case "brief":

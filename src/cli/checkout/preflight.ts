@@ -1,13 +1,19 @@
 // Tests the base before a run starts, because even the model's self-check is paid for.
 import { asksQuestion } from "../../core/brief/issue.ts";
-import { ok } from "../../core/kernel.ts";
+import { no, ok } from "../../core/kernel.ts";
 import { findingLines } from "../../core/report/findings.ts";
 import { flat } from "../../core/report/markdown.ts";
 import { projectText } from "../../core/report/target.ts";
 import type { Tree } from "../../core/tree.ts";
-import type { Sandbox, SandboxOutcome } from "../../core/verify/sandboxing.ts";
+import type {
+  PrepareFailure,
+  Project,
+  Sandbox,
+  SandboxOutcome,
+} from "../../core/verify/sandboxing.ts";
 import { findVerifiers } from "../../engine/verification/verifiers.ts";
 import { jobKey } from "../../engine/verification/sandbox.ts";
+import { openLocalSetups } from "../setups.ts";
 import { Refusal } from "../verb.ts";
 import type { Checkout } from "./checkout.ts";
 import { readScoped, type Scope } from "./project.ts";
@@ -26,7 +32,8 @@ export function stoppable(sandbox: Sandbox, stop: AbortSignal): Sandbox {
 }
 
 /**
- * Throws Refusal if no command can verify changes, unless the issue may need only an answer.
+ * Throws Refusal if no command can verify changes, unless a setup agent may find one or the issue
+ * may need only an answer.
  * @param test the value of `--test`.
  * @param meanwhile is called when tests start.
  * @returns what was found, and a sandbox that gives the run these outcomes instead of repeating the
@@ -38,21 +45,29 @@ export async function preflight(
   sandbox: Sandbox,
   stop: AbortSignal,
   meanwhile: (base: Tree) => void,
-): Promise<{ readonly lines: readonly string[]; readonly sandbox: Sandbox }> {
+): Promise<{
+  readonly lines: readonly string[];
+  readonly sandbox: Sandbox;
+  readonly needsSetup?: true;
+}> {
   const { project, settings, notes } = await readScoped(checkout, scope, test);
-  const outcomes = new Map<string, SandboxOutcome>();
-  const recording: Sandbox = {
-    ...sandbox,
-    async run(job) {
-      const outcome = await sandbox.run(job);
-      outcomes.set(jobKey(job), outcome);
-      return outcome;
-    },
-  };
-  const result = await findVerifiers(project, settings, stoppable(recording, stop), {
-    trying: () => meanwhile(project.base.tree),
-  });
+  const { recording, replaying } = openReplay(sandbox);
+  const result = await findVerifiers(
+    project,
+    settings,
+    stoppable(recording, stop),
+    { trying: () => meanwhile(project.base.tree) },
+    { known: openLocalSetups(checkout) },
+  );
   if (result.kind === "empty") return { lines: [], sandbox };
+  const named = settings.project ? [`project: ${projectText(settings.project)}`] : [];
+  if (result.shortfall !== undefined) {
+    const lines = [
+      `detection is not enough: ${flat(result.shortfall, 1500)}`,
+      "a setup agent will look for a recipe within the run's budget; later runs reuse it",
+    ];
+    return { lines: [...named, ...lines], sandbox: replaying, needsSetup: true };
+  }
   const mayAnswer = result.kind === "unusable" && scope.issue && asksQuestion(scope.issue);
   if (result.kind !== "found" && result.kind !== "proofs" && !mayAnswer) {
     const because = flat(result.because, 1500).replace(/\.$/u, "");
@@ -64,16 +79,48 @@ export async function preflight(
       ].join("\n"),
     );
   }
-  const run: Sandbox["run"] = async (job) => {
-    const key = outcomes.size === 0 || job.workspace ? "" : jobKey(job);
-    const known = outcomes.get(key);
-    outcomes.delete(key);
-    return known ?? sandbox.run(job);
-  };
-  const named = settings.project ? [`project: ${projectText(settings.project)}`] : [];
   const lines =
     result.kind === "found"
       ? findingLines(result.findings)
       : ("lines" in result ? result.lines : []).map((line) => flat(line, 500));
-  return { lines: [...named, ...lines], sandbox: { ...sandbox, run } };
+  return { lines: [...named, ...lines], sandbox: replaying };
+}
+
+/** `replaying` gives each outcome and each failed install of `recording` once more. */
+function openReplay(sandbox: Sandbox) {
+  const outcomes = new Map<string, SandboxOutcome>();
+  const failures = new Map<string, PrepareFailure>();
+  const keyOf = ({ recipe, folder }: Project): string => JSON.stringify([recipe, folder]);
+  const prepare: NonNullable<Sandbox["prepare"]> = async (...given) =>
+    (await sandbox.prepare?.(...given)) ?? ok({ lines: [], warnings: [] });
+  function take<T>(from: Map<string, T>, key: string): T | undefined {
+    const known = from.get(key);
+    from.delete(key);
+    return known;
+  }
+  const recording: Sandbox = {
+    ...sandbox,
+    async run(job) {
+      const outcome = await sandbox.run(job);
+      outcomes.set(jobKey(job), outcome);
+      return outcome;
+    },
+    async prepare(project, signal) {
+      const prepared = await prepare(project, signal);
+      if (!prepared.ok && prepared.error.lasting) failures.set(keyOf(project), prepared.error);
+      return prepared;
+    },
+  };
+  const replaying: Sandbox = {
+    ...sandbox,
+    async run(job) {
+      const key = outcomes.size === 0 || job.workspace ? "" : jobKey(job);
+      return take(outcomes, key) ?? sandbox.run(job);
+    },
+    async prepare(project, signal) {
+      const failure = take(failures, keyOf(project));
+      return failure ? no(failure) : prepare(project, signal);
+    },
+  };
+  return { recording, replaying };
 }

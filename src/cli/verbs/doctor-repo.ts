@@ -1,6 +1,7 @@
 // `doctor --repo`: what a run would find out about a repository, printed as it becomes known.
 import { lstatSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import type { Config } from "../../core/config/config.ts";
 import { settingsPaths } from "../../core/config/file.ts";
 import { settingsWith, staysDetected } from "../../core/config/write.ts";
 import { decodeText } from "../../core/encoding.ts";
@@ -30,6 +31,7 @@ import { noCodeText } from "../../core/report/starter.ts";
 import type { Prepared, Project, Sandbox } from "../../core/verify/sandboxing.ts";
 import { namesWith, shown, trialOf, type Findings, type Trial } from "../../core/verify/trial.ts";
 import { listed } from "../../core/verify/verdict.ts";
+import type { AboutSetup, SetupMeans } from "../../engine/setup/tests.ts";
 import type { Inspection } from "../../engine/verification/inspect.ts";
 import { findVerifiers, type Verifiers } from "../../engine/verification/verifiers.ts";
 import { openCheckout, settingsOf, type Checkout } from "../checkout/checkout.ts";
@@ -38,18 +40,25 @@ import { needLinux, openLocalSandbox, readScoped } from "../checkout/project.ts"
 import { provisionsOf } from "../checkout/provisions.ts";
 import { interruptible } from "../interrupt.ts";
 import { numberOf, textOf } from "../numbers.ts";
-import { Refusal, type Values } from "../verb.ts";
+import { withDoctorsMeans } from "../setups.ts";
+import { Misuse, Refusal, type Values } from "../verb.ts";
 import { needGit } from "../versions.ts";
 
 /** Since the process started. By then the command has ended, or says what it waits for. */
 const quickMs = 9000;
 
-/** @returns 0 if a run could verify changes, else 1. Throws Refusal. Calls no model. */
+/** @returns 0 if a run could verify changes, else 1. Throws Refusal. Only `--model` costs money. */
 export const doctorRepo = (repo: string, values: Values): Promise<number> =>
   interruptible(async (interrupt) => {
     needLinux();
     interrupt.next("The same command continues with the installs that finished.");
     const runs = numberOf(values, "runs", { min: 1, max: 100, whole: true }, 0);
+    const model = textOf(values, "model");
+    if (model !== null && model !== "openai") {
+      throw new Misuse(
+        `--model is "openai", not "${model}": no answer book can set a repository up.`,
+      );
+    }
     needGit();
     const checkout = openCheckout(repo);
     const [test, name] = [textOf(values, "test"), textOf(values, "project")];
@@ -65,7 +74,10 @@ export const doctorRepo = (repo: string, values: Values): Promise<number> =>
       const read = await readScoped(checkout, { project: name }, test);
       screen.show(...projectRows(read.settings.project, others));
       screen.show(...read.notes.map((note) => ({ name: "note", text: flat(note, 800) })));
-      const result = await examine({ checkout, ...read, runs, screen }, interrupt.signal);
+      const result = await examine(
+        { checkout, ...read, runs, screen, hasModel: model !== null },
+        interrupt.signal,
+      );
       const findings = result.kind === "found" ? result.findings : null;
       if (findings && values["write"]) {
         const detected = testCandidates(read.project.base.tree, settingsOf(checkout));
@@ -125,7 +137,9 @@ function openScreen(isJson: boolean) {
 interface Examination {
   readonly checkout: Checkout;
   readonly project: Project;
-  readonly settings: TestSettings;
+  readonly settings: Config & TestSettings;
+  /** Whether a setup agent may be paid. */
+  readonly hasModel: boolean;
   /** 0: up to three, if they are quick. */
   readonly runs: number;
   readonly screen: ReturnType<typeof openScreen>;
@@ -149,10 +163,24 @@ async function examine(examination: Examination, stop: AbortSignal): Promise<Ver
   screen.doing("starting the sandbox");
   const sandbox = await openLocalSandbox(provisionsOf(checkout));
   try {
-    return await runTests(examination, stoppable(sandbox, stop));
+    const box = stoppable(sandbox, stop);
+    const onStep = (step: string) =>
+      screen.doing(`waiting for the setup agent, which ${flat(step, 100)}`);
+    const onCost = (text: string) => screen.show({ name: "setup agent", text });
+    const doctor = { ...examination, config: settings, sandbox: box, stop, onStep, onCost };
+    const result = await withDoctorsMeans(doctor, (means) => runTests(examination, box, means));
+    if (result.shortfall !== undefined) screen.show(agentRow(result));
+    return result;
   } finally {
     await sandbox.close();
   }
+}
+
+function agentRow({ kind, shortfall = "" }: Verifiers & AboutSetup): Row {
+  const why = kind === "found" ? `${flat(shortfall, 300)}. ` : "";
+  const offer =
+    "A run, or this command with `--model openai`, lets a setup agent look for a recipe";
+  return { name: "setup agent", text: `${why}${offer}. That is paid for once.` };
 }
 
 const preparedRows = ({ lines, warnings }: Prepared): readonly Row[] => [
@@ -160,14 +188,16 @@ const preparedRows = ({ lines, warnings }: Prepared): readonly Row[] => [
   ...warnings.map((text) => ({ name: "note", text })),
 ];
 
-async function runTests(examination: Examination, sandbox: Sandbox) {
+async function runTests(examination: Examination, sandbox: Sandbox, means: SetupMeans) {
   const { project, settings, screen } = examination;
   const listedTrials: Trial[] = [];
   // A candidate after one that works is shown only if it is chosen.
   const isSearching = (): boolean => listedTrials.every(({ problem }) => problem !== null);
   const installing = "installing dependencies (once)";
   screen.doing(settings.provers ? "running the prover" : installing);
-  const result = await findVerifiers(project, settings, sandbox, {
+  const progress: Parameters<typeof findVerifiers>[3] = {
+    settingUp: (why) =>
+      screen.show({ name: "setup agent", text: `is asked, because ${flat(why, 300)}` }),
     proving(lines) {
       screen.show(...lines.map(rowOf));
       screen.doing(installing);
@@ -183,7 +213,8 @@ async function runTests(examination: Examination, sandbox: Sandbox) {
       listedTrials.push(trial);
       screen.show(trialRow(trial));
     },
-  });
+  };
+  const result = await findVerifiers(project, settings, sandbox, progress, means);
   if (result.kind === "proofs") screen.showNew(...result.lines.map(rowOf));
   if (result.kind !== "found") return result;
   const { findings, trial } = result;
@@ -223,7 +254,7 @@ async function redAndFlaky(
   return rows(`${listed(baseline.flaky) || "none"} in ${done} runs`);
 }
 
-/** The settings file of the work tree, or the name of a new one. Links are never written through. */
+/** The work tree's settings file, or the name of a new one. Links are never written through. */
 function settingsFileOf(checkout: Checkout): { name: string; text: string | null } {
   const entry = (name: string) => lstatSync(join(checkout.path, name), { throwIfNoEntry: false });
   const folder = dirname(settingsPaths[0]);

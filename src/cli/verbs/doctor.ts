@@ -38,7 +38,7 @@ export const verb: Verb = {
   usage:
     "npm run quorum -- doctor [--for demo|run|start] [--json]\n" +
     "npm run quorum -- doctor --repo PATH [--project NAME] [--test CMD]" +
-    " [--runs N] [--write] [--json]",
+    " [--runs N] [--model openai] [--write] [--json]",
   options: {
     for: {
       type: "string",
@@ -57,12 +57,17 @@ export const verb: Verb = {
       value: "N",
       help: "with --repo: test runs to find flaky tests; by default up to 3 within ten seconds",
     },
+    model: {
+      type: "string",
+      value: "NAME",
+      help: "with --repo: `openai` pays a setup agent where detection is not enough",
+    },
     write: { type: "boolean", help: "with --repo: create .github/quorum.yml, unless it exists" },
     json: { type: "boolean", help: "print the result as JSON" },
   },
   async run(values) {
     const repo = textOf(values, "repo");
-    const stray = (repo === null ? ["project", "test", "runs", "write"] : ["for"]).find(
+    const stray = (repo === null ? ["project", "test", "runs", "model", "write"] : ["for"]).find(
       (name) => values[name] !== undefined,
     );
     if (stray)

@@ -29,6 +29,7 @@ import { provisionsOf, type Provisions } from "../checkout/provisions.ts";
 import { needGit } from "../versions.ts";
 import { Misuse, type Values, type Verb } from "../verb.ts";
 import type { PackageChoices } from "../resume.ts";
+import { openLocalSetups } from "../setups.ts";
 import { openTiming, testCommands } from "../timing.ts";
 
 const say = (line: string): void => console.log(visible(line));
@@ -125,7 +126,7 @@ export const verb: Verb = {
             () => preflight(checkout, scope, sandbox, stop, testing),
           );
           tested.lines.forEach(say);
-          ready = { sandbox: tested.sandbox, hasShownFindings: true };
+          ready = { sandbox: tested.sandbox, hasShownFindings: !tested.needsSetup };
         };
         const chosen = await doing("checking the model", () =>
           chooseModel(
@@ -141,7 +142,7 @@ export const verb: Verb = {
         try {
           interrupt.signal.throwIfAborted();
           requireFit(chosen, config);
-          if (!ready.hasShownFindings) printInputs(checkout, provisions);
+          if (ready.hasShownFindings === undefined) printInputs(checkout, provisions);
           say(`answers come from ${chosen.summary}`);
           const folder = prepareFolder(options, chosen.models);
           const next = resumeHint(folder, options.keep !== null);
@@ -269,6 +270,8 @@ async function work({ checkout, issueFile, folder, options, chosen, ...rest }: W
     budget: options.budget,
     ask: process.stdin.isTTY ? (question) => askOnTerminal(question, rest.stop) : null,
     say,
+    setups: openLocalSetups(checkout),
+    hasSetupAgent: chosen.format === undefined,
     ...(chosen.format === undefined ? { costs: openCostHistory(process.env, say) } : {}),
   };
   const { run, question, reviews, close } = await workLocally(local, host);

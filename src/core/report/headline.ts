@@ -6,7 +6,7 @@ import { unreachable } from "../kernel.ts";
 import { awaitsWaiver, branchUnmeasured } from "../run/branch/measures.ts";
 import { awaitsProjectApproval } from "../run/starter.ts";
 import { projectAsk } from "./starter.ts";
-import type { Run } from "../run/state.ts";
+import { isSettingUp, type Run } from "../run/state.ts";
 import { capital, dollars, duration, many } from "./numbers.ts";
 import { unitWait } from "./waits.ts";
 import { chooseAsk } from "./blocked.ts";
@@ -94,10 +94,12 @@ function stateOf(run: Run): Pick<Headline, "state" | "doing"> {
   }
 }
 
-const briefing = (run: Run): string =>
-  run.baseTests === "due"
+function briefing(run: Run): string {
+  if (isSettingUp(run)) return "a setup agent is finding out how to run the tests";
+  return run.baseTests === "due"
     ? "running the tests on the base branch"
     : `writing the brief: waiting for ${briefPending(run, run.briefing.election)}`;
+}
 
 const unapprovedOf = ({ branchCi, branch }: Run) =>
   branchCi?.head === branch.head ? branchCi?.unapproved : undefined;

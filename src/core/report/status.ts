@@ -12,6 +12,7 @@ import { flagLine } from "./flags.ts";
 import { folded, neutral } from "./markdown.ts";
 import { dollars, interruptedCost, usage } from "./numbers.ts";
 import { unitGraph, unitTable } from "./table.ts";
+import { setupCostText } from "./terminal/activity.ts";
 import { traceTable } from "./trace.ts";
 import { draftFolds, questionMarkdown } from "./blocked.ts";
 import { briefMarkdown, decisionList } from "./brief.ts";
@@ -154,6 +155,7 @@ function details(run: Run): string {
     `- spent: ${dollars(spend.spent)} for ${spend.tokens} tokens` +
       interruptedCost(run.spend) +
       childSpend(run),
+    ...(run.setupSpend ? [`- of that for the setup agent: ${setupCostText(run.setupSpend)}`] : []),
     `- target branch: ${neutral(branch.name, 120)}${branch.head ? ` at ${branch.head}` : ""}`,
     `- base: ${neutral(started.base.branch, 120)} at ${started.base.head}`,
     `- inputs digest: ${inputsDigest(run)}`,

@@ -14,6 +14,7 @@ import type { JobsRerun } from "./mend/rerun-event.ts";
 import type { SandboxEvent } from "./sandbox-event.ts";
 import type { TakenOver } from "./unit/manual.ts";
 import type { DeferralEvent } from "./unit/merge-event.ts";
+import type { Setup } from "../verify/setup.ts";
 import type { Findings } from "../verify/trial.ts";
 import type { FilesPrepared } from "./unit/prepared.ts";
 import type { RiskLearned } from "../risk/model.ts";
@@ -108,6 +109,8 @@ export type Event =
       readonly because: string | null;
       readonly tests: number;
       readonly findings?: Findings;
+      /** The result of a setup agent that applies, paid for by this run or an earlier one. */
+      readonly setup?: Setup;
       /** In place of `findings`, where only provers verify: lines for people. */
       readonly provers?: readonly string[];
       /** The base has no code, so `because` applies only if the brief starts no project. */

@@ -4,9 +4,11 @@ import type { Conventions } from "../convention/conventions.ts";
 import type { RunRules } from "../gate/rules.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { Material } from "../material/material.ts";
+import type { Recipe } from "../recipe/recipe.ts";
 import type { Risk } from "../risk/model.ts";
 import type { BaseChoice } from "../target/choice.ts";
 import type { ChosenProject } from "../target/project.ts";
+import type { Setup } from "../verify/setup.ts";
 import type { Findings } from "../verify/trial.ts";
 import type { UnitCost } from "./budget/spend.ts";
 import type { Parent } from "./children/event.ts";
@@ -91,6 +93,8 @@ export interface Started {
   readonly sandboxed: boolean;
   /** No test command is configured, and the run looks for one. */
   readonly detectsTests?: true;
+  /** Where detection falls short, a setup agent tries. Absent with an answer book. */
+  readonly hasSetupAgent?: true;
   /** Where `config.test` comes from, if not from the settings file. */
   readonly testSource?: string;
   /**
@@ -120,6 +124,9 @@ export interface Started {
   readonly parent?: Parent;
   /** The test command of the parent run, which a child uses too. */
   readonly inheritedTest?: Findings["test"];
+  readonly inheritedRecipe?: Recipe;
+  /** Carried on for later runs, which read only the newest journals. */
+  readonly inheritedSetup?: Setup;
 }
 
 /** A model as a run uses it from its start to its end. */

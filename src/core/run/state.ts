@@ -11,7 +11,7 @@ import type { Instant, Sha } from "../kernel.ts";
 import type { UnseenImages } from "../material/material.ts";
 import type { Round } from "../whole/round.ts";
 import type { BranchMeasurement, RunBranch } from "./branch/state.ts";
-import type { BudgetAmount, BudgetLimit, RunForecast, Spend } from "./budget/spend.ts";
+import type { BudgetAmount, BudgetLimit, RunForecast, Spend, Sum } from "./budget/spend.ts";
 import type { Started } from "./started.ts";
 import type { Format1 } from "./format1/state.ts";
 import type { Amendments, Problem, Review, Watch } from "./review/state.ts";
@@ -19,6 +19,7 @@ import type { Remarks } from "./mend/remarks.ts";
 import type { Rerun } from "./mend/rerun-event.ts";
 import type { UnitState } from "./unit/state.ts";
 import type { StopRule } from "../vote/rule.ts";
+import type { Setup } from "../verify/setup.ts";
 import type { Findings } from "../verify/trial.ts";
 import type { Specification } from "../spec/section.ts";
 import type { Planning } from "./planning/event.ts";
@@ -142,6 +143,9 @@ export interface Run {
   readonly baseTests: "due" | "passed" | "unusable";
   /** The test command and its results on the base; absent in older journals. */
   readonly findings?: Findings;
+  /** The result of a setup agent that applies, and what this run paid for it, if anything. */
+  readonly setup?: Setup;
+  readonly setupSpend?: Sum & { readonly calls: number };
   /** What the provers said of the base, in a run without tests. */
   readonly proverLines?: readonly string[];
   /** Why no test command was detected, in a run that continues with CI alone. */
@@ -211,6 +215,10 @@ export interface Run {
 }
 
 export const isOver = ({ phase }: Run): boolean => ["done", "failed"].includes(phase.kind);
+
+/** Whether a setup agent is at work. No other agent is called before the base is tested. */
+export const isSettingUp = ({ started, baseTests, spend }: Run): boolean =>
+  started.hasSetupAgent === true && baseTests === "due" && spend.calls > 0;
 
 /** A failed action, remembered until it succeeds. */
 export interface Retry {

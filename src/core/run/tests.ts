@@ -2,6 +2,7 @@
 import { hasProvers } from "./proofs.ts";
 import { withJunitFiles } from "../runner/junit-file.ts";
 import { setupWith } from "../verify/candidates.ts";
+import { actualSpend } from "./budget/spend.ts";
 import type { Run } from "./state.ts";
 import type { EventOf } from "./event.ts";
 import type { Started } from "./started.ts";
@@ -40,8 +41,12 @@ export const whereToSet = ({ workflowToken }: Started): string =>
   workflowToken ? ". For the Action, set it under `env:` in the workflow file" : "";
 
 /** The run after its tests were tried on the base. */
-export function baseTested(run: Run, event: EventOf<"rehearsed">): Run {
-  const { findings, provers } = event;
+export function baseTested(before: Run, event: EventOf<"rehearsed">): Run {
+  const { findings, provers, setup } = event;
+  // No other agent works before the base is tested.
+  const { spent: microUsd, tokens, calls } = actualSpend(before.spend);
+  const paid = calls > 0 && { setupSpend: { microUsd, tokens, calls } };
+  const run = setup ? { ...before, setup, ...paid } : before;
   if (provers) return revised({ ...run, baseTests: "passed", proverLines: provers });
   if (event.because === null)
     return revised({ ...run, baseTests: "passed", ...(findings && { findings }) });

@@ -11,6 +11,7 @@ import type { Spending } from "../budget/model-call.ts";
 import type { LoadedRun } from "../loop/loaded-run.ts";
 import type { Images } from "../material/images.ts";
 import type { Ports, Repository } from "../ports.ts";
+import type { Setups } from "../setup/known.ts";
 import type { Trees } from "../tree/trees.ts";
 import type { ActionSandbox } from "../verification/sandbox.ts";
 
@@ -43,6 +44,7 @@ export interface ActionContext extends TreeContext {
   readonly ports: Ports;
   readonly agents: Agents;
   readonly images: Images;
+  readonly setups: Setups;
   readonly sandbox: ActionSandbox;
   readonly spending: Spending;
   readonly runs: Runs;

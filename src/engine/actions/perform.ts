@@ -11,6 +11,7 @@ import type { LoadedRun } from "../loop/loaded-run.ts";
 import { openRepositorySlots } from "../loop/repository-slots.ts";
 import { openImages } from "../material/images.ts";
 import type { Ports, Repository } from "../ports.ts";
+import { openSetups } from "../setup/known.ts";
 import { openTrees } from "../tree/trees.ts";
 import { projectOf } from "../verification/project.ts";
 import { openRunSandboxes } from "../verification/sandbox.ts";
@@ -59,7 +60,8 @@ const performers: { [K in ActionKind]: Performer<K> } = {
 export function openPerformer(ports: Ports, agents: Agents, spending: Spending, runs: Runs) {
   const now = (): Instant => ports.clock.now();
   const [trees, images] = [openTrees(ports), openImages(ports)];
-  const shared = { ports, agents, spending, runs, now, trees, images };
+  const setups = openSetups(ports.journal, ports.setups);
+  const shared = { ports, agents, spending, runs, now, trees, images, setups };
   const sandboxOf = openRunSandboxes(ports.sandbox, (run, tree) =>
     projectOf(run, shared.trees, tree),
   );

@@ -25,6 +25,7 @@ import { hasTestFiles } from "../../core/verify/untested.ts";
 import type { SandboxOutcome } from "../../core/verify/sandboxing.ts";
 import type { ActionContext, Outcome } from "./context.ts";
 import { adopted, branchElsewhere, pushedTo } from "./outside-changes.ts";
+import { setupMeansOf } from "./setup.ts";
 import { pushToRemember } from "./unrecorded-push.ts";
 import { OutsideError } from "../ports.ts";
 import { withFiles } from "../tree/prepared.ts";
@@ -40,8 +41,9 @@ import { withUnitContracts } from "../verification/contracts.ts";
 
 export async function testBase(
   action: ActionOf<"testBase">,
-  { run, trees, sandbox, now }: ActionContext,
+  context: ActionContext,
 ): Outcome<"testBase"> {
+  const { run, trees, sandbox, now } = context;
   const { base, config, testSource, inheritedTest } = run.started;
   const project = await projectOf(run, trees, await trees.at(run, base.head));
   const settings = {
@@ -51,9 +53,15 @@ export async function testBase(
     isChildRun: inheritedTest !== undefined,
     project: run.started.project,
   };
-  const result = await findVerifiers(project, settings, sandbox.trials);
+  const means = setupMeansOf(action, context);
+  const result = await findVerifiers(project, settings, sandbox.trials, {}, means);
   const hasCi = mayUseCiAlone(run.started);
-  const event = { kind: "rehearsed", at: now(), tests: 0 } as const;
+  const event = {
+    kind: "rehearsed",
+    at: now(),
+    tests: 0,
+    ...(result.setup && { setup: result.setup }),
+  } as const;
   if (result.kind === "found") {
     const tests = result.trial.report.tests.size;
     // CI may run test files that the command does not find.

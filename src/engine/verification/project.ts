@@ -16,7 +16,7 @@ export async function projectOf(run: Run, trees: Trees, of: Tree): Promise<Proje
   const { review, amendments } = run;
   const head = (review?.update ?? amendments?.merges)?.base ?? review?.base?.common ?? base.head;
   const tree = await trees.at(run, head);
-  const recipe = run.findings?.recipe;
+  const recipe = run.findings?.recipe ?? run.started.inheritedRecipe;
   const project = {
     ...baseProject(repository, { head, tree }, config, chosen?.path),
     ...(recipe && { recipe }),

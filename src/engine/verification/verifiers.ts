@@ -1,11 +1,11 @@
 // Finds out what verifies a repository's changes: its provers, its tests, or both.
 import { proversOf } from "../../core/proof/table.ts";
-import { statedRecipe } from "../../core/recipe/stated.ts";
 import type { TestSettings } from "../../core/verify/candidates.ts";
 import type { Project, SandboxJob } from "../../core/verify/sandboxing.ts";
 import { noCommand } from "../../core/verify/trial.ts";
 import { OutsideError } from "../ports.ts";
-import { inspect, type Inspection, type Progress } from "./inspect.ts";
+import { findTests, type AboutSetup, type SetupMeans, type SetupProgress } from "../setup/tests.ts";
+import type { Inspection } from "./inspect.ts";
 import { inspectProvers } from "./proofs.ts";
 import type { TrialSandbox } from "./sandbox.ts";
 
@@ -14,23 +14,25 @@ export type Verifiers =
   /** The provers work, and no test command does. */
   | { readonly kind: "proofs"; readonly lines: readonly string[] };
 
-/** Like `inspect`, after trying each prover. `proving` gets a line for each one that works. */
+/** Like `findTests`, after trying each prover. `proving` gets a line for each one that works. */
 export async function findVerifiers(
   project: Project,
   settings: TestSettings,
   sandbox: TrialSandbox,
-  progress: Progress & { proving?(lines: readonly string[]): void } = {},
-): Promise<Verifiers> {
+  progress: SetupProgress & { proving?(lines: readonly string[]): void } = {},
+  means?: SetupMeans,
+): Promise<Verifiers & AboutSetup> {
+  const bench = { project, settings, sandbox };
   const provers = proversOf(settings);
-  if (provers.length === 0) return findTests(project, settings, sandbox, progress);
+  if (provers.length === 0) return findTests(bench, progress, means);
   const execute = (job: SandboxJob) => sandbox.probe?.(job) ?? sandbox.run(job);
   const tried = await inspectProvers(provers, project.base.tree, execute).catch(unavailable);
   if ("kind" in tried) return tried;
   const { lines, because } = tried;
   progress.proving?.(lines);
   if (because !== null) return { kind: "unusable", because };
-  const tests = await findTests(project, settings, sandbox, progress);
   const isExpected = settings.test !== null || settings.inheritedTest !== undefined;
+  const tests = await findTests(bench, progress, isExpected ? means : undefined);
   if (tests.kind === "found" && (isExpected || tests.trial.report.tests.size > 0)) {
     return {
       ...tests,
@@ -41,17 +43,6 @@ export async function findVerifiers(
   const why = tests.kind === "found" || tests.because === noCommand ? "" : `: ${tests.because}`;
   const note = `note: only proofs and documentation can change, because no tests run${why}`;
   return { kind: "proofs", lines: [...lines, note] };
-}
-
-async function findTests(
-  project: Project,
-  settings: TestSettings,
-  sandbox: TrialSandbox,
-  progress: Progress,
-): Promise<Inspection> {
-  const recipe = statedRecipe(project.base.tree, settings);
-  const result = await inspect({ ...project, recipe }, settings, sandbox, progress);
-  return result.kind === "found" ? { ...result, findings: { ...result.findings, recipe } } : result;
 }
 
 function unavailable(error: unknown): Inspection {

@@ -6,6 +6,7 @@ import { projectShape, tokensMax, usdMax, type Config } from "../../core/config/
 import { parseConfig } from "../../core/config/parse.ts";
 import { no, ok, parseSha, type Instant, type Result } from "../../core/kernel.ts";
 import { materialShape } from "../../core/material/material.ts";
+import { recipeShape } from "../../core/recipe/schema.ts";
 import type { Event } from "../../core/run/event.ts";
 import type { Pace, Started } from "../../core/run/started.ts";
 import { evolve } from "../../core/run/evolve.ts";
@@ -28,6 +29,12 @@ export type Events = readonly [Started, ...Event[]];
 const amount = z.number().min(0).max(Number.MAX_SAFE_INTEGER);
 const limit = (max: number) => z.number().min(0).max(max).nullable();
 
+/** Its names and versions become arguments of programs that run outside a job. */
+const storedRecipe = recipeShape.extend({
+  source: z.string(),
+  lacks: z.array(z.string()).optional(),
+});
+
 const eventShape = z.object({
   at: amount,
   microUsd: amount.optional(),
@@ -35,6 +42,8 @@ const eventShape = z.object({
   cachedInputTokens: amount.optional(),
   outputTokens: amount.optional(),
   material: materialShape.optional(),
+  findings: z.object({ recipe: storedRecipe.optional() }).optional(),
+  inheritedRecipe: storedRecipe.optional(),
   unseenImages: z.object({ models: z.array(z.string()), lost: z.array(z.string()) }).optional(),
 });
 

@@ -211,6 +211,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     because: fc.option(because),
     tests: n,
     findings: fc.constant(undefined),
+    setup: fc.constantFrom(undefined, { folder: "", inputs: "0", failure: "It gave up" }),
     provers: fc.constantFrom(undefined, ["prover: Coq"]),
   }),
   record("tested", { at }),

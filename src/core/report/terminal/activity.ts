@@ -31,6 +31,8 @@ const doings: Readonly<Partial<Record<ActionKind, string>>> = {
  * @param step may quote a model. The line has no control characters and no line break.
  */
 export function activityLine(run: Run, action: Action, step: string | null): string {
+  if (action.kind === "testBase" && step !== null)
+    return `setup agent: ${flat(step, stepCharsMax)}`;
   const unit = "unit" in action ? action.unit : undefined;
   const id = typeof unit === "number" ? (run.plan.units[unit]?.id ?? `unit ${unit}`) : null;
   const subject = unit === null && action.kind === "sample" ? "brief" : id;
@@ -55,6 +57,14 @@ export function spentText({ spend }: Run): string {
   if (microUsd > 0 || allTokens === 0) return `${dollars(microUsd)} spent`;
   return `${allTokens.toLocaleString("en-US")} tokens used`;
 }
+
+/** What a setup agent took. */
+export const setupCostText = ({
+  microUsd,
+  tokens,
+  calls,
+}: NonNullable<Run["setupSpend"]>): string =>
+  `${dollars(microUsd)} for ${tokens} tokens in ${many(calls, "call")}`;
 
 /** The first of the lines, and how many others there are. */
 export function firstActivities(lines: readonly string[], max = listedMax): readonly string[] {

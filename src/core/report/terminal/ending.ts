@@ -199,7 +199,8 @@ function whatNext(run: Run, place: Place): string {
     const found = run.answersOnly
       ? "found that the issue needs a change"
       : "found no program to start";
-    const calls = spend.calls === 0 ? "made no model calls" : found;
+    const paid = spend.calls === run.setupSpend?.calls ? "paid only for the setup agent" : found;
+    const calls = spend.calls === 0 ? "made no model calls" : paid;
     return `Quorum ${calls} and ${kept}. Fix the cause, ${again}`;
   }
   if (run.phase.kind === "failed") {

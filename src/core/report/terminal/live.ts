@@ -216,6 +216,7 @@ function baseTested({ because, tests, findings }: EventOf<"rehearsed">, run: Run
   if (run.withoutCode !== undefined) return noCodeText;
   if (run.answersOnly !== undefined) return `only a question can be answered: ${run.answersOnly}`;
   if (run.ciOnly !== undefined) return `CI alone verifies this run: ${run.ciOnly}`;
+  if (because !== null && run.setupSpend) return `the tests cannot be run: ${because}`;
   if (because !== null) return `failed before the first model call: ${because}`;
   return `the test command reports ${many(tests, "test")} on the base`;
 }

@@ -46,6 +46,8 @@ export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: In
     sandboxed: usesSandbox(run),
     ...(run.risk && { risk: run.risk }),
     ...(run.findings && { inheritedTest: run.findings.test }),
+    ...(run.findings?.recipe && { inheritedRecipe: run.findings.recipe }),
+    ...(run.setup && { inheritedSetup: run.setup }),
   };
 }
 

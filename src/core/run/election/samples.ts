@@ -5,7 +5,7 @@ import { briefed, rebriefed } from "./briefs.ts";
 import { advanced } from "../whole/advance.ts";
 import { blocked } from "../control.ts";
 import type { EventOf } from "../event.ts";
-import type { Run } from "../state.ts";
+import { isSettingUp, type Run } from "../state.ts";
 import { charged, halted, counted } from "../unit/transitions.ts";
 import { revised, withUnit } from "../unit/plan.ts";
 import { batchRead } from "../spec/progress.ts";
@@ -34,6 +34,8 @@ export function called(run: Run, event: EventOf<"called">): Run {
     }),
   };
   const paid = { ...run, spend };
+  // The status says that the setup agent works.
+  if (isSettingUp(paid) && !isSettingUp(run)) return revised(paid);
   return unit === null ? paid : withUnit(paid, unit, (s) => charged(s, { microUsd, tokens }));
 }
 

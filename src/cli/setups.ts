@@ -1,0 +1,194 @@
+// The setup agent outside a run: its results for one checkout, in the cache folder, and its model
+// calls for `doctor --repo --model`.
+import { hash, randomBytes } from "node:crypto";
+import { readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { z } from "zod";
+import type { Draw } from "../core/agent/prompt.ts";
+import type { Config } from "../core/config/config.ts";
+import { dollars } from "../core/report/numbers.ts";
+import { setupCostText } from "../core/report/terminal/activity.ts";
+import { selectModels } from "../core/run/election/models.ts";
+import type { Sandbox } from "../core/verify/sandboxing.ts";
+import { parseSetup, type Setup } from "../core/verify/setup.ts";
+import { tooLong, type Call } from "../engine/agent/agents.ts";
+import { sumOf, tokensMax } from "../engine/budget/tokens.ts";
+import { causeOf } from "../engine/log.ts";
+import { OutsideError, type KnownSetups, type Model } from "../engine/ports.ts";
+import { hasSpentShare, type Budget, type SetupAgent } from "../engine/setup/agent.ts";
+import type { SetupMeans } from "../engine/setup/tests.ts";
+import { makeFolder } from "../make-folder.ts";
+import { readInstallSettings } from "../sandbox/install/settings.ts";
+import type { Checkout } from "./checkout/checkout.ts";
+import { chooseModel, type ChosenModel } from "./model.ts";
+import { Refusal } from "./verb.ts";
+
+/** Enough for some branches and projects. */
+const setupsMax = 20;
+
+/** A file of the checkout in the cache folder. One that is missing or damaged is read as null. */
+function openCacheFile({ path }: Checkout, suffix: string) {
+  const settings = readInstallSettings({}, null);
+  if (!settings.ok) throw new Refusal(`${settings.error.join(". ")}.`);
+  const name = `${hash("sha256", path).slice(0, 32)}${suffix}`;
+  const file = join(dirname(settings.value.folder), "recipes", name);
+  let hasWarned = false;
+  return {
+    read(): unknown {
+      try {
+        return JSON.parse(readFileSync(file, "utf8"));
+      } catch {
+        return null;
+      }
+    },
+    /** Null removes it. Never throws. */
+    write(value: object | null): void {
+      try {
+        if (value === null) return rmSync(file, { force: true });
+        makeFolder(dirname(file), 0o711);
+        const draft = `${file}.${process.pid}`;
+        writeFileSync(draft, JSON.stringify(value), { mode: 0o600 });
+        renameSync(draft, file);
+      } catch (error) {
+        const remedy = "Set QUORUM_CACHE to a writable folder, or it will be paid for again.";
+        if (!hasWarned)
+          console.error(`note: the setup agent's work is not saved (${causeOf(error)}). ${remedy}`);
+        hasWarned = true;
+      }
+    },
+  };
+}
+
+export function openLocalSetups(checkout: Checkout): KnownSetups {
+  const file = openCacheFile(checkout, ".json");
+  function read(): readonly Setup[] {
+    const stored = file.read();
+    return Array.isArray(stored) ? stored.flatMap((one) => parseSetup(one) ?? []) : [];
+  }
+  return {
+    read: () => Promise.resolve(read()),
+    keep: (setup) => file.write([setup, ...read()].slice(0, setupsMax)),
+  };
+}
+
+/** What an interrupted `doctor` leaves for the next one. */
+const unfinishedShape = z.object({
+  seed: z.string(),
+  spent: z.object({ microUsd: z.number(), tokens: z.number(), calls: z.number() }),
+  conversation: z.string().nullable(),
+});
+
+const callTriesMax = 5;
+
+interface Doctor {
+  readonly checkout: Checkout;
+  readonly config: Config;
+  readonly sandbox: Sandbox;
+  readonly stop: AbortSignal;
+  /** Whether `--model` was given. */
+  readonly hasModel: boolean;
+  readonly onStep: (step: string) => void;
+  readonly onCost: (text: string) => void;
+}
+
+/** Gives `work` the checkout's recipes, and a model once one is needed. Throws Refusal. */
+export async function withDoctorsMeans<T>(
+  doctor: Doctor,
+  work: (means: SetupMeans) => Promise<T>,
+): Promise<T> {
+  const known = openLocalSetups(doctor.checkout);
+  if (!doctor.hasModel) return work({ known });
+  const opened: { chosen?: ChosenModel; own?: ReturnType<typeof openAgent> } = {};
+  async function open(): Promise<SetupAgent> {
+    opened.chosen = await chooseModel({ model: "openai" }, "", null, doctor.stop);
+    opened.own = openAgent(doctor, opened.chosen);
+    return opened.own.agent;
+  }
+  try {
+    const result = await work({ known, agent: { budget: doctor.config.budget, open } });
+    opened.own?.finish();
+    return result;
+  } catch (error) {
+    if (!(error instanceof OutsideError)) throw error;
+    throw new Refusal(
+      `The setup agent cannot go on: ${error.message}\nThe same command continues.`,
+    );
+  } finally {
+    if (opened.own) doctor.onCost(setupCostText(opened.own.spent));
+    opened.chosen?.close();
+  }
+}
+
+/** An agent within the budget that a run would have. Call `finish` once its result is kept. */
+function openAgent(
+  { checkout, config, sandbox, stop, onStep }: Doctor,
+  { model, models }: ChosenModel,
+) {
+  const file = openCacheFile(checkout, ".unfinished.json");
+  const state = unfinishedShape.safeParse(file.read()).data ?? {
+    seed: randomBytes(16).toString("hex"),
+    spent: { microUsd: 0, tokens: 0, calls: 0 },
+    conversation: null,
+  };
+  const { spent } = state;
+  const selected = selectModels(config, models);
+  const name = selected.find((one) => one === config.roles?.brief) ?? selected[0] ?? "";
+  const index = models.indexOf(name);
+  const draw: Draw = { model: index, variant: 0, temperature: 0.2, seed: 1, effort: "medium" };
+
+  const agent: SetupAgent = {
+    call: paidCall({ model, draw, stop }, config.budget, spent, () => file.write(state)),
+    sandbox,
+    onStep,
+    seed: state.seed,
+    windowTokens: model.windowTokens?.(draw) ?? null,
+    isShortOfMoney: () => hasSpentShare(spent, config.budget),
+    saved: {
+      load: () => Promise.resolve(state.conversation),
+      async save(json) {
+        state.conversation = json;
+        file.write(state);
+      },
+    },
+  };
+  return { agent, spent, finish: () => file.write(null) };
+}
+
+/** Adds each call's cost to `spent`. Throws Refusal where the model fails or the budget ends. */
+function paidCall(
+  { model, draw, stop }: { model: Model; draw: Draw; stop: AbortSignal },
+  { runUsd, runTokens }: Budget,
+  spent: z.infer<typeof unfinishedShape>["spent"],
+  onSpent: () => void,
+): Call {
+  return async (prompt) => {
+    for (let tries = 1; ; tries += 1) {
+      const exceedsUsd = spent.microUsd + model.costMax(prompt, draw) > runUsd * 1e6;
+      if (exceedsUsd || spent.tokens + tokensMax(prompt) > (runTokens ?? Infinity)) {
+        throw new Refusal(
+          `The setup agent has spent ${dollars(spent.microUsd)}, and its next call could exceed ` +
+            `budget.${exceedsUsd ? "runUsd" : "runTokens"}. Raise that in .github/quorum.yml.`,
+        );
+      }
+      const sample = await model.sample(prompt, draw, stop);
+      if (sample.usage) {
+        const { microUsd, tokens } = sumOf(sample.usage);
+        spent.microUsd += microUsd;
+        spent.tokens += tokens;
+        spent.calls += 1;
+        onSpent();
+      }
+      if (sample.kind !== "faltered") return sample;
+      stop.throwIfAborted();
+      if (sample.tooLong)
+        throw new OutsideError(sample.because, { outcome: "none", cause: tooLong });
+      if (sample.lasting || tries === callTriesMax) {
+        throw new Refusal(`The setup agent's model failed: ${sample.because}`);
+      }
+      await sleep(sample.retryAfterMs ?? 1000 * 2 ** tries, null, { signal: stop }).catch(() =>
+        stop.throwIfAborted(),
+      );
+    }
+  };
+}

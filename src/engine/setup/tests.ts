@@ -1,0 +1,200 @@
+// Finds a repository's recipe and tests, by the cheapest way that works: the recipe that an agent
+// found earlier, detection, and at last a setup agent.
+import type { Proposal } from "../../core/agent/setup.ts";
+import { clipped } from "../../core/clip.ts";
+import { subtree } from "../../core/project/folder.ts";
+import { statedRecipe } from "../../core/recipe/stated.ts";
+import { passedShareOf, setupInputsOf, setupSource } from "../../core/verify/setup.ts";
+import { shortfallIn, worthOf, type Accepted, type Setup } from "../../core/verify/setup.ts";
+import { hasTestFiles } from "../../core/verify/untested.ts";
+import { shortfallOf as shortfallToCi } from "../../core/verify/workflow.ts";
+import type { KnownSetups } from "../ports.ts";
+import { redact } from "../secrets.ts";
+import { inspect, type Inspection, type Progress } from "../verification/inspect.ts";
+import { findRecipe, type Assignment, type Budget, type SetupAgent } from "./agent.ts";
+import {
+  benchFor,
+  chosenTestOf,
+  inspectWith,
+  recipeWith,
+  type Bench,
+  type Tried,
+} from "./check.ts";
+
+export interface SetupMeans {
+  readonly known: KnownSetups;
+  /** Absent where no model may be called. */
+  readonly agent?:
+    { readonly budget: Budget; readonly open: () => Promise<SetupAgent> } | undefined;
+  /** Makes others wait who would pay for the same. */
+  readonly inTurn?: <T>(work: () => Promise<T>) => Promise<T>;
+}
+
+export interface SetupProgress extends Progress {
+  settingUp?(shortfall: string): void;
+}
+
+export interface AboutSetup {
+  /** The agent's result that applies, for the journal. */
+  readonly setup?: Setup;
+  /** Why an agent would try, where there was none to ask. */
+  readonly shortfall?: string;
+}
+
+/** How much the share of passing tests may fall before an earlier recipe counts as outdated. */
+const shareLossMax = 0.1;
+
+/**
+ * Throws OutsideError where the model or the sandbox fails while the agent works.
+ * @param means without them, only detection is tried.
+ */
+export async function findTests(
+  bench: Bench,
+  progress: SetupProgress,
+  means?: SetupMeans,
+): Promise<Inspection & AboutSetup> {
+  const { project, settings, sandbox } = bench;
+  // A child run has its parent's environment, and so no recipe if the parent has none.
+  if (settings.inheritedTest) {
+    if (!project.recipe) return inspect(project, settings, sandbox, progress);
+    return (await inspectWith(project.recipe, bench, progress)).result;
+  }
+  const stated = statedRecipe(project.base.tree, settings);
+  const isDecided = settings.recipe !== undefined || project.install.enabled === false;
+  if (!means || isDecided) return (await inspectWith(stated, bench, progress)).result;
+
+  const { paid, accepted, fresh } = await recall(bench, means);
+  const earlier = accepted && (await tryEarlier(accepted, paid, bench, progress));
+  if (earlier?.result.kind === "unavailable") return earlier.result;
+  if (accepted && earlier?.result.kind === "found") {
+    const share = passedShareOf(earlier.result.findings.counts);
+    const isComplete = !accepted.isChosen || shortfallOf(earlier, bench) === null;
+    const holds = (paid && !paid.failure) || (isComplete && share >= accepted.share - shareLossMax);
+    const setup = paid ?? {
+      ...fresh,
+      accepted: { ...accepted, test: earlier.result.findings.test },
+    };
+    if (holds && !paid) means.known.keep(setup);
+    if (holds) return { ...withFailure(earlier.result, setup), setup };
+  }
+
+  const detected = await inspectWith(stated, bench, progress);
+  const tried = earlier && isBetter(earlier, detected) ? earlier : detected;
+  const shortfall = shortfallOf(tried, bench) ?? (tried === earlier ? outdated : null);
+  if (shortfall === null || detected.result.kind === "unavailable") return detected.result;
+  if (paid) return { ...withFailure(tried.result, paid), setup: paid };
+  // Where not even an empty job runs on this tree, the agent would have no shell.
+  const job = { tree: project.base.tree, command: "true", limitMs: 60_000 };
+  if ((await (sandbox.probe?.(job) ?? sandbox.run(job))).kind !== "finished") return tried.result;
+  const { agent, inTurn = (work) => work() } = means;
+  if (!agent) return { ...tried.result, shortfall };
+
+  const result = await inTurn(async () => {
+    if ((await recall(bench, means)).paid) return null;
+    progress.settingUp?.(shortfall);
+    const toBeat = tried.result.kind === "found" ? tried.result.findings : null;
+    const outworn = accepted && tried === earlier ? proposalOf(accepted) : null;
+    const assignment = { shortfall, recipe: stated, tried, toBeat, earlier: outworn };
+    const own = await setUp(agent, bench, assignment, { ...fresh, ...(accepted && { accepted }) });
+    means.known.keep(own.setup);
+    return own;
+  });
+  return result ?? findTests(bench, progress, means);
+}
+
+const outdated = "the recipe that an agent found earlier runs fewer of the tests than it did";
+
+const budgetText = ({ runUsd, runTokens }: Budget): string => `${runUsd} ${runTokens}`;
+
+/** @returns what was paid for with these very inputs, and the recipe to try first. */
+async function recall({ project, settings }: Bench, { known, agent }: SetupMeans) {
+  const fresh = { folder: project.folder ?? "", inputs: setupInputsOf(project, settings) };
+  const all = (await known.read()).filter(({ folder }) => folder === fresh.folder);
+  const paid = all.find(
+    ({ inputs, budget }) =>
+      inputs === fresh.inputs && (!budget || (agent && budget === budgetText(agent.budget))),
+  );
+  return { fresh, paid, accepted: (paid ?? all.find((one) => one.accepted))?.accepted };
+}
+
+/** The agent's own part of a result. Commands that were detected are detected anew. */
+function proposalOf({ recipe, test }: Accepted): Proposal {
+  const own = (found: typeof test.build) => (found?.source === setupSource ? found.command : null);
+  return { recipe, build: own(test.build), test: own(test) };
+}
+
+/** With the same inputs, the command that was chosen then is the only one to run. */
+async function tryEarlier(
+  accepted: Accepted,
+  paid: Setup | undefined,
+  bench: Bench,
+  progress: Progress,
+): Promise<Tried> {
+  const { recipe, test, notes } = accepted;
+  const settings = { ...bench.settings, inheritedTest: test };
+  const on = paid && !paid.failure ? { ...bench, settings } : benchFor(proposalOf(accepted), bench);
+  const tried = await inspectWith(recipeWith(recipe, bench), on, progress);
+  return { ...tried, result: withNotes(tried.result, notes) };
+}
+
+/** Where neither works, the recipe's problem is the real one: detection never worked here. */
+function isBetter({ result: earlier }: Tried, { result: detected }: Tried): boolean {
+  if (detected.kind !== "found") return true;
+  return earlier.kind === "found" && worthOf(earlier.findings) > worthOf(detected.findings);
+}
+
+/** Why a result is not enough; null if it is, or if no agent could improve it. */
+function shortfallOf({ result, hasInstallFailed }: Tried, bench: Bench): string | null {
+  const { base, folder = "" } = bench.project;
+  if (result.kind !== "found") return result.kind === "unusable" ? result.because : null;
+  // Tests that run without their install do so only while a registry is down.
+  if (chosenTestOf(bench) || result.findings.withoutInstall) return null;
+  const { counts } = result.findings;
+  if (counts.passed === 0 && hasTestFiles(subtree(base.tree, folder))) {
+    return "no test ran, although there are test files";
+  }
+  if (hasInstallFailed && counts.skipped > 0) return "the install failed, and tests are skipped";
+  return shortfallToCi(base.tree, bench.settings, result.findings) ?? shortfallIn(counts);
+}
+
+/** Pays for the agent. @param before what is recorded besides a failure. */
+async function setUp(
+  { budget: limits, open }: NonNullable<SetupMeans["agent"]>,
+  bench: Bench,
+  assignment: Assignment,
+  before: Setup,
+): Promise<Inspection & { readonly setup: Setup }> {
+  const agent = await open();
+  const solved = await findRecipe(agent, bench, assignment);
+  if (!solved.ok) {
+    const budget = agent.isShortOfMoney() && { budget: budgetText(limits) };
+    const setup = { ...before, failure: redact(solved.error), ...budget };
+    return { ...withFailure(assignment.tried.result, setup), setup };
+  }
+  const { found, recipe, notes } = solved.value;
+  const { test, counts } = found.findings;
+  const [share, isChosen] = [passedShareOf(counts), chosenTestOf(bench) !== null];
+  const setup = { ...before, accepted: { recipe, test, share, isChosen, notes } };
+  return { ...withNotes(found, notes), setup };
+}
+
+function withNotes(result: Inspection, notes: readonly string[]): Inspection {
+  if (result.kind !== "found") return result;
+  const warnings = [...notes, ...result.findings.warnings];
+  return { ...result, findings: { ...result.findings, warnings } };
+}
+
+/** Adds what the agent found out, and when one will try again. */
+function withFailure(result: Inspection, { failure, budget }: Setup): Inspection {
+  if (failure === undefined) return result;
+  const again = budget
+    ? "It used up half of the budget, and tries again with a higher one"
+    : "It tries again once a manifest, a workflow or the settings change";
+  if (result.kind === "found") {
+    return withNotes(result, [`A setup agent found no better recipe. ${failure}. ${again}.`]);
+  }
+  // Reports show only the start of a long cause.
+  const cause = clipped(result.because, 500).replace(/\.$/u, "");
+  const because = `${cause}. A setup agent found no recipe either. ${failure}. ${again}`;
+  return { ...result, because };
+}
