@@ -12,15 +12,20 @@ export interface Contexts {
 
 const runner = { os: "Linux", arch: "X64" };
 const expressionCharsMax = 500;
+const valueCharsMax = 1024;
+const expressionsMax = 50;
 
 /** Null if the expression needs anything else, such as a secret or the result of a step. */
 function evaluate(expression: string, contexts: Contexts): data.ExpressionData | null {
-  if (expression.length > expressionCharsMax) return null;
-  const known = { ...contexts, runner };
+  // Nested calls of these multiply the size of a text.
+  const growing = expression.match(/\b(?:format|join|tojson)\s*\(/giu) ?? [];
+  if (expression.length > expressionCharsMax || growing.length > 1) return null;
   // GitHub reads a missing key of a matrix as empty. Other missing values are only unknown here.
-  for (const [, context = "", key = ""] of expression.matchAll(/\b(env|job|runner)\.([\w-]+)/gu)) {
-    if (field(known, context, key) === undefined) return null;
-  }
+  const all = { ...contexts, runner };
+  const used = [...expression.matchAll(/\b(env|job|runner)(?:\.([\w-]+)|\[)/gu)];
+  if (used.some(([, name = "", key = ""]) => field(all, name, key) === undefined)) return null;
+  const env = Object.fromEntries(used.map(([, , key = ""]) => [key, field(all, "env", key)]));
+  const known = { ...all, env };
   try {
     const tokens = new Lexer(expression).lex().tokens;
     const parsed = new Parser(tokens, Object.keys(known), []).parse();
@@ -33,10 +38,13 @@ function evaluate(expression: string, contexts: Contexts): data.ExpressionData |
 /** A scalar as text. Expressions that cannot be decided stay as they are. */
 export function fillIn(value: unknown, contexts: Contexts): string {
   const isScalar = typeof value === "string" || typeof value === "number" || value === !!value;
-  return (isScalar ? String(value) : "").replace(
-    /\$\{\{(.{1,500}?)\}\}/gsu,
-    (whole, expression: string) => evaluate(expression, contexts)?.coerceString() ?? whole,
-  );
+  let left = expressionsMax;
+  const filled = (whole: string, expression: string): string => {
+    left -= 1;
+    const text = left < 0 ? undefined : evaluate(expression, contexts)?.coerceString();
+    return text !== undefined && text.length <= valueCharsMax ? text : whole;
+  };
+  return (isScalar ? String(value) : "").replace(/\$\{\{([^$]{1,500}?)\}\}/gu, filled);
 }
 
 export const isDecided = (text: string): boolean => !text.includes("${{");

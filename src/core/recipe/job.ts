@@ -1,6 +1,6 @@
 // One job of a workflow with one entry of its matrix: what it sets up, and which commands it runs.
 import { commandsIn } from "../project/hints.ts";
-import { entriesOf, field, pathFrom, readText, readYaml } from "../project/read.ts";
+import { entriesOf, field, pathFrom, readText, readYaml, stringsOf } from "../project/read.ts";
 import type { Tree } from "../tree.ts";
 import { purposeOf, splitCommand, type Purpose } from "./commands.ts";
 import { fillIn, holds, isDecided, type Contexts } from "./expressions.ts";
@@ -33,7 +33,11 @@ export interface Job {
   readonly steps: readonly Step[];
 }
 
+const fileCharsMax = 100_000;
 const stepsMax = 100;
+const servicesMax = 20;
+const actionsMax = 3;
+const variablesMax = 200;
 
 /** For each main program: the actions that set it up, their input, and its container images. */
 const toolchains = [
@@ -50,15 +54,27 @@ const toolchains = [
   ["cmake", /setup-cmake$/u, "cmake-version", null],
 ] as const;
 
+/** A workflow or an action; null if it is malformed or too large. */
+export function readDefinition(tree: Tree, path: string): unknown {
+  return (readText(tree, path)?.length ?? 0) <= fileCharsMax ? readYaml(tree, path) : null;
+}
+
+interface Definition {
+  readonly workflow: unknown;
+  readonly job: unknown;
+  readonly steps: readonly unknown[];
+}
+
 /** @param matrix undefined if another job computes it. */
-export function readJob(tree: Tree, workflow: unknown, job: unknown, matrix?: object): Job {
+export function readJob(tree: Tree, definition: Definition, matrix?: object): Job {
+  const { workflow, job } = definition;
   const given = { ...(matrix && { matrix }), env: {} };
   const top = withVariables(given, field(workflow, "env"));
   const container = field(job, "container");
   const image = fillIn(field(container, "image") ?? container, top);
-  const services = entriesOf(field(job, "services")).flatMap(
-    ([label, one]) => containerService(label, one, image !== "", top) ?? [],
-  );
+  const services = entriesOf(field(job, "services"))
+    .slice(0, servicesMax)
+    .flatMap(([label, one]) => containerService(label, one, image !== "", top) ?? []);
   const outer = { ...top, job: { services: servicesContext(services) } };
   let contexts = withVariables(withVariables(outer, field(container, "env")), field(job, "env"));
   const usualFolder = [job, workflow]
@@ -66,7 +82,7 @@ export function readJob(tree: Tree, workflow: unknown, job: unknown, matrix?: ob
     .find((one) => one !== undefined);
   const versions = imageVersions(image);
   const steps: Step[] = [];
-  for (const step of stepsOf(tree, job)) {
+  for (const step of definition.steps) {
     const own = withVariables(contexts, field(step, "env"));
     if (holds(field(step, "if"), own) === false) continue;
     const [action = "", ref = ""] = fillIn(field(step, "uses"), own).toLowerCase().split("@");
@@ -98,19 +114,25 @@ export function readJob(tree: Tree, workflow: unknown, job: unknown, matrix?: ob
 /** A variable whose value is not known hides an outer one of its name. */
 function withVariables<Known extends Contexts>(contexts: Known, table: unknown) {
   const own = entriesOf(table).map(([name, value]) => [name, fillIn(value, contexts)] as const);
-  const all = Object.entries({ ...contexts.env, ...Object.fromEntries(own) });
+  const all = Object.entries({ ...contexts.env, ...Object.fromEntries(own) }).slice(-variablesMax);
   return { ...contexts, env: Object.fromEntries(all.filter(([, value]) => isDecided(value))) };
 }
 
 /** With the steps of the repository's own composite actions in their place. */
-function stepsOf(tree: Tree, job: unknown): readonly unknown[] {
-  const listed = (owner: unknown) => entriesOf(field(owner, "steps")).slice(0, stepsMax);
-  const all = listed(job).flatMap(([, step]) => {
-    const uses = field(step, "uses");
-    if (typeof uses !== "string" || !uses.startsWith("./") || field(step, "if")) return [step];
-    const [yml, yaml] = ["yml", "yaml"].map((end) => pathFrom("", `${uses}/action.${end}`));
-    const action = readYaml(tree, yml ?? "") ?? readYaml(tree, yaml ?? "");
-    return listed(field(action, "runs")).map(([, inner]) => inner);
+export function stepsOf(tree: Tree, job: unknown): readonly unknown[] {
+  const listed = (owner: unknown) =>
+    entriesOf(field(owner, "steps"))
+      .slice(0, stepsMax)
+      .map(([, step]) => step);
+  const pathOf = (step: unknown) =>
+    stringsOf(field(step, "uses")).find((one) => one.startsWith("./"));
+  const steps = listed(job);
+  const own = steps.filter((step) => pathOf(step) && !field(step, "if")).slice(0, actionsMax);
+  const all = steps.flatMap((step) => {
+    if (!own.includes(step)) return [step];
+    const read = (ending: string) =>
+      readDefinition(tree, pathFrom("", `${pathOf(step)}/action.${ending}`));
+    return listed(field(read("yml") ?? read("yaml"), "runs"));
   });
   return all.slice(0, stepsMax);
 }

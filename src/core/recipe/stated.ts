@@ -30,11 +30,16 @@ export function statedRecipe(tree: Tree, settings: RecipeSettings): Recipe {
 }
 
 function fieldsOf(job: TestJob, tree: Tree, folder: string) {
-  const needs = [...new Set([subtree(tree, folder), tree])].flatMap((one) =>
-    supported.flatMap(({ tooling }) => tooling?.toolchains?.(one) ?? []),
+  const needs = [...new Set([folder, ""])].flatMap((one) => needsIn(tree, one));
+  const tested = [...new Set(testsOf(job, folder).map((step) => step.folder))].flatMap((one) =>
+    needsIn(tree, one),
   );
   const toolchains = Object.keys(job.versions).flatMap((program) => {
-    const range = rangeFor(program, job, needs);
+    // A second language in the job usually serves only a tool, so its version does not matter.
+    const all = [...needs, ...tested];
+    const isTool =
+      all.length > 0 && !compatible.has(program) && !all.some((one) => one.program === program);
+    const range = isTool ? "*" : rangeFor(program, job, needs);
     return range === null ? [] : [[program, range] as const];
   });
   const [first] = testsOf(job, folder);
@@ -43,6 +48,11 @@ function fieldsOf(job: TestJob, tree: Tree, folder: string) {
     ...servicesOf(job),
     env: first ? variablesOf(first) : {},
   };
+}
+
+function needsIn(tree: Tree, folder: string): readonly ToolchainNeed[] {
+  const inner = subtree(tree, folder);
+  return supported.flatMap(({ tooling }) => tooling?.toolchains?.(inner) ?? []);
 }
 
 /** Their newer releases build what older ones did. */
@@ -57,8 +67,6 @@ function rangeFor(program: string, job: TestJob, needs: readonly ToolchainNeed[]
   const isNamed = !!need?.version;
   const isPinned = /^[=~]?\d[\d.x]*$/u.test(need?.version?.range ?? "");
   if (isPinned || (isNamed && compatible.has(program))) return null;
-  // A second language in the job usually serves only a tool, so its version does not matter.
-  if (!need && !compatible.has(program) && needs.length > 0) return "*";
   const named = job.allVersions.map((versions) => releaseIn(program, versions[program] ?? ""));
   const releases = [...new Set(named.filter((one) => one !== null))].sort((a, b) =>
     a.localeCompare(b, "en", { numeric: true }),

@@ -1,11 +1,11 @@
 // Finds the jobs of a repository's workflows that run tests, and the one that stands for them.
 import { supportAt } from "../language/table.ts";
 import { isInFolder } from "../project/folder.ts";
-import { entriesOf, field, readYaml, stringsOf } from "../project/read.ts";
+import { entriesOf, field, stringsOf } from "../project/read.ts";
 import type { Tree } from "../tree.ts";
 import { testedBy } from "./commands.ts";
 import { fillIn, holds } from "./expressions.ts";
-import { readJob, type Job, type Step } from "./job.ts";
+import { readDefinition, readJob, stepsOf, type Job, type Step } from "./job.ts";
 import { standsFor } from "./services.ts";
 
 /** With the entry of its matrix that needs least. */
@@ -21,13 +21,18 @@ export interface TestJob extends Job {
 
 type Entry = Readonly<Record<string, unknown>>;
 
-const charsMax = 100_000;
 const workflowsMax = 50;
 const jobsMax = 30;
 /** GitHub allows no larger matrix. */
 const entriesMax = 256;
-/** Of one matrix, and of all. Past the second limit, only the first entry of a job is read. */
-const [readEntriesMax, allReadEntriesMax] = [48, 400];
+const axesMax = 10;
+const testsMax = 10;
+/**
+ * The control process reads workflows, so its work is bounded. A job counts with its size once for
+ * each entry that is read, and gets at most a quarter of what is left.
+ */
+const budgetChars = 1_000_000;
+const jobCharsMin = 1000;
 
 const unrelated = /(?:^|[^a-z])(?:lint\w*|release|deploy\w*|publish\w*|cd|codeql)(?:$|[^a-z])/u;
 const special =
@@ -68,7 +73,8 @@ export const testsOf = ({ steps }: Job, folder: string): readonly Step[] =>
     .filter(
       (step) => isInFolder(step.folder, `${folder}/`) || isInFolder(folder, `${step.folder}/`),
     )
-    .toSorted((a, b) => Number(b.folder === folder) - Number(a.folder === folder));
+    .toSorted((a, b) => Number(b.folder === folder) - Number(a.folder === folder))
+    .slice(0, testsMax);
 
 /** The share of a folder's source files that lie where the steps run, in a language they test. */
 export function shareTestedBy(steps: readonly Step[], tree: Tree, folder: string): number {
@@ -100,31 +106,43 @@ const lacksAnything = ({ services, steps }: Job): boolean =>
   steps.some(({ purpose }) => purpose === "outside");
 
 function readWorkflows(tree: Tree): readonly TestJob[] {
-  const paths = [...tree.keys()]
-    .filter((path) => /^\.github\/workflows\/[^/]+\.ya?ml$/u.test(path))
-    .filter((path) => (tree.get(path)?.content.length ?? 0) <= charsMax)
-    .sort()
-    .slice(0, workflowsMax);
-  let left = allReadEntriesMax;
-  return paths.flatMap((source) => {
-    const workflow = readYaml(tree, source);
-    if (!runsOnChanges(field(workflow, "on"))) return [];
+  const paths = [...tree.keys()].filter((path) =>
+    /^\.github\/workflows\/[^/]+\.ya?ml$/u.test(path),
+  );
+  const found: TestJob[] = [];
+  let leftChars = budgetChars;
+  for (const source of paths.sort().slice(0, workflowsMax)) {
+    const workflow = readDefinition(tree, source);
+    if (!runsOnChanges(field(workflow, "on"))) continue;
     const file = source.replace(/^.*\/|\.ya?ml$/gu, "").toLowerCase();
-    return entriesOf(field(workflow, "jobs"))
-      .slice(0, jobsMax)
-      .flatMap(([key, job]) => {
-        const id = key.toLowerCase();
-        const isUnrelated =
-          unrelated.test(id) || (unrelated.test(file) && !/\bci\b|test/u.test(file));
-        if (isUnrelated && !id.includes("test")) return [];
-        const entries = linuxEntries(job).slice(0, Math.max(1, Math.min(readEntriesMax, left)));
-        left -= entries.length;
-        const read = readEntries(tree, workflow, job, entries);
-        const isSpecial = isUnrelated || special.test(`${file} ${id}`);
-        const hasUsualName = /^(?:unit.?)?tests?$|^(?:unit|ci|build)$/u.test(id);
-        return read ? [{ ...read, source, isSpecial, hasUsualName }] : [];
-      });
-  });
+    for (const [key, definition] of entriesOf(field(workflow, "jobs")).slice(0, jobsMax)) {
+      const id = key.toLowerCase();
+      const isUnrelated =
+        unrelated.test(id) || (unrelated.test(file) && !/\bci\b|test/u.test(file));
+      if ((isUnrelated && !id.includes("test")) || found.length === jobsMax) continue;
+      const steps = stepsOf(tree, definition);
+      const chars = Math.max(jobCharsMin, sizeOf([field(workflow, "env"), definition, steps]));
+      if (chars > leftChars / 4) continue;
+      const entries = linuxEntries(definition).slice(0, Math.floor(leftChars / 4 / chars));
+      leftChars -= chars * Math.max(1, entries.length);
+      const read = readEntries(entries, (entry) =>
+        readJob(tree, { workflow, job: definition, steps }, entry),
+      );
+      const isSpecial = isUnrelated || special.test(`${file} ${id}`);
+      const hasUsualName = /^(?:unit.?)?tests?$|^(?:unit|ci|build)$/u.test(id);
+      if (read) found.push({ ...read, source, isSpecial, hasUsualName });
+    }
+  }
+  return found;
+}
+
+function sizeOf(value: unknown): number {
+  try {
+    return JSON.stringify(value).length;
+  } catch {
+    // An alias of YAML can refer to what contains it.
+    return Infinity;
+  }
 }
 
 /** Not only on a schedule, by hand, or for tags. */
@@ -152,7 +170,9 @@ function linuxEntries(job: unknown): readonly (Entry | undefined)[] {
 
 /** All combinations, less `exclude`. An `include` extends those that it fits, or else is one more. */
 function expand(matrix: unknown): readonly Entry[] {
-  const axes = entriesOf(matrix).filter(([name]) => name !== "include" && name !== "exclude");
+  const axes = entriesOf(matrix)
+    .filter(([name]) => name !== "include" && name !== "exclude")
+    .slice(0, axesMax);
   const listed = (key: string) =>
     entriesOf(field(matrix, key))
       .slice(0, entriesMax)
@@ -163,7 +183,11 @@ function expand(matrix: unknown): readonly Entry[] {
   let entries: readonly Entry[] = axes.length > 0 ? [{}] : [];
   for (const [name, values] of axes) {
     entries = entries
-      .flatMap((entry) => entriesOf(values).map(([, value]) => ({ ...entry, [name]: value })))
+      .flatMap((entry) =>
+        entriesOf(values)
+          .slice(0, entriesMax)
+          .map(([, value]) => ({ ...entry, [name]: value })),
+      )
       .slice(0, entriesMax);
   }
   entries = entries.filter(
@@ -184,14 +208,12 @@ const valuesOf = (entry: Entry = {}): readonly string[] =>
   Object.values(entry).flatMap((value) => (typeof value === "string" ? value.toLowerCase() : []));
 
 function readEntries(
-  tree: Tree,
-  workflow: unknown,
-  definition: unknown,
   entries: readonly (Entry | undefined)[],
+  readWith: (entry: Entry | undefined) => Job,
 ): (Job & Pick<TestJob, "allVersions">) | null {
   const allValues = [...new Set(entries.flatMap(valuesOf))];
   const rated = entries.flatMap((entry) => {
-    const read = readJob(tree, workflow, definition, entry);
+    const read = readWith(entry);
     // A job starts all its services even if the matrix has an entry for each, and one for SQLite.
     const own = valuesOf(entry);
     const namesOne = own.some(

@@ -88,6 +88,12 @@ describe("a toolchain", () => {
     expect(read(test, files).toolchains).toEqual(toolchains);
   });
 
+  it("keeps its version where only the tests' folder uses it", () => {
+    const files = { ...node, "api/requirements.txt": "", "api/test_a.py": "" };
+    const test = job(["cd api && pytest"], { container: "python:3.11" });
+    expect(read(test, files).toolchains).toEqual({ python3: "3.11" });
+  });
+
   it("comes from a container, and from a version file in the repository's own action", () => {
     const step = { uses: "actions/setup-node@v4", with: { "node-version-file": "ci/node" } };
     const action = JSON.stringify({ runs: { steps: [step] } });
@@ -212,6 +218,29 @@ describe("variables", () => {
       env: { ...reserved, RUSTFLAGS: "-Dwarnings", URL: "${{ env.TOKEN }}@x" },
     };
     expect(read(job([step], { env })).env).toEqual({ KEPT: "1" });
+  });
+});
+
+describe("a workflow past the limits", () => {
+  const many = (count: number, text: string) => Array.from({ length: count }, () => text);
+
+  it("loses a variable that would grow without end", () => {
+    const grown = (name: string) => many(1000, `\${{ env.${name} }}`).join("");
+    const test = job([{ run: "pytest", env: { C: grown("B") } }], { env: { B: grown("A") } });
+    const tree = treeOf({ [source]: workflow({ test }, { env: { A: "a".repeat(1000) } }) });
+    expect(Object.keys(statedRecipe(tree, {}).env ?? {})).toEqual(["A"]);
+  });
+
+  it("is read with the first entries of a huge matrix", () => {
+    const matrix = Object.fromEntries(many(40, "").map((_, i) => [`v${i}`, many(40, "x")]));
+    const test = job(["pytest"], { strategy: { matrix }, env: { A: "${{ matrix.v0 }}" } });
+    expect(read(test).env).toEqual({ A: "x" });
+  });
+
+  it("loses a job that contains itself", () => {
+    const text =
+      "on: push\njobs:\n  test: &a {steps: [run: A=1 pytest], strategy: {matrix: {a: [*a]}}}";
+    expect(statedRecipe(treeOf({ [source]: text }), {})).toEqual({ source: "the manifests" });
   });
 });
 
