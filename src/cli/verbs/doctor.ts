@@ -62,7 +62,10 @@ export const verb: Verb = {
       value: "NAME",
       help: "with --repo: `openai` pays a setup agent where detection is not enough",
     },
-    write: { type: "boolean", help: "with --repo: create .github/quorum.yml, unless it exists" },
+    write: {
+      type: "boolean",
+      help: "with --repo: add the commands and the recipe to .github/quorum.yml",
+    },
     json: { type: "boolean", help: "print the result as JSON" },
   },
   async run(values) {

@@ -13,6 +13,7 @@ import type { Sources } from "../../core/context/look.ts";
 import type { Answer, Spoiled } from "../../core/election/election.ts";
 import type { Task } from "../../core/election/task.ts";
 import type { Syntax } from "../../core/patch/syntax.ts";
+import { recipeForAgents } from "../../core/recipe/describe.ts";
 import type { Run } from "../../core/run/state.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
 import type { Tree } from "../../core/tree.ts";
@@ -109,6 +110,11 @@ export const issueSections = (run: Run): readonly Section[] => [
   ],
 ];
 
+export const recipeSection = ({ findings }: Run): Section => [
+  "environment",
+  recipeForAgents(findings?.recipe),
+];
+
 export const projectSection = ({ started: { project } }: Run): Section => [
   "project",
   project
@@ -166,6 +172,7 @@ export function unitSections(context: UnitContext, words = wordsOf(context)): re
   return [
     ...issueSections(run),
     projectSection(run),
+    recipeSection(run),
     ["unit", words],
     ["what the brief's author found out", context.unit.facts ?? ""],
     ...interfaceSections(run, context.unit),
