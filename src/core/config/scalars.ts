@@ -13,7 +13,8 @@ export function convertScalars(document: Document, issues: readonly z.core.$ZodI
         ? issue.expected === typeof value
         : issue.code === "invalid_value" && issue.values.includes(value);
     if (value !== null && expected) document.setIn(issue.path, value);
-    if (issue.code === "invalid_type" && issue.expected === "string") keepAsTyped(document, issue.path);
+    if (issue.code === "invalid_type" && issue.expected === "string")
+      keepAsTyped(document, issue.path);
   }
 }
 

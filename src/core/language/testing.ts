@@ -6,6 +6,7 @@ import type { Tree } from "../tree.ts";
 
 export interface Testing {
   readonly runners: readonly Runner[];
+  readonly inWorkflows: InWorkflows;
   /** Names of test files, besides `*.test.*`, `*_spec.*` and the like. */
   readonly fileNames?: readonly RegExp[];
   /** Names of test files that source can have too, such as `ab-test.js`: the content decides. */
@@ -33,6 +34,31 @@ export interface Testing {
   readonly readable?: (line: string) => string;
   /** A line of output that explains no failure: a passed test, or a runner's own stack frame. */
   readonly noise?: RegExp;
+}
+
+/** How GitHub's workflows set up and test the language. */
+interface InWorkflows {
+  /** Commands that run its tests. */
+  readonly commands: readonly RegExp[];
+  /** Also the only toolchains that a recipe can name. */
+  readonly setups: readonly Setup[];
+  /** Variables that steer its tools or installs. Quorum makes those choices itself. */
+  readonly toolVariables: RegExp;
+}
+
+export interface Setup {
+  /** The toolchain's main program. */
+  readonly program: string;
+  /** The actions that set it up. */
+  readonly actions: RegExp;
+  /** Their input for the version. */
+  readonly input: string;
+  /** Names of container images whose tag is its version. */
+  readonly images?: RegExp;
+  /** Finds the part of a version that matters; by default its first two numbers. */
+  readonly release?: RegExp;
+  /** When a newer release than the workflow's will do. By default never. */
+  readonly allowsNewer?: "always" | "if several are tested";
 }
 
 interface TypeCheck {

@@ -1,4 +1,6 @@
 // What a shell command of a workflow is for, judged by its words.
+import type { LanguageSupport } from "../language/language.ts";
+import { supported } from "../language/table.ts";
 import { hasFile, pathFrom, readText } from "../project/read.ts";
 import type { Tree } from "../tree.ts";
 
@@ -13,22 +15,17 @@ export type Purpose =
   | "build"
   | "other";
 
-/** Each language by a file that has it, with the commands that run its tests. */
-const runners: Readonly<Record<string, RegExp>> = {
-  "a.py": /\b(?:py\.?test|unittest|tox|nox|nosetests|manage\.py test|hatch (?:run )?test)\b/u,
-  "a.js":
-    /\b(?:(?:p?npm|yarn|bun|deno|turbo|nx)\b[^|;\n]{0,80} (?:t|(?:[\w-]+:)?(?:tests?|cover(?:age)?|unit|spec))(?![\w./])|(?:vitest|jest|mocha|ava|tape?|karma|jasmine|playwright test)(?![\w./-])|node\b[^|;\n]{0,80} --test\b)/u,
-  "a.go": /\b(?:go test|gotestsum|ginkgo)\b/u,
-  "a.rs": /\bcargo (?:\+\S+ )?(?:hack |llvm-cov )?(?:test|nextest)\b/u,
-  "a.java":
-    /\b(?:mvnw?|gradlew?)\b(?!.*(?:skipTests|-x test|test\.skip)).* :?(?:test|verify|check|build|package|install)(?: |$)/mu,
-  "a.c": /\b(?:ctest|meson test)\b/u,
-  "a.rb": /\b(?:rspec|rails (?:\S+ )?test|rake(?: \S+)? (?:test|spec)|exec rake$)/mu,
-  "a.php": /\b(?:phpunit|pest|artisan test|composer (?:run )?test)\b/u,
-};
-
 const makeTest = /^make (?:\S+ )*[\w-]*(?:tests?|check)\b/u;
 const interpreter = /^(?:python[\d.]*|bash|sh|node|ruby|php|perl)$/u;
+
+const checkers =
+  "lint|eslint|fmt|format|prettier|ruff|flake8|black|mypy|pyright|types?|type-?check|clippy|vet|" +
+  "rubocop|audit|codecov|coveralls";
+/** One of them among the first words, also as a script such as `test:lint`. */
+const checker = new RegExp(
+  String.raw`^(?:[^\s-]\S* ){0,4}(?:-m )?(?:[\w-]+[:-])?(?:${checkers})(?![\w./])`,
+  "u",
+);
 
 /** The first that matches decides. `test` is looked for between the two lists. */
 const beforeTests: readonly (readonly [Purpose, RegExp])[] = [
@@ -43,10 +40,7 @@ const beforeTests: readonly (readonly [Purpose, RegExp])[] = [
   ["irrelevant", /^(?:(?:p?npm|bun|yarn) (?:ci|i|add)|uv (?:sync|venv|add)|go (?:get|mod))\b/u],
   ["irrelevant", /^yarn(?: --\S+)*$| -m venv\b/u],
   ["outside", /\bhttps?:\/\/(?!localhost|127\.)/u],
-  [
-    "irrelevant",
-    /^(?:[^\s-]\S* ){0,4}(?:-m )?(?:[\w-]+[:-])?(?:(?:es)?lint|fmt|format|prettier|ruff|flake8|black|mypy|pyright|types?|type-?check|clippy|vet|rubocop|audit|codecov|coveralls)(?![\w./])/u,
-  ],
+  ["irrelevant", checker],
 ];
 const afterTests: readonly (readonly [Purpose, RegExp])[] = [
   ["preparation", /\b(?:migrate|migrations?:\w+|alembic upgrade|db upgrade|db:\w+|db push)\b/u],
@@ -70,21 +64,21 @@ export function splitCommand(command: string) {
 }
 
 /** The file of the repository that a command runs, by its path from the top. */
-export function scriptOf(program: string, folder: string, tree: Tree): string | null {
+function scriptOf(program: string, folder: string, tree: Tree): string | null {
   const [first = "", ...rest] = program.split(" ");
   const name = interpreter.test(first) ? rest.find((word) => !word.startsWith("-")) : first;
   const path = pathFrom(`${folder}/`, name ?? "").replace(/^\//u, "");
   return hasFile(tree, path) && (name !== first || first.includes("/")) ? path : null;
 }
 
-const runnersIn = (text: string): readonly string[] =>
-  Object.keys(runners).filter((file) => runners[file]?.test(text));
+const runnersIn = (text: string): readonly LanguageSupport[] =>
+  supported.filter(({ testing }) => testing.inWorkflows.commands.some((one) => one.test(text)));
 
 /** Whether a command calls a runner or a package's script, which detection knows how to call. */
 export const callsRunner = (program: string): boolean => runnersIn(program).length > 0;
 
-/** The languages that a command tests, each as a file name. A script or a Makefile is read. */
-export function testedBy(program: string, folder: string, tree: Tree): readonly string[] {
+/** The languages that a command tests. A script or a Makefile is read. */
+export function testedBy(program: string, folder: string, tree: Tree): readonly LanguageSupport[] {
   if (callsRunner(program)) return runnersIn(program);
   const makefile = folder === "" ? "Makefile" : `${folder}/Makefile`;
   const script = makeTest.test(program) ? makefile : scriptOf(program, folder, tree);

@@ -2,8 +2,9 @@
 import { commandsIn } from "../project/hints.ts";
 import { entriesOf, field, pathFrom, readText, readYaml, stringsOf } from "../project/read.ts";
 import type { Tree } from "../tree.ts";
-import { purposeOf, splitCommand, type Purpose } from "./commands.ts";
+import { callsRunner, purposeOf, splitCommand, type Purpose } from "./commands.ts";
 import { fillIn, holds, isDecided, type Contexts } from "./expressions.ts";
+import { setups } from "./schema.ts";
 import {
   actionService,
   containerService,
@@ -38,21 +39,6 @@ const stepsMax = 100;
 const servicesMax = 20;
 const actionsMax = 3;
 const variablesMax = 200;
-
-/** For each main program: the actions that set it up, their input, and its container images. */
-const toolchains = [
-  ["python3", /\/setup-(?:python|uv|pdm)$/u, "python-version", /^python$/u],
-  ["node", /\/setup-node$/u, "node-version", /^node$/u],
-  ["go", /\/setup-go$/u, "go-version", /^golang$/u],
-  ["java", /\/setup-java$/u, "java-version", /^(?:eclipse-temurin|openjdk|amazoncorretto)$/u],
-  ["ruby", /\/setup-ruby$/u, "ruby-version", /^ruby$/u],
-  ["php", /\/setup-php$/u, "php-version", /^php$/u],
-  ["bun", /\/setup-bun$/u, "bun-version", /^bun$/u],
-  ["deno", /\/setup-deno$/u, "deno-version", /^deno$/u],
-  ["cargo", /rust-toolchain$|^actions-rs\/toolchain$/u, "toolchain", /^rust$/u],
-  ["gradle", /\/setup-gradle$|\/gradle-build-action$/u, "gradle-version", null],
-  ["cmake", /setup-cmake$/u, "cmake-version", null],
-] as const;
 
 /** A workflow or an action; null if it is malformed or too large. */
 export function readDefinition(tree: Tree, path: string): unknown {
@@ -100,10 +86,13 @@ export function readJob(tree: Tree, definition: Definition, matrix?: object): Jo
     contexts = { ...contexts, env: { ...contexts.env, ...handedOn(script) } };
   }
   const end = steps.findLastIndex(({ purpose }) => purpose === "test") + 1;
-  const called = steps.slice(0, end).flatMap(({ program, purpose }) => {
-    const name = /^(?:python|node|ruby|bun|deno)(?=3? )/u.exec(program)?.[0];
-    return name && purpose === "test" ? [[name === "python" ? "python3" : name, ""] as const] : [];
-  });
+  // GitHub's runners have the usual interpreters without any action.
+  const scripts = steps.filter(
+    ({ purpose, program }) => purpose === "test" && !callsRunner(program),
+  );
+  const called = setups
+    .filter(({ program }) => scripts.some((step) => step.program.startsWith(`${program} `)))
+    .map(({ program }) => [program, ""] as const);
   return {
     versions: { ...Object.fromEntries(called), ...versions },
     services,
@@ -139,7 +128,7 @@ export function stepsOf(tree: Tree, job: unknown): readonly unknown[] {
 
 function imageVersions(image: string): Record<string, string> {
   const [name = "", tag = ""] = (image.split("/").at(-1) ?? "").split(":");
-  const program = toolchains.find(([, , , images]) => images?.test(name))?.[0];
+  const program = setups.find(({ images }) => images?.test(name))?.program;
   return program ? { [program]: /^[\d.]*/u.exec(tag)?.[0] ?? "" } : {};
 }
 
@@ -150,14 +139,14 @@ function actionVersions(
   inputs: unknown,
   contexts: Contexts,
 ): Variables {
-  const [program, , input = ""] = toolchains.find(([, actions]) => actions.test(action)) ?? [];
+  const { program, input = "" } = setups.find(({ actions }) => actions.test(action)) ?? {};
   if (program === undefined) return {};
   const file = fillIn(field(inputs, `${input}-file`), contexts);
   // A file with more than a version is a manifest, which detection reads.
   const inFile = /^\s*(\S+)\s*$/u.exec(readText(tree, pathFrom("", file)) ?? "")?.[1];
-  const inRef = program === "cargo" && /^1\.\d+/u.test(ref) ? ref : undefined;
+  const inRef = action.endsWith("/rust-toolchain") && /^1\.\d+/u.test(ref) ? ref : undefined;
   const version = fillIn(field(inputs, input), contexts) || (inFile ?? inRef ?? "");
-  // These two actions also serve repositories that take the version from elsewhere.
+  // These actions also serve repositories that take the version from elsewhere.
   return version === "" && /uv$|pdm$|gradle/u.test(action) ? {} : { [program]: version };
 }
 

@@ -1,26 +1,14 @@
 // What a recipe may contain, whoever wrote it: a person in the settings, a workflow or an agent.
 import { z } from "zod";
+import { supported } from "../language/table.ts";
 import { parsePath } from "../tree.ts";
 import type { Recipe } from "./recipe.ts";
 
 /** A recipe before it is known where it comes from. */
 export type RecipeFields = Omit<Recipe, "source" | "lacks">;
 
-/** The main programs by which toolchains are named. */
-const programs = [
-  "node",
-  "python3",
-  "go",
-  "cargo",
-  "java",
-  "mvn",
-  "gradle",
-  "ruby",
-  "php",
-  "cmake",
-  "bun",
-  "deno",
-] as const;
+/** The toolchains that a recipe can name. */
+export const setups = supported.flatMap(({ testing }) => testing.inWorkflows.setups);
 
 /** Variables that decide which programs and libraries a job loads. The sandbox sets them itself. */
 export const reservedVariable =
@@ -152,7 +140,9 @@ const install = z.strictObject({
 
 export const recipeShape = z.strictObject({
   toolchains: z
-    .strictObject(Object.fromEntries(programs.map((one) => [one, rangeShape.exactOptional()])))
+    .strictObject(
+      Object.fromEntries(setups.map(({ program }) => [program, rangeShape.exactOptional()])),
+    )
     .exactOptional(),
   packages: z.array(packageShape).max(30).exactOptional(),
   services: services.exactOptional(),

@@ -1,11 +1,19 @@
 // The recipe that a repository states itself, in its settings and its workflows, read at no cost.
 import { supported } from "../language/table.ts";
+import type { Setup } from "../language/testing.ts";
 import { subtree } from "../project/folder.ts";
 import type { ToolchainNeed } from "../project/tooling.ts";
 import type { Tree } from "../tree.ts";
 import type { Step } from "./job.ts";
 import type { Recipe, Service } from "./recipe.ts";
-import { envShape, servicesMax, usualPorts, variablesMax, type RecipeFields } from "./schema.ts";
+import {
+  envShape,
+  servicesMax,
+  setups,
+  usualPorts,
+  variablesMax,
+  type RecipeFields,
+} from "./schema.ts";
 import { mainTestJob, testsOf, type TestJob } from "./workflows.ts";
 
 export interface RecipeSettings {
@@ -34,14 +42,15 @@ function fieldsOf(job: TestJob, tree: Tree, folder: string) {
   const tested = [...new Set(testsOf(job, folder).map((step) => step.folder))].flatMap((one) =>
     needsIn(tree, one),
   );
-  const toolchains = Object.keys(job.versions).flatMap((program) => {
-    // A second language in the job usually serves only a tool, so its version does not matter.
-    const all = [...needs, ...tested];
-    const isTool =
-      all.length > 0 && !compatible.has(program) && !all.some((one) => one.program === program);
-    const range = isTool ? "*" : rangeFor(program, job, needs);
-    return range === null ? [] : [[program, range] as const];
-  });
+  const used = [...needs, ...tested].map(({ program }) => program);
+  const toolchains = setups
+    .filter(({ program }) => Object.hasOwn(job.versions, program))
+    .flatMap((setup) => {
+      // A second language in the job usually serves only a tool, so its version does not matter.
+      const isTool = used.length > 0 && !used.includes(setup.program);
+      const range = isTool && setup.allowsNewer !== "always" ? "*" : rangeFor(setup, job, needs);
+      return range === null ? [] : [[setup.program, range] as const];
+    });
   const [first] = testsOf(job, folder);
   return {
     toolchains: Object.fromEntries(toolchains),
@@ -55,36 +64,31 @@ function needsIn(tree: Tree, folder: string): readonly ToolchainNeed[] {
   return supported.flatMap(({ tooling }) => tooling?.toolchains?.(inner) ?? []);
 }
 
-/** Their newer releases build what older ones did. */
-const compatible = new Set(["go", "cargo", "cmake", "bun", "deno"]);
+/** Without the patch level, which conda-forge may lack. `stable` and `3.x` name no release. */
+const usualRelease = /^v?(\d{1,3}\.\d{1,3})\b/u;
 
 /**
  * As wide as the workflow allows, so that a toolchain which the host has is not downloaded in
  * another version. Null leaves the choice to the manifests.
  */
-function rangeFor(program: string, job: TestJob, needs: readonly ToolchainNeed[]): string | null {
+function rangeFor(setup: Setup, job: TestJob, needs: readonly ToolchainNeed[]): string | null {
+  const { program, release = usualRelease, allowsNewer } = setup;
   const need = needs.find((one) => one.program === program);
   const isNamed = !!need?.version;
   const isPinned = /^[=~]?\d[\d.x]*$/u.test(need?.version?.range ?? "");
-  if (isPinned || (isNamed && compatible.has(program))) return null;
-  const named = job.allVersions.map((versions) => releaseIn(program, versions[program] ?? ""));
+  if (isPinned || (isNamed && allowsNewer === "always")) return null;
+  const named = job.allVersions.map(
+    (versions) => release.exec(versions[program] ?? "")?.[1] ?? null,
+  );
   const releases = [...new Set(named.filter((one) => one !== null))].sort((a, b) =>
     a.localeCompare(b, "en", { numeric: true }),
   );
   const [oldest, newest] = [releases[0], releases.at(-1)];
   if (oldest === undefined) return need ? null : "*";
-  // Who tests several versions of Node means to support the next one too.
   const isOpen =
-    compatible.has(program) || named.includes(null) || (program === "node" && oldest !== newest);
+    allowsNewer === "always" || named.includes(null) || (allowsNewer && oldest !== newest);
   if (isOpen) return isNamed && need?.version?.source !== "a workflow" ? null : `>=${oldest}`;
   return oldest === newest ? oldest : `>=${oldest} <=${newest}`;
-}
-
-/** Without the patch level, which conda-forge may lack. Null for `stable`, `3.x` and the like. */
-function releaseIn(program: string, version: string): string | null {
-  if (program === "java") return /^(?:1\.)?(\d{1,3})\b/u.exec(version)?.[1] ?? null;
-  const pattern = program === "node" ? /^v?(\d{1,3})\b/u : /^v?(\d{1,3}\.\d{1,3})\b/u;
-  return pattern.exec(version)?.[1] ?? null;
 }
 
 function servicesOf(job: TestJob) {
@@ -102,17 +106,18 @@ function servicesOf(job: TestJob) {
   return { services, lacks: lacks.slice(0, servicesMax) };
 }
 
-/**
- * Variables that steer a toolchain, an install or CI's own reports. Quorum makes those choices
- * itself: with `-Dwarnings`, for example, a newer compiler would fail the build.
- */
-const forTools =
-  /^(?:CI|TERM|\w*COLORS?|CLICOLOR\w*|(?:GITHUB|GH|RUNNER|ACTIONS|CARGO|RUSTUP|PIP|UV|POETRY|PDM|HATCH|NPM|YARN|PNPM|COREPACK|BUNDLE|MAVEN|GRADLE|JAVA|TURBO|NX|SCCACHE|CODECOV|COVERALLS|COVERAGE|SONAR|QUORUM|XDG|SSL_CERT)_\w*|RUST(?:C|DOC|FLAGS)\w*|TOX\w*|PYTEST_ADDOPTS|PYTHON(?:HOME|WARNINGS)|GO(?:111MODULE|ARCH|OS|FLAGS|PATH|ROOT|PROXY|SUMDB|TOOLCHAIN|CACHE|MODCACHE|BIN)|CGO_\w*|CC|CXX|(?:C|CXX|CPP|LD)FLAGS)$/iu;
+/** Variables for CI itself and for tools, which say nothing about the repository's own code. */
+const forTools = [
+  /^(?:CI|TERM|\w*COLORS?|CLICOLOR\w*)$/u,
+  /^(?:GITHUB|GH|RUNNER|ACTIONS|CODECOV|COVERALLS|COVERAGE|SONAR|QUORUM|XDG|SSL_CERT)_/u,
+  ...supported.map(({ testing }) => testing.inWorkflows.toolVariables),
+];
 
 /** Those of a step's variables that a recipe takes over. */
 export function variablesOf({ env }: Step): Readonly<Record<string, string>> {
   const taken = Object.entries(env).filter(
-    ([name, value]) => !forTools.test(name) && envShape.safeParse({ [name]: value }).success,
+    ([name, value]) =>
+      !forTools.some((one) => one.test(name)) && envShape.safeParse({ [name]: value }).success,
   );
   return Object.fromEntries(taken.slice(0, variablesMax));
 }

@@ -35,8 +35,11 @@ const budgetChars = 1_000_000;
 const jobCharsMin = 1000;
 
 const unrelated = /(?:^|[^a-z])(?:lint\w*|release|deploy\w*|publish\w*|cd|codeql)(?:$|[^a-z])/u;
-const special =
-  /e2e|end.to.end|browser|playwright|cypress|bench|fuzz|nightly|cover|docs|msrv|min.?ver|minimal|experimental|sonar|packag|smoke|example|downstream|sanitiz|valgrind|miri|wasm/u;
+const special = new RegExp(
+  "e2e|end.to.end|browser|playwright|cypress|bench|fuzz|nightly|cover|docs|msrv|min.?ver|" +
+    "minimal|experimental|sonar|packag|smoke|example|downstream|sanitiz|valgrind|miri|wasm",
+  "u",
+);
 const otherSystem = /windows|macos|darwin/iu;
 const unusualVersion =
   /pypy|graal|jruby|truffle|nightly|beta|alpha|canary|head|dev$|-ea|rc\.?\d|\dt$/iu;
@@ -80,13 +83,14 @@ export const testsOf = ({ steps }: Job, folder: string): readonly Step[] =>
 export function shareTestedBy(steps: readonly Step[], tree: Tree, folder: string): number {
   const reaches = steps.map((step) => ({
     place: step.folder,
-    languages: testedBy(step.program, step.folder, tree).map(supportAt),
+    languages: testedBy(step.program, step.folder, tree),
   }));
   const sources = [...tree.keys()].filter((path) => isInFolder(folder, path) && supportAt(path));
   const tested = sources.filter((path) =>
     reaches.some(
       ({ place, languages }) =>
-        isInFolder(place, path) && (languages.length === 0 || languages.includes(supportAt(path))),
+        isInFolder(place, path) &&
+        (languages.length === 0 || languages.some((one) => one === supportAt(path))),
     ),
   );
   return tested.length / (sources.length || 1);
@@ -168,7 +172,7 @@ function linuxEntries(job: unknown): readonly (Entry | undefined)[] {
   });
 }
 
-/** All combinations, less `exclude`. An `include` extends those that it fits, or else is one more. */
+/** All combinations but the excluded. An `include` extends those that it fits, or is one more. */
 function expand(matrix: unknown): readonly Entry[] {
   const axes = entriesOf(matrix)
     .filter(([name]) => name !== "include" && name !== "exclude")

@@ -23,7 +23,11 @@ export async function tryStarter(
 ): Promise<Result<Findings, string>> {
   const test = { ...starter.test, source: `the ${starter.id} starter`, build: null };
   const recipe = statedRecipe(project.base.tree, settings);
-  const result = await inspect({ ...project, recipe }, { ...settings, inheritedTest: test }, sandbox);
+  const result = await inspect(
+    { ...project, recipe },
+    { ...settings, inheritedTest: test },
+    sandbox,
+  );
   if (result.kind === "unavailable") throw new OutsideError(result.because, { outcome: "none" });
   if (result.kind !== "found") return no(result.because);
   const { findings, job } = result;

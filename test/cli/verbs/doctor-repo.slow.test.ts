@@ -58,7 +58,7 @@ describe.skipIf(!isolates)(
       expect(readFileSync(file, "utf8")).toBe("test: mine");
     });
 
-    it("gets the variables and steps of its workflow, which doctor adds to the settings", async () => {
+    it("gets the variables and steps of its workflow, and doctor writes them", async () => {
       const repo = mkdtempSync(join(folder, "repo-"));
       const steps = [{ run: "mkdir data" }, { run: "npm test", env: { SECRET_FOLDER: "data" } }];
       halves.repository(repo, {

@@ -88,6 +88,13 @@ describe("a toolchain", () => {
     expect(read(test, files).toolchains).toEqual(toolchains);
   });
 
+  it("is needed for the interpreter of a test script, but not for a runner", () => {
+    const files = { "pom.xml": "<project/>", "runtests.py": "" };
+    expect(read(job(["mvn test", "python3 runtests.py"]), files).toolchains).toEqual({
+      python3: "*",
+    });
+  });
+
   it("keeps its version where only the tests' folder uses it", () => {
     const files = { ...node, "api/requirements.txt": "", "api/test_a.py": "" };
     const test = job(["cd api && pytest"], { container: "python:3.11" });

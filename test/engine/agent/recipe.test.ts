@@ -1,7 +1,7 @@
 // A run's recipe is known to its agents and shown in its plan, and a new project gets one too.
 import { expect, it } from "vitest";
 import { defaultConfig } from "../../../src/core/config/config.ts";
-import { starters } from "../../../src/core/language/javascript/starter.ts";
+import { starters } from "../../../src/core/language/javascript/starters.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { findingsMarkdown } from "../../../src/core/report/findings.ts";
 import type { SandboxJob } from "../../../src/core/verify/sandboxing.ts";

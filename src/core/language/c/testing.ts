@@ -3,6 +3,13 @@ import type { Testing } from "../testing.ts";
 import { readCtest, whyCtest } from "./ctest.ts";
 
 export const testing: Testing = {
+  inWorkflows: {
+    commands: [/\b(?:ctest|meson test)\b/u],
+    setups: [
+      { program: "cmake", actions: /setup-cmake$/u, input: "cmake-version", allowsNewer: "always" },
+    ],
+    toolVariables: /^(?:CC|CXX|(?:C|CXX|CPP|LD)FLAGS|C(?:MAKE|TEST)_\w+)$/u,
+  },
   runners: [
     {
       id: "ctest",

@@ -3,6 +3,19 @@ import { appended, type Testing } from "../testing.ts";
 import { readableGo, readGo, whyGo } from "./go-test.ts";
 
 export const testing: Testing = {
+  inWorkflows: {
+    commands: [/\b(?:go test|gotestsum|ginkgo)\b/u],
+    setups: [
+      {
+        program: "go",
+        actions: /\/setup-go$/u,
+        input: "go-version",
+        images: /^golang$/u,
+        allowsNewer: "always",
+      },
+    ],
+    toolVariables: /^(?:CGO_|GO(?:111MODULE|ARCH|OS|FLAGS|PATH|ROOT|PROXY|TOOLCHAIN|\w*CACHE)$)/u,
+  },
   runners: [
     {
       id: "go",

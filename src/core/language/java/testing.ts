@@ -5,6 +5,29 @@ import { appended, type Testing } from "../testing.ts";
 import { readSurefire, whySurefire } from "./surefire.ts";
 
 export const testing: Testing = {
+  inWorkflows: {
+    commands: [
+      /\bmvnw?\b(?!.*(?:skipTests|test\.skip)).* (?:test|verify|package|install)(?: |$)/u,
+      /\bgradlew?\b(?!.*-x test).*[ :](?:test|check|build)(?: |$)/u,
+    ],
+    setups: [
+      {
+        program: "java",
+        actions: /\/setup-java$/u,
+        input: "java-version",
+        images: /^(?:eclipse-temurin|openjdk|amazoncorretto)$/u,
+        // Java 8 calls itself 1.8.
+        release: /^(?:1\.)?(\d{1,3})\b/u,
+      },
+      { program: "mvn", actions: /\/setup-maven$/u, input: "maven-version", allowsNewer: "always" },
+      {
+        program: "gradle",
+        actions: /\/(?:setup-gradle|gradle-build-action)$/u,
+        input: "gradle-version",
+      },
+    ],
+    toolVariables: /^(?:MAVEN|GRADLE|JAVA)_/u,
+  },
   runners: [
     {
       id: "surefire",

@@ -12,6 +12,39 @@ import { readVitest, whyVitest } from "./runners/vitest.ts";
 const erased = /^(?:\/[/*]|;$|(?:export |import )?(?:type|interface) [\w${])/u;
 
 export const testing: Testing = {
+  inWorkflows: {
+    commands: [
+      /\b(?:p?npm|yarn|bun|deno|turbo|nx)\b[^|;]{0,80}[ :](?:t|tests?|unit|spec)(?![\w./])/u,
+      /\b(?:p?npm|yarn|bun) (?:run )?cover(?:age)?\b/u,
+      /\b(?:vitest|jest|mocha|ava|tape?|karma|jasmine|playwright test)(?![\w./-])/u,
+      /\bnode\b[^|;]{0,80} --test\b/u,
+    ],
+    setups: [
+      {
+        program: "node",
+        actions: /\/setup-node$/u,
+        input: "node-version",
+        images: /^node$/u,
+        release: /^v?(\d{1,3})\b/u,
+        allowsNewer: "if several are tested",
+      },
+      {
+        program: "bun",
+        actions: /\/setup-bun$/u,
+        input: "bun-version",
+        images: /^bun$/u,
+        allowsNewer: "always",
+      },
+      {
+        program: "deno",
+        actions: /\/setup-deno$/u,
+        input: "deno-version",
+        images: /^deno$/u,
+        allowsNewer: "always",
+      },
+    ],
+    toolVariables: /^(?:NPM|YARN|PNPM|COREPACK|TURBO|NX)_/iu,
+  },
   runners: [
     {
       id: "node-spec",

@@ -2,6 +2,11 @@
 import type { Testing } from "../testing.ts";
 
 export const testing: Testing = {
+  inWorkflows: {
+    commands: [/\b(?:phpunit|pest|artisan test|composer (?:run )?test)\b/u],
+    setups: [{ program: "php", actions: /\/setup-php$/u, input: "php-version", images: /^php$/u }],
+    toolVariables: /^COMPOSER_/u,
+  },
   // PHPUnit names its tests in JUnit XML, which already has a reader.
   runners: [],
   withFailingTest,

@@ -5,6 +5,18 @@ import { readPytest, whyPytest } from "./pytest.ts";
 import { readUnittest, whyUnittest } from "./unittest.ts";
 
 export const testing: Testing = {
+  inWorkflows: {
+    commands: [/\b(?:py\.?test|unittest|tox|nox|nosetests|manage\.py test|hatch (?:run )?test)\b/u],
+    setups: [
+      {
+        program: "python3",
+        actions: /\/setup-(?:python|uv|pdm)$/u,
+        input: "python-version",
+        images: /^python$/u,
+      },
+    ],
+    toolVariables: /^(?:(?:PIP|UV|POETRY|PDM|HATCH|CIBW)_|TOX|PYTEST_ADDOPTS|PYTHON(?:HOME|WARN))/u,
+  },
   runners: [
     {
       id: "pytest",

@@ -5,6 +5,13 @@ import { readRspec, whyRspec } from "./rspec.ts";
 import { readTestUnit, whyTestUnit } from "./test-unit.ts";
 
 export const testing: Testing = {
+  inWorkflows: {
+    commands: [/\b(?:rspec|rails (?:\S+ )?test|rake(?: \S+)? (?:test|spec)|exec rake$)/u],
+    setups: [
+      { program: "ruby", actions: /\/setup-ruby$/u, input: "ruby-version", images: /^ruby$/u },
+    ],
+    toolVariables: /^(?:BUNDLE|GEM)_/u,
+  },
   runners: [
     {
       id: "rspec",

@@ -3,6 +3,20 @@ import { appended, type Testing } from "../testing.ts";
 import { readCargo, whyCargo } from "./cargo.ts";
 
 export const testing: Testing = {
+  inWorkflows: {
+    commands: [/\bcargo (?:\+\S+ )?(?:hack |llvm-cov )?(?:test|nextest)\b/u],
+    setups: [
+      {
+        program: "cargo",
+        actions: /rust-toolchain$|^actions-rs\/toolchain$/u,
+        input: "toolchain",
+        images: /^rust$/u,
+        allowsNewer: "always",
+      },
+    ],
+    // With `-Dwarnings`, a newer compiler would fail the build.
+    toolVariables: /^(?:CARGO_|SCCACHE_|RUST(?:UP|C|DOC|FLAGS|_BACKTRACE))/u,
+  },
   runners: [
     {
       id: "cargo",
