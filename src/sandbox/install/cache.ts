@@ -2,17 +2,18 @@
 // complete. Its modification time is its last use, which works across processes and containers.
 import { randomUUID } from "node:crypto";
 import { lstatSync, renameSync, utimesSync } from "node:fs";
-import { chmod, mkdir, readdir, readFile, rename, writeFile } from "node:fs/promises";
+import { chmod, mkdir, readdir, readFile, rename, rmdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { z } from "zod";
 import type { Layer } from "../provision.ts";
 import { bytesIn, removeFolder } from "./disk.ts";
+import { downloadsPrefix, trimDownloads } from "./downloads.ts";
 
 const minuteMs = 60_000;
 /** A folder in use is touched every minute; one touched this recently is never removed. */
 const leaseMs = 10 * minuteMs;
 const unusedMsMax = 14 * 24 * 60 * minuteMs;
-const ownName = /^(?:[0-9a-f]{32}|draft-[0-9a-f-]{36})$/u;
+const ownName = /^(?:(?:downloads-)?[0-9a-f]{32}|draft-[0-9a-f-]{36})$/u;
 const recordFile = "install.json";
 const record = z.object({ bytes: z.number(), warnings: z.array(z.string()) });
 
@@ -73,7 +74,7 @@ export async function publish(draft: string, folder: string, warnings: readonly 
   }
 }
 
-/** Removes abandoned drafts, old installs, and the least recently used ones above the size. */
+/** Removes abandoned drafts, and installs and downloads that are old or, by last use, too much. */
 export async function evict(cache: string, bytesMax: number): Promise<void> {
   const folders = (await readdir(cache))
     .filter((name) => ownName.test(name))
@@ -82,6 +83,16 @@ export async function evict(cache: string, bytesMax: number): Promise<void> {
   let bytes = 0;
   for (const { name, idle } of folders) {
     const folder = join(cache, name);
+    if (name.startsWith(downloadsPrefix)) {
+      const kept = await trimDownloads(folder, {
+        bytesMax: bytesMax - bytes,
+        unusedMsMax,
+        leaseMs,
+      });
+      bytes += kept;
+      if (kept === 0) await rmdir(folder).catch(() => null);
+      continue;
+    }
     const entry = name.startsWith("draft-") ? null : await readEntry(folder);
     bytes += entry?.bytes ?? 0;
     const isWanted = entry !== null && bytes <= bytesMax && idle <= unusedMsMax;

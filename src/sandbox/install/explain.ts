@@ -4,11 +4,20 @@ import type { Install } from "../../core/project/tooling.ts";
 import type { PrepareFailure, SandboxOutcome } from "../../core/verify/sandboxing.ts";
 import { listed } from "../../core/verify/verdict.ts";
 import type { Problem } from "./proxy/relay.ts";
+import { resolve, type Route } from "./registries.ts";
 import { mebibyte, type InstallSettings } from "./settings.ts";
 
 type Problems = ReadonlyMap<string, Problem>;
 
 const outputCharactersMax = 6000;
+const failedBuildsMax = 10;
+/** The line of a failed build that says most, best first. */
+const causePatterns = [
+  /^timeout: /u,
+  /fatal error|: error[: ]|: not found$|No such file/u,
+  /\w(?:Error|Exception): /u,
+  /\b(?:error|failed)\b/iu,
+];
 
 export const failure = (install: Install, cause: string, lasting: boolean): PrepareFailure => ({
   because: `${install.manager} could not install the dependencies (${install.source}). ${cause}`,
@@ -38,13 +47,10 @@ export function failureOf(
 export function buildFailureOf(
   install: Install,
   outcome: SandboxOutcome,
-  problems: Problems,
+  wishes: readonly string[],
   settings: InstallSettings,
 ): PrepareFailure | null {
-  const wanted = listed([...problems.keys()]);
-  const causes = [
-    `The build after the download failed. It has no network${wanted && `, and asked for ${wanted}`}.`,
-  ];
+  const causes = ["The build after the download failed.", ...wishes];
   return failureWith(install, outcome, settings, { causes, mayPass: false });
 }
 
@@ -67,7 +73,7 @@ function failureWith(
     outcome.kind === "limit"
       ? limits[outcome.which]
       : `It exited with ${outcome.code}: ${errorLines(outcome.output) || "no output"}`;
-  const text = [...causes, ...describeScripts(install, outcome.output), ending].join(" ");
+  const text = [...causes, ending].join(" ");
   const isDiskFull = /ENOSPC|No space left on device/iu.test(outcome.output);
   const output = stripVTControlCharacters(outcome.output.slice(-outputCharactersMax));
   return { ...failure(install, text, !mayPass && !isDiskFull), output };
@@ -77,6 +83,52 @@ export function describeScripts(install: Install, output: string): string[] {
   const names = listed(install.skippedScripts?.(output) ?? []);
   const remedy = "If they are needed, set `install.scripts: true` in .github/quorum.yml.";
   return names === "" ? [] : [`The install scripts of ${names} were not run. ${remedy}`];
+}
+
+/** Installs print `Build failed: NAME` and that build's output, and go on without the package. */
+export function describeFailedBuilds(outcome: SandboxOutcome): string[] {
+  const output = "output" in outcome ? stripVTControlCharacters(outcome.output) : "";
+  return output
+    .split(/^Build failed: (?=[\w@./-]{1,214}$)/mu)
+    .slice(1, 1 + failedBuildsMax)
+    .map((part) => {
+      const [name, ...lines] = part.split(/[\r\n]+/u).map((line) => line.trim().slice(0, 200));
+      const [cause = lines.findLast(Boolean) ?? "no output"] = causePatterns.flatMap(
+        (pattern) => lines.find((line) => pattern.test(line)) ?? [],
+      );
+      const remedy = cause.startsWith("timeout:") ? " Raise QUORUM_INSTALL_SECONDS." : "";
+      return `The build or install script of ${name} failed, so tests that need it will fail (${cause}).${remedy}`;
+    });
+}
+
+/** The addresses that a step without a network asked for, and the settings that allow them. */
+export function describeWishes(
+  outcome: SandboxOutcome,
+  problems: Problems,
+  routes: readonly Route[],
+): string[] {
+  // A script that ignores the proxy fails to look its host up.
+  const output = "output" in outcome ? outcome.output : "";
+  const hosts =
+    output.match(/(?<=(?:EAI_AGAIN|ENOTFOUND|not resolve host:) )[a-z\d.-]{1,253}/gu) ?? [];
+  const urls = [...problems.keys(), ...hosts.map((host) => `https://${host}/`)].flatMap(
+    (url) => URL.parse(url) ?? [],
+  );
+  const wanted = [
+    ...new Map(urls.toReversed().map((url) => [url.origin, url])).values(),
+  ].toReversed();
+  if (wanted.length === 0) return [];
+  const entries = wanted
+    .filter((url) => resolve(routes, url) === null)
+    .map((url) => `\`- url: ${new URL(".", url).href.slice(0, 150)}\``);
+  const allow =
+    entries.length === 0
+      ? ""
+      : `, and add ${listed(entries)} to the file in QUORUM_REGISTRIES_PATH`;
+  return [
+    `Install scripts have no network, and asked for ${listed(wanted.map(({ href }) => href.slice(0, 150)))}. ` +
+      `If the tests need that, set \`install.scripts: true\` in .github/quorum.yml${allow}.`,
+  ];
 }
 
 /** One explanation for each kind of problem, with one URL for each host. */

@@ -10,6 +10,7 @@ import { insideHome, insideTree } from "../command.ts";
 import { combined, type Provision, type Workbench } from "../provision.ts";
 import { layerIn } from "./cache.ts";
 import { bytesIn, makeWritable, removePaths } from "./disk.ts";
+import type { Downloads } from "./downloads.ts";
 import * as explain from "./explain.ts";
 import type { Route } from "./registries.ts";
 import { mebibyte, type InstallSettings } from "./settings.ts";
@@ -25,12 +26,19 @@ export interface InstallTask {
   readonly owner?: readonly string[];
 }
 
+interface Attempt {
+  readonly draft: string;
+  readonly signal: AbortSignal;
+  readonly downloads: Downloads | undefined;
+}
+
 interface Installed {
   readonly warnings: readonly string[];
   /** False if a download failed and the package manager carried on without it. */
   readonly isComplete: boolean;
 }
 
+const mismatch = /integrity|checksum|hash mismatch|do not match the hashes/iu;
 const diskCheckMs = 3000;
 /** The journal may be on the same disk. */
 const freeBytesMin = 200 * mebibyte;
@@ -54,7 +62,7 @@ export async function runInstall(
   workshop: Workbench,
   settings: InstallSettings,
   { install, tree, toolchains, routes, env: stated = {} }: InstallTask,
-  { draft, signal }: { readonly draft: string; readonly signal: AbortSignal },
+  { draft, signal, downloads }: Attempt,
 ): Promise<Result<Installed, PrepareFailure>> {
   // Loaded on demand: most starts install nothing.
   const { withRegistries } = await import("./proxy/network.ts");
@@ -66,26 +74,45 @@ export async function runInstall(
   const run = (command: string, more: Partial<Provision>) =>
     workshop.run({ ...job, command }, combined(toolchains, own, more), layer);
 
+  /** A proxy without routes relays nothing, and tells which addresses the scripts wanted. */
+  async function build(): Promise<Result<readonly string[], PrepareFailure>> {
+    if (install.build === undefined) return ok([]);
+    const offline = { routes: [], outbound: settings.outbound };
+    // A script that hangs is ended and named before the limit would end the whole install.
+    const seconds = String(Math.ceil((settings.limitMs / 1000) * 0.8));
+    const variables = { ...env, QUORUM_BUILD_SECONDS: seconds };
+    const { outcome, problems } = await withRegistries(
+      workshop,
+      offline,
+      install.build,
+      (command, access) => run(command, combined({ env: variables }, access)),
+    );
+    const wishes = explain.describeWishes(outcome, problems, routes);
+    const failure = explain.buildFailureOf(install, outcome, wishes, settings);
+    return failure === null
+      ? ok([...explain.describeFailedBuilds(outcome), ...wishes])
+      : no(failure);
+  }
+
   async function steps(): Promise<Result<Installed, PrepareFailure>> {
-    const network = { routes, outbound: settings.outbound };
+    const network = { routes, outbound: settings.outbound, downloads };
     const { outcome, problems } = await withRegistries(workshop, network, install.command, run);
     const failure = explain.failureOf(install, outcome, problems, settings);
-    if (failure !== null) return no(failure);
-    if (install.build !== undefined) {
-      // A proxy without routes relays nothing, and tells which addresses the scripts wanted.
-      const offline = { ...network, routes: [] };
-      const built = await withRegistries(workshop, offline, install.build, (command, access) =>
-        run(command, combined({ env }, access)),
-      );
-      const broken = explain.buildFailureOf(install, built.outcome, built.problems, settings);
-      if (broken !== null) return no(broken);
+    if (failure !== null) {
+      // A private registry may have replaced a file. The retry downloads it again.
+      const isStale = mismatch.test(failure.output ?? "") && (await downloads?.discardUsed());
+      return no(isStale ? { ...failure, lasting: false } : failure);
     }
+    const built = await build();
+    if (!built.ok) return built;
     if (install.precompile !== undefined) await run(install.precompile, { env });
     await makeWritable(draft);
     await removePaths(layer.tree, withSubmodules(tree).keys());
     return ok({
       warnings: [
         ...explain.describeScripts(install, "output" in outcome ? outcome.output : ""),
+        ...explain.describeFailedBuilds(outcome),
+        ...built.value,
         ...explain
           .describeProblems(install, problems, settings)
           .map((text) => `${install.manager} finished without some downloads. ${text}`),

@@ -7,6 +7,7 @@ import type { JobSignal, PrepareFailure } from "../../core/verify/sandboxing.ts"
 import type { Workbench } from "../provision.ts";
 import { makeCacheFolder } from "./cache-folder.ts";
 import { evict, hold, publish, readEntry, withDraft } from "./cache.ts";
+import { downloadsIn, openDownloads } from "./downloads.ts";
 import { failure } from "./explain.ts";
 import { runInstall, type InstallTask } from "./install.ts";
 import type { InstallSettings } from "./settings.ts";
@@ -64,9 +65,14 @@ export function openInstaller(workshop: Workbench, settings: InstallSettings) {
     const entry = await readEntry(cached).finally(release);
     if (entry !== null) return ok({ folder: cached, warnings: entry.warnings, isCached: true });
     setbacks.delete(key);
+    const kept = task.owner && downloadsIn(cache, task.owner);
+    // They count as just used, so that they are the last to go.
+    if (kept) hold(kept)();
     await evict(cache, settings.cacheBytesMax);
+    const room = Math.min(settings.installBytesMax, settings.cacheBytesMax);
+    const downloads = kept === undefined ? undefined : openDownloads(kept, room);
     return withDraft(cache, async (draft) => {
-      const result = await runInstall(workshop, settings, task, { draft, signal });
+      const result = await runInstall(workshop, settings, task, { draft, signal, downloads });
       signal.throwIfAborted();
       if (!result.ok) return result.error.lasting ? remember(key, result) : result;
       const { warnings, isComplete } = result.value;

@@ -24,5 +24,9 @@ export async function runOnline(
   const because = describeProblems({ registries: job.registries ?? [] }, problems, settings).join(
     " ",
   );
-  return because === "" ? outcome : { kind: "unavailable", because, lasting: !hasOutage(problems) };
+  if (because === "") return outcome;
+  // An agent reads the cause and tries something else.
+  if (job.workspace && "output" in outcome)
+    return { ...outcome, output: `${outcome.output}\n[${because}]` };
+  return { kind: "unavailable", because, lasting: !hasOutage(problems) };
 }

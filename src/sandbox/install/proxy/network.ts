@@ -5,9 +5,16 @@ import { shellWord } from "../../../core/project/read.ts";
 import { packageFile } from "../../../package.ts";
 import { insideNode } from "../../command.ts";
 import type { Workshop } from "../../provision.ts";
+import type { Downloads } from "../downloads.ts";
 import type { Route } from "../registries.ts";
 import type { InstallSettings } from "../settings.ts";
 import { openProxy } from "./proxy.ts";
+
+interface Network {
+  readonly routes: readonly Route[];
+  readonly outbound: InstallSettings["outbound"];
+  readonly downloads?: Downloads | undefined;
+}
 
 const inside = "/opt/registry";
 const port = 3128;
@@ -24,6 +31,8 @@ const certificateVariables = [
   "GIT_SSL_CAINFO",
 ];
 const env = Object.fromEntries([
+  // Without it, `fetch` in an install script ignores the proxy.
+  ["NODE_USE_ENV_PROXY", "1"] as const,
   ...proxyVariables.map((name) => [name, `http://127.0.0.1:${port}`] as const),
   ...certificateVariables.map((name) => [name, `${inside}/ca.pem`] as const),
 ]);
@@ -31,7 +40,7 @@ const env = Object.fromEntries([
 /** Starts a proxy, passes on what a job needs to run `command` through it, and stops it again. */
 export async function withRegistries<Outcome>(
   { folder: parent, owner }: Pick<Workshop, "folder" | "owner">,
-  { routes, outbound }: { routes: readonly Route[]; outbound: InstallSettings["outbound"] },
+  { routes, outbound, downloads }: Network,
   command: string,
   run: (command: string, access: ReturnType<typeof accessTo>) => Promise<Outcome>,
 ) {
@@ -43,7 +52,7 @@ export async function withRegistries<Outcome>(
   };
   try {
     // The path of a socket is limited to 107 bytes, which a temporary folder can exceed.
-    const proxy = await openProxy(`/proc/self/fd/${handle.fd}/socket`, routes, outbound);
+    const proxy = await openProxy(`/proc/self/fd/${handle.fd}/socket`, routes, outbound, downloads);
     try {
       await share("ca.pem", proxy.certificate);
       await share(forwarder, await readFile(forwarderSource));

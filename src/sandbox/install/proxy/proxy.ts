@@ -1,10 +1,14 @@
 // The registry proxy of one install. It terminates every tunnel, so it sees each whole request.
+import type { LookupAddress } from "node:dns";
+import { lookup } from "node:dns/promises";
 import { once } from "node:events";
 import { createServer } from "node:http";
+import type { LookupFunction } from "node:net";
 import type { Duplex } from "node:stream";
 import { TLSSocket, type SecureContext } from "node:tls";
 import { EnvHttpProxyAgent } from "undici";
 import { verifiedTls } from "../../../http.ts";
+import type { Downloads } from "../downloads.ts";
 import type { Route } from "../registries.ts";
 import type { InstallSettings } from "../settings.ts";
 import { newAuthority } from "./authority.ts";
@@ -22,14 +26,35 @@ const hostsMax = 100;
 const problemsMax = 1000;
 const connectionsMax = 512;
 
+/**
+ * An install opens hundreds of connections to a few hosts. A resolver that limits its rate drops
+ * some of the questions, each of which then holds up the others for seconds.
+ */
+function lookUpOnce(): LookupFunction {
+  const known = new Map<string, Promise<LookupAddress[]>>();
+  return (hostname, options, done) => {
+    const found = known.get(hostname) ?? lookup(hostname, { ...options, all: true });
+    known.set(hostname, found);
+    found.then(
+      (all) => done(null, options.all ? all : (all[0]?.address ?? ""), all[0]?.family),
+      (error: NodeJS.ErrnoException) => {
+        known.delete(hostname);
+        done(error, []);
+      },
+    );
+  };
+}
+
 /** Listens on a unix socket. Throws if that fails, or if the operator's proxy is not a URL. */
 export async function openProxy(
   socketPath: string,
   routes: readonly Route[],
   outbound: InstallSettings["outbound"],
+  downloads?: Downloads,
 ): Promise<RegistryProxy> {
   const authority = await newAuthority();
-  const dispatcher = new EnvHttpProxyAgent({ ...outbound, ...verifiedTls });
+  const connect = { ...verifiedTls.connect, lookup: lookUpOnce() };
+  const dispatcher = new EnvHttpProxyAgent({ ...outbound, ...verifiedTls, connect });
   const problems = new Map<string, Problem>();
   const contexts = new Map<string, Promise<SecureContext>>();
   const tunnels = new WeakMap<Duplex, string>();
@@ -60,7 +85,7 @@ export async function openProxy(
     const path = request.url ?? "";
     const url = URL.parse(path.startsWith("/") ? (tunnels.get(request.socket) ?? "") + path : path);
     if (url === null) answer(response, 400, "not a proxy request");
-    else void relay({ routes, dispatcher, record }, url, request, response);
+    else void relay({ routes, dispatcher, record, downloads }, url, request, response);
   });
   server.maxConnections = connectionsMax;
   server.on("connection", (socket) => {

@@ -2,6 +2,7 @@
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from "node:http";
 import { pipeline } from "node:stream/promises";
 import type { Dispatcher } from "undici";
+import { isPackageFile, type Downloads } from "../downloads.ts";
 import { resolve, type Route } from "../registries.ts";
 
 /** `blocked` by the proxy, `denied` by the registry, or an `outage` that a retry may get past. */
@@ -12,6 +13,7 @@ export type Problem =
 interface Relay {
   readonly routes: readonly Route[];
   readonly dispatcher: Dispatcher;
+  readonly downloads: Downloads | undefined;
   /** Null: the request succeeded, which settles an earlier problem. */
   readonly record: (url: URL, problem: Problem | null) => void;
 }
@@ -51,13 +53,22 @@ export async function relay(
 }
 
 async function follow(
-  { routes, dispatcher, record }: Relay,
+  { routes, dispatcher, record, downloads }: Relay,
   asked: URL,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
   const { method } = request;
   if (method !== "GET" && method !== "HEAD") return answer(response, 405, "only GET and HEAD");
+  const name = downloads ? downloadName(routes, asked, request) : null;
+  const file = name === null ? null : await downloads?.find(name);
+  if (file) {
+    const headers = {
+      "content-type": "application/octet-stream",
+      "content-length": (await file.stat()).size,
+    };
+    return pipeline(file.createReadStream(), response.writeHead(200, headers));
+  }
   const closed = new AbortController();
   response.once("close", () => closed.abort());
   let url = asked;
@@ -76,13 +87,16 @@ async function follow(
       method,
       headers: {
         ...only(request.headers, requestHeaders),
+        ...(name !== null && { "accept-encoding": "identity" }),
         ...(authorization && { authorization }),
       },
       signal: closed.signal,
     });
     record(asked, problemOf(statusCode));
     if (statusCode < 300 || statusCode === 304) {
-      return pipeline(body, response.writeHead(statusCode, only(headers, responseHeaders)));
+      const isKept = name !== null && statusCode === 200 && isCheckable(headers);
+      const passed = isKept && downloads ? downloads.keep(name, body) : body;
+      return pipeline(passed, response.writeHead(statusCode, only(headers, responseHeaders)));
     }
     // An error page may repeat the request's credentials.
     await body.dump();
@@ -99,6 +113,19 @@ async function follow(
   }
   answer(response, 424, "too many redirects");
 }
+
+/** Null for what is not kept. A repository that loses a registry also loses its downloads. */
+function downloadName(routes: readonly Route[], url: URL, request: IncomingMessage): string | null {
+  const allowed = resolve(routes, url);
+  const isWhole = request.method === "GET" && request.headers.range === undefined;
+  if (allowed === null || !isWhole || !isPackageFile(url)) return null;
+  return `${allowed.target.href} ${allowed.route.authorization !== null}`;
+}
+
+/** The body is the file itself, and a connection that breaks cannot pass for its end. */
+const isCheckable = (headers: IncomingHttpHeaders): boolean =>
+  !("content-encoding" in headers) &&
+  ("content-length" in headers || "transfer-encoding" in headers);
 
 function problemOf(status: number): Problem | null {
   const detail = `HTTP ${status}`;
