@@ -4,7 +4,7 @@ import type { Path, Tree } from "../tree.ts";
 
 /** Each function returns nothing for a tree that does not use the language. */
 export interface Tooling {
-  readonly toolchains?: (tree: Tree) => readonly ToolchainNeed[];
+  readonly toolchains?: (tree: Tree, options?: InstallOptions) => readonly ToolchainNeed[];
   readonly installs?: (tree: Tree, options: InstallOptions) => readonly Install[];
   /** Whether the install at the top is also that of a folder with a manifest of its own. */
   readonly hasMember?: (tree: Tree, folder: string) => boolean;
@@ -36,6 +36,8 @@ export interface ToolchainNeed {
 export interface InstallOptions {
   /** Whether the install scripts of dependencies run: with the registries, without, or not at all. */
   readonly scripts: boolean | "offline";
+  /** As in the runs of earlier releases, which installed the projects of Bun and Deno with npm. */
+  readonly usesOnlyNode?: boolean;
 }
 
 /**
@@ -47,7 +49,11 @@ export interface Install extends Found {
   readonly manager: string;
   /** Installs only the package manager, for a checkout that already has its packages. */
   readonly managerOnly?: string;
-  /** Runs after the command, with `env` and no registries, and must succeed. */
+  /**
+   * Runs after the command, with `env` and no registries, and must succeed. For a package that it
+   * goes on without, it prints `Build failed: NAME` and that build's output. It has
+   * QUORUM_BUILD_SECONDS for all of them.
+   */
   readonly build?: string;
   /** Fills build caches after the command, with `env` and no registries. It is allowed to fail. */
   readonly precompile?: string;

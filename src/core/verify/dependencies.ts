@@ -37,7 +37,8 @@ export function installsOf(project: Scope): readonly Install[] {
 /** What is detected, by language. A project gets nothing of a language that it does not use. */
 export function dependenciesOf(project: Scope): readonly Dependencies[] {
   const { manifests, folder: own = "" } = project;
-  const install = { scripts: project.install.scripts === true };
+  const { scripts } = project.install;
+  const install = project.recipe ? { scripts } : { scripts: scripts === true, usesOnlyNode: true };
   const trees = new Map(upFrom(own).map((folder) => [folder, subtree(manifests, folder)]));
   return supported.flatMap((support) => {
     const { tooling } = support;
@@ -47,7 +48,7 @@ export function dependenciesOf(project: Scope): readonly Dependencies[] {
       tree,
       folder,
       installs: tooling.installs?.(tree, install) ?? [],
-      toolchains: tooling.toolchains?.(tree) ?? [],
+      toolchains: tooling.toolchains?.(tree, install) ?? [],
     }));
     const nearest =
       places.find(({ installs }) => installs.length > 0) ??

@@ -16,7 +16,7 @@ export async function installedFrom(
   folder: string,
   registry: string,
   files: Files,
-  scripts = false,
+  scripts: boolean | "offline" = false,
 ) {
   const { url, requests } = await listener((request, response) => {
     const path = join(folder, (request.url ?? "").replace(/\/$/, "/index.html"));
@@ -42,6 +42,7 @@ export async function installedFrom(
     base: { head: sha("a".repeat(40)), tree },
     manifests: tree,
     install: { scripts },
+    ...(scripts === "offline" && { recipe: { source: "the manifests" } }),
   };
   const prepared = await sandbox.prepare?.(project);
   assert(prepared?.ok === true, JSON.stringify(prepared));

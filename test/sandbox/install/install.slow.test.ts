@@ -6,7 +6,7 @@ import type { Project } from "../../../src/core/verify/sandboxing.ts";
 import { until } from "../../until.ts";
 import { job, treeOf } from "../job.ts";
 import { finished, isolates, needsBubblewrap, opened } from "../opened.ts";
-import { privateRegistry, token } from "./registry.ts";
+import { listener, privateRegistry, token } from "./registry.ts";
 
 async function scene(postinstall?: string, env: Record<string, string> = {}) {
   const registry = await privateRegistry(postinstall);
@@ -87,7 +87,37 @@ describe.runIf(isolates)(`an install${needsBubblewrap}`, () => {
     const script = "head -c 3000000 /dev/urandom > large; sleep 600";
     const { sandbox, project, cache } = await scene(script, { [name]: "1" });
     expect(await sandbox.prepare?.(project)).toEqual(failed(name, true));
-    expect(readdirSync(cache)).toEqual([]);
+    expect(readdirSync(cache)).toEqual([expect.stringMatching(/^downloads-/u)]);
+  });
+});
+
+describe.runIf(isolates)(`the install scripts of dependencies${needsBubblewrap}`, () => {
+  const byDefault = {
+    recipe: { source: "the manifests" },
+    install: { scripts: "offline" },
+  } as const;
+
+  it("run by default, but not if they are turned off or the run has no recipe", async () => {
+    const { output, requests } = await scene("touch built");
+    const isBuilt = async (more: Partial<Project>) =>
+      (await output("ls node_modules/sign", more)).includes("built");
+    expect(await isBuilt(byDefault)).toBe(true);
+    expect(await isBuilt({ ...byDefault, install: { scripts: false } })).toBe(false);
+    expect(await isBuilt({ install: byDefault.install })).toBe(false);
+    expect(requests).toHaveLength(1);
+  });
+
+  it("reach no address, and a failure names the script, the address and the settings", async () => {
+    const elsewhere = await listener();
+    const script = `curl -sS $(npm config get registry -C /w)leak; curl -fsS ${elsewhere.alias}v1/binary`;
+    const { sandbox, project, requests, alias } = await scene(script);
+    const prepared = await sandbox.prepare?.({ ...project, ...byDefault });
+    expect(prepared?.ok && prepared.value.warnings).toEqual([
+      expect.stringMatching(/script of sign failed.*error: 403/u),
+      `Install scripts have no network, and asked for ${alias}leak, ${elsewhere.alias}v1/binary. If the tests need that, set \`install.scripts: true\` in .github/quorum.yml, ` +
+        `and add \`- url: ${elsewhere.alias}v1/\` to the file in QUORUM_REGISTRIES_PATH.`,
+    ]);
+    expect([requests.length, elsewhere.requests.length]).toEqual([1, 0]);
   });
 });
 

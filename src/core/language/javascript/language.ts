@@ -11,11 +11,7 @@ import { javascriptHarness } from "./script.ts";
 import { starters } from "./starters.ts";
 import { style } from "./style.ts";
 import { testing } from "./testing.ts";
-import { hasMember } from "./tooling/workspace.ts";
-import { testCandidates } from "./tooling/candidates.ts";
-import { checks } from "./tooling/checks.ts";
-import { installs } from "./tooling/install.ts";
-import { toolchains } from "./tooling/node-version.ts";
+import { tooling } from "./tooling/tooling.ts";
 
 export const javascript: LanguageSupport<"javascript" | "typescript" | "tsx"> = {
   grammars: {
@@ -58,5 +54,5 @@ export const javascript: LanguageSupport<"javascript" | "typescript" | "tsx"> = 
   packaging,
   starters,
   testing,
-  tooling: { toolchains, installs, hasMember, testCandidates, checks },
+  tooling,
 };

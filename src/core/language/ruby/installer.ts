@@ -1,4 +1,4 @@
-// The program that runs Bundler in the install sandbox.
+// The programs that run Bundler in the install sandbox, and build native extensions after it.
 
 /** Bundler has no option for this. A gem runs code at install time as an extension or a plugin. */
 const withoutScripts = String.raw`
@@ -8,7 +8,11 @@ def Gem.load_plugin_files(*) end
 Gem::Ext::Builder.prepend(Module.new do
   def build_extensions
     return if @spec.extensions.empty?
-    STDOUT.write "\nNot built: #{@spec.name}\n"
+    if ENV["QUORUM_SCRIPTS"] == "offline"
+      File.write File.join(Dir.home, ".unbuilt-gems"), "#{@spec.spec_file}\n", mode: "a"
+    else
+      STDOUT.write "\nNot built: #{@spec.name}\n"
+    end
     FileUtils.mkdir_p @spec.extension_dir
     FileUtils.touch @spec.gem_build_complete_path
   end
@@ -29,7 +33,7 @@ File.write bundle, <<~RUBY, perm: 0o755
   #!/usr/bin/env ruby
   load Gem.activate_bin_path("bundler", "bundle", ">= 0.a")
 RUBY
-if ARGV[0] != "scripts"
+if ENV["QUORUM_SCRIPTS"] != "true"
   File.write "/tmp/no-scripts.rb", <<'RUBY'${withoutScripts}RUBY
   ENV.update "RUBYOPT" => "#{ENV["RUBYOPT"]} -r/tmp/no-scripts.rb", "BUNDLE_PLUGINS" => "false"
 end
@@ -58,4 +62,22 @@ rescue Bundler::BundlerError
 end
 
 exec bundle, "install" if lock || !host_suffices?
+`;
+
+/** In the order of the install, which has dependencies first. Bundler still accepts a gem that fails. */
+export const buildExtensions = String.raw`
+require "fileutils"
+require "rubygems/ext"
+require "timeout"
+list, stop = File.join(Dir.home, ".unbuilt-gems"), Time.now + ENV["QUORUM_BUILD_SECONDS"].to_i
+exit unless File.exist?(list)
+File.readlines(list, chomp: true).uniq.each do |file|
+  next unless (spec = Gem::Specification.load(file))
+  ENV["GEM_PATH"] = [spec.base_dir, *Gem.path].join(":")
+  Timeout.timeout([stop - Time.now, 1].max) { Gem::Ext::Builder.new(spec, []).build_extensions }
+rescue StandardError => error
+  puts "Build failed: #{spec.name}", error.message.sub(/\AERROR: Failed to build.*/, "")
+  FileUtils.touch spec.gem_build_complete_path
+end
+File.delete list
 `;

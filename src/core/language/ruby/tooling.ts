@@ -9,7 +9,7 @@ import type {
 } from "../../project/tooling.ts";
 import type { Tree } from "../../tree.ts";
 import { registriesOf } from "../registries.ts";
-import { installer } from "./installer.ts";
+import { buildExtensions, installer } from "./installer.ts";
 
 export const tooling: Tooling = { toolchains, installs, testCandidates };
 
@@ -45,12 +45,12 @@ function toolchains(tree: Tree): readonly ToolchainNeed[] {
 
 function installs(tree: Tree, { scripts }: InstallOptions): readonly Install[] {
   if (!usesRuby(tree) || !hasFile(tree, "Gemfile")) return [];
-  const mode = scripts ? "scripts" : "no-scripts";
   return [
     {
       manager: "bundler",
       source: hasFile(tree, "Gemfile.lock") ? "Gemfile.lock" : "Gemfile",
-      command: `GEM_HOME=$HOME/.gems ruby -e ${shellWord(installer)} ${mode}`,
+      command: `GEM_HOME=$HOME/.gems QUORUM_SCRIPTS=${scripts} ruby -e ${shellWord(installer)}`,
+      ...(scripts === "offline" && { build: `ruby -e ${shellWord(buildExtensions)}` }),
       shown: "bundle install",
       inputs: filesLike(tree, /^Gemfile(?:\.lock)?$|^\.bundle\/config$|\.gemspec$/),
       registries: registriesOf.ruby,

@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { testCandidates } from "../../../../src/core/language/javascript/tooling/candidates.ts";
 import { installs } from "../../../../src/core/language/javascript/tooling/install.ts";
 import { toolchains } from "../../../../src/core/language/javascript/tooling/node-version.ts";
+import { tooling } from "../../../../src/core/language/javascript/tooling/tooling.ts";
 import { treeOf } from "../../patch/trees.ts";
 
 type Files = Readonly<Record<string, string>>;
@@ -132,5 +133,46 @@ describe("the build", () => {
   ])("of tests that import %s is %s", (name, command) => {
     const files = { "test/a.js": `import a from "${name}";` };
     expect(best({ name: "self", main: "lib/a.js", scripts }, files)?.build?.command).toBe(command);
+  });
+});
+
+describe("Bun and Deno", () => {
+  const used = (tree: ReturnType<typeof treeOf>, usesOnlyNode = false) => [
+    tooling.installs?.(tree, { ...off, usesOnlyNode })[0]?.manager,
+    ...(tooling.toolchains?.(tree, { ...off, usesOnlyNode }) ?? []).map(
+      ({ program, version }) => `${program} ${version?.range ?? "*"}`,
+    ),
+  ];
+
+  it.each<[object, Files, string[]]>([
+    [{ packageManager: "bun@1.3.1+sha1.a" }, {}, ["bun", "node *", "bun 1.3.1"]],
+    [{}, { "bun.lockb": "" }, ["bun", "node *", "bun *"]],
+    [{}, { "bun.lock": "", "package-lock.json": "{}" }, ["npm", "node *"]],
+    [{}, { "deno.jsonc": "{}", ".dvmrc": "2.1.4\n" }, ["deno", "deno 2.1.4"]],
+    [{ scripts: { test: "vitest" } }, { "deno.json": "{}" }, ["npm", "node *"]],
+  ])("install %j with %j, except in the runs of earlier releases", (manifest, files, expected) => {
+    expect(used(repository(manifest, files))).toEqual(expected);
+    expect(used(repository(manifest, files), true)).toEqual(["npm", "node *"]);
+  });
+
+  it.each([
+    ["./check.sh", /^bun run test$/u],
+    ["bun run unit", /^bun test --reporter=junit \S+ \S+quorum-junit\S+$/u],
+    ["bunx vitest", /vitest run /u],
+  ])("run the script `%s` of a Bun project", (test, command) => {
+    const scripts = { test, unit: "bun test --coverage" };
+    expect(best({ scripts }, { "bun.lock": "" })?.command).toMatch(command);
+  });
+
+  it.each([
+    ["{}", "deno test -A --junit-path=/tmp/quorum-junit.xml"],
+    [
+      '{ // a\n"tasks": {\n"test": "deno test -R"\n} }',
+      "deno task test --junit-path=/tmp/quorum-junit.xml",
+    ],
+    ['{"tasks": {\n"test": "deno test && deno lint"\n}}', "deno task test"],
+  ])("test a Deno project with the settings %j", (settings, command) => {
+    const tree = treeOf({ "deno.jsonc": settings });
+    expect(tooling.testCandidates?.(tree, [])[0]?.command).toBe(command);
   });
 });

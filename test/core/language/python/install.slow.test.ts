@@ -71,3 +71,66 @@ it.runIf(hasUv).each([false, true])(
     expect(await output("python3 -m part", { "libs/part/part.py": "print(2)" })).toBe("2\n");
   },
 );
+
+/** `source` needs `inner`, another source package, which needs the wheel `leaf` for an extra. */
+const sourceIndex = String.raw`${backend}
+import io, sys, tarfile
+def publish(name, file):
+    open("simple/%s/index.html" % name, "w").write('<a href="%s">%s</a>' % (file, file))
+def source(name, code, requires=""):
+    os.makedirs("simple/" + name)
+    files = {
+        "PKG-INFO": "Metadata-Version: 1.1\nName: %s\nVersion: 0.1\n" % name,
+        name + ".egg-info/requires.txt": requires,
+        "pyproject.toml": '[build-system]\nrequires = [\n"tool", # it\'s needed\n]\n'
+            'build-backend = "backend"\nbackend-path = ["."]',
+        "backend.py": sys.argv[1] + code + "\ndef build_wheel(to, *_, **__): return wheel(to, '%s')" % name,
+    }
+    with tarfile.open("simple/%s/%s-0.1.tar.gz" % (name, name), "w:gz") as out:
+        for path, text in files.items():
+            entry = tarfile.TarInfo("%s-0.1/%s" % (name, path))
+            entry.size = len(text)
+            out.addfile(entry, io.BytesIO(text.encode()))
+    publish(name, name + "-0.1.tar.gz")
+for name in "uv", "tool", "leaf":
+    os.makedirs("simple/" + name)
+    publish(name, wheel("simple/" + name, name))
+source("source", "import importlib.metadata as m; m.version('tool')", "inner[more]\n\n[docs]\nabsent")
+source("inner", "", "[more]\nleaf\n[:python_version < '3']\nabsent")
+source("fetching", "import urllib.request as r; r.urlopen('https://pypi.org/leak')")
+`;
+
+it.runIf(hasUv)(
+  "builds source packages, whose code never reaches a registry (needs uv)",
+  async () => {
+    const folder = scratch();
+    execFileSync("python3", ["-c", sourceIndex, backend], { cwd: folder });
+    const files = { "requirements.txt": "source\nfetching", "test_a.py": "" };
+    const { warnings, requests, output } = await installedFrom(
+      folder,
+      "https://pypi.org/",
+      files,
+      "offline",
+    );
+    expect(await output("uv pip freeze -q")).toBe("inner==0.1\nleaf==0.1\nsource==0.1\n");
+    expect(warnings).toMatch(
+      /^[^\n]*script of fetching failed.*403.*\n.*pypi\.org\/leak.*install\.scripts: true/u,
+    );
+    expect(requests.map(({ url }) => url).join(" ")).not.toMatch(/leak|absent/u);
+  },
+);
+
+it.runIf(hasUv)(
+  "builds no source package whose hash is not the pinned one (needs uv)",
+  async () => {
+    const folder = scratch();
+    execFileSync("python3", ["-c", sourceIndex, backend], { cwd: folder });
+    const files = {
+      "requirements.txt": `inner==0.1 \\\n  --hash=sha256:${"0".repeat(64)}`,
+      "test_a.py": "",
+    };
+    const { warnings, output } = await installedFrom(folder, "https://pypi.org/", files, "offline");
+    expect(warnings).toMatch(/inner.*hash mismatch/u);
+    expect(await output("uv pip freeze -q")).toBe("");
+  },
+);

@@ -13,14 +13,17 @@ const Gemfile = `source "${registry}"\ngem "sign"\n`;
 const files = { Gemfile, "test/a_test.rb": 'require "sign"; puts SIGN' };
 
 /** Only 1.0 can be downloaded, whichever versions the index lists. */
-function server(versions: readonly string[]): string {
+function server(
+  versions: readonly string[],
+  task = 'File.write(Dir.home + "/built", "built")',
+): string {
   const folder = scratch();
   write(folder, {
     versions: `---\nsign ${versions.join(",")} 0\n`,
     "info/sign": `---\n${versions.map((one) => `${one} |\n`).join("")}`,
     "gems/sign.gemspec": gemspec("sign", 's.files = Dir["lib/*"]; s.extensions = ["Rakefile"]'),
     "gems/lib/sign.rb": "SIGN = 1",
-    "gems/Rakefile": 'task(:default) { File.write(Dir.home + "/built", "built") }',
+    "gems/Rakefile": `task(:default) { ${task} }`,
   });
   execFileSync("gem", ["build", "sign.gemspec"], { cwd: `${folder}/gems`, stdio: "ignore" });
   return folder;
@@ -40,9 +43,16 @@ describe.runIf(isolates && spawnSync("gem", ["-v"]).status === 0)("Bundler (need
     expect(await output(command)).toBe("1\n");
   });
 
-  it("builds extensions if scripts are on", async () => {
-    const { output } = await installedFrom(server(["1.0"]), registry, files, true);
+  it.each([true, "offline"] as const)("builds extensions with scripts: %s", async (scripts) => {
+    const { output } = await installedFrom(server(["1.0"]), registry, files, scripts);
     expect(await output(command)).toBe("1\nbuilt");
+  });
+
+  it("goes on without an extension that fails, and names it", async () => {
+    const broken = server(["1.0"], 'abort "error: no libsign"');
+    const { output, warnings } = await installedFrom(broken, registry, files, "offline");
+    expect(warnings).toMatch(/script of sign failed.*no libsign/u);
+    expect(await output(command)).toBe("1\n");
   });
 
   it("asks no registry for a development tool that nothing loads", async () => {

@@ -23,7 +23,9 @@ export function callsOf(
   const [program = "", ...args] = words;
   if (/^(?:run-[sp]|npm-run-all2?|concurrently)$/u.test(program)) return listed(args, owner);
   const isTaskRunner = /^(?:turbo|lerna|nx)$/u.test(program);
-  const isManager = /^(?:npm|pnpm|yarn)$/u.test(program);
+  // These are Bun's own test runner and bundler, whatever scripts there are.
+  const isBun = program === "bun" && !/^(?:test|build)$/u.test(args[0] ?? "");
+  const isManager = isBun || /^(?:npm|pnpm|yarn)$/u.test(program);
   if (!isTaskRunner && !isManager && !(program === "node" && args[0] === "--run")) return [];
   const end = [...args, "--"].indexOf("--");
   const own = args.slice(0, end).map((one) => (program === "npm" && one === "-w" ? "-F" : one));
@@ -49,7 +51,7 @@ export function callsOf(
 
 function listed(args: readonly string[], owner: Package): readonly Call[] {
   return args.flatMap((word) => {
-    const pattern = unquoted(word).replace(/^(?:npm|pnpm|yarn)(?::| run | )/u, "");
+    const pattern = unquoted(word).replace(/^(?:npm|pnpm|yarn|bun)(?::| run | )/u, "");
     return [...owner.scripts.keys()]
       .filter((script) => matchesParts(pattern.split(":"), script.split(":")))
       .map((script) => ({ owner, script, args: [] }));

@@ -4,7 +4,7 @@ import type { Found, TestCandidate, TestScript } from "../../../project/tooling.
 import type { Tree } from "../../../tree.ts";
 import { buildOf, needsBuild } from "./build.ts";
 import { commitsPackages, installs } from "./install.ts";
-import { managerOf, type Manager } from "./manager.ts";
+import { managerOf, testScriptCall, type Manager } from "./manager.ts";
 import { reportFile, runnerPackages } from "./reporting.ts";
 import { stepsOf, type Step } from "./steps.ts";
 import { workspaceOf, type Workspace } from "./workspace.ts";
@@ -60,8 +60,9 @@ function scriptBeside(
   candidate: TestCandidate,
   build: Found | null,
   workspace: Workspace,
-  { program, isBerry }: Manager,
+  manager: Manager,
 ): TestScript | null {
+  const { isBerry } = manager;
   if (!workspace.root.scripts.has("test")) return null;
   const all = stepsOf("npm test", workspace);
   const built = (shown: string, commands: readonly string[]): Found => ({
@@ -79,7 +80,7 @@ function scriptBeside(
       needed.map((one) => inShell([one], isBerry)),
     );
   });
-  const command = `${program} test`;
+  const command = testScriptCall(manager);
   const isOmitted =
     command === candidate.command ||
     all.some(({ shown, text }) => watches.test(shown) || needsNetwork.test(text));
@@ -102,7 +103,7 @@ function ofTestScript(workspace: Workspace, manager: Manager): readonly TestCand
   const script = workspace.root.scripts.get("test");
   if (script === undefined) return [];
   const source = testScript;
-  const whole = { command: `${manager.program} test`, source, build: null };
+  const whole = { command: testScriptCall(manager), source, build: null };
   const steps = stepsOf("npm test", workspace);
   const part = runnerPart(steps, manager, "script part", source);
   const isPlain =

@@ -3,6 +3,7 @@ import { readText } from "../../../project/read.ts";
 import type { Install, InstallOptions } from "../../../project/tooling.ts";
 import type { Tree } from "../../../tree.ts";
 import { npm, offlineVariables, registriesOf } from "../../registries.ts";
+import { forbidsScripts, scriptSteps } from "./install-scripts.ts";
 import { localPackages, refreshCommand } from "./local-packages.ts";
 import { managerOf, type Manager } from "./manager.ts";
 import { workspaceOf } from "./workspace.ts";
@@ -11,39 +12,54 @@ export const berryProxy = "YARN_HTTP_PROXY=$HTTP_PROXY YARN_HTTPS_PROXY=$HTTPS_P
 export const registry = npm;
 const managerHome = "~/.package-manager";
 const settings =
-  /^(?:\.npmrc|\.yarnrc(?:\.yml)?|pnpm-workspace\.yaml|\.pnpmfile\.\w+|(?:\.yarn|patches)\/.*)$/u;
+  /^(?:\.npmrc|bunfig\.toml|\.yarnrc(?:\.yml)?|pnpm-workspace\.yaml|\.pnpmfile\.\w+|(?:\.yarn|patches)\/.*)$/u;
 
 /** Makes node-gyp use the headers of the running Node.js, which it would otherwise download. */
 export const localHeaders = `npm_config_nodedir="$(node -p 'path.dirname(process.execPath)')/.."`;
+
+/**
+ * Yarn 1 stops reading a download while it unpacks it, and takes 30 s of that for a network fault.
+ * On a busy machine, a package with many files fails that way in every attempt.
+ */
+export const yarnPatience = "echo 'network-timeout 3600000' >> ~/.yarnrc";
 
 export const commitsPackages = (tree: Tree): boolean =>
   [...tree.keys()].some((path) => path.startsWith("node_modules/"));
 
 /** None for a package without dependencies, or one that commits them. */
-export function installs(tree: Tree, { scripts }: InstallOptions): readonly Install[] {
+export function installs(tree: Tree, options: InstallOptions): readonly Install[] {
+  const { scripts } = options;
   const workspace = workspaceOf(tree);
   const paths = [...tree.keys()];
   if (workspace === null || commitsPackages(tree)) return [];
   const packages = [workspace.root, ...workspace.members];
   if (packages.length === 1 && workspace.root.dependencies.length === 0) return [];
-  const manager = managerOf(tree);
+  const manager = managerOf(tree, options);
   const local = localPackages(tree, workspace);
   const files = new Set([
     manager.lockfile,
     ...local.map((one) => one.manifest),
     ...packages.map((one) => `${one.folder}package.json`),
   ]);
+  const buildsLater = scripts === "offline" && !forbidsScripts(tree);
+  const build = [
+    `export ${localHeaders} JOBS=max`,
+    ...scriptSteps(tree, workspace.root, manager),
+    `${removeOwnBuild} || true`,
+  ];
   const steps = [
-    ...(scripts ? [`export ${localHeaders}`] : []),
+    ...(scripts === true ? [`export ${localHeaders}`] : []),
     ...managerSetup(tree, manager),
     installCommand(manager, scripts === true),
-    "rm -rf ~/.npm ~/.cache/yarn ~/.cache/pnpm",
-    scripts ? removeOwnBuild : listScripts,
+    "rm -rf ~/.npm ~/.cache/yarn ~/.cache/pnpm ~/.bun/install/cache",
+    ...(scripts === true ? [removeOwnBuild] : []),
+    ...(scripts === false ? [listScripts] : []),
   ];
   return [
     {
       manager: manager.program,
       command: steps.join(" && "),
+      ...(buildsLater && { build: build.join("\n") }),
       ...(manager.spec === null ? {} : { managerOnly: managerSteps(manager.spec).join(" && ") }),
       ...(local.length > 0 && { refresh: refreshCommand(local) }),
       source: manager.lockfile ?? "package.json",
@@ -74,6 +90,7 @@ function yarnRegistry(tree: Tree, { isBerry, lockfile }: Manager): readonly stri
   const hasOwn = /^registry\b/mu.test(readText(tree, ".npmrc") ?? "");
   return [
     "printf 'disable-self-update-check true\\nignore-engines true\\n' > ~/.yarnrc",
+    yarnPatience,
     ...(hasOwn ? [] : [`echo 'registry "${registry}"' >> ~/.yarnrc`]),
     ...(lockfile ? [`sed -i 's#https://registry.yarnpkg.com#${registry}#' yarn.lock`] : []),
   ];
@@ -85,6 +102,7 @@ function installCommand({ program, isBerry, lockfile }: Manager, scripts: boolea
     return `${berryProxy} yarn install --${no}immutable${scripts ? "" : " --mode=skip-build"}`;
   }
   const off = scripts ? "" : " --ignore-scripts";
+  if (program === "bun") return `bun install ${no ? "--no-save" : "--frozen-lockfile"}${off}`;
   if (program === "yarn") return `yarn install --${no || "frozen-"}lockfile${off}`;
   if (program === "pnpm") {
     const store = "--store-dir ~/.local/share/pnpm/store";

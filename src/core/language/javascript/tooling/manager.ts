@@ -1,21 +1,24 @@
 // Which package manager a repository uses, and which version of it.
 import { field, hasFile, readJson, readText, stringsOf } from "../../../project/read.ts";
+import type { InstallOptions, ToolchainNeed } from "../../../project/tooling.ts";
 import type { Tree } from "../../../tree.ts";
 
 export interface Manager {
-  readonly program: "npm" | "pnpm" | "yarn";
+  readonly program: "npm" | "pnpm" | "yarn" | "bun";
   /** Yarn 2 or later, which shares little but the name with Yarn 1. */
   readonly isBerry: boolean;
-  /** The npm package that provides it; null for npm, which comes with Node.js. */
+  /** The npm package that provides it; null for npm and Bun, which are toolchains. */
   readonly spec: string | null;
   readonly lockfile: string | null;
 }
 
-const lockfiles = [
+const allLockfiles = [
   ["pnpm", "pnpm-lock.yaml"],
   ["npm", "npm-shrinkwrap.json"],
   ["npm", "package-lock.json"],
   ["yarn", "yarn.lock"],
+  ["bun", "bun.lock"],
+  ["bun", "bun.lockb"],
 ] as const;
 const settings = [
   ["pnpm", "pnpm-workspace.yaml"],
@@ -23,7 +26,8 @@ const settings = [
 ] as const;
 
 /** The `packageManager` field decides, then the lockfile, then a manager's settings file. */
-export function managerOf(tree: Tree): Manager {
+export function managerOf(tree: Tree, options?: InstallOptions): Manager {
+  const lockfiles = allLockfiles.filter(([one]) => one !== "bun" || !options?.usesOnlyNode);
   const manifest = readJson(tree, "package.json");
   const engine = (key: string) => stringsOf(field(manifest, "devEngines", "packageManager", key));
   const [declared = [...engine("name"), ...engine("version")].join("@")] = stringsOf(
@@ -34,7 +38,8 @@ export function managerOf(tree: Tree): Manager {
     [...lockfiles, ...settings].find(([, file]) => hasFile(tree, file)) ?? ["npm"];
   const [, lockfile = null] =
     lockfiles.find(([one, file]) => one === program && hasFile(tree, file)) ?? [];
-  if (program === "npm") return { program, isBerry: false, spec: null, lockfile };
+  if (program === "npm" || program === "bun")
+    return { program, isBerry: false, spec: null, lockfile };
   const lock = readText(tree, lockfile ?? "") ?? "";
   const wanted =
     (name === program ? version : undefined) ??
@@ -43,6 +48,25 @@ export function managerOf(tree: Tree): Manager {
   const spec = `${isBerry ? "@yarnpkg/cli-dist" : program}@${wanted}`;
   return { program, isBerry, spec, lockfile };
 }
+
+export function bunNeeds(tree: Tree, options?: InstallOptions): readonly ToolchainNeed[] {
+  if (!hasFile(tree, "package.json") || managerOf(tree, options).program !== "bun") return [];
+  const manifest = readJson(tree, "package.json");
+  const named = [
+    [".bun-version", readText(tree, ".bun-version")],
+    ["packageManager in package.json", field(manifest, "packageManager")],
+    ["engines in package.json", field(manifest, "engines", "bun")],
+  ] as const;
+  const [version = null] = named.flatMap(([source, value]) => {
+    const range = /^(?:bun@|v)?([\^~<>= ]*\d[^+\r\n]*)/u.exec(stringsOf(value)[0] ?? "")?.[1];
+    return range === undefined ? [] : [{ range, source }];
+  });
+  return [{ program: "bun", version }];
+}
+
+/** `bun test` would start Bun's own test runner. */
+export const testScriptCall = ({ program }: Manager): string =>
+  program === "bun" ? "bun run test" : `${program} test`;
 
 /** A major version that accepts the lockfile's format unchanged. */
 function pnpmFor(lock: string): string {

@@ -1,6 +1,7 @@
 // Rewrites the call of a test runner so that it runs every test once and reports each by name.
 // Coverage is turned off: its thresholds would fail every run of only a few test files.
 import { field, stringsOf } from "../../../project/read.ts";
+import { junitPath } from "../../../runner/junit-file.ts";
 import { takeOptions } from "./commands.ts";
 import type { Package } from "./workspace.ts";
 
@@ -64,6 +65,12 @@ const ava: Rewrite = (args) => [
 const borp: Rewrite = (args) =>
   without(args, /^(?:-C|--(?:check-)?coverage)$/u, /^(?:-r|--reporter)$/u);
 
+/** Each call has a report of its own, because workspaces run one after the other. */
+const bun: Rewrite = (args) => [
+  ...without(args, /^--(?:watch|bail|coverage)(?:=|$)/u, /^--reporter(?:-outfile)?$/u),
+  `--reporter=junit --reporter-outfile=$(mktemp ${junitPath}-XXXXXX.xml)`,
+];
+
 const tape: Rewrite = (args) => args;
 
 const rewrites = new Map(Object.entries({ vitest, jest, mocha, ava, tap, tape, borp }));
@@ -82,6 +89,7 @@ export const programOf = (word: string): string =>
 function rewriteFor([word = "", ...args]: readonly string[]): Rewrite | undefined {
   const program = programOf(word).replace(/^(?:_|ts-)(?=mocha$)/u, "");
   if (/^(?:node|tsx)$/u.test(program)) return args.includes("--test") ? node : undefined;
+  if (program === "bun") return args[0] === "test" ? bun : undefined;
   if (/^(?:react-scripts|craco|tsdx|dts)$/u.test(program) && args[0] === "test") return jest;
   return /^(?:bench|typecheck|build|report)$/u.test(args[0] ?? "") &&
     /^(?:vitest|tap)$/u.test(program)

@@ -94,7 +94,7 @@ function withoutLauncher(words: readonly string[], owner: Package): readonly str
     words.slice(words.findIndex((word, i) => i >= start && !word.startsWith("-")));
   const manager = words.findIndex((word) => /^(?:npm|pnpm|yarn)$/u.test(word));
   if (/^(?:c8|nyc)$/u.test(first) && manager > 0) return words.slice(manager);
-  if (first === "npx") return from(1);
+  if (first === "npx" || (first === "bunx" && second !== "--bun")) return from(1);
   if (manager !== 0) return words;
   if (second === "exec") return from(2);
   const isOwnVerb = first === "npm" || /^(?:-|run$|workspaces?$)/u.test(second);

@@ -18,6 +18,7 @@ import { installer } from "./installer.ts";
 import { extensionBuild, isPackage, sourceRoots } from "./layout.ts";
 import { requirementsOf, selected } from "./requirements.ts";
 import { sessionsOf } from "./sessions.ts";
+import { buildSources } from "./source-packages.ts";
 
 export const registries = registriesOf.python;
 const manifests = ["pyproject.toml", "setup.py", "setup.cfg"];
@@ -43,6 +44,7 @@ export function installs(tree: Tree, { scripts }: InstallOptions): readonly Inst
       "<1",
     options: lockOptions(manager, project, named),
     extras: named,
+    files,
     lines: manager === "pip" ? lines : [],
     additions: [
       ...(manager === "pip"
@@ -67,6 +69,7 @@ export function installs(tree: Tree, { scripts }: InstallOptions): readonly Inst
       manager,
       source: manager === "pip" ? sources.join(", ") || (sessions[0]?.source ?? "") : lock,
       command: `python3 -I -c ${shellWord(installer)} ${shellWord(JSON.stringify(plan))}`,
+      ...(scripts === "offline" && { build: `python3 -I -c ${shellWord(buildSources)}` }),
       shown: manager === "uv" ? "uv sync --frozen" : "uv pip install",
       inputs: [...tree.keys()].filter((path) => inputs.has(path)),
       registries,

@@ -1,5 +1,6 @@
 // The program that builds .venv in the install sandbox, from the plan that install.ts passes to it.
 import { forDevelopment, forTests } from "./requirements.ts";
+import { downloadSources } from "./source-packages.ts";
 
 /** Defines `pip`, the words that start it; needs `glob`, `sys` and `sysconfig`. */
 export const findPip = `
@@ -10,18 +11,20 @@ pip = [sys.executable, "-I", *([bundled[0] + "/pip"] if bundled else ["-m", "pip
 
 /**
  * The repository's own packages are installed first, in editable mode, and then left out of every
- * resolution, so that a registry's copy cannot replace them. With scripts off, a dependency that
- * has no wheel is named and left out as well.
+ * resolution, so that a registry's copy cannot replace them. Unless scripts may use the network, a
+ * dependency that has no wheel is left out as well: to be built later, or to be named.
  */
 export const installer = String.raw`
-import email, glob, json, os, re, subprocess, sys, sysconfig, tempfile
+import ast, contextlib, email, glob, hashlib, json, os, re, shutil, subprocess, sys, sysconfig
+import tarfile, tempfile, urllib.request, zipfile
 from pathlib import Path
 
 plan = json.loads(sys.argv[1])
 venv, tools = Path(".venv").absolute(), Path.home() / ".python-tools"
 scratch = tempfile.TemporaryDirectory(dir=Path.home())
-uv, excluded = tools / "bin/uv", set()
-wheels = [] if plan["scripts"] else ["--only-binary=:all:"]
+uv, excluded, unbuilt = tools / "bin/uv", set(), {}
+builds_later = plan["scripts"] == "offline"
+wheels = [] if plan["scripts"] is True else ["--only-binary=:all:"]
 os.environ.pop("PIP_NO_INDEX", None)
 os.environ.update(
     VIRTUAL_ENV=str(venv), UV_PYTHON=str(venv), UV_CACHE_DIR=scratch.name + "/cache",
@@ -42,21 +45,31 @@ def saved(name, lines):
 def without_builds(attempt):
     while True:
         done = attempt()
-        if done.returncode == 0: return
+        if done.returncode == 0: return done
         found = re.findall(
-            r"Wheels are required for .([\w.-]+)|Distribution .([\w.-]+).* no binary distribution",
-            done.stderr)
-        names = {normal("".join(one)) for one in found} - excluded
+            r"Wheels are required for .([\w.-]+)|"
+            r"Distribution .([\w.-]+)(?:==(\S+))?.* no binary distribution", done.stderr)
+        versions = {normal(one or other): version for one, other, version in found}
+        names = sorted(set(versions) - excluded)
         if not names: sys.exit(done.stderr)
-        for name in sorted(names): print("Not installed, needs a build:", name, flush=True)
+        for name in names:
+            if not builds_later: print("Not installed, needs a build:", name, flush=True)
+            unbuilt[name] = versions[name]
         excluded.update(names)
 
-def try_install(lines, *options):
-    never = saved("overrides.txt", [name + '; python_version < "0"' for name in excluded])
-    return run(uv, "pip", "install", *wheels, "--override", never, *options, "-r", "-",
-               input="\n".join(lines), check=False)
+def never(names): return saved("overrides.txt", [name + '; python_version < "0"' for name in names])
 
-def install(lines, *options): without_builds(lambda: try_install(lines, *options))
+def try_install(lines, *options):
+    return run(uv, "pip", "install", *wheels, "--override", never(excluded), *options, "-r", "-",
+               input="\n".join(lines), check=False)
+${downloadSources}
+def install(lines, *options):
+    known = set(unbuilt)
+    without_builds(lambda: try_install(lines, *options))
+    if not builds_later or set(unbuilt) == known: return
+    with leaving_out(set(unbuilt) - known):
+        pins = resolve_with_sources(lines, options)
+        without_builds(lambda: try_install(lines + pins, *options))
 
 ${findPip}
 def install_uv():
@@ -110,6 +123,9 @@ def from_uv():
         uv, "sync", "--frozen", "--inexact", "--all-packages", "--no-install-workspace",
         *plan["options"], *(["--no-build"] if wheels else []),
         *["--no-install-package=" + name for name in excluded], check=False))
+    for one in packages_in(Path("uv.lock").read_text()) if builds_later else []:
+        if one["name"] not in unbuilt or unbuilt[one["name"]] not in ("", one["version"]): continue
+        with leaving_out([one["name"]]): download_source(one)
 
 def from_poetry():
     home = tools / "poetry"
@@ -129,6 +145,7 @@ launchers = {
 
 def install_additions():
     present = {normal(one["Name"]): one["Version"] for one in installed()}
+    present.update((name, one["version"]) for name, one in sources.items())
     pins = saved("pins.txt", map("==".join, present.items()))
     missing = lambda line: normal(re.match(r"[\w.-]*", line)[0]) not in present
     install(list(filter(missing, plan["additions"])), "-c", pins)
