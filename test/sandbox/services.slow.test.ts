@@ -130,7 +130,7 @@ describe.skipIf(!isolates)(`services${needsBubblewrap}`, { timeout: 120_000 }, (
     });
 
     it("starts again from clean data in a workspace that has damaged its own", async () => {
-      await inWorkspace("damaged", plain, "rm /tmp/.services/*/data/PG_VERSION");
+      await inWorkspace("damaged", plain, "rm /tmp/.services/*/data/cluster/PG_VERSION");
       expect(await inWorkspace("damaged", plain, psql("select 1"))).toBe("1\n");
     });
 
@@ -184,7 +184,8 @@ describe.skipIf(!isolates)(`services${needsBubblewrap}`, { timeout: 120_000 }, (
       const user = odd.slice(0, 20);
       const own = { user, password: odd, rootPassword: "top", databases: [odd], hosts: ["db"] };
       const project = await prepared({ kind: "mysql", ...own });
-      const mysql = `MYSQL_PWD="$ODD" mysql -Nr -h db --user="$(printf %.20s "$ODD")" --database="$ODD" -e`;
+      const login = '--user="$(printf %.20s "$ODD")" --database="$ODD"';
+      const mysql = `MYSQL_PWD="$ODD" mysql -Nr -h db ${login} -e`;
       const zone = "select hour(convert_tz('2020-01-01', 'UTC', 'Asia/Dubai'))";
       const command = `${mysql} 'create table t (n int); insert into t values (7)'
       MYSQL_PWD=top mysql -N -u root -h 127.0.0.1 -e "create database more; ${zone}"
@@ -215,12 +216,17 @@ describe.skipIf(!isolates)(`services${needsBubblewrap}`, { timeout: 120_000 }, (
   it.skipIf(lacks("mongodb"))(`MongoDB has its root user${needs("mongodb")}`, async () => {
     // `hello` asks how the user "admin.app" may sign in, which only an existing user can.
     const script = `
-      const text = (name, value) => Buffer.from("\\x02" + name + "\\0" + String.fromCharCode(value.length + 1) + "\\0\\0\\0" + value + "\\0");
-      const sized = (...parts) => Buffer.concat([Buffer.from([Buffer.concat(parts).length + 4, 0, 0, 0]), ...parts]);
-      const hello = sized(text("isMaster", "1"), text("saslSupportedMechs", "admin.app"), text("$db", "admin"), Buffer.of(0));
+      const int32 = (...values) => Buffer.from(Int32Array.from(values).buffer);
+      const sized = (...parts) => Buffer.concat([int32(Buffer.concat(parts).length + 4), ...parts]);
+      const fields = { hello: "1", saslSupportedMechs: "admin.app", $db: "admin" };
+      const texts = Object.entries(fields).flatMap(([name, value]) =>
+        [Buffer.from("\\x02" + name + "\\0"), int32(value.length + 1), Buffer.from(value + "\\0")]);
       const socket = require("node:net").connect(27018, "mongo");
-      socket.write(sized(Buffer.from(Int32Array.of(1, 0, 2013, 0).buffer), Buffer.of(0), hello));
-      socket.on("data", (reply) => { console.log(reply.includes("SCRAM-SHA-256")); socket.destroy(); });`;
+      socket.write(sized(int32(1, 0, 2013, 0), Buffer.of(0), sized(...texts, Buffer.of(0))));
+      socket.on("data", (reply) => {
+        console.log(reply.includes("SCRAM-SHA-256"));
+        socket.destroy();
+      });`;
     const project = await prepared({
       kind: "mongodb",
       user: "app",

@@ -27,16 +27,18 @@ interface Kind {
   readonly port: number;
   /** Its package on conda-forge. */
   readonly main: string;
-  /** The first major version that can run in the sandbox. */
-  readonly oldest?: number;
+  /** The version that serves when an older one is asked for. */
+  readonly oldest?: string;
   /** Packages that it needs beside that one. */
   readonly packages: readonly string[];
   /** The programs that jobs get on PATH. Its libraries' programs would hide those of the host. */
   readonly clients: readonly string[];
+  /** A variable that they need, as `NAME=value`. */
+  readonly clientEnv?: string;
   setUp(site: Site): Setup;
 }
 
-const sharedMemoryLibrary = "/opt/services/common/shared-memory.so";
+const preload = "/opt/services/common/preload.so";
 export const mysqlSocket = "/tmp/mysql.sock";
 
 const run = (...command: string[]) => ({ kind: "run", anyOf: [command] }) as const;
@@ -59,10 +61,13 @@ function setUpPostgres({ service, port, bin, data, settings }: Site): Setup {
   const user = service.user || "postgres";
   const password = service.password ?? "";
   const databases = new Set(service.databases?.length ? service.databases : [user]);
-  const initdb = [`${bin}/initdb`, `-D${data}`, "-Uquorum_first", "--encoding=UTF8", "--no-sync"];
+  const cluster = `${data}/cluster`;
+  const initdb = [`${bin}/initdb`, `-D${cluster}`, "-Uquorum_first", "-EUTF8", "--no-sync"];
   const connection = ["--host=/tmp", `--port=${port}`];
   const psql = [`${bin}/psql`, ...connection, "-Uquorum_first", "-dpostgres", "-vON_ERROR_STOP=1"];
-  // The image sorts as en_US does. Where the host lacks that locale, ICU's comes closest.
+  // The image sorts text as en_US does. Few hosts have that locale, but many have its source.
+  // Otherwise ICU's comes closest, which only some builds have.
+  const localedef = ["/usr/bin/localedef", "-ien_US", "-fUTF-8", `${data}/en_US.utf8`];
   const locales = [
     ["--locale=en_US.utf8"],
     ["--locale=C.UTF-8", "--locale-provider=icu", "--icu-locale=en-US"],
@@ -91,14 +96,17 @@ function setUpPostgres({ service, port, bin, data, settings }: Site): Setup {
     },
     command: [
       `${bin}/postgres`,
-      `-D${data}`,
+      `-D${cluster}`,
       ...Object.entries(options).map(([name, value]) => `--${name}=${value}`),
     ],
-    env: { LD_PRELOAD: sharedMemoryLibrary },
+    env: { LD_PRELOAD: preload, LOCPATH: data },
     readyText: "ready to accept connections",
     stopSignal: "SIGINT",
-    locks: [`${data}/postmaster.pid`, `/tmp/.s.PGSQL.${port}.lock`],
-    beforeStart: [{ kind: "run", anyOf: locales.map((locale) => [...initdb, ...locale]) }],
+    locks: [`${cluster}/postmaster.pid`, `/tmp/.s.PGSQL.${port}.lock`],
+    beforeStart: [
+      { kind: "run", anyOf: [localedef, ["/bin/true"]] },
+      { kind: "run", anyOf: locales.map((locale) => [...initdb, ...locale]) },
+    ],
     afterStart: [
       { ...run(...psql, "-q", `-vuser=${user}`, `-vpassword=${password}`), input: nameSuperuser },
       ...[...databases]
@@ -206,7 +214,7 @@ function setUpRedis({ service: { user, password }, port, bin, data, settings }: 
   };
 }
 
-/** conda-forge has no shell for MongoDB, so this command is written in its wire protocol. */
+/** Newer versions come without a shell, so this command is written in its wire protocol. */
 function createMongoRoot(user: string, password: string): Step {
   const int32 = (value: number) => Buffer.from(Int32Array.of(value).buffer).toString("hex");
   const sized = (hex: string, extraBytes: number) => int32(hex.length / 2 + extraBytes) + hex;
@@ -237,12 +245,10 @@ function setUpMongo({ service: { user, password }, port, bin, data }: Site): Set
       // Until it has a user, it lets a client on the same machine create one.
       user && password ? ["--auth"] : [],
       ["--wiredTigerCacheSizeGB=0.25", "--setParameter=diagnosticDataCollectionEnabled=false"],
-      // It aborts if it cannot lock the memory that holds a password, and jobs may lock none.
-      ["--setParameter=disabledSecureAllocatorDomains=*"],
       // It would reserve 300 MB for its journal.
       ["--wiredTigerEngineConfigString=log=(file_max=10MB,prealloc=false)"],
     ].flat(),
-    env: {},
+    env: { LD_PRELOAD: preload },
     readyText: "waiting for connections",
     stopSignal: "SIGTERM",
     locks: [],
@@ -257,8 +263,9 @@ export const kinds: Readonly<Record<Service["kind"], Kind>> = {
     port: 5432,
     main: "postgresql",
     // Older ones need System V semaphores, which the seccomp filter refuses.
-    oldest: 10,
-    packages: [],
+    oldest: "10",
+    // Its older builds do not ask for the time zones that they need.
+    packages: ["tzdata"],
     clients: [
       ["psql", "createdb", "createuser", "dropdb", "dropuser", "reindexdb", "vacuumdb"],
       ["pg_isready", "pg_dump", "pg_dumpall", "pg_restore", "pgbench"],
@@ -269,6 +276,7 @@ export const kinds: Readonly<Record<Service["kind"], Kind>> = {
     name: "MySQL",
     port: 3306,
     main: "mysql-server",
+    oldest: "8.0",
     packages: ["mysql-client"],
     clients: ["mysql", "mysqladmin", "mysqldump", "mysqlimport", "mysql_tzinfo_to_sql"],
     setUp: setUpMysql,
@@ -286,7 +294,8 @@ export const kinds: Readonly<Record<Service["kind"], Kind>> = {
     port: 27017,
     main: "mongodb",
     packages: [],
-    clients: ["mongo", "mongosh"],
+    clients: ["mongo"],
+    clientEnv: `LD_PRELOAD=${preload}`,
     setUp: setUpMongo,
   },
 };

@@ -17,7 +17,7 @@ import { combined, type Provision, type Workshop } from "../provision.ts";
 import { archOf } from "../syscalls.ts";
 import type { Server } from "./control.ts";
 import { kinds, mysqlSocket } from "./kinds.ts";
-import { assembleSharedMemoryLibrary } from "./shared-memory.ts";
+import { assemblePreload } from "./preload.ts";
 import { openStagedFiles, type StagedFiles } from "./staged-files.ts";
 
 interface Served {
@@ -85,7 +85,7 @@ function listCommonFiles(): StagedFiles {
   assert(arch !== null, "a sandbox is open on an unknown processor");
   return {
     [controlName]: readFileSync(controlSource),
-    "shared-memory.so": assembleSharedMemoryLibrary(arch),
+    "preload.so": assemblePreload(arch),
   };
 }
 
@@ -93,13 +93,12 @@ function listCommonFiles(): StagedFiles {
 function listClientFiles(all: readonly Planned[]): StagedFiles {
   const names = new Set(["localhost", ...all.flatMap(({ service }) => service.hosts ?? [])]);
   const line = [...names].join(" ");
-  const clients = all
-    .toReversed()
-    .flatMap(({ service, bin, mounts }) =>
-      kinds[service.kind].clients
-        .filter((name) => mounts.some(({ from }) => existsSync(join(from, "bin", name))))
-        .map((name) => [`bin/${name}`, { link: `${bin}/${name}` }] as const),
-    );
+  const clients = all.toReversed().flatMap(({ service, bin, mounts }) => {
+    const { clients: programs, clientEnv = "" } = kinds[service.kind];
+    return programs
+      .filter((name) => mounts.some(({ from }) => existsSync(join(from, "bin", name))))
+      .map((name) => [`bin/${name}`, `#!/bin/sh\n${clientEnv} exec ${bin}/${name} "$@"\n`]);
+  });
   return {
     // Java looks up the machine's own name when it connects.
     hosts: `127.0.0.1 ${line} sandbox\n::1 localhost\n`,
@@ -126,8 +125,8 @@ export function openServices(workshop: Workshop, settings: InstallSettings) {
     const fault = findFault(service, earlier);
     if (fault !== null) return no({ because: fault, lasting: true });
     const kind = kinds[service.kind];
-    const isTooOld = Number.parseInt(service.version ?? "", 10) < (kind.oldest ?? 0);
-    const ranges = widening(isTooOld ? String(kind.oldest) : service.version || "*");
+    const isTooOld = Number.parseInt(service.version ?? "", 10) < Number(kind.oldest);
+    const ranges = widening((isTooOld ? kind.oldest : service.version) || "*");
     const twins = earlier.filter((other) => other.kind === service.kind).length;
     const label = twins === 0 ? service.kind : `${service.kind}${twins + 1}`;
     const packages = [...kind.packages, ...(service.extensions ?? [])];

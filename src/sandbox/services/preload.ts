@@ -1,16 +1,23 @@
-// A tiny shared library that lets PostgreSQL start without System V shared memory.
+// A tiny shared library that lets servers start without two things which the sandbox refuses.
 //
-// The seccomp filter refuses `shmget`, because such memory escapes every limit. PostgreSQL asks for
-// 56 bytes of it whatever its settings, only to notice a second server on the same data, which a
-// job cannot have. Preloaded, this library answers with a page of the process's own memory, so the
-// kernel is never asked. It is assembled here because a host need not have a compiler.
+// PostgreSQL asks for 56 bytes of System V shared memory whatever its settings, only to notice a
+// second server on the same data, which a job cannot have. It gets a page of its own memory.
+// MongoDB aborts unless it can keep passwords from being swapped out, and is told that it can. The
+// kernel is never asked. The library is assembled here because a host need not have a compiler.
 import type { Arch } from "../syscalls.ts";
 
 const pageBytes = 0x10000;
 /** Where each part lies, both in the file and in memory. The page follows the file's own. */
-const at = { hash: 0x140, symbols: 0x180, names: 0x200, code: 0x240, dynamic: 0x280, end: 0x300 };
+const at = { hash: 0x140, symbols: 0x180, names: 0x240, code: 0x280, dynamic: 0x2c0, end: 0x340 };
 const [returnZero, returnPage] = [at.code, at.code + 8];
-const functions = { shmget: returnZero, shmctl: returnZero, shmdt: returnZero, shmat: returnPage };
+const functions = {
+  shmget: returnZero,
+  shmat: returnPage,
+  shmctl: returnZero,
+  shmdt: returnZero,
+  mlock: returnZero,
+  munlock: returnZero,
+};
 
 type Field = readonly [bytes: 1 | 2 | 4 | 8, value: number];
 
@@ -38,7 +45,7 @@ const machines: Readonly<Record<Arch, { readonly id: number; readonly code: read
 };
 
 /** @returns the file, for LD_PRELOAD. */
-export function assembleSharedMemoryLibrary(arch: Arch): Buffer {
+export function assemblePreload(arch: Arch): Buffer {
   const file = Buffer.alloc(at.end);
   const write = (start: number, fields: readonly Field[]): void => {
     let offset = start;
