@@ -5,6 +5,7 @@ import type { Event } from "../../src/core/run/event.ts";
 import { parseRunId, type RunId } from "../../src/core/run/names.ts";
 import { loading } from "../../src/engine/journal/not-loaded.ts";
 import type { Journal } from "../../src/engine/ports.ts";
+import { openSetups } from "../../src/engine/setup/known.ts";
 
 export interface Kept {
   readonly journal: Journal;
@@ -98,6 +99,16 @@ export function journalContract(name: string, open: () => Kept | Promise<Kept>):
       ]);
       expect(journal.ofIssue(11, 7)).toEqual([{ run: named("11/7-aaaa"), ended: false }]);
       expect(journal.ofIssue(1, 8)).toEqual([]);
+    });
+
+    it("knows a repository's setup from an ended run after a restart, and no other's", async () => {
+      const setup = { folder: "", inputs: "digest", failure: "It gave up" };
+      kept.journal.append(a, 0, [{ kind: "rehearsed", at: 0, because: "no", tests: 0, setup }]);
+      kept.journal.end(a);
+      await kept.journal.flush();
+      kept = await kept.reopened();
+      const setups = openSetups(kept.journal);
+      expect([await setups.of(1).read(), await setups.of(11).read()]).toEqual([[setup], []]);
     });
 
     it("has everything that was flushed after the process died", async () => {

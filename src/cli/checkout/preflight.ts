@@ -61,8 +61,10 @@ export async function preflight(
   );
   if (result.kind === "empty") return { lines: [], sandbox };
   const named = settings.project ? [`project: ${projectText(settings.project)}`] : [];
+  const noteLines = notes.map((note) => `note: ${flat(note, 800)}`);
   if (result.shortfall !== undefined) {
     const lines = [
+      ...noteLines,
       `detection is not enough: ${flat(result.shortfall, 1500)}`,
       "a setup agent will look for a recipe within the run's budget; later runs reuse it",
     ];
@@ -74,7 +76,7 @@ export async function preflight(
     throw new Refusal(
       [
         `Quorum cannot verify changes: ${because}.`,
-        ...notes.map((note) => `note: ${flat(note, 800)}`),
+        ...noteLines,
         "Quorum made no model calls. Nothing was started.",
       ].join("\n"),
     );

@@ -18,8 +18,9 @@ import { fencedIn } from "./reply.ts";
 
 const task = `\
 Make this repository's tests run in a sandbox, as its CI runs them, by writing a recipe. Automatic \
-detection fell short; you are shown what it did. Aim for all tests that CI runs on Linux in one \
-entry of its matrix, without linters, coverage and deployment.
+detection fell short; you are shown what it did, with advice on settings that only people can \
+follow. Aim for all tests that CI runs on Linux in one entry of its matrix, without linters, \
+coverage and deployment.
 
 The sandbox has no root, sudo, apt or Docker. The repository is at /w, and commands run there by \
 /bin/sh. Only a recipe's download reaches a network, and only the public registries of npm, PyPI, \
@@ -42,12 +43,12 @@ services:  # real servers on localhost, started empty for each run: postgres, my
   - {kind: postgres, version: "16", port: 5432, hosts: [db], user: u, password: p, databases: [app]}
 env: {DATABASE_URL: "postgres://u:p@localhost/app"}
 install:  # only if the detected install cannot do; runs once; new files in /w and ~ are kept
-  download: python3 -m venv .venv && .venv/bin/pip install -e . -r dev.txt  # no install scripts run
-  build: npm rebuild  # next, without a network
+  download: python3 -m venv .venv && .venv/bin/pip install -e . -r dev.txt
+  build: npm rebuild  # next, without a network; npm's install scripts do not run in download
   files: [dev.txt]  # what the result depends on, besides the usual manifests
   path: [.venv/bin]  # added to PATH
 build: cp .env.example .env && ./manage.py migrate  # before each run; only what the tests need
-test: pytest -v  # must follow \`build\`; leave both out to keep the detected commands
+test: pytest -v  # required with build; leave both out to keep the detected commands
 note: One sentence for the maintainers on what is left out and why, if anything is.
 \`\`\`
 The test command must name every test: pytest -v, unittest -v, Django's test -v 2, go test -v, \
@@ -151,7 +152,7 @@ export function trialText(trial: Trial): string {
     .slice(0, 4)
     .map(([first, ...others]) => {
       const more = others.length > 0 ? ` and ${others.length} more like it` : "";
-      return `failed: ${clipped(first?.name ?? "", 200)}${more}\n${endOf(first?.error ?? "", 700)}`;
+      return `failed: ${clipped(first?.name ?? "", 200)}${more}\n${clipped(first?.error ?? "", 700)}`;
     });
   const skipped = namesWith(report, "skipped").map((name) => clipped(name, 150));
   return [

@@ -168,7 +168,9 @@ async function checkFaults({ job, trial }: Found, bench: Bench): Promise<string 
   if (!(await isNoticed(withPlantedFault(job.tree, job.command)))) {
     return "the tests do not fail when every source file in /w is broken";
   }
-  const tests = [...job.tree].filter(([path]) => isTestCode(path, job.tree));
+  const tests = [...job.tree].filter(
+    ([path, { mode }]) => mode.startsWith("100") && isTestPath(path, job.tree),
+  );
   const mayBeInline = [...job.tree.keys()].some((path) => supportAt(path)?.testing.hasInlineTests);
   if (tests.length === 0 || mayBeInline || test.byExitCode) return null;
   const broken = tests.map(([path, one]) => [path, { ...one, content: plantedFault }] as const);

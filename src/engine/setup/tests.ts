@@ -91,10 +91,12 @@ export async function findTests(
 
   const result = await inTurn(async () => {
     if ((await recall(bench, means)).paid) return null;
-    progress.settingUp?.(shortfall);
+    // The notes are in the report of what was run.
+    const [cause = shortfall] = shortfall.split(". Note: ");
+    progress.settingUp?.(cause);
     const toBeat = tried.result.kind === "found" ? tried.result.findings : null;
     const outworn = accepted && tried === earlier ? proposalOf(accepted) : null;
-    const assignment = { shortfall, recipe: stated, tried, toBeat, earlier: outworn };
+    const assignment = { shortfall: cause, recipe: stated, tried, toBeat, earlier: outworn };
     const own = await setUp(agent, bench, assignment, { ...fresh, ...(accepted && { accepted }) });
     means.known.keep(own.setup);
     return own;
