@@ -86,9 +86,12 @@ describe.skipIf(!isolates)(
       expect([code, existsSync(join(repo, ".github"))]).toEqual([1, false]);
     });
 
-    it("has its misnamed settings named by doctor, and by a run that cannot start", async () => {
+    it("has its misnamed settings named by doctor, and before a setup agent", async () => {
       const repo = mkdtempSync(join(folder, "repo-"));
-      halves.repository(repo, { "a.py": "x = 1\n", ".github/quorum.YML": "test: make check\n" });
+      halves.repository(repo, {
+        "test_a.py": "import absent\n",
+        ".github/quorum.YML": "test: make check\n",
+      });
       const issue = join(folder, "misnamed.md");
       writeFileSync(issue, halves.issue);
       const note = "`.github/quorum.YML` is not read";
@@ -98,7 +101,7 @@ describe.skipIf(!isolates)(
         QUORUM_MODEL: "m",
         XDG_STATE_HOME: folder,
       };
-      expect((await quorum(["run", "--repo", repo, "--issue", issue], env)).err).toContain(note);
+      expect((await quorum(["run", "--repo", repo, "--issue", issue], env)).out).toContain(note);
     });
 
     it("is tested by run before the first request to the model server", async () => {
@@ -110,11 +113,19 @@ describe.skipIf(!isolates)(
       };
       const issue = join(folder, "issue.md");
       writeFileSync(issue, halves.issue);
-      const run = (tests: string) =>
-        quorum(["run", "--repo", repository(tests), "--issue", issue], env);
-      expect((await run(unloadable)).err).toContain("0 of 1 pass");
+      const run = (repo: string) => quorum(["run", "--repo", repo, "--issue", issue], env);
+      // With a recipe of the maintainers, no setup agent is asked.
+      const decided = mkdtempSync(join(folder, "repo-"));
+      halves.repository(decided, {
+        "package.json": '{"type":"module","scripts":{"test":"node --test"}}',
+        "test/a.test.js": unloadable,
+        ".github/quorum.yml": "recipe: {env: {MODE: test}}\n",
+      });
+      expect((await run(decided)).err).toContain("0 of 1 pass");
       expect(requests).toBe(0);
-      expect((await run(oneRed)).out).toContain("tests on the base: 1 passed, 1 failed");
+      expect((await run(repository(oneRed))).out).toContain(
+        "tests on the base: 1 passed, 1 failed",
+      );
       expect(requests).toBeGreaterThan(0);
     });
   },
