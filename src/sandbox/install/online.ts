@@ -20,7 +20,8 @@ export async function runOnline(
     (command, access) => workshop.run({ ...job, command }, combined(provision, access)),
   );
   // Package managers succeed without optional packages that they cannot reach, and lock the rest.
-  if (outcome.kind === "finished" && outcome.code === 0 && !hasOutage(problems)) return outcome;
+  const hasSucceeded = outcome.kind === "finished" && outcome.code === 0 && !hasOutage(problems);
+  if (hasSucceeded && !job.workspace) return outcome;
   const because = describeProblems({ registries: job.registries ?? [] }, problems, settings).join(
     " ",
   );
