@@ -152,7 +152,8 @@ export function trialText(trial: Trial): string {
     .slice(0, 4)
     .map(([first, ...others]) => {
       const more = others.length > 0 ? ` and ${others.length} more like it` : "";
-      return `failed: ${clipped(first?.name ?? "", 200)}${more}\n${clipped(first?.error ?? "", 700)}`;
+      const { name = "", error = "" } = first ?? {};
+      return `failed: ${clipped(name, 200)}${more}\n${clipped(error, 700)}`;
     });
   const skipped = namesWith(report, "skipped").map((name) => clipped(name, 150));
   return [
