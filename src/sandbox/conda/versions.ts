@@ -13,7 +13,7 @@ const release = /^\d+(?:\.\d+)*$/u;
 /** Their second number changes what programs can rely on, as the first does elsewhere. */
 const minorLines = /^(?:python|ruby|rust|go-nocgo)$/u;
 
-/** Reads `name` or `name=version`, also with another comparison. @returns null for anything else. */
+/** Reads `name` or `name=version`, also with another comparison. @returns null for other text. */
 export function parseSpec(text: string): Spec | null {
   const [, name, comparison = "", version = ""] = specPattern.exec(text.trim().toLowerCase()) ?? [];
   if (name === undefined || fileName.test(name) || fileName.test(version)) return null;

@@ -124,7 +124,7 @@ export function openHost(
       : {};
     const mayFetch = project.recipe !== undefined && project.install.enabled !== false;
     const source = mayFetch ? fetch : null;
-    parts.unshift(...(await Promise.all(needs.map((need) => toolchains.choose(need, source)))));
+    parts.unshift(...(await toolchains.chooseAll(needs, source, project.recipe !== undefined)));
     // Packages come last on PATH, because they may bring another Python or Node with them.
     const packages = await providePackages(project.recipe?.packages ?? [], source);
     if (packages.ok) parts.unshift(packages.value);

@@ -29,6 +29,11 @@ interface Kit {
   /** Programs beside it that must come before Quorum's own on PATH. */
   readonly companions?: readonly string[];
   readonly env?: (root: string) => Readonly<Record<string, string>>;
+  /** The toolchain that runs it: for ranges of its own versions, the newest one that can. */
+  readonly runtime?: {
+    readonly program: string;
+    readonly newest: Readonly<Record<string, number>>;
+  };
   /** Absent if it is not taken from conda-forge. */
   readonly conda?: CondaKit;
 }
@@ -182,6 +187,11 @@ const kits: Readonly<Record<string, Kit>> = {
     version: "--version",
     versionIn: jar("gradle-launcher"),
     parts: ["lib"],
+    // The first range that fits counts. Some releases within a range also run on a later Java.
+    runtime: {
+      program: "java",
+      newest: { "<5": 8, "<7": 11, "<7.3": 16, "<8.5": 17, "<8.10": 21, "<8.14": 23, "<9.1": 24 },
+    },
     conda: { name: "gradle", isAlone: true },
   },
   ruby: {

@@ -7,7 +7,7 @@ import { ok, type Result } from "../../core/kernel.ts";
 import type { ToolchainNeed } from "../../core/project/tooling.ts";
 import type { Prepared, PrepareFailure } from "../../core/verify/sandboxing.ts";
 import { insideNode } from "../command.ts";
-import { widening } from "../conda/versions.ts";
+import { leastOf, widening } from "../conda/versions.ts";
 import {
   combined,
   type CondaEnvironment,
@@ -31,6 +31,8 @@ import type { Screen } from "./screen.ts";
 
 export interface Part extends Prepared {
   readonly provision: Provision;
+  /** Of a toolchain. */
+  readonly version?: string | undefined;
   /** The warning that the version which was asked for is missing. */
   readonly lack?: PrepareFailure;
 }
@@ -95,7 +97,7 @@ export function openToolchains(
     return outcome.kind === "finished" && outcome.code === 0 ? provision : null;
   }
 
-  /** Native addons are compiled against them. The package `node` has them in a package of its own. */
+  /** Native addons are compiled against them. The package `node` has them in a dependency. */
   async function mountOwnHeaders(): Promise<readonly Mount[]> {
     const cwd = rootOf(ownNode);
     const [headers] = globSync("{,node_modules/node-linux-*/}include/node", { cwd });
@@ -150,7 +152,28 @@ export function openToolchains(
     return describe({ ...found, chosen: fetched.value ?? found.chosen }, null);
   }
 
-  return { at, choose };
+  /** A runtime that is too new for the tool that it has to run is replaced by an older one. */
+  async function chooseAll(needs: readonly Need[], fetch: Fetch | null, fitsRuntimes: boolean) {
+    const parts = await Promise.all(needs.map((need) => choose(need, fetch)));
+    for (const [i, tool] of fitsRuntimes ? needs.entries() : []) {
+      const { title, runtime } = kitOf(tool.program);
+      const place = needs.findIndex(({ program }) => program === runtime?.program);
+      const [need, own, its] = [needs[place], parts[i]?.version, parts[place]?.version];
+      if (!runtime || !need || !own || !its) continue;
+      const [, newest] =
+        Object.entries(runtime.newest).find(([r]) => semver.satisfies(own, r)) ?? [];
+      if (newest === undefined || semver.major(its) <= newest) continue;
+      const least = leastOf(need.version?.range ?? "*")?.major ?? Infinity;
+      const range = `${least <= newest ? `>=${least} ` : ""}<=${newest}`;
+      parts[place] = await choose(
+        { ...need, version: { range, source: `${title} ${own}` } },
+        fetch,
+      );
+    }
+    return parts;
+  }
+
+  return { at, chooseAll };
 }
 
 /** @returns null if there is nothing to ask conda-forge for. */
@@ -202,14 +225,16 @@ function describe({ asked, chosen, broken }: Found, failure: PrepareFailure | nu
   const line = chosen && `toolchain: ${title} ${chosen.version} from ${chosen.origin}`;
   if (chosen !== null && satisfies(chosen, range)) {
     const reason = source === null ? "" : ` (${source} asks for ${range})`;
-    return { provision, lines: [line + reason], warnings };
+    return { provision, lines: [line + reason], warnings, version: chosen.version };
   }
   const missing = source === null ? title : `${source} asks for ${title} ${range}, which`;
   const because = [
     `${missing} was not found${chosen ? `; tests run with ${chosen.version}` : ""}.`,
     ...(failure === null ? [] : [failure.because.replace(/\.?$/u, ".")]),
-    `Install ${failure === null ? "it" : title} on the machine that runs Quorum, then start Quorum again.`,
+    `Install ${failure === null ? "it" : title} on the machine that runs Quorum,`,
+    "then start Quorum again.",
   ].join(" ");
   const lack = { because, lasting: failure?.lasting ?? true };
-  return { provision, lines: line === null ? [] : [line], warnings: [...warnings, because], lack };
+  const lines = line === null ? [] : [line];
+  return { provision, lines, warnings: [...warnings, because], lack, version: chosen?.version };
 }

@@ -70,6 +70,22 @@ describe("the doctor", () => {
     expect(codes).toEqual([isolates ? 0 : 1, 1]);
   });
 
+  it.each([
+    ["off", "unset", /QUORUM_MICROMAMBA is off/u],
+    ["/usr/bin/true", "good", /lacks, by \/usr\/bin\/true/u],
+    ["micromamba", "bad", /QUORUM_MICROMAMBA is neither `off` nor the absolute path/u],
+  ])("with QUORUM_MICROMAMBA=%s finds conda-forge %s", async (value, state, words) => {
+    for (const name of ["OPENAI_API_KEY", "OPENAI_BASE_URL", "APP_ID"]) vi.stubEnv(name, undefined);
+    vi.stubEnv("QUORUM_PUBLIC_REGISTRIES", "1");
+    vi.stubEnv("QUORUM_MICROMAMBA", value);
+    const said = vi.spyOn(console, "log").mockImplementation(() => undefined);
+    const argv = ["doctor", "--json"];
+    await obey(argv, openTerminal(argv));
+    const { findings } = shape.parse(JSON.parse(String(said.mock.calls[0]?.[0])));
+    const found = findings.find(({ name }) => name === "conda-forge");
+    expect([found?.state, found?.lines[0]]).toEqual([state, expect.stringMatching(words)]);
+  });
+
   it("warns of the day on which the server shuts the model down", async () => {
     const edit = "ANSWER\n@@ src/add.js new\n```\nexport function add(a, b) {}\n```";
     nock(host)

@@ -95,6 +95,18 @@ describe.skipIf(!isolates || micromamba === undefined)("conda-forge", () => {
     expect(asked.filter((one) => one === "GET /noarch/repodata.json.zst")).toHaveLength(1);
   });
 
+  it("runs Gradle on a Java that it supports, and on no second one", async () => {
+    const javas = ["10.0.2", "20.0.1"].map((version) => printing("openjdk", version, "java"));
+    const gradle = { ...printing("gradle", "6.0.0"), depends: ["openjdk"] };
+    const { prepare, output } = await open((await tinyChannel([...javas, gradle])).settings());
+    const project = projectOf({ toolchains: { java: "10 || 20", gradle: "6.0" } });
+    const prepared = await prepare(project);
+    expect(prepared.ok && prepared.value.lines.join()).toContain(
+      "(Gradle 6.0.0 asks for >=10 <=11)",
+    );
+    expect(await output(project, "ls /opt/conda/gradle/bin")).toBe("gradle\n");
+  });
+
   it("falls back on the host during an outage, and tries again for the next run", async () => {
     const { settings, state } = await tinyChannel(nodes);
     const { prepare, output } = await open(settings());
@@ -121,10 +133,10 @@ describe.skipIf(!isolates || micromamba === undefined)("conda-forge", () => {
     expect(await output(project, "node")).toBe("node 5.0.0\n");
   });
 
-  it("lets installs and tests find packages, which hide no toolchain and run no script", async () => {
+  it("gives installs and tests packages, which hide no toolchain and run no script", async () => {
     const files = {
       "bin/sign-config": "#!/bin/sh\necho PREFIX_PLACEHOLDER\n",
-      "bin/.libsign-post-link.sh": "exit 1\n",
+      "bin/.libsign-post-link.sh": "touch $PREFIX/lib/pkgconfig/ran\n",
       "include/sign.h": "#define SIGN 7\n",
       "lib/pkgconfig/sign.pc": "Name: sign\nDescription: sign\nVersion: 1.2\n",
     };
