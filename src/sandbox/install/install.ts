@@ -54,7 +54,9 @@ export const environmentOf = ({ programs, env }: Install) => ({
 /** A workflow's own proxy or certificates would keep the package manager from Quorum's proxy. */
 const withoutProxySettings = (env: Readonly<Record<string, string>>) =>
   Object.fromEntries(
-    Object.entries(env).filter(([name]) => !/proxy$|_(?:ca|cafile|cert|cert_dir)$/iu.test(name)),
+    Object.entries(env).filter(
+      ([name]) => !/(?<!use_env_)proxy$|_(?:ca|cafile|cert|cert_dir)$/iu.test(name),
+    ),
   );
 
 /** On success, the draft's layer holds what the install added, and none of the tree's own files. */

@@ -31,8 +31,6 @@ const certificateVariables = [
   "GIT_SSL_CAINFO",
 ];
 const env = Object.fromEntries([
-  // Without it, `fetch` in an install script ignores the proxy.
-  ["NODE_USE_ENV_PROXY", "1"] as const,
   ...proxyVariables.map((name) => [name, `http://127.0.0.1:${port}`] as const),
   ...certificateVariables.map((name) => [name, `${inside}/ca.pem`] as const),
 ]);
