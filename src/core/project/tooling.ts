@@ -6,6 +6,17 @@ import type { Path, Tree } from "../tree.ts";
 export interface Tooling {
   readonly toolchains?: (tree: Tree, options?: InstallOptions) => readonly ToolchainNeed[];
   readonly installs?: (tree: Tree, options: InstallOptions) => readonly Install[];
+  /** Shell lines before the commands of a recipe, which may call any package manager. */
+  readonly recipePrelude?: {
+    /** For the managers that do not find the registry proxy by the usual variables. */
+    readonly proxy?: string;
+    /** For every step. */
+    readonly always?: string;
+    /** Keeps the code of dependencies from running in a download, if it can run later instead. */
+    readonly scriptsLater?: string;
+    /** Keeps it from running at all. */
+    readonly scriptsOff?: string;
+  };
   /** Whether the install at the top is also that of a folder with a manifest of its own. */
   readonly hasMember?: (tree: Tree, folder: string) => boolean;
   /** @param hints commands that the repository's workflows and guides run. */
@@ -34,7 +45,7 @@ export interface ToolchainNeed {
 }
 
 export interface InstallOptions {
-  /** Whether the install scripts of dependencies run: with the registries, without, or not at all. */
+  /** The install scripts of dependencies run with the registries, without them, or not at all. */
   readonly scripts: boolean | "offline";
   /** As in the runs of earlier releases, which installed the projects of Bun and Deno with npm. */
   readonly usesOnlyNode?: boolean;

@@ -1,5 +1,5 @@
 // The packages that the proxy has downloaded for one repository, so that an install that was
-// interrupted, or whose lockfile changed, need not download them again. No sandbox sees this folder.
+// interrupted, or whose lockfile changed, need not download them again. No sandbox sees them.
 import { hash, randomUUID } from "node:crypto";
 import { lstat, mkdir, open, readdir, rename, rm, type FileHandle } from "node:fs/promises";
 import { join } from "node:path";

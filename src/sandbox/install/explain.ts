@@ -97,7 +97,8 @@ export function describeFailedBuilds(outcome: SandboxOutcome): string[] {
         (pattern) => lines.find((line) => pattern.test(line)) ?? [],
       );
       const remedy = cause.startsWith("timeout:") ? " Raise QUORUM_INSTALL_SECONDS." : "";
-      return `The build or install script of ${name} failed, so tests that need it will fail (${cause}).${remedy}`;
+      const what = `The build or install script of ${name} failed`;
+      return `${what}, so tests that need it will fail (${cause}).${remedy}`;
     });
 }
 
@@ -118,6 +119,7 @@ export function describeWishes(
     ...new Map(urls.toReversed().map((url) => [url.origin, url])).values(),
   ].toReversed();
   if (wanted.length === 0) return [];
+  const addresses = listed(wanted.map(({ href }) => href.slice(0, 150)));
   const entries = wanted
     .filter((url) => resolve(routes, url) === null)
     .map((url) => `\`- url: ${new URL(".", url).href.slice(0, 150)}\``);
@@ -126,7 +128,7 @@ export function describeWishes(
       ? ""
       : `, and add ${listed(entries)} to the file in QUORUM_REGISTRIES_PATH`;
   return [
-    `Install scripts have no network, and asked for ${listed(wanted.map(({ href }) => href.slice(0, 150)))}. ` +
+    `Install scripts have no network, and asked for ${addresses}. ` +
       `If the tests need that, set \`install.scripts: true\` in .github/quorum.yml${allow}.`,
   ];
 }

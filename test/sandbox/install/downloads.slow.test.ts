@@ -57,7 +57,7 @@ describe.runIf(isolates)(`the downloads of an install${needsBubblewrap}`, () => 
     expect([finished(outcome).output, asked()]).toEqual(["whole\nwhole\n", "slow-1.0.tgz"]);
   });
 
-  it("serve a changed lockfile, but no other repository, and hold nothing that changes", async () => {
+  it("serve a changed lockfile, but no other repository, and hold no index", async () => {
     const { open, locked, asked } = await scene();
     const sandbox = await open();
     const changing = "index a.tgz 1.0-SNAPSHOT/a.jar";

@@ -3,6 +3,7 @@ import { hasFile, readText } from "../../project/read.ts";
 import type { ToolchainNeed, Tooling } from "../../project/tooling.ts";
 import type { Tree } from "../../tree.ts";
 import { gradleInstall, gradleNeed, gradleTest } from "./tooling/gradle.ts";
+import { proxyForAll } from "./tooling/jvm.ts";
 import { mavenInstall, mavenTest } from "./tooling/maven.ts";
 
 const pom = "pom.xml";
@@ -19,6 +20,7 @@ export const tooling: Tooling = {
     buildFile(tree).map((source) =>
       source === pom ? mavenInstall(tree) : gradleInstall(tree, source),
     ),
+  recipePrelude: { proxy: proxyForAll },
   testCandidates: (tree) =>
     buildFile(tree).map((source) => ({
       kind: "build file",

@@ -64,7 +64,7 @@ end
 exec bundle, "install" if lock || !host_suffices?
 `;
 
-/** In the order of the install, which has dependencies first. Bundler still accepts a gem that fails. */
+/** Builds them in the order of the install. A gem that fails stays usable for Bundler. */
 export const buildExtensions = String.raw`
 require "fileutils"
 require "rubygems/ext"

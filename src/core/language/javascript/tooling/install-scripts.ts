@@ -17,14 +17,15 @@ const runScripts = String.raw`
 const fs = require("fs"), path = require("path"), { spawnSync } = require("child_process");
 const allowed = process.argv.slice(1), end = Date.now() + process.env.QUORUM_BUILD_SECONDS * 1000;
 const options = { encoding: "utf8", maxBuffer: Infinity, stdio: ["ignore", "pipe", "pipe"] };
-const files = spawnSync("find", [".", "-path", "*/node_modules/*", "-name", "package.json"], options);
+const search = [".", "-path", "*/node_modules/*", "-name", "package.json"];
+const files = spawnSync("find", search, options);
 const packages = new Map();
 for (const file of files.stdout.split("\n").sort()) {
   const [, name] = /\/node_modules\/((?:@[^/]+\/)?[^/.][^/]*)\/package\.json$/.exec(file) || [];
   if (!name) continue;
   try {
-    const manifest = JSON.parse(fs.readFileSync(file, "utf8"));
-    packages.set(name, [...(packages.get(name) || []), { ...manifest, folder: path.dirname(file) }]);
+    const copy = { ...JSON.parse(fs.readFileSync(file, "utf8")), folder: path.dirname(file) };
+    packages.set(name, [...(packages.get(name) || []), copy]);
   } catch (error) {}
 }
 
@@ -47,7 +48,9 @@ function build(name, { folder, scripts, gypfile }) {
 function visit(name) {
   const copies = packages.get(name) || [];
   packages.delete(name);
-  for (const one of copies) Object.keys({ ...one.dependencies, ...one.optionalDependencies }).forEach(visit);
+  for (const one of copies) {
+    Object.keys({ ...one.dependencies, ...one.optionalDependencies }).forEach(visit);
+  }
   if (allowed.length === 0 || allowed.includes(name)) for (const one of copies) build(name, one);
 }
 for (const name of [...packages.keys()]) visit(name);

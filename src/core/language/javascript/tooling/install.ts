@@ -12,7 +12,8 @@ export const berryProxy = "YARN_HTTP_PROXY=$HTTP_PROXY YARN_HTTPS_PROXY=$HTTPS_P
 export const registry = npm;
 const managerHome = "~/.package-manager";
 const settings =
-  /^(?:\.npmrc|bunfig\.toml|\.yarnrc(?:\.yml)?|pnpm-workspace\.yaml|\.pnpmfile\.\w+|(?:\.yarn|patches)\/.*)$/u;
+  /^(?:\.npmrc|bunfig\.toml|\.yarnrc(?:\.yml)?|pnpm-workspace\.yaml|\.pnpmfile\.\w+)$/u;
+const settingsFolders = /^(?:\.yarn|patches)\//u;
 
 /** Makes node-gyp use the headers of the running Node.js, which it would otherwise download. */
 export const localHeaders = `npm_config_nodedir="$(node -p 'path.dirname(process.execPath)')/.."`;
@@ -63,7 +64,9 @@ export function installs(tree: Tree, options: InstallOptions): readonly Install[
       ...(manager.spec === null ? {} : { managerOnly: managerSteps(manager.spec).join(" && ") }),
       ...(local.length > 0 && { refresh: refreshCommand(local) }),
       source: manager.lockfile ?? "package.json",
-      inputs: paths.filter((path) => files.has(path) || settings.test(path)).sort(),
+      inputs: paths
+        .filter((path) => files.has(path) || settings.test(path) || settingsFolders.test(path))
+        .sort(),
       registries: registriesOf.npm,
       programs: ["node_modules/.bin", ...(manager.spec === null ? [] : [`${managerHome}/bin`])],
       env: offlineVariables.npm,

@@ -3,14 +3,17 @@ import type { InstallOptions, Tooling } from "../../../project/tooling.ts";
 import type { Tree } from "../../../tree.ts";
 import { testCandidates } from "./candidates.ts";
 import { checks } from "./checks.ts";
-import { denoCandidates, denoInstall, denoNeed, denoSettings } from "./deno.ts";
-import { installs } from "./install.ts";
+import { denoCandidates, denoInstall, denoNeed, denoProxy, denoSettings } from "./deno.ts";
+import { berryProxy, installs, localHeaders, yarnPatience } from "./install.ts";
 import { bunNeeds } from "./manager.ts";
 import { toolchains } from "./node-version.ts";
 import { hasMember } from "./workspace.ts";
 
 const denoIn = (tree: Tree, options?: InstallOptions): string | null =>
   options?.usesOnlyNode ? null : denoSettings(tree);
+
+const noScripts =
+  "export npm_config_ignore_scripts=true pnpm_config_ignore_scripts=true YARN_ENABLE_SCRIPTS=0";
 
 export const tooling: Tooling = {
   toolchains: (tree, options) =>
@@ -20,6 +23,12 @@ export const tooling: Tooling = {
   installs(tree, options) {
     const settings = denoIn(tree, options);
     return settings === null ? installs(tree, options) : [denoInstall(tree, settings)];
+  },
+  recipePrelude: {
+    proxy: `export ${berryProxy} ${denoProxy} npm_config_audit=false; ${yarnPatience}`,
+    always: `export ${localHeaders}`,
+    scriptsLater: noScripts,
+    scriptsOff: noScripts,
   },
   hasMember,
   checks,

@@ -83,8 +83,9 @@ def try_resolve(lines, options):
     saved("uv/uv.toml", [entry % (name, json.dumps(sources.get(name, {}).get("requires", [])))
                          for name in unbuilt])
     return run(uv, "pip", "compile", "--format=pylock.toml", *wheels, *options, "-",
-               *["--no-binary=" + name for name in unbuilt], "--override", never(excluded - set(unbuilt)),
-               input="\n".join(lines), env=dict(os.environ, XDG_CONFIG_HOME=scratch.name), check=False)
+               *["--no-binary=" + name for name in unbuilt],
+               "--override", never(excluded - set(unbuilt)), input="\n".join(lines),
+               env=dict(os.environ, XDG_CONFIG_HOME=scratch.name), check=False)
 
 # Returns the versions of all packages, among them those that only source packages need.
 def resolve_with_sources(lines, options):
@@ -121,6 +122,7 @@ for folder in sorted(store.glob("*")):
         run("pip", "install", "--no-deps", "--python", ".venv", "--no-index", "-f", folder,
             folder.name)
     except subprocess.CalledProcessError as error:
-        print("Build failed: %s\n%s" % (folder.name, error.stdout.decode(errors="replace")[-20000:]))
+        output = error.stdout.decode(errors="replace")[-20000:]
+        print("Build failed: %s\n%s" % (folder.name, output))
 shutil.rmtree(store, ignore_errors=True)
 `;
