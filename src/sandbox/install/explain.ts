@@ -15,7 +15,7 @@ const failedBuildsMax = 10;
 const causePatterns = [
   /^timeout: /u,
   /fatal error|: error[: ]|: not found$|No such file/u,
-  /\w(?:Error|Exception): /u,
+  /(?:Error|Exception): /u,
   /\b(?:error|failed)\b/iu,
 ];
 
@@ -165,7 +165,7 @@ function errorLines(output: string): string {
     .split(/[\r\n]+/u)
     .map((line) => line.trim().slice(0, 300))
     .filter((line) => /\w/u.test(line) && !/^\W*(?:\w+ )?(?:warn|notice|error\W*$)/iu.test(line));
-  const error = /(?:^|[\s[])(?:error[\s:\]]|ERR[_!]|fatal:|×)|\wError:|not found$/iu;
+  const error = /(?:^|[\s[])(?:error[\s:\]]|ERR[_!]|fatal:|×)|\wError:|not found$|went wrong:$/iu;
   const first = lines.findIndex((line) => error.test(line));
   return (first < 0 ? lines.slice(-5) : lines.slice(first, first + 5)).join(" · ");
 }
