@@ -94,9 +94,13 @@ export function testCandidates(tree: Tree, settings: TestSettings): readonly Tes
   const own = test === null || isReplaced ? [] : [{ command: test, source, build: null }];
   const { main, detected } = isInner ? inner : detectedIn(tree, "", test, source);
   const workflow = workflowCommands(tree, settings);
-  const detectedBuild = setup === null ? (main.find((one) => one.build)?.build ?? null) : null;
+  // The first may build only what the detected tests need, which the configured ones can exceed.
+  const built = setup === null ? main.filter((one) => one.build) : [];
+  const [first = null, ...fuller] = built.flatMap((one) =>
+    one.command === built[0]?.command ? [one.build] : [],
+  );
   const builds = [
-    afterPreparation(workflow?.preparation ?? null, detectedBuild),
+    ...[first, ...fuller].map((build) => afterPreparation(workflow?.preparation ?? null, build)),
     ...(workflow?.isUsual === false ? [workflow.build] : []),
   ];
   const all = [

@@ -1,5 +1,5 @@
 // The build that tests need although their script does not run it.
-import { entriesOf, field, hasFile, stringsOf } from "../../../project/read.ts";
+import { entriesOf, field, hasFile, shellWord, stringsOf } from "../../../project/read.ts";
 import type { Found } from "../../../project/tooling.ts";
 import { textAt, type Tree } from "../../../tree.ts";
 import { localHeaders } from "./install.ts";
@@ -34,6 +34,65 @@ export function buildOf(tree: Tree, workspace: Workspace, manager: Manager): Fou
 function buildAll({ program, isBerry }: Manager): string {
   if (isBerry) return "yarn workspaces foreach --all --topological-dev run build";
   return program === "pnpm" ? "pnpm -r run build" : "npm run build --workspaces --if-present";
+}
+
+/**
+ * Builds only the workspaces that tests can reach, each after its dependencies.
+ * @returns null if that leaves out none, or if the repository's build does anything else.
+ */
+export function neededBuildOf(tree: Tree, workspace: Workspace, manager: Manager): Found | null {
+  const { root, members } = workspace;
+  const buildable = members.filter(({ scripts }) => scripts.has("build"));
+  const needed = reachedByTests(tree, workspace).filter((one) => buildable.includes(one));
+  const own = buildScripts.find((name) => root.scripts.has(name));
+  const isPlain = own === undefined || buildsEach.test(root.scripts.get(own) ?? "");
+  if (!isPlain || root.scripts.has("prebuild") || root.scripts.has("postbuild")) return null;
+  if (needed.length === 0 || needed.length === buildable.length) return null;
+  const run = `${manager.program} run build`;
+  return {
+    command: needed.map(({ folder }) => `(cd ${shellWord(`./${folder}`)} && ${run})`).join(" && "),
+    shown: `${run} in ${needed.map(({ folder }) => folder.slice(0, -1)).join(", ")}`,
+    source: "the build scripts of the workspaces that tests use",
+  };
+}
+
+const buildsEach = new RegExp(
+  "^(?:pnpm (?:-r|--recursive) (?:run )?build|npm run build (?:-ws|--workspaces)" +
+    String.raw`(?: --if-present)?|yarn workspaces (?:foreach(?: -\S+)* )?run build)$`,
+  "u",
+);
+const outputFolders = ["dist/", "build/", "out/", "cjs/", "esm/"];
+const ownOutput = /["'/](?:dist|build|out|cjs|esm|bin)["'/]|\.\.\/lib\b|["']\.\.[./]*["']/u;
+
+/** The workspaces whose output a test may read, each after those that it depends on. */
+function reachedByTests(tree: Tree, { root, members }: Workspace): readonly Package[] {
+  const paths = [...tree.keys()];
+  const tests = paths.filter((path) => /\.[cm]?[jt]sx?$/u.test(path) && testFile.test(path));
+  const textsIn = (folder: string): string =>
+    tests.flatMap((path) => (path.startsWith(folder) ? textAt(tree, path) : [])).join("\n");
+  const all = textsIn("");
+  const names = new Set([...all.matchAll(imported)].map(([, name = ""]) => name));
+  const isRead = ({ name, folder }: Package): boolean =>
+    [...names].some((one) => `${one}/`.startsWith(`${name}/`)) ||
+    outputFolders.some((one) => all.includes(`${folder.split("/").at(-2)}/${one}`)) ||
+    ownOutput.test(textsIn(folder)) ||
+    // Without its build, tests would pass on the committed output whatever a change does.
+    [...outputFolders, "lib/"].some((one) => paths.some((path) => path.startsWith(folder + one)));
+  const dependenciesOf = ({ dependencies }: Package) =>
+    members.filter(({ name }) => dependencies.includes(name));
+  const seen = new Set<Package>();
+  const ordered: Package[] = [];
+  function add(member: Package): void {
+    if (seen.has(member)) return;
+    seen.add(member);
+    dependenciesOf(member).forEach(add);
+    ordered.push(member);
+  }
+  const tested = members.filter(
+    ({ scripts, folder }) => scripts.has("test") || tests.some((path) => path.startsWith(folder)),
+  );
+  [...[root, ...tested].flatMap(dependenciesOf), ...members.filter(isRead)].forEach(add);
+  return ordered;
 }
 
 const testFile = /(?:^|[/._-])(?:tests?|specs?)(?=[/._-])/u;

@@ -2,7 +2,7 @@
 import { shellWord } from "../../../project/read.ts";
 import type { Found, TestCandidate, TestScript } from "../../../project/tooling.ts";
 import type { Tree } from "../../../tree.ts";
-import { buildOf, needsBuild } from "./build.ts";
+import { buildOf, neededBuildOf, needsBuild } from "./build.ts";
 import { commitsPackages, installs } from "./install.ts";
 import { managerOf, testScriptCall, type Manager } from "./manager.ts";
 import { reportFile, runnerPackages } from "./reporting.ts";
@@ -35,7 +35,9 @@ export function testCandidates(tree: Tree, hints: readonly Found[]): readonly Te
   ];
   const hinted = hints.flatMap(({ command, source }) => parts("hint", command, source));
   const build = buildOf(tree, workspace, manager);
-  const builds = build !== null && needsBuild(tree, workspace) ? [build, null] : [null, build];
+  const needed = build && neededBuildOf(tree, workspace, manager);
+  const builds =
+    build !== null && needsBuild(tree, workspace) ? [needed ?? build, build, null] : [null, build];
   const all = [...own, ...others.slice(0, 2), ...hinted.slice(0, 2)].flatMap((one) =>
     one.build === null ? builds.map((step) => ({ ...one, build: step })) : [one],
   );
@@ -43,7 +45,12 @@ export function testCandidates(tree: Tree, hints: readonly Found[]): readonly Te
   const distinct = all.filter((_, i) => keys.indexOf(keys[i] ?? "") === i);
   const placed = <T extends Found>(one: T): T => (commitsPackages(tree) ? onPath(one) : one);
   return distinct.map((one) => {
-    const script = scriptBeside(one, one.build === build ? build : null, workspace, manager);
+    const script = scriptBeside(
+      one,
+      builds.includes(one.build) ? one.build : null,
+      workspace,
+      manager,
+    );
     return {
       ...placed(one),
       build: one.build && placed(one.build),
