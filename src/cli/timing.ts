@@ -29,7 +29,8 @@ export function openTiming(now: () => number = () => performance.now()) {
       async run(job) {
         const outcome = await sandbox.run(job);
         const to = now();
-        if ("ms" in outcome) jobs.push({ from: to - outcome.ms, to, command: job.command });
+        if (outcome.kind === "unavailable") return outcome;
+        jobs.push({ from: to - outcome.ms + (outcome.savedMs ?? 0), to, command: job.command });
         return outcome;
       },
     }),

@@ -7,7 +7,7 @@ const entriesAtOnce = 500;
 const pageBytes = 4096;
 
 /** Paths are bytes, because a name need not be valid UTF-8. */
-async function walk(top: string, visit: (path: Buffer) => void): Promise<void> {
+export async function walk(top: string, visit: (path: Buffer) => void): Promise<void> {
   const open = [Buffer.from(top)];
   let entries = 0;
   for (let folder = open.pop(); folder !== undefined; folder = open.pop()) {

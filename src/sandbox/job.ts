@@ -22,16 +22,17 @@ import { plainEnvironment, refusedVariable } from "./environment.ts";
 import { changeOwner, sizeMb } from "./folders.ts";
 import { processesMax } from "./identity.ts";
 import type { Limits } from "./limits.ts";
-import type { Layer, Outside, Provision } from "./provision.ts";
+import type { Kept, Layer, Outside, Provision } from "./provision.ts";
 import { aborted, awaitNamespaceEnd, type Ended, supervise } from "./supervise.ts";
-import { copied, type Kept, kept, overlaid, persistent } from "./storage.ts";
-import { writeTree } from "./write-tree.ts";
+import { copied, kept, overlaid, persistent } from "./storage.ts";
+import { ageFiles, writeTree } from "./write-tree.ts";
 
 /** What all jobs of a sandbox share. */
 export interface Machine {
   readonly tools: Tools;
   readonly system: System;
-  readonly seccomp: string;
+  /** The files of the filters for most jobs, and for those whose reads are recorded. */
+  readonly seccomp: { readonly usual: string; readonly recording: string };
   readonly limits: Limits;
   readonly generated: Tree;
   readonly end: AbortSignal;
@@ -61,8 +62,10 @@ export async function runJob(
   mkdirSync(tree);
   chmodSync(tree, 0o755);
   const generated = typeof storage === "string" ? machine.generated : [];
-  const unwritten = await writeTree(new Map([...generated, ...job.tree]), tree);
+  const files = new Map([...generated, ...job.tree]);
+  const unwritten = await writeTree(files, tree);
   if (unwritten !== null) return { kind: "unavailable", ...unwritten };
+  if (provision.snapshot) await ageFiles(files, tree, provision.snapshot.ages);
   const mounted = await storageOf(tree, placement, machine.limits);
   if (job.signal?.aborted) return aborted;
   if (machine.end.aborted) return unavailable("The sandbox is closed.");
@@ -148,7 +151,8 @@ function launch(
     ...script,
     ...around,
   });
-  const files = [optionsAt, seccomp].map((path) => openSync(path, "r"));
+  const filter = provision.recordsReads ? seccomp.recording : seccomp.usual;
+  const files = [optionsAt, filter].map((path) => openSync(path, "r"));
   const ending = supervise({
     program,
     args,

@@ -14,6 +14,7 @@ import { libraryInstall, libraryInstalls, withLibraryFiles, withoutLibrary } fro
 import { combined, type HostingOptions, type Provision, type Workshop } from "./provision.ts";
 import { type Browser, openBrowser } from "./services/browser.ts";
 import { openServices } from "./services/services.ts";
+import type { RunFromSnapshot } from "./snapshots/snapshots.ts";
 import { aborted } from "./supervise.ts";
 
 function managerOf(install: Install): readonly Install[] {
@@ -71,7 +72,7 @@ async function planFor(
     return { task, key: cacheKey(task, scope) };
   };
   const tasks = (project.install.enabled === false ? [] : wanted).map((one) => taskOf(one));
-  return { host, browser, missing, covered, tasks, taskOf };
+  return { host, browser, missing, covered, tasks, taskOf, scope };
 }
 
 /**
@@ -80,6 +81,7 @@ async function planFor(
  */
 export function openProjects(
   workshop: Workshop,
+  runBuilt: RunFromSnapshot,
   settings: InstallSettings,
   checkout = "",
 ): Required<Pick<Sandbox, "run" | "prepare">> {
@@ -135,7 +137,9 @@ export function openProjects(
     async run(given) {
       const job = withLibraryFiles(given);
       if (job.project === undefined) return workshop.run(job, combined());
-      const { host, browser, covered, tasks } = await plan(job.project, { signal: job.signal });
+      const { host, browser, covered, tasks, scope } = await plan(job.project, {
+        signal: job.signal,
+      });
       const served = await serve(job.project, { isRetried: false, signal: job.signal });
       if (job.signal?.aborted) return aborted;
       if (host.failure?.lasting === false) return unavailable(host.failure.because);
@@ -161,7 +165,7 @@ export function openProjects(
           provisions.push({ ...environmentOf(task.install), layers: [layerIn(folder)] });
         }
         provisions.push(await library(job, job.project, releases));
-        if (!job.registries) return await workshop.run(refreshed(job), combined(...provisions));
+        if (!job.registries) return await runBuilt(refreshed(job), combined(...provisions), scope);
         const registries = [job, ...installsOf(job.project)].flatMap((one) => one.registries ?? []);
         // The variables of installs would keep the package manager offline.
         const provision = { ...combined(...provisions), env: host.provision.env };

@@ -9,6 +9,7 @@ import type {
   SandboxJob,
   SandboxOutcome,
 } from "../core/verify/sandboxing.ts";
+import type { Ages } from "./write-tree.ts";
 
 /** A file or folder of the host, read-only at a path inside. */
 export interface Mount {
@@ -24,6 +25,16 @@ export interface Layer {
   readonly home: string;
 }
 
+/** Folders of the host that outlast the command: a workspace, or a snapshot in the making. */
+export interface Kept {
+  /** Holds `tree`, `home` and `tmp`, and `tree-work` and `home-work` for overlays. */
+  readonly top: string;
+  /** Whether this job has the layers below its folders, copies them in, or needs neither. */
+  readonly layers: "overlay" | "copy" | "none";
+  /** Kills the command, whose output is still reported. */
+  readonly stop?: AbortSignal;
+}
+
 export interface Provision {
   readonly mounts: readonly Mount[];
   /** Absolute folders inside, which come first on PATH. */
@@ -33,7 +44,25 @@ export interface Provision {
   /** A later one hides an earlier one. Jobs change only their own view of them. */
   readonly layers: readonly Layer[];
   readonly servers?: Servers | undefined;
+  /** The parts of the built base that the job gets. */
+  readonly snapshot?: SnapshotParts | undefined;
+  /** The job has no way to read a file that leaves its access time as it is. */
+  readonly recordsReads?: boolean;
 }
+
+interface SnapshotParts {
+  /** The same for all parts of one build. */
+  readonly id: string;
+  readonly layers: readonly Layer[];
+  readonly ages: Ages;
+}
+
+/** Puts the layers of a snapshot above the others. */
+export const withSnapshot = (provision: Provision, snapshot?: SnapshotParts): Provision => ({
+  ...provision,
+  layers: [...provision.layers, ...(snapshot?.layers ?? [])],
+  snapshot,
+});
 
 /** Shell commands of Quorum's own around a job. */
 interface Servers {
@@ -52,6 +81,8 @@ export const combined = (...all: readonly Partial<Provision>[]): Provision => ({
   env: Object.fromEntries(all.flatMap((one) => Object.entries(one.env ?? {}))),
   layers: all.flatMap((one) => one.layers ?? []),
   servers: all.findLast((one) => one.servers !== undefined)?.servers,
+  snapshot: all.findLast((one) => one.snapshot !== undefined)?.snapshot,
+  recordsReads: all.some((one) => one.recordsReads),
 });
 
 /** Who a job is on the host: null keeps the caller's own uid, which must not be 0. */
@@ -115,9 +146,9 @@ export interface Conda {
 export interface Workbench {
   /**
    * @param into two existing folders that are the job's /w and HOME and keep what it writes, its
-   * tree included. The provision's layers are then left out.
+   * tree included. The provision's layers are then left out, unless it is `Kept`.
    */
-  run(job: SandboxJob, provision: Provision, into?: Layer): Promise<SandboxOutcome>;
+  run(job: SandboxJob, provision: Provision, into?: Layer | Kept): Promise<SandboxOutcome>;
   /** Owns the files of every layer, and must be able to reach layers and mounts. */
   readonly owner: Outside;
   /** A temporary folder that the owner can pass through; removed when the sandbox closes. */

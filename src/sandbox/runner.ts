@@ -6,10 +6,9 @@ import type { SandboxJob, SandboxOutcome } from "../core/verify/sandboxing.ts";
 import { changeOwner } from "./folders.ts";
 import type { Identities } from "./identity.ts";
 import { type Machine, type Placement, runInKept, runJob, unavailable } from "./job.ts";
-import { combined, type Provision, type Workshop } from "./provision.ts";
+import { combined, type Kept, type Provision, withSnapshot, type Workshop } from "./provision.ts";
 import type { openSlots } from "./slots.ts";
 import type { Stage } from "./stage.ts";
-import type { Kept } from "./storage.ts";
 import { aborted } from "./supervise.ts";
 import { openWorkspaces, type Workspaces } from "./workspaces/workspaces.ts";
 
@@ -72,8 +71,9 @@ export function openRunner(
     spaceMaxMb: machine.limits.spaceMaxMb,
   });
 
-  const run: Workshop["run"] = async (job, provision, into) => {
-    if (job.workspace !== undefined) return workspaces.run(job, provision);
+  const run: Workshop["run"] = async (job, given, into) => {
+    if (job.workspace !== undefined) return workspaces.run(job, given);
+    const provision = withSnapshot(given, given.snapshot);
     if (into !== undefined) return inSlot(job, provision, into);
     if (provision.layers.length === 0) return inSlot(job, provision, "copy");
     const outcome = (await canOverlay()) ? await inSlot(job, provision, "overlay") : null;

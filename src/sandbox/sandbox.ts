@@ -21,6 +21,7 @@ import { openRunner } from "./runner.ts";
 import { seccompProgram } from "./seccomp.ts";
 import { selfTest } from "./self-test.ts";
 import { openSlots } from "./slots.ts";
+import { openSnapshots } from "./snapshots/snapshots.ts";
 import { openStage, type Stage } from "./stage.ts";
 import { type Arch, archOf } from "./syscalls.ts";
 import { findTools, npmFolder, systemFolders } from "./tools.ts";
@@ -100,14 +101,19 @@ export async function openSandbox(
   }
 }
 
-/** Makes Node and npm readable, and writes the seccomp program. */
+/** Makes Node and npm readable, and writes the seccomp programs. */
 async function stageAll(stage: Stage, wanted: SandboxOptions, arch: Arch) {
   const path = wanted.node ?? process.execPath;
   const npmPath = npmFolder(path, process.env);
   const node = await stage.reachable(path);
   const npm = npmPath === null ? null : await stage.reachable(npmPath);
-  const seccomp = join(stage.folder, "seccomp");
-  writeFileSync(seccomp, seccompProgram(arch), { mode: 0o600 });
+  const seccomp = {
+    usual: join(stage.folder, "seccomp"),
+    recording: join(stage.folder, "seccomp-recording"),
+  };
+  writeFileSync(seccomp.usual, seccompProgram(arch), { mode: 0o600 });
+  // On an overlay, this call reads a file without changing its access time.
+  writeFileSync(seccomp.recording, seccompProgram(arch, ["copy_file_range"]), { mode: 0o600 });
   return { system: { etc: writeEtc(stage.newFolder()), node, npm }, seccomp };
 }
 
@@ -132,7 +138,9 @@ function assemble(
     { node: realpathSync(node), env, local, workflow },
   );
   const workshop: Workshop = { ...bench, host, conda };
-  const projects = openProjects(workshop, wanted.install, local?.path);
+  const builder = { ...bench, generated: machine.generated, spaceMaxMb: machine.limits.spaceMaxMb };
+  const snapshots = openSnapshots(builder, wanted.install);
+  const projects = openProjects(workshop, snapshots, wanted.install, local?.path);
   const test = () => selfTest(projects, wanted.arch, stage.folder);
   const work = retested(projects, test, wanted.retest ?? {}, end.signal);
   const running = new Set<Promise<unknown>>();

@@ -99,7 +99,7 @@ const refusal = (code: number): Instruction => give(verdictOf.refuse | code);
 const allowed = give(verdictOf.allow);
 
 /** @returns the program as bytes for `bwrap --seccomp`, 8 per instruction. */
-export function seccompProgram(arch: Arch): Uint8Array {
+export function seccompProgram(arch: Arch, alsoHidden: readonly SystemCall[] = []): Uint8Array {
   const program: Instruction[] = [
     load(archAt),
     equal(auditArch[arch], 1, 0),
@@ -112,7 +112,7 @@ export function seccompProgram(arch: Arch): Uint8Array {
     if (number !== null) program.push(equal(number, 0, then.length), ...then);
   };
   for (const call of denied) when(call, [refusal(errno.notPermitted)]);
-  for (const call of hidden) when(call, [refusal(errno.noSuchCall)]);
+  for (const call of [...hidden, ...alsoHidden]) when(call, [refusal(errno.noSuchCall)]);
   const eperm = refusal(errno.notPermitted);
   when("clone", [load(argumentAt(0)), anyBit(newNamespace, 0, 1), eperm, allowed]);
   const [first, second] = typing;

@@ -2,22 +2,12 @@
 import { lstatSync, symlinkSync, unlinkSync } from "node:fs";
 import { join } from "node:path";
 import { insideHome, insideTree, readOnly, tmpfs, type Storage } from "./command.ts";
-import type { Layer, Mount, Provision } from "./provision.ts";
+import type { Kept, Layer, Mount, Provision } from "./provision.ts";
 
 /** MiB that each of the two folders may hold. */
 interface Space {
   readonly treeMb: number;
   readonly homeMb: number;
-}
-
-/** An agent's workspace: folders of the host that outlast the command. */
-export interface Kept {
-  /** Holds `tree`, `home` and `tmp`, and `tree-work` and `home-work` for overlays. */
-  readonly top: string;
-  /** Whether this job has the layers below its folders, copies them in, or needs neither. */
-  readonly layers: "overlay" | "copy" | "none";
-  /** Kills the command, whose output is still reported. */
-  readonly stop?: AbortSignal;
 }
 
 const parts = ["tree", "home"] as const;

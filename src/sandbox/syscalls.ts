@@ -13,6 +13,7 @@ const numbers = {
   clock_settime: [227, 112],
   clone: [56, 220],
   clone3: [435, 435],
+  copy_file_range: [326, 285],
   create_module: [174, null],
   delete_module: [176, 106],
   exit: [60, 93],

@@ -1,5 +1,5 @@
 // Checks a tree out into an empty folder: files, directories, and links that stay inside.
-import { chmodSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs";
+import { chmodSync, lutimesSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { setImmediate as breathe } from "node:timers/promises";
 import { checkedOut } from "../core/checkout/files.ts";
@@ -55,6 +55,23 @@ export async function writeTree(tree: Tree, folder: string): Promise<Unwritten |
     return explainUnwritten(error);
   }
   return null;
+}
+
+/** The modification time of a tree's files when it was built, and the files that are newer. */
+export interface Ages {
+  readonly atMs: number;
+  readonly except: ReadonlySet<string>;
+}
+
+/** Lets build tools see which files of a written tree changed. No command may have been there. */
+export async function ageFiles(tree: Tree, folder: string, { atMs, except }: Ages): Promise<void> {
+  let aged = 0;
+  for (const [path, { mode }] of checkedOut(tree)) {
+    if (mode === "160000" || except.has(path)) continue;
+    lutimesSync(join(folder, path), atMs / 1000, atMs / 1000);
+    aged += 1;
+    if (aged % filesAtOnce === 0) await breathe();
+  }
 }
 
 export function explainUnwritten(error: unknown): Unwritten {

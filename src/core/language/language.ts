@@ -1,5 +1,6 @@
 // Everything that Quorum knows about one language. Each language folder exports one such value.
 import type { Path, Tree } from "../tree.ts";
+import type { BuildCache } from "./caches.ts";
 import type { Declaring } from "./declared.ts";
 import type { Examples } from "./examples.ts";
 import type { Harness } from "./harness.ts";
@@ -39,6 +40,8 @@ export interface LanguageSupport<Name extends string = string> {
   /** Test files, test runners and their reports. */
   readonly testing: Testing;
   readonly tooling?: Tooling;
+  /** What its compilers keep for the next build; nothing for a tree that does not use them. */
+  readonly caches?: (tree: Tree) => readonly BuildCache[];
   /** Formatters and linters, in the order in which they run. */
   readonly style?: readonly StyleRow[];
   /** Adds approved packages to a manifest. */

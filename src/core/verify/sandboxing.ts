@@ -14,6 +14,11 @@ export interface SandboxJob {
   readonly command: string;
   /** Run the same way before the command; the command runs only when it exits with 0. */
   readonly setup?: string | null;
+  /**
+   * `setup` may be skipped if the command reads nothing that it writes. The job then does not show
+   * whether `setup` works on this tree, so it must not be the only evidence for a change.
+   */
+  readonly buildsOnDemand?: boolean;
   /** Wall time for setup and command together, in milliseconds. */
   readonly limitMs: number;
   /** Additional CI-like variables; never secrets. Names that could hold one are refused. */
@@ -96,6 +101,8 @@ export type SandboxOutcome =
       /** Standard output and error in the order written; at most 32 MiB. */
       readonly output: string;
       readonly ms: number;
+      /** The part of `ms` that did not pass, because the build came from a snapshot. */
+      readonly savedMs?: number;
       /** Present for a job with a `workspace`. */
       readonly files?: FilesAfter;
     }
@@ -104,6 +111,7 @@ export type SandboxOutcome =
       readonly which: "wall" | "output" | "memory";
       readonly output: string;
       readonly ms: number;
+      readonly savedMs?: number;
       readonly files?: FilesAfter;
     }
   /**

@@ -39,7 +39,8 @@ export interface RunSandbox {
   tests(tree: Tree, time: number, scope?: Scope, base?: Tree): Promise<Tested>;
   /**
    * A command of Quorum's own: a script's, or a type check.
-   * @param job with `isUnbuilt`, it runs without the detected build step.
+   * @param job `isUnbuilt` says whether it runs without the detected build step. By default, it is
+   * built if it reads what the build writes.
    * @param isPatient gives it several times as long.
    */
   command(
@@ -156,6 +157,8 @@ export function openRunSandboxes(
           ...(await shared(scope === "part" ? one : withinLimit(one, run))),
           command,
           limitMs: test?.time?.limitMs ?? testMs,
+          // If the suite is too long, no run of the whole follows to show a broken build.
+          ...(scope === "part" && !test?.part && { buildsOnDemand: true }),
         });
         const [job, byExitCode] = [await jobOn(tree), test?.byExitCode ?? false];
         const outcome = await (base
@@ -167,7 +170,12 @@ export function openRunSandboxes(
         const usualMs = limits.scriptSeconds * 1000 + 2 * (run.findings?.buildMs ?? 0);
         const limitMs = isPatient ? patience * usualMs : usualMs;
         const unbuilt = isUnbuilt && { setup: run.started.config.setup };
-        return once({ ...job, ...(await shared(job.tree)), ...unbuilt, limitMs }, time, of("part"));
+        const terms = {
+          ...unbuilt,
+          ...(isUnbuilt === undefined && { buildsOnDemand: true }),
+          limitMs,
+        };
+        return once({ ...job, ...(await shared(job.tree)), ...terms }, time, of("part"));
       },
       async step(command, tree, time, base) {
         // The base's time says nothing about what its script does besides the tests.
@@ -226,7 +234,8 @@ export const testsOn =
     sandbox.tests(tree, time, scope, base);
 
 /** Equal for jobs that run the same thing. */
-export function jobKey({ command, setup, limitMs, tree, project }: SandboxJob): string {
+export function jobKey(job: SandboxJob): string {
+  const { command, setup, limitMs, tree, project } = job;
   const given = project && [
     project.id,
     project.base.head,
@@ -235,7 +244,8 @@ export function jobKey({ command, setup, limitMs, tree, project }: SandboxJob): 
     project.recipe,
     treeDigest(project.manifests),
   ];
-  return JSON.stringify([command, setup, limitMs, treeDigest(tree), given]);
+  const maySkipSetup = Boolean(setup && job.buildsOnDemand);
+  return JSON.stringify([command, setup, maySkipSetup, limitMs, treeDigest(tree), given]);
 }
 
 /** Throws Aborted for a job that its signal ended, which says nothing about the tree. */

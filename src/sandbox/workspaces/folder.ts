@@ -5,9 +5,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Tree } from "../../core/tree.ts";
 import type { SandboxJob, SandboxOutcome } from "../../core/verify/sandboxing.ts";
 import { insideGit } from "../command.ts";
-import type { Outside, Provision } from "../provision.ts";
-import type { Kept } from "../storage.ts";
-import { explainUnwritten } from "../write-tree.ts";
+import type { Kept, Outside, Provision } from "../provision.ts";
+import { ageFiles, explainUnwritten } from "../write-tree.ts";
 import { readChanges, topmostNew } from "./changes.ts";
 import { foldersOf, litter, scanFiles } from "./scan.ts";
 import { measureIdleSpace, watchSpace } from "./space.ts";
@@ -51,7 +50,8 @@ const clockTickMs = 10;
 const kept = ["tree", "home", "tmp"];
 
 /** As much as a test job's tree, HOME and /tmp hold together. */
-export const shareBytes = ({ spaceMaxMb }: Site): number => 2 * spaceMaxMb * mebibyte;
+export const shareBytes = ({ spaceMaxMb }: Pick<Site, "spaceMaxMb">): number =>
+  2 * spaceMaxMb * mebibyte;
 
 export function makeFolder(site: Site): Folder {
   const top = site.newFolder();
@@ -83,16 +83,19 @@ interface Visit {
 
 /** After an `unavailable` outcome or an error, nobody knows what the folder holds. */
 export async function runInFolder(visit: Visit): Promise<SandboxOutcome> {
-  const { site, folder, job } = visit;
+  const { site, folder, job, provision } = visit;
   const { isNew } = folder;
   folder.isNew = false;
   try {
     if (isNew) await attachLayers(visit);
     if (isNew) await startRepository(visit);
-    await sync(
-      visit,
-      site.generated.size === 0 ? job.tree : new Map([...site.generated, ...job.tree]),
-    );
+    const tree = site.generated.size === 0 ? job.tree : new Map([...site.generated, ...job.tree]);
+    await sync(visit, tree);
+    if (isNew && provision.snapshot) {
+      await ageFiles(tree, folder.files.root, provision.snapshot.ages);
+      // This renews the stamps, which the new times changed.
+      await scan(visit);
+    }
     const before = isNew ? await runSetup(visit) : "";
     const outcome = refuseCommand(job.command) ?? (await runWatched(visit, withPython(job)));
     const files = await readChanges(folder.files, job.tree, await scan(visit));

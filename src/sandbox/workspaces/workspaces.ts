@@ -4,7 +4,7 @@ import type { SandboxJob, SandboxOutcome } from "../../core/verify/sandboxing.ts
 import { makeTurns } from "../../engine/limits/serial.ts";
 import { refusedVariable } from "../environment.ts";
 import { removeFolder } from "../install/disk.ts";
-import type { Provision } from "../provision.ts";
+import { type Provision, withSnapshot } from "../provision.ts";
 import { aborted } from "../supervise.ts";
 import { type Folder, makeFolder, runInFolder, shareBytes, type Site } from "./folder.ts";
 
@@ -20,6 +20,8 @@ interface Idle {
   readonly folder: Folder;
   /** A folder serves only jobs of the same project with the same dependencies. */
   readonly key: string;
+  /** It keeps the layers that it started with, although later trees would get others. */
+  readonly snapshot: Provision["snapshot"];
   readonly expiry: NodeJS.Timeout;
 }
 
@@ -47,9 +49,9 @@ export function openWorkspaces(
       if (found) await removeFolder(found.folder.top);
     });
 
-  async function keep(name: string, folder: Folder, key: string): Promise<void> {
+  async function keep(name: string, kept: Omit<Idle, "expiry">): Promise<void> {
     const expiry = setTimeout(() => void release(name), idleMaxMs).unref();
-    idle.set(name, { folder, key, expiry });
+    idle.set(name, { ...kept, expiry });
     const surplus: Folder[] = [];
     let bytes = [...idle.values()].reduce((sum, one) => sum + one.folder.bytes, 0);
     for (const [other, one] of idle) {
@@ -62,19 +64,21 @@ export function openWorkspaces(
     for (const { top } of surplus) await removeFolder(top);
   }
 
-  async function run(name: string | null, job: SandboxJob, provision: Provision) {
+  async function run(name: string | null, job: SandboxJob, given: Provision) {
     if (job.signal?.aborted) return aborted;
-    const key = JSON.stringify([job.project?.id, job.project?.base.head, provision.layers]);
+    const key = JSON.stringify([job.project?.id, job.project?.base.head, given.layers]);
     const found = name === null ? undefined : take(name);
-    if (found && found.key !== key) await removeFolder(found.folder.top);
-    const folder = found?.key === key ? found.folder : makeFolder(site);
+    const fits = found?.key === key && [undefined, given.snapshot?.id].includes(found.snapshot?.id);
+    if (found && !fits) await removeFolder(found.folder.top);
+    const { folder, snapshot } = fits ? found : { ...given, folder: makeFolder(site) };
+    const provision = withSnapshot(given, snapshot);
     let outcome: SandboxOutcome | null = null;
     try {
       outcome = await runInFolder({ site, folder, job, provision });
       return outcome;
     } finally {
       const isKnown = outcome !== null && outcome.kind !== "unavailable";
-      if (name !== null && isKnown && folder.isUsable) await keep(name, folder, key);
+      if (name !== null && isKnown && folder.isUsable) await keep(name, { folder, key, snapshot });
       else await removeFolder(folder.top);
     }
   }

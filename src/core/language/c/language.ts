@@ -1,5 +1,6 @@
 // C and C++.
 import type { LanguageSupport } from "../language.ts";
+import { caches } from "./caches.ts";
 import { declarations } from "./declarations.ts";
 import { modules } from "./modules.ts";
 import { redFlags } from "./red-flags.ts";
@@ -30,4 +31,5 @@ export const c: LanguageSupport<"c" | "cpp"> = {
   style,
   testing,
   tooling,
+  caches,
 };

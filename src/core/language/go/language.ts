@@ -1,5 +1,6 @@
 // Go.
 import type { LanguageSupport } from "../language.ts";
+import { caches } from "./caches.ts";
 import { declarations } from "./declarations.ts";
 import { strayStatements } from "./errors.ts";
 import { modules } from "./modules.ts";
@@ -34,4 +35,5 @@ export const go: LanguageSupport<"go"> = {
   starters,
   testing,
   tooling,
+  caches,
 };

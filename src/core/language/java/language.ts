@@ -1,5 +1,6 @@
 // Java.
 import type { LanguageSupport } from "../language.ts";
+import { caches } from "./caches.ts";
 import { declarations } from "./declarations.ts";
 import { modules } from "./modules.ts";
 import { packaging } from "./packaging.ts";
@@ -27,4 +28,5 @@ export const java: LanguageSupport<"java"> = {
   packaging,
   testing,
   tooling,
+  caches,
 };

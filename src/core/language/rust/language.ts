@@ -1,5 +1,6 @@
 // Rust.
 import type { LanguageSupport } from "../language.ts";
+import { caches } from "./caches.ts";
 import { declarations } from "./declarations.ts";
 import { modules } from "./modules.ts";
 import { packaging } from "./packaging.ts";
@@ -33,4 +34,5 @@ export const rust: LanguageSupport<"rust"> = {
   starters,
   testing,
   tooling,
+  caches,
 };

@@ -34,7 +34,7 @@ function versionOf(tree: Tree): ToolchainNeed["version"] {
 }
 
 /** In a package that is also a workspace, plain `cargo test` leaves the members out. */
-function scopes(tree: Tree): readonly string[] {
+export function scopes(tree: Tree): readonly string[] {
   const top = readToml(tree, manifest);
   const hasMembers = field(top, "package") !== undefined && field(top, "workspace") !== undefined;
   const hasDefault = field(top, "workspace", "default-members") !== undefined;

@@ -73,7 +73,7 @@ export const trialRow = ({ problem, test, counts, outcome }: Trial): Row =>
   problem === null
     ? {
         name: "tests",
-        text: `${resultText({ test, counts })} in ${(outcome.ms / 1000).toFixed(1)} s`,
+        text: `${resultText({ test, counts })} in ${secondsOf(outcome)} s`,
       }
     : {
         name: outcome.kind === "finished" && outcome.code === 0 ? "no report" : "not usable",
@@ -99,4 +99,9 @@ export function limitRows(tree: Tree, { counts }: Findings): readonly Row[] {
       `compare ${unscripted.join(" or ")} solutions by calling them; tests and ballots decide`,
     counts.passed === 0 && "find regressions with existing tests, because there are none",
   ].flatMap((text) => (text === false ? [] : { name: "cannot", text }));
+}
+
+/** The time that passed, without a build that came from a snapshot. */
+function secondsOf({ ms, savedMs = 0 }: Trial["outcome"]): string {
+  return ((ms - savedMs) / 1000).toFixed(1);
 }

@@ -1,0 +1,47 @@
+// The classes that Maven and Gradle compiled, and their records of them.
+import { hasFile, readText } from "../../project/read.ts";
+import type { Tree } from "../../tree.ts";
+import { type BuildCache, foldersWith } from "../caches.ts";
+
+export const caches = (tree: Tree): readonly BuildCache[] =>
+  hasFile(tree, "pom.xml") ? mavenCaches(tree) : gradleCaches(tree);
+
+const below = (folders: readonly string[], output: string, names: readonly string[]) =>
+  folders.flatMap((folder) => names.map((name) => `${folder}${output}/${name}`));
+
+/** With these, classes are not compiled again when one that they use changes, or are rewritten. */
+const unsafe = new RegExp(
+  "useIncrementalCompilation|staleMillis|kotlin|scala|groovy|aspectj|enhance|" +
+    String.raw`compiler-plugin</artifactId>\s*<version>(?:2\.|3\.0)`,
+  "iu",
+);
+
+function mavenCaches(tree: Tree): readonly BuildCache[] {
+  const modules = foldersWith(tree, /^pom\.xml$/u);
+  if (modules.some((folder) => unsafe.test(readText(tree, `${folder}pom.xml`) ?? ""))) return [];
+  return [
+    {
+      paths: below(modules, "target", ["classes", "test-classes", "maven-status"]),
+      fill: "mvn -B -o -q test-compile",
+      sources: /\.java$/u,
+      holdsOutput: true,
+      usedBy: /\bmvn\b/u,
+    },
+  ];
+}
+
+function gradleCaches(tree: Tree): readonly BuildCache[] {
+  const modules = foldersWith(tree, /^(?:build|settings)\.gradle(?:\.kts)?$/u);
+  if (!modules.includes("")) return [];
+  const compiled = below(modules, "build", ["classes", "generated", "kotlin", "tmp"]);
+  return [
+    {
+      paths: [".gradle", "~/.gradle/caches", ...compiled],
+      fill: "gradle --offline -q testClasses",
+      sources: /^(?!buildSrc\/).*\.(?:java|kt|groovy)$/u,
+      standalone: /(?:^|\/)src\/test\/.*\.(?:java|kt|groovy)$/u,
+      holdsOutput: true,
+      usedBy: /\bgradle\b/u,
+    },
+  ];
+}

@@ -1,0 +1,54 @@
+// The compilers' caches of a project, and which of them a changed tree may use.
+import type { BuildCache } from "../language/caches.ts";
+import { supported } from "../language/table.ts";
+import { inFolder, subtree } from "../project/folder.ts";
+import { isTestPath } from "../redflag/paths.ts";
+import { parsePath, type Change, type Tree } from "../tree.ts";
+import { dependenciesOf } from "./dependencies.ts";
+import type { Project } from "./sandboxing.ts";
+
+const known = new WeakMap<Tree, { folder: string | undefined; caches: readonly BuildCache[] }>();
+
+/** With commands and paths for the top of the tree. Asked for every job, so a tree is read once. */
+export function cachesOf(project: Project): readonly BuildCache[] {
+  const { tree } = project.base;
+  const found = known.get(tree);
+  if (found && found.folder === project.folder) return found.caches;
+  const caches = dependenciesOf(project)
+    .flatMap(({ tooling, folder }) => {
+      const support = supported.find((one) => one.tooling === tooling);
+      return (support?.caches?.(subtree(tree, folder)) ?? []).map((one) => placed(one, folder));
+    })
+    .filter(({ paths }) => paths.every((path) => isUntracked(tree, path)));
+  known.set(tree, { folder: project.folder, caches });
+  return caches;
+}
+
+function placed(cache: BuildCache, folder: string): BuildCache {
+  if (folder === "") return cache;
+  const moved = (path: string): string => (path.startsWith("~/") ? path : `${folder}/${path}`);
+  const { paths, fill, volatile } = cache;
+  return {
+    ...cache,
+    paths: paths.map(moved),
+    ...(fill !== undefined && { fill: inFolder(folder, fill) }),
+    ...(volatile && { volatile: volatile.map(moved) }),
+  };
+}
+
+/** A repository's own settings name some of these paths, so they may also lead outside. */
+const isUntracked = (tree: Tree, path: string): boolean =>
+  path.startsWith("~/") ||
+  (parsePath(path) === path && ![...tree.keys()].some((one) => `${one}/`.startsWith(`${path}/`)));
+
+/** Whether the cache's tool notices each of these changes, and leaves no old output behind. */
+export function isValidAfter(cache: BuildCache, base: Tree, changes: readonly Change[]): boolean {
+  const { sources, standalone, volatile = [] } = cache;
+  if (sources === undefined) return true;
+  return changes.every(({ path, entry }) => {
+    const old = base.get(path);
+    if (volatile.includes(path) || [old, entry].some((one) => one?.mode === "120000")) return false;
+    if (old === undefined || entry === null) return standalone?.test(path) === true;
+    return sources.test(path) || (path.endsWith(".md") && !isTestPath(path, base));
+  });
+}

@@ -1,0 +1,29 @@
+// Tells whether the layers below a snapshot are still those that it was built on.
+import { hash } from "node:crypto";
+import { lstatSync, readFileSync } from "node:fs";
+import { walk } from "../folders.ts";
+import { once } from "../host/once.ts";
+import type { Layer } from "../provision.ts";
+
+const installed = /\/(?:node_modules|\.venv)\//u;
+
+/** @param stage holds the copies of a checkout's own files, which each process makes anew. */
+export function openFingerprints(stage: string) {
+  const listings = once<string>();
+  return async ({ tree }: Layer): Promise<string> =>
+    tree.startsWith(`${stage}/`)
+      ? listings(tree, () => digestFiles(tree))
+      : // The time changes when an install is repeated.
+        `${tree} ${Math.floor(lstatSync(tree).mtimeMs / 1000)}`;
+}
+
+/** Packages are too large to read, so only the names and sizes of their files count. */
+async function digestFiles(folder: string): Promise<string> {
+  const lines: string[] = [];
+  await walk(folder, (path) => {
+    const [name, entry] = [path.toString().slice(folder.length), lstatSync(path)];
+    if (!entry.isFile()) return;
+    lines.push(`${name} ${installed.test(name) ? entry.size : hash("sha256", readFileSync(path))}`);
+  });
+  return hash("sha256", lines.sort().join("\n"));
+}
