@@ -28,12 +28,12 @@ import { Refusal } from "./verb.ts";
 const setupsMax = 20;
 
 /** A file of the checkout in the cache folder. One that is missing or damaged is read as null. */
-function openCacheFile({ path }: Checkout, suffix: string) {
+export function openCacheFile({ path }: Checkout, suffix: string, { isQuiet = false } = {}) {
   const settings = readInstallSettings({}, null);
   if (!settings.ok) throw new Refusal(`${settings.error.join(". ")}.`);
   const name = `${hash("sha256", path).slice(0, 32)}${suffix}`;
   const file = join(dirname(settings.value.folder), "recipes", name);
-  let hasWarned = false;
+  let hasWarned = isQuiet;
   return {
     read(): unknown {
       try {

@@ -6,6 +6,7 @@ import { flat } from "../../core/report/markdown.ts";
 import { projectText } from "../../core/report/target.ts";
 import type { Tree } from "../../core/tree.ts";
 import type {
+  JobSignal,
   PrepareFailure,
   Project,
   Sandbox,
@@ -13,10 +14,11 @@ import type {
 } from "../../core/verify/sandboxing.ts";
 import { findVerifiers } from "../../engine/verification/verifiers.ts";
 import { jobKey } from "../../engine/verification/sandbox.ts";
-import { openLocalSetups } from "../setups.ts";
+import { openCacheFile, openLocalSetups } from "../setups.ts";
 import { Refusal } from "../verb.ts";
 import type { Checkout } from "./checkout.ts";
 import { readScoped, type Scope } from "./project.ts";
+import { rememberSideJobs } from "./side-jobs.ts";
 
 /** A sandbox whose work ends when `stop` is aborted, and then rejects with its reason. */
 export function stoppable(sandbox: Sandbox, stop: AbortSignal): Sandbox {
@@ -51,7 +53,11 @@ export async function preflight(
   readonly needsSetup?: true;
 }> {
   const { project, settings, notes } = await readScoped(checkout, scope, test);
-  const { recording, replaying } = openReplay(sandbox);
+  const sideJobs = rememberSideJobs(
+    sandbox,
+    openCacheFile(checkout, ".jobs.json", { isQuiet: true }),
+  );
+  const { recording, replaying } = openReplay(sandbox, sideJobs.sandbox);
   const result = await findVerifiers(
     project,
     settings,
@@ -59,6 +65,7 @@ export async function preflight(
     { trying: () => meanwhile(project.base.tree) },
     { known: openLocalSetups(checkout) },
   );
+  sideJobs.finish(result.kind === "found" && !result.shortfall ? result.job : null);
   if (result.kind === "empty") return { lines: [], sandbox };
   const named = settings.project ? [`project: ${projectText(settings.project)}`] : [];
   const noteLines = notes.map((note) => `note: ${flat(note, 800)}`);
@@ -89,12 +96,12 @@ export async function preflight(
 }
 
 /** `replaying` gives each outcome and each failed install of `recording` once more. */
-function openReplay(sandbox: Sandbox) {
+function openReplay(sandbox: Sandbox, searching: Sandbox) {
   const outcomes = new Map<string, SandboxOutcome>();
   const failures = new Map<string, PrepareFailure>();
   const keyOf = ({ recipe, folder }: Project): string => JSON.stringify([recipe, folder]);
-  const prepare: NonNullable<Sandbox["prepare"]> = async (...given) =>
-    (await sandbox.prepare?.(...given)) ?? ok({ lines: [], warnings: [] });
+  const prepare = async (by: Sandbox, project: Project, signal?: JobSignal) =>
+    (await by.prepare?.(project, signal)) ?? ok({ lines: [], warnings: [] });
   function take<T>(from: Map<string, T>, key: string): T | undefined {
     const known = from.get(key);
     from.delete(key);
@@ -103,12 +110,12 @@ function openReplay(sandbox: Sandbox) {
   const recording: Sandbox = {
     ...sandbox,
     async run(job) {
-      const outcome = await sandbox.run(job);
+      const outcome = await searching.run(job);
       outcomes.set(jobKey(job), outcome);
       return outcome;
     },
     async prepare(project, signal) {
-      const prepared = await prepare(project, signal);
+      const prepared = await prepare(searching, project, signal);
       if (!prepared.ok && prepared.error.lasting) failures.set(keyOf(project), prepared.error);
       return prepared;
     },
@@ -121,7 +128,7 @@ function openReplay(sandbox: Sandbox) {
     },
     async prepare(project, signal) {
       const failure = take(failures, keyOf(project));
-      return failure ? no(failure) : prepare(project, signal);
+      return failure ? no(failure) : prepare(sandbox, project, signal);
     },
   };
   return { recording, replaying };
