@@ -1,0 +1,101 @@
+// `node lab/bench/try.ts CHECKOUT PATCH`: what one try of an edit takes, and what the same edit and
+// its tests take by hand in a warm checkout. Both run in the sandbox. Prints the medians as JSON.
+import { readFileSync } from "node:fs";
+import { parseArgs } from "node:util";
+import { openCheckout } from "../../src/cli/checkout/checkout.ts";
+import { openLocalSandbox, readScoped } from "../../src/cli/checkout/project.ts";
+import { provisionsOf } from "../../src/cli/checkout/provisions.ts";
+import { assert } from "../../src/core/kernel.ts";
+import { shellWord } from "../../src/core/project/read.ts";
+import { isTestPath } from "../../src/core/redflag/paths.ts";
+import { type Tree, withChanges } from "../../src/core/tree.ts";
+import { narrowing } from "../../src/core/verify/narrow.ts";
+import type { SandboxJob } from "../../src/core/verify/sandboxing.ts";
+import { trialOf } from "../../src/core/verify/trial.ts";
+import { findVerifiers } from "../../src/engine/verification/verifiers.ts";
+
+const { values: options, positionals } = parseArgs({
+  allowPositionals: true,
+  options: {
+    rounds: { type: "string", default: "3" },
+    /** By hand, the build runs before the tests too. Needed where they read its output. */
+    build: { type: "boolean", default: false },
+  },
+});
+const [path, patch] = positionals;
+assert(path !== undefined && patch !== undefined, "usage: CHECKOUT PATCH [--rounds N] [--build]");
+
+/** Prints the processor time of a job's processes that have ended, in hundredths of a second. */
+const printTicks = `cat /proc/[0-9]*/stat 2>&- | awk '{ n += $16 + $17 } END { print "", n }'`;
+
+const checkout = openCheckout(path);
+const { project, settings } = await readScoped(checkout, { project: null }, null);
+const sandbox = await openLocalSandbox(provisionsOf(checkout));
+
+async function run(job: SandboxJob) {
+  const outcome = await sandbox.run(job);
+  assert(outcome.kind === "finished", `a job ended as ${JSON.stringify(outcome).slice(-1000)}`);
+  return outcome;
+}
+
+try {
+  const found = await findVerifiers(project, settings, sandbox);
+  assert(found.kind === "found", "because" in found ? found.because : "the checkout has no tests");
+  const { job, findings } = found;
+  const command = `printf %s ${shellWord(readFileSync(patch, "utf8"))} | git apply`;
+  const applied = await run({ ...job, setup: null, command, workspace: { name: null } });
+  assert(applied.code === 0 && applied.files !== undefined, applied.output);
+  const { changes } = applied.files;
+  const tests = changes.map((one) => one.path).filter((one) => isTestPath(one, job.tree));
+  const edited = withChanges(job.tree, changes);
+  const others =
+    tests.length === 0 ? [] : narrowing({ base: job.tree, tree: edited }, tests, [], job.command);
+  const [before, after] = [withChanges(job.tree, others), withChanges(edited, others)];
+
+  async function byQuorum() {
+    const [own, start] = [process.cpuUsage(), performance.now()];
+    const command = `(${job.command}\n); code=$?; ${printTicks}; exit $code`;
+    const outcome = await run({ ...job, tree: after, command, buildsOnDemand: others.length > 0 });
+    const { user, system } = process.cpuUsage(own);
+    const cpu = (user + system) / 1e6 + Number(outcome.output.split(" ").at(-1)) / 100;
+    return { outcome, seconds: (performance.now() - start) / 1000, cpu };
+  }
+
+  /** Only the commands count, not the sandbox around them. */
+  async function byHand(name: string) {
+    const steps = [...(options.build && job.setup ? [job.setup] : []), job.command];
+    const all = steps.map((one) => `(${one}\n)`).join(" && ");
+    const timed = `TIMEFORMAT=' %R %U %S'; time { ${all}; }`;
+    const on = (tree: Tree) => run({ ...job, tree, command: timed, workspace: { name } });
+    await on(job.tree);
+    if (others.length > 0) await on(before);
+    const outcome = await on(after).finally(() => sandbox.release(name));
+    const [seconds = NaN, user = NaN, system = NaN] = outcome.output
+      .split(" ")
+      .slice(-3)
+      .map(Number);
+    return { outcome, seconds, cpu: user + system };
+  }
+
+  const rounds = [];
+  for (let round = 0; round < Number(options.rounds); round += 1) {
+    rounds.push({ hand: await byHand(`round ${round}`), quorum: await byQuorum() });
+  }
+  const median = (values: readonly number[]): number =>
+    Math.round(100 * (values.toSorted((a, b) => a - b)[values.length >> 1] ?? NaN)) / 100;
+  const summarize = (runs: readonly Awaited<ReturnType<typeof byHand>>[]) => ({
+    seconds: median(runs.map(({ seconds }) => seconds)),
+    cpuSeconds: median(runs.map(({ cpu }) => cpu)),
+    tests: runs[0] && trialOf(findings.test, runs[0].outcome).counts,
+  });
+  console.log(
+    JSON.stringify({
+      quorum: summarize(rounds.map(({ quorum }) => quorum)),
+      byHand: summarize(rounds.map(({ hand }) => hand)),
+      ratio: median(rounds.map(({ quorum, hand }) => quorum.seconds / hand.seconds)),
+      cpuRatio: median(rounds.map(({ quorum, hand }) => quorum.cpu / hand.cpu)),
+    }),
+  );
+} finally {
+  await sandbox.close();
+}
