@@ -1,4 +1,5 @@
 // The book's ballots: they judge by what it calls right, never by position or count, and may err.
+import type { Unit } from "../core/brief/plan.ts";
 import { letterOf, type Brief } from "../core/brief/brief.ts";
 import { readBrief } from "../core/brief/read.ts";
 import type { Mark, Patch } from "../core/election/election.ts";
@@ -36,10 +37,16 @@ export function approval(
 
 /**
  * A run fills in settled requirements and today's results, drops what did not run, and
- * moves the tests of a unit of tests to its files.
+ * moves the tests of a unit of tests to its files. It drops tests that nothing can run.
  */
 function isSame(proposed: Brief, written: Brief): boolean {
   const stated = proposed.kind === "change" ? proposed.requirements : [];
+  const withoutDropped = (unit: Unit, i: number): Unit => {
+    const own = proposed.kind === "change" ? proposed.units[i] : undefined;
+    return own?.tests.length === 0 && !own.onlyTests && own.outdated.length === 0
+      ? { ...unit, tests: [], outdated: [] }
+      : unit;
+  };
   const essence = (brief: Brief): unknown => {
     if (brief.kind !== "change") return brief;
     const requirements = brief.requirements.map((one, i) => [
@@ -47,7 +54,7 @@ function isSame(proposed: Brief, written: Brief): boolean {
       stated[i]?.example ? [one.example?.call, one.example?.expected] : null,
       stated[i]?.contract ? one.contract : null,
     ]);
-    const units = brief.units.map((unit) => ({
+    const units = brief.units.map(withoutDropped).map((unit) => ({
       ...unit,
       requirements: [],
       onlyTests: undefined,

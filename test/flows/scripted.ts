@@ -72,6 +72,8 @@ export async function scripted(script: Script, scene: Scene) {
       await until("the gate concludes", async () => {
         const [issue] = s.events.flatMap((one) => (one.kind === "started" ? one.issue.number : []));
         const blocked = issue === undefined ? [] : blockedUnits(s.run(issue));
+        const phase = issue === undefined ? null : s.run(issue).phase;
+        assert(phase?.kind !== "failed", JSON.stringify(phase));
         assert(blocked.length === 0, JSON.stringify(blocked));
         return !!(await read())?.gate?.conclusion;
       });

@@ -36,7 +36,7 @@ console.log(\`\${rows.length - wrong.length} passed, \${wrong.length} failed\`);
 process.exitCode = wrong.length;
 `;
   const suite = { "test/run.mjs": runner, "test/cases.txt": "2.5 3\n" };
-  const detected = { ...suite, Makefile: "test:\n\tnode test/run.mjs\n" };
+  const detected = { ...suite, Makefile: ".PHONY: test\ntest:\n\tnode test/run.mjs\n" };
   const adding = (row: string) => `@@ test/cases.txt append\n\`\`\`\n${row}\n\`\`\`\n`;
   const unit = "files: round.mjs\ntests: test/cases.txt";
 
@@ -131,7 +131,7 @@ describe.runIf(isolates)("a suite that takes longer than the limit", () => {
   const script = {
     unit: "files: round.mjs\ntests: test/halves.test.mjs",
     code,
-    tests: `@@ test/halves.test.mjs create\n\`\`\`\n${testOf("round", "it.round(-2.5) === -3").replace('"round"', '"halves"')}\`\`\`\n`,
+    tests: `@@ test/halves.test.mjs new\n\`\`\`\n${testOf("round", "it.round(-2.5) === -3").replace('"round"', '"halves"')}\`\`\`\n`,
     first: `ANSWER\n${floor}`,
     later: `ANSWER anew\n${code}`,
   };

@@ -97,8 +97,7 @@ function verdictOn(result: Verifiers): Row {
   switch (result.kind) {
     case "found": {
       const { test } = result.findings;
-      const evidence = `${test.byExitCode ? "the exit code of " : ""}\`${shown(test)}\``;
-      return { name: "ready", text: `Quorum verifies changes with ${evidence}.` };
+      return { name: "ready", text: `Quorum verifies changes with ${meansOf(test)}.` };
     }
     case "proofs":
       return { name: "ready", text: "Quorum verifies proofs." };
@@ -108,6 +107,14 @@ function verdictOn(result: Verifiers): Row {
     case "unavailable":
       return { name: "not ready", text: `${result.because.replace(/\.$/u, "")}.` };
   }
+}
+
+function meansOf(test: TestCommand): string {
+  const command = `\`${shown(test)}\``;
+  if (test.isBuildOnly)
+    return `${shown(test) === "" ? "" : `${command}, `}the comparison and your review`;
+  if (test.part) return `the affected tests of ${command}`;
+  return test.byExitCode ? `the exit code of ${command}` : command;
 }
 
 function openScreen(isJson: boolean) {
@@ -218,7 +225,11 @@ async function runTests(examination: Examination, sandbox: Sandbox, means: Setup
   if (result.kind === "proofs") screen.showNew(...result.lines.map(rowOf));
   if (result.kind !== "found") return result;
   const { findings, trial } = result;
-  if (!listedTrials.includes(trial)) screen.show(...commandRows(trial.test), trialRow(trial));
+  if (!listedTrials.includes(trial)) {
+    const rows = commandRows(trial.test);
+    const latest = screen.rows.findLast(({ name }) => name === rows.at(-1)?.name);
+    screen.show(...(latest?.text === rows.at(-1)?.text ? [] : rows), trialRow(trial));
+  }
   const problems = listedTrials.flatMap(({ problem }) => problem ?? []);
   screen.doing("repeating the tests to find flaky ones");
   screen.show(...(await redAndFlaky(result, sandbox, examination.runs)));

@@ -56,10 +56,10 @@ export const countsText = ({ passed, failed, skipped }: Counts): string =>
 /** How the base fared. An exit code gives no counts. */
 export const resultText = ({ test, counts }: Pick<Findings, "test" | "counts">): string =>
   test.isBuildOnly
-    ? "none exist"
+    ? "no tests exist"
     : test.byExitCode
       ? "passed by exit code"
-      : countsText(counts) + (test.part ? " in a sample" : "");
+      : countsText(counts) + (test.part ? " (a sample of the suite)" : "");
 
 const countsOf = (report: Report): Counts => ({
   passed: namesWith(report, "passed").length,
@@ -178,7 +178,7 @@ export function refusalOf(trial: Trial, all: readonly Trial[]): string {
 }
 
 /** Quorum's own options can be the cause of a failure. Null where the short form hides none. */
-export function ranText(test: Found): string | null {
+function ranText(test: Found): string | null {
   const whole = test.command.replace(/\s+/gu, " ");
   return whole === shown(test) ? null : `The exact command was \`${clipped(whole, 400)}\``;
 }

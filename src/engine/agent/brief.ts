@@ -46,6 +46,9 @@ import {
   type Context,
   type Job,
 } from "./job.ts";
+import type { Brief } from "../../core/brief/brief.ts";
+import type { Run } from "../../core/run/state.ts";
+import { checksOf } from "./suites.ts";
 import { shownTestCommand } from "../../core/run/tests.ts";
 import { outlineSections, scopeOf } from "../../core/run/spec/shown.ts";
 import { withWishes } from "../../core/run/planning/wishes.ts";
@@ -93,7 +96,10 @@ export async function briefJob(task: TaskOf<"brief">, context: Context): Promise
       if (!parsed.ok) return malformed(parsed.error);
       const again = "Send the corrected brief, whole.";
       const proposed = withModules(
-        withProofs(withTestUnits(parsed.value, bounds.isTest), context.run),
+        withProofs(
+          withRunnableTests(withTestUnits(parsed.value, bounds.isTest), context.run),
+          context.run,
+        ),
         bounds.modules,
         bounds.issue,
       );
@@ -124,6 +130,12 @@ export async function briefJob(task: TaskOf<"brief">, context: Context): Promise
       return { answer: latest.tried, feedback: { problem: doubts.join("\n"), next } };
     },
   };
+}
+
+/** No agent is asked for tests that nothing can run. */
+function withRunnableTests(brief: Brief, { findings }: Run): Brief {
+  if (brief.kind !== "change" || !findings?.test.isBuildOnly) return brief;
+  return { ...brief, units: brief.units.map((unit) => ({ ...unit, tests: [], outdated: [] })) };
 }
 
 const leftOut = (contracts: boolean): string =>
@@ -261,7 +273,8 @@ function situation(context: Context): readonly Section[] {
     projectSection(run),
     recipeSection(run),
     ...outlineSections(run, unit),
-    ["test command", shownTestCommand(run)],
+    ["test command", run.findings?.test.isBuildOnly ? "" : shownTestCommand(run)],
+    checksOf(run),
     briefProofSection(context),
     ["what Quorum adds", index === null && verifiesWhole(run) ? wholeNote : ""],
     ...interfaceSections(run, unit),

@@ -83,7 +83,6 @@ export async function tryTests(
   required: readonly Path[] = [],
 ): Promise<Tried> {
   const paths = tests.map(({ path }) => path);
-  const command = commandsOf(run).test ?? "";
   const changed = edited(tree, combineEdits(code, tests));
   const byExitCode = run.findings?.test.byExitCode === true;
   const change = { base: tree, tree: tests.length > 0 ? edited(tree, tests) : changed };
@@ -92,7 +91,7 @@ export async function tryTests(
   const others =
     wanted.length === 0 || byExitCode || near
       ? []
-      : narrowing({ base: tree, tree: edited(tree, tests) }, wanted, outdated, command);
+      : narrowing({ base: tree, tree: edited(tree, tests) }, wanted, outdated, commandOf(run));
   const part = (of: Tree, time = 1) =>
     reportOf(sandbox, withChanges(of, others), time, "part", tree);
   if (others.length > 0 && tests.length === 0) {
@@ -130,7 +129,6 @@ export async function tryTests(
   const unexplained = after.code !== 0 && cases.failed.length === 0 && !isExcused;
   const absent =
     cases.lost.length > 0 || (before.code === 0 && tests.length > 0 && cases.fresh.length === 0);
-  const stopped = after.limit === "wall" ? "did not end in time" : `hit the ${after.limit} limit`;
   const unbuilt = newlyUnbuilt(before, after).length > 0;
   const unrun = !after.complete || unbuilt || (unexplained && absent);
   // An exit code cannot say whether only outdated tests fail; the rewritten tests will.
@@ -143,11 +141,16 @@ export async function tryTests(
     failed: byExitCode
       ? cases.failed.map((name) => ({ name, error: tailOf(after.output, 4000) }))
       : errorsOf(after, after.output, cases.failed),
-    broken: after.limit === null ? failure : `the tests ${stopped}`,
-    objects: unexplained && before.code === 0 && !narrowed && !near,
+    broken: after.limit === null ? failure : stoppedText(after.limit),
+    objects: unexplained && before.code === 0 && !narrowed,
     tail: tailOf(after.output),
   };
 }
+
+const commandOf = (run: Run): string => commandsOf(run).test ?? "";
+
+const stoppedText = (limit: string): string =>
+  limit === "wall" ? "the tests did not end in time" : `the tests hit the ${limit} limit`;
 
 type Reported = Awaited<ReturnType<typeof reportOf>>;
 

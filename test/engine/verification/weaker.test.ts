@@ -93,7 +93,7 @@ it("shows the options of Quorum's own with which a command failed", async () => 
   const { result } = await inspected(files, () => ended("Error: unknown option", 1));
   expect(result).toMatchObject({
     because: expect.stringMatching(
-      /^`vitest` on the base: it ended with exit code 1: Error: unknown option\..*run --no-coverage/u,
+      /^`vitest` on the base: .* code 1: Error: unknown option\..*run --no-coverage/u,
     ),
   });
 });

@@ -17,7 +17,7 @@ import { many, short } from "../numbers.ts";
 import { answeredLine, observedLine } from "./live-election.ts";
 import { isCommand } from "../../run/commands.ts";
 import { budgetText } from "../budget.ts";
-import { countsText } from "../../verify/trial.ts";
+import { resultText } from "../../verify/trial.ts";
 
 const lineMax = 300;
 
@@ -211,7 +211,7 @@ function ofChild(event: ChildEvent): string {
 }
 
 function baseTested({ because, tests, findings }: EventOf<"rehearsed">, run: Run): string {
-  if (findings) return `tests on the base: ${countsText(findings.counts)}`;
+  if (findings) return `tests on the base: ${resultText(findings)}`;
   if (run.proverLines) return run.proverLines.join("; ");
   if (run.withoutCode !== undefined) return noCodeText;
   if (run.answersOnly !== undefined) return `only a question can be answered: ${run.answersOnly}`;

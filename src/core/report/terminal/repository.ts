@@ -9,7 +9,8 @@ import { installsOf } from "../../verify/dependencies.ts";
 import type { Project } from "../../verify/sandboxing.ts";
 import { resultText, type Findings, type Trial } from "../../verify/trial.ts";
 import { listed } from "../../verify/verdict.ts";
-import { sourced } from "../findings.ts";
+import { weakerEvidence } from "../evidence.ts";
+import { commandLines } from "../findings.ts";
 import { flat } from "../markdown.ts";
 import { many } from "../numbers.ts";
 
@@ -64,16 +65,15 @@ function mainLanguages(tree: Tree) {
   return all.filter(({ files }) => files * 10 >= (all[0]?.files ?? 0));
 }
 
-export const commandRows = (test: TestCommand): readonly Row[] => [
-  ...(test.build ? [{ name: "build", text: sourced(test.build) }] : []),
-  { name: "test command", text: sourced(test) },
-];
+export const commandRows = (test: TestCommand): readonly Row[] => commandLines(test).map(rowOf);
 
 export const trialRow = ({ problem, test, counts, outcome }: Trial): Row =>
   problem === null
     ? {
         name: "tests",
-        text: `${resultText({ test, counts })} in ${secondsOf(outcome)} s`,
+        text: test.isBuildOnly
+          ? "none exist"
+          : `${resultText({ test, counts })} in ${secondsOf(outcome)} s`,
       }
     : {
         name: outcome.kind === "finished" && outcome.code === 0 ? "no report" : "not usable",
@@ -86,19 +86,21 @@ export const redRows = (names: readonly string[]): readonly Row[] =>
     : [{ name: "failing", text: `${listed(names)} (a change may leave these failing)` }];
 
 /** What Quorum will not be able to do in this repository. */
-export function limitRows(tree: Tree, { counts }: Findings): readonly Row[] {
+export function limitRows(tree: Tree, { counts, test }: Findings): readonly Row[] {
   const sources = [...tree.keys()].filter((path) => !isTestPath(path, tree));
   const languages = mainLanguages(tree).map(({ name }) => name);
   const unscripted = languages.filter((name) => {
     const paths = sources.filter((path) => languageOf(path) === name).slice(0, 50);
     return paths.length > 0 && !paths.some((path) => supportOf(name).harness?.(path, tree));
   });
-  return [
+  const weaker = weakerEvidence(test);
+  const cannot = [
     languages.length === 0 && "check the syntax of changes, or run them outside the tests",
     unscripted.length > 0 &&
       `compare ${unscripted.join(" or ")} solutions by calling them; tests and ballots decide`,
     counts.passed === 0 && "find regressions with existing tests, because there are none",
   ].flatMap((text) => (text === false ? [] : { name: "cannot", text }));
+  return [...cannot, ...(weaker ? [{ name: "evidence", text: weaker }] : [])];
 }
 
 /** The time that passed, without a build that came from a snapshot. */

@@ -4,7 +4,7 @@ import type { Tree } from "../../../tree.ts";
 import { managerOf } from "./manager.ts";
 import { workspaceOf } from "./workspace.ts";
 
-/** The linter comes last, because its script may fix files that the others should see as they are. */
+/** The linter comes last, because its script may rewrite the files that the others read. */
 const kinds = [
   ["build", "compile"],
   ["typecheck", "type-check", "check:types", "types", "check"],
