@@ -68,7 +68,7 @@ const unrelated = [
 ];
 
 /** The digest of manifests, lockfiles, workflows, container files and the settings about tests. */
-export function setupInputsOf(project: Project, { test, setup }: TestSettings): string {
+export function setupInputsOf(project: Project, { test, setup, limits }: TestSettings): string {
   const installed = new Set<string>(installsOf(project).flatMap(({ inputs }) => inputs));
   const decides = (path: string): boolean =>
     installed.has(path) || (protectedPath(path) && !unrelated.some((shape) => shape.test(path)));
@@ -77,7 +77,7 @@ export function setupInputsOf(project: Project, { test, setup }: TestSettings): 
     .map(([path, { content }]) => {
       return `${path} ${typeof content === "string" ? digest(content) : content.length}`;
     });
-  return digest(JSON.stringify([test, setup, files.sort()]));
+  return digest(JSON.stringify([test, setup, limits.testSeconds, files.sort()]));
 }
 
 type Counts = Findings["counts"];
