@@ -20,7 +20,9 @@ async function started(script: Script, scene: Scene, wrap = (inner: Sandbox) => 
   onTestFinished(() => sandbox.close());
   const files = { "round.mjs": rounding, ".github/quorum.yml": quick, ...scene.files };
   const s = await scripted(script, { ...scene, files, bare: true, sandbox: wrap(sandbox) });
-  const issue = await s.labelled("quorum:auto", request);
+  // With `merge.into: base`, only the issue of somebody with write access goes on unapproved.
+  const issue = await s.forge.admin.createIssue(name, "ann", { title: "Halves", body: request });
+  await s.forge.admin.labelIssue(name, "ann", issue, "quorum:auto");
   return { s, issue, ...(await s.gated()) };
 }
 

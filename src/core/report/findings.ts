@@ -9,7 +9,7 @@ import type { TestCommand } from "../verify/candidates.ts";
 import { weakerEvidence, weakerEvidenceOf } from "./evidence.ts";
 import { fit, flat, folded, neutral } from "./markdown.ts";
 
-export const sourced = (found: Found): string => `${shown(found)} (from ${found.source})`;
+const sourced = (found: Found): string => `${shown(found)} (from ${found.source})`;
 
 export function commandLines(test: TestCommand): readonly string[] {
   if (test.isBuildOnly) return shown(test) === "" ? [] : [`checks: ${sourced(test)}`];
