@@ -31,6 +31,7 @@ describe("a unit's pull request", () => {
       ### How it was checked
 
       - Elected 2–0 from 2 solutions (1 distinct version). Versions that behave alike vote together; winning takes 2 unanimous votes, or a lead of 2 after dissent.
+      - Evidence: CI only. Nothing was run in a sandbox.
 
       <details><summary>Brief</summary>
 
@@ -170,6 +171,8 @@ describe("the final pull request", () => {
       **Look closely:** results change that the issue does not ask about; some of it was not run in the sandbox.
 
       ### How it was checked
+
+      - Evidence: CI only. Nothing was run in a sandbox.
 
       **Units**
 
