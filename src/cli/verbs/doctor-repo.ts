@@ -166,7 +166,12 @@ async function examine(examination: Examination, stop: AbortSignal): Promise<Ver
       : [{ name: "setup", text: `${flat(settings.setup, 80)} (from the settings)` }];
   const recipe = statedRecipe(project.base.tree, settings);
   const stated = preparedRows({ lines: recipeLines(recipe), warnings: recipeWarnings(recipe) });
-  screen.show(...staticRows(project), ...stated, ...setup, ...first.flatMap(commandRows));
+  screen.show(
+    ...staticRows({ ...project, recipe }),
+    ...stated,
+    ...setup,
+    ...first.flatMap(commandRows),
+  );
   screen.doing("starting the sandbox");
   const sandbox = await openLocalSandbox(provisionsOf(checkout));
   try {
