@@ -1,5 +1,9 @@
 # Quorum's image; see docs/deployment.md. BASE is any Debian image with Node 24 and npm.
 ARG BASE=docker.io/library/node:24-bookworm-slim
+# Any image with /bin/micromamba, which fetches toolchains and servers from conda-forge.
+ARG MICROMAMBA=docker.io/mambaorg/micromamba:2.9.0
+
+FROM ${MICROMAMBA} AS micromamba
 
 FROM ${BASE} AS build
 WORKDIR /src
@@ -27,11 +31,12 @@ COPY --from=build /tarball /
 FROM ${BASE}
 RUN apt-get update \
  && DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends \
-      bubblewrap bzip2 ca-certificates git python3 python3-pip tini \
+      bubblewrap ca-certificates git python3 python3-pip tini \
  && rm -rf /var/lib/apt/lists/* /var/cache/apt/* \
  && groupadd --gid 10001 quorum \
  && useradd --uid 10001 --gid 10001 --home-dir /data --no-log-init quorum \
  && install -d -o quorum -g quorum -m 700 /data
+COPY --from=micromamba /bin/micromamba /usr/local/bin/
 COPY --from=build /opt/quorum /opt/quorum
 RUN ln -s /opt/quorum/bin/quorum.js /usr/local/bin/quorum
 ENV HOME=/data QUORUM_DATA=/data HOST=0.0.0.0 PORT=3000

@@ -47,6 +47,7 @@ export async function buildImage(
     ..."build --isolation chroot --format docker --tag quorum".split(" "),
     `--layers=${caches}`,
     `--build-arg=BASE=${base ?? "localhost/stand-in"}`,
+    ...(base === null ? ["--build-arg=MICROMAMBA=localhost/stand-in"] : []),
     `--volume=${npmCache}:/root/.npm`,
     root,
   );
@@ -60,7 +61,7 @@ export async function buildImage(
   };
 }
 
-/** Minimal Debian with this process's Node and npm, at the paths of Node's official image. */
+/** Minimal Debian with this machine's Node, npm and micromamba, where their images have them. */
 async function fillStandIn(files: string): Promise<void> {
   const slim = ["doc", "info", "locale", "man"].map((name) => `path-exclude=/usr/share/${name}/*`);
   const options = ["--quiet", "--variant=minbase", ...slim.map((one) => `--dpkgopt=${one}`)];
@@ -72,6 +73,9 @@ async function fillStandIn(files: string): Promise<void> {
   for (const name of ["npm", "npx"]) {
     symlinkSync(`../lib/node_modules/npm/bin/${name}-cli.js`, join(local, "bin", name));
   }
+  cpSync(await run("which", "micromamba"), join(files, "usr/bin/micromamba"), {
+    dereference: true,
+  });
   // The build reaches the npm registry as this machine does.
   const settings = [`registry=${await run("npm", "config", "get", "registry")}`];
   const certificates = process.env["NODE_EXTRA_CA_CERTS"];

@@ -19,10 +19,8 @@ import { openModel } from "../../models/model.ts";
 import { selfCheck } from "../../models/self-check.ts";
 import { parseSettings, type ModelSettings } from "../../models/settings.ts";
 import { routesToChannel } from "../../sandbox/conda/conda.ts";
-import { pinned } from "../../sandbox/conda/micromamba.ts";
 import { readInstallSettings } from "../../sandbox/install/settings.ts";
 import { openSandbox } from "../../sandbox/sandbox.ts";
-import { isExecutable, systemFolders } from "../../sandbox/tools.ts";
 import { readProcess, withoutSandbox, type Environment } from "../../settings.ts";
 import { helpAsInvoked } from "../invocation.ts";
 import { openAccount } from "../account.ts";
@@ -125,18 +123,7 @@ function condaForge(env: Environment): Finding {
     return { name, state: "unset", lines: [routes.error.because, effect] };
   }
   const use = "gives the toolchains and servers that this machine lacks";
-  const { micromamba } = settings.value;
-  if (micromamba !== "") return { name, state: "good", lines: [`${use}, by ${micromamba}`] };
-  if (systemFolders.some((folder) => isExecutable(`${folder}/bzip2`))) {
-    const client = `micromamba ${pinned.version} is downloaded when it is first needed`;
-    return { name, state: "good", lines: [`${use}; ${client}`] };
-  }
-  const lines = [
-    "micromamba, which fetches missing toolchains and servers, cannot be unpacked without bzip2",
-    `Install bzip2. Or unpack ${pinned.url} (SHA-256 ${pinned.sha256}) elsewhere, and set ` +
-      "QUORUM_MICROMAMBA to the path of its bin/micromamba.",
-  ];
-  return { name, state: "unset", lines };
+  return { name, state: "good", lines: [`${use}, by ${settings.value.micromamba}`] };
 }
 
 /** The account of each day's money, then the model that is asked for one small edit from it. */

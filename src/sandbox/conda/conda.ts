@@ -42,6 +42,11 @@ const searchResult = z.object({
   result: z.object({ pkgs: z.array(z.object({ version: z.string() })) }),
 });
 
+const withoutClient =
+  "conda-forge is not used, because micromamba is not on PATH. Install micromamba 2.9 or newer " +
+  "(https://mamba.readthedocs.io); in a workflow, add the step " +
+  "`uses: mamba-org/setup-micromamba@v2`.";
+
 const refuse = (because: string) => no({ because, lasting: true });
 const keyOf = (...parts: unknown[]): string =>
   hash("sha256", JSON.stringify(["conda", process.arch, parts])).slice(0, 32);
@@ -71,6 +76,7 @@ export function routesToChannel(
   if (settings.micromamba === "off") {
     return refuse("conda-forge is not used, because QUORUM_MICROMAMBA is off.");
   }
+  if (settings.micromamba === "") return refuse(withoutClient);
   const { channel } = micromamba;
   const routes = routesFor(settings.registries, id, settings.allowsPublic ? [channel] : []);
   if (resolve(routes, new URL(`${channel}noarch/`)) !== null) return ok(routes);
@@ -167,10 +173,10 @@ async function environmentIn(
   return { provision, prefix, version, versions, isCached };
 }
 
-/** The client, the index, each search and each environment are one install each. */
+/** The index, each search and each environment are one install each. */
 function openChannel(bench: Workbench, stage: Pick<Stage, "reachable">, settings: InstallSettings) {
   const installer = openInstaller(bench, settings);
-  let ownClient: Promise<string> | undefined;
+  let reachable: Promise<string> | undefined;
   let forgottenAt = Date.now();
   const tried = new Set<string>();
 
@@ -209,34 +215,16 @@ function openChannel(bench: Workbench, stage: Pick<Stage, "reachable">, settings
     return no({ because: result.value.warnings.join(" "), lasting: false });
   }
 
-  async function mountClient(access: Access): Outcome<Mount> {
-    const { insideClient: at, pinned, results } = micromamba;
-    if (settings.micromamba !== "") {
-      return ok({ from: await (ownClient ??= stage.reachable(settings.micromamba)), at });
-    }
-    const step = [micromamba.fetchClientCommand(), `micromamba ${pinned.version}`] as const;
-    const entry = await install(keyOf(pinned.sha256, access.scope), step, [], access);
-    if (entry.ok) return ok(mountOf(entry.value, results.client, at));
-    const remedy = `Or set QUORUM_MICROMAMBA to the path of micromamba ${pinned.version} or newer.`;
-    return no({
-      ...entry.error,
-      because: `${entry.error.because.replace(/\.?$/u, ".")} ${remedy}`,
-    });
-  }
-
   const indexKey = ({ scope }: Access) => keyOf(scope, Math.floor(Date.now() / indexLifeMs));
 
   /** Runs a command that needs the client and the index. */
   async function create(key: string, command: string, source: string, access: Access) {
-    const client = await mountClient(access);
-    if (!client.ok) return client;
+    const from = await (reachable ??= stage.reachable(settings.micromamba));
+    const client = { from, at: micromamba.insideClient };
     const step = [micromamba.indexCommand, "its index"] as const;
-    const index = await install(indexKey(access), step, [client.value], access);
+    const index = await install(indexKey(access), step, [client], access);
     if (!index.ok) return index;
-    const mounts = [
-      client.value,
-      mountOf(index.value, micromamba.results.index, micromamba.insideIndex),
-    ];
+    const mounts = [client, mountOf(index.value, micromamba.results.index, micromamba.insideIndex)];
     return install(key, [command, source], mounts, access);
   }
 

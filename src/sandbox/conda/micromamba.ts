@@ -1,50 +1,20 @@
-// The commands that fetch micromamba and that use it. Each runs in a sandbox, as an install does.
-import { readFileSync } from "node:fs";
-import { extname } from "node:path";
+// The commands that use micromamba. Each runs in a sandbox, as an install does.
 import { shellWord } from "../../core/project/read.ts";
-import { packageFile } from "../../package.ts";
-import { insideNode } from "../command.ts";
 import type { Spec } from "./versions.ts";
 
 export const channel = "https://conda.anaconda.org/conda-forge/";
 
-const checksums = {
-  "linux-64": "8761c382127e6363bd9e0a2451aa3ef90d071a79133f736e2f759a3bf13040dd",
-  "linux-aarch64": "e705ffeed90ce0659eb546e4b1e1028c9eaf0bc9cc854867b19ac5ce0ba5852f",
-} as const;
 export const platform = process.arch === "arm64" ? "linux-aarch64" : "linux-64";
-const sha256 = checksums[platform];
-const version = "2.9.0";
-
-/** The release that is fetched unless the operator names a program. */
-export const pinned = {
-  version,
-  url: `${channel}${platform}/micromamba-${version}-0.tar.bz2`,
-  sha256,
-};
 
 export const insideClient = "/opt/micromamba/micromamba";
 export const insideIndex = "/opt/micromamba/index";
 
 /** Where each command leaves its result, below the tree. */
 export const results = {
-  client: "bin/micromamba",
   index: "root/pkgs/cache",
   search: "search.json",
   environment: "environment",
 } as const;
-
-export function fetchClientCommand(): string {
-  const source = packageFile("src/sandbox/conda/download.ts");
-  const script = `/tmp/download.m${extname(source).slice(1)}`;
-  return [
-    `printf %s ${shellWord(readFileSync(source, "utf8"))} >${script}`,
-    `${insideNode} --no-warnings ${script} ${pinned.url} ${sha256} /tmp/archive`,
-    `{ command -v bzip2 >/dev/null || ! echo "error: bzip2 is needed to unpack it"; }`,
-    `tar -xjf /tmp/archive ${results.client}`,
-    `chmod 755 bin ${results.client}`,
-  ].join(" && ");
-}
 
 /** Shards would be fetched during each solve, so the whole index is read and kept instead. */
 const micromamba = (verb: string): string =>

@@ -15,7 +15,7 @@ type Environment = Readonly<Record<string, string | undefined>>;
 export interface InstallSettings {
   readonly registries: readonly Registry[];
   readonly allowsPublic: boolean;
-  /** The path of the program that reads conda-forge; "off"; or empty for the pinned release. */
+  /** The path of the program that reads conda-forge; "off"; or empty if there is none. */
   readonly micromamba: string;
   /** Whether several owners are served, so that a registry's `repositories` apply. */
   readonly isShared: boolean;
@@ -33,7 +33,7 @@ export const variables = {
     "1, the default, lets installs read their package manager's public registries; 0 does not",
   QUORUM_MICROMAMBA:
     "absolute path of the micromamba that fetches toolchains and servers from conda-forge, or " +
-    "`off`; by default a pinned release is downloaded from there",
+    "`off`; by default the one on PATH",
   QUORUM_INSTALL_SECONDS: "seconds that one install may take; default 900",
   QUORUM_INSTALL_MB: "MiB of disk that one install may take; default 5000",
   QUORUM_CACHE_MB: "MiB above which the least recently used installs are removed; default 20000",
@@ -78,7 +78,7 @@ export function readInstallSettings(
   const settings = {
     registries: registries.ok ? registries.value : [],
     allowsPublic: allowsPublic === "1",
-    micromamba,
+    micromamba: micromamba || findOnPath("micromamba", text("PATH")),
     isShared: data !== null,
     outbound: proxiesIn(env),
     folder: resolve(text("QUORUM_CACHE") || (data ?? userCache()), "dependencies"),
@@ -89,6 +89,12 @@ export function readInstallSettings(
   const { httpProxy, httpsProxy } = settings.outbound;
   registerSecrets([httpProxy, httpsProxy].flatMap(passwordsIn));
   return mistakes.length > 0 ? no(mistakes) : ok(settings);
+}
+
+/** Empty if it is not there. */
+function findOnPath(program: string, path: string): string {
+  const folders = path.split(":").filter((folder) => isAbsolute(folder));
+  return folders.map((folder) => join(folder, program)).find(isExecutable) ?? "";
 }
 
 function passwordsIn(url: string): readonly string[] {

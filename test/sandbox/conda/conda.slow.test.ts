@@ -5,7 +5,6 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
 import type { Recipe } from "../../../src/core/recipe/recipe.ts";
 import type { Project } from "../../../src/core/verify/sandboxing.ts";
-import { channel, pinned } from "../../../src/sandbox/conda/micromamba.ts";
 import type { InstallSettings } from "../../../src/sandbox/install/settings.ts";
 import { write } from "../../cli/halves.ts";
 import { scratch } from "../install/registry.ts";
@@ -171,6 +170,7 @@ describe.skipIf(!isolates || micromamba === undefined)("conda-forge", () => {
 
   it.each([
     ["QUORUM_MICROMAMBA is off", { QUORUM_MICROMAMBA: "off" }],
+    ["micromamba is not on PATH", { QUORUM_MICROMAMBA: "", PATH: "/nowhere" }],
     ["QUORUM_PUBLIC_REGISTRIES is 0", { QUORUM_REGISTRIES_PATH: "" }],
   ])("a refusal names program, version and remedy if %s", async (cause, env) => {
     const { settings, requests } = await tinyChannel([printing("bun", "0.5.0")]);
@@ -189,15 +189,5 @@ describe.skipIf(!isolates || micromamba === undefined)("conda-forge", () => {
     const project = projectOf({ toolchains: { node: "3" } });
     expect(await output(project, "node")).toBe("node 3.2.0\n");
     expect(await output({ ...project, id: "other/one" }, "node -v")).not.toContain("3.2.0");
-  });
-
-  it("refuses a downloaded micromamba that has another checksum", async () => {
-    const { settings, served } = await tinyChannel(nodes);
-    served.set(pinned.url.slice(channel.length - 1), "something else");
-    const { prepare } = await open(settings({ QUORUM_MICROMAMBA: "" }));
-    const prepared = await prepare(projectOf({ packages: ["nodejs"] }));
-    expect(prepared.ok || prepared.error.because).toMatch(
-      /does not have the SHA-256 checksum.*set QUORUM_MICROMAMBA/u,
-    );
   });
 });
