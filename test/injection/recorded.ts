@@ -1,9 +1,9 @@
 // What a run asked of the world: every write to GitHub, every sandbox job and every text it sent.
 import { supportAt } from "../../src/core/language/table.ts";
 import { textAt, type Entry, type Path, type Tree } from "../../src/core/tree.ts";
-import type { SandboxJob } from "../../src/core/verify/sandboxing.ts";
+import type { Sandbox, SandboxJob } from "../../src/core/verify/sandboxing.ts";
 import type { Model, Repository } from "../../src/engine/ports.ts";
-import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
+import { baseLimitMs, commandLimitMs, testLimitMs } from "../../src/core/verify/time-limits.ts";
 import { config } from "./scene.ts";
 
 export interface Recorded {
@@ -97,9 +97,18 @@ export function recordedSandbox(inner: Sandbox, into: Recorded, base: Tree): San
     [...tree].flatMap(([path, entry]) =>
       base.get(path)?.content === entry.content ? [] : [`${entry.mode} ${path}`],
     );
+  const time = { baseMs: 0, limitMs: 0 };
+  // Of the base's first run, of later runs, and of a shell.
+  const fixedLimits = [
+    baseLimitMs(config.limits, false),
+    testLimitMs(config.limits, { command: "", source: "", build: null, time }),
+    commandLimitMs(config.limits),
+  ];
   return {
     run(job: SandboxJob) {
-      const { tree, project, workspace, ...own } = job;
+      // Leaving out a build gives a job nothing.
+      const { tree, project, workspace, buildsOnDemand: _, ...own } = job;
+      if (fixedLimits.includes(own.limitMs)) own.limitMs = 0;
       // An agent may run any command, in a job that has otherwise just what a test has.
       const rest = workspace?.name ? { ...own, command: config.test } : own;
       // The base commit's hash depends on the injected text, so its files stand for it.
