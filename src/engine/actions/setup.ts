@@ -15,7 +15,7 @@ export function setupMeansOf(
   context: ActionContext,
 ): SetupMeans | undefined {
   const { run, loaded, ports, setups, signal } = context;
-  const { repository, parent, hasSetupAgent, seed } = run.started;
+  const { repository, parent, hasSetupAgent, seed, imported } = run.started;
   const { sandbox } = ports;
   if (parent || repository === null || sandbox === null) return undefined;
   if (!hasSetupAgent && !ports.setups) return undefined;
@@ -31,8 +31,10 @@ export function setupMeansOf(
       },
     };
   }
+  const known = setups.of(repository.id);
   return {
-    known: setups.of(repository.id),
+    // Anybody with write access can have chosen the base and the settings of an imported run.
+    known: imported ? { ...known, keep() {} } : known,
     agent: hasSetupAgent && { budget: budgetOf(run), open: () => open(sandbox) },
     inTurn: (work) => setups.inTurn(repository.id, work),
   };

@@ -51,6 +51,8 @@ function readSetup(journal: Pick<Journal, "read">, run: RunId): Setup | null | u
   try {
     for (const events of journal.read(run)) {
       for (const event of events) {
+        // Anybody with write access can have written it. Its child runs inherit the mark.
+        if (event.kind === "started" && event.imported) return null;
         if (event.kind === "started" && event.parent) return parseSetup(event.inheritedSetup);
         if (event.kind === "rehearsed") return parseSetup(event.setup);
       }

@@ -235,5 +235,17 @@ describe("a repository pays once", () => {
     expect(await read(events)).toEqual([one.run().setup]);
     const forged = JSON.stringify(events).replaceAll('"MODE"', '"LD_PRELOAD"');
     expect(await read(JSON.parse(forged))).toEqual([]);
+    const imported = events.map((event) =>
+      event.kind === "started" ? ({ ...event, imported: true } as const) : event,
+    );
+    expect(await read(imported)).toEqual([]);
+  });
+
+  it("but not through an imported run, whose base anybody may have chosen", async () => {
+    const { one, prompts } = await played(looksThenAnswers, { terms: { imported: true } });
+    const { imported: _, ...own } = one.started;
+    start({ ...one, started: own }, 8);
+    await one.play(10 * minute);
+    expect(prompts).toHaveLength(4);
   });
 });
