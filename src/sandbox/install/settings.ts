@@ -38,8 +38,8 @@ export const variables = {
   QUORUM_INSTALL_MB: "MiB of disk that one install may take; default 5000",
   QUORUM_CACHE_MB: "MiB above which the least recently used installs are removed; default 20000",
   QUORUM_CACHE:
-    "folder that holds the `dependencies` cache; default QUORUM_DATA for the app, otherwise " +
-    "`quorum` in XDG_CACHE_HOME or ~/.cache",
+    "folder that holds `dependencies` and local `recipes`; default QUORUM_DATA for the app, " +
+    "otherwise `quorum` in XDG_CACHE_HOME or ~/.cache",
 } as const;
 
 export const mebibyte = 1024 * 1024;
