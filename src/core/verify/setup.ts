@@ -24,6 +24,8 @@ export interface Setup {
   readonly failure?: string;
   /** The budget that ended the agent's work early. Under another one, an agent tries again. */
   readonly budget?: string;
+  /** With a failure beside usable tests: the digest of the workflows and settings alone. */
+  readonly workflows?: string;
 }
 
 export interface Accepted {
@@ -33,6 +35,8 @@ export interface Accepted {
   readonly test: TestCommand;
   /** The share of the tests that passed. */
   readonly share: number;
+  /** Their number. */
+  readonly passed: number;
   /** A person had chosen the test command, which may run only a part of the tests. */
   readonly isChosen: boolean;
   /** What the check and the agent had to say, such as the names of flaky tests. */
@@ -48,12 +52,14 @@ const setupShape = z.object({
       recipe: recipeShape,
       test: found.extend({ build: found.nullable() }),
       share: z.number(),
+      passed: z.number(),
       isChosen: z.boolean(),
       notes: z.array(z.string()),
     })
     .exactOptional(),
   failure: z.string().exactOptional(),
   budget: z.string().exactOptional(),
+  workflows: z.string().exactOptional(),
 });
 
 /** Null for anything else: a file may be damaged, and people can edit the Action's journal. */
@@ -68,10 +74,24 @@ const unrelated = [
 ];
 
 /** The digest of manifests, lockfiles, workflows, container files and the settings about tests. */
-export function setupInputsOf(project: Project, { test, setup, limits }: TestSettings): string {
+export function setupInputsOf(project: Project, settings: TestSettings): string {
   const installed = new Set<string>(installsOf(project).flatMap(({ inputs }) => inputs));
   const decides = (path: string): boolean =>
     installed.has(path) || (protectedPath(path) && !unrelated.some((shape) => shape.test(path)));
+  return digestOf(project, settings, decides);
+}
+
+/** The same without manifests, lockfiles and container files, which change far more often. */
+export const workflowInputsOf = (project: Project, settings: TestSettings): string =>
+  digestOf(project, settings, (path) =>
+    /^\.github\/(?:workflows\/|actions\/|quorum\.)/u.test(path),
+  );
+
+function digestOf(
+  project: Project,
+  { test, setup, limits }: TestSettings,
+  decides: (path: string) => boolean,
+): string {
   const files = [...project.base.tree]
     .filter(([path]) => decides(path))
     .map(([path, { content }]) => {

@@ -131,7 +131,7 @@ const marks = {
 };
 
 /** How far tests got before a limit. Without a report, the usual result lines are counted. */
-function countsSoFar(output: string): Counts {
+export function countsSoFar(output: string): Counts {
   const report = readReport(output);
   const marked = (mark: RegExp): number =>
     plainLines(output).filter((line) => mark.test(line.slice(0, 500))).length;
@@ -141,7 +141,7 @@ function countsSoFar(output: string): Counts {
 }
 
 /** Whether time ran out amid passing tests, not before the first or after the last. */
-const isCutShort = (outcome: SandboxOutcome): boolean =>
+export const isCutShort = (outcome: SandboxOutcome): boolean =>
   outcome.kind === "limit" &&
   outcome.which === "wall" &&
   !readReport(outcome.output).complete &&

@@ -23,6 +23,7 @@ import { resultText, trialOf, type Findings, type Trial } from "../../core/verif
 import { listed } from "../../core/verify/verdict.ts";
 import { inspect, type Inspection, type Progress } from "../verification/inspect.ts";
 import { ran, type TrialSandbox } from "../verification/sandbox.ts";
+import { checkLeftOut } from "./left-out.ts";
 
 /** What a recipe is tried on. The project has no recipe yet. */
 export interface Bench {
@@ -121,7 +122,14 @@ export async function checkRecipe(
     return no(`it is no better than what there is without it: ${resultText(toBeat)}`);
   }
   const problem = (await checkBuild(found, bench)) ?? (await checkFaults(found, bench));
-  return problem === null ? checkSecondRun(found, bench) : no(problem);
+  if (problem !== null) return no(problem);
+  const { job, trial } = found;
+  const suite = { tree: job.tree, folder: bench.project.folder, trial };
+  const retry = async (tree: Tree) => trialOf(trial.test, await probe({ ...job, tree }, bench));
+  const leftOut = trial.test.source === setupSource ? await checkLeftOut(suite, retry) : ok([]);
+  if (!leftOut.ok) return leftOut;
+  const second = await checkSecondRun(found, bench);
+  return second.ok ? ok([...leftOut.value, ...second.value]) : second;
 }
 
 async function probe(job: SandboxJob, { sandbox }: Bench) {
@@ -172,7 +180,9 @@ async function checkFaults({ job, trial }: Found, bench: Bench): Promise<string 
     ([path, { mode }]) => mode.startsWith("100") && isTestPath(path, job.tree),
   );
   const mayBeInline = [...job.tree.keys()].some((path) => supportAt(path)?.testing.hasInlineTests);
-  if (tests.length === 0 || mayBeInline || test.byExitCode) return null;
+  // The agent cannot mend a command that a person chose or that was detected.
+  const isGiven = test.byExitCode && test.source !== setupSource;
+  if (tests.length === 0 || mayBeInline || isGiven) return null;
   const broken = tests.map(([path, one]) => [path, { ...one, content: plantedFault }] as const);
   return (await isNoticed(new Map([...job.tree, ...broken])))
     ? null

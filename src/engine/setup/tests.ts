@@ -6,6 +6,7 @@ import { subtree } from "../../core/project/folder.ts";
 import { statedRecipe } from "../../core/recipe/stated.ts";
 import { passedShareOf, setupInputsOf, setupSource } from "../../core/verify/setup.ts";
 import { shortfallIn, worthOf, type Accepted, type Setup } from "../../core/verify/setup.ts";
+import { workflowInputsOf } from "../../core/verify/setup.ts";
 import { hasTestFiles } from "../../core/verify/untested.ts";
 import { shortfallOf as shortfallToCi } from "../../core/verify/workflow.ts";
 import type { KnownSetups } from "../ports.ts";
@@ -41,8 +42,8 @@ export interface AboutSetup {
   readonly shortfall?: string;
 }
 
-/** How much the share of passing tests may fall before an earlier recipe counts as outdated. */
-const shareLossMax = 0.1;
+/** How much the share or number of passing tests may fall before a recipe counts as outdated. */
+const lossMax = 0.1;
 
 /**
  * Throws OutsideError where the model or the sandbox fails while the agent works.
@@ -63,17 +64,18 @@ export async function findTests(
   const isDecided = settings.recipe !== undefined || project.install.enabled === false;
   if (!means || isDecided) return (await inspectWith(stated, bench, progress)).result;
 
-  const { paid, accepted, fresh } = await recall(bench, means);
+  const { paid, inVain, accepted, fresh } = await recall(bench, means);
   const earlier = accepted && (await tryEarlier(accepted, paid, bench, progress));
   if (earlier?.result.kind === "unavailable") return earlier.result;
   if (accepted && earlier?.result.kind === "found") {
-    const share = passedShareOf(earlier.result.findings.counts);
+    const { test, counts } = earlier.result.findings;
+    // A sample of a long suite, or a command that a person chose, may well run fewer tests.
+    const hasShrunk =
+      !test.part && !chosenTestOf(bench) && counts.passed < (1 - lossMax) * accepted.passed;
+    const isAsGood = !hasShrunk && passedShareOf(counts) >= accepted.share - lossMax;
     const isComplete = !accepted.isChosen || shortfallOf(earlier, bench) === null;
-    const holds = (paid && !paid.failure) || (isComplete && share >= accepted.share - shareLossMax);
-    const setup = paid ?? {
-      ...fresh,
-      accepted: { ...accepted, test: earlier.result.findings.test },
-    };
+    const holds = (paid && !paid.failure) || (isComplete && isAsGood);
+    const setup = paid ?? { ...fresh, accepted: { ...accepted, test, passed: counts.passed } };
     if (holds && !paid) means.known.keep(setup);
     if (holds) return { ...withFailure(earlier.result, setup), setup };
   }
@@ -82,7 +84,10 @@ export async function findTests(
   const tried = earlier && isBetter(earlier, detected) ? earlier : detected;
   const shortfall = shortfallOf(tried, bench) ?? (tried === earlier ? outdated : null);
   if (shortfall === null || detected.result.kind === "unavailable") return detected.result;
-  if (paid) return { ...withFailure(tried.result, paid), setup: paid };
+  const known = paid ?? (isUsable(tried.result) ? inVain : undefined);
+  if (known) return { ...withFailure(tried.result, known), setup: known };
+  // No recipe makes tests faster, and each try would wait for the limit.
+  if (isSlow(tried) || (earlier && isSlow(earlier))) return tried.result;
   // Where not even an empty job runs on this tree, the agent would have no shell.
   const job = { tree: project.base.tree, command: "true", limitMs: 60_000 };
   if ((await (sandbox.probe?.(job) ?? sandbox.run(job))).kind !== "finished") return tried.result;
@@ -106,17 +111,26 @@ export async function findTests(
 
 const outdated = "the recipe that an agent found earlier runs fewer of the tests than it did";
 
+const isSlow = ({ result }: Tried): boolean => result.kind === "unusable" && result.isSlow === true;
+
+const isUsable = (result: Inspection): boolean =>
+  result.kind === "found" && result.findings.counts.passed > 0 && !result.findings.test.isBuildOnly;
+
 const budgetText = ({ runUsd, runTokens }: Budget): string => `${runUsd} ${runTokens}`;
 
-/** @returns what was paid for with these very inputs, and the recipe to try first. */
+/**
+ * @returns what was paid for with these very inputs, the last agent's failure to improve usable
+ * tests under these workflows, and the recipe to try first.
+ */
 async function recall({ project, settings }: Bench, { known, agent }: SetupMeans) {
   const fresh = { folder: project.folder ?? "", inputs: setupInputsOf(project, settings) };
   const all = (await known.read()).filter(({ folder }) => folder === fresh.folder);
-  const paid = all.find(
-    ({ inputs, budget }) =>
-      inputs === fresh.inputs && (!budget || (agent && budget === budgetText(agent.budget))),
+  const valid = all.filter(
+    ({ budget }) => !budget || (agent && budget === budgetText(agent.budget)),
   );
-  return { fresh, paid, accepted: (paid ?? all.find((one) => one.accepted))?.accepted };
+  const paid = valid.find(({ inputs }) => inputs === fresh.inputs);
+  const inVain = valid[0]?.workflows === workflowInputsOf(project, settings) ? valid[0] : undefined;
+  return { fresh, paid, inVain, accepted: (paid ?? all.find((one) => one.accepted))?.accepted };
 }
 
 /** The agent's own part of a result. Commands that were detected are detected anew. */
@@ -170,13 +184,19 @@ async function setUp(
   const solved = await findRecipe(agent, bench, assignment);
   if (!solved.ok) {
     const budget = agent.isShortOfMoney() && { budget: budgetText(limits) };
-    const setup = { ...before, failure: redact(solved.error), ...budget };
+    const workflows = isUsable(assignment.tried.result) && {
+      workflows: workflowInputsOf(bench.project, bench.settings),
+    };
+    const setup = { ...before, failure: redact(solved.error), ...budget, ...workflows };
     return { ...withFailure(assignment.tried.result, setup), setup };
   }
   const { found, recipe, notes } = solved.value;
   const { test, counts } = found.findings;
   const [share, isChosen] = [passedShareOf(counts), chosenTestOf(bench) !== null];
-  const setup = { ...before, accepted: { recipe, test, share, isChosen, notes } };
+  const setup = {
+    ...before,
+    accepted: { recipe, test, share, passed: counts.passed, isChosen, notes },
+  };
   return { ...withNotes(found, notes), setup };
 }
 
@@ -187,11 +207,11 @@ function withNotes(result: Inspection, notes: readonly string[]): Inspection {
 }
 
 /** Adds what the agent found out, and when one will try again. */
-function withFailure(result: Inspection, { failure, budget }: Setup): Inspection {
+function withFailure(result: Inspection, { failure, budget, workflows }: Setup): Inspection {
   if (failure === undefined) return result;
   const again = budget
     ? "It used up half of the budget, and tries again with a higher one"
-    : "It tries again once a manifest, a workflow or the settings change";
+    : `It tries again once ${workflows ? "" : "a manifest, "}a workflow or the settings change`;
   if (result.kind === "found") {
     return withNotes(result, [`A setup agent found no better recipe. ${failure}. ${again}.`]);
   }

@@ -18,7 +18,10 @@ import {
 import { withPlantedFault } from "../../core/verify/exit-code.ts";
 import { hasNoCode } from "../../core/verify/no-code.ts";
 import type { Prepared, Project, SandboxJob } from "../../core/verify/sandboxing.ts";
+import { shortfallIn } from "../../core/verify/setup.ts";
 import {
+  countsSoFar,
+  isCutShort,
   namesWith,
   noCommand,
   refusalOf,
@@ -52,7 +55,12 @@ export type Inspection =
       readonly job: SandboxJob;
     }
   /** The install fails, or there are tests that no command runs; says why and what to do. */
-  | { readonly kind: "unusable"; readonly because: string; readonly timedOut?: true }
+  | {
+      readonly kind: "unusable";
+      readonly because: string;
+      /** Tests were still passing at the time limit, so they lack nothing but time. */
+      readonly isSlow?: true;
+    }
   /** There is no code yet, and so no command; a starter can provide both. */
   | { readonly kind: "empty"; readonly because: string }
   /** A retry may help. */
@@ -329,7 +337,8 @@ function refusal(weaker: Trial | null, trials: readonly Trial[], prepared: Style
     ...given,
   ];
   const because = reasons.map((one) => one.replace(/\.$/u, "")).join(". Note: ");
-  return { kind: "unusable", because, ...(late && { timedOut: true }) };
+  const isSlow = late && isCutShort(late.outcome) && !shortfallIn(countsSoFar(late.outcome.output));
+  return { kind: "unusable", because, ...(isSlow && { isSlow }) };
 }
 
 function withTime(trial: Trial, search: Search): Trial {

@@ -32,6 +32,7 @@ export async function findVerifiers(
   progress.proving?.(lines);
   if (because !== null) return { kind: "unusable", because };
   const isExpected = settings.test !== null || settings.inheritedTest !== undefined;
+  // Many repositories of proofs have no tests, and an agent would be paid to find that out.
   const tests = await findTests(bench, progress, isExpected ? means : undefined);
   if (tests.kind === "found" && (isExpected || tests.trial.report.tests.size > 0)) {
     return {

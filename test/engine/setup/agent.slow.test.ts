@@ -79,6 +79,7 @@ describe.runIf(isolates)(`the setup agent${needsBubblewrap}`, { timeout: 120_000
       { test: `sed -i s/two/three/ test/*.js && ${tap}` },
       "its test command changes the repository: test/a.test.js",
     ],
+    ["would miss new test files", { test: `${tap} test/a.test.js` }, "one by one"],
     [
       "gives other results each time",
       { test: `NAMES=$(od -An -N12 -tu4 /dev/urandom) ${tap}` },

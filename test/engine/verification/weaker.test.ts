@@ -82,7 +82,7 @@ describe("a suite that runs into its limit", () => {
     const { result, jobs } = await inspected(files, late);
     expect(new Set(jobs.map(({ command }) => command)).size).toBe(1);
     expect(result).toMatchObject({
-      timedOut: true,
+      kind: "unusable",
       because: expect.stringContaining("after 600 s"),
     });
   });
