@@ -82,6 +82,20 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
     expect([await changed(), await printed("cat out/*")]).toEqual(["new\n", "a\nb\n"]);
   });
 
+  it.each([
+    ["TypeScript", "tsconfig.json", '{"incremental": true, "outDir": "out"}', "a.ts", "out"],
+    ["CMake", "CMakeLists.txt", "", "a.c", "build"],
+    ["Gradle", "build.gradle", "", "A.java", "build/classes"],
+    ["Maven", "pom.xml", "", "A.java", "target/classes"],
+    ["Cargo", "Cargo.toml", "", "a.rs", "target/debug/deps"],
+  ])("gives no output of %s to a build that skips what exists", async (...row) => {
+    const [, manifest, text, source, out] = row;
+    const build = `mkdir -p ${out}; cp ${source} ${out}; : cmake --build build, gradle, mvn`;
+    const base = { [manifest]: text, [source]: "old\n" };
+    const { printed } = repository(base, `test -d ${out} || { ${build}; }`);
+    expect(await printed(`cat ${out}/${source}`, { [source]: "new\n" })).toBe("new\n");
+  });
+
   it("shows committed files as the build left them", async () => {
     const base = { source: "new\n", made: "old\n", gone: "" };
     const { printed, agent } = repository(base, `${stamp}; cp source made; rm gone`);
@@ -179,7 +193,7 @@ describe.skipIf(!isolates || !hasOverlays)("the caches of compilers", { timeout:
       "main.c": '#include "value.h"\nint main(void) { return VALUE; }\n',
       "other.c": "int other;\n",
     };
-    const { run } = repository(base, "cmake -B build >/dev/null && cmake --build build");
+    const { run } = repository(base, "cmake -B build && cmake --build build");
     expect(await run("build/p")).toMatchObject({ code: 1 });
     const edited = finished(await run("build/p", { "value.h": "#define VALUE 2\n" }));
     expect([edited.code, edited.output.match(/\w+(?=\.c\.o)/gu)]).toEqual([2, ["main"]]);

@@ -21,8 +21,12 @@ export interface BuildCache {
   readonly volatile?: readonly string[];
   /** Tests can run its files without the tool, so they see an edit only after a build. */
   readonly holdsOutput?: true;
-  /** Only jobs whose setup or command matches get it. */
-  readonly usedBy?: RegExp;
+  /**
+   * Whether a command is nothing but a plain call of the tool. Any other may skip a build whose
+   * output exists, as `test -d build || …` and Make do, and would then test the base's code.
+   * Absent if nothing but the tool can use the files.
+   */
+  readonly isRenewedBy?: (command: string) => boolean;
   /** Variables without which the tool does not use it. */
   readonly env?: Readonly<Record<string, string>>;
 }

@@ -5,7 +5,7 @@ import { inFolder, subtree } from "../project/folder.ts";
 import { isTestPath } from "../redflag/paths.ts";
 import { parsePath, type Change, type Tree } from "../tree.ts";
 import { dependenciesOf } from "./dependencies.ts";
-import type { Project } from "./sandboxing.ts";
+import type { Project, SandboxJob } from "./sandboxing.ts";
 
 const known = new WeakMap<Tree, { folder: string | undefined; caches: readonly BuildCache[] }>();
 
@@ -40,6 +40,21 @@ function placed(cache: BuildCache, folder: string): BuildCache {
 const isUntracked = (tree: Tree, path: string): boolean =>
   path.startsWith("~/") ||
   (parsePath(path) === path && ![...tree.keys()].some((one) => `${one}/`.startsWith(`${path}/`)));
+
+const enteringFolder = /^cd '?[\w./@ -]+'? \|\| exit; /u;
+
+/** Whether the job lets the cache's tool renew the files before anything else can use them. */
+export function isRenewedIn(
+  { isRenewedBy, fill }: BuildCache,
+  { setup, command, workspace }: Pick<SandboxJob, "setup" | "command" | "workspace">,
+): boolean {
+  if (isRenewedBy === undefined) return true;
+  const renews = (text: string): boolean => isRenewedBy(text.replace(enteringFolder, ""));
+  // Without `fill`, it holds only what the same setup builds again.
+  if (fill === undefined) return renews(setup ?? "");
+  // An agent's commands decide no verdict.
+  return (!setup || renews(setup)) && (workspace !== undefined || renews(command));
+}
 
 /** Whether the cache's tool notices each of these changes, and leaves no old output behind. */
 export function isValidAfter(cache: BuildCache, base: Tree, changes: readonly Change[]): boolean {

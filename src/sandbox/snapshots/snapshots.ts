@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { z } from "zod";
 import { isTestPath } from "../../core/redflag/paths.ts";
 import type { Change, Tree } from "../../core/tree.ts";
-import { cachesOf, isValidAfter } from "../../core/verify/caches.ts";
+import { cachesOf, isRenewedIn, isValidAfter } from "../../core/verify/caches.ts";
 import type { Project, SandboxJob, SandboxOutcome } from "../../core/verify/sandboxing.ts";
 import { changesBetween, treeDigest } from "../../engine/tree/trees.ts";
 import { makeCacheFolder } from "../install/cache-folder.ts";
@@ -114,11 +114,7 @@ export function openSnapshots(builder: Builder, settings: InstallSettings): RunF
     const { project } = job;
     if (!project || !mayUseSnapshot(job, project)) return builder.run(job, provision);
     const base = project.base.tree;
-    const caches = cachesOf(project).filter(
-      ({ usedBy, fill }) =>
-        (usedBy?.test(job.workspace ? `${job.setup}` : `${job.setup}\n${job.command}`) ?? true) ||
-        (job.workspace !== undefined && fill !== undefined),
-    );
+    const caches = cachesOf(project).filter((cache) => isRenewedIn(cache, job));
     const isSkippable = Boolean(job.setup) && provision.servers === undefined;
     const hasCaches = caches.some(({ fill }) => fill !== undefined || job.setup);
     if (!isSkippable && !hasCaches) return builder.run(job, provision);

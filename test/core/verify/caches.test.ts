@@ -1,6 +1,9 @@
 // Which of the base's compiler caches a changed tree may use.
 import { expect, it } from "vitest";
-import { cachesOf, isValidAfter } from "../../../src/core/verify/caches.ts";
+import { defaultConfig } from "../../../src/core/config/config.ts";
+import { inFolder } from "../../../src/core/project/folder.ts";
+import { cachesOf, isRenewedIn, isValidAfter } from "../../../src/core/verify/caches.ts";
+import { testCandidates } from "../../../src/core/verify/candidates.ts";
 import { changesBetween } from "../../../src/engine/tree/trees.ts";
 import { projectWith, treeOf } from "../../sandbox/job.ts";
 
@@ -24,8 +27,6 @@ const cgo = { ...go, "include/a.h": "" };
 const cargo = { "Cargo.toml": "", "build.rs": "", "src/a.rs": "", "a.sql": "", "README.md": "" };
 const maven = { "pom.xml": "", "src/A.java": "", "src/a.xml": "" };
 const gradle = { "build.gradle": "", "src/main/A.java": "" };
-const tsconfig = (options: string) => ({ "tsconfig.json": `{${options}}`, "src/a.ts": "" });
-const incremental = tsconfig('"incremental": true, "outDir": "./dist"');
 const [byContent, byTime] = ["target/debug/incremental", "target/debug/deps"];
 
 it.each([
@@ -48,12 +49,9 @@ it.each([
   ["Gradle, with a new test", gradle, { "src/test/ATest.java": "" }, [".gradle"]],
   ["Gradle, after a change of the build", gradle, { "build.gradle": "" }, []],
   ["CMake, with a rule of its own", { "CMakeLists.txt": "add_custom_command()" }, {}, []],
+  ["CMake, that keeps a result", { "CMakeLists.txt": "try_run(a b c)" }, {}, []],
+  ["Gradle, with a condition", { "build.gradle": "onlyIf { !made }" }, {}, []],
   ["CMake, with a committed folder", { "CMakeLists.txt": "", "build/a": "" }, {}, ["build-quorum"]],
-  ["TypeScript, after an edit", incremental, { "src/a.ts": "" }, ["dist"]],
-  ["TypeScript, after a move", incremental, { "src/a.ts": null, "src/b.ts": "" }, []],
-  ["TypeScript, with committed output", { ...incremental, "dist/a.js": "" }, {}, []],
-  ["TypeScript, with output at the top", tsconfig('"composite": true, "outDir": "."'), {}, []],
-  ["TypeScript, not incremental", tsconfig('\n// "incremental": true,\n"outDir": "a"'), {}, []],
 ])("keeps only the safe caches of %s", (_, base, edits, valid) => {
   expect(validAfter(base, edits)).toEqual(valid);
 });
@@ -61,4 +59,34 @@ it.each([
 it("finds the caches of a project in its folder", () => {
   const base = { "tool/Cargo.toml": "", "tool/build.rs": "", "tool/src/a.rs": "" };
   expect(validAfter(base, { "tool/build.rs": "" }, "tool")).toEqual([`tool/${byContent}`]);
+});
+
+const cmake = { "CMakeLists.txt": "option(BUILD_TESTS)\nenable_testing()\n" };
+const renewedIn = (base: Files, setup: string | null, command: string) =>
+  cachesOf(projectWith(treeOf(base)))
+    .filter((cache) => cache.isRenewedBy && isRenewedIn(cache, { setup, command }))
+    .map(({ paths }) => paths[0]);
+
+it.each([
+  [byTime, cargo],
+  ["target/classes", maven],
+  [".gradle", gradle],
+  ["build", cmake],
+])("gives %s to the detected commands, also in a folder", (path, base) => {
+  const [test] = testCandidates(treeOf(base), defaultConfig);
+  for (const folder of ["", "my tool"]) {
+    const setup = test?.build ? inFolder(folder, test.build.command) : null;
+    expect(renewedIn(base, setup, inFolder(folder, test?.command ?? ""))).toEqual([path]);
+  }
+});
+
+it.each([
+  [null, "mvn surefire:test", maven],
+  [null, "mvn test -Dmaven.main.skip", maven],
+  ["make classes", "mvn test", maven],
+  [null, "gradle test -x compileJava", gradle],
+  ["cargo test --no-run", "./run-each target/debug/deps/*", cargo],
+  ["test -d build || cmake -B build && cmake --build build", "ctest", cmake],
+])("gives no output to the setup %j with `%s`", (setup, command, base) => {
+  expect(renewedIn(base, setup, command)).toEqual([]);
 });

@@ -3,8 +3,11 @@ import { hasFile } from "../../project/read.ts";
 import { textAt, type Tree } from "../../tree.ts";
 import type { BuildCache } from "../caches.ts";
 
-/** CMake knows what its compilers read, but has to be told what these commands do. */
-const ownRules = /\b(?:ExternalProject_Add|add_custom_command)\b/iu;
+/** CMake does not know what these commands read, or does not repeat them in a used folder. */
+const ownRules =
+  /\b(?:ExternalProject_Add|add_custom_command|try_compile|try_run|EXISTS\s+\S*BINARY_DIR)\b/iu;
+const plainBuild =
+  /^cmake (?:-S ?\. )?-B ?([\w-]+)(?: -D[\w=.:-]+)* && cmake --build \1(?: (?:-j|--parallel) ?\d*)?$/u;
 
 export function caches(tree: Tree): readonly BuildCache[] {
   const hasOwnRules = [...tree.keys()].some(
@@ -15,6 +18,6 @@ export function caches(tree: Tree): readonly BuildCache[] {
     paths: [folder],
     sources: /\.(?:[ch](?:pp|xx)?|cc|hh)$/u,
     holdsOutput: true,
-    usedBy: new RegExp(String.raw`\bcmake --build ${folder}(?![\w/-])`, "u"),
+    isRenewedBy: (command) => plainBuild.exec(command)?.[1] === folder,
   }));
 }

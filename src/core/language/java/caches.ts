@@ -2,6 +2,8 @@
 import { hasFile, readText } from "../../project/read.ts";
 import type { Tree } from "../../tree.ts";
 import { type BuildCache, foldersWith } from "../caches.ts";
+import { gradleTest } from "./tooling/gradle.ts";
+import { mavenTest } from "./tooling/maven.ts";
 
 export const caches = (tree: Tree): readonly BuildCache[] =>
   hasFile(tree, "pom.xml") ? mavenCaches(tree) : gradleCaches(tree);
@@ -12,9 +14,15 @@ const below = (folders: readonly string[], output: string, names: readonly strin
 /** With these, classes are not compiled again when one that they use changes, or are rewritten. */
 const unsafe = new RegExp(
   "useIncrementalCompilation|staleMillis|kotlin|scala|groovy|aspectj|enhance|" +
+    "antrun|exec-maven-plugin|<missing>|<exists>|" +
     String.raw`compiler-plugin</artifactId>\s*<version>(?:2\.|3\.0)`,
   "iu",
 );
+/** A task with a condition of its own may skip what exists. */
+const conditional = /onlyIf|upToDateWhen|\.exists\(\)/u;
+const plainMaven =
+  /^mvn(?: -[Boq])* (?:compile|test-compile|test|package|verify)(?: -Dsurefire\.\w+=\w+)*$/u;
+const plainGradle = /^gradle(?: --offline| -q| --continue)* (?:classes|testClasses|test|check)$/u;
 
 function mavenCaches(tree: Tree): readonly BuildCache[] {
   const modules = foldersWith(tree, /^pom\.xml$/u);
@@ -25,14 +33,16 @@ function mavenCaches(tree: Tree): readonly BuildCache[] {
       fill: "mvn -B -o -q test-compile",
       sources: /\.java$/u,
       holdsOutput: true,
-      usedBy: /\bmvn\b/u,
+      isRenewedBy: (command) => command === mavenTest || plainMaven.test(command),
     },
   ];
 }
 
 function gradleCaches(tree: Tree): readonly BuildCache[] {
   const modules = foldersWith(tree, /^(?:build|settings)\.gradle(?:\.kts)?$/u);
-  if (!modules.includes("")) return [];
+  const scripts = [...tree.keys()].filter((path) => /\.gradle(?:\.kts)?$/u.test(path));
+  const hasConditions = scripts.some((path) => conditional.test(readText(tree, path) ?? ""));
+  if (!modules.includes("") || hasConditions) return [];
   const compiled = below(modules, "build", ["classes", "generated", "kotlin", "tmp"]);
   return [
     {
@@ -41,7 +51,7 @@ function gradleCaches(tree: Tree): readonly BuildCache[] {
       sources: /^(?!buildSrc\/).*\.(?:java|kt|groovy)$/u,
       standalone: /(?:^|\/)src\/test\/.*\.(?:java|kt|groovy)$/u,
       holdsOutput: true,
-      usedBy: /\bgradle\b/u,
+      isRenewedBy: (command) => command === gradleTest || plainGradle.test(command),
     },
   ];
 }

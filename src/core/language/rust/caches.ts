@@ -2,7 +2,12 @@
 import { field, hasFile, pathFrom, readToml, stringsOf } from "../../project/read.ts";
 import type { Tree } from "../../tree.ts";
 import { type BuildCache, foldersWith } from "../caches.ts";
+import { helperNode } from "../supervisor.ts";
 import { scopes } from "./tooling.ts";
+
+const plainCargo = /^cargo (?:build|check|clippy|test)(?: [\w=,:-]+)*$/u;
+/** A comparison script runs only the program that Cargo has just built for it. */
+const scriptBuild = `${helperNode} .quorum-build.cjs && `;
 
 export function caches(tree: Tree): readonly BuildCache[] {
   if (!hasFile(tree, "Cargo.toml")) return [];
@@ -22,6 +27,7 @@ export function caches(tree: Tree): readonly BuildCache[] {
       sources: /\.rs$/u,
       standalone: /(?:^|\/)tests\/[^/]+\.rs$/u,
       volatile: buildScripts,
+      isRenewedBy: (command) => plainCargo.test(command) || command.startsWith(scriptBuild),
     },
   ];
 }
