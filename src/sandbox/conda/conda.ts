@@ -1,7 +1,7 @@
 // Environments of conda-forge packages: made once, kept in the cache of installs, and mounted
 // read-only. No repository's code runs while one is made, so repositories share them.
 import { hash } from "node:crypto";
-import { readdir, readFile } from "node:fs/promises";
+import { lstat, readdir, readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { z } from "zod";
 import { assert, no, ok, type Result } from "../../core/kernel.ts";
@@ -163,6 +163,8 @@ async function environmentIn(
   isCached: boolean,
 ): Promise<CondaEnvironment> {
   const mount = mountOf(entry, micromamba.results.environment, prefix);
+  // A package's Python ran there, and a mount would follow a link to any folder of the host.
+  if (!(await lstat(mount.from)).isDirectory()) throw new Error(`${mount.from} is not a folder`);
   const versions = new Map<string, string>();
   for (const file of await readdir(join(mount.from, "conda-meta"))) {
     const [, name, version] = /^(.+)-([^-]+)-[^-]+\.json$/u.exec(file) ?? [];

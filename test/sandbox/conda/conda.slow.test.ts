@@ -1,5 +1,5 @@
 // Toolchains and packages that the host lacks, from a channel on a listener of the test's own.
-import { chmodSync, readdirSync, rmSync } from "node:fs";
+import { chmodSync, globSync, readdirSync, renameSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
@@ -60,6 +60,18 @@ describe.skipIf(!isolates || micromamba === undefined)("conda-forge", () => {
     const second = await open(settings({ QUORUM_MICROMAMBA: "/usr/bin/false" }));
     expect(await second.output({ ...project, id: "other/one" }, "node")).toBe("node 3.2.0\n");
     expect(requests).toEqual([]);
+  });
+
+  it("does not mount a link that took the place of an environment", async () => {
+    const { settings, cache } = await tinyChannel([printing("tool", "1.0")]);
+    const project = projectOf({ packages: ["tool"] });
+    expect((await (await open(settings())).prepare(project)).ok).toBe(true);
+    const [made = ""] = globSync(join(cache, "*/tree/environment"));
+    renameSync(made, `${made}-elsewhere`);
+    symlinkSync(`${made}-elsewhere`, made);
+    expect(await (await open(settings())).prepare(project)).toMatchObject({
+      error: { because: expect.stringContaining("is not a folder") },
+    });
   });
 
   it("is not asked if the host has the version, or for a run of an earlier release", async () => {
