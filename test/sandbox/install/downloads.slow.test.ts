@@ -28,8 +28,9 @@ async function scene() {
     onTestFinished(() => sandbox.end());
     return sandbox;
   }
-  function locked(lock: string, check = ""): Project {
-    const download = `for one in $(cat lock); do curl -fsS ${alias}$one >> got; done; ${check}`;
+  function locked(lock: string, check = "", options = ""): Project {
+    const get = `curl -fsS ${options} ${alias}$one >> got`;
+    const download = `for one in $(cat lock); do ${get}; done; ${check}`;
     const recipe = { source: "the settings", install: { download, files: ["lock"] } };
     return { ...projectWith(treeOf({ lock })), install: { scripts: "offline" }, recipe };
   }
@@ -67,6 +68,16 @@ describe.runIf(isolates)(`the downloads of an install${needsBubblewrap}`, () => 
     expect(asked()).toBe(`b-1.0.tgz ${changing}`);
     await sandbox.prepare?.({ ...locked("a-1.0.tgz"), id: "eve/library" });
     expect(asked()).toBe("a-1.0.tgz");
+  });
+
+  it("do not serve a client that asks for another form of the address", async () => {
+    const { state, open, locked } = await scene();
+    const sandbox = await open();
+    state.text = "a description";
+    await sandbox.prepare?.(locked("a-1.0.tgz", "", "-H 'Accept: application/json'"));
+    state.text = "the package";
+    const outcome = await sandbox.run(job("cat got", { project: locked("a-1.0.tgz") }));
+    expect(finished(outcome).output).toBe("the package");
   });
 
   it("are discarded when the package manager rejects their checksum", async () => {

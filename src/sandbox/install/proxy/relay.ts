@@ -119,7 +119,8 @@ function downloadName(routes: readonly Route[], url: URL, request: IncomingMessa
   const allowed = resolve(routes, url);
   const isWhole = request.method === "GET" && request.headers.range === undefined;
   if (allowed === null || !isWhole || !isPackageFile(url)) return null;
-  return `${allowed.target.href} ${allowed.route.authorization !== null}`;
+  // The sandbox chooses this header, for which a registry may send a description instead.
+  return `${allowed.target.href} ${allowed.route.authorization !== null} ${request.headers.accept}`;
 }
 
 /** The body is the file itself, and a connection that breaks cannot pass for its end. */
