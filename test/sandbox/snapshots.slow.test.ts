@@ -151,6 +151,14 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
     expect((await late.run("cat out/a.js")).output).toBe("edited\n");
   });
 
+  it("stays in a workspace that goes online, whose setup must not run there", async () => {
+    const { printed } = repository(sources, copying);
+    const workspace = { name: "online" };
+    const built = await printed("echo kept >/tmp/note; cat stamp", {}, { workspace });
+    const online = await printed("cat stamp /tmp/note", {}, { workspace, registries: [] });
+    expect(online).toBe(`${built}kept\n`);
+  });
+
   describe("with a slow build on demand", () => {
     const { run, printed } = repository(sources, `sleep 1; ${copying}; echo built`);
     const [edit, onDemand] = [{ "src/a.js": "new\n" }, { buildsOnDemand: true }];

@@ -68,7 +68,9 @@ export function openWorkspaces(
     if (job.signal?.aborted) return aborted;
     const key = JSON.stringify([job.project?.id, job.project?.base.head, given.layers]);
     const found = name === null ? undefined : take(name);
-    const fits = found?.key === key && [undefined, given.snapshot?.id].includes(found.snapshot?.id);
+    // An online job brings no snapshot, and a new folder would run `setup` beside the proxy.
+    const wanted = job.registries ? found?.snapshot : given.snapshot;
+    const fits = found?.key === key && [undefined, wanted?.id].includes(found.snapshot?.id);
     if (found && !fits) await removeFolder(found.folder.top);
     const { folder, snapshot } = fits ? found : { ...given, folder: makeFolder(site) };
     const provision = withSnapshot(given, snapshot);
