@@ -1,8 +1,7 @@
 // The check run `quorum/gate` on the final pull request.
 import { hasUngatedUnit, lacksReport } from "../run/proofs.ts";
-import { amendmentFlags, approvalsMissing } from "../run/review/gate.ts";
+import { amendmentFlags, amendmentWeakness, approvalsMissing } from "../run/review/gate.ts";
 import type { Run } from "../run/state.ts";
-import { weaknessOfRun } from "../run/unit/evidence.ts";
 import { neutral } from "./markdown.ts";
 import { many } from "./numbers.ts";
 import { approvalAsk, unstartedNote } from "./workflow-token.ts";
@@ -36,7 +35,7 @@ export function finalGate(run: Run, draft: boolean) {
 export function unreviewedGate(run: Run) {
   const missing = many(approvalsMissing(run), "more approving review");
   const flags = neutral(amendmentFlags(run).join(", "), 300);
-  const weakness = run.started.config.merge.approvals ? null : weaknessOfRun(run);
+  const weakness = run.started.config.merge.approvals ? null : amendmentWeakness(run);
   const other = weakness
     ? `A fix was added later, and ${weakness}, so the gate`
     : "`merge.approvals`";

@@ -9,6 +9,7 @@ import { allDue } from "../../../src/core/run/next.ts";
 import type { ReviewEvent } from "../../../src/core/run/review/state.ts";
 import { amended } from "../../../src/core/run/review/amend.ts";
 import type { Run } from "../../../src/core/run/state.ts";
+import { patch } from "./answers.ts";
 import { commit, elect, maintainer, opened, planOf, plus, readyUnit, unit } from "./facts.ts";
 
 const first = commit("2");
@@ -110,6 +111,47 @@ it("holds the gate for an approval of the head once an amendment has a red flag"
 
 const amendedTo = (run: Run, head = commit("3")): Run =>
   plus(run, elect(1), { kind: "finalPushed", at: 2, head, unit: 1 });
+
+it.each<[string, object, number]>([
+  ["no test ran", {}, 0],
+  ["no new test fails on the old code", { byExitCode: true }, 1],
+  ["the repository has no tests", { isBuildOnly: true }, 1],
+])("holds the gate for an approval of an amendment where %s", (weakness, kind, tests) => {
+  const pushed = plus(amending, elect(1, 1, patch("right", "a.js")), {
+    kind: "finalPushed",
+    at: 2,
+    head: commit("3"),
+    unit: 1,
+  });
+  const gateWith = (more: object, count: number, approvedBy: readonly string[] = []) => {
+    const run = polled(pushed, "green", approvedBy);
+    const proof = { tests: count, own: [], runs: 1 };
+    const units = run.units.map((state) =>
+      state.phase.kind === "merged" ? { ...state, phase: { ...state.phase, proof } } : state,
+    );
+    const test = {
+      command: "t",
+      source: "s",
+      build: null,
+      time: { baseMs: 1, limitMs: 1 },
+      ...more,
+    };
+    const counts = { passed: 0, failed: 0, skipped: 0 };
+    const findings = { test, counts, red: [], lines: [], warnings: [] };
+    const started = {
+      ...run.started,
+      sandboxed: true,
+      config: { ...run.started.config, test: "t" },
+    };
+    return reviewGate({ ...run, started, units, findings });
+  };
+  expect(gateWith(kind, tests)).toMatchObject({
+    conclusion: "action_required",
+    summary: expect.stringContaining(`A fix was added later, and ${weakness}`),
+  });
+  expect(gateWith(kind, tests, ["ann"]).conclusion).toBe("success");
+  expect(gateWith({}, 1).conclusion).toBe("success");
+});
 
 it("holds the gate when the resolution of a conflict leaves a file as the base has it", () => {
   const [base, common] = [commit("5"), commit("1")];

@@ -1,7 +1,7 @@
 // What the gate says of the final pull request's head after it became ready.
 import { lacksReport } from "../proofs.ts";
 import type { Run } from "../state.ts";
-import { weaknessOfRun } from "../unit/evidence.ts";
+import { weaknessOfUnit } from "../unit/evidence.ts";
 import { isAmendment } from "./begin.ts";
 import { isCiRunning } from "./update.ts";
 
@@ -28,11 +28,15 @@ export function approvalsMissing(run: Run): number {
   return Math.max(0, required - (run.review?.approvedBy.length ?? 0));
 }
 
-function hasUnreviewedFix(run: Run): boolean {
-  const isAmended = run.units.some(
-    ({ phase }, i) => isAmendment(run, i) && phase.kind === "merged",
+const hasUnreviewedFix = (run: Run): boolean =>
+  amendmentFlags(run).length > 0 || amendmentWeakness(run) !== null;
+
+/** Why the evidence for a pushed amendment is too weak, by the rule for units; null if none is. */
+export function amendmentWeakness(run: Run): string | null {
+  const [first = null] = run.units.flatMap(({ phase }, i) =>
+    isAmendment(run, i) && phase.kind === "merged" ? (weaknessOfUnit(run, i) ?? []) : [],
   );
-  return amendmentFlags(run).length > 0 || (isAmended && weaknessOfRun(run) !== null);
+  return first;
 }
 
 /** The red flags of pushed amendments, which had no gate of their own to ask for a person. */

@@ -15,7 +15,7 @@ export function ciRunsTheRest(run: Run): boolean {
 }
 
 /** Why every change of the run needs a review; null if the evidence can suffice. */
-export function weaknessOfRun(run: Run): string | null {
+function weaknessOfRun(run: Run): string | null {
   const test = run.findings?.test;
   if (test?.isBuildOnly) return "the repository has no tests";
   return test?.part && !ciRunsTheRest(run) ? "only some tests ran, and no CI runs the rest" : null;
@@ -24,8 +24,9 @@ export function weaknessOfRun(run: Run): string | null {
 /** The same for one unit. The units of a child run have passed a gate of their own. */
 export function weaknessOfUnit(run: Run, i: number): string | null {
   const [unit, state, test] = [run.plan.units[i], run.units[i], run.findings?.test];
+  if (state?.phase.kind !== "elected" && state?.phase.kind !== "merged") return null;
   // The runs of earlier releases, which did not time their tests, keep their rules.
-  if (!unit || state?.phase.kind !== "elected" || !test?.time || !usesSandbox(run)) return null;
+  if (!unit || state.skipped !== undefined || !test?.time || !usesSandbox(run)) return null;
   if ((isChild(unit) && !state.manual) || isProofUnit(run.started, unit)) return null;
   const whole = weaknessOfRun(run);
   if (whole !== null) return whole;

@@ -47,7 +47,7 @@ export function inputOf(run: Run, i: number): GateInput {
       ...(state?.manual?.flags ?? []),
       ...childFlags(state),
       ...advisoryFlags(state),
-      ...[weaknessOfUnit(run, i) ?? []].flat(),
+      ...[(phase && weaknessOfUnit(run, i)) ?? []].flat(),
     ],
     approvalsMin: run.branch.name === base.branch && !parent ? (config.merge.approvals ?? 0) : 0,
     measures: measuredOf(run, i, phase?.push?.onto ?? null),
