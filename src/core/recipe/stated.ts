@@ -113,11 +113,19 @@ const forTools = [
   ...supported.map(({ testing }) => testing.inWorkflows.toolVariables),
 ];
 
+/** With such a name or value, a variable may make tests rewrite the results that they expect. */
+const rewriting = {
+  name: /(?:^|_)(?:UPDATE|OVERWRITE|REWRITE|REGEN|SNAP|GOLDEN|(?:RECORD|BLESS|INSTA)(?:_|$))/iu,
+  value: /^(?:overwrite|update|record|bless)$/iu,
+};
+
 /** Those of a step's variables that a recipe takes over. */
 export function variablesOf({ env }: Step): Readonly<Record<string, string>> {
   const taken = Object.entries(env).filter(
     ([name, value]) =>
-      !forTools.some((one) => one.test(name)) && envShape.safeParse({ [name]: value }).success,
+      ![...forTools, rewriting.name].some((one) => one.test(name)) &&
+      !rewriting.value.test(value) &&
+      envShape.safeParse({ [name]: value }).success,
   );
   return Object.fromEntries(taken.slice(0, variablesMax));
 }

@@ -1,7 +1,7 @@
 // What the test workflow runs: as commands for the sandbox, and as the measure of a chosen suite.
 import { clipped } from "../clip.ts";
-import { inFolder } from "../project/folder.ts";
-import { shellWord } from "../project/read.ts";
+import { inFolder, isInFolder } from "../project/folder.ts";
+import { hasFile, pathFrom, shellWord } from "../project/read.ts";
 import type { Found } from "../project/tooling.ts";
 import { callsRunner, testedBy } from "../recipe/commands.ts";
 import type { Step } from "../recipe/job.ts";
@@ -52,7 +52,7 @@ export function workflowCommands(tree: Tree, settings: Settings): WorkflowComman
   const before = job.steps
     .slice(0, job.steps.indexOf(first))
     .filter(({ purpose, isPlain }) => isPlain && (purpose === "preparation" || purpose === "build"))
-    .filter(({ program }) => !outsideTree.test(program))
+    .filter((step) => !outsideTree.test(step.program) && !mayOverwrite(step, tree))
     .filter(({ program }) => services.length > 0 || !databaseClient.test(program));
   // A migration or a copy may need what was built before it.
   const needed = before.slice(0, before.findLastIndex(({ purpose }) => purpose !== "build") + 1);
@@ -65,6 +65,28 @@ export function workflowCommands(tree: Tree, settings: Settings): WorkflowComman
     isUsual: callsRunner(first.program) || first.program.startsWith("make "),
     folder: first.folder,
   };
+}
+
+/** Whether a step may replace a tracked file, whose changes would then never be tested. */
+function mayOverwrite({ program, folder }: Step, tree: Tree): boolean {
+  const words = (program.match(/(?:"[^"]*"|'[^']*'|[^\s>|])+|>+|\|/gu) ?? []).map((word) =>
+    word.replace(/["']/gu, "").replace(/^\$\{?PWD\}?/u, "."),
+  );
+  const pathOf = (word: string) =>
+    word.startsWith("/") ? word : pathFrom(folder && `${folder}/`, word);
+  const isFile = (word: string) => word.includes("$") || hasFile(tree, pathOf(word));
+  const isFolder = (word: string) => [...tree.keys()].some((one) => isInFolder(pathOf(word), one));
+  if (words.some((word, i) => words[i - 1]?.startsWith(">") && isFile(word))) return true;
+  if (!/^(?:cp|ln) /u.test(program)) return false;
+  if (words.some((word) => /^-[a-z]*t|^--(?:no-)?target|^--parents/iu.test(word))) return true;
+  const end = words.findIndex((word, i) =>
+    /^[>|]/u.test(word === "2" ? (words[i + 1] ?? "") : word),
+  );
+  const sources = words.slice(1, end < 0 ? undefined : end).filter((one) => !one.startsWith("-"));
+  const target = sources.pop() ?? "";
+  const copies = sources.map((source) => `${target}/${source.replace(/^.*\/(?=.)/u, "")}`);
+  const isTaken = (copy: string) => /[*?[{]/u.test(copy) || isFile(copy) || isFolder(copy);
+  return isFile(target) || (isFolder(target) && copies.some(isTaken));
 }
 
 /** @param given the variables that every job has. */
@@ -114,16 +136,26 @@ export function shortfallOf(tree: Tree, settings: Settings, suite: Suite): strin
 const stepText = ({ source }: TestJob, { program, folder }: Step): string =>
   `${source} runs \`${clipped(program, 80)}\`${folder && ` in ${clipped(folder, 80)}`}`;
 
+function testsOtherLanguage(step: Step, test: Found, tree: Tree): boolean {
+  const covered = [test.command, test.shown ?? ""].flatMap((one) => testedBy(one, "", tree));
+  const tested = testedBy(step.program, step.folder, tree);
+  return covered.length > 0 && tested.length > 0 && !tested.some((one) => covered.includes(one));
+}
+
+/** Whether a usual job on pushes or pull requests tests the folder in the command's language. */
+export const workflowsRunSuite = (tree: Tree, folder: string, test: Found): boolean =>
+  testJobsIn(tree).some(
+    (job) =>
+      !job.isSpecial && testsOf(job, folder).some((step) => !testsOtherLanguage(step, test, tree)),
+  );
+
 /** Names a test step for another language, or for another folder than the command's. */
 function uncoveredTests(tree: Tree, folder: string, main: TestJob, test: Found): string | null {
-  const covered = [test.command, test.shown ?? ""].flatMap((one) => testedBy(one, "", tree));
   const place = testsOf(main, folder)[0]?.folder ?? folder;
   const isConfined = place !== folder && test.command.startsWith(inFolder(place, ""));
   for (const job of new Set([main, ...testJobsIn(tree).filter((one) => !one.isSpecial)])) {
     const uncovered = testsOf(job, folder).find((step) => {
-      const tested = testedBy(step.program, step.folder, tree);
-      const isKnown = covered.length > 0 && tested.length > 0;
-      const isOther = isKnown && !tested.some((one) => covered.includes(one));
+      const isOther = testsOtherLanguage(step, test, tree);
       if (!isOther && !(isConfined && step.folder !== place)) return false;
       return job === main || shareTestedBy([step], tree, folder) >= largeShare;
     });

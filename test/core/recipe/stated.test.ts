@@ -211,6 +211,14 @@ describe("variables", () => {
     });
   });
 
+  it("are dropped if they make tests rewrite what they expect", () => {
+    const names = ["UPDATE_SNAPSHOTS", "INSTA_UPDATE", "TAP_SNAPSHOT", "REGENERATE", "BLESS"];
+    const env = { ...Object.fromEntries(names.map((name) => [name, 1])), TRYBUILD: "overwrite" };
+    expect(read(job(["pytest"], { env: { ...env, INSTANCE: "a" } })).env).toEqual({
+      INSTANCE: "a",
+    });
+  });
+
   it("are dropped if they are unknown, reserved or meant for a toolchain", () => {
     const env = { TOKEN: "${{ secrets.T }}", SHA: "a-${{ github.sha }}", KEPT: "1" };
     const reserved = {

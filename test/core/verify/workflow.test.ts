@@ -45,6 +45,26 @@ describe("candidates", () => {
     ]);
   });
 
+  it.each<[string, boolean]>([
+    ["cp ci/settings.py app/settings.py", false],
+    ["cp -f 'ci/settings.py' \"./app/settings.py\" || true", false],
+    ["cd ci && cp settings.py ../app", false],
+    ["cp -r ci/. app", false],
+    ["cp ci/*.py app/", false],
+    ["cp -t app ci/settings.py", false],
+    ["cp ci/settings.py $PWD/app/settings.py", false],
+    ["ln -sf ../ci/settings.py app/settings.py", false],
+    ["python3 manage.py migrate >app/settings.py", false],
+    ["cp ci/settings.py app/local.py", true],
+    ["cp ci/settings.py .", true],
+    ["cp ci/*.py /tmp", true],
+    ["python3 manage.py migrate 2>&1 >/dev/null", true],
+  ])("overwrite no tracked file: `%s` is taken: %s", (step, isTaken) => {
+    const files = { ...python, "ci/settings.py": "", "app/settings.py": "" };
+    const [first] = candidates(repository(job([step, "pytest"]), files));
+    expect(first).toEqual([isTaken ? step : null, pytest]);
+  });
+
   it("call a database's client only where there is a service", () => {
     const tree = repository(
       job(["createdb shop", "pytest"], { services: { db: { image: "postgres" } } }),
