@@ -111,6 +111,9 @@ export function openProjects(
         isRetried: true,
       });
       if (host.failure !== null) return no(host.failure);
+      // Tests may run after a failed install, so it must not hide that a service is missing.
+      const served = await serve(project, { isRetried: true, signal });
+      if (served.failure !== null) return no(served.failure);
       const [lines, warnings] = [
         [...host.lines, ...browser.lines],
         [...host.warnings, ...browser.warnings],
@@ -129,8 +132,6 @@ export function openProjects(
         );
         warnings.push(...result.value.warnings);
       }
-      const served = await serve(project, { isRetried: true, signal });
-      if (served.failure !== null) return no(served.failure);
       return ok({ lines: [...lines, ...served.lines], warnings });
     },
 
@@ -143,7 +144,7 @@ export function openProjects(
       const served = await serve(job.project, { isRetried: false, signal: job.signal });
       if (job.signal?.aborted) return aborted;
       if (host.failure?.lasting === false) return unavailable(host.failure.because);
-      if (served.failure?.lasting === false) return { kind: "unavailable", ...served.failure };
+      if (served.failure?.lasting === false) return unavailable(served.failure.because);
       const provisions: Partial<Provision>[] = [
         host.provision,
         served.provision,

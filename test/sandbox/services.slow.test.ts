@@ -82,7 +82,11 @@ describe.skipIf(!isolates)(`services${needsBubblewrap}`, { timeout: 120_000 }, (
   ])("are refused because %s, and jobs run without them", async (cause, services) => {
     const project = having(...services);
     expect(await sandbox.prepare?.(project)).toEqual(
-      no({ because: expect.stringMatching(`a service from ci.yml.*${cause}`), lasting: true }),
+      no({
+        because: expect.stringMatching(`a service from ci.yml.*${cause}`),
+        lasting: true,
+        unserved: services,
+      }),
     );
     expect(await printed(project, "ls -A /tmp; echo ran")).toBe("ran\n");
   });
@@ -168,7 +172,11 @@ describe.skipIf(!isolates)(`services${needsBubblewrap}`, { timeout: 120_000 }, (
       );
       const cause = /psql failed: .*"pg_x" is reserved.*Another service has its port 5432/su;
       expect(await sandbox.prepare?.(project)).toEqual(
-        no({ because: expect.stringMatching(cause), lasting: true }),
+        no({
+          because: expect.stringMatching(cause),
+          lasting: true,
+          unserved: project.recipe?.services?.slice(1),
+        }),
       );
       expect(await printed(project, psql("select 1"))).toBe("1\n");
     });

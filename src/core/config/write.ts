@@ -9,6 +9,7 @@ type Command = Found & {
   readonly build: Found | null;
   readonly script?: TestScript;
   readonly isBuildOnly?: true;
+  readonly isSlow?: true;
 };
 
 interface Worked {
@@ -35,7 +36,8 @@ const pinnedCharsMax = 200;
  */
 export function staysDetected(test: Command, detected: readonly Command[]): boolean {
   const { command, build, script, isBuildOnly } = test;
-  if (isBuildOnly) return true;
+  // A written command would not get the additional time.
+  if (isBuildOnly || test.isSlow) return true;
   const isLong = [command, build?.command ?? ""].some(({ length }) => length > pinnedCharsMax);
   return (
     (isLong || script !== undefined) &&

@@ -24,12 +24,12 @@ export interface TestCommand extends Found {
   readonly part?: {
     /** The size of the test files that fit into one job. */
     readonly charsMax: number;
-    /** A workflow has a step that runs tests. */
+    /** A workflow runs the suite on pushes or pull requests. */
     readonly isInWorkflows: boolean;
   };
   /** How long it took on the base, and was allowed to. Absent in the runs of earlier releases. */
   readonly time?: { readonly baseMs: number; readonly limitMs: number };
-  /** In the runs of earlier releases: it needed more than `limits.testSeconds`, and gets more. */
+  /** On the base it needed more than `limits.testSeconds`, and gets more. */
   readonly isSlow?: true;
 }
 

@@ -2,7 +2,7 @@
 import type { Result, Sha } from "../kernel.ts";
 import type { Library } from "../language/properties.ts";
 import type { InstallOptions } from "../project/tooling.ts";
-import type { Recipe } from "../recipe/recipe.ts";
+import type { Recipe, Service } from "../recipe/recipe.ts";
 import type { Change, Tree } from "../tree.ts";
 
 /** One verification: a tree, the command that judges it, and what it may use. */
@@ -74,6 +74,8 @@ export interface PrepareFailure {
   readonly lasting: boolean;
   /** The end of what the failed command printed. */
   readonly output?: string;
+  /** Those of the recipe's services that cannot be had, if they are the cause. */
+  readonly unserved?: readonly Service[];
 }
 
 /** What a sandbox needs of an AbortSignal, a type that core does not have. */

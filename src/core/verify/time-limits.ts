@@ -16,14 +16,18 @@ const testMsMin = 120_000;
 /** For an agent's shell, generators, measures, formatters and linters. */
 export const commandLimitMs = ({ testSeconds = 300 }: Limits): number => testSeconds * 1000;
 
+/** A detected suite that needs more than the written limit gets several times as long. */
+const writtenLimitMs = ({ testSeconds }: Limits, test?: TestCommand): number | undefined =>
+  testSeconds && testSeconds * 1000 * (test?.isSlow ? patience : 1);
+
 /** For the first run of a suite. One that cannot be run in parts has no other way, so gets more. */
-export const baseLimitMs = ({ testSeconds }: Limits, isDivisible: boolean): number =>
-  (testSeconds ?? (isDivisible ? 600 : 900)) * 1000;
+export const baseLimitMs = (limits: Limits, isDivisible: boolean, test?: TestCommand): number =>
+  writtenLimitMs(limits, test) ?? (isDivisible ? 600_000 : 900_000);
 
 /** For one run of the tests on a change. Runs of earlier releases did not measure their base. */
 export function testLimitMs(limits: Limits, test?: TestCommand): number {
   if (!test?.time) return commandLimitMs(limits) * (test?.isSlow ? patience : 1);
   if (test.part) return test.time.limitMs;
   const neededMs = Math.max(testMsMin, slowerMax * test.time.baseMs);
-  return Math.min(neededMs, (limits.testSeconds ?? Infinity) * 1000);
+  return Math.min(neededMs, writtenLimitMs(limits, test) ?? Infinity);
 }

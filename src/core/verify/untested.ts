@@ -1,8 +1,8 @@
 // Recognizes a repository without tests, and finds the checks that it has in their place.
 import { supported } from "../language/table.ts";
 import { inFolder, subtree } from "../project/folder.ts";
-import { hintsIn } from "../project/hints.ts";
 import type { Found } from "../project/tooling.ts";
+import { testJobsIn } from "../recipe/workflows.ts";
 import { isTestPath } from "../redflag/paths.ts";
 import { textAt, type Tree } from "../tree.ts";
 import { hasMainTests, makefile, type TestCommand, type TestSettings } from "./candidates.ts";
@@ -10,18 +10,6 @@ import type { Trial } from "./trial.ts";
 
 export const hasTestFiles = (tree: Tree): boolean =>
   [...tree.keys()].some((path) => isTestPath(path, tree));
-
-const testWord = /(?<=.)\btests?\b|\b(?:pytest|unittest|runtests|ctest|tox|nox|rspec|phpunit)\b/u;
-const runnerWord = /\b(?:jest|vitest|mocha|nextest)\b|\bmvnw? .*\bverify\b|gradlew? .*\bcheck\b/u;
-
-/** Whether a workflow has a step that plainly runs tests. */
-export const workflowsRunTests = (tree: Tree): boolean =>
-  hintsIn(tree).some(
-    ({ command, source }) =>
-      source.startsWith(".github/workflows/") &&
-      !/\binstall\b|^echo /u.test(command) &&
-      (testWord.test(command) || runnerWord.test(command)),
-  );
 
 const saysNoTests = /\bno tests? (?:specified|(?:files? |were )?found|ran)\b|\bRan 0 tests\b/iu;
 
@@ -36,7 +24,7 @@ export function lacksTests(tree: Tree, trials: readonly Trial[]): boolean {
     outcome.kind === "limit" ||
     (outcome.code !== 0 && !saysNoTests.test(outcome.output));
   if (hasTestFiles(tree) || hasMainTests(tree) || trials.some(mayHideTests)) return false;
-  return trials.length > 0 || !workflowsRunTests(tree);
+  return trials.length > 0 || testJobsIn(tree).length === 0;
 }
 
 /** The build, type check and linter, and candidates that passed without testing anything named. */

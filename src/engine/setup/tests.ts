@@ -21,6 +21,7 @@ import {
   type Bench,
   type Tried,
 } from "./check.ts";
+import { inspectStated, withNotes } from "./stated.ts";
 
 export interface SetupMeans {
   readonly known: KnownSetups;
@@ -60,9 +61,8 @@ export async function findTests(
     if (!project.recipe) return inspect(project, settings, sandbox, progress);
     return (await inspectWith(project.recipe, bench, progress)).result;
   }
-  const stated = statedRecipe(project.base.tree, settings);
   const isDecided = settings.recipe !== undefined || project.install.enabled === false;
-  if (!means || isDecided) return (await inspectWith(stated, bench, progress)).result;
+  if (!means || isDecided) return (await inspectStated(bench, progress)).result;
 
   const { paid, inVain, accepted, fresh } = await recall(bench, means);
   const earlier = accepted && (await tryEarlier(accepted, paid, bench, progress));
@@ -80,7 +80,7 @@ export async function findTests(
     if (holds) return { ...withFailure(earlier.result, setup), setup };
   }
 
-  const detected = await inspectWith(stated, bench, progress);
+  const detected = await inspectStated(bench, progress);
   const tried = earlier && isBetter(earlier, detected) ? earlier : detected;
   const shortfall = shortfallOf(tried, bench) ?? (tried === earlier ? outdated : null);
   if (shortfall === null || detected.result.kind === "unavailable") return detected.result;
@@ -101,7 +101,8 @@ export async function findTests(
     progress.settingUp?.(cause);
     const toBeat = tried.result.kind === "found" ? tried.result.findings : null;
     const outworn = accepted && tried === earlier ? proposalOf(accepted) : null;
-    const assignment = { shortfall: cause, recipe: stated, tried, toBeat, earlier: outworn };
+    const recipe = statedRecipe(project.base.tree, settings);
+    const assignment = { shortfall: cause, recipe, tried, toBeat, earlier: outworn };
     const own = await setUp(agent, bench, assignment, { ...fresh, ...(accepted && { accepted }) });
     means.known.keep(own.setup);
     return own;
@@ -198,12 +199,6 @@ async function setUp(
     accepted: { recipe, test, share, passed: counts.passed, isChosen, notes },
   };
   return { ...withNotes(found, notes), setup };
-}
-
-function withNotes(result: Inspection, notes: readonly string[]): Inspection {
-  if (result.kind !== "found") return result;
-  const warnings = [...notes, ...result.findings.warnings];
-  return { ...result, findings: { ...result.findings, warnings } };
 }
 
 /** Adds what the agent found out, and when one will try again. */

@@ -17,7 +17,12 @@ import {
 } from "../../core/verify/candidates.ts";
 import { withPlantedFault } from "../../core/verify/exit-code.ts";
 import { hasNoCode } from "../../core/verify/no-code.ts";
-import type { Prepared, Project, SandboxJob } from "../../core/verify/sandboxing.ts";
+import type {
+  Prepared,
+  PrepareFailure,
+  Project,
+  SandboxJob,
+} from "../../core/verify/sandboxing.ts";
 import { shortfallIn } from "../../core/verify/setup.ts";
 import {
   countsSoFar,
@@ -35,15 +40,12 @@ import { causeIn } from "../../core/verify/cause.ts";
 import { probeStyle, type Execute } from "../../core/style/tools.ts";
 import { charsIn, samplePart, suiteFilesIn } from "../../core/verify/part.ts";
 import { baseLimitMs, commandLimitMs, testLimitMs } from "../../core/verify/time-limits.ts";
-import {
-  checksOf,
-  hasTestFiles,
-  joinChecks,
-  lacksTests,
-  workflowsRunTests,
-} from "../../core/verify/untested.ts";
+import { checksOf, hasTestFiles, joinChecks, lacksTests } from "../../core/verify/untested.ts";
+import { workflowsRunSuite } from "../../core/verify/workflow.ts";
 import { withoutInstall } from "./project.ts";
 import type { TrialSandbox } from "./sandbox.ts";
+
+type Unserved = Pick<PrepareFailure, "unserved">;
 
 export type Inspection =
   /** In a repository without tests, `findings.test.isBuildOnly` is set. */
@@ -55,16 +57,16 @@ export type Inspection =
       readonly job: SandboxJob;
     }
   /** The install fails, or there are tests that no command runs; says why and what to do. */
-  | {
+  | ({
       readonly kind: "unusable";
       readonly because: string;
       /** Tests were still passing at the time limit, so they lack nothing but time. */
       readonly isSlow?: true;
-    }
+    } & Unserved)
   /** There is no code yet, and so no command; a starter can provide both. */
   | { readonly kind: "empty"; readonly because: string }
   /** A retry may help. */
-  | { readonly kind: "unavailable"; readonly because: string };
+  | ({ readonly kind: "unavailable"; readonly because: string } & Unserved);
 
 export interface Progress {
   prepared?(prepared: Prepared): void;
@@ -109,9 +111,11 @@ export async function inspect(
     const [result] = await Promise.all([tryAll(candidates, styled, search), styled]);
     return result;
   }
+  const { because, lasting, unserved } = prepared.error;
+  const failure = { kind: lasting ? "unusable" : "unavailable", because } as const;
+  if (unserved) return { ...failure, unserved };
   // The packages may serve only tools that the tests do not use. After a lasting failure, the
   // sandbox provides the installs that succeeded.
-  const { because, lasting } = prepared.error;
   const rest = { ...search, project: lasting ? project : withoutInstall(project) };
   const styled = await withStyle({ lines: [], warnings: [because] }, rest);
   const result = await tryAll(candidates.slice(0, 2), styled, rest);
@@ -119,7 +123,7 @@ export async function inspect(
   if (result.kind === "found" && !result.trial.test.isBuildOnly && suffices(result.trial)) {
     return lasting ? result : { ...result, findings: { ...result.findings, withoutInstall: true } };
   }
-  return { kind: lasting ? "unusable" : "unavailable", because };
+  return failure;
 }
 
 interface Search {
@@ -169,7 +173,7 @@ function jobOf(test: TestCommand, { project, settings }: Search): SandboxJob {
     setup: setupWith(settings.setup, test.build),
     limitMs: settings.isChildRun
       ? (test.time?.limitMs ?? testLimitMs(settings.limits, test))
-      : baseLimitMs(settings.limits, isDivisible),
+      : baseLimitMs(settings.limits, isDivisible, test),
   };
 }
 
@@ -181,6 +185,16 @@ async function tryCommand(test: TestCommand, search: Search): Promise<Trial | Fa
   if (outcome.kind !== "unavailable") return trialOf(test, outcome);
   const because = `the sandbox cannot load this repository: ${outcome.because}`;
   return outcome.lasting ? { kind: "unusable", because } : outcome;
+}
+
+/** A detected suite that was still passing tests at a written limit is run again with more time. */
+async function tryCandidate(test: TestCommand, search: Search): Promise<Trial | Failed> {
+  const { settings } = search;
+  const trial = await tryCommand(test, search);
+  if ("kind" in trial || settings.limits.testSeconds === undefined) return trial;
+  const isFinal = test.command === settings.test || settings.isChildRun || test.isSlow || test.part;
+  if (isFinal || !isCutShort(trial.outcome)) return trial;
+  return tryCommand({ ...test, isSlow: true }, search);
 }
 
 const isTimedOut = ({ outcome }: Trial): boolean =>
@@ -212,7 +226,7 @@ async function tryInTurn(candidates: readonly TestCommand[], search: Search) {
     const isSettled = trials.some((one) => works(one) && (isGreen(one) || one === trials.at(-1)));
     if (isVerbose ? isSettled : !isWorthTrying(test, trials, search.settings)) continue;
     if (test.isSecondary && hasMainSuite(trials, search)) continue;
-    const trial = await tryCommand(test, search);
+    const trial = await tryCandidate(test, search);
     if ("kind" in trial) return trial;
     trials.push(trial);
     search.progress.tried?.(trial);
@@ -246,7 +260,10 @@ async function tryPart(whole: Trial, search: Search): Promise<Trial | Failed | n
   // A complete report means that the tests were over, and something else kept the process alive.
   if (deletions.length === 0 || whole.report.complete) return null;
   if (whole.test.part || settings.isChildRun) return null;
-  const part = { charsMax: 0, isInWorkflows: workflowsRunTests(tree) };
+  const part = {
+    charsMax: 0,
+    isInWorkflows: workflowsRunSuite(tree, project.folder ?? "", whole.test),
+  };
   const trial = await tryCommand({ ...whole.test, part }, search);
   if ("kind" in trial) return trial;
   if (!works(trial)) return null;
@@ -357,6 +374,11 @@ function hasMainSuite(trials: readonly Trial[], { project, settings }: Search): 
     );
 }
 
+export function isWorthRepeating(trial: Trial): boolean {
+  const { passed, failed } = trial.counts;
+  return !works(trial) || trial.outcome.ms <= repeatMsMax || 10 * failed >= passed;
+}
+
 function isWorthTrying(
   next: TestCommand,
   trials: readonly Trial[],
@@ -366,8 +388,7 @@ function isWorthTrying(
   if (last === undefined) return true;
   // A red test may have ended the command early, or lack a build step: one more is tried.
   if (isGreen(last) || trials.slice(0, -1).some(works)) return false;
-  const { passed, failed } = last.counts;
-  if (works(last) && last.outcome.ms > repeatMsMax && 10 * failed < passed) return false;
+  if (!isWorthRepeating(last)) return false;
   if (trials.filter(({ outcome }) => outcome.kind === "limit").length >= limitsMax) return false;
   // The same command is repeated only with a build step, which may fix an error or produce tests.
   const same = trials.find(({ test }) => test.command === next.command);

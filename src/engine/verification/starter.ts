@@ -1,13 +1,12 @@
 // Tries a starter's test command on a new project, before it verifies any other unit.
 import { no, ok, type Result } from "../../core/kernel.ts";
 import type { Starter } from "../../core/project/starter.ts";
-import { statedRecipe } from "../../core/recipe/stated.ts";
 import type { TestSettings } from "../../core/verify/candidates.ts";
 import { controlTree } from "../../core/verify/control.ts";
 import type { Project } from "../../core/verify/sandboxing.ts";
 import { shown, trialOf, type Findings } from "../../core/verify/trial.ts";
 import { OutsideError } from "../ports.ts";
-import { inspect } from "./inspect.ts";
+import { inspectStated } from "../setup/stated.ts";
 import { ran, type TrialSandbox } from "./sandbox.ts";
 
 /**
@@ -22,18 +21,17 @@ export async function tryStarter(
   sandbox: TrialSandbox,
 ): Promise<Result<Findings, string>> {
   const test = { ...starter.test, source: `the ${starter.id} starter`, build: null };
-  const recipe = statedRecipe(project.base.tree, settings);
-  const result = await inspect(
-    { ...project, recipe },
-    { ...settings, inheritedTest: test },
+  const { result } = await inspectStated({
+    project,
+    settings: { ...settings, inheritedTest: test },
     sandbox,
-  );
+  });
   if (result.kind === "unavailable") throw new OutsideError(result.because, { outcome: "none" });
   if (result.kind !== "found") return no(result.because);
   const { findings, job } = result;
   const control = await sandbox.run({ ...job, tree: controlTree(job.tree) ?? job.tree });
   const { counts } = trialOf(test, ran(control));
   return findings.counts.passed > 0 && counts.failed > findings.counts.failed
-    ? ok({ ...findings, recipe })
+    ? ok(findings)
     : no(`\`${shown(test)}\` does not report passing and failing tests in the new project`);
 }

@@ -239,6 +239,7 @@ export function openServices(workshop: Workshop, settings: InstallSettings) {
     const failure = {
       because: failed.map(({ because }) => because).join(" "),
       lasting: failed.every(({ lasting }) => lasting),
+      unserved: services.filter((_, index) => !results[index]?.ok),
     };
     return {
       provision: provisionOf(ready),

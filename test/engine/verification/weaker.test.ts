@@ -78,6 +78,36 @@ describe("a suite that runs into its limit", () => {
     expect([again.test?.part, again.jobs.map(isWhole)]).toEqual([test?.part, [false]]);
   });
 
+  it.each([
+    ["pull_request", "test", "npm test", true],
+    ["pull_request", "test", "ruff check src tests", false],
+    ["schedule", "test", "npm test", false],
+    ["push", "e2e", "npm run test:e2e", false],
+    ["push", "test", "pytest", false],
+  ])("is left to CI if on %s the job %s runs `%s`: %s", async (on, id, run, isInWorkflows) => {
+    const ci = JSON.stringify({ on, jobs: { [id]: { steps: [{ run }] } } });
+    const slow = (job: SandboxJob) => (isWhole(job) ? late(job) : ended(passing));
+    const { test } = await inspected({ ...files, ".github/workflows/ci.yml": ci }, slow);
+    expect(test?.part).toMatchObject({ isInWorkflows });
+  });
+
+  it("gets three times a written limit if it was detected and its tests were passing", async () => {
+    const limits = { ...defaultConfig.limits, testSeconds: 300 };
+    const needs400 = (job: SandboxJob) =>
+      job.limitMs < 400_000 ? { ...late(job), output: "ok 1 - a\n" } : ended(passing, 0, 400_000);
+    const single = { ...scripts({ test: "node --test" }), "a.test.js": "" };
+    const { test } = await inspected(single, needs400, { limits });
+    expect(test?.time).toEqual({ baseMs: 400_000, limitMs: 900_000 });
+    expect(testLimitMs(limits, test ?? undefined)).toBe(900_000);
+    for (const [outcomeOf, own] of [
+      [late, null],
+      [needs400, "check"],
+    ] as const) {
+      const { jobs } = await inspected(single, outcomeOf, { limits, test: own });
+      expect(jobs.map(({ limitMs }) => limitMs)).toEqual([300_000]);
+    }
+  });
+
   it("is refused for that, and tried in no other spelling, if a part hangs too", async () => {
     const { result, jobs } = await inspected(files, late);
     expect(new Set(jobs.map(({ command }) => command)).size).toBe(1);
