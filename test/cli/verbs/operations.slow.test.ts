@@ -11,9 +11,22 @@ import { completion, saying } from "../../models/questions.ts";
 import { leaked, random, statelessToken } from "../../secrets.ts";
 import { until } from "../../until.ts";
 import { quorum } from "../quorum.ts";
-import { listening, name, stage, started, statusOf, tearDown, workflow } from "./app.ts";
+import {
+  listening,
+  name,
+  stage as bareStage,
+  started,
+  statusOf,
+  tearDown,
+  workflow,
+} from "./app.ts";
 
 afterEach(tearDown);
+
+/** With a recipe of its own, a repository's first question to the model is about the issue. */
+const settings = { ".github/quorum.yml": "recipe: {}\n" };
+const stage = (files: Readonly<Record<string, string>> = {}) =>
+  bareStage({ ...settings, ...files });
 
 type Reply = (request: IncomingMessage) => readonly [status: number, body: unknown];
 
@@ -36,7 +49,7 @@ async function neighbour({ admin }: Forge): Promise<number> {
   await admin.createUser("ann");
   await admin.createRepository({ owner: "ann", name: "other", defaultBranch: "main" });
   const files = { "src/a.js": "export const ofAnn = 1;\n", ".github/workflows/t.yml": workflow };
-  await admin.pushDirectory("ann/other", files, "One");
+  await admin.pushDirectory("ann/other", { ...settings, ...files }, "One");
   await admin.install("quorum", ["ann/other"]);
   return await admin.createIssue("ann/other", "ann", { title: "Add c", body: "Export c = 3." });
 }

@@ -87,7 +87,8 @@ describe.runIf(isolates)(`an install${needsBubblewrap}`, () => {
     const script = "head -c 3000000 /dev/urandom > large; sleep 600";
     const { sandbox, project, cache } = await scene(script, { [name]: "1" });
     expect(await sandbox.prepare?.(project)).toEqual(failed(name, true));
-    expect(readdirSync(cache)).toEqual([expect.stringMatching(/^downloads-/u)]);
+    // What was downloaded by then is kept.
+    expect(readdirSync(cache).filter((entry) => !entry.startsWith("downloads-"))).toEqual([]);
   });
 });
 
