@@ -2,7 +2,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { corePackages, objection, ownPackages, roomOf } from "./tidy/rooms.ts";
+import { corePackages } from "../src/github/takeover/try-out.ts";
+import { objection, ownPackages, roomOf } from "./tidy/rooms.ts";
 import {
   circle,
   isNode,

@@ -26,15 +26,6 @@ export const edges = [
   "monitoring",
 ] as const;
 
-/** Packages that core may import. */
-export const corePackages = [
-  "zod",
-  "yaml",
-  "smol-toml",
-  "@noble/hashes",
-  "@actions/expressions",
-] as const;
-
 /** Packages that belong to one edge; entries may wire them. */
 export const ownPackages: readonly (readonly [name: RegExp, edge: string])[] = [
   [/^(openai|@anthropic-ai\/sdk|@pydantic\/genai-prices)(\/|$)/, "models"],

@@ -47,7 +47,7 @@ async function inOneJob(sandbox: Sandbox, runs: readonly Events[]): Promise<(str
 const program = packageFile("src/github/takeover/try-out-program.ts");
 const extension = extname(program);
 /** All that core may import. */
-const packages = ["zod", "yaml", "smol-toml", "@noble/hashes"];
+export const corePackages = ["zod", "yaml", "smol-toml", "@noble/hashes", "@actions/expressions"];
 
 /** The runs, and as much of Quorum as folds them. */
 async function treeWith(runs: string): Promise<Tree> {
@@ -64,7 +64,7 @@ async function treeWith(runs: string): Promise<Tree> {
   put("runs", runs);
   put("package.json", '{"type":"module"}');
   await copy(join(program, "../../.."), `{core,engine,github/takeover}/**/*${extension}`, "src");
-  for (const name of packages) {
+  for (const name of corePackages) {
     const folder = dirname(findPackageJSON(name, program) ?? "");
     await copy(folder, "**/*.{js,json}", `node_modules/${name}`);
   }
