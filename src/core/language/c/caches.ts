@@ -7,7 +7,7 @@ import type { BuildCache } from "../caches.ts";
 const ownRules =
   /\b(?:ExternalProject_Add|add_custom_command|try_compile|try_run|EXISTS\s+\S*BINARY_DIR)\b/iu;
 const plainBuild =
-  /^cmake (?:-S ?\. )?-B ?([\w-]+)(?: -D[\w=.:-]+)* && cmake --build \1(?: (?:-j|--parallel) ?\d*)?$/u;
+  /^cmake (?:-S ?\. )?-B ?([\w-]+)(?: -D[\w=.:-]+)* && cmake --build \1(?: -j ?\d*)?$/u;
 
 export function caches(tree: Tree): readonly BuildCache[] {
   const hasOwnRules = [...tree.keys()].some(
