@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { extname, join } from "node:path";
 import { assert, no, ok, type Result } from "../../core/kernel.ts";
 import type { Service } from "../../core/recipe/recipe.ts";
+import { servicesMax } from "../../core/recipe/schema.ts";
 import type { JobSignal, PrepareFailure, Project } from "../../core/verify/sandboxing.ts";
 import { packageFile } from "../../package.ts";
 import { insideNode } from "../command.ts";
@@ -42,7 +43,6 @@ interface Planned {
 const inside = "/opt/services";
 const controlSource = packageFile("src/sandbox/services/control.ts");
 const controlName = `control.m${extname(controlSource).slice(1)}`;
-const servicesMax = 8;
 const startLimitMs = 2 * 60_000;
 const prepareLimitMs = 5 * 60_000;
 const failuresMax = 1000;
