@@ -59,8 +59,9 @@ export function openTiming(now: () => number = () => performance.now()) {
 
 /** The test command, and the repository's test script where that does more. */
 export function testCommands(run: Run): readonly (string | null)[] {
-  const { whole, steps = [] } = run.findings?.test.script ?? {};
-  return [commandsOf(run).test, whole?.command ?? null, ...steps.map(({ command }) => command)];
+  const { whole, steps = [], builds } = run.findings?.test.script ?? {};
+  const others = [whole, ...steps, builds?.whole, ...(builds?.steps ?? [])];
+  return [commandsOf(run).test, ...others.map((one) => one?.command ?? null)];
 }
 
 /** The time during which at least one of the spans lasted. */

@@ -96,4 +96,24 @@ export interface TestScript {
   readonly whole: Found | null;
   /** Its commands other than test runners and their build. */
   readonly steps: readonly Found[];
+  /** Where the tests' build leaves workspaces out: the build of all, and that of each of those. */
+  readonly builds?: {
+    readonly whole: Found;
+    readonly steps: readonly (Found & { readonly folder: string })[];
+  };
+}
+
+/** Passes each of a script's commands through a function. */
+export function mapScript(script: TestScript, change: (found: Found) => Found): TestScript {
+  const { whole, steps, builds } = script;
+  return {
+    whole: whole && change(whole),
+    steps: steps.map(change),
+    ...(builds && {
+      builds: {
+        whole: change(builds.whole),
+        steps: builds.steps.map((step) => ({ ...change(step), folder: step.folder })),
+      },
+    }),
+  };
 }

@@ -3,7 +3,7 @@ import type { Config } from "../config/config.ts";
 import { languageOf, supportAt, supported, supportOf, type Language } from "../language/table.ts";
 import { inFolder, subtree } from "../project/folder.ts";
 import { hintsIn } from "../project/hints.ts";
-import type { Found, TestCandidate, TestScript } from "../project/tooling.ts";
+import { type Found, mapScript, type TestCandidate, type TestScript } from "../project/tooling.ts";
 import type { RecipeSettings } from "../recipe/stated.ts";
 import type { ChosenProject } from "../target/project.ts";
 import { isTestPath } from "../redflag/paths.ts";
@@ -96,16 +96,19 @@ export function testCandidates(tree: Tree, settings: TestSettings): readonly Tes
   const workflow = workflowCommands(tree, settings);
   // The first may build only what the detected tests need, which the configured ones can exceed.
   const built = setup === null ? main.filter((one) => one.build) : [];
-  const [first = null, ...fuller] = built.flatMap((one) =>
-    one.command === built[0]?.command ? [one.build] : [],
-  );
+  const [first = { build: null }, ...fuller] = built
+    .filter(({ command }) => command === built[0]?.command)
+    .map(({ build, script: { builds } = {} }): Building => ({
+      build,
+      ...(builds && { script: { whole: null, steps: [], builds } }),
+    }));
   const builds = [
-    ...[first, ...fuller].map((build) => afterPreparation(workflow?.preparation ?? null, build)),
-    ...(workflow?.isUsual === false ? [workflow.build] : []),
+    ...[first, ...fuller].map((one) => withPreparation(workflow?.preparation ?? null, one)),
+    ...(workflow?.isUsual === false ? [{ build: workflow.build }] : []),
   ];
   const all = [
     ...own,
-    ...builds.flatMap((build) => own.map((one) => ({ ...one, build }))),
+    ...builds.flatMap((build) => own.map((one) => ({ ...one, ...build }))),
     ...(testSource ? [] : withWorkflow(detected, workflow, tree, project?.path ?? "")),
   ];
   const keys = all.map((one) => JSON.stringify([one.command, one.build?.command]));
@@ -124,10 +127,7 @@ function withWorkflow(
 ): readonly TestCommand[] {
   if (workflow === null) return detected;
   const { preparation, test, isUsual } = workflow;
-  const prepared = (one: TestCommand) => ({
-    ...one,
-    build: afterPreparation(preparation, one.build),
-  });
+  const prepared = (one: TestCommand) => ({ ...one, ...withPreparation(preparation, one) });
   const inner = workflow.folder === folder ? [] : detectedIn(tree, workflow.folder, null).main;
   const all = [...detected, ...inner];
   const others = all.findIndex(({ command }) => command !== all[0]?.command);
@@ -141,6 +141,21 @@ function withWorkflow(
     ...first,
     ...all.map(prepared),
   ];
+}
+
+type Building = Pick<TestCommand, "build" | "script">;
+
+/** A step of the script that lacked the preparation would fail on the base, and so never count. */
+function withPreparation(preparation: Found | null, { build, script }: Building): Building {
+  const prepare = (step: Found): Found => ({
+    ...step,
+    command: afterPreparation(preparation, step)?.command ?? step.command,
+    shown: step.shown ?? step.command,
+  });
+  return {
+    build: afterPreparation(preparation, build),
+    ...(script && { script: preparation ? mapScript(script, prepare) : script }),
+  };
 }
 
 function afterPreparation(preparation: Found | null, build: Found | null): Found | null {
@@ -173,9 +188,7 @@ function placed(test: TestCommand, folder: string): TestCommand {
     ...test,
     ...moved(test),
     build: build && moved(build),
-    ...(script && {
-      script: { whole: script.whole && moved(script.whole), steps: script.steps.map(moved) },
-    }),
+    ...(script && { script: mapScript(script, moved) }),
   };
 }
 

@@ -25,6 +25,15 @@ describe("candidates", () => {
     expect(candidates(repository(job(steps)))).toEqual([[null, pytest]]);
   });
 
+  it("prepare the whole test script like the tests", () => {
+    const files = { "package.json": JSON.stringify({ scripts: { test: "ava && tsd" } }) };
+    const tree = repository(job(["cp .env.example .env", "npm test"]), files);
+    expect(testCandidates(tree, defaultConfig)[0]?.script?.whole).toMatchObject({
+      command: "cp .env.example .env && (npm test\n)",
+      shown: "npm test",
+    });
+  });
+
   it("get the simple steps before the tests, and are then tried without them", () => {
     const steps = [
       "uv sync && mkdir data # for uploads",

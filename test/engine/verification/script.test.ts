@@ -51,6 +51,45 @@ it.each<[string[], string[], string]>([
   });
 });
 
+const member = (name: string, scripts: object, ...uses: readonly string[]) => ({
+  [`p/${name}/package.json`]: JSON.stringify({
+    name,
+    main: "dist/index.js",
+    scripts: { build: "tsc", ...scripts },
+    dependencies: Object.fromEntries(uses.map((one) => [one, "*"])),
+  }),
+});
+const monorepo = {
+  "package.json": JSON.stringify({ workspaces: ["p/*"] }),
+  ...member("app", { test: "ava" }, "lib"),
+  ...member("docs", {}),
+  ...member("lib", {}),
+  ...member("site", {}, "lib"),
+};
+
+it.each<[string, string | null, string[], string, string]>([
+  ["fails in the whole build", null, [], "site", "`npm run build --workspaces --if-present` pa"],
+  ["fails beside a configured command", "ava", [], "site", "--if-present` passes on the base"],
+  ["fails although another was broken", null, ["docs"], "site", "`npm run build in p/lib, p/site`"],
+  ["passes if it was broken before", null, ["site"], "site", "1 named test"],
+])("a change that breaks a workspace without tests %s", async (_, test, before, broken, text) => {
+  const files = Object.fromEntries(before.map((name) => [`p/${name}/error.ts`, ""]));
+  const old = treeOf({ ...monorepo, ...files });
+  const changed = treeOf({ ...monorepo, ...files, [`p/${broken}/error.ts`]: "new" });
+  const found = testCandidates(old, { ...defaultConfig, test }).find(({ build }) => build);
+  expect(found?.build?.shown).toBe("npm run build in p/lib");
+  const run = async (command: string, of: Tree) => {
+    const errors = [...of.keys()].filter((path) => path.endsWith("/error.ts"));
+    const isBuilt = (path: string) =>
+      command.includes("--workspaces") || command.includes(path.replace("error.ts", ""));
+    return ended("why", errors.some(isBuilt) ? 1 : 0);
+  };
+  const tests = async () => ended("ok 1 - a\n1..1\n# duration_ms 1\n");
+  const script = found?.script && { ...found.script, run };
+  const { because } = await judge({ ...change, base: old, tree: changed, script }, tests);
+  expect(because).toContain(text);
+});
+
 it("written settings do not pin a command that leaves out part of the script", () => {
   const test = detected("ava && tsd");
   expect([staysDetected(test, [test]), staysDetected(test, [])]).toEqual([true, false]);

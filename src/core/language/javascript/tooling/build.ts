@@ -37,22 +37,33 @@ function buildAll({ program, isBerry }: Manager): string {
 }
 
 /**
- * Builds only the workspaces that tests can reach, each after its dependencies.
+ * The build of only the workspaces that tests can reach, and the build of each other one.
  * @returns null if that leaves out none, or if the repository's build does anything else.
  */
-export function neededBuildOf(tree: Tree, workspace: Workspace, manager: Manager): Found | null {
+export function neededBuildOf(tree: Tree, workspace: Workspace, manager: Manager) {
   const { root, members } = workspace;
   const buildable = members.filter(({ scripts }) => scripts.has("build"));
-  const needed = reachedByTests(tree, workspace).filter((one) => buildable.includes(one));
+  const withDependencies = (some: readonly Package[]) =>
+    inBuildOrder(some, members).filter((one) => buildable.includes(one));
+  const needed = withDependencies(usedByTests(tree, workspace));
   const own = buildScripts.find((name) => root.scripts.has(name));
   const isPlain = own === undefined || buildsEach.test(root.scripts.get(own) ?? "");
   if (!isPlain || root.scripts.has("prebuild") || root.scripts.has("postbuild")) return null;
   if (needed.length === 0 || needed.length === buildable.length) return null;
   const run = `${manager.program} run build`;
+  const buildIn = (some: readonly Package[], source: string): Found => ({
+    command: some.map(({ folder }) => `(cd ${shellWord(`./${folder}`)} && ${run})`).join(" && "),
+    shown: `${run} in ${some.map(({ folder }) => folder.slice(0, -1)).join(", ")}`,
+    source,
+  });
   return {
-    command: needed.map(({ folder }) => `(cd ${shellWord(`./${folder}`)} && ${run})`).join(" && "),
-    shown: `${run} in ${needed.map(({ folder }) => folder.slice(0, -1)).join(", ")}`,
-    source: "the build scripts of the workspaces that tests use",
+    build: buildIn(needed, "the build scripts of the workspaces that tests use"),
+    others: buildable
+      .filter((one) => !needed.includes(one))
+      .map((one) => ({
+        ...buildIn(withDependencies([one]), "the build scripts of the workspaces"),
+        folder: one.folder,
+      })),
   };
 }
 
@@ -64,8 +75,8 @@ const buildsEach = new RegExp(
 const outputFolders = ["dist/", "build/", "out/", "cjs/", "esm/"];
 const ownOutput = /["'/](?:dist|build|out|cjs|esm|bin)["'/]|\.\.\/lib\b|["']\.\.[./]*["']/u;
 
-/** The workspaces whose output a test may read, each after those that it depends on. */
-function reachedByTests(tree: Tree, { root, members }: Workspace): readonly Package[] {
+/** The workspaces whose output a test may read. */
+function usedByTests(tree: Tree, { root, members }: Workspace): readonly Package[] {
   const paths = [...tree.keys()];
   const tests = paths.filter((path) => /\.[cm]?[jt]sx?$/u.test(path) && testFile.test(path));
   const textsIn = (folder: string): string =>
@@ -78,20 +89,26 @@ function reachedByTests(tree: Tree, { root, members }: Workspace): readonly Pack
     ownOutput.test(textsIn(folder)) ||
     // Without its build, tests would pass on the committed output whatever a change does.
     [...outputFolders, "lib/"].some((one) => paths.some((path) => path.startsWith(folder + one)));
-  const dependenciesOf = ({ dependencies }: Package) =>
-    members.filter(({ name }) => dependencies.includes(name));
+  const tested = members.filter(
+    ({ scripts, folder }) => scripts.has("test") || tests.some((path) => path.startsWith(folder)),
+  );
+  return [...[root, ...tested].flatMap((one) => usedBy(one, members)), ...members.filter(isRead)];
+}
+
+const usedBy = ({ dependencies }: Package, members: readonly Package[]) =>
+  members.filter(({ name }) => dependencies.includes(name));
+
+/** These workspaces and all that they depend on, each after its dependencies. */
+function inBuildOrder(wanted: readonly Package[], members: readonly Package[]): readonly Package[] {
   const seen = new Set<Package>();
   const ordered: Package[] = [];
   function add(member: Package): void {
     if (seen.has(member)) return;
     seen.add(member);
-    dependenciesOf(member).forEach(add);
+    usedBy(member, members).forEach(add);
     ordered.push(member);
   }
-  const tested = members.filter(
-    ({ scripts, folder }) => scripts.has("test") || tests.some((path) => path.startsWith(folder)),
-  );
-  [...[root, ...tested].flatMap(dependenciesOf), ...members.filter(isRead)].forEach(add);
+  wanted.forEach(add);
   return ordered;
 }
 

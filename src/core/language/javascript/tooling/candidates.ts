@@ -1,6 +1,11 @@
 // The commands that may run a package's tests, best first.
 import { shellWord } from "../../../project/read.ts";
-import type { Found, TestCandidate, TestScript } from "../../../project/tooling.ts";
+import {
+  type Found,
+  mapScript,
+  type TestCandidate,
+  type TestScript,
+} from "../../../project/tooling.ts";
 import type { Tree } from "../../../tree.ts";
 import { buildOf, neededBuildOf, needsBuild } from "./build.ts";
 import { commitsPackages, installs } from "./install.ts";
@@ -37,7 +42,9 @@ export function testCandidates(tree: Tree, hints: readonly Found[]): readonly Te
   const build = buildOf(tree, workspace, manager);
   const needed = build && neededBuildOf(tree, workspace, manager);
   const builds =
-    build !== null && needsBuild(tree, workspace) ? [needed ?? build, build, null] : [null, build];
+    build !== null && needsBuild(tree, workspace)
+      ? [needed?.build ?? build, build, null]
+      : [null, build];
   const all = [...own, ...others.slice(0, 2), ...hinted.slice(0, 2)].flatMap((one) =>
     one.build === null ? builds.map((step) => ({ ...one, build: step })) : [one],
   );
@@ -45,16 +52,19 @@ export function testCandidates(tree: Tree, hints: readonly Found[]): readonly Te
   const distinct = all.filter((_, i) => keys.indexOf(keys[i] ?? "") === i);
   const placed = <T extends Found>(one: T): T => (commitsPackages(tree) ? onPath(one) : one);
   return distinct.map((one) => {
-    const script = scriptBeside(
+    const beside = scriptBeside(
       one,
       builds.includes(one.build) ? one.build : null,
       workspace,
       manager,
     );
+    const rest = build && needed?.build === one.build && { whole: build, steps: needed.others };
+    const script = rest ? { whole: null, steps: [], ...beside, builds: rest } : beside;
     return {
       ...placed(one),
       build: one.build && placed(one.build),
-      ...(script && { script: { ...script, steps: script.steps.map(placed) } }),
+      // The package manager finds the programs of the whole script.
+      ...(script && { script: { ...mapScript(script, placed), whole: script.whole } }),
     };
   });
 }
