@@ -103,7 +103,8 @@ describe("npm start", () => {
   it(
     "buys and pushes nothing where only CI would run the code and the operator did not allow it",
     async () => {
-      const { forge, issue, model, env } = await stage();
+      // Without a recipe, a setup agent would look for a way to run the tests.
+      const { forge, issue, model, env } = await stage({ ".github/quorum.yml": "recipe: {}\n" });
       const app = started({ ...env, QUORUM_PUSH_UNVERIFIED: "" });
       await app.listens;
       await forge.admin.labelIssue(name, "octo", issue, "quorum");
