@@ -111,7 +111,7 @@ describe("npm start", () => {
       const said = async () =>
         (await forge.admin.comments(name, issue)).join("\n").replaceAll("\\", "");
       await expect.poll(said, { timeout: 60_000 }).toContain("QUORUM_PUSH_UNVERIFIED=1");
-      expect(await said()).toContain("Set `test:` in .github/quorum.yml");
+      expect(await said()).toContain("`test:` in .github/quorum.yml");
       app.child.kill("SIGTERM");
       expect(await app.ended).toBe(0);
       expect(model.calls.received).toBe(0);
