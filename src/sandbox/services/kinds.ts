@@ -2,7 +2,7 @@
 // images, so a service's values mean here what they mean there.
 import { existsSync, readFileSync } from "node:fs";
 import type { Service } from "../../core/recipe/recipe.ts";
-import type { Server, Step } from "./control.ts";
+import type { Server, Step } from "./server.ts";
 
 /** One service, and its paths inside the sandbox. */
 interface Site {

@@ -16,7 +16,7 @@ import type { InstallSettings } from "../install/settings.ts";
 import { sharedWork } from "../install/shared-work.ts";
 import { combined, type Provision, type Workshop } from "../provision.ts";
 import { archOf } from "../syscalls.ts";
-import type { Server } from "./control.ts";
+import type { Server } from "./server.ts";
 import { kinds, mysqlSocket } from "./kinds.ts";
 import { assemblePreload } from "./preload.ts";
 import { openStagedFiles, type StagedFiles } from "./staged-files.ts";
