@@ -14,7 +14,8 @@ import { languagesIn } from "../../src/core/verify/candidates.ts";
 import { readReport } from "../../src/core/verify/report.ts";
 import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
 import { countsText, namesWith, shown } from "../../src/core/verify/trial.ts";
-import { inspect, type Inspection, type Progress } from "../../src/engine/verification/inspect.ts";
+import { findTests } from "../../src/engine/setup/tests.ts";
+import type { Inspection, Progress } from "../../src/engine/verification/inspect.ts";
 import type { Tests } from "../../src/engine/verification/attempt.ts";
 import { judge } from "../../src/engine/verification/judge.ts";
 import type { ScriptCheck } from "../../src/engine/verification/script.ts";
@@ -141,7 +142,9 @@ async function cellsOf(folder: string): Promise<readonly string[]> {
   const sandbox = await openLocalSandbox(provisionsOf(checkout));
   try {
     const commit = checkout.head.slice(0, 7);
-    const found = await inspect(project, settingsOf(checkout), sandbox, progress);
+    const bench = { project, settings: settingsOf(checkout), sandbox };
+    const found = await findTests(bench, progress, { known: { read: async () => [], keep() {} } });
+    if (found.shortfall) return [commit, `needs a setup agent: ${found.shortfall}`];
     if (found.kind !== "found") return [commit, found.because];
     const { test, counts, report } = found.trial;
     found.findings.warnings.forEach((line) => console.error(line));
