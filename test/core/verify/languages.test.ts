@@ -193,6 +193,14 @@ describe("real output is read as named tests", () => {
     const whole = text.endsWith("; ") ? `${text}0 filtered out; finished in 0.00s\n` : text;
     expect(readReport(whole)).toEqual({ runner, tests: new Map(), complete: true });
   });
+
+  it("finds Django's first test in the unfinished line of its last migration", () => {
+    const text =
+      "  Applying sessions.0001_initial...test_a (shop.tests.Cart.test_a) ... ok\n\n" +
+      `${"-".repeat(70)}\nRan 1 test in 0.1s\n\nOK\n OK\n`;
+    const { tests, complete } = readReport(text);
+    expect([[...tests.values()], complete]).toEqual([["passed"], true]);
+  });
 });
 
 /** Outputs, their test lines, and the last line that each cannot do without, where there is one. */

@@ -16,8 +16,8 @@ const verdict = /^(?:OK|FAILED|NO TESTS RAN)(?: \((.*)\))?$/u;
 /** Above each failure, and above the sums where there is none. */
 const rule = /^(?:={70}|-{70})$/u;
 const begun = /^([\w.]+) \(([\w.]+)\)(?: \.\.\. |$)/u;
-/** Where a test gets no result of its own, the next one begins in its line. */
-const within = /(?<= \.\.\. )(?=[\w.]+ \([\w.]+\)(?: \.\.\. |$))/u;
+/** A test begins in the line of one without a result of its own, or of Django's last migration. */
+const within = /(?<= \.\.\. |\w\.\.\.)(?=[\w.]+ \([\w.]+\)(?: \.\.\. |$))/u;
 const results = "ok|FAIL|ERROR|expected failure|unexpected success|skipped ['\"].*['\"]";
 const result = new RegExp(`(?:${results})$`, "u");
 const subtest = /^ {2}\S.* \.\.\. skipped ['"]/u;
