@@ -208,8 +208,10 @@ async function runTests(examination: Examination, sandbox: Sandbox, means: Setup
   const installing = "installing dependencies (once)";
   screen.doing(settings.provers ? "running the prover" : installing);
   const progress: Parameters<typeof findVerifiers>[3] = {
-    settingUp: (why) =>
-      screen.show({ name: "setup agent", text: `is asked, because ${flat(why, 300)}` }),
+    settingUp(why) {
+      screen.show({ name: "setup agent", text: `is asked, because ${flat(why, 300)}` });
+      screen.doing("waiting for the model");
+    },
     proving(lines) {
       screen.show(...lines.map(rowOf));
       screen.doing(installing);
