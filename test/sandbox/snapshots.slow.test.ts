@@ -159,6 +159,13 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
     expect(online).toBe(`${built}kept\n`);
   });
 
+  it("is made by the next offline command if an online one finds its workspace gone", async () => {
+    const { printed } = repository(sources, "echo proxy=$HTTPS_PROXY >made");
+    const workspace = { name: "lost" };
+    expect(await printed("ls", {}, { workspace, registries: [] })).toBe("src\n");
+    expect(await printed("cat made", {}, { workspace })).toBe("proxy=\n");
+  });
+
   describe("with a slow build on demand", () => {
     const { run, printed } = repository(sources, `sleep 1; ${copying}; echo built`);
     const [edit, onDemand] = [{ "src/a.js": "new\n" }, { buildsOnDemand: true }];

@@ -266,7 +266,7 @@ function openShell({ agent, bench, assignment, memory }: Work): Shell {
         workspace: { name, start },
       };
       const online = /^\s*online\s+([^]+)/u.exec(text)?.[1];
-      // The build of a new workspace must run as it does before the tests, so never online.
+      // Only an offline job builds a new workspace.
       const offline = await run({ ...job, command: online === undefined ? text : ":" });
       if (online === undefined || offline.kind !== "finished" || offline.code !== 0) return offline;
       const command = `{\n${throughProxy(":")}\n} >/dev/null 2>&1\n${online}`;

@@ -68,19 +68,22 @@ export function openWorkspaces(
     if (job.signal?.aborted) return aborted;
     const key = JSON.stringify([job.project?.id, job.project?.base.head, given.layers]);
     const found = name === null ? undefined : take(name);
-    // An online job brings no snapshot, and a new folder would run `setup` beside the proxy.
+    // An online job brings no snapshot.
     const wanted = job.registries ? found?.snapshot : given.snapshot;
     const fits = found?.key === key && [undefined, wanted?.id].includes(found.snapshot?.id);
     if (found && !fits) await removeFolder(found.folder.top);
     const { folder, snapshot } = fits ? found : { ...given, folder: makeFolder(site) };
     const provision = withSnapshot(given, snapshot);
+    // `setup` never runs beside the proxy, so a folder that is made for an online job is not kept.
+    const isKept = name !== null && (fits || !job.registries);
+    const own = job.registries ? { ...job, setup: null } : job;
     let outcome: SandboxOutcome | null = null;
     try {
-      outcome = await runInFolder({ site, folder, job, provision });
+      outcome = await runInFolder({ site, folder, job: own, provision });
       return outcome;
     } finally {
       const isKnown = outcome !== null && outcome.kind !== "unavailable";
-      if (name !== null && isKnown && folder.isUsable) await keep(name, { folder, key, snapshot });
+      if (isKept && isKnown && folder.isUsable) await keep(name, { folder, key, snapshot });
       else await removeFolder(folder.top);
     }
   }
