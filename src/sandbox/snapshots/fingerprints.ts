@@ -17,13 +17,18 @@ export function openFingerprints(stage: string) {
         `${tree} ${Math.floor(lstatSync(tree).mtimeMs / 1000)}`;
 }
 
-/** Packages are too large to read, so only the names and sizes of their files count. */
+/**
+ * Packages are too large to read, so the sizes and times of their files count. Copies keep the
+ * time, except for the few that this process rewrote.
+ */
 async function digestFiles(folder: string): Promise<string> {
   const lines: string[] = [];
   await walk(folder, (path) => {
     const [name, entry] = [path.toString().slice(folder.length), lstatSync(path)];
     if (!entry.isFile()) return;
-    lines.push(`${name} ${installed.test(name) ? entry.size : hash("sha256", readFileSync(path))}`);
+    const isAsInstalled = installed.test(name) && entry.mtimeMs < performance.timeOrigin;
+    const state = isAsInstalled ? [entry.size, entry.mtimeMs] : hash("sha256", readFileSync(path));
+    lines.push(JSON.stringify([name, state]));
   });
   return hash("sha256", lines.sort().join("\n"));
 }
