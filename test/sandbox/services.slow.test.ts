@@ -44,6 +44,7 @@ const odd = `-a'b"c\`d\\e $(touch /tmp/ran); é%_#`;
 
 const having = (...services: Service[]): Project => ({
   ...projectWith(treeOf({})),
+  install: { scripts: false },
   recipe: { source: "ci.yml", services, env: { ODD: odd, NODE_OPTIONS: "", PGDATA: "/nowhere" } },
 });
 
@@ -89,6 +90,16 @@ describe.skipIf(!isolates)(`services${needsBubblewrap}`, { timeout: 120_000 }, (
       }),
     );
     expect(await printed(project, "ls -A /tmp; echo ran")).toBe("ran\n");
+  });
+
+  it("are not downloaded with `install.enabled: false`", async () => {
+    const project = { ...having({ kind: "redis" }), install: { enabled: false, scripts: false } };
+    const before = requests.length;
+    expect(await sandbox.prepare?.(project)).toMatchObject(
+      no({ because: expect.stringContaining("`install.enabled` is false"), lasting: true }),
+    );
+    expect(await printed(project, "echo ran")).toBe("ran\n");
+    expect(requests).toHaveLength(before);
   });
 
   describe.skipIf(lacks("postgresql"))(`PostgreSQL${needs("postgresql")}`, () => {

@@ -46,6 +46,7 @@ const controlName = `control.m${extname(controlSource).slice(1)}`;
 const startLimitMs = 2 * 60_000;
 const prepareLimitMs = 5 * 60_000;
 const failuresMax = 1000;
+const notInstalled = "It is not installed, because `install.enabled` is false.";
 
 const keyOf = (...parts: unknown[]): string => hash("sha256", JSON.stringify(parts)).slice(0, 32);
 const portOf = ({ kind, port }: Service): number => port ?? kinds[kind].port;
@@ -122,7 +123,7 @@ export function openServices(workshop: Workshop, settings: InstallSettings) {
     project: Project,
     signal?: JobSignal,
   ): Promise<Result<Planned, PrepareFailure>> {
-    const fault = findFault(service, earlier);
+    const fault = project.install.enabled === false ? notInstalled : findFault(service, earlier);
     if (fault !== null) return no({ because: fault, lasting: true });
     const kind = kinds[service.kind];
     const isTooOld = Number.parseInt(service.version ?? "", 10) < Number(kind.oldest);
