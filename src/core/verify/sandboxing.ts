@@ -76,6 +76,8 @@ export interface PrepareFailure {
   readonly output?: string;
   /** Those of the recipe's services that cannot be had, if they are the cause. */
   readonly unserved?: readonly Service[];
+  /** conda-forge is not used on this machine, which only its operator can change. */
+  readonly lacksConda?: true;
 }
 
 /** What a sandbox needs of an AbortSignal, a type that core does not have. */

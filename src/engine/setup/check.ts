@@ -40,6 +40,8 @@ export interface Tried {
   /** The toolchains, the install and each command that ran, for the agent. */
   readonly report: string;
   readonly hasInstallFailed: boolean;
+  /** The recipe asks for a service, and this machine can provide none. */
+  readonly lacksServices: boolean;
 }
 
 /** Runs the tests under a recipe, which the findings then hold. */
@@ -49,12 +51,13 @@ export async function inspectWith(
   progress: Progress = {},
 ): Promise<Tried> {
   const lines: string[] = [];
-  let hasInstallFailed = false;
+  let [hasInstallFailed, lacksServices] = [false, false];
   const watched: TrialSandbox = {
     ...sandbox,
     async prepare(...given) {
       const prepared = (await sandbox.prepare?.(...given)) ?? ok({ lines: [], warnings: [] });
       hasInstallFailed = !prepared.ok;
+      lacksServices = !prepared.ok && Boolean(prepared.error.unserved && prepared.error.lacksConda);
       if (prepared.ok) lines.push(...prepared.value.lines, ...prepared.value.warnings);
       else lines.push(prepared.error.because, endOf(prepared.error.output ?? "", 3000));
       return prepared;
@@ -74,6 +77,7 @@ export async function inspectWith(
       result.kind === "found" ? { ...result, findings: { ...result.findings, recipe } } : result,
     report: [...lines, ...shown.map(trialText)].filter((line) => line !== "").join("\n"),
     hasInstallFailed,
+    lacksServices,
   };
 }
 

@@ -22,14 +22,14 @@ export async function inspectStated(bench: Bench, progress: Progress = {}): Prom
   const reduced = { ...bench, settings };
   const second = await inspectWith(recipe, reduced, progress);
   const tried = await tryWithoutVariables(second, recipe, reduced, progress);
-  const report = `${first.report}\n${tried.report}`;
+  const both = { report: `${first.report}\n${tried.report}`, lacksServices: first.lacksServices };
   if (tried.result.kind === "found") {
     const warning = `${failure.because} Tests that need it verify nothing.`;
-    return { ...tried, report, result: withNotes(tried.result, [warning]) };
+    return { ...tried, ...both, result: withNotes(tried.result, [warning]) };
   }
   const kind = failure.kind === "unavailable" ? failure.kind : tried.result.kind;
   const because = `${failure.because} Without it: ${tried.result.because}`;
-  return { ...tried, report, result: { ...tried.result, kind, because } };
+  return { ...tried, ...both, result: { ...tried.result, kind, because } };
 }
 
 /** A variable may point to a server that is missing, or turn on tests that need a network. */

@@ -86,8 +86,7 @@ export async function findTests(
   if (shortfall === null || detected.result.kind === "unavailable") return detected.result;
   const known = paid ?? (isUsable(tried.result) ? inVain : undefined);
   if (known) return { ...withFailure(tried.result, known), setup: known };
-  // No recipe makes tests faster, and each try would wait for the limit.
-  if (isSlow(tried) || (earlier && isSlow(earlier))) return tried.result;
+  if (isBeyondRecipes(tried) || (earlier && isBeyondRecipes(earlier))) return tried.result;
   // Where not even an empty job runs on this tree, the agent would have no shell.
   const job = { tree: project.base.tree, command: "true", limitMs: 60_000 };
   if ((await (sandbox.probe?.(job) ?? sandbox.run(job))).kind !== "finished") return tried.result;
@@ -112,7 +111,9 @@ export async function findTests(
 
 const outdated = "the recipe that an agent found earlier runs fewer of the tests than it did";
 
-const isSlow = ({ result }: Tried): boolean => result.kind === "unusable" && result.isSlow === true;
+/** No recipe makes tests faster, or gives them a server that the machine cannot provide. */
+const isBeyondRecipes = ({ result, lacksServices }: Tried): boolean =>
+  lacksServices || (result.kind === "unusable" && result.isSlow === true);
 
 const isUsable = (result: Inspection): boolean =>
   result.kind === "found" && result.findings.counts.passed > 0 && !result.findings.test.isBuildOnly;

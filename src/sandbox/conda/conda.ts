@@ -131,7 +131,7 @@ export function openConda(
   return {
     async provide(request, { id }, signal) {
       const routes = routesToChannel(settings, settings.isShared ? id : null);
-      if (!routes.ok) return routes;
+      if (!routes.ok) return no({ ...routes.error, lacksConda: true });
       const scope = routes.value.map((one) => [one.url, one.upstream, one.authorization && id]);
       try {
         return await provide(request, { routes: routes.value, scope, signal });

@@ -238,6 +238,7 @@ export function openServices(workshop: Workshop, settings: InstallSettings) {
     const ready = results.flatMap((result) => (result.ok ? [result.value] : []));
     const failed = results.flatMap((result) => (result.ok ? [] : [result.error]));
     const failure = {
+      ...failed.find(({ lacksConda }) => lacksConda),
       because: failed.map(({ because }) => because).join(" "),
       lasting: failed.every(({ lasting }) => lasting),
       unserved: services.filter((_, index) => !results[index]?.ok),

@@ -27,7 +27,7 @@ const recipe = (fields: object): string => JSON.stringify({ env: { MODE: "test" 
 const shell = (command: string): string => `SHELL\n\`\`\`\n${command}\n\`\`\``;
 
 /** The agent gives these replies, and then gives up. @returns also what it was told after each. */
-async function setUp(replies: readonly string[], options: SandboxOptions = {}) {
+async function setUp(replies: readonly string[], options: SandboxOptions = {}, more = {}) {
   const sandbox = await opened(options);
   onTestFinished(() => sandbox.close());
   const prompts: Prompt[] = [];
@@ -37,7 +37,7 @@ async function setUp(replies: readonly string[], options: SandboxOptions = {}) {
     return { kind: "answered", text, finish: "stop", usage };
   };
   const repository = { installation: 1, id: 1, owner: "octo", name: "app" };
-  const base = { head: sha("1".repeat(40)), tree: treeOf(files) };
+  const base = { head: sha("1".repeat(40)), tree: treeOf({ ...files, ...more }) };
   const project = baseProject(repository, base, defaultConfig);
   const agent = { call, sandbox, seed: "seed", isShortOfMoney: () => false };
   const result = await findTests(
@@ -89,6 +89,16 @@ describe.runIf(isolates)(`the setup agent${needsBubblewrap}`, { timeout: 120_000
     const { result, told } = await setUp([`ANSWER\n${recipe(fields)}`]);
     expect(told).toEqual([expect.stringContaining(cause)]);
     expect(result).toMatchObject({ kind: "unusable", because: expect.stringContaining(cause) });
+  });
+
+  it("is not asked if the workflow's service is missing because conda-forge is off", async () => {
+    const install = (await privateRegistry()).settings({ QUORUM_MICROMAMBA: "off" });
+    const test = { services: { db: { image: "postgres" } }, steps: [{ run: "npm test" }] };
+    const workflow = { on: "push", jobs: { test: { "runs-on": "ubuntu-latest", ...test } } };
+    const more = { ".github/workflows/ci.yml": JSON.stringify(workflow) };
+    const { result, prompts } = await setUp([], { install }, more);
+    const because = expect.stringMatching(/^Tests cannot have PostgreSQL.*MICROMAMBA is off/);
+    expect([result, prompts]).toEqual([{ kind: "unusable", because }, []]);
   });
 
   it("has the environment of its last try, and none of its shell's work counts", async () => {
