@@ -58,7 +58,7 @@ async function planFor(
   const covered = all.filter((install) => !missing.includes(install));
   const wanted = [...missing, ...covered.flatMap(managerOf)];
   const scope = [checkout, project.id, ...host.lines, ...host.provision.path];
-  const taskOf = (install: Install, tree = project.manifests) => {
+  const taskOf = (install: Install, tree = install.tree ?? project.manifests) => {
     const routes = routesOf(settings, project, install.registries);
     const env = { ...browser.installEnv, ...project.recipe?.env };
     const task = {

@@ -30,7 +30,8 @@ Playwright, Puppeteer and Karma find the host's Chromium, if it has one.
 
 A recipe is accepted if more tests pass than before, a second run from nothing gives the same \
 results, and the tests fail when the code is broken. So they must use the code in /w, not an \
-installed copy of it. A recipe is not a patch: it may create files such as .env, but never change \
+installed copy of it; an install finds a syntax error in each source file but those that state the \
+version. A recipe is not a patch: it may create files such as .env, but never change \
 tracked files or add tests. Do not deselect tests merely because they fail.`;
 
 const form = `\
@@ -45,7 +46,7 @@ env: {DATABASE_URL: "postgres://u:p@localhost/app"}
 install:  # only if the detected install cannot do; runs once; new files in /w and ~ are kept
   download: python3 -m venv .venv && .venv/bin/pip install -e . -r dev.txt
   build: npm rebuild  # next, without a network; npm's install scripts do not run in download
-  files: [dev.txt]  # what the result depends on, besides the usual manifests
+  files: [dev.txt]  # what it reads besides the usual manifests, and each script that it runs
   path: [.venv/bin]  # added to PATH
 build: cp .env.example .env && ./manage.py migrate  # before each run; only what the tests need
 test: pytest -v  # required with build; leave both out to keep the detected commands

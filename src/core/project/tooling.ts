@@ -72,6 +72,8 @@ export interface Install extends Found {
   readonly refresh?: string;
   /** The files that decide the result; with the command, they are the cache key. */
   readonly inputs: readonly Path[];
+  /** What it runs on, if not the repository as it is. */
+  readonly tree?: Tree;
   /** URL prefixes of the public registries that it uses by default. */
   readonly registries: readonly string[];
   /** Folders that it adds to PATH: relative to the tree, or starting with `~/`. */

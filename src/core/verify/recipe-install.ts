@@ -1,9 +1,10 @@
 // The install that a recipe spells out. Its commands may call any package manager.
 import { compilePattern } from "../checkout/pattern.ts";
 import { offlineVariables, publicRegistries } from "../language/registries.ts";
-import { supported } from "../language/table.ts";
+import { languageOf, supported } from "../language/table.ts";
 import type { Install, InstallOptions, Tooling } from "../project/tooling.ts";
 import type { Recipe } from "../recipe/recipe.ts";
+import { protectedPath } from "../redflag/paths.ts";
 import type { Tree } from "../tree.ts";
 
 const prelude = (part: keyof NonNullable<Tooling["recipePrelude"]>): readonly string[] =>
@@ -11,6 +12,37 @@ const prelude = (part: keyof NonNullable<Tooling["recipePrelude"]>): readonly st
 
 /** Lets every package manager in a command find the registry proxy. */
 export const throughProxy = (command: string): string => [...prelude("proxy"), command].join("\n");
+
+/** A syntax error in every language. */
+const hiddenCodeMark = ") Quorum hides this code from the install (";
+
+/** Not every runner shows the line of a syntax error. */
+export const mayShowHiddenCode = (output: string): boolean =>
+  output.includes(hiddenCodeMark) || /SyntaxError|cannot import name/u.test(output);
+
+export const hiddenCodeAdvice =
+  "The recipe's install does not get the repository's code, so that tests never run an old copy " +
+  "of it. Build that code before the tests, install it as editable, and name each script that " +
+  "the install runs in `install.files`.";
+
+const versionFile = /(?:^|\/)_*(?:version|about)_*\.\w+$/u;
+const versionLine = /^__version__\b[^=\n]*= *(["'])[^"'\n]+\1/mu;
+
+/**
+ * An install is kept for jobs on changed trees, so it must not be able to copy or compile code that
+ * agents change. An editable install reads only the package's version, and perhaps its docstring.
+ */
+function withoutCode(tree: Tree, shown: ReadonlySet<string>): Tree {
+  const hidden = new Map(tree);
+  for (const [path, entry] of tree) {
+    if (languageOf(path) === null || !entry.mode.startsWith("100")) continue;
+    if (shown.has(path) || protectedPath(path) || versionFile.test(path)) continue;
+    const version = typeof entry.content === "string" && versionLine.exec(entry.content)?.[0];
+    const content = version ? `"""${hiddenCodeMark}"""\n${version}\n` : `${hiddenCodeMark}\n`;
+    hidden.set(path, { ...entry, content });
+  }
+  return hidden;
+}
 
 /** @param detected the installs that it replaces, whose manifests still decide the result. */
 export function recipeInstall(
@@ -34,6 +66,7 @@ export function recipeInstall(
   const named = [...tree.keys()].filter(
     (path) => install.files.includes(path) || patterns.some((matches) => matches(path)),
   );
+  const manifests = detected.flatMap(({ inputs }) => inputs);
   const refresh = detected.find((one) => one.refresh !== undefined)?.refresh;
   return {
     manager: "the recipe",
@@ -42,7 +75,8 @@ export function recipeInstall(
     command: throughProxy(script(scripts === "offline" ? prelude("scriptsLater") : off, download)),
     ...(build !== undefined && { build: script(off, build) }),
     ...(refresh !== undefined && { refresh }),
-    inputs: [...new Set([...named, ...detected.flatMap(({ inputs }) => inputs)])],
+    inputs: [...new Set([...named, ...manifests])],
+    tree: withoutCode(tree, new Set([...install.files, ...manifests])),
     registries: publicRegistries,
     programs: install.path ?? [],
     env: Object.fromEntries(Object.values(offlineVariables).flatMap((one) => Object.entries(one))),

@@ -17,6 +17,7 @@ import {
   type TestSettings,
 } from "../../core/verify/candidates.ts";
 import { plantedFault, withPlantedFault } from "../../core/verify/exit-code.ts";
+import { hiddenCodeAdvice, mayShowHiddenCode } from "../../core/verify/recipe-install.ts";
 import type { Project, SandboxJob } from "../../core/verify/sandboxing.ts";
 import { setupSource, worthOf } from "../../core/verify/setup.ts";
 import { resultText, trialOf, type Findings, type Trial } from "../../core/verify/trial.ts";
@@ -72,13 +73,27 @@ export async function inspectWith(
     },
   });
   const shown = result.kind === "found" ? [result.trial] : trials.slice(0, 2);
+  const failed = shown.filter(({ problem, counts }) => problem !== null || counts.failed > 0);
+  const errors = [...lines, ...failed.map(({ outcome }) => outcome.output)];
+  const advice = recipe.install && errors.some(mayShowHiddenCode) ? [hiddenCodeAdvice] : [];
   return {
     result:
-      result.kind === "found" ? { ...result, findings: { ...result.findings, recipe } } : result,
-    report: [...lines, ...shown.map(trialText)].filter((line) => line !== "").join("\n"),
+      result.kind === "found"
+        ? withNotes({ ...result, findings: { ...result.findings, recipe } }, advice)
+        : { ...result, because: advice.reduce(withNote, result.because) },
+    report: [...lines, ...shown.map(trialText), ...advice].filter((one) => one !== "").join("\n"),
     hasInstallFailed,
     lacksServices,
   };
+}
+
+const withNote = (because: string, note: string): string =>
+  `${because.replace(/\.$/u, "")}. Note: ${note}`;
+
+export function withNotes(result: Inspection, notes: readonly string[]): Inspection {
+  if (result.kind !== "found") return result;
+  const warnings = [...notes, ...result.findings.warnings];
+  return { ...result, findings: { ...result.findings, warnings } };
 }
 
 /** The agent's fields in place of those that the repository states. */

@@ -4,7 +4,7 @@ import { statedRecipe } from "../../core/recipe/stated.ts";
 import type { Recipe } from "../../core/recipe/recipe.ts";
 import { listed } from "../../core/verify/verdict.ts";
 import { isWorthRepeating, type Inspection, type Progress } from "../verification/inspect.ts";
-import { inspectWith, type Bench, type Tried } from "./check.ts";
+import { inspectWith, withNotes, type Bench, type Tried } from "./check.ts";
 
 /** The findings hold the recipe that worked. */
 export async function inspectStated(bench: Bench, progress: Progress = {}): Promise<Tried> {
@@ -64,10 +64,4 @@ function isBetter(plain: Inspection, stated: Inspection): boolean {
   if (test.part ?? stated.findings.test.part) return !test.part;
   const before = stated.findings.counts;
   return counts.passed >= before.passed && counts.failed < before.failed;
-}
-
-export function withNotes(result: Inspection, notes: readonly string[]): Inspection {
-  if (result.kind !== "found") return result;
-  const warnings = [...notes, ...result.findings.warnings];
-  return { ...result, findings: { ...result.findings, warnings } };
 }

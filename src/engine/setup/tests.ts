@@ -18,10 +18,11 @@ import {
   chosenTestOf,
   inspectWith,
   recipeWith,
+  withNotes,
   type Bench,
   type Tried,
 } from "./check.ts";
-import { inspectStated, withNotes } from "./stated.ts";
+import { inspectStated } from "./stated.ts";
 
 export interface SetupMeans {
   readonly known: KnownSetups;
