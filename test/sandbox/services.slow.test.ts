@@ -1,43 +1,17 @@
 // Jobs have the servers of their recipe. The programs are real, but no test downloads them.
-import { chmodSync, existsSync, globSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { chmodSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { assert, no, ok } from "../../src/core/kernel.ts";
 import type { Service } from "../../src/core/recipe/recipe.ts";
 import type { Project, SandboxJob } from "../../src/core/verify/sandboxing.ts";
 import { readInstallSettings } from "../../src/sandbox/install/settings.ts";
-import { combined, type Conda, type CondaRequest } from "../../src/sandbox/provision.ts";
 import type { OpenSandbox } from "../../src/sandbox/sandbox.ts";
 import { processesWith } from "./host.ts";
 import { job, projectWith, treeOf } from "./job.ts";
 import { eventually, finished, isolates, needsBubblewrap, opened } from "./opened.ts";
-
-/** `.ci/run` makes a conda-forge environment for each of the other servers in this folder. */
-const servers = process.env["TEST_SERVERS"] ?? "/nowhere";
-const prefixes: Readonly<Record<string, string | undefined>> = {
-  postgresql: globSync("/usr/lib/postgresql/*/bin/initdb").map((path) => dirname(dirname(path)))[0],
-  ...Object.fromEntries(
-    ["mysql-server", "redis-server", "mongodb"]
-      .filter((name) => existsSync(join(servers, name)))
-      .map((name) => [name, join(servers, name)]),
-  ),
-};
-const lacks = (name: string): boolean => prefixes[name] === undefined;
-const needs = (name: string): string => (lacks(name) ? ` (skipped: ${name} is not here)` : "");
-
-const requests: CondaRequest[] = [];
-const conda: Conda = {
-  async provide(request) {
-    requests.push(request);
-    const prefix = request.packages?.includes("postgis")
-      ? undefined
-      : prefixes[request.main?.name ?? ""];
-    if (prefix === undefined) return no({ because: "conda-forge lacks it.", lasting: true });
-    const provision = combined({ mounts: [{ from: prefix, at: prefix }] });
-    return ok({ provision, prefix, version: "1.2", versions: new Map(), isCached: true });
-  },
-};
+import { conda, lacks, needs, requests } from "./servers.ts";
 
 /** Every sign that a shell, SQL or a settings file gives a meaning to. */
 const odd = `-a'b"c\`d\\e $(touch /tmp/ran); é%_#`;
