@@ -236,7 +236,7 @@ export function openServices(workshop: Workshop, settings: InstallSettings) {
       }),
     );
     const ready = results.flatMap((result) => (result.ok ? [result.value] : []));
-    const failed = results.flatMap((result) => (result.ok ? [] : [result.error]));
+    const failed = results.flatMap<PrepareFailure>((result) => (result.ok ? [] : [result.error]));
     const failure = {
       ...failed.find(({ lacksConda }) => lacksConda),
       because: failed.map(({ because }) => because).join(" "),
