@@ -95,6 +95,8 @@ export interface Scene {
   readonly journalFile?: string;
   /** None by default: then CI alone verifies. */
   readonly sandbox?: Sandbox;
+  /** Whether `model` answers a setup agent. */
+  readonly hasSetupAgent?: true;
   /** How many times faster than the machine's the app's time runs; 50 by default. */
   readonly speed?: number;
   /** Whether a push creates a suite for Quorum; by default, Quorum has turned that off before. */
@@ -239,6 +241,7 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
       : { quietMs: scene.quietMs ?? 2000, lookMs: 60_000, publishMs: 1000 },
     models: agents.models,
     seed: "seed",
+    hasSetupAgent: scene.hasSetupAgent ?? false,
     watch: (event) => told.push(event),
   });
   const send = scene.wrap?.(contract.fetch) ?? contract.fetch;

@@ -15,7 +15,8 @@ const prefixes: Readonly<Record<string, string | undefined>> = {
   ),
 };
 export const lacks = (name: string): boolean => prefixes[name] === undefined;
-export const needs = (name: string): string => (lacks(name) ? ` (skipped: ${name} is not here)` : "");
+export const needs = (name: string): string =>
+  lacks(name) ? ` (skipped: ${name} is not here)` : "";
 
 export const requests: CondaRequest[] = [];
 export const conda: Conda = {

@@ -56,6 +56,7 @@ export async function jobStage(scene: Scene = {}) {
   const calls: { readonly at: number; readonly job: number }[] = [];
   const say = (fields: unknown, text: string) => logged.push(`${text} ${JSON.stringify(fields)}`);
   const log = { debug: () => {}, info: () => {}, warn: say, error: say };
+  const { sandbox = null, hasSetupAgent = false } = scene;
   let jobs = 0;
 
   const connect = async (
@@ -113,7 +114,8 @@ export async function jobStage(scene: Scene = {}) {
         open: ({ guarded, ...ports }) =>
           openRuns({
             ...frame,
-            ports: { ...ports, clock, sandbox: null, model: guarded(scene.model ?? model) },
+            hasSetupAgent,
+            ports: { ...ports, clock, sandbox, model: guarded(scene.model ?? model) },
             watch: (one) => events.push(one),
           }),
       });

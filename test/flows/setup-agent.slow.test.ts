@@ -1,0 +1,77 @@
+// From label to pull request in a repository whose tests need a database that no workflow names.
+import { afterEach, expect, it, onTestFinished } from "vitest";
+import { openBook } from "../../src/book/model.ts";
+import { parseBook } from "../../src/book/parse.ts";
+import { machineTurns } from "../../src/clock.ts";
+import type { Prompt } from "../../src/core/agent/prompt.ts";
+import { assert } from "../../src/core/kernel.ts";
+import { openAgents } from "../../src/engine/agent/microagents.ts";
+import type { Model } from "../../src/engine/ports.ts";
+import { openSyntax } from "../../src/syntax/open.ts";
+import { book, rightCode, issue as text } from "../cli/halves.ts";
+import { privateRegistry } from "../sandbox/install/registry.ts";
+import { isolates, opened } from "../sandbox/opened.ts";
+import { conda, lacks, needs } from "../sandbox/servers.ts";
+import { done } from "./held.ts";
+import { stage, tearDown } from "./stage.ts";
+
+afterEach(tearDown);
+
+const files = {
+  ".github/quorum.yml": "vote: {scripts: 0}\nlimits: {testRuns: 1}\n",
+  "package.json": JSON.stringify({ type: "module", scripts: { test: "node --test" } }),
+  "schema.sql": "create table prices as select 3 as amount;\n",
+  "src/round.js": "export function round(x) {\n  return Math.round(x);\n}\n",
+  "test/prices.test.js": `import assert from "node:assert/strict";
+import { execSync } from "node:child_process";
+import { test } from "node:test";
+import { round } from "../src/round.js";
+
+const price = () => Number(execSync("psql -w $DATABASE_URL -Atc 'table prices'"));
+test("whole prices stay", () => assert.equal(round(price()), 3));
+`,
+};
+const recipe = `services: [{kind: postgres, databases: [shop]}]
+env: {DATABASE_URL: "postgres://postgres@localhost/shop"}
+build: psql $DATABASE_URL -f schema.sql
+test: npm test`;
+const replies = [
+  `TRY\n\`\`\`\n${recipe}\n\`\`\`\nSHELL\n\`\`\`\npsql $DATABASE_URL -xc 'table prices'\n\`\`\``,
+  "ANSWER as it is",
+];
+
+it.runIf(isolates && !lacks("postgresql"))(
+  `verifies a change with the PostgreSQL of a setup agent's recipe${needs("postgresql")}`,
+  async () => {
+    const sandbox = await opened({ conda, install: (await privateRegistry()).settings() });
+    onTestFinished(() => sandbox.end());
+    const syntax = await openSyntax();
+    const written = parseBook(book([rightCode]));
+    assert(written.ok, "the answer book is valid");
+    const answers = openBook({ book: written.value, seed: 1, syntax });
+    const asked: Prompt[] = [];
+    const model: Model = {
+      ...answers,
+      async sample(prompt, draw) {
+        if (prompt.about.task.role !== "setup") return answers.sample(prompt, draw);
+        const reply = replies[asked.push(prompt) - 1] ?? "ANSWER\ngiveUp: no idea";
+        const usage = { inputTokens: 1, outputTokens: 1, microUsd: 1 };
+        return { kind: "answered", text: reply, finish: "stop", usage };
+      },
+    };
+    const agents = openAgents(syntax, machineTurns(), ["book"]);
+    const s = await stage({ sandbox, files, speed: 10, agents, model, hasSetupAgent: true });
+    const issue = await s.labelled("quorum:auto", text);
+    await done(s, issue);
+
+    expect(asked).toHaveLength(2);
+    expect(asked[1]?.turns?.[0]?.feedback).toMatch(/1 passed, 0 failed.*amount \| 3/su);
+    const status = await s.told(issue, "ready for review ·");
+    expect(status).toContain("service: PostgreSQL 1.2 at localhost:5432");
+    expect(status).toContain("test command: npm test (from a setup agent)");
+    expect(await s.pulls()).toMatchObject([
+      { body: expect.stringContaining("Sandbox: 2 named tests") },
+    ]);
+    expect(s.logged).toEqual([]);
+  },
+);
