@@ -26,6 +26,7 @@ export const hiddenCodeAdvice =
   "the install runs in `install.files`.";
 
 const versionFile = /(?:^|\/)_*(?:version|about)_*\.\w+$/u;
+const emptyModule = `"${hiddenCodeMark}"\ndef __getattr__(_): raise AttributeError(__doc__)\n`;
 const versionLine = /^__version__\b[^=\n]*= *(["'])[^"'\n]+\1/mu;
 
 /**
@@ -38,7 +39,7 @@ function withoutCode(tree: Tree, shown: ReadonlySet<string>): Tree {
     if (languageOf(path) === null || !entry.mode.startsWith("100")) continue;
     if (shown.has(path) || protectedPath(path) || versionFile.test(path)) continue;
     const version = typeof entry.content === "string" && versionLine.exec(entry.content)?.[0];
-    const content = version ? `"""${hiddenCodeMark}"""\n${version}\n` : `${hiddenCodeMark}\n`;
+    const content = version ? `${emptyModule}${version}\n` : `${hiddenCodeMark}\n`;
     hidden.set(path, { ...entry, content });
   }
   return hidden;

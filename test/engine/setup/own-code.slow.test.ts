@@ -40,9 +40,12 @@ describe.runIf(isolates)(`a recipe's install${needsBubblewrap}`, { timeout: 60_0
     });
   });
 
-  it("fails with that cause if it compiles the code", async () => {
-    const result = await find({ download: "true", build: "node --check src/b.js" });
-    const failure = expect.stringContaining("SyntaxError");
+  it.each([
+    ["node --check src/b.js", "SyntaxError"],
+    ["python3 -c 'import pkg; pkg.absent'", "AttributeError"],
+  ])("fails with that cause if it needs the code: %s", async (build, error) => {
+    const result = await find({ download: "true", build });
+    const failure = expect.stringContaining(error);
     expect(result).toMatchObject({ findings: { warnings: [cause, failure] } });
   });
 
