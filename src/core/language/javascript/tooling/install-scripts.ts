@@ -56,10 +56,18 @@ function visit(name) {
 for (const name of [...packages.keys()]) visit(name);
 `;
 
-/** Yarn goes on after a failure, and writes each script's output to a file that it names. */
+/**
+ * Yarn goes on after a failure, and writes each script's output to a file that it names. It has no
+ * node-gyp for a package that does not depend on it, so npm builds those.
+ */
 const berryScripts = String.raw`timeout "$QUORUM_BUILD_SECONDS" yarn rebuild |
 sed -nE "s/.* (@?[^ @]+)@[^ ]+ couldn.t be built.* here: ([^)]+).*/\1 \2/p" |
-while read -r name log; do echo "Build failed: $name"; tail -c 20000 "$log"; echo; done`;
+while read -r name log; do
+  if grep -q 'script name "node-gyp"' "$log"; then
+    yarn node -e ${shellWord(runScripts)} -- "$name" </dev/null && continue
+  fi
+  echo "Build failed: $name"; tail -c 20000 "$log"; echo
+done`;
 
 /** Whether the repository's own settings switch all scripts off. */
 export const forbidsScripts = (tree: Tree): boolean =>
