@@ -20,10 +20,13 @@ const { values: options, positionals } = parseArgs({
     rounds: { type: "string", default: "3" },
     /** By hand, the build runs before the tests too. Needed where they read its output. */
     build: { type: "boolean", default: false },
+    /** By hand, this runs before the tests: the part of the build whose output they read. */
+    step: { type: "string" },
   },
 });
 const [path, patch] = positionals;
-assert(path !== undefined && patch !== undefined, "usage: CHECKOUT PATCH [--rounds N] [--build]");
+const usage = "usage: CHECKOUT PATCH [--rounds N] [--build | --step COMMAND]";
+assert(path !== undefined && patch !== undefined, usage);
 
 /** Prints the processor time of a job's processes that have ended, in hundredths of a second. */
 const printTicks = `cat /proc/[0-9]*/stat 2>&- | awk '{ n += $16 + $17 } END { print "", n }'`;
@@ -63,7 +66,7 @@ try {
 
   /** Only the commands count, not the sandbox around them. */
   async function byHand(name: string) {
-    const steps = [...(options.build && job.setup ? [job.setup] : []), job.command];
+    const steps = [(options.build ? job.setup : options.step) ?? [], job.command].flat();
     const all = steps.map((one) => `(${one}\n)`).join(" && ");
     const timed = `TIMEFORMAT=' %R %U %S'; time { ${all}; }`;
     const on = (tree: Tree) => run({ ...job, tree, command: timed, workspace: { name } });

@@ -196,6 +196,36 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
       expect(await printed("ls out", { "src/b.js": null }, onDemand)).toBe("built\na.js\n");
     });
   });
+
+  describe("with a slow build of several steps", () => {
+    const edit = { "src/a.js": "new\n" };
+    const scripted = (...steps: readonly string[]) => {
+      const build = steps.map((step, i) => `sh -c 'echo step${i}; ${step}'`).join(" && ");
+      const manifest = JSON.stringify({ scripts: { build: `${build} && sleep 1` } });
+      const { printed } = repository({ ...sources, "package.json": manifest }, "npm run build");
+      return async (command: string) =>
+        (await printed(command, edit, { buildsOnDemand: true })).match(/^\w+$/gmu)?.join(" ");
+    };
+
+    it("runs the steps whose output the command reads, and those that they need", async () => {
+      const tried = scripted("cp src/a.js one", "cp src/a.js two", "cat one >three");
+      expect(await tried("cat two")).toBe("step1 new");
+      expect(await tried("cat three")).toBe("step0 step2 new");
+    });
+
+    it.each([
+      ["skips what exists", ["[ -f out ] || cp src/a.js out"], "step0 new"],
+      ["adds to a file", ["cp src/a.js out", "echo end >>out"], "step0 step1 new end"],
+      ["moves a file", ["cp src/a.js x", "mv x out"], "step0 step1 new"],
+      [
+        "reads a file that does not last",
+        ["cp src/a.js x", "cat x* >out 2>&-; :", "rm x"],
+        "step0 step1 step2 new",
+      ],
+    ])("gives no old output when a step %s", async (_, steps, expected) => {
+      expect(await scripted(...steps)("cat out")).toBe(expected);
+    });
+  });
 });
 
 describe.skipIf(!isolates || !hasOverlays)("the caches of compilers", { timeout: 180_000 }, () => {

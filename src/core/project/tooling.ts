@@ -21,6 +21,8 @@ export interface Tooling {
   readonly hasMember?: (tree: Tree, folder: string) => boolean;
   /** @param hints commands that the repository's workflows and guides run. */
   readonly testCandidates?: (tree: Tree, hints: readonly Found[]) => readonly TestCandidate[];
+  /** The commands that do in turn what a build does; none if it cannot be split. */
+  readonly splitBuild?: (tree: Tree, command: string) => readonly string[];
   /** The build, type check and linter, which verify a repository that has no tests. */
   readonly checks?: (tree: Tree) => readonly Check[];
 }

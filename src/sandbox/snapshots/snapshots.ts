@@ -4,10 +4,11 @@
 import { hash } from "node:crypto";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { z } from "zod";
 import { isTestPath } from "../../core/redflag/paths.ts";
 import type { Change, Tree } from "../../core/tree.ts";
-import { cachesOf, isRenewedIn, isValidAfter } from "../../core/verify/caches.ts";
+import { cachesOf, isRenewedIn, isValidAfter, splitBuild } from "../../core/verify/caches.ts";
 import type { Project, SandboxJob, SandboxOutcome } from "../../core/verify/sandboxing.ts";
 import { changesBetween, treeDigest } from "../../engine/tree/trees.ts";
 import { makeCacheFolder } from "../install/cache-folder.ts";
@@ -18,7 +19,14 @@ import { combined, type Provision } from "../provision.ts";
 import { aborted } from "../supervise.ts";
 import { buildBase, type Builder, type BuildTask, type Built, cacheLayerIn } from "./build.ts";
 import { openFingerprints } from "./fingerprints.ts";
-import { listMount, runUnbuilt } from "./on-demand.ts";
+import {
+  listMount,
+  runAfter,
+  type Step,
+  stepsWriting,
+  traceSteps,
+  type Watched,
+} from "./on-demand.ts";
 
 type Snapshot = Built & { readonly folder: string };
 type Obtained = Snapshot | SandboxOutcome | null;
@@ -55,9 +63,9 @@ const mayUseSnapshot = ({ workspace, registries }: SandboxJob, project: Project)
   registries === undefined &&
   treeDigest(project.manifests) === treeDigest(project.base.tree);
 
-function remember(set: Set<string>, key: string): void {
-  if (set.size >= rememberedMax) set.clear();
-  set.add(key);
+function remember<T>(known: Map<string, T>, key: string, value: T): void {
+  if (known.size >= rememberedMax) known.clear();
+  known.set(key, value);
 }
 
 /** @param scope what else decides a build: the project's id and the versions of its toolchains. */
@@ -69,27 +77,7 @@ export type RunFromSnapshot = (
 
 export function openSnapshots(builder: Builder, settings: InstallSettings): RunFromSnapshot {
   const store = openStore(builder, settings);
-  /** Commands, each with the test files that were left out, that read the build's output. */
-  const readers = new Set<string>();
-
-  async function tryUnbuilt(request: Request, snapshot: Snapshot) {
-    const { job, base, changes, caches } = request;
-    const deleted = changes.flatMap(({ path, entry }) => (entry === null ? path : []));
-    const key = hash("sha256", JSON.stringify([snapshot.folder, job.command, deleted]));
-    const isWatchable =
-      snapshot.isListed &&
-      !snapshot.caches.some((index) => caches[index]?.holdsOutput) &&
-      deleted.every((path) => isTestPath(path, base));
-    if (!isWatchable || snapshot.ms < slowBuildMs || readers.has(key)) return null;
-    const provision = combined(provisionFor(request, snapshot, true), {
-      mounts: [listMount(snapshot.folder)],
-      recordsReads: true,
-    });
-    const unbuilt = { ...job, tree: withoutRewritten(request, snapshot) };
-    const outcome = await runUnbuilt(unbuilt, request, (one) => builder.run(one, provision));
-    if (outcome === null) remember(readers, key);
-    return outcome;
-  }
+  const runOnDemand = openOnDemand(builder);
 
   async function runFrom(request: Request, snapshot: Snapshot): Promise<SandboxOutcome> {
     const { job, changes } = request;
@@ -106,7 +94,7 @@ export function openSnapshots(builder: Builder, settings: InstallSettings): RunF
       const [output, ms] = [snapshot.output + outcome.output, snapshot.ms + outcome.ms];
       return { ...outcome, output, ms, savedMs: snapshot.ms };
     }
-    const unbuilt = job.buildsOnDemand && job.setup ? await tryUnbuilt(request, snapshot) : null;
+    const unbuilt = job.buildsOnDemand && job.setup ? await runOnDemand(request, snapshot) : null;
     return unbuilt ?? builder.run(job, provisionFor(request, snapshot, false));
   }
 
@@ -134,6 +122,56 @@ export function openSnapshots(builder: Builder, settings: InstallSettings): RunF
     const outcome = await runFrom(request, found).finally(release);
     const isSpoiled = outcome.kind === "unavailable" && !job.signal?.aborted;
     return isSpoiled ? builder.run(job, provision) : outcome;
+  };
+}
+
+/** @returns a function that runs a job without the whole build, or says with null that it cannot. */
+function openOnDemand(builder: Builder) {
+  /** The steps that a command needs, by the test files that were left out. Null: the whole build. */
+  const needs = new Map<string, readonly Step[] | null>();
+  const traces = new Map<string, Promise<readonly Step[]>>();
+
+  function stepsOf(watched: Watched, commands: readonly string[]) {
+    if (commands.length < 2) return [];
+    const steps = traces.get(watched.folder) ?? traceSteps(watched, commands);
+    remember(traces, watched.folder, steps);
+    return steps;
+  }
+
+  return async (request: Request, snapshot: Snapshot): Promise<SandboxOutcome | null> => {
+    const { job, base, changes, caches } = request;
+    const { folder, rewritten } = snapshot;
+    const deleted = changes.flatMap(({ path, entry }) => (entry === null ? path : []));
+    const isWatchable =
+      snapshot.isListed &&
+      !snapshot.caches.some((index) => caches[index]?.holdsOutput) &&
+      deleted.every((path) => isTestPath(path, base));
+    if (!isWatchable || snapshot.ms < slowBuildMs) return null;
+    const provision = combined(provisionFor(request, snapshot, true), {
+      mounts: [listMount(folder)],
+      recordsReads: true,
+    });
+    const watched = {
+      ...request,
+      job: { ...job, tree: withoutRewritten(request, snapshot) },
+      folder,
+      run: (one: SandboxJob) => builder.run(one, provision),
+    };
+    const setup = job.setup ?? "";
+    const [before, after] = [splitBuild(base, setup), splitBuild(job.tree, setup)];
+    // A step may read a committed file before it rewrites it, so that file cannot be removed.
+    const commands = rewritten.length === 0 && isDeepStrictEqual(before, after) ? before : [];
+    const key = hash("sha256", JSON.stringify([folder, job.command, deleted, commands]));
+    let chosen = needs.has(key) ? needs.get(key) : [];
+    while (chosen) {
+      const ran = await runAfter(chosen, watched);
+      if (ran?.used.length === 0) return ran.outcome;
+      const needed = ran && stepsWriting(ran.used, await stepsOf(watched, commands), chosen);
+      if (ran && needed?.length === chosen.length) return ran.outcome;
+      chosen = needed;
+      remember(needs, key, chosen);
+    }
+    return null;
   };
 }
 
@@ -174,7 +212,7 @@ function provisionFor(request: Request, snapshot: Snapshot, hasOutput: boolean):
 function openStore(builder: Builder, settings: InstallSettings) {
   const share = sharedWork<Obtained>();
   const fingerprintOf = openFingerprints(builder.folder);
-  const failed = new Set<string>();
+  const failed = new Map<string, true>();
 
   async function build(request: Request, folder: string, cache: string, signal: AbortSignal) {
     const { job, base, caches } = request;
@@ -212,7 +250,7 @@ function openStore(builder: Builder, settings: InstallSettings) {
     const built = await share(folder, job.signal, async (signal) => {
       isOwn = true;
       const result = await build(request, folder, cache, signal).catch(() => null);
-      if (!signal.aborted && (result === null || "kind" in result)) remember(failed, folder);
+      if (!signal.aborted && (result === null || "kind" in result)) remember(failed, folder, true);
       return result;
     });
     // Another job's limit says nothing about this one.

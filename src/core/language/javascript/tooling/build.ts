@@ -2,10 +2,12 @@
 import { entriesOf, field, hasFile, shellWord, stringsOf } from "../../../project/read.ts";
 import type { Found } from "../../../project/tooling.ts";
 import { textAt, type Tree } from "../../../tree.ts";
+import { callsOf } from "./calls.ts";
+import { commandsOf, textOf, unquoted } from "./commands.ts";
 import { localHeaders } from "./install.ts";
-import type { Manager } from "./manager.ts";
+import { managerOf, type Manager } from "./manager.ts";
 import { stepsOf } from "./steps.ts";
-import type { Package, Workspace } from "./workspace.ts";
+import { workspaceOf, type Package, type Workspace } from "./workspace.ts";
 
 const buildScripts = ["build", "compile", "generate", "codegen", "prepare", "postinstall"];
 
@@ -34,6 +36,44 @@ export function buildOf(tree: Tree, workspace: Workspace, manager: Manager): Fou
 function buildAll({ program, isBerry }: Manager): string {
   if (isBerry) return "yarn workspaces foreach --all --topological-dev run build";
   return program === "pnpm" ? "pnpm -r run build" : "npm run build --workspaces --if-present";
+}
+
+/** Calls scripts of its own package, without arguments, variables or options that they would see. */
+const plainCall = new RegExp(
+  String.raw`^(?:(?:npm run|(?:pnpm|yarn)(?: run)?) \w[\w:.-]*|(?:run-[sp]|npm-run-all2?)` +
+    String.raw`(?: (?:-[lps]|--(?:parallel|sequential|serial)|[\w*][\w:.*-]*))+)$`,
+  "u",
+);
+/** One of its commands changes the shell for the others. */
+const isOneStep = (script: string): boolean =>
+  commandsOf(script).some(({ words }) => /^(?:cd|export|set|unset|\.|)$/u.test(words[0] ?? ""));
+
+export function splitBuild(tree: Tree, command: string): readonly string[] {
+  const root = workspaceOf(tree)?.root;
+  if (root === undefined || isOneStep(command)) return [];
+  const run = `${managerOf(tree).program} run`;
+  const left = new Set(root.scripts.keys());
+
+  /** @param wrap gives a command the environment that it has in its place. */
+  const ofText = (text: string, wrap: (one: string) => string): readonly string[] =>
+    commandsOf(text).flatMap((one) => {
+      const calls = plainCall.test(unquoted(textOf(one))) ? callsOf(one.words, root, []) : [];
+      return calls.length > 0 ? calls.flatMap(({ script }) => ofScript(script)) : wrap(textOf(one));
+    });
+
+  function ofScript(name: string): readonly string[] {
+    const texts = [`pre${name}`, name, `post${name}`].flatMap(
+      (one) => root?.scripts.get(one) ?? [],
+    );
+    // Scripts can call each other without end, so each is followed once.
+    const steps =
+      left.delete(name) && !texts.some(isOneStep)
+        ? texts.flatMap((text) => ofText(text, (one) => `npx -c ${shellWord(one)}`))
+        : [];
+    return steps.length > 1 ? steps : [`${run} ${shellWord(name)}`];
+  }
+
+  return ofText(command, (one) => one);
 }
 
 /**

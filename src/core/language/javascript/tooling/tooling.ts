@@ -1,6 +1,7 @@
 // How JavaScript repositories are installed and tested: with Deno, or from their package.json.
 import type { InstallOptions, Tooling } from "../../../project/tooling.ts";
 import type { Tree } from "../../../tree.ts";
+import { splitBuild } from "./build.ts";
 import { testCandidates } from "./candidates.ts";
 import { checks } from "./checks.ts";
 import { denoCandidates, denoInstall, denoNeed, denoProxy, denoSettings } from "./deno.ts";
@@ -32,6 +33,7 @@ export const tooling: Tooling = {
   },
   hasMember,
   checks,
+  splitBuild,
   testCandidates(tree, hints) {
     const settings = denoIn(tree);
     return settings === null ? testCandidates(tree, hints) : denoCandidates(tree, settings);
