@@ -90,3 +90,8 @@ it.each([
 ])("gives no output to the setup %j with `%s`", (setup, command, base) => {
   expect(renewedIn(base, setup, command)).toEqual([]);
 });
+
+it("compiles the tools of Go that tests run", () => {
+  const base = { ...go, "a_test.go": 'exec.Command("go", "tool", "nm", program)' };
+  expect(cachesOf(projectWith(treeOf(base)))[0]?.fill).toMatch(/; go tool -n nm$/u);
+});
