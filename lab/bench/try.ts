@@ -9,6 +9,7 @@ import { assert } from "../../src/core/kernel.ts";
 import { shellWord } from "../../src/core/project/read.ts";
 import { isTestPath } from "../../src/core/redflag/paths.ts";
 import { type Tree, withChanges } from "../../src/core/tree.ts";
+import { cachesOf, isRenewedIn } from "../../src/core/verify/caches.ts";
 import { narrowing } from "../../src/core/verify/narrow.ts";
 import type { SandboxJob } from "../../src/core/verify/sandboxing.ts";
 import { trialOf } from "../../src/core/verify/trial.ts";
@@ -55,12 +56,18 @@ try {
     tests.length === 0 ? [] : narrowing({ base: job.tree, tree: edited }, tests, [], job.command);
   const [before, after] = [withChanges(job.tree, others), withChanges(edited, others)];
 
+  // Some caches serve only a plain call of their tool, so nothing may be added to the command.
+  const isTimed = !cachesOf(project).some((one) => one.isRenewedBy && isRenewedIn(one, job));
+
   async function byQuorum() {
     const [own, start] = [process.cpuUsage(), performance.now()];
-    const command = `(${job.command}\n); code=$?; ${printTicks}; exit $code`;
+    const command = isTimed
+      ? `(${job.command}\n); code=$?; ${printTicks}; exit $code`
+      : job.command;
     const outcome = await run({ ...job, tree: after, command, buildsOnDemand: others.length > 0 });
     const { user, system } = process.cpuUsage(own);
-    const cpu = (user + system) / 1e6 + Number(outcome.output.split(" ").at(-1)) / 100;
+    const ticks = isTimed ? Number(outcome.output.split(" ").at(-1)) : NaN;
+    const cpu = (user + system) / 1e6 + ticks / 100;
     return { outcome, seconds: (performance.now() - start) / 1000, cpu };
   }
 
@@ -88,6 +95,7 @@ try {
     Math.round(100 * (values.toSorted((a, b) => a - b)[values.length >> 1] ?? NaN)) / 100;
   const summarize = (runs: readonly Awaited<ReturnType<typeof byHand>>[]) => ({
     seconds: median(runs.map(({ seconds }) => seconds)),
+    firstSeconds: median(runs.slice(0, 1).map(({ seconds }) => seconds)),
     cpuSeconds: median(runs.map(({ cpu }) => cpu)),
     tests: runs[0] && trialOf(findings.test, runs[0].outcome).counts,
   });
