@@ -157,9 +157,7 @@ export function limitText({
     which === "wall"
       ? `the tests were stopped at their time limit, after ${Math.round(ms / 1000)} s`
       : `the tests were stopped at the sandbox's ${which} limit`;
-  if (counts.passed + counts.failed === 0) return limit;
-  const then = which === "wall" ? "the process never ended:" : "then";
-  return `${countsText(counts)}, ${then} ${limit}`;
+  return counts.passed + counts.failed === 0 ? limit : `${countsText(counts)}, then ${limit}`;
 }
 
 const setting = "`test:` in .github/quorum.yml (or --test)";
@@ -186,8 +184,12 @@ function ranText(test: Found): string | null {
 function adviceOn({ test, outcome, report }: Trial, all: readonly Trial[]): string {
   if (outcome.kind === "limit") {
     if (outcome.which !== "wall") return `Set ${setting} to a part of the tests`;
-    if (report.complete)
-      return `Close what the tests leave open, or set ${setting} to a command that exits`;
+    if (report.complete) {
+      return (
+        `Close what the tests leave open, or set ${setting} to a command that exits; ` +
+        "if another suite was still running, raise limits.testSeconds"
+      );
+    }
     return isCutShort(outcome)
       ? `Raise limits.testSeconds, or set ${setting} to a part of the tests`
       : "No test was seen to pass: if they wait for a server or for input, set " +

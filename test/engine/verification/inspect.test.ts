@@ -142,7 +142,7 @@ describe("an unusable base is run once, and the cause is named", () => {
       ended(tap(true).output + dump, 1),
     ],
     ["127: sh: 1: cargo: not found. Install", ended("sh: 1: cargo: not found\na\nb\nc\n", 127)],
-    ["2 passed, 1 failed, the process never ended", stopped(points(true, true, false))],
+    ["2 passed, 1 failed, then the tests were stopped", stopped(points(true, true, false))],
     ["base: the tests were stopped at their time limit, after 0 s. No test was", stopped("")],
     ["cannot load this repository: big", { kind: "unavailable", because: "big", lasting: true }],
   ])("%s", async (text, outcome) => {
