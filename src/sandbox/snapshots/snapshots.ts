@@ -125,9 +125,9 @@ export function openSnapshots(builder: Builder, settings: InstallSettings): RunF
   };
 }
 
-/** @returns a function that runs a job without the whole build, or says with null that it cannot. */
+/** @returns a function that runs a job without the whole build, or gives null if it cannot. */
 function openOnDemand(builder: Builder) {
-  /** The steps that a command needs, by the test files that were left out. Null: the whole build. */
+  /** The steps that a command needs, by the test files left out. Null: the whole build. */
   const needs = new Map<string, readonly Step[] | null>();
   const traces = new Map<string, Promise<readonly Step[]>>();
 

@@ -38,7 +38,7 @@ function buildAll({ program, isBerry }: Manager): string {
   return program === "pnpm" ? "pnpm -r run build" : "npm run build --workspaces --if-present";
 }
 
-/** Calls scripts of its own package, without arguments, variables or options that they would see. */
+/** Calls scripts of its own package, and passes them no arguments, variables or options. */
 const plainCall = new RegExp(
   String.raw`^(?:(?:npm run|(?:pnpm|yarn)(?: run)?) \w[\w:.-]*|(?:run-[sp]|npm-run-all2?)` +
     String.raw`(?: (?:-[lps]|--(?:parallel|sequential|serial)|[\w*][\w:.*-]*))+)$`,
