@@ -10,8 +10,12 @@ export const withJunitFiles = (command: string): string =>
   command.includes(junitPath)
     ? `(${command}\n); r=$?; echo; echo '${heading}'; ` +
       `find ${junitPath}* -type f -name '*.xml' -print0 2>/dev/null | sort -z | ` +
-      "xargs -0r awk 1; exit $r"
+      `xargs -0r awk 'FNR == 1 { print "\\f" } 1'; exit $r`
     : command;
+
+/** The files of the reports. A form feed precedes each, because XML cannot contain one. */
+export const filesIn = (reports: string): readonly string[] =>
+  reports.split("\f\n").filter((text) => text.trim() !== "");
 
 /** Separates what a command printed from its reports, so that no test is counted twice. */
 export function splitAtJunit(output: string): { printed: string; reports: string | null } {

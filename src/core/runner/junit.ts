@@ -24,6 +24,8 @@ interface Open {
   status: Status;
   /** It holds test cases of a class nested in its own, or of the class around it. */
   hasNested?: true;
+  /** Its direct children. */
+  readonly own: { suites: number; tests: number };
 }
 
 /**
@@ -45,6 +47,8 @@ export const readJunit: Reader = (_, lines) => {
     if (rerun.test(one.name)) for (const { inside } of stack) inside.reruns += 1;
     if (one.name === "testsuite") garbled ||= !agrees(one);
     const outer = stack.at(-1);
+    if (outer && one.name === "testsuite") outer.own.suites += 1;
+    if (outer && one.name === "testcase") outer.own.tests += 1;
     if (outer?.name === "testcase") outer.status = worse(outer.status, one.name);
   };
   for (const { slash, name, text, end } of tags(lines.join("\n"))) {
@@ -87,7 +91,8 @@ function opened(name: string, text: string): Open {
   const attributes: Attributes = Object.fromEntries(pairs);
   const off = /^(?:notrun|disabled|skipped)$/u.test(attributes["status"] ?? "");
   const inside = { tests: 0, failed: 0, skipped: 0, reruns: 0 };
-  return { name, attributes, inside, status: off ? "skipped" : "passed" };
+  const own = { suites: 0, tests: 0 };
+  return { name, attributes, inside, own, status: off ? "skipped" : "passed" };
 }
 
 function count({ inside }: Open, status: Status): void {
@@ -100,9 +105,12 @@ function isNested(suite: Open, test: Open): boolean {
   return own !== other && own.split("$", 1)[0] === other.split("$", 1)[0];
 }
 
-function agrees({ attributes, inside, hasNested }: Open): boolean {
+function agrees({ attributes, inside, own, hasNested }: Open): boolean {
   const said = (key: string): number => Number(attributes[key] ?? 0);
   const failed = said("failures") + said("errors");
+  // Node counts a nested suite as one test.
+  if (own.suites > 0 && said("tests") === own.suites + own.tests && said("tests") < inside.tests)
+    return failed <= inside.failed;
   // After reruns, Surefire's attributes count the attempts or only the last round; with nested
   // classes, some versions count nothing.
   if (inside.reruns > 0 || (hasNested && said("tests") === 0))

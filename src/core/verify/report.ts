@@ -2,7 +2,7 @@
 import { failuresMax, type Failure } from "../runner/failure.ts";
 import { plainLines, shortLines, type Report } from "../runner/reader.ts";
 import { sumOf } from "../runner/in-turn.ts";
-import { splitAtJunit } from "../runner/junit-file.ts";
+import { filesIn, splitAtJunit } from "../runner/junit-file.ts";
 import { runners } from "./runners.ts";
 
 export type { Report, Status } from "../runner/reader.ts";
@@ -20,7 +20,19 @@ function reportLines(output: string): readonly string[] {
  * An incomplete summary that names no test yields to one that does. Never throws.
  */
 export function readReport(output: string): Report {
-  const whole = reportLines(output);
+  const { printed, reports } = splitAtJunit(output);
+  // Each file may come from another runner, whose reader would hide the other files.
+  return reports === null
+    ? readText(printed)
+    : (sumOf(filesIn(reports).flatMap(readFile)) ?? nothing);
+}
+
+/** XML that is no report, such as that of coverage, is left out. */
+const readFile = (text: string): readonly Report[] =>
+  /<testsuite/u.test(text) ? [readText(text)] : [];
+
+function readText(output: string): Report {
+  const whole = plainLines(output);
   const lines = shortLines(whole);
   const all = runners.flatMap(({ id, read, none }): readonly Report[] => {
     const report = read(lines, whole);

@@ -1,4 +1,4 @@
-// Reports that a command writes to the known place, in the forms of Bun 1.3 and Deno 2.8.
+// Reports that a command writes to the known place, in the forms of Bun 1.3, Deno 2.8 and Node 24.
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -32,12 +32,28 @@ const deno = `<?xml version="1.0" encoding="UTF-8"?>
     </testsuite>
 </testsuites>`;
 
+const node = `<?xml version="1.0" encoding="utf-8"?>
+<testsuites>
+  <testsuite name="outer" disabled="0" errors="0" tests="2" failures="1" skipped="0">
+    <testcase name="top" classname="outer"/>
+    <testsuite name="inner" disabled="0" errors="0" tests="2" failures="1" skipped="0">
+      <testcase name="good" classname="outer.inner"/>
+      <testcase name="bad" classname="outer.inner"><failure message="x">x</failure></testcase>
+    </testsuite>
+  </testsuite>
+</testsuites>`;
+
+const pytest =
+  '<?xml version="1.0" encoding="utf-8"?><testsuites name="pytest tests">' +
+  '<testsuite name="pytest" errors="0" failures="0" skipped="0" tests="1">' +
+  '<testcase classname="tests.test_a" name="test_b" /></testsuite></testsuites>';
+
 /** Runs the command outside a sandbox, and so with a folder of its own in place of /tmp. */
 function run(command: string) {
   const folder = mkdtempSync(join(tmpdir(), "junit-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const script = withJunitFiles(command).replaceAll(junitPath, join(folder, "junit"));
-  const env = { ...process.env, bun, deno };
+  const env = { ...process.env, bun, deno, node, pytest };
   const { stdout, status } = spawnSync("sh", ["-c", script], { env, encoding: "utf8" });
   return { output: stdout, code: status, report: readReport(stdout) };
 }
@@ -56,6 +72,20 @@ it("reads every file, and nothing that the command printed, and keeps its exit c
     "a.test.ts > top": "passed",
     "./b_test.ts > bad": "failed",
     "./b_test.ts > off": "skipped",
+  });
+});
+
+it("reads the reports of a back end and a front end, and no other XML", () => {
+  const { report } = run(
+    `echo "$node" >${junitPath}-js.xml; echo "$pytest" >${junitPath}-py.xml; ` +
+      `echo '<coverage/>' >${junitPath}-lines.xml`,
+  );
+  expect([report.complete, report.runner]).toEqual([true, "junit+pytest"]);
+  expect(Object.fromEntries(report.tests)).toEqual({
+    "outer > top": "passed",
+    "outer > inner > good": "passed",
+    "outer > inner > bad": "failed",
+    "tests/test_a.py > test_b": "passed",
   });
 });
 
