@@ -43,6 +43,8 @@ export interface Tried {
   readonly hasInstallFailed: boolean;
   /** The recipe asks for a service, and this machine can provide none. */
   readonly lacksServices: boolean;
+  /** A command that is not usable, but passed clearly more tests than the chosen one. */
+  readonly larger?: Trial | undefined;
 }
 
 /** Runs the tests under a recipe, which the findings then hold. */
@@ -72,7 +74,9 @@ export async function inspectWith(
       progress.tried?.(trial);
     },
   });
-  const shown = result.kind === "found" ? [result.trial] : trials.slice(0, 2);
+  const larger = result.kind === "found" ? largerThan(result.trial, trials) : undefined;
+  const shown =
+    result.kind === "found" ? [...(larger ? [larger] : []), result.trial] : trials.slice(0, 2);
   const failed = shown.filter(({ problem, counts }) => problem !== null || counts.failed > 0);
   const errors = [...lines, ...failed.map(({ outcome }) => outcome.output)];
   const advice = recipe.install && errors.some(mayShowHiddenCode) ? [hiddenCodeAdvice] : [];
@@ -84,8 +88,15 @@ export async function inspectWith(
     report: [...lines, ...shown.map(trialText), ...advice].filter((one) => one !== "").join("\n"),
     hasInstallFailed,
     lacksServices,
+    larger,
   };
 }
+
+/** An exit code or a sample gives no count to compare with. */
+const largerThan = ({ test, counts }: Trial, trials: readonly Trial[]): Trial | undefined =>
+  test.byExitCode || test.part
+    ? undefined
+    : trials.find((one) => one.problem !== null && counts.passed < 0.9 * one.counts.passed);
 
 const withNote = (because: string, note: string): string =>
   `${because.replace(/\.$/u, "")}. Note: ${note}`;

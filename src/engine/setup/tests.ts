@@ -7,6 +7,7 @@ import { statedRecipe } from "../../core/recipe/stated.ts";
 import { passedShareOf, setupInputsOf, setupSource } from "../../core/verify/setup.ts";
 import { shortfallIn, worthOf, type Accepted, type Setup } from "../../core/verify/setup.ts";
 import { workflowInputsOf } from "../../core/verify/setup.ts";
+import { shown } from "../../core/verify/trial.ts";
 import { hasTestFiles } from "../../core/verify/untested.ts";
 import { shortfallOf as shortfallToCi } from "../../core/verify/workflow.ts";
 import type { KnownSetups } from "../ports.ts";
@@ -163,7 +164,7 @@ function isBetter({ result: earlier }: Tried, { result: detected }: Tried): bool
 }
 
 /** Why a result is not enough; null if it is, or if no agent could improve it. */
-function shortfallOf({ result, hasInstallFailed }: Tried, bench: Bench): string | null {
+function shortfallOf({ result, hasInstallFailed, larger }: Tried, bench: Bench): string | null {
   const { base, folder = "" } = bench.project;
   if (result.kind !== "found") return result.kind === "unusable" ? result.because : null;
   // Tests that run without their install do so only while a registry is down.
@@ -173,6 +174,7 @@ function shortfallOf({ result, hasInstallFailed }: Tried, bench: Bench): string 
     return "no test ran, although there are test files";
   }
   if (hasInstallFailed && counts.skipped > 0) return "the install failed, and tests are skipped";
+  if (larger) return `\`${shown(larger.test)}\` runs more of the tests: ${larger.problem}`;
   return shortfallToCi(base.tree, bench.settings, result.findings) ?? shortfallIn(counts);
 }
 

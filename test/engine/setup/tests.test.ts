@@ -138,6 +138,22 @@ describe("an agent", () => {
     expect([result.kind, paid.agents]).toEqual(["unusable", agents]);
   });
 
+  it.each([
+    [10, 1],
+    [1, 0],
+  ])("for a failing command with %i more tests is paid %i times", async (more, agents) => {
+    const { find, paid } = repository();
+    const files = { ...suite("unit", 20), Makefile: "test:\n\t./check\n" };
+    const all = treeOf({ ...code, ...suite("unit", 20 + more) });
+    let commands = 0;
+    const result = await find(files, (job) => {
+      if (!/pytest|make/u.test(job.command) || commands++ > 0) return pytest(job);
+      return { ...pytest({ ...job, tree: all, command: "run" }), code: 1 };
+    });
+    expect(result).toMatchObject({ findings: { counts: { passed: 20 } } });
+    expect(paid.agents).toBe(agents);
+  });
+
   it("that could not improve usable tests is paid again only for another workflow", async () => {
     const { find, paid } = repository();
     const files = { ...suite("unit", 20), ...suite("net", 5, "raise") };
