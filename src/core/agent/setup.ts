@@ -7,6 +7,7 @@ import { no, ok, type Result } from "../kernel.ts";
 import { isInFolder } from "../project/folder.ts";
 import type { Recipe } from "../recipe/recipe.ts";
 import { commandShape, recipeShape, type RecipeFields } from "../recipe/schema.ts";
+import { rewritingIn } from "../recipe/stated.ts";
 import { withoutCodes } from "../terminal-codes.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
 import { errorsOf } from "../verify/cases.ts";
@@ -204,6 +205,9 @@ export function readProposed(text: string): Result<Proposed, string> {
     return no(mistakes.slice(0, 8).join("\n"));
   }
   const { build = null, test = null, note = prose.exec(body)?.[1] ?? "", ...recipe } = read.data;
+  const rewrites = rewritingIn(recipe.env ?? {}, test ?? "");
+  if (rewrites !== null)
+    return no(`Tests must not rewrite the results that they expect: ${rewrites}`);
   return ok({ kind: "recipe", proposal: { recipe, build, test }, note: noteOf(note) });
 }
 

@@ -3,6 +3,7 @@ import { isScalar, parseDocument, YAMLMap, type Document } from "yaml";
 import { no, ok, type Result } from "../kernel.ts";
 import type { Found, TestScript } from "../project/tooling.ts";
 import type { Recipe } from "../recipe/recipe.ts";
+import { setupSource } from "../verify/setup.ts";
 import { parseLayer } from "./parse.ts";
 
 type Command = Found & {
@@ -64,6 +65,11 @@ export function settingsWith(
   const own = (key: string): unknown => document.get(key) ?? undefined;
   // A build and its tests belong together, so neither is written beside another one.
   const fits = commands.every(([key, { command }]) => (own(key) ?? command) === command);
+  // A written recipe replaces the agent's stored result, and so its commands.
+  if (!(pinsCommands && fits) && commands.some(([, one]) => one.source === setupSource)) {
+    const cause = fits ? "cannot be written" : "differ from its `setup` or `test`";
+    return no([`the setup agent's commands ${cause}, and its recipe does not work without them`]);
+  }
   const added: string[] = [];
   for (const [key, found] of pinsCommands && fits ? commands : []) {
     if (own(key) !== undefined) continue;

@@ -34,6 +34,9 @@ function systemOf({ app, name }: Check): string | null {
   return notCi.test(source) ? null : (source.split(/[/:]/)[0] ?? "").trim().slice(0, 60);
 }
 
+/** Any other system may only lint. */
+export const isKnownSystem = (name: string): boolean => systems.some((one) => one.name === name);
+
 export const isCi = (check: Check): boolean => systemOf(check) !== null;
 
 const othersAmong = (checks: Checks): readonly string[] =>

@@ -23,12 +23,13 @@ const checkers =
   "rubocop|audit|codecov|coveralls";
 /** One of them among the first words, also as a script such as `test:lint`. */
 const checker = new RegExp(
-  String.raw`^(?:[^\s-]\S* ){0,4}(?:-m )?(?:[\w-]+[:-])?(?:${checkers})(?![\w./])`,
+  String.raw`^(?:[^\s-]\S* ){0,4}(?:-m )?(?:\w[\w-]*[:-])?(?:${checkers})(?![\w./])`,
   "u",
 );
 
 /** The first that matches decides. `test` is looked for between the two lists. */
 const beforeTests: readonly (readonly [Purpose, RegExp])[] = [
+  ["preparation", /^(?:echo|printf) [^|>]*>>? *[\w.][\w./-]*$/u],
   [
     "irrelevant",
     /^(?:echo|printf|set|ls|cat|pwd|env|which|source|\.|git|sleep|corepack|exit)(?: |$)/u,

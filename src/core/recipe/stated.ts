@@ -119,6 +119,25 @@ const rewriting = {
   value: /^(?:overwrite|update|record|bless)$/iu,
 };
 
+const rewritingOption =
+  /\b(?:jest|vitest|test)\b[^;&|\n]* -u\b|--(?:update-?snapshots?|snapshot-update|bless)\b/iu;
+
+/** The variable or option that clearly makes tests rewrite the results that they expect. */
+export function rewritingIn(env: Readonly<Record<string, string>>, command: string): string | null {
+  const isOn = ([name, value]: readonly [string, string]): boolean =>
+    rewriting.value.test(value) ||
+    (rewriting.name.test(name) &&
+      !/(?:^|_)(?:NO|DISABLE|SKIP)_/u.test(name) &&
+      /^(?:1|true|yes|on|all|always)$/iu.test(value));
+  const inline = [...command.matchAll(/\b(\w+)=["']?(\w+)/gu)].map(
+    ([, name = "", value = ""]) => [name, value] as const,
+  );
+  const texts = [command, ...Object.values(env)].join("\n");
+  return (
+    [...Object.entries(env), ...inline].find(isOn)?.[0] ?? rewritingOption.exec(texts)?.[0] ?? null
+  );
+}
+
 /** Those of a step's variables that a recipe takes over. */
 export function variablesOf({ env }: Step): Readonly<Record<string, string>> {
   const taken = Object.entries(env).filter(

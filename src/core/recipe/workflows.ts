@@ -17,6 +17,8 @@ export interface TestJob extends Job {
   /** By its name, it is not the usual suite, but a benchmark or a test of the whole system. */
   readonly isSpecial: boolean;
   readonly hasUsualName: boolean;
+  /** It starts for a change on any branch, and has no condition that may skip it. */
+  readonly guardsChanges: boolean;
 }
 
 type Entry = Readonly<Record<string, unknown>>;
@@ -134,7 +136,9 @@ function readWorkflows(tree: Tree): readonly TestJob[] {
       );
       const isSpecial = isUnrelated || special.test(`${file} ${id}`);
       const hasUsualName = /^(?:unit.?)?tests?$|^(?:unit|ci|build)$/u.test(id);
-      if (read) found.push({ ...read, source, isSpecial, hasUsualName });
+      const guardsChanges =
+        runsBeforeMerge(field(workflow, "on")) && holds(field(definition, "if"), {}) === true;
+      if (read) found.push({ ...read, source, isSpecial, hasUsualName, guardsChanges });
     }
   }
   return found;
@@ -149,9 +153,18 @@ function sizeOf(value: unknown): number {
   }
 }
 
+const eventsIn = (on: unknown) => [...stringsOf(on), ...entriesOf(on).map(([name]) => name)];
+
+function runsBeforeMerge(on: unknown): boolean {
+  const events = eventsIn(on);
+  const isFiltered = !!(field(on, "push", "branches") ?? field(on, "push", "tags"));
+  const isForAll = !isFiltered || stringsOf(field(on, "push", "branches")).includes("**");
+  return events.includes("pull_request") || (events.includes("push") && isForAll);
+}
+
 /** Not only on a schedule, by hand, or for tags. */
 function runsOnChanges(on: unknown): boolean {
-  const events = [...stringsOf(on), ...entriesOf(on).map(([name]) => name)];
+  const events = eventsIn(on);
   const isForTags = !!field(on, "push", "tags") && !field(on, "push", "branches");
   return events.some(
     (name) =>

@@ -123,7 +123,11 @@ function partWith(
 const nameOf = (path: Path): string => path.slice(path.lastIndexOf("/") + 1, path.lastIndexOf("."));
 
 /** Adds the test files whose helpers these may use. */
-function withNeeded(paths: readonly Path[], all: readonly Path[], tree: Tree): readonly Path[] {
+export function withNeeded(
+  paths: readonly Path[],
+  all: readonly Path[],
+  tree: Tree,
+): readonly Path[] {
   const kept = new Set(paths);
   // A set's iterator also visits what is added meanwhile.
   for (const path of kept) {

@@ -13,8 +13,9 @@ import {
   testsOf,
   type TestJob,
 } from "../recipe/workflows.ts";
-import type { Tree } from "../tree.ts";
+import type { Path, Tree } from "../tree.ts";
 import type { Status } from "../runner/reader.ts";
+import { suiteFilesIn } from "./part.ts";
 
 interface Settings extends RecipeSettings {
   readonly setup: string | null;
@@ -142,12 +143,34 @@ function testsOtherLanguage(step: Step, test: Found, tree: Tree): boolean {
   return covered.length > 0 && tested.length > 0 && !tested.some((one) => covered.includes(one));
 }
 
-/** Whether a usual job on pushes or pull requests tests the folder in the command's language. */
-export const workflowsRunSuite = (tree: Tree, folder: string, test: Found): boolean =>
-  testJobsIn(tree).some(
-    (job) =>
-      !job.isSpecial && testsOf(job, folder).some((step) => !testsOtherLanguage(step, test, tree)),
-  );
+const selectsByName =
+  / (?:-k|-run|--grep|--filter|--tests|--co|--collect-only|--list\S*)(?:[ =]|$)/u;
+
+/** Whether usual jobs run nearly all of the folder's test files before a change is merged. */
+export function workflowsRunSuite(tree: Tree, folder: string, test: Found): boolean {
+  const steps = testJobsIn(tree)
+    .flatMap((job) => (job.guardsChanges && !job.isSpecial ? testsOf(job, folder) : []))
+    .filter((step) => !testsOtherLanguage(step, test, tree) && !selectsByName.test(step.program));
+  const files = suiteFilesIn(tree, folder);
+  const reached = new Set(steps.flatMap((step) => filesOf(step, files)));
+  return steps.length > 0 && reached.size >= (1 - usualShare) * files.length;
+}
+
+/** The test files under the paths that a step names, or else under its folder. */
+function filesOf({ program, folder }: Step, files: readonly Path[]): readonly Path[] {
+  const under = (place: string) => files.filter((path) => isInFolder(place, `${path}/`));
+  const named = program
+    .split(" ")
+    .filter(
+      (word, i, words) =>
+        i > 0 && !/^(?:npm|pnpm|yarn|bun|deno|go|make|run)$/u.test(words[i - 1] ?? ""),
+    )
+    .flatMap((word) => {
+      const place = word.replace(/["']/gu, "").replace(/\/?(?:\.{3}|[^/]*\*.*)?$/u, "");
+      return place === "" ? [] : under(pathFrom(folder && `${folder}/`, place));
+    });
+  return named.length > 0 ? named : under(folder);
+}
 
 /** Names a test step for another language, or for another folder than the command's. */
 function uncoveredTests(tree: Tree, folder: string, main: TestJob, test: Found): string | null {

@@ -156,7 +156,12 @@ export async function checkRecipe(
   const { job, trial } = found;
   const suite = { tree: job.tree, folder: bench.project.folder, trial };
   const retry = async (tree: Tree) => trialOf(trial.test, await probe({ ...job, tree }, bench));
-  const leftOut = trial.test.source === setupSource ? await checkLeftOut(suite, retry) : ok([]);
+  // A variable such as PYTEST_ADDOPTS can narrow a detected command too.
+  const names = Object.keys(found.findings.recipe?.env ?? {});
+  const mayNarrow =
+    trial.test.source === setupSource ||
+    (!chosenTestOf(bench) && names.some((name) => /(?:OPTS?|OPTIONS|FLAGS|ARGS)$/u.test(name)));
+  const leftOut = mayNarrow ? await checkLeftOut(suite, retry) : ok([]);
   if (!leftOut.ok) return leftOut;
   const second = await checkSecondRun(found, bench);
   return second.ok ? ok([...leftOut.value, ...second.value]) : second;

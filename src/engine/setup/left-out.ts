@@ -3,7 +3,7 @@ import { no, ok, type Result } from "../../core/kernel.ts";
 import { supportAt } from "../../core/language/table.ts";
 import { textAt, withChanges, type Path, type Tree } from "../../core/tree.ts";
 import { plantedFault } from "../../core/verify/exit-code.ts";
-import { suiteFilesIn } from "../../core/verify/part.ts";
+import { suiteFilesIn, withNeeded } from "../../core/verify/part.ts";
 import type { Trial } from "../../core/verify/trial.ts";
 import { listed } from "../../core/verify/verdict.ts";
 
@@ -25,7 +25,8 @@ export async function checkLeftOut(
   const files = suiteFilesIn(tree, folder);
   if (files.length === 0) return ok([]);
   const seen = new Set(filesSeenIn(trial, files, tree));
-  const unseen = seen.size === 0 ? [] : files.filter((path) => !seen.has(path));
+  const needed = new Set(withNeeded([...seen], files, tree));
+  const unseen = seen.size === 0 ? [] : files.filter((path) => !needed.has(path));
   // An exit code does not show that tests are gone, but it shows that they are broken.
   const entry = trial.test.byExitCode ? ({ mode: "100644", content: plantedFault } as const) : null;
   const changes = unseen.map((path) => ({ path, entry }));
@@ -56,6 +57,9 @@ function filesSeenIn({ report, test }: Trial, files: readonly Path[], tree: Tree
     (path: Path) => names.includes(path),
     (path: Path) => titlesIn(textAt(tree, path) ?? "").some((title) => titles.has(title)),
     (path: Path) => words.some((word) => `${path}/`.startsWith(`${word}/`)),
+    // Python's modules
+    (path: Path) =>
+      words.some((word) => word.includes(".") && path.startsWith(`${word.replaceAll(".", "/")}.`)),
   ];
   return files.filter(signs.find((sign) => files.some(sign)) ?? (() => false));
 }

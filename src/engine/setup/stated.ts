@@ -49,7 +49,8 @@ async function tryWithoutVariables(
 }
 
 function mayImprove(result: Inspection, { settings }: Bench): boolean {
-  if (result.kind !== "found") return result.kind === "unusable" && !result.unserved;
+  if (result.kind !== "found")
+    return result.kind === "unusable" && !result.unserved && !result.isSlow;
   // The first limit is long, so it is spent twice only on a command that a person chose.
   if (result.findings.test.part) return settings.test !== null;
   return result.findings.counts.failed > 0 && isWorthRepeating(result.trial);

@@ -169,7 +169,9 @@ function shortfallOf({ result, hasInstallFailed, larger }: Tried, bench: Bench):
   if (result.kind !== "found") return result.kind === "unusable" ? result.because : null;
   // Tests that run without their install do so only while a registry is down.
   if (chosenTestOf(bench) || result.findings.withoutInstall) return null;
-  const { counts } = result.findings;
+  const { test, counts } = result.findings;
+  // No recipe could be worth more.
+  if (test.part && passedShareOf(counts) === 1) return null;
   if (counts.passed === 0 && hasTestFiles(subtree(base.tree, folder))) {
     return "no test ran, although there are test files";
   }

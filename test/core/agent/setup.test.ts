@@ -71,3 +71,14 @@ it("shows workflows and container files, and names long ones and guides", () => 
   expect(sections["files"]).toMatch(/make check.*FROM python:3\.13$/s);
   expect(sections["other files that may help"]).toBe("compose.yml CONTRIBUTING.md");
 });
+
+it.each([
+  ["test: npx jest -u", false],
+  ["test: INSTA_UPDATE=always cargo test", false],
+  ["env: {UPDATE_SNAPSHOTS: 1}", false],
+  ["env: {PYTEST_ADDOPTS: --snapshot-update}", false],
+  ["env: {NO_UPDATE_NOTIFIER: 1, UPDATE_URL: x}", true],
+  ["test: python3 -u -m pytest", true],
+])("takes no recipe whose tests rewrite what they expect: %s", (text, isTaken) => {
+  expect(readProposed(text).ok).toBe(isTaken);
+});

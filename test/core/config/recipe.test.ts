@@ -100,6 +100,16 @@ describe("writing the settings", () => {
     expect(staysDetected({ ...worked.test, isBuildOnly: true }, [])).toBe(true);
   });
 
+  it.each([
+    ["setup: other", true],
+    [null, false],
+  ])("never writes an agent's recipe without its commands: %j", (existing, pinsCommands) => {
+    const test = { ...worked.test, source: "a setup agent" };
+    expect(settingsWith(existing, { ...worked, test, pinsCommands })).toMatchObject({
+      error: [expect.stringContaining("does not work without them")],
+    });
+  });
+
   it("refuses a file with a mistake", () => {
     expect(settingsWith("tset: x", worked)).toMatchObject({
       error: [expect.stringContaining("tset")],

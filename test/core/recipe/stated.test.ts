@@ -292,3 +292,8 @@ describe("a whole recipe", () => {
     expect([recipeLines({ source }), recipeForAgents({ source })]).toEqual([[], ""]);
   });
 });
+
+it.each(["bundle exec rspec --format progress", "npx vitest run --typecheck", "pytest --mypy"])(
+  "does not take `%s` for a linter",
+  (command) => expect(read(marked("test", {}, command)).env).toEqual({ JOB: "test" }),
+);

@@ -14,7 +14,7 @@ const env = { DATABASE_URL: "postgres://localhost/a" };
 /** The machine cannot provide PostgreSQL. `resultsOf` says whether each test passes. */
 async function find(
   test: object,
-  resultsOf: (job: SandboxJob) => readonly boolean[],
+  resultsOf: (job: SandboxJob) => readonly boolean[] | "late",
   { lasting = true, ...settings }: Partial<TestSettings> & { lasting?: boolean } = {},
 ) {
   const tree = repository(test);
@@ -32,6 +32,7 @@ async function find(
       jobs.push(one);
       if (!lasting && unservedOf(one.project).length > 0) return { kind: "unavailable", because };
       const results = resultsOf(one);
+      if (results === "late") return { kind: "limit", which: "wall", output: "ok 1 - a\n", ms: 1 };
       const lines = results.map((passes, i) => `${passes ? "" : "not "}ok ${i + 1} - t${i}\n`);
       const output = `TAP version 13\n${lines.join("")}1..${results.length}\n`;
       return { kind: "finished", code: results.includes(false) ? 1 : 0, output, ms: 1 };
@@ -105,4 +106,15 @@ describe("a workflow's variables", () => {
   it("cost no second run if the tests pass", async () => {
     expect((await find(test, () => [true])).jobs).toHaveLength(1);
   });
+});
+
+it("does not start a suite that is merely slow again without the variables", async () => {
+  const { result, jobs } = await find(job(["pytest"], { env }), () => "late");
+  expect([result.kind, jobs.length]).toEqual(["unusable", 1]);
+});
+
+it("takes a step that writes a file, unless the file is tracked", async () => {
+  const steps = ["echo KEY=x > .env", "echo a >> requirements.txt", "echo done", "pytest"];
+  const { findings } = await find(job(steps), () => [true]);
+  expect(findings?.test.build?.command).toBe("echo KEY=x > .env");
 });

@@ -27,7 +27,8 @@ function pytest({ tree, command }: SandboxJob): SandboxOutcome {
   const isBroken = (path: string) => textAt(tree, pathAt(path)) === plantedFault;
   if (isBroken("a/x.py")) return ended(2, "SyntaxError");
   if (command.includes("compileall")) return ended(0);
-  const wanted = command.match(/tests\/[\w/.]*/gu) ?? ["tests/"];
+  const paths = command.replace(/tests\.\S+/u, (module) => `${module.replaceAll(".", "/")}.py`);
+  const wanted = paths.match(/tests\/[\w/.]*/gu) ?? ["tests/"];
   const files = [...tree].filter(([path]) => wanted.some((one) => path.startsWith(one)));
   if (files.some(([path]) => isBroken(path))) return ended(2, "SyntaxError");
   if (command.includes("quiet")) return ended(0);
@@ -89,6 +90,7 @@ describe("an agent's test command", () => {
     ["run tests/api", "leaves out 12 of 14 test files"],
     ["run --bare tests/api", "leaves out 12 of 14 test files"],
     ["quiet tests/api", "leaves out 12 of 14 test files"],
+    ["quiet tests.api.test_m0", "leaves out 13 of 14 test files"],
     ["python3 -m compileall a", "do not fail when every test file is broken"],
   ])("is refused as `%s`", async (test, cause) => {
     expect(await repository().find(files, needy, test)).toMatchObject({

@@ -84,7 +84,11 @@ describe("a suite that runs into its limit", () => {
     ["schedule", "test", "npm test", false],
     ["push", "e2e", "npm run test:e2e", false],
     ["push", "test", "pytest", false],
-  ])("is left to CI if on %s the job %s runs `%s`: %s", async (on, id, run, isInWorkflows) => {
+    ["push", "test", "npx mocha test/*.test.js", true],
+    ["push", "test", "npx mocha test/t1.test.js", false],
+    ["push", "test", "npx mocha --grep smoke", false],
+    [{ push: { branches: ["main"] } }, "test", "npm test", false],
+  ])("is left to CI if on %j the job %s runs `%s`: %s", async (on, id, run, isInWorkflows) => {
     const ci = JSON.stringify({ on, jobs: { [id]: { steps: [{ run }] } } });
     const slow = (job: SandboxJob) => (isWhole(job) ? late(job) : ended(passing));
     const { test } = await inspected({ ...files, ".github/workflows/ci.yml": ci }, slow);

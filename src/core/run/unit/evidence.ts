@@ -1,5 +1,6 @@
 // Where the sandbox's evidence is too weak to merge on, a person must approve.
 import { isChild } from "../../brief/plan.ts";
+import { isKnownSystem } from "../../gate/systems.ts";
 import { isProse } from "../../redflag/paths.ts";
 import { hasProvers, isProofUnit } from "../proofs.ts";
 import type { Run } from "../state.ts";
@@ -11,7 +12,7 @@ export function ciRunsTheRest(run: Run): boolean {
   const route = ciRouteOf(run);
   const starts = route === "units" || (route === "line" && config.merge.into !== "base");
   if (starts && run.findings?.test.part?.isInWorkflows) return true;
-  return otherCi?.some((name) => !run.silentCi?.includes(name)) ?? false;
+  return otherCi?.some((name) => isKnownSystem(name) && !run.silentCi?.includes(name)) ?? false;
 }
 
 /** Why every change of the run needs a review; null if the evidence can suffice. */
