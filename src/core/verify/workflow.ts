@@ -162,7 +162,7 @@ function filesOf({ program, folder }: Step, files: readonly Path[]): readonly Pa
   const named = program
     .split(" ")
     .filter(
-      (word, i, words) =>
+      (_, i, words) =>
         i > 0 && !/^(?:npm|pnpm|yarn|bun|deno|go|make|run)$/u.test(words[i - 1] ?? ""),
     )
     .flatMap((word) => {
