@@ -234,7 +234,9 @@ function describe({ asked, chosen, broken }: Found, failure: PrepareFailure | nu
     `Install ${failure === null ? "it" : title} on the machine that runs Quorum,`,
     "then start Quorum again.",
   ].join(" ");
-  const lack = { because, lasting: failure?.lasting ?? true };
+  // Another patch release hardly explains a failed install.
+  const isNear = chosen !== null && satisfies(chosen, range.replace(/^(\d+\.\d+)\.\d+$/u, "$1"));
+  const lack = isNear && !failure ? {} : { lack: { because, lasting: failure?.lasting ?? true } };
   const lines = line === null ? [] : [line];
-  return { provision, lines, warnings: [...warnings, because], lack, version: chosen?.version };
+  return { provision, lines, warnings: [...warnings, because], ...lack, version: chosen?.version };
 }

@@ -93,6 +93,16 @@ describe.skipIf(!isolates || micromamba === undefined)("conda-forge", () => {
     expect(requests).toEqual([]);
   });
 
+  it.each([
+    ["3.4.1", true],
+    ["3.2.1", false],
+  ])("blames a failed install on the lack of Node %s: %s", async (node, isBlamed) => {
+    const { prepare } = await open((await tinyChannel(nodes)).settings());
+    const install = { download: "exit 1", files: [] };
+    const prepared = await prepare(projectOf({ toolchains: { node }, install }));
+    expect(prepared.ok ? null : prepared.error.because.includes("asks for Node")).toBe(isBlamed);
+  });
+
   it("gives the nearest version with a warning, and reads the index once", async () => {
     const { settings, requests } = await tinyChannel(nodes);
     const { prepare, output } = await open(settings());
