@@ -27,6 +27,7 @@ import {
   type TestCommand,
   type TestSettings,
 } from "../../core/verify/candidates.ts";
+import { setupSource } from "../../core/verify/setup.ts";
 import { noCodeText } from "../../core/report/starter.ts";
 import type { Prepared, Project, Sandbox } from "../../core/verify/sandboxing.ts";
 import { namesWith, shown, trialOf, type Findings, type Trial } from "../../core/verify/trial.ts";
@@ -297,7 +298,10 @@ function writeSettings(
 ): Row {
   const { name, text } = settingsFileOf(checkout);
   const pinsCommands = !staysDetected(findings.test, candidates);
-  const written = settingsWith(text, { ...findings, pinsCommands });
+  const needsCommands = [findings.test, findings.test.build].some(
+    (one) => one?.source === setupSource,
+  );
+  const written = settingsWith(text, { ...findings, pinsCommands, needsCommands });
   const refusal = (because: string) =>
     new Refusal(`The settings were not written: ${visible(because)}`);
   if (!written.ok) throw refusal(`${name}: ${written.error.join("; ")}`);

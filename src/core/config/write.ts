@@ -3,7 +3,6 @@ import { isScalar, parseDocument, YAMLMap, type Document } from "yaml";
 import { no, ok, type Result } from "../kernel.ts";
 import type { Found, TestScript } from "../project/tooling.ts";
 import type { Recipe } from "../recipe/recipe.ts";
-import { setupSource } from "../verify/setup.ts";
 import { parseLayer } from "./parse.ts";
 
 type Command = Found & {
@@ -18,6 +17,8 @@ interface Worked {
   readonly recipe?: Recipe | undefined;
   /** False leaves the commands to detection. */
   readonly pinsCommands: boolean;
+  /** A setup agent wrote a command, so detection would not find it again. */
+  readonly needsCommands?: boolean;
 }
 
 interface Written {
@@ -55,7 +56,7 @@ const inOneLine = (text: string): string => text.replace(/[\s\p{C}]+/gu, " ").sl
  */
 export function settingsWith(
   existing: string | null,
-  { test, recipe, pinsCommands }: Worked,
+  { test, recipe, pinsCommands, needsCommands }: Worked,
 ): Result<Written, readonly string[]> {
   const before = parseLayer(existing ?? head);
   if (!before.ok) return before;
@@ -66,7 +67,7 @@ export function settingsWith(
   // A build and its tests belong together, so neither is written beside another one.
   const fits = commands.every(([key, { command }]) => (own(key) ?? command) === command);
   // A written recipe replaces the agent's stored result, and so its commands.
-  if (!(pinsCommands && fits) && commands.some(([, one]) => one.source === setupSource)) {
+  if (needsCommands && !(pinsCommands && fits)) {
     const cause = fits ? "cannot be written" : "differ from its `setup` or `test`";
     return no([`the setup agent's commands ${cause}, and its recipe does not work without them`]);
   }

@@ -104,8 +104,7 @@ describe("writing the settings", () => {
     ["setup: other", true],
     [null, false],
   ])("never writes an agent's recipe without its commands: %j", (existing, pinsCommands) => {
-    const test = { ...worked.test, source: "a setup agent" };
-    expect(settingsWith(existing, { ...worked, test, pinsCommands })).toMatchObject({
+    expect(settingsWith(existing, { ...worked, pinsCommands, needsCommands: true })).toMatchObject({
       error: [expect.stringContaining("does not work without them")],
     });
   });
