@@ -265,7 +265,7 @@ function openShell({ agent, bench, assignment, memory }: Work): Shell {
         limitMs: commandLimitMs(bench.settings.limits),
         workspace: { name, start },
       };
-      const online = /^\s*online\s+([^]+)/u.exec(text)?.[1];
+      const online = /^\s*online(?:\s*(?:;|&&)\s*|\s+)([^]+)/u.exec(text)?.[1];
       // Only an offline job builds a new workspace.
       const offline = await run({ ...job, command: online === undefined ? text : ":" });
       if (online === undefined || offline.kind !== "finished" || offline.code !== 0) return offline;

@@ -138,7 +138,7 @@ describe.runIf(isolates)(`the setup agent${needsBubblewrap}`, { timeout: 120_000
     const { told, prompts } = await setUp(
       [
         shell(`${allowed}; ${forbidden}; env`),
-        shell(`online ${allowed}; env`),
+        shell(`online; ${allowed}; env`),
         shell(`online ${forbidden}; ${direct}; ${forbidden}`),
         `ANSWER\n${recipe({ install: { download: `${forbidden}; exit 1` }, test: forbidden })}`,
       ],
