@@ -166,7 +166,9 @@ function filesOf({ program, folder }: Step, files: readonly Path[]): readonly Pa
         i > 0 && !/^(?:npm|pnpm|yarn|bun|deno|go|make|run)$/u.test(words[i - 1] ?? ""),
     )
     .flatMap((word) => {
-      const place = word.replace(/["']/gu, "").replace(/\/?(?:\.{3}|[^/]*\*.*)?$/u, "");
+      const names = word.replace(/["']/gu, "").replace(/\/$/u, "").split("/");
+      const wildcard = names.findIndex((name) => name === "..." || name.includes("*"));
+      const place = names.slice(0, wildcard < 0 ? undefined : wildcard).join("/");
       return place === "" ? [] : under(pathFrom(folder && `${folder}/`, place));
     });
   return named.length > 0 ? named : under(folder);
