@@ -143,14 +143,31 @@ function testsOtherLanguage(step: Step, test: Found, tree: Tree): boolean {
   return covered.length > 0 && tested.length > 0 && !tested.some((one) => covered.includes(one));
 }
 
-const selectsByName =
-  / (?:-k|-run|--grep|--filter|--tests|--co|--collect-only|--list\S*)(?:[ =]|$)/u;
+const selectingOption = new RegExp(
+  "^(?:-(?:k|m|t|run|skip|short|Dtest|Dgroups|DexcludedGroups)|--(?:grep|filter|tests|tag|co|" +
+    "collect-only|deselect|ignore|ignore-glob|exclude|exclude-tag|testNamePattern|" +
+    "testPathIgnorePatterns|list[a-zA-Z-]*))(?:=|$)",
+  "u",
+);
+
+/** Whether a step selects or excludes tests in a way that the sandbox's command does not. */
+function selectsTests({ program }: Step, { command }: Found): boolean {
+  // Here `-m` names the runner, and not a marker.
+  const options = program.replace(/ -m (?:pytest|unittest|coverage|django|tox|nox)\b/gu, "");
+  return options
+    .split(/ (?=-)/u)
+    .some(
+      (option) =>
+        selectingOption.test(option.split(" ", 1)[0] ?? "") &&
+        !`${command} `.includes(` ${option} `),
+    );
+}
 
 /** Whether usual jobs run nearly all of the folder's test files before a change is merged. */
 export function workflowsRunSuite(tree: Tree, folder: string, test: Found): boolean {
   const steps = testJobsIn(tree)
     .flatMap((job) => (job.guardsChanges && !job.isSpecial ? testsOf(job, folder) : []))
-    .filter((step) => !testsOtherLanguage(step, test, tree) && !selectsByName.test(step.program));
+    .filter((step) => !testsOtherLanguage(step, test, tree) && !selectsTests(step, test));
   const files = suiteFilesIn(tree, folder);
   const reached = new Set(steps.flatMap((step) => filesOf(step, files)));
   return steps.length > 0 && reached.size >= (1 - usualShare) * files.length;

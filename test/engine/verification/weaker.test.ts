@@ -6,6 +6,7 @@ import type { TestSettings } from "../../../src/core/verify/candidates.ts";
 import { partFor } from "../../../src/core/verify/part.ts";
 import type { SandboxJob, SandboxOutcome } from "../../../src/core/verify/sandboxing.ts";
 import { testLimitMs } from "../../../src/core/verify/time-limits.ts";
+import { workflowsRunSuite } from "../../../src/core/verify/workflow.ts";
 import { inspect } from "../../../src/engine/verification/inspect.ts";
 import { pathAt, treeOf } from "../../core/patch/trees.ts";
 
@@ -93,6 +94,18 @@ describe("a suite that runs into its limit", () => {
     const slow = (job: SandboxJob) => (isWhole(job) ? late(job) : ended(passing));
     const { test } = await inspected({ ...files, ".github/workflows/ci.yml": ci }, slow);
     expect(test?.part).toMatchObject({ isInWorkflows });
+  });
+
+  it.each([
+    ["python -m pytest -v", "pytest", true],
+    ["python -m pytest -m smoke", "pytest", false],
+    ["pytest --ignore=tests/db", "pytest", false],
+    ["pytest --ignore=tests/db", "pytest --ignore=tests/db -v", true],
+    ["pytest --ignore=tests/db", "pytest --ignore=tests/db/slow", false],
+  ])("is left to CI that runs `%s` in place of `%s`: %s", (run, command, isLeft) => {
+    const ci = JSON.stringify({ on: "pull_request", jobs: { test: { steps: [{ run }] } } });
+    const tree = treeOf({ "tests/db/test_a.py": "", ".github/workflows/ci.yml": ci });
+    expect(workflowsRunSuite(tree, "", { command, source: "" })).toBe(isLeft);
   });
 
   it("gets three times a written limit if it was detected and its tests were passing", async () => {
