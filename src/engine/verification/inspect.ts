@@ -243,13 +243,13 @@ async function tryInTurn(candidates: readonly TestCommand[], search: Search) {
 async function tryWeaker(trials: readonly Trial[], search: Search): Promise<Trial | Failed | null> {
   const late = trials.find(isTimedOut);
   const part = late ? await tryPart(late, search) : null;
-  if (part) return part;
+  if (part && ("kind" in part || works(part))) return part;
   let plain: Trial | Failed | null = null;
   for (const trial of trials.filter((one) => mayCountByExitCode(one, trials, search))) {
     plain = await tryPlantedFault(trial, search);
     if ("kind" in plain || plain.problem === null) return plain;
   }
-  return isUntested(trials, search) ? await tryChecks(trials, search) : plain;
+  return isUntested(trials, search) ? await tryChecks(trials, search) : (part ?? plain);
 }
 
 /** A sample of the test files shows whether parts work, and how many files fit into one. */
@@ -265,7 +265,7 @@ async function tryPart(whole: Trial, search: Search): Promise<Trial | Failed | n
     isInWorkflows: workflowsRunSuite(tree, project.folder ?? "", whole.test),
   };
   const trial = await tryCommand({ ...whole.test, part }, search);
-  if ("kind" in trial) return trial;
+  if ("kind" in trial || trial.problem !== null) return trial;
   if (!works(trial)) return null;
   const partMs = Math.min(partMsMax, jobOf(whole.test, search).limitMs / 3);
   const bySample = (charsIn(tree, files) * partMs) / Math.max(1, trial.outcome.ms);
@@ -348,13 +348,20 @@ function refusal(weaker: Trial | null, trials: readonly Trial[], prepared: Style
   const late = failed.find(isTimedOut);
   const telling = late ?? weaker ?? failed.find(({ report }) => report.tests.size > 0) ?? failed[0];
   const given = prepared.lines.length > 0 ? [`it ran with ${prepared.lines.join("; ")}`] : [];
+  const sampleProblem = weaker?.test.part ? weaker.problem : null;
   const reasons = [
     telling ? refusalOf(telling, trials) : noCommand,
+    ...(sampleProblem ? [`a sample of the test files does not work either: ${sampleProblem}`] : []),
     ...prepared.warnings,
     ...given,
   ];
   const because = reasons.map((one) => one.replace(/\.$/u, "")).join(". Note: ");
-  const isSlow = late && isCutShort(late.outcome) && !shortfallIn(countsSoFar(late.outcome.output));
+  // Where even a sample fails or hangs, the tests lack more than time.
+  const isSlow =
+    late &&
+    !sampleProblem &&
+    isCutShort(late.outcome) &&
+    !shortfallIn(countsSoFar(late.outcome.output));
   return { kind: "unusable", because, ...(isSlow && { isSlow }) };
 }
 

@@ -125,6 +125,14 @@ describe("a suite that runs into its limit", () => {
     }
   });
 
+  it("is not merely slow if a sample hangs too, although tests passed before", async () => {
+    const { result } = await inspected(files, (job) => ({ ...late(job), output: "ok 1 - a\n" }));
+    expect(result).toEqual({
+      kind: "unusable",
+      because: expect.stringContaining("a sample of the test files does not work either"),
+    });
+  });
+
   it("is refused for that, and tried in no other spelling, if a part hangs too", async () => {
     const { result, jobs } = await inspected(files, late);
     expect(new Set(jobs.map(({ command }) => command)).size).toBe(1);
