@@ -34,7 +34,11 @@ export function causeIn(output: string): string {
   const lines = all.filter((line) => ![irrelevant, passed, property].some((one) => one.test(line)));
   for (const cause of causes) {
     const found = lines.find((line) => cause.test(line));
-    if (found !== undefined) return clipped(found.replace(/ [{[]$/u, ""), charsMax);
+    if (found === undefined) continue;
+    // Cargo says first what failed, and then why.
+    const [next, reason] = lines.slice(lines.indexOf(found) + 1);
+    const text = next === "Caused by:" && reason ? `${found}: ${reason}` : found;
+    return clipped(text.replace(/ [{[]$/u, ""), charsMax);
   }
   return clipped(lines.at(-1) ?? all.at(-1) ?? "", charsMax);
 }

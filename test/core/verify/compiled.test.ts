@@ -100,3 +100,8 @@ describe("go test -json", () => {
     expect(tailOf(text)).toContain("\ninner/inner.go:2:9: undefined: y\n");
   });
 });
+
+it("adds Cargo's reason to its error", () => {
+  const text = "error: failed to parse manifest\n\nCaused by:\n  it needs nightly\n  See the book";
+  expect(causeIn(text)).toBe("error: failed to parse manifest: it needs nightly");
+});
