@@ -5,6 +5,7 @@ import { clipped } from "../clip.ts";
 import { messageOf, yamlMessage } from "../config/mistakes.ts";
 import { no, ok, type Result } from "../kernel.ts";
 import { isInFolder } from "../project/folder.ts";
+import type { Found } from "../project/tooling.ts";
 import type { Recipe } from "../recipe/recipe.ts";
 import { commandShape, recipeShape, type RecipeFields } from "../recipe/schema.ts";
 import { rewritingIn } from "../recipe/stated.ts";
@@ -12,7 +13,7 @@ import { withoutCodes } from "../terminal-codes.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
 import { errorsOf } from "../verify/cases.ts";
 import { causeIn } from "../verify/cause.ts";
-import { namesWith, resultText, type Trial } from "../verify/trial.ts";
+import { namesWith, resultText, shown, type Trial } from "../verify/trial.ts";
 import { listed } from "../verify/verdict.ts";
 import type { Asked, Section } from "./question.ts";
 import { fencedIn } from "./reply.ts";
@@ -65,6 +66,8 @@ interface Detected {
   /** Why that is not enough. */
   readonly shortfall: string;
   readonly recipe: Recipe;
+  /** What the agent's own `install` would replace. */
+  readonly installs: readonly Found[];
   /** A recipe that worked before, if that is what was run. */
   readonly earlier: Proposal | null;
   /** What was installed and run, with the results. */
@@ -82,6 +85,10 @@ export function setupQuestion(tree: Tree, folder: string, detected: Detected): A
   const sections: Section[] = [
     ["why detection is not enough", detected.shortfall],
     ["the detected recipe", yamlOf(fields)],
+    [
+      "the detected installs",
+      detected.installs.map((one) => `${one.source}: ${shown(one)}`).join("\n"),
+    ],
     ["your last recipe, which worked for an earlier commit", yamlOf({ ...recipe, ...commands })],
     ["what was run", detected.report],
     ["the maintainers' test command, which is used in place of yours", detected.chosenTest ?? ""],
@@ -108,16 +115,16 @@ function fileSections(tree: Tree, folder: string): readonly Section[] {
     path.slice(folder && isInFolder(folder, path) ? folder.length + 1 : 0).split("/").length - 1;
   const near = [...tree.keys()].filter((path) => depthOf(path) <= 2).sort();
   const paths = new Set(telling.flatMap((shape) => near.filter((path) => shape.test(path))));
-  const shown: string[] = [];
+  const texts: string[] = [];
   const unshown: Path[] = [];
   let room = filesCharsMax;
   for (const path of paths) {
     const text = textAt(tree, path) ?? "";
     const isOwn = depthOf(path) === 0 || path.startsWith(".");
     // Guides and the other workflows are mostly about something else.
-    const isWanted = telling.slice(0, 4).some((shape) => shape.test(path)) || shown.length === 0;
+    const isWanted = telling.slice(0, 4).some((shape) => shape.test(path)) || texts.length === 0;
     if (isOwn && isWanted && text.length <= Math.min(fileCharsMax, room)) {
-      shown.push(`==> ${path} <==\n${text.trimEnd()}`);
+      texts.push(`==> ${path} <==\n${text.trimEnd()}`);
       room -= text.length;
     } else unshown.push(path);
   }
@@ -130,7 +137,7 @@ function fileSections(tree: Tree, folder: string): readonly Section[] {
         .slice(0, 2 * namesMax)
         .join(" "),
     ],
-    ["files", shown.join("\n\n")],
+    ["files", texts.join("\n\n")],
     ["other files that may help", unshown.slice(0, namesMax).join(" ")],
   ];
 }

@@ -119,8 +119,12 @@ const rewriting = {
   value: /^(?:overwrite|update|record|bless)$/iu,
 };
 
-const rewritingOption =
-  /\b(?:jest|vitest|test)\b[^;&|\n]* -u\b|--(?:update-?snapshots?|snapshot-update|bless)\b/iu;
+/** For Mocha, `-u` names the interface. */
+const rewritingOption = new RegExp(
+  String.raw`\b(?:jest|vitest|test)\b[^;&|\n]* -u\b(?! (?:bdd|tdd|qunit|exports)(?!\S))|` +
+    String.raw`--(?:update-?snapshots?|snapshot-update|bless)\b`,
+  "iu",
+);
 
 /** The variable or option that clearly makes tests rewrite the results that they expect. */
 export function rewritingIn(env: Readonly<Record<string, string>>, command: string): string | null {

@@ -14,6 +14,7 @@ import type { Recipe } from "../../core/recipe/recipe.ts";
 import type { RecipeFields } from "../../core/recipe/schema.ts";
 import type { Sum } from "../../core/run/budget/spend.ts";
 import { setupWith } from "../../core/verify/candidates.ts";
+import { installsOf } from "../../core/verify/dependencies.ts";
 import { throughProxy } from "../../core/verify/recipe-install.ts";
 import type { Sandbox, SandboxJob } from "../../core/verify/sandboxing.ts";
 import { setupSource, shortfallIn, worthOf } from "../../core/verify/setup.ts";
@@ -134,7 +135,8 @@ function setupJob(work: Work, workspace: string): Dialogue<Solved> {
     base.tree.has(path) ? `${path} is tracked, and a recipe cannot change it` : null,
   );
   const chosenTest = chosenTestOf(bench)?.command ?? null;
-  const detected = { ...assignment, report: assignment.tried.report, chosenTest };
+  const installs = installsOf({ ...bench.project, recipe: assignment.recipe });
+  const detected = { ...assignment, installs, report: assignment.tried.report, chosenTest };
 
   /** The shell starts anew, so that it has what the recipe gives and nothing else. */
   async function take(proposal: Proposal): Promise<void> {

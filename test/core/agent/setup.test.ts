@@ -6,6 +6,7 @@ import { treeOf } from "../patch/trees.ts";
 const detected = {
   shortfall: "no test ran",
   recipe: { source: "the manifests" },
+  installs: [{ source: "uv.lock", shown: "uv sync", command: "a long script" }],
   report: "",
   earlier: null,
   chosenTest: null,
@@ -60,7 +61,7 @@ it.each([
   expect(readProposed(text)).toEqual({ ok: false, error: expect.stringMatching(mistake) });
 });
 
-it("shows workflows and container files, and names long ones and guides", () => {
+it("shows installs, workflows and container files, and names long ones and guides", () => {
   const tree = treeOf({
     ".github/workflows/test.yml": "run: make check",
     Dockerfile: "FROM python:3.13",
@@ -68,6 +69,7 @@ it("shows workflows and container files, and names long ones and guides", () => 
     "CONTRIBUTING.md": "Be kind.",
   });
   const sections = Object.fromEntries(setupQuestion(tree, "", detected).sections);
+  expect(sections["the detected installs"]).toBe("uv.lock: uv sync");
   expect(sections["files"]).toMatch(/make check.*FROM python:3\.13$/s);
   expect(sections["other files that may help"]).toBe("compose.yml CONTRIBUTING.md");
 });
@@ -78,6 +80,7 @@ it.each([
   ["env: {UPDATE_SNAPSHOTS: 1}", false],
   ["env: {PYTEST_ADDOPTS: --snapshot-update}", false],
   ["env: {NO_UPDATE_NOTIFIER: 1, UPDATE_URL: x}", true],
+  ["test: npx mocha test -u tdd", true],
   ["test: python3 -u -m pytest", true],
 ])("takes no recipe whose tests rewrite what they expect: %s", (text, isTaken) => {
   expect(readProposed(text).ok).toBe(isTaken);
