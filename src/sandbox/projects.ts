@@ -4,7 +4,7 @@ import type { Install } from "../core/project/tooling.ts";
 import { installsOf } from "../core/verify/dependencies.ts";
 import type { PrepareFailure, Project, Sandbox, SandboxJob } from "../core/verify/sandboxing.ts";
 import { hold, layerIn } from "./install/cache.ts";
-import { environmentOf } from "./install/install.ts";
+import { environmentOf, withoutProxySettings } from "./install/install.ts";
 import { cacheKey, openInstaller } from "./install/installer.ts";
 import { runOnline } from "./install/online.ts";
 import { routesFor } from "./install/registries.ts";
@@ -31,12 +31,11 @@ function refreshed(job: SandboxJob): SandboxJob {
   return { ...job, setup: all.map((step) => `(${step}\n)`).join(" && ") };
 }
 
-/** A toolchain that is missing, or has another version, is the likely cause of a failed install. */
-function withLacks(failure: PrepareFailure, lacks: readonly PrepareFailure[]): PrepareFailure {
-  const all = [...lacks, failure];
-  const because = all.map((one) => one.because).join(" ");
-  return { ...failure, because, lasting: all.every(({ lasting }) => lasting) };
-}
+const joinFailures = (all: readonly PrepareFailure[]): PrepareFailure => ({
+  because: all.map(({ because }) => because).join(" "),
+  output: all.flatMap(({ output }) => output ?? []).join("\n"),
+  lasting: all.every(({ lasting }) => lasting),
+});
 
 const routesOf = (settings: InstallSettings, project: Project, registries: readonly string[]) =>
   routesFor(
@@ -123,15 +122,23 @@ export function openProjects(
       }
       const libraries = libraryInstalls.map((install) => taskOf(install, new Map()));
       for (const { key } of [...tasks, ...libraries]) installer.forget(key);
+      const failures: PrepareFailure[] = [];
       for (const { key, task } of tasks) {
         const result = await installer.obtain(key, task, signal);
-        if (!result.ok) return no(withLacks(result.error, host.lacks));
+        if (!result.ok) {
+          failures.push(result.error);
+          // Jobs go on without this install, so the tests may fail for the lack of a later one.
+          if (result.error.lasting) continue;
+          break;
+        }
         const { manager, source } = task.install;
         lines.push(
           `install: ${manager}, from ${source}${result.value.isCached ? " (cached)" : ""}`,
         );
         warnings.push(...result.value.warnings);
       }
+      // A toolchain that is missing, or has another version, is the likely cause.
+      if (failures.length > 0) return no(joinFailures([...host.lacks, ...failures]));
       return ok({ lines: [...lines, ...served.lines], warnings });
     },
 
@@ -169,7 +176,8 @@ export function openProjects(
         if (!job.registries) return await runBuilt(refreshed(job), combined(...provisions), scope);
         const registries = [job, ...installsOf(job.project)].flatMap((one) => one.registries ?? []);
         // The variables of installs would keep the package manager offline.
-        const provision = { ...combined(...provisions), env: host.provision.env };
+        const env = { ...host.provision.env, ...withoutProxySettings(job.project.recipe?.env) };
+        const provision = { ...combined(...provisions), env };
         const routes = routesOf(settings, job.project, registries);
         return await runOnline(workshop, settings, { ...job, registries }, { provision, routes });
       } finally {

@@ -52,7 +52,7 @@ export const environmentOf = ({ programs, env }: Install) => ({
 });
 
 /** A workflow's own proxy or certificates would keep the package manager from Quorum's proxy. */
-const withoutProxySettings = (env: Readonly<Record<string, string>>) =>
+export const withoutProxySettings = (env: Readonly<Record<string, string>> = {}) =>
   Object.fromEntries(
     Object.entries(env).filter(
       ([name]) => !/(?<!use_env_)proxy$|_(?:ca|cafile|cert|cert_dir)$/iu.test(name),
@@ -63,7 +63,7 @@ const withoutProxySettings = (env: Readonly<Record<string, string>>) =>
 export async function runInstall(
   workshop: Workbench,
   settings: InstallSettings,
-  { install, tree, toolchains, routes, env: stated = {} }: InstallTask,
+  { install, tree, toolchains, routes, env: stated }: InstallTask,
   { draft, signal, downloads }: Attempt,
 ): Promise<Result<Installed, PrepareFailure>> {
   // Loaded on demand: most starts install nothing.

@@ -152,4 +152,9 @@ describe.runIf(isolates)(`the setup agent${needsBubblewrap}`, { timeout: 120_000
     expect([registry.requests.length, connections]).toEqual([1, 0]);
     expect(JSON.stringify(prompts)).not.toMatch(new RegExp(`${token}|model-key`));
   });
+
+  it("has the variables of its last recipe in online commands too", async () => {
+    const replies = [`ANSWER\n${recipe({ test: "exit 1" })}`, shell('online echo "mode $MODE"')];
+    expect((await setUp(replies)).told[1]).toContain("mode test");
+  });
 });

@@ -71,6 +71,16 @@ describe.runIf(isolates)(`an install${needsBubblewrap}`, () => {
     expect(await output("ls")).toBe("node_modules\n");
   });
 
+  it("names the failure of each package manager", async () => {
+    const { sandbox, project, state, files } = await scene();
+    state.status = 401;
+    const tree = treeOf({ ...files, "go.mod": "not a module" });
+    const both = { ...project, base: { ...project.base, tree }, manifests: tree };
+    const result = await sandbox.prepare?.(both);
+    expect(result).toEqual(failed("npm could not install", true));
+    expect(result).toEqual(failed("go could not install", true));
+  });
+
   it("leaves nothing when it is turned off or aborted", async () => {
     const { sandbox, project, output, state, requests, cache } = await scene();
     expect(await output("ls", { install: { scripts: false, enabled: false } })).toBe("");
