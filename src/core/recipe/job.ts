@@ -10,6 +10,7 @@ import {
   containerService,
   runnerService,
   servicesContext,
+  withOwnPorts,
   type StatedService,
 } from "./services.ts";
 
@@ -58,9 +59,10 @@ export function readJob(tree: Tree, definition: Definition, matrix?: object): Jo
   const top = withVariables(given, field(workflow, "env"));
   const container = field(job, "container");
   const image = fillIn(field(container, "image") ?? container, top);
-  const services = entriesOf(field(job, "services"))
+  const containers = entriesOf(field(job, "services"))
     .slice(0, servicesMax)
     .flatMap(([label, one]) => containerService(label, one, image !== "", top) ?? []);
+  const services = withOwnPorts(containers);
   const outer = { ...top, job: { services: servicesContext(services) } };
   let contexts = withVariables(withVariables(outer, field(container, "env")), field(job, "env"));
   const usualFolder = [job, workflow]

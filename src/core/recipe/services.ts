@@ -54,15 +54,24 @@ export function containerService(
   const [product = "", tag] = (image.split("@")[0]?.split("/").at(-1) ?? "").split(":");
   const kind = product === "" ? undefined : kindOf(product);
   if (kind === undefined) return { names: [label, image], service: null };
+  const env = variablesOf(definition, contexts);
+  const inside = Number(named(env, /^(?:PGPORT|MYSQL_TCP_PORT)$/u) ?? usualPorts[kind]);
   const mapped = entriesOf(field(definition, "ports"))
     .map(([, port]) => /(\d+):(\d+)(?:\/tcp)?$/u.exec(fillIn(port, contexts)))
-    .find((match) => Number(match?.[2]) === usualPorts[kind]);
+    .find((match) => Number(match?.[2]) === inside);
+  const port = isInContainer || !mapped ? inside : Number(mapped[1]);
+  // Bitnami's images take a password from a variable; the official ones of Redis ignore it.
+  const hasAccount = kind !== "redis" || image.includes("bitnami");
   const service = serviceOf(kind, {
     version: versionIn(product, tag),
-    port: isInContainer || mapped?.[1] === mapped?.[2] ? undefined : Number(mapped?.[1]),
+    port: port === usualPorts[kind] ? undefined : port,
     hosts: isInContainer ? [label] : undefined,
     extensions: /^(?:postgis|pgvector)$/u.test(product) ? [product] : undefined,
-    ...accountOf(kind, textsOf(field(definition, "env"), contexts)),
+    ...(hasAccount &&
+      accountOf(
+        kind,
+        env.filter(([name]) => !notOfAccount.test(name)),
+      )),
   });
   return { names: [label, product], service };
 }
@@ -72,21 +81,36 @@ type Texts = readonly (readonly [name: string, text: string])[];
 const textsOf = (table: unknown, contexts: Contexts): Texts =>
   entriesOf(table).map(([name, value]) => [name, fillIn(value, contexts)]);
 
+/** A container's variables, from `env` and from Docker's options. */
+function variablesOf(definition: unknown, contexts: Contexts): Texts {
+  const options = fillIn(field(definition, "options"), contexts).matchAll(
+    /(?<!\S)(?:-e |--env[ =])["']?(\w+)=["']?([^\s"']*)/gu,
+  );
+  return [
+    ...textsOf(field(definition, "env"), contexts),
+    ...Array.from(options, ([, name = "", text = ""]) => [name, text] as const),
+  ];
+}
+
+/** These are for a health check's client, for replicas, or are switches. */
+const notOfAccount = /^PG|_(?:REPLICATION|RANDOM|ONETIME)_/u;
+
 const named = (texts: Texts, pattern: RegExp): string | undefined =>
   texts.find(([name]) => pattern.test(name))?.[1];
 
 /** Images and actions name these settings alike: `POSTGRES_USER`, `mysql user`, `username`. */
 function accountOf(kind: Service["kind"], texts: Texts): Given {
   const password = named(texts, /(?<!root.|empty.)password$/iu);
-  const rootPassword = named(texts, /root.password$/iu);
+  const rootPassword = named(texts, /(?<!empty.)root.password$/iu);
   const isOpen = named(texts, /allow.empty/iu) !== undefined;
+  const trustsAll = named(texts, /auth.method$/iu) === "trust";
   const database = named(texts, /(?:^|[_ -])(?:db|database)$/iu);
   return {
     user: named(texts, /user(?:name)?$/iu),
     databases: database === undefined ? undefined : [database],
     ...(kind === "mysql"
       ? { password, rootPassword: rootPassword ?? (isOpen ? "" : undefined) }
-      : { password: password ?? rootPassword }),
+      : { password: trustsAll ? undefined : (password ?? rootPassword) }),
   };
 }
 
@@ -119,6 +143,18 @@ export function runnerService(command: string): StatedService | null {
   if (product === undefined || kind === undefined) return null;
   const service = kind === "mysql" ? { kind, rootPassword: "root" } : { kind };
   return { names: [product, product], service };
+}
+
+/** GitHub gives each container a free port of the runner, so two of a kind can run side by side. */
+export function withOwnPorts(stated: readonly StatedService[]): StatedService[] {
+  const taken = new Set(stated.map(({ service }) => service?.port));
+  return stated.map(({ names, service }) => {
+    if (service === null || service.port !== undefined || service.hosts) return { names, service };
+    let port: number = usualPorts[service.kind];
+    while (taken.has(port)) port += 1;
+    taken.add(port);
+    return { names, service: port === usualPorts[service.kind] ? service : { ...service, port } };
+  });
 }
 
 /** What `job.services` is to expressions. */

@@ -139,6 +139,27 @@ describe("a service", () => {
       { image: "mariadb:11", env: { MYSQL_ALLOW_EMPTY_PASSWORD: "yes", MYSQL_DATABASE: "a; b" } },
       { kind: "mysql", version: "5.7", rootPassword: "" },
     ],
+    [
+      { image: "mariadb", env: { MARIADB_ALLOW_EMPTY_ROOT_PASSWORD: "yes" } },
+      { kind: "mysql", version: "5.7", rootPassword: "" },
+    ],
+    [
+      { image: "postgres", env: { PGUSER: "x", ...env, POSTGRES_HOST_AUTH_METHOD: "trust" } },
+      { kind: "postgres", user: "u", databases: ["shop"] },
+    ],
+    [
+      { image: "postgres", env: { PGPORT: 5433 }, ports: ["5433:5433"] },
+      { kind: "postgres", port: 5433 },
+    ],
+    [
+      { image: "mysql", options: '-e MYSQL_ROOT_PASSWORD=r --env "MYSQL_DATABASE=app"' },
+      { kind: "mysql", rootPassword: "r", databases: ["app"] },
+    ],
+    [{ image: "redis", env: { REDIS_PASSWORD: "p" } }, { kind: "redis" }],
+    [
+      { image: "bitnami/redis", env: { REDIS_PASSWORD: "p" } },
+      { kind: "redis", password: "p" },
+    ],
     [{ image: "docker.io/valkey/valkey:9", ports: [6379] }, { kind: "redis" }],
   ])("is read from %j", (db, service) => {
     expect(read(job(["pytest"], { services: { db } })).services).toEqual([service]);
@@ -297,3 +318,12 @@ it.each(["bundle exec rspec --format progress", "npx vitest run --typecheck", "p
   "does not take `%s` for a linter",
   (command) => expect(read(marked("test", {}, command)).env).toEqual({ JOB: "test" }),
 );
+
+it("gives a second server of one kind its own port", () => {
+  const redis = { image: "redis", ports: [6379] };
+  const env = { QUEUE_PORT: "${{ job.services.queue.ports[6379] }}" };
+  expect(read(job(["pytest"], { services: { cache: redis, queue: redis }, env }))).toMatchObject({
+    services: [{ kind: "redis" }, { kind: "redis", port: 6380 }],
+    env: { QUEUE_PORT: "6380" },
+  });
+});
