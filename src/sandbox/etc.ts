@@ -16,7 +16,8 @@ import { resolved } from "./tools.ts";
 const own = {
   passwd: "user:x:1000:1000:user:/home/u:/bin/sh\n",
   group: "user:x:1000:\n",
-  hosts: "127.0.0.1 localhost\n::1 localhost\n",
+  // Java and many Django settings look up the machine's own name.
+  hosts: "127.0.0.1 localhost sandbox\n::1 localhost\n",
   npmrc: "",
   "maven/settings.xml": "<settings/>\n",
 } as const;

@@ -101,7 +101,6 @@ function listClientFiles(all: readonly Planned[]): StagedFiles {
       .map((name) => [`bin/${name}`, `#!/bin/sh\n${clientEnv} exec ${bin}/${name} "$@"\n`]);
   });
   return {
-    // Java looks up the machine's own name when it connects.
     hosts: `127.0.0.1 ${line} sandbox\n::1 localhost\n`,
     ...Object.fromEntries(clients),
     // Libraries that were built for Debian look for the sockets here, all others in /tmp.
