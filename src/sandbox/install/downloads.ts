@@ -16,7 +16,7 @@ export interface Downloads {
 export const downloadsPrefix = "downloads-";
 const partial = "partial-";
 const archive =
-  /(?:\.(?:tgz|tar\.\w+|zip|whl|metadata|crate|gem|jar|pom|module|sha1|mod|info)|\/download)$/u;
+  /\.(?:tgz|tar\.\w+|zip|whl|metadata|crate|gem|jar|pom|module|sha1|mod|info|conda)$|\/download$/u;
 
 /** A package's file in one version, which a registry does not change. Indexes are always asked. */
 export const isPackageFile = ({ pathname, search }: URL): boolean =>

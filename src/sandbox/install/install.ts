@@ -36,6 +36,8 @@ interface Installed {
   readonly warnings: readonly string[];
   /** False if a download failed and the package manager carried on without it. */
   readonly isComplete: boolean;
+  /** A build failed or a download was refused, which the operator may be able to change. */
+  readonly hasGaps: boolean;
 }
 
 const mismatch = /integrity|checksum|hash mismatch|do not match the hashes/iu;
@@ -110,16 +112,18 @@ export async function runInstall(
     if (install.precompile !== undefined) await run(install.precompile, { env });
     await makeWritable(draft);
     await removePaths(layer.tree, withSubmodules(tree).keys());
+    const failedBuilds = [...explain.describeFailedBuilds(outcome), ...built.value];
     return ok({
       warnings: [
         ...explain.describeScripts(install, "output" in outcome ? outcome.output : ""),
-        ...explain.describeFailedBuilds(outcome),
-        ...built.value,
+        ...failedBuilds,
         ...explain
           .describeProblems(install, problems, settings)
           .map((text) => `${install.manager} finished without some downloads. ${text}`),
       ],
       isComplete: !explain.hasOutage(problems),
+      hasGaps:
+        failedBuilds.length > 0 || [...problems.values()].some(({ kind }) => kind !== "blocked"),
     });
   }
 

@@ -1,5 +1,6 @@
 // Provides the layer of an install: from the cache, or by installing it once.
 import { hash, randomBytes } from "node:crypto";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import type { Entry } from "../../core/tree.ts";
@@ -14,7 +15,12 @@ import type { InstallSettings } from "./settings.ts";
 import { sharedWork } from "./shared-work.ts";
 
 type Obtained = Result<
-  { readonly folder: string; readonly warnings: readonly string[]; readonly isCached: boolean },
+  {
+    readonly folder: string;
+    readonly warnings: readonly string[];
+    readonly isCached: boolean;
+    readonly isComplete: boolean;
+  },
   PrepareFailure
 >;
 
@@ -44,6 +50,16 @@ export function cacheKey(task: InstallTask, scope: readonly string[]): string {
   return hash("sha256", JSON.stringify(parts)).slice(0, 32);
 }
 
+/** An install with gaps serves only until something changes that could close them. */
+function keyWithGaps(key: string, { routes }: InstallTask, settings: InstallSettings): string {
+  const parts = [
+    [key, settings.limitMs, process.env["NODE_EXTRA_CA_CERTS"]],
+    routes.map(({ authorization }) => authorization),
+    ["cc", "c++", "make", "python3-config"].map((name) => existsSync(`/usr/bin/${name}`)),
+  ];
+  return hash("sha256", JSON.stringify(parts)).slice(0, 32);
+}
+
 /** Touches no file until something is to be installed. */
 export function openInstaller(workshop: Workbench, settings: InstallSettings) {
   const share = sharedWork<Obtained>();
@@ -60,10 +76,13 @@ export function openInstaller(workshop: Workbench, settings: InstallSettings) {
     const cache = makeCacheFolder(settings.folder, workshop.owner);
     const setback = setbacks.get(key);
     if (setback?.ok === false) return setback;
-    const cached = setback?.value.folder ?? join(cache, key);
-    const release = hold(cached);
-    const entry = await readEntry(cached).finally(release);
-    if (entry !== null) return ok({ folder: cached, warnings: entry.warnings, isCached: true });
+    const [whole, withGaps] = [join(cache, key), join(cache, keyWithGaps(key, task, settings))];
+    for (const folder of setback ? [setback.value.folder] : [whole, withGaps]) {
+      const release = hold(folder);
+      const entry = await readEntry(folder).finally(release);
+      if (entry === null) continue;
+      return ok({ folder, warnings: entry.warnings, isCached: true, isComplete: !setback });
+    }
     setbacks.delete(key);
     const kept = task.owner && downloadsIn(cache, task.owner);
     // They count as just used, so that they are the last to go.
@@ -75,10 +94,11 @@ export function openInstaller(workshop: Workbench, settings: InstallSettings) {
       const result = await runInstall(workshop, settings, task, { draft, signal, downloads });
       signal.throwIfAborted();
       if (!result.ok) return result.error.lasting ? remember(key, result) : result;
-      const { warnings, isComplete } = result.value;
-      const folder = join(cache, isComplete ? key : randomBytes(16).toString("hex"));
+      const { warnings, isComplete, hasGaps } = result.value;
+      const lasting = hasGaps ? withGaps : whole;
+      const folder = isComplete ? lasting : join(cache, randomBytes(16).toString("hex"));
       await publish(draft, folder, warnings);
-      const installed = ok({ folder, warnings, isCached: false });
+      const installed = ok({ folder, warnings, isCached: false, isComplete });
       return isComplete ? installed : remember(key, installed);
     });
   }

@@ -10,8 +10,8 @@ import { listener, privateRegistry, token } from "./registry.ts";
 
 async function scene(postinstall?: string, env: Record<string, string> = {}) {
   const registry = await privateRegistry(postinstall);
-  async function open() {
-    const one = await opened({ install: registry.settings(env) });
+  async function open(variables = env) {
+    const one = await opened({ install: registry.settings(variables) });
     onTestFinished(() => one.end());
     return one;
   }
@@ -46,6 +46,13 @@ describe.runIf(isolates)(`an install${needsBubblewrap}`, () => {
     expect(seen).toMatch(/HTTPS_PROXY.*CERTIFICATE/su);
     expect(seen).not.toMatch(new RegExp(`${token}|PRIVATE KEY`, "u"));
     expect(await output("echo $HTTPS_PROXY /opt/reg*")).toBe("/opt/reg*\n");
+  });
+
+  it("can look up the machine's own name, as later jobs can", async () => {
+    const lookUp = "getent hosts $(uname -n)";
+    const { output } = await scene(`${lookUp} > seen`);
+    const seen = await output(`cat node_modules/sign/seen; ${lookUp}`);
+    expect(seen.match(/^127\.0\.0\.1 /gmu)).toHaveLength(2);
   });
 
   it("gives another owner neither the registry nor the cached packages", async () => {
@@ -116,6 +123,20 @@ describe.runIf(isolates)(`the install scripts of dependencies${needsBubblewrap}`
     expect(await isBuilt({ ...byDefault, install: { scripts: false } })).toBe(false);
     expect(await isBuilt({ install: byDefault.install })).toBe(false);
     expect(requests).toHaveLength(1);
+  });
+
+  it.each([
+    ["exit 1", false],
+    ["exit 0", true],
+  ])("that `%s` stay cached under a higher time limit: %s", async (script, staysCached) => {
+    const { open, project } = await scene(script);
+    const isCached = async (QUORUM_INSTALL_SECONDS: string) => {
+      const sandbox = await open({ QUORUM_INSTALL_SECONDS });
+      const prepared = await sandbox.prepare?.({ ...project, ...byDefault });
+      return JSON.stringify(prepared).includes("(cached)");
+    };
+    const results = [await isCached("100"), await isCached("100"), await isCached("200")];
+    expect(results).toEqual([false, true, staysCached]);
   });
 
   it("reach no address, and a failure names the script, the address and the settings", async () => {
