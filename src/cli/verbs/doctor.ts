@@ -119,10 +119,10 @@ function condaForge(env: Environment): Finding {
   if (!settings.ok) return { name, state: "bad", lines: settings.error };
   const routes = routesToChannel(settings.value, null);
   if (!routes.ok) {
-    const effect = "tests get only the toolchains and servers of this machine";
+    const effect = "tests get only this machine's toolchains, and no databases";
     return { name, state: "unset", lines: [routes.error.because, effect] };
   }
-  const use = "gives the toolchains and servers that this machine lacks";
+  const use = "gives databases, and the toolchains that this machine lacks";
   return { name, state: "good", lines: [`${use}, by ${settings.value.micromamba}`] };
 }
 

@@ -2,7 +2,7 @@
 // read-only. No repository's code runs while one is made, so repositories share them.
 import { hash } from "node:crypto";
 import { lstat, readdir, readFile } from "node:fs/promises";
-import { basename, join } from "node:path";
+import { join } from "node:path";
 import { z } from "zod";
 import { assert, no, ok, type Result } from "../../core/kernel.ts";
 import type { JobSignal, PrepareFailure } from "../../core/verify/sandboxing.ts";
@@ -193,7 +193,7 @@ function openChannel(bench: Workbench, stage: Pick<Stage, "reachable">, settings
     key: string,
     [command, source]: readonly [command: string, source: string],
     mounts: readonly Mount[],
-    { routes, signal }: Access,
+    { routes, scope, signal }: Access,
   ): Outcome<string> {
     if (Date.now() - forgottenAt > failureLifeMs) {
       for (const one of tried) installer.forget(one);
@@ -208,11 +208,11 @@ function openChannel(bench: Workbench, stage: Pick<Stage, "reachable">, settings
       tree: new Map(),
       toolchains: combined({ mounts }),
       routes,
+      owner: [keyOf(scope)],
     };
     const result = await installer.obtain(key, task, signal);
     if (!result.ok) return result;
-    if (basename(result.value.folder) === key) return ok(result.value.folder);
-    // Some download failed, so the result was not filed under its key.
+    if (result.value.isComplete) return ok(result.value.folder);
     installer.forget(key);
     return no({ because: result.value.warnings.join(" "), lasting: false });
   }

@@ -21,7 +21,24 @@ const micromamba = (verb: string): string =>
   `MAMBA_ROOT_PREFIX=/w/root MAMBA_USE_SHARDED_REPODATA=false ${insideClient} ${verb} --no-rc ` +
   `--override-channels --channel ${channel.slice(0, -1)} --ssl-verify "$SSL_CERT_FILE"`;
 
-export const indexCommand = `${micromamba("search")} no-such-package`;
+const leastVersion = "2.9";
+
+const orFail = (check: string, error: string): string =>
+  `${check} || { echo "error: ${error}"; exit 1; }`;
+
+/** A search succeeds without the platform's index, and would then find no toolchain for days. */
+export const indexCommand = [
+  `version=$(${insideClient} --version)`,
+  orFail(
+    `printf '%s\\n' ${leastVersion} "$version" | sort -CV`,
+    `micromamba ${leastVersion} or newer is needed, not \${version:-one that does not start}`,
+  ),
+  `${micromamba("search")} no-such-package >/tmp/log 2>&1 || { cat /tmp/log; exit 1; }`,
+  orFail(
+    `grep -qs /${platform}/ ${results.index}/*.state.json`,
+    `the channel has no ${platform}/repodata.json.zst`,
+  ),
+].join("\n");
 
 /** The index is read-only, because a package's Python runs while an environment is made. */
 const withIndex = (verb: string, rest: string): string =>

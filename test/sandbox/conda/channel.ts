@@ -90,5 +90,5 @@ export async function tinyChannel(packages: readonly Package[], entry: object = 
     assert(read.ok, "the settings are valid");
     return read.value;
   }
-  return { requests, state, env, settings, cache: join(folder, "dependencies") };
+  return { requests, served, state, env, settings, cache: join(folder, "dependencies") };
 }

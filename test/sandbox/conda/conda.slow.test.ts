@@ -5,6 +5,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
 import type { Recipe } from "../../../src/core/recipe/recipe.ts";
 import type { Project } from "../../../src/core/verify/sandboxing.ts";
+import { platform } from "../../../src/sandbox/conda/micromamba.ts";
 import type { InstallSettings } from "../../../src/sandbox/install/settings.ts";
 import { write } from "../../cli/halves.ts";
 import { scratch } from "../install/registry.ts";
@@ -143,6 +144,42 @@ describe.skipIf(!isolates || micromamba === undefined)("conda-forge", () => {
     state.status = 200;
     await prepare(project);
     expect(await output(project, "node")).toBe("node 3.2.0\n");
+  });
+
+  it("keeps no index that lacks the machine's platform", async () => {
+    const { settings, served } = await tinyChannel(nodes);
+    const project = projectOf({ packages: ["nodejs"] });
+    const index = `/${platform}/repodata.json.zst`;
+    const content = served.get(index) ?? "";
+    served.delete(index);
+    expect(await (await open(settings())).prepare(project)).toMatchObject({
+      error: { because: expect.stringContaining(`the channel has no ${platform}`) },
+    });
+    served.set(index, content);
+    expect((await (await open(settings())).prepare(project)).ok).toBe(true);
+  });
+
+  it("names a client that is too old", async () => {
+    const { settings } = await tinyChannel(nodes);
+    const folder = scratch();
+    write(folder, { micromamba: "#!/bin/sh\necho 1.5.8" });
+    chmodSync(join(folder, "micromamba"), 0o755);
+    const { prepare } = await open(settings({ QUORUM_MICROMAMBA: join(folder, "micromamba") }));
+    expect(await prepare(projectOf({ packages: ["nodejs"] }))).toMatchObject({
+      error: { because: expect.stringContaining("2.9 or newer is needed, not 1.5.8") },
+    });
+  });
+
+  it("downloads a package once, although its environment was lost", async () => {
+    const { settings, cache, requests } = await tinyChannel(nodes);
+    const { output } = await open(settings());
+    const project = projectOf({ toolchains: { node: "5" } });
+    await output(project, "node");
+    for (const name of readdirSync(cache).filter((one) => !one.startsWith("downloads-"))) {
+      rmSync(join(cache, name), { recursive: true });
+    }
+    expect(await output(project, "node")).toBe("node 5.0.0\n");
+    expect(requests.filter(({ url }) => url?.includes("nodejs-5"))).toHaveLength(1);
   });
 
   it("makes an environment again after it was evicted", async () => {
