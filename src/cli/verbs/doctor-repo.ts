@@ -220,7 +220,7 @@ async function runTests(examination: Examination, sandbox: Sandbox, means: Setup
     prepared: (prepared) => screen.showNew(...preparedRows({ ...prepared, warnings: [] })),
     trying(test) {
       if (isSearching()) screen.showNew(...commandRows(test));
-      screen.doing(`running ${shown(test)}`);
+      screen.doing(`running ${test.part ? "a sample of " : ""}${shown(test)}`);
     },
     tried(trial) {
       screen.doing("checking the formatter and linter");

@@ -130,14 +130,18 @@ const marks = {
     /^\s*(?:[✗✖✘×✕] |not ok \d|--- FAIL)| FAILED\b|\.{3} (?:FAIL|ERROR)$|"Action":"fail".*"Test"/u,
 };
 
+/** pytest's characters for its tests. Bare dots could also be a script that waits for a server. */
+const progressLine = /^(?:\S+\.py |(?=.*%\]$))([.FEsxX]+)(?: +\[[ \d]{3}%\])?$/u;
+
 /** How far tests got before a limit. Without a report, the usual result lines are counted. */
 export function countsSoFar(output: string): Counts {
   const report = readReport(output);
-  const marked = (mark: RegExp): number =>
-    plainLines(output).filter((line) => mark.test(line.slice(0, 500))).length;
-  return report.tests.size > 0
-    ? countsOf(report)
-    : { passed: marked(marks.passed), failed: marked(marks.failed), skipped: 0 };
+  if (report.tests.size > 0) return countsOf(report);
+  const lines = plainLines(output).map((line) => line.slice(0, 500));
+  const progress = lines.flatMap((line) => progressLine.exec(line)?.[1] ?? []).join("");
+  const count = (mark: RegExp, character: RegExp): number =>
+    lines.filter((line) => mark.test(line)).length + (progress.match(character)?.length ?? 0);
+  return { passed: count(marks.passed, /\./gu), failed: count(marks.failed, /[FE]/gu), skipped: 0 };
 }
 
 /** Whether time ran out amid passing tests, not before the first or after the last. */

@@ -133,6 +133,14 @@ describe("a suite that runs into its limit", () => {
     });
   });
 
+  it.each([
+    ["test_a.py ..F.s  [  5%]\n.E [ 10%]\ntest_b.py ..", "6 passed, 2 failed, then"],
+    ["Waiting for the database\n......", "No test was seen to pass"],
+  ])("says how far it got after %j", async (output, words) => {
+    const { result } = await inspected(files, (job) => ({ ...late(job), output }));
+    expect(result).toMatchObject({ because: expect.stringContaining(words) });
+  });
+
   it("is refused for that, and tried in no other spelling, if a part hangs too", async () => {
     const { result, jobs } = await inspected(files, late);
     expect(new Set(jobs.map(({ command }) => command)).size).toBe(1);
