@@ -100,6 +100,7 @@ function digestOf(
   return digest(JSON.stringify([test, setup, limits.testSeconds, files.sort()]));
 }
 
+type Results = Pick<Findings, "test" | "counts">;
 type Counts = Findings["counts"];
 
 const totalOf = ({ passed, failed, skipped }: Counts): number => passed + failed + skipped;
@@ -123,8 +124,18 @@ export function shortfallIn(counts: Counts): string | null {
  * Orders results. Named tests count for more than an exit code, and that for more than a build.
  * A suite that is too long to run whole is larger than any other, and only a sample is counted.
  */
-export function worthOf({ test, counts }: Pick<Findings, "test" | "counts">): number {
+export function worthOf({ test, counts }: Results): number {
   if (test.isBuildOnly) return 0.25;
   if (test.byExitCode) return 0.5;
   return test.part ? 1e9 * passedShareOf(counts) : counts.passed;
+}
+
+/** A suite may have been long only because its tests waited for what a better recipe provides. */
+export function isImprovement(after: Results, before: Results): boolean {
+  const hasBecomeWhole = before.test.part && !after.test.part;
+  if (!hasBecomeWhole) return worthOf(after) > worthOf(before);
+  return (
+    worthOf(after) > before.counts.passed &&
+    passedShareOf(after.counts) > passedShareOf(before.counts)
+  );
 }

@@ -19,7 +19,7 @@ import {
 import { plantedFault, withPlantedFault } from "../../core/verify/exit-code.ts";
 import { hiddenCodeAdvice, mayShowHiddenCode } from "../../core/verify/recipe-install.ts";
 import type { Project, SandboxJob } from "../../core/verify/sandboxing.ts";
-import { setupSource, worthOf } from "../../core/verify/setup.ts";
+import { isImprovement, setupSource } from "../../core/verify/setup.ts";
 import { resultText, trialOf, type Findings, type Trial } from "../../core/verify/trial.ts";
 import { listed } from "../../core/verify/verdict.ts";
 import { inspect, type Inspection, type Progress } from "../verification/inspect.ts";
@@ -148,7 +148,7 @@ export async function checkRecipe(
   bench: Bench,
 ): Promise<Result<readonly string[], string>> {
   if (found.findings.counts.passed === 0) return no("no test ran");
-  if (toBeat && worthOf(found.findings) <= worthOf(toBeat)) {
+  if (toBeat && !isImprovement(found.findings, toBeat)) {
     return no(`it is no better than what there is without it: ${resultText(toBeat)}`);
   }
   const problem = (await checkBuild(found, bench)) ?? (await checkFaults(found, bench));

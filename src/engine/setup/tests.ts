@@ -5,7 +5,7 @@ import { clipped } from "../../core/clip.ts";
 import { subtree } from "../../core/project/folder.ts";
 import { statedRecipe } from "../../core/recipe/stated.ts";
 import { passedShareOf, setupInputsOf, setupSource } from "../../core/verify/setup.ts";
-import { shortfallIn, worthOf, type Accepted, type Setup } from "../../core/verify/setup.ts";
+import { isImprovement, shortfallIn, type Accepted, type Setup } from "../../core/verify/setup.ts";
 import { workflowInputsOf } from "../../core/verify/setup.ts";
 import { shown } from "../../core/verify/trial.ts";
 import { hasTestFiles } from "../../core/verify/untested.ts";
@@ -160,7 +160,7 @@ async function tryEarlier(
 /** Where neither works, the recipe's problem is the real one: detection never worked here. */
 function isBetter({ result: earlier }: Tried, { result: detected }: Tried): boolean {
   if (detected.kind !== "found") return true;
-  return earlier.kind === "found" && worthOf(earlier.findings) > worthOf(detected.findings);
+  return earlier.kind === "found" && isImprovement(earlier.findings, detected.findings);
 }
 
 /** Why a result is not enough; null if it is, or if no agent could improve it. */
