@@ -82,6 +82,17 @@ const typing = [0x5412, 0x541c] as const;
 /** AF_UNIX, AF_INET, AF_INET6, AF_NETLINK. AF_VSOCK would reach a cloud machine's hypervisor. */
 const families = [1, 2, 10, 16] as const;
 
+/**
+ * Each call with the argument that holds the effective id. The sandbox has no root, so the kernel
+ * would refuse that id with EINVAL, where programs expect an ordinary user's EPERM.
+ */
+const changingUser = [
+  ["setuid", 0],
+  ["setgid", 0],
+  ["setresuid", 1],
+  ["setresgid", 1],
+] as const;
+
 /** One classic BPF instruction: code, jumps when true and false, operand. */
 type Instruction = readonly [code: number, whenTrue: number, whenFalse: number, operand: number];
 
@@ -120,6 +131,9 @@ export function seccompProgram(arch: Arch, alsoHidden: readonly SystemCall[] = [
   for (const call of ["socket", "socketpair"] as const) {
     const tests = families.map((family, i) => equal(family, families.length - i, 0));
     when(call, [load(argumentAt(0)), ...tests, refusal(errno.noSuchFamily), allowed]);
+  }
+  for (const [call, index] of changingUser) {
+    when(call, [load(argumentAt(index)), equal(0, 0, 1), eperm, allowed]);
   }
   program.push(allowed);
   return encode(program);

@@ -52,9 +52,7 @@ describe.each<Arch>(["x64", "arm64"])("seccomp program for %s", (arch) => {
   const program = seccompProgram(arch);
   const tell = (call: SystemCall, ...values: number[]): string => {
     const number = numberOf(call, arch);
-    return number === null
-      ? "absent"
-      : decide(program, { number, arch: auditArch[arch], values });
+    return number === null ? "absent" : decide(program, { number, arch: auditArch[arch], values });
   };
 
   it("is short enough for the kernel", () => {
@@ -85,6 +83,11 @@ describe.each<Arch>(["x64", "arm64"])("seccomp program for %s", (arch) => {
         expect(tell(call, family), `family ${family}`).toBe(expected);
       }
     }
+  });
+
+  it("refuses root's id with the error that an ordinary user gets", () => {
+    expect([tell("setuid", 0), tell("setresuid", -1, 0, -1)]).toEqual(["errno 1", "errno 1"]);
+    expect([tell("setuid", 1000), tell("setresuid", -1, 1000, -1)]).toEqual(["allow", "allow"]);
   });
 
   it("does not let a terminal be typed into", () => {
