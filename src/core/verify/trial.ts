@@ -187,7 +187,9 @@ function ranText(test: Found): string | null {
 
 function adviceOn({ test, outcome, report }: Trial, all: readonly Trial[]): string {
   if (outcome.kind === "limit") {
-    if (outcome.which !== "wall") return `Set ${setting} to a part of the tests`;
+    if (outcome.which === "memory")
+      return `Raise QUORUM_SANDBOX_MEMORY_MB, or set ${setting} to a part of the tests`;
+    if (outcome.which === "output") return `Set ${setting} to a part of the tests`;
     if (report.complete) {
       return (
         `Close what the tests leave open, or set ${setting} to a command that exits; ` +

@@ -66,7 +66,7 @@ function failureWith(
   if (outcome.kind === "finished" && outcome.code === 0) return null;
   const limits = {
     wall: `It took more than ${settings.limitMs / 1000} s. Raise QUORUM_INSTALL_SECONDS.`,
-    memory: "It reached the sandbox's memory limit.",
+    memory: "It reached the sandbox's memory limit. Raise QUORUM_SANDBOX_MEMORY_MB.",
     output: "It reached the sandbox's output limit.",
   };
   const ending =

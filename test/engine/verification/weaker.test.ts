@@ -141,6 +141,11 @@ describe("a suite that runs into its limit", () => {
     expect(result).toMatchObject({ because: expect.stringContaining(words) });
   });
 
+  it("names the variable for more memory", async () => {
+    const { result } = await inspected(files, (job) => ({ ...late(job), which: "memory" }));
+    expect(result).toMatchObject({ because: expect.stringContaining("QUORUM_SANDBOX_MEMORY_MB") });
+  });
+
   it("is refused for that, and tried in no other spelling, if a part hangs too", async () => {
     const { result, jobs } = await inspected(files, late);
     expect(new Set(jobs.map(({ command }) => command)).size).toBe(1);
