@@ -68,6 +68,7 @@ interface Detected {
   readonly recipe: Recipe;
   /** What the agent's own `install` would replace. */
   readonly installs: readonly Found[];
+  readonly shellLimitMs: number;
   /** A recipe that worked before, if that is what was run. */
   readonly earlier: Proposal | null;
   /** What was installed and run, with the results. */
@@ -78,7 +79,7 @@ interface Detected {
 
 /** @param folder that of a monorepo's project; "" for the whole repository. */
 export function setupQuestion(tree: Tree, folder: string, detected: Detected): Asked {
-  const { source: _, ...fields } = detected.recipe;
+  const { source, ...fields } = detected.recipe;
   const { recipe, ...commands } = detected.earlier ?? {};
   const yamlOf = (value: object) =>
     Object.keys(value).length > 0 ? stringify(value).trimEnd() : "";
@@ -93,7 +94,8 @@ export function setupQuestion(tree: Tree, folder: string, detected: Detected): A
     ["what was run", detected.report],
     ["the maintainers' test command, which is used in place of yours", detected.chosenTest ?? ""],
     ["the folder of the only project whose tests are wanted", folder],
-    ...fileSections(tree, folder),
+    ["the time limit of a shell command", `${detected.shellLimitMs / 1000} s`],
+    ...fileSections(tree, folder, source),
   ];
   return { task, sections, form };
 }
@@ -109,12 +111,15 @@ const telling = [
 ];
 const [fileCharsMax, filesCharsMax, namesMax] = [7000, 20_000, 60];
 
-/** The files that fit, and the names of the others. */
-function fileSections(tree: Tree, folder: string): readonly Section[] {
+/** The files that fit, and the names of the others. The recipe's workflow may take all the room. */
+function fileSections(tree: Tree, folder: string, workflow: string): readonly Section[] {
   const depthOf = (path: string): number =>
     path.slice(folder && isInFolder(folder, path) ? folder.length + 1 : 0).split("/").length - 1;
   const near = [...tree.keys()].filter((path) => depthOf(path) <= 2).sort();
-  const paths = new Set(telling.flatMap((shape) => near.filter((path) => shape.test(path))));
+  const paths = new Set([
+    ...near.filter((path) => path === workflow),
+    ...telling.flatMap((shape) => near.filter((path) => shape.test(path))),
+  ]);
   const texts: string[] = [];
   const unshown: Path[] = [];
   let room = filesCharsMax;
@@ -123,7 +128,8 @@ function fileSections(tree: Tree, folder: string): readonly Section[] {
     const isOwn = depthOf(path) === 0 || path.startsWith(".");
     // Guides and the other workflows are mostly about something else.
     const isWanted = telling.slice(0, 4).some((shape) => shape.test(path)) || texts.length === 0;
-    if (isOwn && isWanted && text.length <= Math.min(fileCharsMax, room)) {
+    const charsMax = path === workflow ? room : Math.min(fileCharsMax, room);
+    if (isOwn && isWanted && text.length <= charsMax) {
       texts.push(`==> ${path} <==\n${text.trimEnd()}`);
       room -= text.length;
     } else unshown.push(path);

@@ -103,7 +103,7 @@ function digestOf(
 type Results = Pick<Findings, "test" | "counts">;
 type Counts = Findings["counts"];
 
-const totalOf = ({ passed, failed, skipped }: Counts): number => passed + failed + skipped;
+export const totalOf = ({ passed, failed, skipped }: Counts): number => passed + failed + skipped;
 
 export const passedShareOf = (counts: Counts): number =>
   counts.passed / Math.max(1, totalOf(counts));

@@ -27,7 +27,7 @@ import { malformed, type Checked } from "../agent/job.ts";
 import type { Shell } from "../agent/workspace.ts";
 import { OutsideError } from "../ports.ts";
 import { ran } from "../verification/sandbox.ts";
-import { benchFor, checkRecipe, chosenTestOf, inspectWith, recipeWith } from "./check.ts";
+import { checkRecipe, chosenTestOf, recipeWith, tryProposal } from "./check.ts";
 import type { Bench, Found, Tried } from "./check.ts";
 
 /** What the agent works with. */
@@ -136,7 +136,13 @@ function setupJob(work: Work, workspace: string): Dialogue<Solved> {
   );
   const chosenTest = chosenTestOf(bench)?.command ?? null;
   const installs = installsOf({ ...bench.project, recipe: assignment.recipe });
-  const detected = { ...assignment, installs, report: assignment.tried.report, chosenTest };
+  const detected = {
+    ...assignment,
+    installs,
+    shellLimitMs: commandLimitMs(bench.settings.limits),
+    report: assignment.tried.report,
+    chosenTest,
+  };
 
   /** The shell starts anew, so that it has what the recipe gives and nothing else. */
   async function take(proposal: Proposal): Promise<void> {
@@ -193,11 +199,10 @@ function setupJob(work: Work, workspace: string): Dialogue<Solved> {
 }
 
 /** Installs and tests by a recipe. `found` is null if it gives no usable tests. */
-async function attempt(proposal: Proposal, { agent, bench, memory, results }: Work) {
+async function attempt(proposal: Proposal, { agent, bench, assignment, memory, results }: Work) {
   agent.onStep?.(`tries recipe ${memory.tries}`);
-  const recipe = recipeWith(proposal.recipe, bench);
   const key = JSON.stringify(proposal);
-  const tried = results.get(key) ?? (await inspectWith(recipe, benchFor(proposal, bench)));
+  const tried = results.get(key) ?? (await tryProposal(proposal, assignment.toBeat, bench));
   results.set(key, tried);
   const { result, report, hasInstallFailed } = tried;
   if (result.kind === "unavailable") throw new OutsideError(result.because, { outcome: "none" });

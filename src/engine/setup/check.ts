@@ -19,9 +19,10 @@ import {
 import { plantedFault, withPlantedFault } from "../../core/verify/exit-code.ts";
 import { hiddenCodeAdvice, mayShowHiddenCode } from "../../core/verify/recipe-install.ts";
 import type { Project, SandboxJob } from "../../core/verify/sandboxing.ts";
-import { isImprovement, setupSource } from "../../core/verify/setup.ts";
+import { isImprovement, setupSource, totalOf } from "../../core/verify/setup.ts";
 import { resultText, trialOf, type Findings, type Trial } from "../../core/verify/trial.ts";
 import { listed } from "../../core/verify/verdict.ts";
+import { workflowsRunSuite } from "../../core/verify/workflow.ts";
 import { inspect, type Inspection, type Progress } from "../verification/inspect.ts";
 import { ran, type TrialSandbox } from "../verification/sandbox.ts";
 import { checkLeftOut } from "./left-out.ts";
@@ -131,6 +132,34 @@ export function benchFor({ build, test }: Proposal, bench: Bench): Bench {
     build: build === null ? null : { command: build, source: setupSource },
   };
   return { ...bench, settings: { ...bench.settings, inheritedTest } };
+}
+
+/**
+ * A suite that was too long is started whole again only if its sample has become much quicker or
+ * smaller. Otherwise each try would wait for the time limit.
+ */
+export async function tryProposal(
+  proposal: Proposal,
+  toBeat: Findings | null,
+  bench: Bench,
+): Promise<Tried> {
+  const [recipe, own] = [recipeWith(proposal.recipe, bench), benchFor(proposal, bench)];
+  const { part, time } = toBeat?.test ?? {};
+  if (!toBeat || !part || !time) return inspectWith(recipe, own);
+  const test = own.settings.inheritedTest ?? toBeat.test;
+  const { base, folder = "" } = bench.project;
+  const isInWorkflows = workflowsRunSuite(base.tree, folder, test);
+  const settings = {
+    ...own.settings,
+    inheritedTest: { ...test, part: { ...part, isInWorkflows } },
+  };
+  const sample = await inspectWith(recipe, { ...own, settings });
+  const trial = sample.result.kind === "found" ? sample.result.trial : null;
+  const isStillLong =
+    trial !== null &&
+    2 * trial.outcome.ms > time.baseMs &&
+    totalOf(trial.counts) >= totalOf(toBeat.counts);
+  return isStillLong ? sample : inspectWith(recipe, own);
 }
 
 /** A few tests may differ between two runs; verification leaves those out. */

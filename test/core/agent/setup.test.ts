@@ -7,6 +7,7 @@ const detected = {
   shortfall: "no test ran",
   recipe: { source: "the manifests" },
   installs: [{ source: "uv.lock", shown: "uv sync", command: "a long script" }],
+  shellLimitMs: 300_000,
   report: "",
   earlier: null,
   chosenTest: null,
@@ -84,4 +85,11 @@ it.each([
   ["test: python3 -u -m pytest", true],
 ])("takes no recipe whose tests rewrite what they expect: %s", (text, isTaken) => {
   expect(readProposed(text).ok).toBe(isTaken);
+});
+
+it("shows the workflow that runs the tests first, even if it is long", () => {
+  const source = ".github/workflows/python.yml";
+  const tree = treeOf({ ".github/workflows/build.yml": "a", [source]: "#".repeat(10_000) });
+  const { sections } = setupQuestion(tree, "", { ...detected, recipe: { source } });
+  expect(Object.fromEntries(sections)["files"]).toMatch(/^==> \S+python\.yml.*build\.yml/su);
 });

@@ -174,3 +174,32 @@ describe("an agent", () => {
     expect(paid.agents).toBe(2);
   });
 });
+
+it.each([
+  ["stays a sample, and never waits for the limit again", 100_000, 5],
+  ["runs whole once its sample is quick", 1000, 50],
+])("with an agent's recipe, a long suite %s", async (_, sampleMs, passed) => {
+  const files = suite("unit", 50);
+  let timeouts = 0;
+  function slow(job: SandboxJob): SandboxOutcome {
+    const hasRecipe = job.project?.recipe?.source === "a setup agent";
+    const ms = hasRecipe ? sampleMs : 100_000;
+    const outcome = pytest(job);
+    if (outcome.kind !== "finished" || !outcome.output.startsWith("TAP")) return outcome;
+    if (job.tree.size > 50 && 10 * ms > job.limitMs) {
+      timeouts += 1;
+      return { kind: "limit", which: "wall", output: "", ms: job.limitMs };
+    }
+    // Each file has a second test, which needs the recipe.
+    let number = 0;
+    const output = outcome.output
+      .replace(/^ok .*\n/gmu, (line) => `${line}${hasRecipe ? "" : "not "}${line.trim()}_db\n`)
+      .replace(/(?<=ok )\d+/gu, () => String((number += 1)))
+      .replace(/(?<=^1\.\.)\d+/mu, () => String(number));
+    return { ...outcome, code: hasRecipe ? 0 : 1, output, ms };
+  }
+  expect(await repository().find(files, slow, "run")).toMatchObject({
+    findings: { counts: { passed: 2 * passed, failed: 0 } },
+  });
+  expect(timeouts).toBe(1);
+});
