@@ -59,7 +59,8 @@ cargo test --no-fail-fast, jest --verbose, vitest run --reporter=verbose, mocha,
 JUnit XML written to /tmp/quorum-junit.xml or into the folder /tmp/quorum-junit/. Only where none \
 is possible does its exit code count. It must not stop at the first failure, and must find test \
 files that are added later.
-If no recipe can do better, answer only: giveUp: the cause, and what a maintainer can do about it`;
+If no recipe can do better, answer only, in at most 400 characters: giveUp: the cause, and what a \
+maintainer can do about it`;
 
 /** What detection did, as the agent is shown it. */
 interface Detected {

@@ -123,7 +123,7 @@ export async function findRecipe(
   const best = memory.best && (await judge(memory.best.proposal, work));
   if (best?.ok) return best;
   const said = memory.note === "" ? [] : [`It says: ${memory.note}`];
-  const last = memory.problem === "" ? [] : [`Its last recipe: ${clipped(memory.problem, 500)}`];
+  const last = memory.problem === "" ? [] : [`Its last recipe: ${clipped(memory.problem, 300)}`];
   const all = [...said, ...last].map((one) => one.replace(/\.$/u, ""));
   return no(all.join(". ") || `It tried none: ${answer.cause}`);
 }
