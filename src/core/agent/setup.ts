@@ -9,6 +9,7 @@ import type { Found } from "../project/tooling.ts";
 import type { Recipe } from "../recipe/recipe.ts";
 import { commandShape, recipeShape, type RecipeFields } from "../recipe/schema.ts";
 import { rewritingIn } from "../recipe/stated.ts";
+import { testJobsIn } from "../recipe/workflows.ts";
 import { withoutCodes } from "../terminal-codes.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
 import { errorsOf } from "../verify/cases.ts";
@@ -32,9 +33,9 @@ Playwright, Puppeteer and Karma find the host's Chromium, if it has one.
 
 A recipe is accepted if more tests pass than before, a second run from nothing gives the same \
 results, and the tests fail when the code is broken. So they must use the code in /w, not an \
-installed copy of it; an install finds a syntax error in each source file but those that state the \
-version. A recipe is not a patch: it may create files such as .env, but never change \
-tracked files or add tests. Do not deselect tests merely because they fail.`;
+installed copy of it: during the install, each source file is replaced by a syntax error, except \
+those that state the version. A recipe is not a patch: it may create files such as .env, but never \
+change tracked files or add tests. Do not deselect tests merely because they fail.`;
 
 const form = `\
 The recipe as YAML, or the words "as it is" for the one that you tried last. Write only the fields \
@@ -106,6 +107,7 @@ const telling = [
   /^\.github\/workflows\/[^/]*(?:test|\bci\b|build|main|check)[^/]*\.ya?ml$/iu,
   /^(?:\.gitlab-ci|\.circleci\/config|\.travis|azure-pipelines)\.ya?ml$/u,
   /(?:^|\/)(?:package\.json|pyproject\.toml|tox\.ini|Makefile|\.env\.(?:example|sample|test))$/u,
+  /(?:^|\/)(?:Cargo\.toml|pom\.xml|build\.(?:sbt|gradle|gradle\.kts)|CMakeLists\.txt|Gemfile)$/u,
   /(?:^|\/)(?:docker-)?compose[^/]*\.ya?ml$|(?:^|\/)Dockerfile[^/]*$|devcontainer\.json$/u,
   /^\.github\/(?:workflows|actions)\/.*\.ya?ml$/u,
   /(?:^|\/)(?:CONTRIBUTING|DEVELOP\w*|AGENTS|TESTING|README)\.(?:md|rst|txt)$/iu,
@@ -117,8 +119,10 @@ function fileSections(tree: Tree, folder: string, workflow: string): readonly Se
   const depthOf = (path: string): number =>
     path.slice(folder && isInFolder(folder, path) ? folder.length + 1 : 0).split("/").length - 1;
   const near = [...tree.keys()].filter((path) => depthOf(path) <= 2).sort();
+  const testing = new Set<string>(testJobsIn(tree).map(({ source }) => source));
   const paths = new Set([
     ...near.filter((path) => path === workflow),
+    ...near.filter((path) => testing.has(path)),
     ...telling.flatMap((shape) => near.filter((path) => shape.test(path))),
   ]);
   const texts: string[] = [];
@@ -128,7 +132,9 @@ function fileSections(tree: Tree, folder: string, workflow: string): readonly Se
     const text = textAt(tree, path) ?? "";
     const isOwn = depthOf(path) === 0 || path.startsWith(".");
     // Guides and the other workflows are mostly about something else.
-    const isWanted = telling.slice(0, 4).some((shape) => shape.test(path)) || texts.length === 0;
+    const wanted = telling.slice(testing.size > 0 ? 1 : 0, 5);
+    const isWanted =
+      testing.has(path) || wanted.some((shape) => shape.test(path)) || texts.length === 0;
     const charsMax = path === workflow ? room : Math.min(fileCharsMax, room);
     if (isOwn && isWanted && text.length <= charsMax) {
       texts.push(`==> ${path} <==\n${text.trimEnd()}`);
@@ -169,7 +175,9 @@ export function trialText(trial: Trial): string {
     .map(([first, ...others]) => {
       const more = others.length > 0 ? ` and ${others.length} more like it` : "";
       const { name = "", error = "" } = first ?? {};
-      return `failed: ${clipped(name, 200)}${more}\n${clipped(error, 700)}`;
+      // Python names the cause at the end of a traceback, other languages at its start.
+      const text = error.length > 800 ? `${clipped(error, 400)}\n${endOf(error, 400)}` : error;
+      return `failed: ${clipped(name, 200)}${more}\n${text}`;
     });
   const skipped = namesWith(report, "skipped").map((name) => clipped(name, 150));
   return [

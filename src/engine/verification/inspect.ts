@@ -23,7 +23,7 @@ import type {
   Project,
   SandboxJob,
 } from "../../core/verify/sandboxing.ts";
-import { shortfallIn } from "../../core/verify/setup.ts";
+import { setupSource, shortfallIn } from "../../core/verify/setup.ts";
 import {
   countsSoFar,
   isCutShort,
@@ -114,6 +114,8 @@ export async function inspect(
   const { because, lasting, unserved } = prepared.error;
   const failure = { kind: lasting ? "unusable" : "unavailable", because } as const;
   if (unserved) return { ...failure, unserved };
+  // An agent's install is written for the tests, whose errors without it would only mislead.
+  if (lasting && project.recipe?.install && project.recipe.source === setupSource) return failure;
   // The packages may serve only tools that the tests do not use. After a lasting failure, the
   // sandbox provides the installs that succeeded.
   const rest = { ...search, project: lasting ? project : withoutInstall(project) };

@@ -93,3 +93,15 @@ it("shows the workflow that runs the tests first, even if it is long", () => {
   const { sections } = setupQuestion(tree, "", { ...detected, recipe: { source } });
   expect(Object.fromEntries(sections)["files"]).toMatch(/^==> \S+python\.yml.*build\.yml/su);
 });
+
+it("prefers workflows that run tests to those that are only named so", () => {
+  const running = (run: string) =>
+    JSON.stringify({ on: "push", jobs: { a: { steps: [{ run }] } } });
+  const tree = treeOf({
+    ".github/workflows/build.yml": running("docker build ."),
+    ".github/workflows/rust.yml": running("cargo test"),
+    "Cargo.toml": "[workspace]",
+  });
+  const sections = Object.fromEntries(setupQuestion(tree, "", detected).sections);
+  expect(sections["other files that may help"]).toBe(".github/workflows/build.yml");
+});

@@ -153,6 +153,13 @@ describe.runIf(isolates)(`the setup agent${needsBubblewrap}`, { timeout: 120_000
     expect(JSON.stringify(prompts)).not.toMatch(new RegExp(`${token}|model-key`));
   });
 
+  it("is told why its install failed, and not what tests do without it", async () => {
+    const install = { download: "echo no such package; exit 1" };
+    const { told } = await setUp([`ANSWER\n${recipe({ install, test: tap })}`]);
+    expect(told[0]).toContain("no such package");
+    expect(told[0]).not.toContain("result after");
+  });
+
   it("has the variables of its last recipe in online commands too", async () => {
     const replies = [`ANSWER\n${recipe({ test: "exit 1" })}`, shell('online echo "mode $MODE"')];
     expect((await setUp(replies)).told[1]).toContain("mode test");
