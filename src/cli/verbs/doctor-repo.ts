@@ -219,7 +219,9 @@ async function runTests(examination: Examination, sandbox: Sandbox, means: Setup
     },
     prepared: (prepared) => screen.showNew(...preparedRows({ ...prepared, warnings: [] })),
     trying(test) {
-      if (isSearching()) screen.showNew(...commandRows(test));
+      // The first command was shown before the install; each later result needs its own.
+      const show = listedTrials.length === 0 || test.part ? screen.showNew : screen.show;
+      if (isSearching()) show(...commandRows(test));
       screen.doing(`running ${test.part ? "a sample of " : ""}${shown(test)}`);
     },
     tried(trial) {

@@ -58,6 +58,17 @@ describe.skipIf(!isolates)(
       expect(readFileSync(file, "utf8")).toBe("test: mine");
     });
 
+    it("shows each failure below the command that it belongs to", async () => {
+      const repo = mkdtempSync(join(folder, "repo-"));
+      halves.repository(repo, {
+        "package.json": JSON.stringify({ scripts: { test: "node --test", build: "exit 1" } }),
+        "a.test.js": unloadable,
+      });
+      const { out } = await quorum(["doctor", "--repo", repo]);
+      const names = out.match(/^(?:test command|not usable)/gm)?.join();
+      expect(`${names},`).toMatch(/^(?:test command,not usable,){2,}$/);
+    });
+
     it("gets the variables and steps of its workflow, and doctor writes them", async () => {
       const repo = mkdtempSync(join(folder, "repo-"));
       const steps = [{ run: "mkdir data" }, { run: "npm test", env: { SECRET_FOLDER: "data" } }];
