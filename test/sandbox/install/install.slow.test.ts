@@ -88,6 +88,28 @@ describe.runIf(isolates)(`an install${needsBubblewrap}`, () => {
     expect(result).toEqual(failed("go could not install", true));
   });
 
+  it("names the error that remains after a conflict of peers was set aside", async () => {
+    const { sandbox, project, state, files, alias } = await scene();
+    state.status = 404;
+    const dependencies = { sign: "1.2.0", plugin: "1.0.0" };
+    const packages = {
+      "": { dependencies },
+      "node_modules/sign": { version: "1.2.0", resolved: `${alias}sign-1.2.0.tgz` },
+      "node_modules/plugin": {
+        version: "1.0.0",
+        resolved: `${alias}plugin-1.0.0.tgz`,
+        peerDependencies: { sign: "2" },
+      },
+    };
+    const tree = treeOf({
+      ...files,
+      "package.json": JSON.stringify({ dependencies }),
+      "package-lock.json": JSON.stringify({ lockfileVersion: 3, packages }),
+    });
+    const conflicting = { ...project, base: { ...project.base, tree }, manifests: tree };
+    expect(await sandbox.prepare?.(conflicting)).toEqual(failed(".0.tgz", true));
+  });
+
   it("leaves nothing when it is turned off or aborted", async () => {
     const { sandbox, project, output, state, requests, cache } = await scene();
     expect(await output("ls", { install: { scripts: false, enabled: false } })).toBe("");

@@ -6,7 +6,8 @@ export const quickStart = "-XX:TieredStopAtLevel=1";
 /** Java reads neither HTTPS_PROXY nor SSL_CERT_FILE, so `$jvm` gets options for both. */
 const proxyOptions = [
   "t=$(mktemp -d); proxy=${HTTPS_PROXY#*//}; host=${proxy%:*}; port=${proxy#*:}",
-  'keytool -importcert -noprompt -file "$SSL_CERT_FILE" -keystore $t/trust -storepass changeit',
+  'keytool -importcert -noprompt -file "$SSL_CERT_FILE" -keystore $t/trust -storepass changeit' +
+    " 2>/dev/null",
   `jvm="${quickStart} -Dhttps.proxyHost=$host -Dhttps.proxyPort=$port"`,
   'jvm="$jvm -Dhttp.proxyHost=$host -Dhttp.proxyPort=$port -Dhttp.nonProxyHosts="',
   'jvm="$jvm -Djavax.net.ssl.trustStore=$t/trust -Djavax.net.ssl.trustStorePassword=changeit"',

@@ -111,10 +111,11 @@ function installCommand({ program, isBerry, lockfile }: Manager, scripts: boolea
     const store = "--store-dir ~/.local/share/pnpm/store";
     return `pnpm install --${no}frozen-lockfile ${store} --config.engine-strict=false${off}`;
   }
-  // Projects from before npm 7 often have peer ranges that conflict.
   const verb = lockfile === null ? "install --no-package-lock" : "ci";
   const call = `npm ${verb} --engine-strict=false${off}`;
-  return `{ ${call} || ${call} --legacy-peer-deps; }`;
+  // Projects from before npm 7 often have peer ranges that conflict. That error is dropped, or it
+  // would hide the one that also stops the second call.
+  return `{ ${call} 2>/dev/null || ${call} --legacy-peer-deps; }`;
 }
 
 /** What the repository's own scripts built from the base must not stand in for changed sources. */
