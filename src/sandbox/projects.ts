@@ -56,7 +56,7 @@ async function planFor(
   const missing = all.filter((install) => !host.covers(install));
   const covered = all.filter((install) => !missing.includes(install));
   const wanted = [...missing, ...covered.flatMap(managerOf)];
-  const scope = [checkout, project.id, ...host.lines, ...host.provision.path];
+  const scope = [checkout, project.id, ...host.identities, ...host.provision.path];
   const taskOf = (install: Install, tree = install.tree ?? project.manifests) => {
     const routes = routesOf(settings, project, install.registries);
     const env = { ...browser.installEnv, ...project.recipe?.env };

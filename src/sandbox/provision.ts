@@ -91,6 +91,8 @@ export type Outside = { readonly uid: number; readonly gid: number } | null;
 /** What a project gets without an install: toolchains, `.git`, and a checkout's own packages. */
 export interface Hosted extends Prepared {
   readonly provision: Provision;
+  /** The versions and origins of what is provided. Installs and builds are cached by them. */
+  readonly identities: readonly string[];
   /** Whether the checkout already has what this install would add. */
   covers(install: Install): boolean;
   /** The warnings about toolchains that are missing, which may explain why an install fails. */

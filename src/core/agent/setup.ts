@@ -45,7 +45,7 @@ toolchains: {python3: "3.12", node: ">=20"}  # or go cargo java mvn gradle ruby 
 packages: [libpq, pkg-config]  # native libraries and programs, by their names in conda-forge
 services:  # real servers on localhost, started empty for each run: postgres, mysql, redis, mongodb
   - {kind: postgres, version: "16", port: 5432, hosts: [db], user: u, password: p, databases: [app]}
-env: {DATABASE_URL: "postgres://u:p@localhost/app"}
+env: {DATABASE_URL: "postgres://u:p@localhost/app"}  # also for the install, which a change repeats
 install:  # only if the detected install cannot do; runs once; new files in /w and ~ are kept
   download: python3 -m venv .venv && .venv/bin/pip install -e . -r dev.txt
   build: npm rebuild  # next, without a network; npm's install scripts do not run in download

@@ -132,6 +132,7 @@ export function openHost(
     return {
       provision: combined(...parts.map(({ provision }) => provision), generated),
       lines: parts.flatMap(({ lines }) => lines),
+      identities: parts.flatMap(({ identity, lines }) => identity ?? lines),
       warnings: parts.flatMap(({ warnings }) => warnings),
       lacks: parts.flatMap(({ lack }) => lack ?? []),
       failure: packages.ok ? null : packages.error,

@@ -31,6 +31,8 @@ import type { Screen } from "./screen.ts";
 
 export interface Part extends Prepared {
   readonly provision: Provision;
+  /** What is provided, where its line also says who asked for it. */
+  readonly identity?: string | null;
   /** Of a toolchain. */
   readonly version?: string | undefined;
   /** The warning that the version which was asked for is missing. */
@@ -225,7 +227,7 @@ function describe({ asked, chosen, broken }: Found, failure: PrepareFailure | nu
   const line = chosen && `toolchain: ${title} ${chosen.version} from ${chosen.origin}`;
   if (chosen !== null && satisfies(chosen, range)) {
     const reason = source === null ? "" : ` (${source} asks for ${range})`;
-    return { provision, lines: [line + reason], warnings, version: chosen.version };
+    return { provision, identity: line, lines: [line + reason], warnings, version: chosen.version };
   }
   const missing = source === null ? title : `${source} asks for ${title} ${range}, which`;
   const because = [

@@ -40,6 +40,14 @@ describe.runIf(isolates)(`an install${needsBubblewrap}`, () => {
     expect(requests).toHaveLength(1);
   });
 
+  it("is not repeated when an agent asks for the toolchain that the workflow did", async () => {
+    const { sandbox, project } = await scene();
+    const prepare = (source: string) =>
+      sandbox.prepare?.({ ...project, recipe: { source, toolchains: { node: ">=18" } } });
+    await prepare("ci.yml");
+    expect(JSON.stringify(await prepare("a setup agent"))).toMatch(/agent asks.*\(cached\)/u);
+  });
+
   it("runs scripts if asked; they get no credentials, and later jobs get no proxy", async () => {
     const { output } = await scene("{ env; cat /opt/registry/*.*; } > seen");
     const seen = await output("cat node_modules/sign/seen");
