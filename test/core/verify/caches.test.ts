@@ -27,12 +27,6 @@ const cgo = { ...go, "include/a.h": "" };
 const cargo = { "Cargo.toml": "", "build.rs": "", "src/a.rs": "", "a.sql": "", "README.md": "" };
 const maven = { "pom.xml": "", "src/A.java": "", "src/a.xml": "" };
 const gradle = { "build.gradle": "", "src/main/A.java": "" };
-const typescript = (scripts: object, options = '"incremental": true') => ({
-  "tsconfig.json": `{${options},\n"outDir": "./dist"}`,
-  "package.json": JSON.stringify({ scripts }),
-  "src/a.ts": "",
-});
-const tsc = typescript({ build: "tsc -b" });
 const [byContent, byTime] = ["target/debug/incremental", "target/debug/deps"];
 
 it.each([
@@ -58,10 +52,6 @@ it.each([
   ["CMake, that keeps a result", { "CMakeLists.txt": "try_run(a b c)" }, {}, []],
   ["Gradle, with a condition", { "build.gradle": "onlyIf { !made }" }, {}, []],
   ["CMake, with a committed folder", { "CMakeLists.txt": "", "build/a": "" }, {}, ["build-quorum"]],
-  ["TypeScript, after an edit", tsc, { "src/a.ts": "", "a.test.js": "" }, ["dist"]],
-  ["TypeScript, after a move", tsc, { "src/a.ts": null, "src/b.ts": "" }, []],
-  ["TypeScript, with committed output", { ...tsc, "dist/a.js": "" }, {}, []],
-  ["TypeScript, not incremental", typescript({}, '\n// "incremental": true'), {}, []],
 ])("keeps only the safe caches of %s", (_, base, edits, valid) => {
   expect(validAfter(base, edits)).toEqual(valid);
 });
@@ -97,8 +87,6 @@ it.each([
   [null, "gradle test -x compileJava", gradle],
   ["cargo test --no-run", "./run-each target/debug/deps/*", cargo],
   ["test -d build || cmake -B build && cmake --build build", "ctest", cmake],
-  ["npm run build", "node --test", typescript({ build: "test -d dist || tsc" })],
-  ["npm run build", "node --test", typescript({ build: "tsc", postbuild: "minify dist" })],
 ])("gives no output to the setup %j with `%s`", (setup, command, base) => {
   expect(renewedIn(base, setup, command)).toEqual([]);
 });
@@ -106,8 +94,4 @@ it.each([
 it("compiles the tools of Go that tests run", () => {
   const base = { ...go, "a_test.go": 'exec.Command("go", "tool", "nm", program)' };
   expect(cachesOf(projectWith(treeOf(base)))[0]?.fill).toMatch(/; go tool -n nm$/u);
-});
-
-it.each(["npm run build", "npx tsc -p ."])("gives TypeScript's output to `%s`", (setup) => {
-  expect(renewedIn(tsc, setup, "node --test")).toEqual(["dist"]);
 });

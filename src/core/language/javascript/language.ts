@@ -1,6 +1,5 @@
 // JavaScript and TypeScript.
 import type { LanguageSupport } from "../language.ts";
-import { caches } from "./caches.ts";
 import { declarations } from "./declarations.ts";
 import { examples } from "./examples.ts";
 import { modules } from "./modules.ts";
@@ -54,7 +53,6 @@ export const javascript: LanguageSupport<"javascript" | "typescript" | "tsx"> = 
   style,
   packaging,
   starters,
-  caches,
   testing,
   tooling,
 };
