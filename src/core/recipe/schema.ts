@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { supported } from "../language/table.ts";
 import { parsePath } from "../tree.ts";
-import type { Recipe } from "./recipe.ts";
+import type { Recipe, Service } from "./recipe.ts";
 
 /** A recipe before it is known where it comes from. */
 export type RecipeFields = Omit<Recipe, "source" | "lacks">;
@@ -89,11 +89,13 @@ export const serviceShape = z.strictObject({
 
 export const usualPorts = { postgres: 5432, mysql: 3306, redis: 6379, mongodb: 27_017 } as const;
 
+export const portOf = ({ kind, port }: Service): number => port ?? usualPorts[kind];
+
 const services = z
   .array(serviceShape)
   .max(servicesMax)
   .superRefine((list, context) => {
-    const ports = list.map(({ kind, port }) => port ?? usualPorts[kind]);
+    const ports = list.map(portOf);
     for (const [i, port] of ports.entries()) {
       if (ports.indexOf(port) === i) continue;
       const message = `another service has the port ${port}; give one of them a \`port\``;

@@ -2,13 +2,15 @@
 import { entriesOf, field } from "../project/read.ts";
 import { fillIn, isDecided, type Contexts } from "./expressions.ts";
 import type { Service } from "./recipe.ts";
-import { serviceShape, usualPorts } from "./schema.ts";
+import { portOf, serviceShape, usualPorts } from "./schema.ts";
 
 export interface StatedService {
   /** Its label and its image or action, such as "db postgres:16". */
   readonly names: readonly [label: string, product: string];
   /** Null if Quorum has no such server. */
   readonly service: Service | null;
+  /** Of a container: the port inside it, and whether GitHub chooses the one on the runner. */
+  readonly ports?: { readonly inside: number; readonly isFree: boolean };
 }
 
 const kinds: readonly (readonly [Service["kind"], RegExp])[] = [
@@ -73,7 +75,7 @@ export function containerService(
         env.filter(([name]) => !notOfAccount.test(name)),
       )),
   });
-  return { names: [label, product], service };
+  return { names: [label, product], service, ports: { inside, isFree: !isInContainer && !mapped } };
 }
 
 type Texts = readonly (readonly [name: string, text: string])[];
@@ -147,22 +149,24 @@ export function runnerService(command: string): StatedService | null {
 
 /** GitHub gives each container a free port of the runner, so two of a kind can run side by side. */
 export function withOwnPorts(stated: readonly StatedService[]): StatedService[] {
-  const taken = new Set(stated.map(({ service }) => service?.port));
-  return stated.map(({ names, service }) => {
-    if (service === null || service.port !== undefined || service.hosts) return { names, service };
-    let port: number = usualPorts[service.kind];
+  const taken = new Set(
+    stated.map(({ service, ports }) => service && !ports?.isFree && portOf(service)),
+  );
+  return stated.map((one) => {
+    const { service, ports } = one;
+    if (service === null || !ports?.isFree) return one;
+    let port = portOf(service);
     while (taken.has(port)) port += 1;
     taken.add(port);
-    return { names, service: port === usualPorts[service.kind] ? service : { ...service, port } };
+    return port === portOf(service) ? one : { ...one, service: { ...service, port } };
   });
 }
 
 /** What `job.services` is to expressions. */
 export function servicesContext(stated: readonly StatedService[]): object {
-  const entries = stated.flatMap(({ names: [label], service }) => {
-    if (service === null) return [];
-    const usual = usualPorts[service.kind];
-    return [[label, { ports: { [usual]: String(service.port ?? usual) } }] as const];
+  const entries = stated.flatMap(({ names: [label], service, ports }) => {
+    if (service === null || ports === undefined) return [];
+    return [[label, { ports: { [ports.inside]: String(portOf(service)) } }] as const];
   });
   return Object.fromEntries(entries);
 }

@@ -10,7 +10,7 @@ import {
   envShape,
   servicesMax,
   setups,
-  usualPorts,
+  portOf,
   variablesMax,
   type RecipeFields,
 } from "./schema.ts";
@@ -92,7 +92,6 @@ function rangeFor(setup: Setup, job: TestJob, needs: readonly ToolchainNeed[]): 
 }
 
 function servicesOf(job: TestJob) {
-  const portOf = ({ kind, port }: Service): number => port ?? usualPorts[kind];
   const services: Service[] = [];
   const lacks: string[] = [];
   for (const { names, service } of job.services) {

@@ -322,8 +322,15 @@ it.each(["bundle exec rspec --format progress", "npx vitest run --typecheck", "p
 it("gives a second server of one kind its own port", () => {
   const redis = { image: "redis", ports: [6379] };
   const env = { QUEUE_PORT: "${{ job.services.queue.ports[6379] }}" };
-  expect(read(job(["pytest"], { services: { cache: redis, queue: redis }, env }))).toMatchObject({
-    services: [{ kind: "redis" }, { kind: "redis", port: 6380 }],
+  expect(
+    read(
+      job(["pytest"], {
+        services: { queue: redis, cache: { ...redis, ports: ["6379:6379"] } },
+        env,
+      }),
+    ),
+  ).toMatchObject({
+    services: [{ kind: "redis", port: 6380 }, { kind: "redis" }],
     env: { QUEUE_PORT: "6380" },
   });
 });
