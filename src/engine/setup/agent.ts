@@ -27,7 +27,14 @@ import { malformed, type Checked } from "../agent/job.ts";
 import type { Shell } from "../agent/workspace.ts";
 import { OutsideError } from "../ports.ts";
 import { ran } from "../verification/sandbox.ts";
-import { checkRecipe, chosenTestOf, recipeWith, tryProposal } from "./check.ts";
+import {
+  benchFor,
+  checkRecipe,
+  chosenTestOf,
+  inspectWith,
+  recipeWith,
+  withSampleOf,
+} from "./check.ts";
 import type { Bench, Found, Tried } from "./check.ts";
 
 /** What the agent works with. */
@@ -198,11 +205,21 @@ function setupJob(work: Work, workspace: string): Dialogue<Solved> {
   };
 }
 
-/** Installs and tests by a recipe. `found` is null if it gives no usable tests. */
-async function attempt(proposal: Proposal, { agent, bench, assignment, memory, results }: Work) {
+/**
+ * Installs and tests by a recipe. `found` is null if it gives no usable tests.
+ * @param isFinal a suite that was too long is started whole only for the recipe that is handed in.
+ */
+async function attempt(
+  proposal: Proposal,
+  { agent, bench, assignment, memory, results }: Work,
+  isFinal = false,
+) {
   agent.onStep?.(`tries recipe ${memory.tries}`);
-  const key = JSON.stringify(proposal);
-  const tried = results.get(key) ?? (await tryProposal(proposal, assignment.toBeat, bench));
+  const [recipe, own] = [recipeWith(proposal.recipe, bench), benchFor(proposal, bench)];
+  const before = assignment.toBeat?.test;
+  const sampled = before?.part && !isFinal ? withSampleOf(before, own) : null;
+  const key = JSON.stringify([proposal, sampled === null]);
+  const tried = results.get(key) ?? (await inspectWith(recipe, sampled ?? own));
   results.set(key, tried);
   const { result, report, hasInstallFailed } = tried;
   if (result.kind === "unavailable") throw new OutsideError(result.because, { outcome: "none" });
@@ -227,7 +244,7 @@ async function judge(
   isUnseen = false,
 ): Promise<Result<Solved, string>> {
   const { agent, bench, assignment, memory } = work;
-  const { found, report } = await attempt(proposal, work);
+  const { found, report } = await attempt(proposal, work, true);
   if (found === null) return no(report);
   const shortfall = isUnseen ? shortfallIn(found.findings.counts) : null;
   if (shortfall !== null) {

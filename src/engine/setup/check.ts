@@ -9,7 +9,7 @@ import type { Recipe } from "../../core/recipe/recipe.ts";
 import type { RecipeFields } from "../../core/recipe/schema.ts";
 import { statedRecipe } from "../../core/recipe/stated.ts";
 import { isTestPath, protectedPath } from "../../core/redflag/paths.ts";
-import type { Path, Tree } from "../../core/tree.ts";
+import { withChanges, type Path, type Tree } from "../../core/tree.ts";
 import { steadyBaseline } from "../../core/verify/baseline.ts";
 import {
   testCandidates,
@@ -17,12 +17,12 @@ import {
   type TestSettings,
 } from "../../core/verify/candidates.ts";
 import { plantedFault, withPlantedFault } from "../../core/verify/exit-code.ts";
+import { samplePart } from "../../core/verify/part.ts";
 import { hiddenCodeAdvice, mayShowHiddenCode } from "../../core/verify/recipe-install.ts";
 import type { Project, SandboxJob } from "../../core/verify/sandboxing.ts";
 import { isImprovement, setupSource, totalOf } from "../../core/verify/setup.ts";
 import { resultText, trialOf, type Findings, type Trial } from "../../core/verify/trial.ts";
 import { listed } from "../../core/verify/verdict.ts";
-import { workflowsRunSuite } from "../../core/verify/workflow.ts";
 import { inspect, type Inspection, type Progress } from "../verification/inspect.ts";
 import { ran, type TrialSandbox } from "../verification/sandbox.ts";
 import { checkLeftOut } from "./left-out.ts";
@@ -134,32 +134,11 @@ export function benchFor({ build, test }: Proposal, bench: Bench): Bench {
   return { ...bench, settings: { ...bench.settings, inheritedTest } };
 }
 
-/**
- * A suite that was too long is started whole again only if its sample has become much quicker or
- * smaller. Otherwise each try would wait for the time limit.
- */
-export async function tryProposal(
-  proposal: Proposal,
-  toBeat: Findings | null,
-  bench: Bench,
-): Promise<Tried> {
-  const [recipe, own] = [recipeWith(proposal.recipe, bench), benchFor(proposal, bench)];
-  const { part, time } = toBeat?.test ?? {};
-  if (!toBeat || !part || !time) return inspectWith(recipe, own);
-  const test = own.settings.inheritedTest ?? toBeat.test;
-  const { base, folder = "" } = bench.project;
-  const isInWorkflows = workflowsRunSuite(base.tree, folder, test);
-  const settings = {
-    ...own.settings,
-    inheritedTest: { ...test, part: { ...part, isInWorkflows } },
-  };
-  const sample = await inspectWith(recipe, { ...own, settings });
-  const trial = sample.result.kind === "found" ? sample.result.trial : null;
-  const isStillLong =
-    trial !== null &&
-    2 * trial.outcome.ms > time.baseMs &&
-    totalOf(trial.counts) >= totalOf(toBeat.counts);
-  return isStillLong ? sample : inspectWith(recipe, own);
+/** The same bench, on which only the sample of a long suite runs. */
+export function withSampleOf(long: TestCommand, bench: Bench): Bench {
+  const { settings } = bench;
+  const test = { ...(settings.inheritedTest ?? long), ...(long.part && { part: long.part }) };
+  return { ...bench, settings: { ...settings, inheritedTest: test } };
 }
 
 /** A few tests may differ between two runs; verification leaves those out. */
@@ -192,6 +171,14 @@ export async function checkRecipe(
     (!chosenTestOf(bench) && names.some((name) => /(?:OPTS?|OPTIONS|FLAGS|ARGS)$/u.test(name)));
   const leftOut = mayNarrow ? await checkLeftOut(suite, retry) : ok([]);
   if (!leftOut.ok) return leftOut;
+  if (toBeat?.test.part && !trial.test.part) {
+    // Only the sample's tests were counted without the recipe, so only they can be compared.
+    const { deletions } = samplePart(job.tree, { ...suite, command: toBeat.test.command });
+    const { counts } = await retry(withChanges(job.tree, deletions));
+    if (leftOut.value.length > 0 || totalOf(counts) < totalOf(toBeat.counts)) {
+      return no("it makes a long suite shorter by leaving tests out");
+    }
+  }
   const second = await checkSecondRun(found, bench);
   return second.ok ? ok([...leftOut.value, ...second.value]) : second;
 }

@@ -52,11 +52,16 @@ function repository() {
     files: Record<string, string>,
     outcomeOf: (job: SandboxJob) => SandboxOutcome,
     test?: string,
+    tries: readonly string[] = [],
   ) {
+    const replies = [
+      ...tries.map((one) => ["TRY", "```", `test: ${one}`, "```"].join("\n")),
+      ...(test ? [`ANSWER\ntest: ${test}`] : []),
+    ];
     const sandbox = { run: async (job: SandboxJob) => outcomeOf(job) };
     const call: Call = async ({ turns = [] }) => ({
       kind: "answered",
-      text: test && turns.length === 0 ? `ANSWER\ntest: ${test}` : "ANSWER\ngiveUp: no idea",
+      text: replies[turns.length] ?? "ANSWER\ngiveUp: no idea",
       finish: "stop",
       usage: { inputTokens: 1, outputTokens: 1, microUsd: 0 },
     });
@@ -175,31 +180,46 @@ describe("an agent", () => {
   });
 });
 
-it.each([
-  ["stays a sample, and never waits for the limit again", 100_000, 5],
-  ["runs whole once its sample is quick", 1000, 50],
-])("with an agent's recipe, a long suite %s", async (_, sampleMs, passed) => {
-  const files = suite("unit", 50);
-  let timeouts = 0;
-  function slow(job: SandboxJob): SandboxOutcome {
+describe("a long suite whose sample needs a recipe", () => {
+  const files = { ...suite("unit", 45), ...suite("z", 3) };
+
+  /** Each file has a second test, which needs the recipe. `--half` leaves that one out. */
+  function long(job: SandboxJob): SandboxOutcome {
     const hasRecipe = job.project?.recipe?.source === "a setup agent";
-    const ms = hasRecipe ? sampleMs : 100_000;
     const outcome = pytest(job);
     if (outcome.kind !== "finished" || !outcome.output.startsWith("TAP")) return outcome;
-    if (job.tree.size > 50 && 10 * ms > job.limitMs) {
-      timeouts += 1;
+    if (job.command.includes("--half")) return outcome;
+    if (job.tree.size > 48 && (!hasRecipe || job.command.includes("--slow"))) {
       return { kind: "limit", which: "wall", output: "", ms: job.limitMs };
     }
-    // Each file has a second test, which needs the recipe.
     let number = 0;
     const output = outcome.output
       .replace(/^ok .*\n/gmu, (line) => `${line}${hasRecipe ? "" : "not "}${line.trim()}_db\n`)
       .replace(/(?<=ok )\d+/gu, () => String((number += 1)))
       .replace(/(?<=^1\.\.)\d+/mu, () => String(number));
-    return { ...outcome, code: hasRecipe ? 0 : 1, output, ms };
+    return { ...outcome, code: hasRecipe ? 0 : 1, output };
   }
-  expect(await repository().find(files, slow, "run")).toMatchObject({
-    findings: { counts: { passed: 2 * passed, failed: 0 } },
+
+  it("runs whole if the recipe lets it finish", async () => {
+    expect(await repository().find(files, long, "run")).toMatchObject({
+      findings: { counts: { passed: 96, failed: 0 } },
+    });
   });
-  expect(timeouts).toBe(1);
+
+  it.each(["run tests/unit", "run --half"])("does not give way to `%s`", async (test) => {
+    expect(await repository().find(files, long, test)).toMatchObject({
+      setup: { failure: expect.stringContaining("shorter by leaving tests out") },
+    });
+  });
+
+  it("waits for its limit again only for the recipe that is handed in", async () => {
+    const jobs: SandboxJob[] = [];
+    const watched = (job: SandboxJob) => (jobs.push(job), long(job));
+    const tries = ["run --slow -a", "run --slow -b"];
+    expect(await repository().find(files, watched, "run --slow", tries)).toMatchObject({
+      findings: { counts: { passed: 10, failed: 0 } },
+    });
+    expect(jobs.filter(({ command }) => /--slow -[ab]/u.test(command))).toHaveLength(2);
+    expect(jobs.map(long).filter(({ kind }) => kind === "limit")).toHaveLength(2);
+  });
 });

@@ -60,6 +60,7 @@ export function installs(tree: Tree, options: InstallOptions): readonly Install[
     {
       manager: manager.program,
       command: steps.join(" && "),
+      shown: `${manager.program} install`,
       ...(buildsLater && { build: build.join("\n") }),
       ...(manager.spec === null ? {} : { managerOnly: managerSteps(manager.spec).join(" && ") }),
       ...(local.length > 0 && { refresh: refreshCommand(local) }),
