@@ -51,6 +51,7 @@ export function handedIn(text: string): Handed {
   if (!head) return { kind: "answer", body: text, mode: null };
   const mode = head[1] === "as it is" || head[1] === "anew" ? head[1] : null;
   const rest = text.slice(head.index + head[0].length).trim();
+  if (/^as it is\.?$/iu.test(rest)) return { kind: "answer", body: "", mode: "as it is" };
   const wrapped = text.slice(0, head.index).split(/^```/mu).length % 2 === 0;
   return { kind: "answer", body: wrapped ? rest.replace(/```$/u, "") : rest, mode };
 }

@@ -31,6 +31,7 @@ describe("a reply", () => {
   it.each([
     ["`ANSWER as it is`", "as it is"],
     ["ANSWER: as it is.", "as it is"],
+    ["ANSWER\nas it is", "as it is"],
     ["ANSWER anew\nx", "anew"],
   ])("has a mode: %j", (text, mode) => {
     expect(read(text)).toMatchObject({ mode });
