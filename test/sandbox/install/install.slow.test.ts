@@ -169,6 +169,14 @@ describe.runIf(isolates)(`the install scripts of dependencies${needsBubblewrap}`
     expect(results).toEqual([false, true, staysCached]);
   });
 
+  it("may replace a command by a native program, although pnpm starts it with Node", async () => {
+    const launcher = 'basedir=$(dirname "$0"); exec node  "$basedir/../sign/index.js" "$@"';
+    const { output } = await scene(
+      `mkdir ../.bin; echo '${launcher}' >../.bin/sign; rm index.js; cp /bin/sh index.js`,
+    );
+    expect(await output("sh node_modules/.bin/sign -c 'echo native'", byDefault)).toBe("native\n");
+  });
+
   it("reach no address, and a failure names the script, the address and the settings", async () => {
     const elsewhere = await listener();
     const script = `curl -sS $(npm config get registry -C /w)leak; curl -fsS ${elsewhere.alias}v1/binary`;

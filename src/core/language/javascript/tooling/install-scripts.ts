@@ -54,6 +54,18 @@ function visit(name) {
   if (allowed.length === 0 || allowed.includes(name)) for (const one of copies) build(name, one);
 }
 for (const name of [...packages.keys()]) visit(name);
+
+// A script, such as esbuild's, may replace its command by a native program. pnpm's launcher was
+// written before that, and would still start it with Node.
+const launchers = spawnSync("find", [".", "-path", "*/node_modules/.bin/*", "-type", "f"], options);
+for (const file of launchers.stdout.split("\n")) {
+  try {
+    const text = fs.readFileSync(file, "utf8");
+    const [, target] = /exec node +"\$basedir\/([^"]+)"/.exec(text);
+    const start = fs.readFileSync(path.join(path.dirname(file), target)).toString("latin1", 0, 4);
+    if (start === "\x7fELF") fs.writeFileSync(file, text.replace(/exec \S*node"? +/g, "exec "));
+  } catch (error) {}
+}
 `;
 
 /**
