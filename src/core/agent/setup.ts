@@ -57,9 +57,10 @@ note: One sentence for the maintainers on what is left out and why, if anything 
 \`\`\`
 The test command must name every test: pytest -v, unittest -v, Django's test -v 2, go test -v, \
 cargo test --no-fail-fast, jest --verbose, vitest run --reporter=verbose, mocha, TAP, or else \
-JUnit XML written to /tmp/quorum-junit.xml or into the folder /tmp/quorum-junit/. Only where none \
-is possible does its exit code count. It must not stop at the first failure, and must find test \
-files that are added later.
+JUnit XML written to /tmp/quorum-junit.xml or into the folder /tmp/quorum-junit/, a path that the \
+command itself must contain. Only where none is possible does its exit code count. It must not \
+stop at the first failure, and must find test files that are added later. A command has at most \
+1000 characters, and runs with CI set.
 If no recipe can do better, answer only, in at most 400 characters: giveUp: the cause, and what a \
 maintainer can do about it`;
 
