@@ -210,7 +210,7 @@ describe("core and engine", () => {
   };
 
   it("ask no clock, chance, timer or machine by themselves", () => {
-    const inside = shipped.filter((source) => /^src\/(core|engine)\//.test(source.file));
+    const inside = shipped.filter((source) => /^src\/(core|engine|features)\//.test(source.file));
     const wrong = complaints(inside, ({ lines, nodes }) => {
       const text = lines.join("\n");
       return nodes.flatMap((node) => {

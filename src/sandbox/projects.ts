@@ -11,6 +11,7 @@ import { routesFor } from "./install/registries.ts";
 import type { InstallSettings } from "./install/settings.ts";
 import { unavailable } from "./job.ts";
 import { libraryInstall, libraryInstalls, withLibraryFiles, withoutLibrary } from "./library.ts";
+import { withPrograms } from "./programs.ts";
 import { combined, type HostingOptions, type Provision, type Workshop } from "./provision.ts";
 import { type Browser, openBrowser } from "./services/browser.ts";
 import { openServices } from "./services/services.ts";
@@ -143,7 +144,7 @@ export function openProjects(
     },
 
     async run(given) {
-      const job = withLibraryFiles(given);
+      const job = withPrograms(withLibraryFiles(given));
       if (job.project === undefined) return workshop.run(job, combined());
       const { host, browser, covered, tasks, scope } = await plan(job.project, {
         signal: job.signal,

@@ -8,9 +8,18 @@ export const floors: readonly (readonly string[])[] = [
   ["checkout", "language", "runner", "project", "proof", "recipe"],
   ["vote", "patch", "brief", "config", "context", "script", "contract", "redflag", "style", "spec"],
   ["material", "verify", "gate", "election", "agent", "whole", "target", "convention", "risk"],
+  ["comparison"],
   ["run"],
   ["report", "command"],
 ];
+
+/** The pure parts of a feature, each with a room on whose floor it stands. */
+const featureParts: Readonly<Record<string, string>> = {
+  model: "comparison",
+  prompts: "comparison",
+  run: "run",
+  report: "report",
+};
 
 /** Folders named after a product or a surface. Each may import the engine, core and itself. */
 export const edges = [
@@ -55,6 +64,13 @@ export function roomOf(file: string): Room {
     return { kind: "entry", loadsLab: file === "src/cli.ts" };
   }
   if (first === "engine") return { kind: "engine" };
+  if (first === "features") {
+    const part = (rest[0] ?? "").replace(/\.ts$/, "");
+    if (part === "engine") return { kind: "engine" };
+    const floor = floors.findIndex((names) => names.includes(featureParts[part] ?? ""));
+    const name = `${second}/${part}`;
+    return floor < 0 ? { kind: "unknown", name } : { kind: "core", name, floor };
+  }
   if (first === "core") {
     const floor = floors.findIndex((names) => names.includes(second));
     const known = floor >= 0 && rest.length > 0 === !second.endsWith(".ts");

@@ -1,5 +1,6 @@
 // What each language provides so that scripts can run on a repository's code.
 import type { Tree } from "../tree.ts";
+import type { ProbeJob } from "./variation.ts";
 
 export interface Harness {
   readonly language: string;
@@ -8,7 +9,7 @@ export interface Harness {
   /** The import line of the instructions alone. */
   readonly setupExample: string;
   /** What the sandbox runs. The script is only ever a file: the command is a constant. */
-  job(tree: Tree, script: string): { tree: Tree; command: string };
+  job(tree: Tree, script: string): ProbeJob;
   /** A script that shows each expression, labelled with its text; a bad one fails only its row. */
   scriptOf(setup: string, calls: readonly string[]): string;
 }

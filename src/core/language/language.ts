@@ -4,6 +4,7 @@ import type { BuildCache } from "./caches.ts";
 import type { Declaring } from "./declared.ts";
 import type { Examples } from "./examples.ts";
 import type { Harness } from "./harness.ts";
+import type { Variation } from "./variation.ts";
 import type { Modules } from "./modules.ts";
 import type { Starter } from "../project/starter.ts";
 import type { SyntaxNode } from "./nodes.ts";
@@ -25,6 +26,8 @@ export interface LanguageSupport<Name extends string = string> {
   readonly errors?: (root: SyntaxNode, text: string) => readonly string[];
   /** Runs comparison scripts about a file. Without it, answers are not compared by behavior. */
   readonly harness?: (path: Path, tree: Tree) => Harness | null;
+  /** Compares a change on variations of the calls that tests make. It needs `harness`. */
+  readonly variation?: Variation;
   /** Runs contracts. Without it, they are reported as not supported. */
   readonly properties?: PropertyRunner;
   /** Runs the examples in documentation. Without it, they are reported as not run. */

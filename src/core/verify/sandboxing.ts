@@ -27,6 +27,8 @@ export interface SandboxJob {
   readonly registries?: readonly string[];
   /** Supplied besides the project's dependencies, or QUORUM_LIBRARY_PROBLEM says why not. */
   readonly library?: Library;
+  /** Folders of `src/languages/`, whose programs are supplied in `.quorum-programs/`. */
+  readonly programs?: readonly string[];
   /**
    * The command is an agent's, and its outcome says what it did to the files. Jobs that name the
    * same workspace run one after the other in one folder, where ignored files, build output and

@@ -44,7 +44,9 @@ export interface RunSandbox {
    * @param isPatient gives it several times as long.
    */
   command(
-    job: Pick<SandboxJob, "tree" | "command" | "library"> & { readonly isUnbuilt?: boolean },
+    job: Pick<SandboxJob, "tree" | "command" | "library" | "programs"> & {
+      readonly isUnbuilt?: boolean;
+    },
     time: number,
     isPatient?: boolean,
   ): Promise<SandboxOutcome>;

@@ -1,0 +1,55 @@
+// The result of checking a change. It is plain data, which `quorum check --json` prints.
+
+/** A call whose result differs between the base and the change, twice on each side. */
+export interface Finding {
+  /** A `difference` is one that nobody judged. */
+  readonly kind: "regression" | "difference" | "asked" | "harmless";
+  /** What the call is written in, such as `Python` or `shell`. */
+  readonly language: string;
+  /** The lines that must run before the call. */
+  readonly setup: string;
+  readonly call: string;
+  readonly before: string;
+  readonly after: string;
+  /** In the changed file. It is proved if undoing that edit alone restores the result. */
+  readonly cause: {
+    readonly path: string;
+    readonly line: number;
+    readonly isProved: boolean;
+  } | null;
+  readonly reason: string;
+  /** How many more calls differ for the same cause. */
+  readonly others: number;
+}
+
+export interface Flag {
+  readonly id: string;
+  readonly path: string;
+  readonly line: number | null;
+  readonly text: string;
+}
+
+/** Of the changed lines that can run. */
+export interface Coverage {
+  readonly lines: number;
+  readonly ran: number;
+  readonly unreached: readonly { readonly path: string; readonly lines: readonly number[] }[];
+}
+
+export interface CheckResult {
+  readonly verdict: "passed" | "regression" | "unjudged";
+  /** Why the change could not be judged, and what can help. */
+  readonly because: string | null;
+  /** Regressions first. */
+  readonly findings: readonly Finding[];
+  /** Tests that pass on the base and fail with the change. Each is a regression. */
+  readonly brokenTests: readonly string[];
+  /** New tests that also pass without the change. */
+  readonly idleTests: readonly string[];
+  readonly flags: readonly Flag[];
+  /** Null where it could not be measured. */
+  readonly coverage: Coverage | null;
+  readonly comparedCalls: number;
+  /** What limits this result. */
+  readonly notes: readonly string[];
+}
