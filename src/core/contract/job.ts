@@ -3,9 +3,10 @@ import { z } from "zod";
 import { clipped } from "../clip.ts";
 import { no, ok, type Result } from "../kernel.ts";
 import type { Mutant } from "../language/mutants.ts";
-import type { Library, PropertyRunner } from "../language/properties.ts";
+import type { PropertyRunner } from "../language/properties.ts";
 import { helperNode, withFiles } from "../language/supervisor.ts";
 import { supportAt } from "../language/table.ts";
+import type { ProbeJob } from "../language/variation.ts";
 import { escaped } from "../script/escape.ts";
 import { findPath, type Path, textAt, type Tree } from "../tree.ts";
 import { callOf, type Contract } from "./contract.ts";
@@ -56,7 +57,7 @@ export function contractJob(
   runner: PropertyRunner,
   trials: readonly Trial[],
   seed: number,
-): { readonly tree: Tree; readonly command: string; readonly library: Library } {
+): ProbeJob {
   const runs = trials.map(({ contract, path, mutant }) => ({
     ...contract,
     path,
@@ -78,7 +79,8 @@ export function contractJob(
     ".quorum-contracts.json": JSON.stringify({ runs, limits, original }),
   };
   const command = `${helperNode} .quorum-contracts.cjs ${runner.program}`;
-  return { tree: withFiles(tree, files), command, library: runner.library };
+  const { library, programs = [] } = runner;
+  return { tree: withFiles(tree, files), command, library, programs };
 }
 
 const conditionsOf = ({ requires, throws, mayThrow, ensures }: Contract): string =>

@@ -23,7 +23,9 @@ export interface PropertyRunner {
   /** Installs the library outside the tree; absent where it is a dependency of Quorum. */
   readonly install?: Install;
   /** The program, by path. */
-  readonly files: Readonly<Record<string, string>>;
+  readonly files?: Readonly<Record<string, string>>;
+  /** The folders of `src/languages/` that hold the program. */
+  readonly programs?: readonly string[];
   /** A constant: the shell words that start it. */
   readonly program: string;
   /** What the program needs to import a file. */
