@@ -14,7 +14,7 @@ export interface Harness {
   scriptOf(setup: string, calls: readonly string[]): string;
 }
 
-/** Starts each line of the protocol: `input "…"`, `result "…"` (JSON strings) and `end ""`. */
+/** Starts each line of the protocol: `input`, `ms`, `result` or `end`, then a JSON string. */
 export const mark = "@@quorum-row ";
 export const rowsMax = 60;
 export const timedOut = "did not end in time";

@@ -5,6 +5,7 @@ import type { Declaring } from "./declared.ts";
 import type { Examples } from "./examples.ts";
 import type { Harness } from "./harness.ts";
 import type { Variation } from "./variation.ts";
+import type { Marking } from "./marking.ts";
 import type { Modules } from "./modules.ts";
 import type { Starter } from "../project/starter.ts";
 import type { SyntaxNode } from "./nodes.ts";
@@ -28,6 +29,8 @@ export interface LanguageSupport<Name extends string = string> {
   readonly harness?: (path: Path, tree: Tree) => Harness | null;
   /** Compares a change on variations of the calls that tests make. It needs `harness`. */
   readonly variation?: Variation;
+  /** Shows which changed lines ran. */
+  readonly marking: Marking;
   /** Runs contracts. Without it, they are reported as not supported. */
   readonly properties?: PropertyRunner;
   /** Runs the examples in documentation. Without it, they are reported as not run. */

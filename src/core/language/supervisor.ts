@@ -36,10 +36,11 @@ export function withFiles(tree: Tree, files: Readonly<Record<string, string>>): 
 /** Two functions of a supervisor; they need `readFileSync`. */
 export const processWatch = String.raw`
 // Time spent waiting for a processor does not count: a busy machine gives the same rows.
+const waitedNs = {};
 function clock(pid) {
-  const now = performance.now();
-  try { return now - readFileSync("/proc/" + pid + "/schedstat", "utf8").split(" ")[1] / 1e6; }
-  catch { return now; }
+  try { waitedNs[pid] = readFileSync("/proc/" + pid + "/schedstat", "utf8").split(" ")[1]; }
+  catch { /* The process has ended, so its last reading stands. */ }
+  return performance.now() - (waitedNs[pid] ?? 0) / 1e6;
 }
 
 // A loop that allocates must be stopped before the sandbox stops the whole job.
@@ -81,10 +82,11 @@ function run() {
     else if (printed.length < 1e6) printed = (printed + text).slice(0, 1e6);
   };
   const withPrinted = (text) => (printed ? text + ", prints " + JSON.stringify(printed) : text);
-  const finish = (text) => {
+  const finish = (text, ms) => {
     open = false;
     if (row <= reported || row > ${rowsMax}) return;
     reported = row;
+    if (ms !== undefined) say("ms", Math.max(0, ms).toFixed(1));
     say("result", text.replaceAll(process.cwd() + "/.quorum-", ""));
   };
   const read = (line) => {
@@ -93,9 +95,10 @@ function run() {
     try { text = found && JSON.parse(found[2]); } catch { text = null; }
     if (text === null) return other(line + "\n");
     other(line.slice(0, found.index));
+    const ms = clock(child.pid) - since;
     if (row <= ${rowsMax}) since = clock(child.pid);
     if (found[1] === "end") return say("end", "");
-    if (found[1] === "result") return finish(withPrinted(text));
+    if (found[1] === "result") return finish(withPrinted(text), ms);
     do row += 1; while (skipped.includes(row));
     open = true;
     printed = "";

@@ -6,12 +6,14 @@ import { crashed, mark, rowsMax, timedOut } from "../language/harness.ts";
 interface Row {
   readonly input: string;
   readonly result: string;
+  /** How long it took, without time spent waiting for a processor. */
+  readonly ms?: number;
 }
 
 const inputLengthMax = 300;
 const resultLengthMax = 2000;
 const noiseLengthMax = 1200;
-const marked = new RegExp(`^${mark}(input|result|end) (".*")$`, "su");
+const marked = new RegExp(`^${mark}(input|ms|result|end) (".*")$`, "su");
 
 /**
  * Reads the output of a harness's job, even one that the sandbox stopped.
@@ -20,6 +22,7 @@ const marked = new RegExp(`^${mark}(input|result|end) (".*")$`, "su");
  */
 export function readRows(output: string): { rows: readonly Row[]; ended: boolean; noise: string } {
   const results = new Map<string, string>();
+  const times = new Map<string, { ms: number }>();
   const other: string[] = [];
   let open: string | null = null;
   let ended = false;
@@ -34,13 +37,15 @@ export function readRows(output: string): { rows: readonly Row[]; ended: boolean
       if (open !== null) results.set(open, crashed);
       open = results.size < rowsMax ? unique(text.trim().replace(/\n\s*/gu, " "), results) : null;
       if (open !== null) results.set(open, timedOut);
+    } else if (kind === "ms") {
+      if (open !== null && Number(text) >= 0) times.set(open, { ms: Number(text) });
     } else if (open !== null) {
       const oneLine = text.replaceAll("\n", "\\n").replaceAll("\r", "\\r");
       results.set(open, shorten(oneLine, resultLengthMax));
       open = null;
     }
   }
-  const rows = [...results].map(([input, result]) => ({ input, result }));
+  const rows = [...results].map(([input, result]) => ({ input, result, ...times.get(input) }));
   return { rows, ended, noise: other.join("\n").slice(-noiseLengthMax).toWellFormed() };
 }
 

@@ -2,6 +2,7 @@
 import type { LanguageSupport } from "../language.ts";
 import { caches } from "./caches.ts";
 import { declarations } from "./declarations.ts";
+import { marking } from "./marking.ts";
 import { modules } from "./modules.ts";
 import { redFlags } from "./red-flags.ts";
 import { rules } from "./rules.ts";
@@ -26,6 +27,7 @@ export const c: LanguageSupport<"c" | "cpp"> = {
     hasTestCalls: true,
   },
   declarations,
+  marking,
   modules,
   redFlags,
   style,

@@ -3,6 +3,7 @@ import type { LanguageSupport } from "../language.ts";
 import { caches } from "./caches.ts";
 import { declarations } from "./declarations.ts";
 import { strayStatements } from "./errors.ts";
+import { marking } from "./marking.ts";
 import { modules } from "./modules.ts";
 import { packaging } from "./packaging.ts";
 import { redFlags } from "./red-flags.ts";
@@ -28,6 +29,7 @@ export const go: LanguageSupport<"go"> = {
     lockfiles: ["go.sum"],
   },
   declarations,
+  marking,
   modules,
   redFlags,
   style,

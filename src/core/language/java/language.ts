@@ -2,6 +2,7 @@
 import type { LanguageSupport } from "../language.ts";
 import { caches } from "./caches.ts";
 import { declarations } from "./declarations.ts";
+import { marking } from "./marking.ts";
 import { modules } from "./modules.ts";
 import { packaging } from "./packaging.ts";
 import { redFlags } from "./red-flags.ts";
@@ -22,6 +23,7 @@ export const java: LanguageSupport<"java"> = {
     folderIsPackage: true,
   },
   declarations,
+  marking,
   modules,
   redFlags,
   style,

@@ -2,6 +2,7 @@
 import type { LanguageSupport } from "../language.ts";
 import { declarations } from "./declarations.ts";
 import { examples } from "./examples.ts";
+import { marking } from "./marking.ts";
 import { modules } from "./modules.ts";
 import { packaging } from "./packaging.ts";
 import { properties } from "./properties.ts";
@@ -48,6 +49,7 @@ export const javascript: LanguageSupport<"javascript" | "typescript" | "tsx"> = 
   },
   declarations,
   examples,
+  marking,
   modules,
   redFlags,
   style,

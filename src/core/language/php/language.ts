@@ -1,6 +1,7 @@
 // PHP.
 import type { LanguageSupport } from "../language.ts";
 import { declarations } from "./declarations.ts";
+import { marking } from "./marking.ts";
 import { modules } from "./modules.ts";
 import { redFlags } from "./red-flags.ts";
 import { rules } from "./rules.ts";
@@ -26,6 +27,7 @@ export const php: LanguageSupport<"php"> = {
     lockfiles: ["composer.lock"],
   },
   declarations,
+  marking,
   modules,
   redFlags,
   testing,

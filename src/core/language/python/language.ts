@@ -3,6 +3,7 @@ import type { LanguageSupport } from "../language.ts";
 import { declarations } from "./declarations.ts";
 import { examples } from "./examples.ts";
 import { indentationErrors } from "./indentation.ts";
+import { marking } from "./marking.ts";
 import { modules } from "./modules.ts";
 import { packaging } from "./packaging.ts";
 import { properties } from "./properties.ts";
@@ -31,6 +32,7 @@ export const python: LanguageSupport<"python"> = {
   },
   declarations,
   examples,
+  marking,
   modules,
   redFlags,
   style,

@@ -2,6 +2,7 @@
 import type { LanguageSupport } from "../language.ts";
 import { declarations } from "./declarations.ts";
 import { reservedNames } from "./errors.ts";
+import { marking } from "./marking.ts";
 import { modules } from "./modules.ts";
 import { packaging } from "./packaging.ts";
 import { redFlags } from "./red-flags.ts";
@@ -31,6 +32,7 @@ export const ruby: LanguageSupport<"ruby"> = {
     lockfiles: ["gemfile.lock"],
   },
   declarations,
+  marking,
   modules,
   redFlags,
   style,

@@ -2,6 +2,7 @@
 import type { LanguageSupport } from "../language.ts";
 import { caches } from "./caches.ts";
 import { declarations } from "./declarations.ts";
+import { marking } from "./marking.ts";
 import { modules } from "./modules.ts";
 import { packaging } from "./packaging.ts";
 import { redFlags } from "./red-flags.ts";
@@ -27,6 +28,7 @@ export const rust: LanguageSupport<"rust"> = {
     lockfiles: ["cargo.lock"],
   },
   declarations,
+  marking,
   modules,
   redFlags,
   style,
