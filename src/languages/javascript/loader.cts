@@ -1,0 +1,213 @@
+// Module hooks that load a repository's sources as its bundler or test runner would, with no build.
+// Requiring this file registers them for the repository in the current folder.
+import type { LoadHookSync, ResolveHookSync } from "node:module";
+
+const {
+  createRequire,
+  registerHooks,
+  stripTypeScriptTypes,
+}: typeof import("node:module") = require("node:module");
+const fs: typeof import("node:fs") = require("node:fs");
+const path: typeof import("node:path") = require("node:path");
+const { fileURLToPath, pathToFileURL }: typeof import("node:url") = require("node:url");
+
+type Resolving = Parameters<ResolveHookSync>;
+type Loading = Parameters<LoadHookSync>;
+
+const root = process.cwd();
+function attempt<T>(call: () => T): T | undefined {
+  try {
+    return call();
+  } catch {
+    return undefined;
+  }
+}
+function memo<T>(call: (key: string) => T) {
+  const known = new Map<string, T | undefined>();
+  return (key = "") =>
+    (known.has(key)
+      ? known
+      : known.set(
+          key,
+          attempt(() => call(key)),
+        )
+    ).get(key);
+}
+const isFile = (file: string) => attempt(() => fs.statSync(file).isFile());
+const isOwn = (url = "") => url.startsWith("file:") && !url.includes("/node_modules/");
+// In a workspace, the compiler may be installed for one package only.
+let isLoadingTool = false;
+function tool(name: string, file: string) {
+  isLoadingTool = true;
+  const found = attempt(() => createRequire(file)(name));
+  isLoadingTool = false;
+  return found;
+}
+const pnp = attempt(() => require("../../.pnp.cjs"));
+if (pnp) {
+  pnp.setup();
+  // With hooks, Node passes an option that Yarn refuses.
+  const Module = require("node:module"),
+    patched = Module._resolveFilename;
+  Module._resolveFilename = (
+    name: string,
+    parent: unknown,
+    isMain: boolean,
+    options?: { paths?: string[] },
+  ) => patched(name, parent, isMain, options?.paths && { paths: options.paths });
+}
+const json = memo((file) => JSON.parse(fs.readFileSync(file, "utf8").trimStart()));
+function nearest(file: string, name: string): string | undefined {
+  const folder = path.dirname(file),
+    found = path.join(folder, name);
+  return isFile(found) ? found : folder === file ? undefined : nearest(folder, name);
+}
+const optionsAt = memo((file) => {
+  const ts = file && tool("typescript", file);
+  if (!ts?.sys) return json(file).compilerOptions;
+  const host = { ...ts.sys, readDirectory: () => [] };
+  const { config } = ts.readConfigFile(file, ts.sys.readFile);
+  return ts.parseJsonConfigFileContent(config, host, path.dirname(file)).options;
+});
+
+const endings = [".js", ".ts", ".tsx", ".mts", ".cts", ".mjs", ".cjs", ".jsx", ".json"];
+const sourceAt = (base: string) =>
+  [
+    base,
+    base.replace(/\.([cm]?)js(x?)$/, ".$1ts$2"),
+    base.replace(/\.js$/, ".tsx"),
+    ...endings.map((one) => base + one),
+    ...endings.map((one) => path.join(base, "index" + one)),
+  ].find(isFile);
+const entryOf = (folder: string) =>
+  [json(path.join(folder, "package.json"))?.main ?? "index", "src/index", "source/index", "index"]
+    .map((one) => sourceAt(path.join(folder, one)))
+    .find(Boolean);
+
+function aliased(name: string, parent: string) {
+  const file = nearest(parent, "tsconfig.json"),
+    options = optionsAt(file);
+  if (!options) return undefined;
+  const base = path.resolve(path.dirname(file), options.baseUrl ?? options.pathsBasePath ?? ".");
+  return Object.entries<string[]>(options.paths ?? {})
+    .flatMap(([pattern, targets]) => {
+      const [start = "", star] = pattern.split("*");
+      if (star === undefined ? name !== start : !name.startsWith(start)) return [];
+      return targets.map((one) => one.replace("*", name.slice(start.length)));
+    })
+    .concat(name)
+    .map((one) => sourceAt(path.resolve(base, one)))
+    .find(Boolean);
+}
+
+function resolve(...[name, context, next]: Resolving) {
+  if (isLoadingTool || !isOwn(context.parentURL)) {
+    return next(name, context);
+  }
+  const parent = fileURLToPath(context.parentURL ?? "");
+  const usual = attempt(() => next(name, context));
+  // An installed copy of this very package is not the code under test.
+  const self = name === json(root + "/package.json")?.name;
+  if (usual && (!self || isOwn(usual.url))) return usual;
+  const base = path.resolve(path.dirname(parent), name);
+  const file = self
+    ? entryOf(root)
+    : /^[./]/.test(name)
+      ? (sourceAt(base) ?? entryOf(base))
+      : aliased(name, parent);
+  if (file) return { url: pathToFileURL(file).href, shortCircuit: true };
+  return next(self ? root : name, context);
+}
+
+// Node keeps imports that only name types; compilers drop them.
+function withoutUnusedImports(code: string) {
+  const pattern = /^import\s+([\w$]+\s*,\s*)?\{([^}]*)\}(\s*from\s*["'].*?["'])/gm;
+  const words = new Set(code.replace(pattern, "").match(/[\p{L}\d_$]+/gu));
+  return code.replace(pattern, (_, first: string | undefined, names: string, from: string) => {
+    const used = names.split(",").filter((one) => words.has(one.trim().split(/\s+/).pop() ?? ""));
+    return used.length || first ? "import " + (first ?? "") + "{" + used.join() + "}" + from : "";
+  });
+}
+
+// Exported types become undefined exports, so that re-exports without "type" link.
+function typeExports(text: string, code: string) {
+  const found = text.matchAll(/^export (?:declare )?(?:interface|type) (\w+)/gm);
+  const value = "(?:\\b(?:const|let|var|class|function)\\s+|export\\s*\\{[^}]*\\b)";
+  return [...new Set([...found].map((one) => one[1]))]
+    .filter((name) => !new RegExp(value + name + "\\b").test(code))
+    .map((name) => "\nvar $type" + name + "; export { $type" + name + " as " + name + " };")
+    .join("");
+}
+
+function compile(file: string, text: string): [isModule: boolean, code: string] {
+  const isModule =
+    !file.endsWith(".cts") &&
+    (file.endsWith(".mts") ||
+      json(nearest(file, "package.json"))?.type === "module" ||
+      /\bimport\.meta\b/.test(text));
+  const options = optionsAt(nearest(file, "tsconfig.json")) ?? {},
+    ts = tool("typescript", file);
+  const { experimentalDecorators, useDefineForClassFields, jsxFactory, jsxImportSource } = options;
+  const kept = { experimentalDecorators, useDefineForClassFields, jsxFactory, jsxImportSource };
+  if (ts?.transpileModule) {
+    const compilerOptions = {
+      ...kept,
+      esModuleInterop: true,
+      module: isModule ? "esnext" : "commonjs",
+      target: Math.max(Math.min(options.target ?? 9, 9), 7), // ES2020 to ES2022
+      jsx: options.jsx === ts.JsxEmit.React ? options.jsx : ts.JsxEmit.ReactJSX,
+    };
+    return [isModule, ts.transpileModule(text, { fileName: file, compilerOptions }).outputText];
+  }
+  if (tool("esbuild", file)) {
+    return [
+      isModule,
+      tool("esbuild", file).transformSync(text, {
+        loader: file.endsWith("x") ? "tsx" : "ts",
+        format: isModule ? "esm" : "cjs",
+        target: "es2022",
+        sourcefile: file,
+        tsconfigRaw: { compilerOptions: kept },
+      }).code,
+    ];
+  }
+  const code = withoutUnusedImports(stripTypeScriptTypes(text, { mode: "transform" }));
+  return [isModule || /^(?:import|export)\b/m.test(text), code];
+}
+
+// Yarn's Plug'n'Play keeps packages in zip files, and patches only require() and fs for them.
+function resolveZipped(...[name, context, next]: Resolving) {
+  const parent = attempt(() => fileURLToPath(context.parentURL ?? ""));
+  const options = { conditions: new Set(context.conditions) };
+  const file = attempt(() => pnp.resolveRequest(name, parent, options));
+  return file ? { url: pathToFileURL(file).href, shortCircuit: true } : next(name, context);
+}
+function loadZipped(...[url, context, next]: Loading) {
+  if (!/\.zip\/.*\.[cm]?js$/.test(url)) return next(url, context);
+  const file = fileURLToPath(url),
+    isModule =
+      file.endsWith(".mjs") ||
+      (file.endsWith(".js") && json(nearest(file, "package.json"))?.type === "module");
+  const source = fs.readFileSync(file, "utf8");
+  return { format: isModule ? "module" : "commonjs", source, shortCircuit: true };
+}
+
+function load(...[url, context, next]: Loading) {
+  if (!isOwn(url)) return next(url, context);
+  const file = fileURLToPath(url);
+  if (file.endsWith(".json") && [...(context.conditions ?? [])].includes("import")) {
+    return next(url, { ...context, importAttributes: { type: "json" } });
+  }
+  if (!/\.(?:[cm]?ts|[jt]sx)$/.test(file)) return next(url, context);
+  const text = fs.readFileSync(file, "utf8"),
+    [isModule, code] = compile(file, text);
+  const source = isModule ? code + typeExports(text, code) : code;
+  return { format: isModule ? "module" : "commonjs", source, shortCircuit: true };
+}
+
+if (pnp) registerHooks({ resolve: resolveZipped, load: loadZipped });
+registerHooks({ resolve, load });
+
+const api = { attempt, entryOf, json, nearest, sourceAt };
+export type Loader = typeof api;
+module.exports = api;
