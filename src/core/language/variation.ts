@@ -1,5 +1,6 @@
 // What a language provides so that a change is compared on inputs that no model wrote.
 import type { Path, Tree } from "../tree.ts";
+import type { SyntaxTree } from "./nodes.ts";
 import type { Library } from "./properties.ts";
 
 /** A sandbox job as far as a language decides it. */
@@ -17,12 +18,18 @@ export interface Compared {
   readonly lines: ReadonlyMap<Path, readonly number[]>;
 }
 
+/** The part of the Syntax port that a language needs. */
+export interface Parser {
+  languageOf(path: Path): string | null;
+  parse(language: string, text: string): SyntaxTree | null;
+}
+
 /** Starts each line that a `vary` job prints; JSON follows. */
 export const variedMark = "@@quorum-varied ";
 
 export interface Variation {
   /** The job of the tests, which then also prints the calls that they make into the repository. */
-  record(tests: ProbeJob, change: Compared): ProbeJob;
+  record(tests: ProbeJob, change: Compared, syntax: Parser): ProbeJob;
   /**
    * A job that varies those calls, runs them on both sides for about `limitMs`, and shrinks what
    * differs. It prints `{"calls": 5210}`, and `{"setup": "…", "call": "…", "isExpected": false}`
@@ -32,5 +39,11 @@ export interface Variation {
    * @param recorded the output of the `record` job.
    * @returns null where nothing was recorded.
    */
-  vary(tree: Tree, change: Compared, recorded: string, limitMs: number): ProbeJob | null;
+  vary(
+    tree: Tree,
+    change: Compared,
+    recorded: string,
+    limitMs: number,
+    syntax: Parser,
+  ): ProbeJob | null;
 }
