@@ -13,6 +13,10 @@ const everyday = {
     help: "Run a bundled sample from issue to merge; no setup needed",
     load: () => import("../lab/demo/verb.ts"),
   },
+  check: {
+    help: "Run a change beside its base, and show the calls that it breaks; needs no key",
+    load: () => import("./cli/verbs/check.ts"),
+  },
   run: {
     help: "Work on an issue in a copy of your git repository; your checkout is not changed",
     load: () => import("./cli/verbs/run.ts"),

@@ -30,6 +30,7 @@ export function replyTo(asking: Asking): Reply {
   const { task, unit, tree } = prompt.about;
   if (task.role === "reading") return no("has no entry for reading a specification");
   if (task.role === "setup") return no("has no entry for setting a repository up");
+  if (task.role === "probe" || task.role === "triage") return no("has no entry for a check");
   if (task.role === "brief" || task.role === "approval") return briefReply(asking);
   const entry = unit && entryFor(book, unit);
   if (!unit || !entry) return no(`has no entry for the unit "${unit?.title}"`);

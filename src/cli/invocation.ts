@@ -1,3 +1,4 @@
+// How Quorum was started.
 // Messages name a checkout's npm scripts; users of the installed command see `quorum …` instead.
 import { basename } from "node:path";
 
@@ -12,3 +13,9 @@ export const helpAsInvoked = (text: string): string =>
   isInstalled
     ? asInvoked(text).replace(/npm (?:run )?(start|demo|eval)\b(?:( \[?)-- )?/g, "quorum $1$2")
     : text;
+
+/** npm runs Quorum's script in Quorum's folder, wherever the person typed the command. */
+export function callersFolder(): string {
+  const { npm_lifecycle_event: script, INIT_CWD: folder } = process.env;
+  return script === "quorum" && folder ? folder : process.cwd();
+}

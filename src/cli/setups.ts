@@ -1,27 +1,22 @@
 // The setup agent outside a run: its results for one checkout, in the cache folder, and its model
-// calls for `doctor --repo --model`.
+// calls for `doctor --repo --model` and `check`.
 import { hash, randomBytes } from "node:crypto";
 import { readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { z } from "zod";
-import type { Draw } from "../core/agent/prompt.ts";
 import type { Config } from "../core/config/config.ts";
-import { dollars } from "../core/report/numbers.ts";
 import { setupCostText } from "../core/report/terminal/activity.ts";
-import { selectModels } from "../core/run/election/models.ts";
 import type { Sandbox } from "../core/verify/sandboxing.ts";
 import { parseSetup, type Setup } from "../core/verify/setup.ts";
-import { tooLong, type Call } from "../engine/agent/agents.ts";
-import { sumOf, tokensMax } from "../engine/budget/tokens.ts";
 import { causeOf } from "../engine/log.ts";
-import { OutsideError, type KnownSetups, type Model } from "../engine/ports.ts";
-import { hasSpentShare, type Budget, type SetupAgent } from "../engine/setup/agent.ts";
+import { OutsideError, type KnownSetups } from "../engine/ports.ts";
+import { hasSpentShare, type SetupAgent } from "../engine/setup/agent.ts";
 import type { SetupMeans } from "../engine/setup/tests.ts";
 import { makeFolder } from "../make-folder.ts";
 import { readInstallSettings } from "../sandbox/install/settings.ts";
 import type { Checkout } from "./checkout/checkout.ts";
 import { chooseModel, type ChosenModel } from "./model.ts";
+import { addCall, drawFor, paidCall, type Spent } from "./paid-call.ts";
 import { Refusal } from "./verb.ts";
 
 /** Enough for some branches and projects. */
@@ -79,8 +74,6 @@ const unfinishedShape = z.object({
   conversation: z.string().nullable(),
 });
 
-const callTriesMax = 5;
-
 interface Doctor {
   readonly checkout: Checkout;
   readonly config: Config;
@@ -90,6 +83,8 @@ interface Doctor {
   readonly hasModel: boolean;
   readonly onStep: (step: string) => void;
   readonly onCost: (text: string) => void;
+  /** What the whole command has spent, where other agents follow. */
+  readonly total?: Spent;
 }
 
 /** Gives `work` the checkout's recipes, and a model once one is needed. Throws Refusal. */
@@ -122,7 +117,7 @@ export async function withDoctorsMeans<T>(
 
 /** An agent within the budget that a run would have. Call `finish` once its result is kept. */
 function openAgent(
-  { checkout, config, sandbox, stop, onStep }: Doctor,
+  { checkout, config, sandbox, stop, onStep, total }: Doctor,
   { model, models }: ChosenModel,
 ) {
   const file = openCacheFile(checkout, ".unfinished.json");
@@ -132,13 +127,13 @@ function openAgent(
     conversation: null,
   };
   const { spent } = state;
-  const selected = selectModels(config, models);
-  const name = selected.find((one) => one === config.roles?.brief) ?? selected[0] ?? "";
-  const index = models.indexOf(name);
-  const draw: Draw = { model: index, variant: 0, temperature: 0.2, seed: 1, effort: "medium" };
+  const draw = drawFor(config, models, config.roles?.brief);
 
   const agent: SetupAgent = {
-    call: paidCall({ model, draw, stop }, config.budget, spent, () => file.write(state)),
+    call: paidCall({ who: "The setup agent", model, draw, stop }, config.budget, spent, (cost) => {
+      if (total) addCall(total, cost);
+      file.write(state);
+    }),
     sandbox,
     onStep,
     seed: state.seed,
@@ -153,42 +148,4 @@ function openAgent(
     },
   };
   return { agent, spent, finish: () => file.write(null) };
-}
-
-/** Adds each call's cost to `spent`. Throws Refusal where the model fails or the budget ends. */
-function paidCall(
-  { model, draw, stop }: { model: Model; draw: Draw; stop: AbortSignal },
-  { runUsd, runTokens }: Budget,
-  spent: z.infer<typeof unfinishedShape>["spent"],
-  onSpent: () => void,
-): Call {
-  return async (prompt) => {
-    for (let tries = 1; ; tries += 1) {
-      const exceedsUsd = spent.microUsd + model.costMax(prompt, draw) > runUsd * 1e6;
-      if (exceedsUsd || spent.tokens + tokensMax(prompt) > (runTokens ?? Infinity)) {
-        throw new Refusal(
-          `The setup agent has spent ${dollars(spent.microUsd)}, and its next call could exceed ` +
-            `budget.${exceedsUsd ? "runUsd" : "runTokens"}. Raise that in .github/quorum.yml.`,
-        );
-      }
-      const sample = await model.sample(prompt, draw, stop);
-      if (sample.usage) {
-        const { microUsd, tokens } = sumOf(sample.usage);
-        spent.microUsd += microUsd;
-        spent.tokens += tokens;
-        spent.calls += 1;
-        onSpent();
-      }
-      if (sample.kind !== "faltered") return sample;
-      stop.throwIfAborted();
-      if (sample.tooLong)
-        throw new OutsideError(sample.because, { outcome: "none", cause: tooLong });
-      if (sample.lasting || tries === callTriesMax) {
-        throw new Refusal(`The setup agent's model failed: ${sample.because}`);
-      }
-      await sleep(sample.retryAfterMs ?? 1000 * 2 ** tries, null, { signal: stop }).catch(() =>
-        stop.throwIfAborted(),
-      );
-    }
-  };
 }

@@ -90,6 +90,8 @@ function body({ task, unit }: About, wish: string, flawed: boolean): string {
   const note = wish === "" ? "" : `// ${wish.replace(unseen, " ").trim()}\n`;
   switch (task.role) {
     case "setup":
+    case "probe":
+    case "triage":
       return `giveUp: ${wish}`;
     case "reading":
       return `section: 1\nsummary: ${wish}`;
@@ -151,6 +153,8 @@ function waysOf({ task, tree, unit }: About, goal: Goal, good: string): readonly
     good.replace(new RegExp(`^${key}: .*`, "m"), () => `${key}: ${value}`);
   switch (task.role) {
     case "setup":
+    case "probe":
+    case "triage":
       return [good];
     case "reading":
       return [field("summary", wish)];

@@ -90,6 +90,15 @@ function withoutFilters(folder: string): readonly string[] {
   return keys.map((key) => `--config-env=${key}=EMPTY`);
 }
 
+/** Files that may differ from the last commit, without ignored ones. Throws Refusal. */
+export function uncommittedFiles({ path }: Checkout) {
+  const which = ["--no-renames", "--untracked-files=all", "--ignore-submodules=dirty"];
+  const said = git(path, ...withoutFilters(path), "status", "--porcelain", "-z", ...which);
+  if (!said.ok) throw new Refusal(`The working tree of ${path} cannot be read: ${said.error}`);
+  const entries = said.value.split("\0").filter(Boolean);
+  return entries.map((entry) => ({ path: entry.slice(3), isTracked: !entry.startsWith("??") }));
+}
+
 export function committedFiles({ path }: Checkout): readonly string[] {
   const said = git(path, "ls-tree", "-rz", "--name-only", "HEAD");
   return said.ok ? said.value.split("\0") : [];

@@ -16,6 +16,7 @@ import {
 } from "../init/repository.ts";
 import { nextSteps } from "../init/steps.ts";
 import { renderWorkflow, workflowPath } from "../init/workflow.ts";
+import { callersFolder } from "../invocation.ts";
 import { textOf } from "../numbers.ts";
 import type { Verb } from "../verb.ts";
 
@@ -73,9 +74,3 @@ export const verb: Verb = {
     return 0;
   },
 };
-
-/** npm runs Quorum's script in Quorum's folder, wherever the person typed the command. */
-function callersFolder(): string {
-  const { npm_lifecycle_event: script, INIT_CWD: folder } = process.env;
-  return script === "quorum" && folder ? folder : process.cwd();
-}

@@ -3,13 +3,14 @@ import type { Unit } from "../brief/plan.ts";
 import type { Task } from "../election/task.ts";
 import type { Tree } from "../tree.ts";
 
-/** The one question that belongs to no election. */
+/** The questions that belong to no election: that of the setup agent, and those of a check. */
 export const setupTask = { role: "setup", round: 0, n: 0 } as const;
+type CheckTask<Role> = { readonly role: Role; readonly round: 0; readonly n: number };
 
 /** What a prompt is about. An answer book looks its answers up by it; no model server gets it. */
 export interface About {
   /** Briefs, versions and findings stand in the order in which the prompt shows them. */
-  readonly task: Task | typeof setupTask;
+  readonly task: Task | typeof setupTask | CheckTask<"probe"> | CheckTask<"triage">;
   /** Null for the brief of a run. */
   readonly unit: Unit | null;
   /** In a child run, the title of the part that it works on. */

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { digest } from "../digest.ts";
 import { crashed, mark, rowsMax, timedOut } from "../language/harness.ts";
 
-interface Row {
+export interface Row {
   readonly input: string;
   readonly result: string;
   /** How long it took, without time spent waiting for a processor. */

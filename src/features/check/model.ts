@@ -53,3 +53,15 @@ export interface CheckResult {
   /** What limits this result. */
   readonly notes: readonly string[];
 }
+
+export const emptyResult: CheckResult = {
+  verdict: "passed",
+  because: null,
+  findings: [],
+  brokenTests: [],
+  idleTests: [],
+  flags: [],
+  coverage: null,
+  comparedCalls: 0,
+  notes: [],
+};

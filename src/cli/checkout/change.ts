@@ -1,0 +1,98 @@
+// The change in a checkout: its working tree beside the commit at which it left the base.
+import { lstatSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { Tree } from "../../core/tree.ts";
+import { listed } from "../../core/verify/verdict.ts";
+import { requireWithin, treeLimits } from "../../engine/tree/limits.ts";
+import { copyExternal } from "../../git/external.ts";
+import { git as gitInCopy } from "../../git/git.ts";
+import { copyCommit } from "../../git/objects.ts";
+import { readTree } from "../../git/trees.ts";
+import { Refusal } from "../verb.ts";
+import { git, uncommittedFiles, type Checkout } from "./checkout.ts";
+
+const usualBases = ["upstream/", "origin/", ""].flatMap((remote) =>
+  [...(remote ? ["HEAD"] : []), "main", "master"].map((branch) => remote + branch),
+);
+
+/** Throws Refusal. @param given the value of `--base`. */
+export function findMergeBase({ path, head }: Checkout, given: string | null) {
+  for (const name of given === null ? usualBases : [given]) {
+    const tip = git(path, "rev-parse", "--verify", "--end-of-options", `${name}^{commit}`);
+    if (!tip.ok) continue;
+    const common = git(path, "merge-base", tip.value.trim(), head);
+    if (common.ok) return { name, commit: common.value.trim() };
+    throw new Refusal(
+      `${name} and HEAD have no commit in common. In a shallow clone, run ` +
+        "`git fetch --unshallow`; otherwise name another base with --base.",
+    );
+  }
+  throw new Refusal(
+    given === null
+      ? "There is no branch main or master. Name the base with --base, such as --base HEAD."
+      : `--base ${given} is no branch, tag or commit here. If the name is right, fetch it first.`,
+  );
+}
+
+/** Oldest first. */
+export function commitMessages({ path, head }: Checkout, base: string): string {
+  const options = ["--no-show-signature", "--reverse", "--max-count=50", "--format=%B"];
+  const said = git(path, "log", ...options, `${base}..${head}`, "--");
+  return said.ok ? said.value.trim() : "";
+}
+
+/** Credentials, installed packages and other repositories, which people forget to ignore. */
+const neverMeant = [
+  /(?:^|\/)(?:node_modules|\.?venv|__pycache__)(?:\/|$)/u,
+  /(?:^|\/)\.(?:env[^/]{0,40}|(?:npm|net|pypi)rc)$|\.(?:pem|key|p12)$|\/$/u,
+];
+
+/** Reads through a copy, so that the checkout is not written and its filters never run. */
+export async function readSides(
+  checkout: Checkout,
+  base: string,
+): Promise<{ readonly base: Tree; readonly head: Tree; readonly notes: readonly string[] }> {
+  const leftOut = new Set<string>();
+  const paths = uncommittedFiles(checkout).flatMap(({ path, isTracked }) => {
+    const found = isTracked ? null : neverMeant.map((one) => one.exec(path)).find(Boolean);
+    if (found) leftOut.add(path.slice(0, found.index + found[0].length));
+    return found ? [] : path;
+  });
+  const sizes = paths.map((path) => ({ path, size: sizeOf(join(checkout.path, path)) }));
+  requireWithin(sizes, treeLimits);
+
+  const dir = mkdtempSync(join(tmpdir(), "quorum-copy-"));
+  try {
+    for (const [branch, commit] of Object.entries({ base, head: checkout.head })) {
+      await copyCommit(dir, checkout.path, commit, { branch, shallow: true });
+      await copyExternal(dir, checkout.path, commit);
+    }
+    const habits = ["core.autocrlf", "core.fileMode"].flatMap((key) => {
+      const said = git(checkout.path, "config", "--get", key);
+      return said.ok ? ["-c", `${key}=${said.value.trim()}`] : [];
+    });
+    await gitInCopy(dir, ["read-tree", checkout.head]);
+    const update = ["update-index", "--add", "--remove", "--replace", "-z", "--stdin"];
+    await gitInCopy(dir, [...habits, `--work-tree=${checkout.path}`, ...update], {
+      input: paths.map((path) => `${path}\0`).join(""),
+    });
+    const known = new Map();
+    return {
+      base: await readTree(dir, base, known),
+      head: await readTree(dir, await gitInCopy(dir, ["write-tree"]), known),
+      notes: leftOut.size > 0 ? [`Left out until you \`git add\` it: ${listed([...leftOut])}`] : [],
+    };
+  } finally {
+    rmSync(dir, { recursive: true, force: true });
+  }
+}
+
+/** 0 for a file that is deleted. */
+function sizeOf(file: string): number {
+  try {
+    return lstatSync(file).size;
+  } catch {
+    return 0;
+  }
+}

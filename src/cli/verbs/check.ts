@@ -1,0 +1,158 @@
+// `quorum check`: what the working tree changes for callers, shown by running it beside its base.
+import { randomBytes } from "node:crypto";
+import { resolve } from "node:path";
+import type { Config } from "../../core/config/config.ts";
+import { sha } from "../../core/kernel.ts";
+import { redactShapes } from "../../core/redact.ts";
+import { flat } from "../../core/report/markdown.ts";
+import { setupCostText } from "../../core/report/terminal/activity.ts";
+import { OutsideError } from "../../engine/ports.ts";
+import { hasSpentShare } from "../../engine/setup/agent.ts";
+import { baseProject } from "../../engine/verification/project.ts";
+import { checkChange } from "../../features/check/engine/check.ts";
+import { sortChanges, type CheckAgent } from "../../features/check/engine/context.ts";
+import { emptyResult, type CheckResult } from "../../features/check/model.ts";
+import { checkText } from "../../features/check/report.ts";
+import { openSyntax } from "../../syntax/open.ts";
+import { commitMessages, findMergeBase, readSides } from "../checkout/change.ts";
+import { openCheckout, settingsOf, type Checkout } from "../checkout/checkout.ts";
+import { stoppable } from "../checkout/preflight.ts";
+import { localRef, needLinux, openLocalSandbox, scoped } from "../checkout/project.ts";
+import { provisionsOf } from "../checkout/provisions.ts";
+import { Interrupted, interruptible } from "../interrupt.ts";
+import { callersFolder } from "../invocation.ts";
+import { chooseModel, namesServer, type ChosenModel } from "../model.ts";
+import { numberOf, textOf } from "../numbers.ts";
+import { drawFor, paidCall, type Spent } from "../paid-call.ts";
+import { environment } from "../secrets.ts";
+import { withDoctorsMeans } from "../setups.ts";
+import { Misuse, Refusal, type Values, type Verb } from "../verb.ts";
+import { needGit } from "../versions.ts";
+
+const exitCodes = { passed: 0, regression: 1, unjudged: 2 } as const;
+
+export const verb: Verb = {
+  options: {
+    repo: { type: "string", value: "PATH", help: "the git checkout (default: the current folder)" },
+    base: {
+      type: "string",
+      value: "REF",
+      help: "compare with the merge base of this and HEAD (default: the main branch)",
+    },
+    model: {
+      type: "string",
+      value: "KIND",
+      help: "none or openai (default: openai if a key or server is set)",
+    },
+    description: {
+      type: "string",
+      value: "TEXT",
+      help: "what the change is meant to do, besides its commit messages",
+    },
+    test: { type: "string", value: "COMMAND", help: "the test command (default: detected)" },
+    project: { type: "string", value: "NAME", help: "the project of a monorepo" },
+    budget: { type: "string", value: "USD", help: "the most to spend (default: budget.runUsd)" },
+    json: { type: "boolean", help: "print the result as one JSON object" },
+  },
+  usage:
+    "npm run quorum -- check --repo ~/project\n" +
+    "npm run quorum -- check --repo ~/project --base HEAD^ --model none --json",
+
+  async run(values, terminal) {
+    const spent = { microUsd: 0, tokens: 0, calls: 0 };
+    const result = await interruptible((interrupt) => {
+      interrupt.next("Your checkout is unchanged, and finished installs are kept.");
+      return check(values, spent, interrupt.signal);
+    }).catch((error: unknown): CheckResult => {
+      if (error instanceof Misuse || error instanceof Interrupted) throw error;
+      // Exit code 1 means a regression, so no failure of the command itself may end with it.
+      if (!(error instanceof Refusal || error instanceof OutsideError)) terminal.unexpected(error);
+      const because = error instanceof Error ? error.message : String(error);
+      return { ...emptyResult, verdict: "unjudged", because };
+    });
+    if (spent.calls > 0) tell(`model: ${setupCostText(spent)}`);
+    const hide = (_: string, one: unknown) => (typeof one === "string" ? redactShapes(one) : one);
+    console.log(
+      values["json"] ? JSON.stringify({ ...result, spent }, hide) : `\n${checkText(result)}`,
+    );
+    return exitCodes[result.verdict];
+  },
+};
+
+const tell = (step: string): void => console.error(flat(step));
+
+async function check(values: Values, spent: Spent, stop: AbortSignal): Promise<CheckResult> {
+  const model = textOf(values, "model") ?? (namesServer(environment()) ? "openai" : "none");
+  if (model !== "none" && model !== "openai") {
+    throw new Misuse(`--model is "none" or "openai", not "${model}".`);
+  }
+  needLinux();
+  needGit();
+  const checkout = openCheckout(resolve(callersFolder(), textOf(values, "repo") ?? "."));
+  const { notes, ...change } = await readChange(checkout, values);
+  if (sortChanges(change).all.length === 0) {
+    const hint = "Nothing differs from the base. To check the last commit, add --base HEAD^.";
+    return { ...emptyResult, notes: [...notes, hint] };
+  }
+
+  const config = change.settings;
+  const opened = await openLocalSandbox(provisionsOf(checkout));
+  let chosen: ChosenModel | null = null;
+  try {
+    // The first real call shows whether the model works, so no self-check is paid for.
+    chosen = model === "none" ? null : await chooseModel({ model }, "", null, stop, true);
+    const sandbox = stoppable(opened, stop);
+    const agent = chosen && openAgent(chosen, config, spent, stop);
+    const means = { sandbox, syntax: await openSyntax(), agent, onStep: tell };
+    const onStep = (step: string) => tell(`setup agent: ${step}`);
+    const doctor = { checkout, config, sandbox, stop, onStep, onCost: onStep, total: spent };
+    const result = await withDoctorsMeans({ ...doctor, hasModel: chosen !== null }, (setup) =>
+      checkChange(change, { ...means, setup }),
+    );
+    return { ...result, notes: [...notes, ...result.notes] };
+  } finally {
+    chosen?.close();
+    await opened.close();
+  }
+}
+
+/** The settings are those of the base, because the branch may be a stranger's. */
+async function readChange(checkout: Checkout, values: Values) {
+  const { name, commit } = findMergeBase(checkout, textOf(values, "base"));
+  const stated = settingsOf({ ...checkout, head: commit });
+  const runUsd = numberOf(values, "budget", { min: 0.01, max: 10_000 }, stated.budget.runUsd);
+  tell(`comparing the working tree with ${commit.slice(0, 12)} (${name})`);
+  const { base: tree, head, notes } = await readSides(checkout, commit);
+  const { config, project } = scoped(stated, tree, { project: textOf(values, "project") });
+  const test = textOf(values, "test");
+  return {
+    project: baseProject(localRef(checkout), { head: sha(commit), tree }, stated, project?.path),
+    settings: {
+      ...config,
+      project,
+      budget: { ...config.budget, runUsd },
+      ...(test !== null && { test, testSource: "--test" }),
+    },
+    head,
+    description: [textOf(values, "description"), commitMessages(checkout, commit)]
+      .join("\n")
+      .trim(),
+    trustsManifests: true,
+    notes,
+  };
+}
+
+function openAgent(chosen: ChosenModel, config: Config, spent: Spent, stop: AbortSignal) {
+  const { model, models } = chosen;
+  let conversations = 0;
+  const agent: CheckAgent = {
+    call() {
+      const draw = drawFor(config, models, config.roles?.review, conversations++);
+      return paidCall({ who: "The check", model, draw, stop }, config.budget, spent);
+    },
+    seed: randomBytes(16).toString("hex"),
+    windowTokens: model.windowTokens?.(drawFor(config, models, config.roles?.review)) ?? null,
+    isShortOfMoney: () => hasSpentShare(spent, config.budget),
+  };
+  return agent;
+}

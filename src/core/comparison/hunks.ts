@@ -1,0 +1,46 @@
+// The separate edits of a change. Undoing one at a time shows which of them causes a difference.
+import { compareLines, linesOf } from "../patch/lines.ts";
+import { textAt, withChanges, type Path, type Tree } from "../tree.ts";
+
+export interface Hunk {
+  readonly path: Path;
+  /** The first line after the change, from 1. For a removal, it is the line that follows. */
+  readonly line: number;
+  readonly added: number;
+  readonly removed: readonly string[];
+}
+
+export function findHunks(base: Tree, head: Tree, path: Path): readonly Hunk[] {
+  const hunks: { path: Path; line: number; added: number; removed: string[] }[] = [];
+  const rows = compareLines(linesOf(textAt(base, path) ?? ""), linesOf(textAt(head, path) ?? ""));
+  let line = 1;
+  for (const [i, { sign, text }] of rows.entries()) {
+    const isFirst = sign !== " " && (rows[i - 1]?.sign ?? " ") === " ";
+    if (isFirst) hunks.push({ path, line, added: 0, removed: [] });
+    const open = hunks.at(-1);
+    if (open && sign === "+") open.added += 1;
+    if (sign === "-") open?.removed.push(text);
+    else line += 1;
+  }
+  return hunks;
+}
+
+export const addedLines = ({ line, added }: Hunk): readonly number[] =>
+  Array.from({ length: added }, (_, i) => line + i);
+
+export function undoHunk(head: Tree, { path, line, added, removed }: Hunk): Tree {
+  const lines = linesOf(textAt(head, path) ?? "");
+  const content = [lines.slice(0, line - 1), removed, lines.slice(line - 1 + added)]
+    .flat()
+    .join("");
+  return withChanges(head, [{ path, entry: { mode: head.get(path)?.mode ?? "100644", content } }]);
+}
+
+/** `3-5, 9` for ascending line numbers. */
+export const lineRanges = (lines: readonly number[]): string =>
+  lines
+    .map((line, i) => {
+      if (lines[i - 1] !== line - 1) return `${i === 0 ? "" : ", "}${line}`;
+      return lines[i + 1] === line + 1 ? "" : `-${line}`;
+    })
+    .join("");

@@ -1,0 +1,64 @@
+// Runs probes on two versions of the code: what differs, and which edit causes it.
+import {
+  findDifferences,
+  isRestored,
+  type Difference,
+  type Probe,
+} from "../../core/comparison/difference.ts";
+import { undoHunk, type Hunk } from "../../core/comparison/hunks.ts";
+import { readRows } from "../../core/script/row.ts";
+import type { Tree } from "../../core/tree.ts";
+import { ran, type RunSandbox } from "../verification/sandbox.ts";
+
+/** A version of the code, and the sandbox that has its dependencies. */
+export interface Side {
+  readonly tree: Tree;
+  readonly sandbox: Pick<RunSandbox, "command">;
+}
+
+/** What a probe prints. Throws OutsideError where the sandbox cannot run it. */
+export async function runProbe({ harness, script }: Probe, { tree, sandbox }: Side, time = 1) {
+  const job = harness.job(tree, script);
+  const first = ran(await sandbox.command(job, time));
+  // The harness itself ends a row that hangs, so a job that runs out of time has a slow machine.
+  const isLate = first.kind === "limit" && first.which === "wall";
+  const { output, ms } = isLate ? ran(await sandbox.command(job, time, true)) : first;
+  return { ...readRows(output), ms };
+}
+
+/**
+ * The base runs first and last, so that a result which depends on the clock shows as noise. Where
+ * nothing differs after one run on each side, there is nothing to reproduce.
+ */
+export async function compareProbe(probe: Probe, base: Side, head: Side) {
+  const before = await runProbe(probe, base);
+  const after = await runProbe(probe, head);
+  const suspected = findDifferences(probe, [before.rows, before.rows], [after.rows, after.rows]);
+  if (suspected.length === 0) return { before, after, differences: [] };
+  const heads = [after.rows, (await runProbe(probe, head, 2)).rows] as const;
+  const bases = [before.rows, (await runProbe(probe, base, 2)).rows] as const;
+  return { before, after, differences: findDifferences(probe, bases, heads) };
+}
+
+/** The search for causes starts no job after this time. */
+const searchMsMax = 15_000;
+
+/** For each difference, the first of the hunks without which it is gone, if one is found. */
+export async function findCauses(
+  differences: readonly Difference[],
+  hunks: readonly Hunk[],
+  head: Side,
+): Promise<ReadonlyMap<Difference, Hunk>> {
+  const causes = new Map<Difference, Hunk>();
+  let spentMs = 0;
+  for (const hunk of hunks) {
+    const open = differences.filter((one) => !causes.has(one));
+    for (const [probe, own] of Map.groupBy(open, (one) => one.probe)) {
+      if (spentMs > searchMsMax) return causes;
+      const { rows, ms } = await runProbe(probe, { ...head, tree: undoHunk(head.tree, hunk) });
+      spentMs += ms;
+      for (const one of own) if (isRestored(rows, one)) causes.set(one, hunk);
+    }
+  }
+  return causes;
+}

@@ -1,0 +1,176 @@
+// The agents of a check: one writes probes, and others vote on what these show.
+import { nonceOf } from "../../../core/agent/nonce.ts";
+import type { Section } from "../../../core/agent/question.ts";
+import { conversationTokens } from "../../../core/agent/window.ts";
+import { clipped } from "../../../core/clip.ts";
+import { digest } from "../../../core/digest.ts";
+import type { Harness } from "../../../core/language/harness.ts";
+import { diffOf } from "../../../core/patch/diff.ts";
+import { recipeForAgents } from "../../../core/recipe/describe.ts";
+import { redactShapes } from "../../../core/redact.ts";
+import { harnessFor } from "../../../core/script/harness.ts";
+import { shellHarness } from "../../../core/script/shell.ts";
+import type { Change } from "../../../core/tree.ts";
+import { commandLimitMs } from "../../../core/verify/time-limits.ts";
+import { converseIn, inShrinkingRoom, type Dialogue } from "../../../engine/agent/converse.ts";
+import { malformed } from "../../../engine/agent/job.ts";
+import type { Shell } from "../../../engine/agent/workspace.ts";
+import {
+  askBallot,
+  askProbe,
+  differenceText,
+  nextProbe,
+  readBallot,
+  readProbes,
+  unreachedText,
+  type Ruling,
+} from "../prompts.ts";
+import type { CheckAgent, Context } from "./context.ts";
+import { observeProbe, type Observed, type Seen } from "./observe.ts";
+
+const answersMax = 3;
+/** Replies with tools, after which an agent has to answer. */
+const toolRepliesMax = { probe: 8, triage: 2 };
+
+/** @param known what varying the tests' calls has shown. */
+export async function askForProbes(
+  context: Context,
+  agent: CheckAgent,
+  known: readonly Seen[],
+): Promise<readonly Observed[]> {
+  const harnesses = harnessesFor(context);
+  const memory = { answers: 0, probes: [] as ReturnType<typeof readProbes> };
+  const observed: Observed[] = [];
+  /** After a restart, this also runs the probes that were saved with the conversation. */
+  async function observeNew(): Promise<void> {
+    for (const { harness, script } of memory.probes.slice(observed.length)) {
+      const probe = { harness: harnesses[harness] ?? shellHarness, script };
+      observed.push(await observeProbe(probe, context));
+    }
+  }
+  const unreached = (): string => unreachedText(context.coverage.sum());
+  const sections: Section[] = [
+    ...changeSections(context),
+    ["environment", recipeForAgents(context.head.terms.project.recipe)],
+    ["the build, which runs before a probe", clipped(context.head.terms.setup ?? "", 600)],
+    ["differences that are known already", known.slice(0, 8).map(differenceText).join("\n")],
+    ["changed lines that nothing has run yet", unreached()],
+  ];
+  const answer = { kind: "probed" } as const;
+  const end = await talk(context, agent, null, {
+    asked: askProbe(sections, harnesses),
+    memory: { probes: memory },
+    async check({ body, mode }) {
+      const probes = readProbes(body, harnesses);
+      if (probes.length === 0) {
+        const isDone = mode === "as it is" || /^\W*none\b/iu.test(body);
+        return isDone ? { answer } : malformed("The reply holds no complete fenced block.");
+      }
+      memory.answers += 1;
+      memory.probes.push(...probes);
+      await observeNew();
+      if (memory.answers >= answersMax || agent.isShortOfMoney()) return { answer };
+      const reports = observed.slice(-probes.length).map(({ report }) => report);
+      const problem = [...reports, `Unreached lines: ${unreached() || "none known"}`].join("\n");
+      return { answer, feedback: { problem, next: nextProbe } };
+    },
+  });
+  if (end.kind === "spoiled") context.notes.push(`The model wrote no probe: ${end.cause}.`);
+  await observeNew();
+  return observed;
+}
+
+/** One for each language of the change, and the shell. */
+function harnessesFor({ head, changes }: Context): readonly Harness[] {
+  const own = changes.source.flatMap(({ path }) => harnessFor(head.tree, [path]) ?? []);
+  const byLanguage = Map.groupBy([...own, shellHarness], ({ language }) => language);
+  return [...byLanguage.values()].flatMap((same) => same.slice(0, 1));
+}
+
+const ballotsMax = 4;
+
+/** Two ballots that agree decide whether a difference is a regression. Null if too few do. */
+export async function askForBallots(
+  context: Context,
+  agent: CheckAgent,
+  seen: readonly Seen[],
+): Promise<readonly Ruling[] | null> {
+  const rulings: Ruling[] = [];
+  const isAlarm = ({ kind }: Ruling): boolean => kind === "regression";
+  const votesLike = (ruling: Ruling, index: number) =>
+    rulings.filter((one) => one.about.includes(index) && isAlarm(one) === isAlarm(ruling));
+  for (let n = 0; n < ballotsMax; n += 1) {
+    const ballot = await talk<{ kind: "ballot"; rulings: readonly Ruling[] }>(context, agent, n, {
+      asked: askBallot(changeSections(context), seen),
+      check({ body }) {
+        const read = readBallot(body, seen.length);
+        if (!read.ok) return malformed(read.error);
+        return { answer: { kind: "ballot", rulings: read.value } as const };
+      },
+    });
+    if (ballot.kind === "ballot") rulings.push(...ballot.rulings);
+    const decided = rulings.map((ruling) => ({
+      ...ruling,
+      about: ruling.about.filter((index) => {
+        const [first, second] = votesLike(ruling, index);
+        return first === ruling && second !== undefined;
+      }),
+    }));
+    if (decided.flatMap(({ about }) => about).length === seen.length) return decided;
+  }
+  return null;
+}
+
+function changeSections({ base, changes, description }: Context): readonly Section[] {
+  const diff = (some: readonly Change[], charsMax: number): string => {
+    const whole = diffOf(base.tree, some);
+    const note = whole.length > charsMax ? "\n[`git diff` and `git status` show the rest]" : "";
+    return redactShapes(clipped(whole, charsMax)) + note;
+  };
+  const rest = changes.others.filter((one) => !changes.source.includes(one));
+  return [
+    ["description", clipped(description, 12_000) || "The author gave none."],
+    ["changed source", diff(changes.source, 60_000)],
+    ["changed tests", diff(changes.tests, 10_000)],
+    ["other changes", diff(rest, 10_000)],
+  ];
+}
+
+/** @param ballot its number from 0; null for the author of the probes. */
+function talk<Answer extends { readonly kind: string }>(
+  { base, head, sandbox, settings }: Context,
+  agent: CheckAgent,
+  ballot: number | null,
+  job: Pick<Dialogue<Answer>, "asked" | "check" | "memory">,
+) {
+  const role = ballot === null ? "probe" : "triage";
+  const name = ballot === null ? role : `ballot ${ballot + 1}`;
+  const terms = {
+    nonce: nonceOf(agent.seed, role),
+    variant: ballot === null ? null : ballot + 1,
+    workspace: digest(`${agent.seed} ${name}`),
+  };
+  const shell: Shell = {
+    shell: (workspace, tree, command) =>
+      sandbox.run({
+        ...head.terms,
+        tree,
+        command,
+        limitMs: commandLimitMs(settings.limits),
+        workspace: { name: workspace, start: base.tree },
+      }),
+    release: async (workspace) => sandbox.release?.(workspace),
+  };
+  const surroundings = {
+    ...(agent.saved && { saved: agent.saved(name) }),
+    about: { task: { role, round: 0, n: ballot ?? 0 }, unit: null, part: null, tree: head.tree },
+    limits: settings.limits,
+    sandbox: shell,
+    lookUp: () => Promise.resolve("Read files with the shell."),
+  } as const;
+  const mustAnswer = (replies: number) => replies >= toolRepliesMax[role] || agent.isShortOfMoney();
+  const tokens = conversationTokens(settings, agent.windowTokens);
+  return inShrinkingRoom(tokens, agent.call(name), (room, call) =>
+    converseIn({ ...job, effort: 1, mustAnswer }, { ...surroundings, room }, terms, call),
+  );
+}

@@ -1,0 +1,152 @@
+// Checks a change: runs it beside its base, and says what is different for callers.
+import { clipped } from "../../../core/clip.ts";
+import { switchesOf } from "../../../core/config/config.ts";
+import { flagChange } from "../../../core/redflag/judge.ts";
+import { redFlags } from "../../../core/redflag/table.ts";
+import { callKey } from "../../../core/script/calls.ts";
+import { withChanges } from "../../../core/tree.ts";
+import { installsOf } from "../../../core/verify/dependencies.ts";
+import { variationsOf } from "../../../engine/comparison/vary.ts";
+import { OutsideError } from "../../../engine/ports.ts";
+import { findTests } from "../../../engine/setup/tests.ts";
+import { emptyResult, type CheckResult, type Flag } from "../model.ts";
+import { askForBallots, askForProbes } from "./agents.ts";
+import { openContext, sortChanges } from "./context.ts";
+import type { CheckedChange, CheckMeans, Context } from "./context.ts";
+import { buildFindings, failsNow, judgeByRule } from "./findings.ts";
+import { observeVaried, type Seen } from "./observe.ts";
+import { testChange, type Tested } from "./suite.ts";
+
+const namesMax = 200;
+
+/** Throws OutsideError where the model or the sandbox fails. */
+export async function checkChange(change: CheckedChange, means: CheckMeans): Promise<CheckResult> {
+  const { product, tests } = sortChanges(change);
+  const start = { ...emptyResult, flags: findFlags(change, means) };
+  const refuse = (because: string): CheckResult => ({ ...start, verdict: "unjudged", because });
+  if (product.length + tests.length === 0) {
+    return { ...start, notes: ["No code and no test has changed, so nothing was run."] };
+  }
+
+  means.onStep?.("installing and testing the base");
+  const settings = { ...change.settings, format: false, lint: false } as const;
+  const bench = { project: change.project, settings, sandbox: means.sandbox };
+  const found = await findTests(bench, {}, means.setup);
+  if (found.kind === "unavailable") throw new OutsideError(found.because, { outcome: "none" });
+  const context = openContext(change, means, found.kind === "found" ? found : null);
+  if (found.kind !== "found") {
+    const because = `The tests do not run on the base: ${found.because}`;
+    if (means.agent === null) return refuse(because);
+    context.notes.push(because);
+  }
+
+  means.onStep?.("testing the change");
+  const lack = await installChange(context);
+  if (lack !== null) context.notes.push(lack);
+  const untested: Tested = { broken: [], idle: [], recorded: "" };
+  const tested = found.kind === "found" ? await testChange(context, found) : untested;
+  if (lack !== null && tested.broken.length > 0) {
+    const because = `Tests such as ${tested.broken[0]} fail, perhaps only for lack of a package.`;
+    return { ...refuse(because), notes: context.notes };
+  }
+
+  const { findings, comparedCalls, isDecided } = await compareCalls(context, tested);
+  const hasRegression = tested.broken.length > 0 || findings[0]?.kind === "regression";
+  const doubt = isDecided
+    ? findDoubt(context, comparedCalls, found.kind === "found")
+    : "The model gave too few usable ballots on the differences.";
+  return {
+    ...start,
+    verdict: hasRegression ? "regression" : doubt ? "unjudged" : "passed",
+    because: hasRegression ? null : doubt,
+    findings,
+    brokenTests: tested.broken.slice(0, namesMax).map((name) => clipped(name, 200)),
+    idleTests: tested.idle.slice(0, namesMax).map((name) => clipped(name, 200)),
+    coverage: context.coverage.sum(),
+    comparedCalls,
+    notes: context.notes.map((note) => clipped(note, 1000)),
+  };
+}
+
+/** @returns why the change may lack a package that it names. */
+async function installChange(context: Context): Promise<string | null> {
+  const { base, head, changes, sandbox, trustsManifests } = context;
+  const installs = installsOf({ ...base.terms.project, manifests: head.tree });
+  const manifests = new Set<string>(installs.flatMap(({ inputs }) => inputs));
+  if (!changes.all.some(({ path }) => manifests.has(path))) return null;
+  if (!trustsManifests) return "The change edits a manifest, but ran with the base's packages.";
+  const prepared = await sandbox.prepare?.(head.terms.project);
+  return prepared?.ok === false ? prepared.error.because : null;
+}
+
+async function compareCalls(context: Context, { recorded }: Tested) {
+  const { agent, onStep } = context;
+  if (variationsOf(context.compared).length > 0) onStep?.("varying the calls of the tests");
+  const varied = await observeVaried(recorded, context);
+  const observed = [varied];
+  if (agent && context.changes.product.length > 0) {
+    onStep?.("asking the model for probes");
+    observed.push(...(await askForProbes(context, agent, varied.seen)));
+  }
+  const seen = selectDistinct(observed.flatMap((one) => one.seen));
+  if (seen.length > 0) onStep?.("judging the differences and finding their causes");
+  const rulings =
+    agent && seen.length > 0 ? await askForBallots(context, agent, seen) : judgeByRule(seen);
+  return {
+    findings: await buildFindings(seen, rulings ?? judgeByRule(seen), context),
+    comparedCalls: observed.reduce((sum, { calls }) => sum + calls, 0),
+    isDecided: rulings !== null,
+  };
+}
+
+/** Each call once: new failures first, and short calls before long ones. */
+const selectDistinct = (seen: readonly Seen[]): readonly Seen[] =>
+  [...new Map(seen.map((one) => [`${callKey(one.call)} ${one.after}`, one])).values()].toSorted(
+    (a, b) => Number(failsNow(b)) - Number(failsNow(a)) || a.call.length - b.call.length,
+  );
+
+/** Why finding no regression says too little. New files have no callers yet. */
+function findDoubt(context: Context, comparedCalls: number, hasTests: boolean): string | null {
+  const { agent, base, changes, compared } = context;
+  const editsCode = changes.source.some(({ path }) => base.tree.has(path));
+  if (hasTests && !editsCode) return null;
+  if (comparedCalls > 0) {
+    const coverage = context.coverage.sum();
+    return coverage?.lines && coverage.ran === 0 ? "No test or call ran a changed line." : null;
+  }
+  if (agent) return "No probe worked on the base, so no call was compared.";
+  return variationsOf(compared).length === 0
+    ? "No test broke, but only a model can compare calls in this language."
+    : "No test broke, but the tests make no call that can be repeated. A model can write some.";
+}
+
+/** Those that matter in anybody's change. The others are rules for Quorum's own agents. */
+const shownFlags = new Set(
+  (
+    "secret named-secret invisible markers breakpoint placeholder stub test-weakened loosened " +
+    "forgiving mocked-subject test-exit test-unreachable test-detected"
+  ).split(" "),
+);
+
+function findFlags(change: CheckedChange, { syntax }: CheckMeans): readonly Flag[] {
+  const { tests, others } = sortChanges(change);
+  const base = change.project.base.tree;
+  const off = redFlags
+    .filter(({ id }) => !shownFlags.has(id))
+    .map(({ id }) => [id, "off"] as const);
+  const terms = {
+    syntax,
+    task: change.description,
+    words: change.description,
+    outdated: [],
+    patchLinesMax: Infinity,
+    switches: { ...switchesOf(change.settings), ...Object.fromEntries(off) },
+  };
+  const raised = [
+    ...flagChange({ ...terms, role: "code", before: base, changes: others }),
+    ...flagChange({ ...terms, role: "tests", before: withChanges(base, others), changes: tests }),
+  ];
+  return raised
+    .flatMap(({ lines }) => lines.slice(0, 5))
+    .map(({ id, path, line, isOld, text }) => ({ id, path, line: (!isOld && line) || null, text }));
+}

@@ -1,0 +1,132 @@
+// What the steps of a check share: the change, its two sides in the sandbox, and the lines that ran.
+import { markLines } from "../../../core/comparison/coverage.ts";
+import { addedLines, findHunks } from "../../../core/comparison/hunks.ts";
+import type { Config } from "../../../core/config/config.ts";
+import { isDocument } from "../../../core/context/places.ts";
+import { supportAt } from "../../../core/language/table.ts";
+import type { Compared, ProbeJob } from "../../../core/language/variation.ts";
+import type { Syntax } from "../../../core/patch/syntax.ts";
+import { statedRecipe } from "../../../core/recipe/stated.ts";
+import { isTestPath, protectedPath } from "../../../core/redflag/paths.ts";
+import { textAt, type Path, type Tree } from "../../../core/tree.ts";
+import type { TestSettings } from "../../../core/verify/candidates.ts";
+import type { Project, Sandbox } from "../../../core/verify/sandboxing.ts";
+import { patience } from "../../../core/verify/time-limits.ts";
+import type { Call } from "../../../engine/agent/agents.ts";
+import type { SavedConversation } from "../../../engine/loop/conversations.ts";
+import type { Found } from "../../../engine/setup/check.ts";
+import type { SetupMeans } from "../../../engine/setup/tests.ts";
+import { changesBetween } from "../../../engine/tree/trees.ts";
+import type { Coverage } from "../model.ts";
+
+export interface CheckedChange {
+  /** Its base is the merge base. */
+  readonly project: Project;
+  readonly settings: Config & TestSettings;
+  readonly head: Tree;
+  /** What its author says about it, with the issues that it names. */
+  readonly description: string;
+  /** Otherwise the change runs with the dependencies of the base. */
+  readonly trustsManifests: boolean;
+}
+
+export interface CheckAgent {
+  /** @param name of a conversation, such as `ballot 1`. */
+  call(name: string): Call;
+  saved?(name: string): SavedConversation;
+  /** Unknown to the change's author. */
+  readonly seed: string;
+  readonly windowTokens: number | null;
+  isShortOfMoney(): boolean;
+}
+
+export interface CheckMeans {
+  readonly sandbox: Sandbox;
+  readonly syntax: Syntax;
+  readonly setup?: SetupMeans;
+  readonly agent: CheckAgent | null;
+  readonly onStep?: (step: string) => void;
+}
+
+/** Languages that Quorum cannot parse. Only shell probes compare them. */
+const otherCode = /\.(?:sh|bash|kt|scala|cs|swift|dart|lua|p[lm]|exs?|erl|hs|zig|sql|vue|svelte)$/u;
+
+/** The changed files by kind. `product` is all that may matter to callers. */
+export function sortChanges({ project, head }: CheckedChange) {
+  const base = project.base.tree;
+  const all = changesBetween(base, head);
+  const isTest = (path: Path): boolean => isTestPath(path, base.has(path) ? base : head);
+  const others = all.filter(({ path }) => !isTest(path));
+  const product = others.filter(({ path }) => !isDocument(path) && !path.startsWith(".github/"));
+  const isProgram = (path: Path) => textAt(base, path)?.startsWith("#!") || otherCode.test(path);
+  const source = product.filter(
+    ({ path }) => (supportAt(path) || isProgram(path)) && !protectedPath(path),
+  );
+  return { all, tests: all.filter(({ path }) => isTest(path)), others, product, source };
+}
+
+export type Context = ReturnType<typeof openContext>;
+
+/** @param tests null where the repository's tests do not run. */
+export function openContext(change: CheckedChange, means: CheckMeans, tests: Found | null) {
+  const { settings, head } = change;
+  const base = change.project.base.tree;
+  const changes = sortChanges(change);
+  const hunks = changes.product.flatMap(({ path }) => findHunks(base, head, path));
+  const linesIn = (path: Path) => hunks.filter((one) => one.path === path).flatMap(addedLines);
+  const lines = new Map(changes.source.map(({ path }) => [path, linesIn(path)]));
+  const compared: Compared = { base, head, lines };
+
+  const project = tests?.job.project ?? { ...change.project, recipe: statedRecipe(base, settings) };
+  const limitMs = settings.limits.scriptSeconds * 1000 + 2 * (tests?.findings.buildMs ?? 0);
+  function openSide(tree: Tree, manifests: Tree) {
+    const terms = { project: { ...project, manifests }, setup: tests?.job.setup ?? settings.setup };
+    const command = (job: ProbeJob, _time = 1, isPatient = false) =>
+      means.sandbox.run({
+        ...job,
+        ...terms,
+        buildsOnDemand: true,
+        limitMs: isPatient ? patience * limitMs : limitMs,
+      });
+    return { tree, terms, sandbox: { command } };
+  }
+  return {
+    ...change,
+    ...means,
+    changes,
+    hunks,
+    compared,
+    base: openSide(base, base),
+    head: openSide(head, change.trustsManifests ? head : base),
+    coverage: openCoverage(compared, means.syntax),
+    notes: [] as string[],
+  };
+}
+
+function openCoverage(compared: Compared, syntax: Syntax) {
+  const marked = markLines(compared, syntax);
+  const reached = new Set<string>();
+  let isUsable = true;
+  const hasRun = (path: string, line: number): boolean => reached.has(`${line} ${path}`);
+  return {
+    hasRun,
+    /** The head with the markers. */
+    tree: (): Tree => (isUsable ? marked.tree : compared.head),
+    watch: (job: ProbeJob): ProbeJob => (isUsable ? marked.watch(job) : job),
+    /** For code that does not work with the markers. */
+    giveUp: (): void => void (isUsable = false),
+    read(output: string): void {
+      for (const [path, lines] of marked.read(output)) {
+        for (const line of lines) reached.add(`${line} ${path}`);
+      }
+    },
+    sum(): Coverage | null {
+      const unreached = [...marked.lines]
+        .map(([path, all]) => ({ path, lines: all.filter((line) => !hasRun(path, line)) }))
+        .filter((one) => one.lines.length > 0);
+      const lines = [...marked.lines.values()].flat().length;
+      const ran = lines - unreached.flatMap((one) => one.lines).length;
+      return isUsable ? { lines, ran, unreached } : null;
+    },
+  };
+}

@@ -1,0 +1,75 @@
+// Runs the probes of a check, and keeps the differences that concern today's callers.
+import { clipped } from "../../../core/clip.ts";
+import type { Difference, Probe } from "../../../core/comparison/difference.ts";
+import { works } from "../../../core/election/findings.ts";
+import type { ProbeJob } from "../../../core/language/variation.ts";
+import { diffOf } from "../../../core/patch/diff.ts";
+import { callsNewCode, setupFor } from "../../../core/script/calls.ts";
+import { isSlip } from "../../../engine/agent/scripts.ts";
+import { compareProbe } from "../../../engine/comparison/probes.ts";
+import { varyCalls } from "../../../engine/comparison/vary.ts";
+import { ran } from "../../../engine/verification/sandbox.ts";
+import { differenceText } from "../prompts.ts";
+import type { Context } from "./context.ts";
+
+export interface Seen extends Difference {
+  readonly setup: string;
+  readonly call: string;
+  /** The change's own tests make a call that fails in the same way. */
+  readonly isExpected: boolean;
+}
+
+export interface Observed {
+  readonly calls: number;
+  readonly seen: readonly Seen[];
+  /** For the probe's author. */
+  readonly report?: string;
+}
+
+async function runWatched(job: ProbeJob, { head, coverage }: Context): Promise<string> {
+  const { output } = ran(await head.sandbox.command(coverage.watch(job)));
+  coverage.read(output);
+  return output;
+}
+
+export async function observeVaried(recorded: string, context: Context): Promise<Observed> {
+  const { base, head, compared, coverage } = context;
+  const given = { tree: coverage.tree(), recorded };
+  const { calls, probes } = await varyCalls(compared, given, (job) => runWatched(job, context));
+  const seen: Seen[] = [];
+  for (const probe of probes) {
+    const { before, differences } = await compareProbe(probe, base, head);
+    for (const one of differences.filter((difference) => works(difference.before))) {
+      const suspect = probe.suspects[before.rows.findIndex(({ input }) => input === one.label)];
+      if (suspect) seen.push({ ...one, ...suspect, setup: probe.setup });
+    }
+  }
+  return { calls, seen };
+}
+
+export async function observeProbe(probe: Probe, context: Context): Promise<Observed> {
+  const { base, head, changes, coverage } = context;
+  const { before, after, differences } = await compareProbe(probe, base, head);
+  if (coverage.sum()?.unreached.length) {
+    await runWatched(probe.harness.job(coverage.tree(), probe.script), context);
+  }
+  const diff = diffOf(base.tree, changes.source);
+  const seen = differences
+    .map((one) => ({
+      ...one,
+      call: one.label,
+      setup: setupFor(one.label, probe.script).join("\n"),
+    }))
+    .filter(({ setup, call, before: was }) => !callsNewCode(`${setup}\n${call}`, was, diff))
+    .map((one) => ({ ...one, isExpected: false }));
+  const others = after.rows.filter(({ input }) => !seen.some(({ label }) => label === input));
+  const report = [
+    `${seen.length} of ${after.rows.length} rows differ.`,
+    ...seen.map(differenceText),
+    ...others.map(({ input, result }) => `${clipped(input, 100)} gives ${clipped(result, 120)}`),
+    before.ended ? "" : `Before the change, the probe stops early:\n${before.noise}`,
+    after.noise && `Other output after the change:\n${after.noise}`,
+  ];
+  const calls = before.rows.filter(({ result }) => !isSlip(result)).length;
+  return { calls, seen, report: report.filter(Boolean).join("\n") };
+}

@@ -1,0 +1,30 @@
+// The edits of a change, and undoing them.
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { addedLines, findHunks, lineRanges, undoHunk } from "../../../src/core/comparison/hunks.ts";
+import { withFiles } from "../../../src/core/language/supervisor.ts";
+import { textAt, type Path } from "../../../src/core/tree.ts";
+
+const path = "a.txt" as Path;
+const treeOf = (text: string) => withFiles(new Map(), { [path]: text });
+
+it("numbers the lines of each edit as they are after the change", () => {
+  const hunks = findHunks(treeOf("a\nb\nc\nd\ne\n"), treeOf("a\nx\ny\nc\ne\n"), path);
+  expect(hunks.map((one) => [one.line, addedLines(one), one.removed])).toEqual([
+    [2, [2, 3], ["b\n"]],
+    [5, [], ["d\n"]],
+  ]);
+});
+
+it("gives the base when every edit is undone", () => {
+  const text = fc.string({ unit: fc.constantFrom("a", "b\n", "\n", "c\r\n") });
+  const property = fc.property(text, text, (before, after) => {
+    const hunks = findHunks(treeOf(before), treeOf(after), path);
+    expect(textAt(hunks.reduceRight(undoHunk, treeOf(after)), path)).toBe(before);
+  });
+  fc.assert(property, { seed: 1 });
+});
+
+it("joins neighbouring lines", () => {
+  expect(lineRanges([1, 3, 4, 5, 9, 10])).toBe("1, 3-5, 9-10");
+});

@@ -1,0 +1,135 @@
+// Whole checks in the sandbox, with and without a model.
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import type { Prompt } from "../../../src/core/agent/prompt.ts";
+import { defaultConfig } from "../../../src/core/config/config.ts";
+import { sha } from "../../../src/core/kernel.ts";
+import { withFiles } from "../../../src/core/language/supervisor.ts";
+import { baseProject } from "../../../src/engine/verification/project.ts";
+import { checkChange } from "../../../src/features/check/engine/check.ts";
+import type { CheckAgent } from "../../../src/features/check/engine/context.ts";
+import { openSyntax } from "../../../src/syntax/open.ts";
+import { isolates, needsBubblewrap, opened } from "../../sandbox/opened.ts";
+
+type Files = Readonly<Record<string, string>>;
+
+const source = (first: string, second = "return text.length;") =>
+  `export function initial(text) {\n  ${first}\n}\n\nexport function size(text) {\n  ${second}\n}\n`;
+const testOf = (name: string, body: string) =>
+  'import assert from "node:assert";\nimport { test } from "node:test";\n' +
+  `import { initial } from "../index.js";\ntest("${name}", () => { ${body} });\n`;
+const library: Files = {
+  "package.json": '{"type": "module", "main": "index.js", "scripts": {"test": "node --test"}}',
+  "index.js": source("return text.charAt(0).toUpperCase();"),
+  "test/a.test.js": testOf("first letter", 'assert.equal(initial("ab"), "A");'),
+};
+const throwing = { "index.js": source("return text[0].toUpperCase();", "return +text.length;") };
+
+/** A program whose tests make no call that could be varied. */
+const program = (body: string): Files => ({
+  greet: `#!/bin/sh\n${body}\n`,
+  "package.json": library["package.json"] ?? "",
+  "test/a.test.js": 'import { test } from "node:test";\ntest("nothing", () => {});\n',
+});
+const greeting = program('echo "hello ${1:-world}"');
+const probe = "```sh\nshow 'sh greet'\nshow 'sh greet you'\nshow 'date +%N'\n```";
+
+/** @param replies by the name of a conversation. */
+function scripted(replies: Record<string, string[]>) {
+  const prompts: Prompt[] = [];
+  const agent: CheckAgent = {
+    call: (name) => async (prompt) => {
+      prompts.push(prompt);
+      const usage = { inputTokens: 1, outputTokens: 1, microUsd: 0 };
+      return { kind: "answered", text: replies[name]?.shift() ?? "none", finish: "stop", usage };
+    },
+    seed: "seed",
+    windowTokens: null,
+    isShortOfMoney: () => false,
+  };
+  return { agent, prompts };
+}
+
+describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
+  let sandbox: Awaited<ReturnType<typeof opened>>;
+  beforeAll(async () => void (sandbox = await opened()));
+  afterAll(() => sandbox.close());
+
+  async function check(base: Files, changed: Files, agent: CheckAgent | null = null) {
+    const tree = withFiles(new Map(), base);
+    const repository = { installation: 0, id: 1, owner: "a", name: "b" };
+    const change = {
+      project: baseProject(repository, { head: sha("a".repeat(40)), tree }, defaultConfig),
+      settings: defaultConfig,
+      head: withFiles(tree, changed),
+      description: "Tidy up",
+      trustsManifests: true,
+    };
+    return checkChange(change, { sandbox, syntax: await openSyntax(), agent });
+  }
+
+  it("finds without a model a call that now throws, its line, and what proves nothing", async () => {
+    const idle = { "test/b.test.js": testOf("idle", 'assert.equal(initial("z"), "Z");') };
+    expect(await check(library, { ...throwing, ...idle })).toMatchObject({
+      verdict: "regression",
+      findings: [
+        {
+          call: expect.stringContaining('initial("")'),
+          before: '""',
+          after: expect.stringContaining("throws TypeError"),
+          cause: { path: "index.js", line: 2, isProved: true },
+        },
+      ],
+      idleTests: ["idle"],
+      coverage: { lines: 2, ran: 1, unreached: [{ path: "index.js", lines: [6] }] },
+    });
+  });
+
+  it("accepts a failure that the change's tests expect", async () => {
+    const test = { "test/b.test.js": testOf("refuses", 'assert.throws(() => initial(""));') };
+    expect(await check(library, { ...throwing, ...test })).toMatchObject({
+      verdict: "passed",
+      findings: [{ kind: "asked" }],
+      idleTests: [],
+    });
+  });
+
+  it("reports a test that the change breaks", async () => {
+    const result = await check(library, { "index.js": "export const other = 1;\n" });
+    expect(result).toMatchObject({ verdict: "regression", brokenTests: [expect.any(String)] });
+  });
+
+  it("flags a weakened test", async () => {
+    const { flags } = await check(library, { "test/a.test.js": testOf("first letter", "") });
+    expect(flags).toMatchObject([{ id: "test-weakened", path: "test/a.test.js" }]);
+  });
+
+  it("does not pass a change of which it compared no call", async () => {
+    expect(await check(greeting, program('echo "hello $1"'))).toMatchObject({
+      verdict: "unjudged",
+    });
+  });
+
+  it("tells the agent which lines are unreached, and counts those that it reaches", async () => {
+    const script = '```js\nimport { size } from "./index.js";\nshow(() => size("ab"));\n```';
+    const { agent, prompts } = scripted({ probe: [script] });
+    const same = source("return text.charAt(0).toUpperCase();", "return +text.length;");
+    const result = await check(library, { "index.js": same }, agent);
+    expect(prompts[0]?.user).toContain("index.js: 6");
+    expect(result).toMatchObject({ verdict: "passed", findings: [], coverage: { ran: 1 } });
+  });
+
+  const [bad, fine] = ["regression: 1 - greet:2 - the default is lost", "harmless: 1 - unused"];
+  it.each([
+    [[bad, bad], "regression", "regression"],
+    [[bad, fine, fine], "passed", "harmless"],
+    [[fine, bad, bad], "regression", "regression"],
+    [[fine], "unjudged", "difference"],
+  ])("lets the ballots %j decide on a command line", async (ballots, verdict, kind) => {
+    const replies = Object.fromEntries(ballots.map((text, i) => [`ballot ${i + 1}`, [text]]));
+    const { agent } = scripted({ ...replies, probe: [probe] });
+    expect(await check(greeting, program('echo "hello $1"'), agent)).toMatchObject({
+      verdict,
+      findings: [{ kind, call: "sh greet", before: expect.stringContaining("hello world") }],
+    });
+  });
+});

@@ -1,0 +1,61 @@
+// What people read about a check.
+import { expect, it } from "vitest";
+import { emptyResult, type CheckResult, type Finding } from "../../../src/features/check/model.ts";
+import { annotationsOf, checkMarkdown, checkText } from "../../../src/features/check/report.ts";
+
+const finding: Finding = {
+  kind: "regression",
+  language: "Python",
+  setup: "from sizes import label",
+  call: "label(1.5)",
+  before: "'1 B'",
+  after: "'1.5 B'",
+  cause: { path: "sizes.py", line: 4, isProved: true },
+  reason: "The description is only about style.",
+  others: 2,
+};
+const result: CheckResult = {
+  ...emptyResult,
+  verdict: "regression",
+  findings: [finding, { ...finding, kind: "asked", cause: null, reason: "It rounds.", others: 0 }],
+  idleTests: ["a", "b", "c", "d"],
+  flags: [{ id: "stub", path: "sizes.py", line: 9, text: "pass" }],
+  coverage: { lines: 5, ran: 3, unreached: [{ path: "sizes.py", lines: [8, 9] }] },
+  comparedCalls: 1200,
+};
+
+it("shows the proof first and the verdict last", () => {
+  expect(checkText(result)).toMatchInlineSnapshot(`
+    "Regression at sizes.py:4
+      from sizes import label
+      label(1.5)
+        before: '1 B'
+        after:  '1.5 B'
+      The description is only about style. (2 more calls like this)
+
+    Asked for: label(1.5): It rounds.
+    Red flag stub: sizes.py:9 pass
+    New tests that also pass without the change: a; b; c; and 1 more
+    Changed lines that nothing ran: sizes.py:8-9
+
+    1 regression. Compared 1,200 calls. 3 of 5 changed lines ran."
+  `);
+});
+
+it("annotates the causes and the red flags", () => {
+  expect(annotationsOf(result)).toMatchObject([
+    { path: "sizes.py", line: 4, level: "failure", message: expect.stringContaining("label(1.5)") },
+    { path: "sizes.py", line: 9, level: "warning" },
+  ]);
+});
+
+it("keeps the text of others inert, and within GitHub's limit", () => {
+  const text = "@all <img> ```\n/quorum fix \u001b[2J".repeat(120);
+  const findings = Array.from({ length: 20 }, () => ({ ...finding, call: text, reason: text }));
+  const hostile = { ...result, findings, notes: [text], because: text };
+  const markdown = checkMarkdown(hostile);
+  expect(markdown.length).toBeLessThan(65_535);
+  expect(markdown).not.toMatch(/^\/quorum/m);
+  expect(markdown.replace(/^````\n[^]*?^````$/gm, "")).not.toMatch(/@all|<img/);
+  expect(checkText(hostile)).not.toContain("\u001b");
+});
