@@ -16,7 +16,7 @@ type Run = Record<Lists, string[]> &
 type Ask = (...given: unknown[]) => Promise<unknown>;
 type Condition = { line: string; ask: Ask };
 type Contract = Record<Lists, Condition[]> & { call: Condition };
-declare const Iterator: new () => Iterable<unknown>;
+declare const Iterator: new () => AsyncIterable<unknown>;
 
 const { readFileSync, writeSync }: typeof import("node:fs") = require("node:fs");
 const { createRequire }: typeof import("node:module") = require("node:module");

@@ -87,7 +87,7 @@ const entryOf = (folder: string) =>
 function aliased(name: string, parent: string) {
   const file = nearest(parent, "tsconfig.json"),
     options = optionsAt(file);
-  if (!options) return undefined;
+  if (!file || !options) return undefined;
   const base = path.resolve(path.dirname(file), options.baseUrl ?? options.pathsBasePath ?? ".");
   return Object.entries<string[]>(options.paths ?? {})
     .flatMap(([pattern, targets]) => {

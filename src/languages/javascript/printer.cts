@@ -48,7 +48,7 @@ function literal(value: unknown, above: readonly object[] = []): string {
     }
     const visible = [...new Set(keys)].filter((key) => !key.startsWith("_"));
     if (!visible.length && value.toString !== Object.prototype.toString) {
-      return name + "(" + inner(String(value as { toString(): string })) + ")";
+      return name + "(" + inner(String(Object(value))) + ")";
     }
     keys = (visible.length ? visible : Object.keys(value)).sort();
   }

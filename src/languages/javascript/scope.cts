@@ -88,7 +88,7 @@ const importOrText = new RegExp(
 
 function withoutTypes(text: string) {
   try {
-    new vm.Script("async () => {" + text + "\n}");
+    vm.compileFunction("async () => {" + text + "\n}");
     return text;
   } catch {}
   try {

@@ -13,6 +13,7 @@ import { starters } from "./starters.ts";
 import { style } from "./style.ts";
 import { testing } from "./testing.ts";
 import { tooling } from "./tooling/tooling.ts";
+import { variation } from "./variation.ts";
 
 export const javascript: LanguageSupport<"javascript" | "typescript" | "tsx"> = {
   grammars: {
@@ -31,6 +32,7 @@ export const javascript: LanguageSupport<"javascript" | "typescript" | "tsx"> = 
   rules,
   harness: (path, tree) => (/\.d\.\w+$/u.test(path) ? null : javascriptHarness(path, tree)),
   properties,
+  variation,
   navigation: {
     calls: {
       call_expression: "function",
