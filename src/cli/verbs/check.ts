@@ -6,6 +6,7 @@ import { sha } from "../../core/kernel.ts";
 import { redactShapes } from "../../core/redact.ts";
 import { flat } from "../../core/report/markdown.ts";
 import { setupCostText } from "../../core/report/terminal/activity.ts";
+import type { Sandbox } from "../../core/verify/sandboxing.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { hasSpentShare } from "../../engine/setup/agent.ts";
 import { baseProject } from "../../engine/verification/project.ts";
@@ -62,7 +63,7 @@ export const verb: Verb = {
     const spent = { microUsd: 0, tokens: 0, calls: 0 };
     const result = await interruptible((interrupt) => {
       interrupt.next("Your checkout is unchanged, and finished installs are kept.");
-      return check(values, spent, interrupt.signal);
+      return checkCheckout(values, spent, interrupt.signal);
     }).catch((error: unknown): CheckResult => {
       if (error instanceof Misuse || error instanceof Interrupted) throw error;
       // Exit code 1 means a regression, so no failure of the command itself may end with it.
@@ -81,7 +82,13 @@ export const verb: Verb = {
 
 const tell = (step: string): void => console.error(flat(step));
 
-async function check(values: Values, spent: Spent, stop: AbortSignal): Promise<CheckResult> {
+/** Throws Refusal. @param observed wraps the sandbox. */
+export async function checkCheckout(
+  values: Values,
+  spent: Spent,
+  stop: AbortSignal,
+  observed = (sandbox: Sandbox): Sandbox => sandbox,
+): Promise<CheckResult> {
   const model = textOf(values, "model") ?? (namesServer(environment()) ? "openai" : "none");
   if (model !== "none" && model !== "openai") {
     throw new Misuse(`--model is "none" or "openai", not "${model}".`);
@@ -101,7 +108,7 @@ async function check(values: Values, spent: Spent, stop: AbortSignal): Promise<C
   try {
     // The first real call shows whether the model works, so no self-check is paid for.
     chosen = model === "none" ? null : await chooseModel({ model }, "", null, stop, true);
-    const sandbox = stoppable(opened, stop);
+    const sandbox = stoppable(observed(opened), stop);
     const agent = chosen && openAgent(chosen, config, spent, stop);
     const means = { sandbox, syntax: await openSyntax(), agent, onStep: tell };
     const onStep = (step: string) => tell(`setup agent: ${step}`);

@@ -2,7 +2,7 @@
 import type { Probe } from "../../core/comparison/difference.ts";
 import { readVaried } from "../../core/comparison/varied.ts";
 import { supportAt } from "../../core/language/table.ts";
-import type { Compared, ProbeJob } from "../../core/language/variation.ts";
+import type { Compared, Parser, ProbeJob } from "../../core/language/variation.ts";
 import { harnessFor } from "../../core/script/harness.ts";
 import type { Tree } from "../../core/tree.ts";
 
@@ -30,13 +30,13 @@ export interface VariedProbe extends Probe {
  */
 export async function varyCalls(
   change: Compared,
-  { tree, recorded }: { readonly tree: Tree; readonly recorded: string },
+  { tree, recorded, syntax }: { tree: Tree; recorded: string; syntax: Parser },
   run: (job: ProbeJob) => Promise<string>,
 ): Promise<{ readonly calls: number; readonly probes: readonly VariedProbe[] }> {
   const probes: VariedProbe[] = [];
   let calls = 0;
   for (const { variation, harness } of variationsOf(change)) {
-    const job = variation.vary(tree, change, recorded, varyMs);
+    const job = variation.vary(tree, change, recorded, varyMs, syntax);
     const varied = readVaried(job ? await run(job) : "");
     calls += varied.calls;
     const groups = [...Map.groupBy(varied.suspects, ({ setup }) => setup)];

@@ -34,7 +34,7 @@ async function runWatched(job: ProbeJob, { head, coverage }: Context): Promise<s
 
 export async function observeVaried(recorded: string, context: Context): Promise<Observed> {
   const { base, head, compared, coverage } = context;
-  const given = { tree: coverage.tree(), recorded };
+  const given = { tree: coverage.tree(), recorded, syntax: context.syntax };
   const { calls, probes } = await varyCalls(compared, given, (job) => runWatched(job, context));
   const seen: Seen[] = [];
   for (const probe of probes) {

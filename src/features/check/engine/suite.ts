@@ -34,7 +34,7 @@ export async function testChange(context: Context, found: Found): Promise<Tested
     trialOf(test, ran(await context.sandbox.run({ ...terms, ...job, limitMs })));
   function runWatched() {
     const recording = variationsOf(compared).reduce<ProbeJob>(
-      (job, { variation }) => variation.record(job, compared),
+      (job, { variation }) => variation.record(job, compared, context.syntax),
       jobOn(coverage.tree()),
     );
     return run(head, coverage.watch(recording));
