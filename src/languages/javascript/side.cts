@@ -67,7 +67,7 @@ let usage = process.threadCpuUsage();
 function endCall(kind: Outcome["kind"], value?: unknown, sort = ""): Outcome {
   const { user, system } = process.threadCpuUsage(usage);
   const blocks = [...reached];
-  const whole = literal(value).replaceAll(root, "");
+  const whole = literal(value).replaceAll("/.quorum-base", "");
   const text = whole.length > 500 ? whole.slice(0, 500) + hash("sha1", whole) : whole;
   return { kind, text, sort, ms: (user + system) / 1000, reached: blocks };
 }

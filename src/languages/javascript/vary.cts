@@ -19,7 +19,7 @@ interface Plan {
   limitMs: number;
   /** The changed files, with blocks that report when they run. */
   marked: [path: string, text: string][];
-  packages: { folder: string; name: string; entries: string[] }[];
+  packages: { folder: string; name: string; entries: string[]; hasWildcard: boolean }[];
   /** The added and removed lines of the sources. */
   diff: string;
   newTests: string;
@@ -138,16 +138,10 @@ async function makePublic(whole: Call): Promise<boolean> {
     const keys = path.flatMap(({ key }) => key ?? []);
     const id = [call.from, ...keys].join();
     if (!located.has(id) && performance.now() < limits.loadMs) {
-      located.set(
-        id,
-        await head.ask(
-          limits.loadMs,
-          "locate",
-          call.from,
-          keys,
-          packageOf(call.from)?.entries ?? [],
-        ),
-      );
+      const { entries = [], hasWildcard } = packageOf(call.from) ?? {};
+      const own = hasWildcard || entries.includes(call.from) ? [call.from] : [];
+      const files = [...entries.slice(0, 1), ...own, ...entries.slice(1, 30)];
+      located.set(id, await head.ask(limits.loadMs, "locate", call.from, keys, files));
     }
     const [file, ...found] = located.get(id) ?? [];
     if (file === undefined) return false;
@@ -211,8 +205,10 @@ const differences = new Map<string, Trial>();
 /** The time that each function's slow calls took, so that one cannot use up the search. */
 const lostMs = new Map<string, number>();
 
-const changedBlocks = ({ after }: Trial) =>
-  after.reached.filter((one) => one.startsWith("+")).toSorted();
+function groupOf(trial: Trial): string {
+  const changed = trial.after.reached.filter((one) => one.startsWith("+"));
+  return [targetOf(trial.call), differenceOf(trial), ...changed.toSorted()].join();
+}
 
 /** Tries the calls that are new, until this share of the time is used. */
 async function* compareAll(all: Call[], share: number) {
@@ -234,7 +230,7 @@ function learnFrom(trial: Trial, isSeed: boolean) {
   const isCheap = [before, after].every(({ kind, ms }) => kind !== "hangs" && ms < limits.slowMs);
   if (!isCheap) lostMs.set(target, (lostMs.get(target) ?? 0) + limits.callMs);
   if (difference !== null) {
-    const key = [target, difference, ...changedBlocks(trial)].join();
+    const key = groupOf(trial);
     if (text.length < (differences.get(key)?.text.length ?? Infinity)) differences.set(key, trial);
   }
   const path = [target, difference, before.sort, ...after.reached.toSorted()].join();
@@ -257,6 +253,7 @@ async function replay(seeds: Call[], messages: string[]) {
   const accepted: Call[] = [];
   const [newFailures, oldWordings] = [new Set<string>(), new Set<string>()];
   const failureOf = ({ kind, sort, text }: Outcome) => kind + (sort || wordingOf(text));
+  const ofTests = new Set(seeds.map(write));
   const withOld = seeds.flatMap((seed) => [withoutNewOptions(seed), seed]);
   for await (const trial of compareAll(withOld, 0.3)) {
     if (withoutNewOptions(trial.call) === trial.call) {
@@ -264,7 +261,7 @@ async function replay(seeds: Call[], messages: string[]) {
       if (trial.before.kind === "returned" && trial.after.kind === "returned")
         accepted.push(trial.call);
     }
-    if (trial.after.kind === "returned") continue;
+    if (trial.after.kind === "returned" || !ofTests.has(trial.text)) continue;
     if (trial.before.kind === trial.after.kind && trial.before.text === trial.after.text)
       oldWordings.add(wordingOf(trial.after.text));
     else newFailures.add(failureOf(trial.after));
@@ -332,7 +329,8 @@ async function isSteady(trial: Trial): Promise<boolean> {
   return true;
 }
 
-async function shrink(trial: Trial, { smaller }: Mutations): Promise<Trial> {
+/** @param shown groups to stay out of, or every difference would shrink to the same one. */
+async function shrink(trial: Trial, { smaller }: Mutations, shown: Set<string>): Promise<Trial> {
   const until = performance.now() + plan.limitMs / 15;
   const seen = new Set<string>();
   let smallest = trial;
@@ -343,6 +341,7 @@ async function shrink(trial: Trial, { smaller }: Mutations): Promise<Trial> {
     seen.add(next.text);
     if (differenceOf(next) !== differenceOf(trial) || next.after.kind !== trial.after.kind)
       return true;
+    if (shown.has(groupOf(next))) return true;
     smallest = next;
     return false;
   }
@@ -387,9 +386,9 @@ async function main() {
   const shown = new Set<string>();
   for (const found of rankDifferences(isExpected).slice(0, 5 * limits.shown)) {
     if (shown.size === limits.shown || hasUsed(shown.size > 0 ? 1.1 : 1.5)) break;
-    const trial = (await isSteady(found)) && (await shrink(found, mutations));
-    if (!trial || shown.has(trial.text)) continue;
-    shown.add(trial.text);
+    if (shown.has(groupOf(found)) || !(await isSteady(found))) continue;
+    const trial = await shrink(found, mutations, shown);
+    shown.add(groupOf(trial));
     const lines = placesOf(trial.call).flatMap(
       ({ term }) => (isCall(term) && imports.get(term.from)) || [],
     );

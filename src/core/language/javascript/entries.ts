@@ -9,6 +9,8 @@ export interface Package {
   readonly name: string;
   /** What its users import, the main file first. An application has none. */
   readonly entries: readonly Path[];
+  /** It exports a whole folder, so any file may be public. */
+  readonly hasWildcard: boolean;
 }
 
 export const isCode = (path: string): boolean =>
@@ -53,14 +55,13 @@ function packageAt(tree: Tree, manifest: Path): Package {
   const targets = stringsIn([main, exports, module]);
   const usual = ["index", "src/index", "source/index", "lib/index", `src/${name}`, "src/main"];
   const first = find([...targets.slice(0, 1), ...(targets.length > 0 ? usual : ["index"])]);
-  // A wildcard may export any file.
-  if (targets.some((one) => one.includes("*"))) return { folder, name, entries: [] };
+  const hasWildcard = targets.some((one) => /\w\/\*/u.test(one));
   const readme = [...tree.keys()].find((one) => one.toLowerCase() === `${folder}readme.md`);
   const documented = ((readme && textAt(tree, readme)) ?? "")
     .split(/["']/u)
     .flatMap((one) => (one.startsWith(`${name}/`) ? [one.slice(name.length + 1)] : []));
   const entries = new Set([...first.slice(0, 1), ...find([...targets, ...documented])]);
-  return { folder, name, entries: [...entries] };
+  return { folder, name, entries: [...entries], hasWildcard };
 }
 
 /** The innermost come first. */

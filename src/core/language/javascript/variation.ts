@@ -89,7 +89,7 @@ function insert(text: string, insertions: readonly Insertion[]): string {
 
 /** It loads the recorder if a script replaced NODE_OPTIONS, and does nothing in a browser. */
 const hookOf = (path: Path, isChanged: boolean): string => `
-/* istanbul ignore next */ /* c8 ignore start */
+/* c8 ignore start */ /* istanbul ignore next */
 function $quorum(value, origin) {
   try {
     var load = process.getBuiltinModule, file = "${recorder}";
