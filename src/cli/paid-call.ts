@@ -18,6 +18,15 @@ export interface Spent {
   calls: number;
 }
 
+interface Caller {
+  readonly who: string;
+  /** Of the command line, if one sets the dollars. */
+  readonly option?: string;
+  readonly model: Model;
+  readonly draw: Draw;
+  readonly stop: AbortSignal;
+}
+
 const callTriesMax = 5;
 
 export function addCall(spent: Spent, { microUsd, tokens }: Sum): void {
@@ -41,7 +50,7 @@ export function drawFor(
 
 /** Adds each call's cost to `spent`. Throws Refusal where the model fails or the budget ends. */
 export function paidCall(
-  { who, model, draw, stop }: { who: string; model: Model; draw: Draw; stop: AbortSignal },
+  { who, option, model, draw, stop }: Caller,
   { runUsd, runTokens }: Budget,
   spent: Spent,
   onSpent?: (cost: Sum) => void,
@@ -52,7 +61,8 @@ export function paidCall(
       if (exceedsUsd || spent.tokens + tokensMax(prompt) > (runTokens ?? Infinity)) {
         throw new Refusal(
           `${who} has spent ${dollars(spent.microUsd)}, and its next call could exceed ` +
-            `budget.${exceedsUsd ? "runUsd" : "runTokens"}. Raise that in .github/quorum.yml.`,
+            `budget.${exceedsUsd ? "runUsd" : "runTokens"}. Raise that ` +
+            (option && exceedsUsd ? `with ${option}.` : "in .github/quorum.yml."),
         );
       }
       const sample = await model.sample(prompt, draw, stop);

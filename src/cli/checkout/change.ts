@@ -12,19 +12,26 @@ import { readTree } from "../../git/trees.ts";
 import { Refusal } from "../verb.ts";
 import { git, uncommittedFiles, type Checkout } from "./checkout.ts";
 
-const usualBases = ["upstream/", "origin/", ""].flatMap((remote) =>
-  [...(remote ? ["HEAD"] : []), "main", "master"].map((branch) => remote + branch),
+const remoteBases = ["upstream", "origin"].map((remote) =>
+  ["HEAD", "main", "master"].map((branch) => `${remote}/${branch}`),
 );
 
-/** Throws Refusal. @param given the value of `--base`. */
+/** Without `--base`, the remote that is nearest counts, because another may be stale. */
 export function findMergeBase({ path, head }: Checkout, given: string | null) {
-  for (const name of given === null ? usualBases : [given]) {
+  const tipOf = (name: string) => {
     const tip = git(path, "rev-parse", "--verify", "--end-of-options", `${name}^{commit}`);
-    if (!tip.ok) continue;
-    const common = git(path, "merge-base", tip.value.trim(), head);
+    return tip.ok ? { name, tip: tip.value.trim() } : [];
+  };
+  const remotes =
+    given === null ? remoteBases.flatMap((all) => all.flatMap(tipOf).slice(0, 1)) : [];
+  const local = (given === null ? ["main", "master"] : [given]).flatMap(tipOf).slice(0, 1);
+  const tips = remotes.length > 0 ? remotes : local;
+  if (tips.length > 0) {
+    const name = tips.map((one) => one.name).join(" or ");
+    const common = git(path, "merge-base", head, ...tips.map(({ tip }) => tip));
     if (common.ok) return { name, commit: common.value.trim() };
     throw new Refusal(
-      `${name} and HEAD have no commit in common. In a shallow clone, run ` +
+      `HEAD has no commit in common with ${name}. In a shallow clone, run ` +
         "`git fetch --unshallow`; otherwise name another base with --base.",
     );
   }

@@ -9,6 +9,7 @@ import { setupCostText } from "../../core/report/terminal/activity.ts";
 import type { Sandbox } from "../../core/verify/sandboxing.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { hasSpentShare } from "../../engine/setup/agent.ts";
+import { changesBetween } from "../../engine/tree/trees.ts";
 import { baseProject } from "../../engine/verification/project.ts";
 import { checkChange } from "../../features/check/engine/check.ts";
 import { sortChanges, type CheckAgent } from "../../features/check/engine/context.ts";
@@ -130,7 +131,13 @@ async function readChange(checkout: Checkout, values: Values) {
   const runUsd = numberOf(values, "budget", { min: 0.01, max: 10_000 }, stated.budget.runUsd);
   tell(`comparing the working tree with ${commit.slice(0, 12)} (${name})`);
   const { base: tree, head, notes } = await readSides(checkout, commit);
-  const { config, project } = scoped(stated, tree, { project: textOf(values, "project") });
+  const issue = {
+    title: "",
+    body: changesBetween(tree, head)
+      .map(({ path }) => path)
+      .join(" "),
+  };
+  const { config, project } = scoped(stated, tree, { project: textOf(values, "project"), issue });
   const test = textOf(values, "test");
   return {
     project: baseProject(localRef(checkout), { head: sha(commit), tree }, stated, project?.path),
@@ -155,11 +162,16 @@ function openAgent(chosen: ChosenModel, config: Config, spent: Spent, stop: Abor
   const agent: CheckAgent = {
     call() {
       const draw = drawFor(config, models, config.roles?.review, conversations++);
-      return paidCall({ who: "The check", model, draw, stop }, config.budget, spent);
+      return paidCall(
+        { who: "The check", option: "--budget", model, draw, stop },
+        config.budget,
+        spent,
+      );
     },
     seed: randomBytes(16).toString("hex"),
     windowTokens: model.windowTokens?.(drawFor(config, models, config.roles?.review)) ?? null,
     isShortOfMoney: () => hasSpentShare(spent, config.budget),
+    isLasting: (error) => error instanceof Refusal && !stop.aborted,
   };
   return agent;
 }

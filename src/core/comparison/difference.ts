@@ -1,7 +1,7 @@
 // Which rows of a probe differ between two versions of the code, once noise is left out.
-import { notReached } from "../election/findings.ts";
+import { notReached, works } from "../election/findings.ts";
 import { timedOut, type Harness } from "../language/harness.ts";
-import { steadyPart, type Row } from "../script/row.ts";
+import { steadyPart, withoutIds, type Row } from "../script/row.ts";
 
 /** A script that prints labelled results, and what runs it. */
 export interface Probe {
@@ -50,7 +50,13 @@ export function findDifferences(probe: Probe, base: TwoRuns, head: TwoRuns): rea
     if (before === null) return [];
     if (row === lost) return [{ probe, label, before, after: notReached }];
     const other = now.find(({ input }) => input === label);
-    if (!other || other.result === null) return [];
+    if (!other) return [];
+    if (other.result === null) {
+      // A call may crash in one run and hang in the next.
+      const both = head.flat().flatMap(({ input, result }) => (input === label ? result : []));
+      const [after = ""] = both;
+      return works(before) && !both.some(works) ? [{ probe, label, before, after }] : [];
+    }
     const slowMs = Math.max(slowMsMin, 10 * Math.max(...row.times));
     // A call that nearly used up its time before has not begun to hang.
     const isNearLimit = 3 * Math.max(...row.times) > Math.min(...other.times);
@@ -65,5 +71,5 @@ export function findDifferences(probe: Probe, base: TwoRuns, head: TwoRuns): rea
 export const isRestored = (rows: readonly Row[], { label, before, slowMs }: Difference): boolean =>
   rows.some(
     ({ input, result, ms = 0 }) =>
-      input === label && result === before && ms < (slowMs ?? Infinity),
+      input === label && [result, withoutIds(result)].includes(before) && ms < (slowMs ?? Infinity),
   );

@@ -5,6 +5,8 @@ import { crashed, mark, rowsMax, timedOut } from "../language/harness.ts";
 
 export interface Row {
   readonly input: string;
+  /** As it was written, where `input` is shortened or put on one line. */
+  readonly call?: string;
   readonly result: string;
   /** How long it took, without time spent waiting for a processor. */
   readonly ms?: number;
@@ -23,6 +25,7 @@ const marked = new RegExp(`^${mark}(input|ms|result|end) (".*")$`, "su");
 export function readRows(output: string): { rows: readonly Row[]; ended: boolean; noise: string } {
   const results = new Map<string, string>();
   const times = new Map<string, { ms: number }>();
+  const calls = new Map<string, { call: string }>();
   const other: string[] = [];
   let open: string | null = null;
   let ended = false;
@@ -37,6 +40,7 @@ export function readRows(output: string): { rows: readonly Row[]; ended: boolean
       if (open !== null) results.set(open, crashed);
       open = results.size < rowsMax ? unique(text.trim().replace(/\n\s*/gu, " "), results) : null;
       if (open !== null) results.set(open, timedOut);
+      if (open?.startsWith(text.trim()) === false) calls.set(open, { call: text.trim() });
     } else if (kind === "ms") {
       if (open !== null && Number(text) >= 0) times.set(open, { ms: Number(text) });
     } else if (open !== null) {
@@ -45,7 +49,12 @@ export function readRows(output: string): { rows: readonly Row[]; ended: boolean
       open = null;
     }
   }
-  const rows = [...results].map(([input, result]) => ({ input, result, ...times.get(input) }));
+  const rows = [...results].map(([input, result]) => ({
+    input,
+    result,
+    ...times.get(input),
+    ...calls.get(input),
+  }));
   return { rows, ended, noise: other.join("\n").slice(-noiseLengthMax).toWellFormed() };
 }
 
@@ -79,7 +88,7 @@ function shorten(text: string, max: number): string {
  */
 export function steadyPart(first: string, second: string): string | null {
   const views: readonly ((text: string) => string | undefined)[] = [
-    (text) => text.replace(/0x[\da-f]{4,}|\d{9,}/giu, "…"),
+    withoutIds,
     (text) => /^(?:throws [\w.]+|panics)/u.exec(text)?.[0],
   ];
   if (first === second) return first;
@@ -88,3 +97,5 @@ export function steadyPart(first: string, second: string): string | null {
   );
   return same?.(first) ?? null;
 }
+
+export const withoutIds = (text: string): string => text.replace(/0x[\da-f]{4,}|\d{9,}/giu, "…");

@@ -22,8 +22,8 @@ export async function runProbe({ harness, script }: Probe, { tree, sandbox }: Si
   const first = ran(await sandbox.command(job, time));
   // The harness itself ends a row that hangs, so a job that runs out of time has a slow machine.
   const isLate = first.kind === "limit" && first.which === "wall";
-  const { output, ms } = isLate ? ran(await sandbox.command(job, time, true)) : first;
-  return { ...readRows(output), ms };
+  const { output, ms, savedMs = 0 } = isLate ? ran(await sandbox.command(job, time, true)) : first;
+  return { ...readRows(output), ms: ms - savedMs };
 }
 
 /**

@@ -6,9 +6,6 @@ import type { Compared, Parser, ProbeJob } from "../../core/language/variation.t
 import { harnessFor } from "../../core/script/harness.ts";
 import type { Tree } from "../../core/tree.ts";
 
-const varyMs = 15_000;
-const probesMax = 6;
-
 /** One for each language of the change whose calls can be varied. */
 export const variationsOf = ({ head, lines }: Compared) =>
   [...Map.groupBy(lines.keys(), (path) => supportAt(path)?.variation)].flatMap(
@@ -18,29 +15,38 @@ export const variationsOf = ({ head, lines }: Compared) =>
     },
   );
 
-export interface VariedProbe extends Probe {
+interface VariedProbe extends Probe {
   readonly setup: string;
   /** One for each row, in order. */
   readonly suspects: readonly { readonly call: string; readonly isExpected: boolean }[];
 }
 
-/**
- * @param tree the head, perhaps with markers of coverage.
- * @param run gives the output of a job.
- */
+interface Varying {
+  /** The head, perhaps with markers of coverage. */
+  readonly tree: Tree;
+  readonly recorded: string;
+  readonly syntax: Parser;
+  readonly limitMs: number;
+}
+
+/** The job of the tests, which then also prints their calls. */
+export const recordCalls = (tests: ProbeJob, change: Compared, syntax: Parser): ProbeJob =>
+  variationsOf(change).reduce((job, { variation }) => variation.record(job, change, syntax), tests);
+
+/** @param run gives the output of a job. */
 export async function varyCalls(
   change: Compared,
-  { tree, recorded, syntax }: { tree: Tree; recorded: string; syntax: Parser },
+  { tree, recorded, syntax, limitMs }: Varying,
   run: (job: ProbeJob) => Promise<string>,
 ): Promise<{ readonly calls: number; readonly probes: readonly VariedProbe[] }> {
   const probes: VariedProbe[] = [];
   let calls = 0;
   for (const { variation, harness } of variationsOf(change)) {
-    const job = variation.vary(tree, change, recorded, varyMs, syntax);
+    const job = variation.vary(tree, change, recorded, limitMs, syntax);
     const varied = readVaried(job ? await run(job) : "");
     calls += varied.calls;
     const groups = [...Map.groupBy(varied.suspects, ({ setup }) => setup)];
-    for (const [setup, suspects] of groups.slice(0, probesMax)) {
+    for (const [setup, suspects] of groups) {
       const texts = suspects.map(({ call }) => call);
       probes.push({ harness, script: harness.scriptOf(setup, texts), setup, suspects });
     }

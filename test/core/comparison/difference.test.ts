@@ -15,6 +15,7 @@ it.each([
   ["no result that differs once", one, one, two, one, []],
   ["a row that is no longer reached", one, one, [], [], [notReached]],
   ["no row that one run reached", one, one, [], one, []],
+  ["a failure of changing kind", one, one, late, run("throws A"), [timedOut]],
   ["a hang", one, one, late, late, [timedOut]],
   ["no timeout of a call that was nearly as slow", run("1", 2500), run("1", 2500), late, late, []],
   ["a tenfold slowdown", one, one, run("1", 900), run("1", 800), [slower]],

@@ -98,6 +98,18 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
     expect(result).toMatchObject({ verdict: "regression", brokenTests: [expect.any(String)] });
   });
 
+  it("does not pass a change whose own test fails", async () => {
+    const result = await check(library, { "test/b.test.js": testOf("red", "assert.fail();") });
+    expect(result).toMatchObject({ verdict: "unjudged", because: "New tests fail: red." });
+  });
+
+  it("keeps what it has proved when the model fails", async () => {
+    const call = () => () => Promise.reject(new Error("no credit"));
+    const agent = { ...scripted({}).agent, call, isLasting: () => true };
+    const { verdict, notes } = await check(library, throwing, agent);
+    expect([verdict, notes[0]]).toEqual(["regression", expect.stringContaining("no credit")]);
+  });
+
   it("flags a weakened test", async () => {
     const { flags } = await check(library, { "test/a.test.js": testOf("first letter", "") });
     expect(flags).toMatchObject([{ id: "test-weakened", path: "test/a.test.js" }]);

@@ -1,6 +1,7 @@
 // The agents of a check: one writes probes, and others vote on what these show.
 import { nonceOf } from "../../../core/agent/nonce.ts";
 import type { Section } from "../../../core/agent/question.ts";
+import { spoiled } from "../../../core/agent/reply.ts";
 import { conversationTokens } from "../../../core/agent/window.ts";
 import { clipped } from "../../../core/clip.ts";
 import { digest } from "../../../core/digest.ts";
@@ -75,7 +76,7 @@ export async function askForProbes(
       return { answer, feedback: { problem, next: nextProbe } };
     },
   });
-  if (end.kind === "spoiled") context.notes.push(`The model wrote no probe: ${end.cause}.`);
+  if (end.kind === "spoiled") context.doubts.push(`The model's probes are missing: ${end.cause}.`);
   await observeNew();
   return observed;
 }
@@ -89,13 +90,15 @@ function harnessesFor({ head, changes }: Context): readonly Harness[] {
 
 const ballotsMax = 4;
 
-/** Two ballots that agree decide whether a difference is a regression. Null if too few do. */
+/** Two ballots that agree decide whether a difference is a regression. Some may stay open. */
 export async function askForBallots(
   context: Context,
   agent: CheckAgent,
   seen: readonly Seen[],
-): Promise<readonly Ruling[] | null> {
+): Promise<readonly Ruling[]> {
   const rulings: Ruling[] = [];
+  let decided: readonly Ruling[] = [];
+  let failure = "";
   const isAlarm = ({ kind }: Ruling): boolean => kind === "regression";
   const votesLike = (ruling: Ruling, index: number) =>
     rulings.filter((one) => one.about.includes(index) && isAlarm(one) === isAlarm(ruling));
@@ -109,7 +112,8 @@ export async function askForBallots(
       },
     });
     if (ballot.kind === "ballot") rulings.push(...ballot.rulings);
-    const decided = rulings.map((ruling) => ({
+    else failure = ballot.cause;
+    decided = rulings.map((ruling) => ({
       ...ruling,
       about: ruling.about.filter((index) => {
         const [first, second] = votesLike(ruling, index);
@@ -117,15 +121,17 @@ export async function askForBallots(
       }),
     }));
     if (decided.flatMap(({ about }) => about).length === seen.length) return decided;
+    if (ballot.kind === "spoiled" && ballot.flag === "model") break;
   }
-  return null;
+  context.doubts.push(`Too few ballots judged the differences: ${failure}.`);
+  return decided;
 }
 
 function changeSections({ base, changes, description }: Context): readonly Section[] {
   const diff = (some: readonly Change[], charsMax: number): string => {
-    const whole = diffOf(base.tree, some);
+    const whole = redactShapes(diffOf(base.tree, some));
     const note = whole.length > charsMax ? "\n[`git diff` and `git status` show the rest]" : "";
-    return redactShapes(clipped(whole, charsMax)) + note;
+    return clipped(whole, charsMax) + note;
   };
   const rest = changes.others.filter((one) => !changes.source.includes(one));
   return [
@@ -172,5 +178,8 @@ function talk<Answer extends { readonly kind: string }>(
   const tokens = conversationTokens(settings, agent.windowTokens);
   return inShrinkingRoom(tokens, agent.call(name), (room, call) =>
     converseIn({ ...job, effort: 1, mustAnswer }, { ...surroundings, room }, terms, call),
-  );
+  ).catch((error: unknown) => {
+    if (error instanceof Error && agent.isLasting?.(error)) return spoiled("model", error.message);
+    throw error;
+  });
 }

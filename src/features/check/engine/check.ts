@@ -1,6 +1,9 @@
 // Checks a change: runs it beside its base, and says what is different for callers.
 import { clipped } from "../../../core/clip.ts";
 import { switchesOf } from "../../../core/config/config.ts";
+import { isAuxiliary } from "../../../core/context/places.ts";
+import { supportAt } from "../../../core/language/table.ts";
+import { voteKey } from "../../../core/patch/key.ts";
 import { flagChange } from "../../../core/redflag/judge.ts";
 import { redFlags } from "../../../core/redflag/table.ts";
 import { callKey } from "../../../core/script/calls.ts";
@@ -42,29 +45,29 @@ export async function checkChange(change: CheckedChange, means: CheckMeans): Pro
 
   means.onStep?.("testing the change");
   const lack = await installChange(context);
-  if (lack !== null) context.notes.push(lack);
+  if (lack !== null) (change.trustsManifests ? context.doubts : context.notes).push(lack);
   const untested: Tested = { broken: [], idle: [], recorded: "" };
   const tested = found.kind === "found" ? await testChange(context, found) : untested;
   if (lack !== null && tested.broken.length > 0) {
     const because = `Tests such as ${tested.broken[0]} fail, perhaps only for lack of a package.`;
-    return { ...refuse(because), notes: context.notes };
+    return { ...refuse(because), notes: [clipped(lack, 1000)] };
   }
 
-  const { findings, comparedCalls, isDecided } = await compareCalls(context, tested);
+  const { findings, comparedCalls } = await compareCalls(context, tested);
   const hasRegression = tested.broken.length > 0 || findings[0]?.kind === "regression";
-  const doubt = isDecided
-    ? findDoubt(context, comparedCalls, found.kind === "found")
-    : "The model gave too few usable ballots on the differences.";
+  const hasTests = found.kind === "found" && !found.findings.test.isBuildOnly;
+  const doubt = context.doubts.join(" ") || findDoubt(context, comparedCalls, hasTests);
+  if (hasRegression) context.notes.push(...context.doubts);
   return {
     ...start,
     verdict: hasRegression ? "regression" : doubt ? "unjudged" : "passed",
-    because: hasRegression ? null : doubt,
+    because: hasRegression || !doubt ? null : clipped(doubt, 1500),
     findings,
     brokenTests: tested.broken.slice(0, namesMax).map((name) => clipped(name, 200)),
     idleTests: tested.idle.slice(0, namesMax).map((name) => clipped(name, 200)),
     coverage: context.coverage.sum(),
     comparedCalls,
-    notes: context.notes.map((note) => clipped(note, 1000)),
+    notes: [...new Set(context.notes)].map((note) => clipped(note, 1000)),
   };
 }
 
@@ -90,33 +93,40 @@ async function compareCalls(context: Context, { recorded }: Tested) {
   }
   const seen = selectDistinct(observed.flatMap((one) => one.seen));
   if (seen.length > 0) onStep?.("judging the differences and finding their causes");
-  const rulings =
-    agent && seen.length > 0 ? await askForBallots(context, agent, seen) : judgeByRule(seen);
+  const voted = agent && seen.length > 0 ? await askForBallots(context, agent, seen) : [];
+  const rest = judgeByRule(seen).filter((_, i) => !voted.some(({ about }) => about.includes(i)));
   return {
-    findings: await buildFindings(seen, rulings ?? judgeByRule(seen), context),
+    findings: await buildFindings(seen, [...voted, ...rest], context),
     comparedCalls: observed.reduce((sum, { calls }) => sum + calls, 0),
-    isDecided: rulings !== null,
   };
 }
 
 /** Each call once: new failures first, and short calls before long ones. */
-const selectDistinct = (seen: readonly Seen[]): readonly Seen[] =>
-  [...new Map(seen.map((one) => [`${callKey(one.call)} ${one.after}`, one])).values()].toSorted(
-    (a, b) => Number(failsNow(b)) - Number(failsNow(a)) || a.call.length - b.call.length,
-  );
+function selectDistinct(seen: readonly Seen[]): readonly Seen[] {
+  const keyOf = ({ call, before, after }: Seen) => JSON.stringify([callKey(call), before, after]);
+  return [...Map.groupBy(seen, keyOf).values()]
+    .flatMap((same) => same.slice(0, 1))
+    .toSorted((a, b) => Number(failsNow(b)) - Number(failsNow(a)) || a.call.length - b.call.length);
+}
 
 /** Why finding no regression says too little. New files have no callers yet. */
 function findDoubt(context: Context, comparedCalls: number, hasTests: boolean): string | null {
-  const { agent, base, changes, compared } = context;
-  const editsCode = changes.source.some(({ path }) => base.tree.has(path));
-  if (hasTests && !editsCode) return null;
-  if (comparedCalls > 0) {
-    const coverage = context.coverage.sum();
-    return coverage?.lines && coverage.ran === 0 ? "No test or call ran a changed line." : null;
-  }
-  if (agent) return "No probe worked on the base, so no call was compared.";
-  return variationsOf(compared).length === 0
-    ? "No test broke, but only a model can compare calls in this language."
+  const { agent, base, changes, syntax } = context;
+  const unchanged = voteKey(base.tree, [], syntax);
+  const edited = (hasTests ? changes.source : changes.product).filter(
+    (one) =>
+      base.tree.has(one.path) &&
+      !isAuxiliary(one.path) &&
+      voteKey(base.tree, [one], syntax) !== unchanged,
+  );
+  if (edited.length === 0) return null;
+  const foreign = agent ? undefined : edited.find(({ path }) => !supportAt(path)?.variation);
+  if (foreign) return `No test broke, but only a model can compare calls into ${foreign.path}.`;
+  const coverage = context.coverage.sum();
+  if (coverage?.lines && coverage.ran === 0) return "No test or call ran a changed line.";
+  if (comparedCalls > 0) return null;
+  return agent
+    ? "No probe worked on the base, so no call was compared."
     : "No test broke, but the tests make no call that can be repeated. A model can write some.";
 }
 

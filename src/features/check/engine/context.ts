@@ -38,6 +38,8 @@ export interface CheckAgent {
   readonly seed: string;
   readonly windowTokens: number | null;
   isShortOfMoney(): boolean;
+  /** Whether an error of `call` ends only the agents' work, so that what is proved is reported. */
+  isLasting?(error: Error): boolean;
 }
 
 export interface CheckMeans {
@@ -100,12 +102,15 @@ export function openContext(change: CheckedChange, means: CheckMeans, tests: Fou
     head: openSide(head, change.trustsManifests ? head : base),
     coverage: openCoverage(compared, means.syntax),
     notes: [] as string[],
+    /** Why the change cannot pass, even if no regression is found. */
+    doubts: [] as string[],
   };
 }
 
 function openCoverage(compared: Compared, syntax: Syntax) {
   const marked = markLines(compared, syntax);
   const reached = new Set<string>();
+  let reports = "";
   let isUsable = true;
   const hasRun = (path: string, line: number): boolean => reached.has(`${line} ${path}`);
   return {
@@ -116,7 +121,9 @@ function openCoverage(compared: Compared, syntax: Syntax) {
     /** For code that does not work with the markers. */
     giveUp: (): void => void (isUsable = false),
     read(output: string): void {
-      for (const [path, lines] of marked.read(output)) {
+      // Each job may run another part of a line, and prints its report last.
+      reports += `\n${output.slice(-200_000)}`;
+      for (const [path, lines] of marked.read(reports)) {
         for (const line of lines) reached.add(`${line} ${path}`);
       }
     },

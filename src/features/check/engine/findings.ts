@@ -2,6 +2,7 @@
 import { clipped } from "../../../core/clip.ts";
 import { addedLines, type Hunk } from "../../../core/comparison/hunks.ts";
 import { works } from "../../../core/election/findings.ts";
+import { redactShapes } from "../../../core/redact.ts";
 import { findCauses } from "../../../engine/comparison/probes.ts";
 import type { Finding } from "../model.ts";
 import type { Ruling } from "../prompts.ts";
@@ -17,7 +18,8 @@ export const failsNow = ({ before, after }: Seen): boolean => works(before) && !
 export const judgeByRule = (seen: readonly Seen[]): readonly Ruling[] =>
   seen.map((one, index) => {
     const own = { about: [index], place: null };
-    if (!failsNow(one)) return { ...own, kind: "difference", reason: "" };
+    if (!failsNow(one) || one.isExpected === null)
+      return { ...own, kind: "difference", reason: "" };
     if (one.isExpected) return { ...own, kind: "asked", reason: "The change's tests expect this." };
     const reason = "The call returned before, and no test of the change expects it to fail.";
     return { ...own, kind: "regression", reason };
@@ -47,17 +49,18 @@ export async function buildFindings(
     return {
       kind,
       language: shown.probe.harness.language,
-      setup: clipped(shown.setup, 4000),
-      call: shown.call,
-      before: shown.before,
-      after: shown.after,
+      setup: clipped(redactShapes(shown.setup), 4000),
+      call: redactShapes(shown.call),
+      before: redactShapes(shown.before),
+      after: redactShapes(shown.after),
       cause: hunk ? { ...placeIn(hunk, place, context), isProved: proved !== undefined } : null,
       reason: clipped(reason, 600),
       others: about.length - 1,
     };
   });
-  const keyOf = ({ kind, cause, reason }: Finding): string =>
-    JSON.stringify([kind, cause, cause?.isProved || reason]);
+  // Without a proved cause, only failures with the same error are taken to have the same.
+  const keyOf = ({ kind, cause, reason, after }: Finding): string =>
+    JSON.stringify([kind, cause, reason, cause?.isProved || works(after) || after.split(":")[0]]);
   return [...Map.groupBy(findings, keyOf).values()].slice(0, findingsMax).flatMap((same) => {
     const others = same.reduce((sum, one) => sum + one.others + 1, -1);
     return same.slice(0, 1).map((first) => ({ ...first, others }));

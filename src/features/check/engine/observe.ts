@@ -15,8 +15,8 @@ import type { Context } from "./context.ts";
 export interface Seen extends Difference {
   readonly setup: string;
   readonly call: string;
-  /** The change's own tests make a call that fails in the same way. */
-  readonly isExpected: boolean;
+  /** The change's own tests make a call that fails in the same way; null if not known. */
+  readonly isExpected: boolean | null;
 }
 
 export interface Observed {
@@ -34,11 +34,14 @@ async function runWatched(job: ProbeJob, { head, coverage }: Context): Promise<s
 
 export async function observeVaried(recorded: string, context: Context): Promise<Observed> {
   const { base, head, compared, coverage } = context;
-  const given = { tree: coverage.tree(), recorded, syntax: context.syntax };
+  const given = { tree: coverage.tree(), recorded, syntax: context.syntax, limitMs: 15_000 };
   const { calls, probes } = await varyCalls(compared, given, (job) => runWatched(job, context));
   const seen: Seen[] = [];
   for (const probe of probes) {
     const { before, differences } = await compareProbe(probe, base, head);
+    if (!before.rows.some(({ result }) => works(result))) {
+      context.notes.push("Some varied calls seemed to differ, but could not be repeated.");
+    }
     for (const one of differences.filter((difference) => works(difference.before))) {
       const suspect = probe.suspects[before.rows.findIndex(({ input }) => input === one.label)];
       if (suspect) seen.push({ ...one, ...suspect, setup: probe.setup });
@@ -55,13 +58,12 @@ export async function observeProbe(probe: Probe, context: Context): Promise<Obse
   }
   const diff = diffOf(base.tree, changes.source);
   const seen = differences
-    .map((one) => ({
-      ...one,
-      call: one.label,
-      setup: setupFor(one.label, probe.script).join("\n"),
-    }))
+    .map((one) => {
+      const call = before.rows.find(({ input }) => input === one.label)?.call ?? one.label;
+      return { ...one, call, setup: setupFor(call, probe.script).join("\n") };
+    })
     .filter(({ setup, call, before: was }) => !callsNewCode(`${setup}\n${call}`, was, diff))
-    .map((one) => ({ ...one, isExpected: false }));
+    .map((one) => ({ ...one, isExpected: null }));
   const others = after.rows.filter(({ input }) => !seen.some(({ label }) => label === input));
   const report = [
     `${seen.length} of ${after.rows.length} rows differ.`,
@@ -70,6 +72,8 @@ export async function observeProbe(probe: Probe, context: Context): Promise<Obse
     before.ended ? "" : `Before the change, the probe stops early:\n${before.noise}`,
     after.noise && `Other output after the change:\n${after.noise}`,
   ];
-  const calls = before.rows.filter(({ result }) => !isSlip(result)).length;
+  const isRun = (result: string) => !isSlip(result) && !/command not found/u.test(result);
+  const results = before.rows.map(({ result }) => result).filter(isRun);
+  const calls = results.some(works) ? results.length : 0;
   return { calls, seen, report: report.filter(Boolean).join("\n") };
 }

@@ -1,11 +1,11 @@
-// The repository's tests in a check: which ones the change breaks, and which prove nothing about it.
+// The repository's tests in a check: those that the change breaks, and those that prove nothing.
 import type { ProbeJob } from "../../../core/language/variation.ts";
 import { withChanges, type Change, type Tree } from "../../../core/tree.ts";
 import { partFor } from "../../../core/verify/part.ts";
 import { testLimitMs } from "../../../core/verify/time-limits.ts";
 import { namesWith, shown, trialOf, type Trial } from "../../../core/verify/trial.ts";
 import { listed } from "../../../core/verify/verdict.ts";
-import { variationsOf } from "../../../engine/comparison/vary.ts";
+import { recordCalls } from "../../../engine/comparison/vary.ts";
 import type { Found } from "../../../engine/setup/check.ts";
 import { ran } from "../../../engine/verification/sandbox.ts";
 import type { Context } from "./context.ts";
@@ -32,13 +32,8 @@ export async function testChange(context: Context, found: Found): Promise<Tested
   const jobOn = (tree: Tree) => ({ tree: withChanges(tree, leftOut), command: found.job.command });
   const run = async ({ terms, tree }: Context["head"], job: ProbeJob = jobOn(tree)) =>
     trialOf(test, ran(await context.sandbox.run({ ...terms, ...job, limitMs })));
-  function runWatched() {
-    const recording = variationsOf(compared).reduce<ProbeJob>(
-      (job, { variation }) => variation.record(job, compared, context.syntax),
-      jobOn(coverage.tree()),
-    );
-    return run(head, coverage.watch(recording));
-  }
+  const runWatched = () =>
+    run(head, coverage.watch(recordCalls(jobOn(coverage.tree()), compared, context.syntax)));
 
   const before = test.part ? await run(base) : found.trial;
   let watched = await runWatched();
@@ -52,15 +47,16 @@ export async function testChange(context: Context, found: Found): Promise<Tested
   coverage.read(watched.outcome.output);
 
   const suspects = findBroken(before, after);
-  const again = suspects.length === 0 ? [] : findBroken(await run(base), await run(head));
+  // A suite that has used up its time twice is not waited for again.
+  const hangs = watched.outcome.kind === "limit" && after.outcome.kind === "limit";
+  const again =
+    suspects.length === 0 ? [] : findBroken(await run(base), hangs ? after : await run(head));
   const broken = suspects.filter((name) => again.includes(name));
   if (broken.length > 0 && after.problem) notes.push(`The tests with the change: ${after.problem}`);
-  const isNew = (name: string): boolean => !before.report.tests.has(name);
-  const failing = newFailures(before, after).filter((one) => isNew(one) && !broken.includes(one));
-  if (failing.length > 0) notes.push(`New tests fail in the sandbox: ${listed(failing)}.`);
+  if (suspects.length === 0) noteOtherLosses(before, after, context);
 
   const recorded = watched.outcome.output;
-  const added = namesWith(after.report, "passed").filter(isNew);
+  const added = namesWith(after.report, "passed").filter((name) => !before.report.tests.has(name));
   if ([added, changes.tests, changes.source].some((list) => list.length === 0)) {
     return { broken, idle: [], recorded };
   }
@@ -74,10 +70,27 @@ const newFailures = (before: Trial, after: Trial): readonly string[] =>
 
 /** A file that no longer loads fails under a new name, and its tests are missing. */
 function findBroken(before: Trial, after: Trial): readonly string[] {
-  const hasLostTests = after.report.tests.size < before.report.tests.size;
-  const named = newFailures(before, after).filter(
-    (name) => hasLostTests || before.report.tests.get(name) === "passed",
-  );
-  const failsWhole = before.problem === null && after.problem !== null;
-  return named.length === 0 && failsWhole ? [shown(after.test)] : named;
+  const failures = newFailures(before, after);
+  const named = failures.filter((name) => before.report.tests.get(name) === "passed");
+  if (named.length > 0) return named;
+  if (before.problem === null && after.problem !== null) return [shown(after.test)];
+  const isExplained = failures.length === 0 || after.counts.passed >= before.counts.passed;
+  return isExplained ? [] : lostTests(before, after);
+}
+
+const lostTests = (before: Trial, after: Trial): readonly string[] =>
+  namesWith(before.report, "passed").filter((name) => after.report.tests.get(name) !== "passed");
+
+function noteOtherLosses(before: Trial, after: Trial, { changes, notes, doubts }: Context): void {
+  const failing = newFailures(before, after);
+  // Where the base has failures too, the sandbox probably lacks what some tests need.
+  if (failing.length > 0) {
+    (before.counts.failed > 0 ? notes : doubts).push(`New tests fail: ${listed(failing)}.`);
+  }
+  if (after.counts.passed < before.counts.passed) {
+    const text = `Tests that passed no longer run: ${listed(lostTests(before, after))}.`;
+    const isDrastic =
+      changes.tests.length === 0 && after.counts.passed < 0.9 * before.counts.passed;
+    (isDrastic ? doubts : notes).push(text);
+  }
 }
