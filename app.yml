@@ -15,17 +15,17 @@ default_permissions:
   metadata: read
   # blobs, trees, commits, refs under quorum/, merges by the gate
   contents: write
-  # labels, the status comment, issues of child runs
+  # labels, the status comment, issues of child runs and of fixes
   issues: write
   # opening, describing and merging pull requests
   pull_requests: write
-  # publishing the gate's check, reading CI
+  # publishing quorum/gate and quorum/check, reading CI
   checks: write
   # CI that still reports commit statuses
   statuses: read
   # whether a workflow will start more jobs; without it, checks are read twice
   actions: read
-  # to report the gate on merge groups, where a merge queue requires it
+  # to report both checks on merge groups, where a merge queue requires them
   merge_queues: read
 default_events:
   - issues

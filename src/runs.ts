@@ -99,6 +99,7 @@ export function openRuns(frame: Frame): { readonly engine: Engine; readonly runs
         const run = ended ? null : engine.read(id);
         return { id, standing: run === null ? "over" : standingOf(run) };
       }),
+    read: (id) => engine.read(id),
     startedBy: (...all) => startedBy(ports.journal, ...all),
     words(id, about) {
       const run = engine.read(id);
@@ -150,13 +151,19 @@ function liveRun(run: Run): LiveRun[] {
   const { started, phase, retries } = run;
   const { run: id, repository, issue, base } = started;
   if (repository === null) return [];
-  const isWorking = ["briefing", "units", "closing"].includes(phase.kind);
+  const isWorking = ["briefing", "units", "closing", "checking"].includes(phase.kind);
   const isStalled = [...retries].some(
     ([key, one]) => one.lasting && /^(?:publish|dequeue)/.test(key),
   );
   const pull = completingPull(run);
   const about = { id, repository, issue: issue.number, base: base.branch, isWorking, isStalled };
-  return [{ ...about, ...(pull !== null && { completingPull: pull }) }];
+  return [
+    {
+      ...about,
+      ...(started.check && { isCheck: true }),
+      ...(pull !== null && { completingPull: pull }),
+    },
+  ];
 }
 
 function standingOf(run: Run): RunSeen["standing"] {

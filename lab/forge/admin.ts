@@ -53,6 +53,7 @@ import {
 import { makeWorkflowToken } from "./workflow-token.ts";
 import { inTurn, type World } from "./world.ts";
 import { attach } from "./attachments.ts";
+import { openForkPull, pushToFork } from "./forks.ts";
 
 interface AdminParts {
   readonly world: World;
@@ -238,6 +239,10 @@ function pullsOf(act: Act) {
         const pull = await openPull(scene, { body: null, draft: false, ...draft });
         return pull.issue.number;
       }),
+    openForkPull: (name: string, as: string, title: string, files: Files): Promise<number> =>
+      act(name, as, (scene) => openForkPull(scene, title, files)),
+    pushToFork: (name: string, as: string, number: number, files: Files): Promise<string> =>
+      act(name, as, (scene) => pushToFork(scene, pullOf(scene, number), files)),
     /** @returns the review's id. */
     review: (
       name: string,

@@ -32,7 +32,17 @@ export interface CommitOrder {
 
 /** Commits files on top of a branch. @returns the hash that it now stands at. */
 export async function commitFiles(scene: Scene, order: CommitOrder, files: Files): Promise<string> {
-  const { dir } = scene.repository;
+  const stand = await standOf(scene, order);
+  const tree = await writeFiles(scene.repository.dir, stand.parent, files);
+  return await commitTree(scene, order, { ...stand, tree });
+}
+
+/** @returns the hash of a commit's tree with these files. */
+export async function writeFiles(
+  dir: string,
+  parent: string | null,
+  files: Files,
+): Promise<string> {
   const changes: TreeChange[] = [];
   for (const [path, file] of Object.entries(files)) {
     if (file === null) changes.push({ path, mode: "100644", sha: null });
@@ -40,10 +50,9 @@ export async function commitFiles(scene: Scene, order: CommitOrder, files: Files
       changes.push({ path, mode: "100644", sha: await writeBlob(dir, file) });
     } else changes.push({ path, mode: file.mode, sha: await writeBlob(dir, file.content) });
   }
-  const { before, parent } = await standOf(scene, order);
   const tree = await writeTree(dir, parent, changes);
   if ("refused" in tree) throw unprocessable(tree.refused);
-  return await commitTree(scene, order, { before, parent, tree: tree.sha });
+  return tree.sha;
 }
 
 /** Commits a folder as it is, without what its own .gitignore leaves out. */

@@ -29,7 +29,7 @@ const openPulls = (repository: Repository): Pull[] =>
     .filter((issue) => issue.state === "open")
     .flatMap((issue) => issue.pull ?? []);
 
-/** `branch` or `owner:branch`; this forge has no forks. */
+/** `branch` or `owner:branch`; the API opens no pull request from a fork. */
 export function headBranch(repository: Repository, head: string): string | null {
   const colon = head.indexOf(":");
   if (colon < 0) return head;

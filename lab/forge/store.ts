@@ -120,6 +120,8 @@ export interface Comment {
 export interface Pull {
   readonly id: number;
   readonly issue: Issue;
+  /** The author's repository, if the head is there. */
+  readonly fork?: { readonly id: number; pushedAt: number };
   readonly headRef: string;
   headSha: string;
   baseRef: string;

@@ -160,6 +160,14 @@ export interface CheckDraft {
   readonly title: string;
   readonly summary: string;
   readonly buttons?: readonly Button[];
+  /** At most 50. A check run gets them once. */
+  readonly annotations?: readonly {
+    readonly path: string;
+    readonly line: number;
+    readonly level: "failure" | "warning" | "notice";
+    readonly title: string;
+    readonly message: string;
+  }[];
 }
 
 export interface IssueDraft {
@@ -170,7 +178,7 @@ export interface IssueDraft {
   /** No issue with this marker is older. */
   readonly since: Instant;
   /** The issue that it is made a sub-issue of, where GitHub lets it. */
-  readonly parent: number;
+  readonly parent?: number;
   /** Issues opened like this one, on which it depends. */
   readonly blockedBy?: readonly number[];
 }
@@ -250,8 +258,13 @@ export interface Repository {
   mergeState(number: number): Promise<"queued" | "blocked" | "free" | "closed">;
   /** Removes a pull request of ours from the merge queue, if it is there. */
   dequeue(number: number): Promise<void>;
-  /** Creates or rewrites the one comment with this marker. @returns its id. */
-  comment(issue: number, marker: string, body: string): Promise<number>;
+  /** Creates or rewrites the one comment with this marker. @returns its id; 0 for none. */
+  comment(
+    issue: number,
+    marker: string,
+    body: string,
+    how?: { readonly onlyRewrites: boolean },
+  ): Promise<number>;
   check(draft: CheckDraft): Promise<void>;
   /** @returns the number of the one issue of ours with this marker, opened now or before. */
   openIssue(draft: IssueDraft): Promise<number>;

@@ -39,6 +39,7 @@ import { readRecord } from "./takeover/record.ts";
 import { makeTakeovers, noTakeovers } from "./takeover/takeovers.ts";
 import { makeTurns } from "../engine/limits/serial.ts";
 import { makeWelcomes } from "./welcome/queue.ts";
+import { makePullChecks } from "./trigger/check.ts";
 
 export interface GithubEdge {
   /** For node:http: webhooks, /healthz, /readyz. */
@@ -81,7 +82,11 @@ export function githubEdge(
   const context = contextOf(outside, { runs, clock, labels }, settings.limits);
   const [{ apiUrl, relay }, { replyLimit }] = [settings, context];
   const takeovers = home ? makeTakeovers({ ...outside, home, context, log, apiUrl }) : noTakeovers;
+  const checks = makePullChecks(context, ({ repository, defaultBranch }) =>
+    takeovers.sweep({ ...repository, defaultBranch }),
+  );
   const handle = makeWebhookHandler({
+    checks,
     gates,
     excuse: takeovers.excuse,
     ownChecks: outside.repository,
@@ -118,7 +123,7 @@ export function githubEdge(
   const dispatcher = makeDispatcher({ inbox, clock, log, handle: receive });
   const arrived = (): void => dispatcher.wake();
   let state: "new" | "started" | "draining" = "new";
-  const shared = { gates, takeovers, inbox, runs, clock, log, labels, arrived, share };
+  const shared = { gates, checks, takeovers, inbox, runs, clock, log, labels, arrived, share };
   const findLost = makeSweep({ ...outside, ...shared, learn: places.learn, relay });
   const sweep = () => findLost().then(() => lifecycle.check(() => true));
   let stopSweeping = (): Promise<void> => Promise.resolve();
@@ -162,6 +167,7 @@ const contextOf = (
 ): TriggerContext => ({
   ...given,
   turns: makeTurns(),
+  api: outside.api,
   replyLimit: makeReplyLimit(given.clock, limits),
   repository: outside.repository,
   threads: (ref) => outside.repository(ref).threads,

@@ -6,6 +6,7 @@ import type { IssueSnapshot, Pace, Started, ModelTerm } from "../core/run/starte
 import type { UnitCost } from "../core/run/budget/spend.ts";
 import type { RepositoryRef, RunId } from "../core/run/names.ts";
 import type { News } from "../core/run/news.ts";
+import type { Run } from "../core/run/state.ts";
 
 /** Where something happened. Without a commit, branch or pull request, it concerns whole runs. */
 export interface Where extends News {
@@ -46,9 +47,11 @@ export interface LiveRun {
   readonly isStalled: boolean;
   /** The open pull request of its last unit, if merging that closes the issue. */
   readonly completingPull?: number;
+  /** It checks the pull request with the number `issue`. */
+  readonly isCheck?: true;
 }
 
-/** `terms`, `startedBy` and `words` read ended runs: call them through `loading`. */
+/** `terms`, `read`, `startedBy` and `words` read ended runs: call them through `loading`. */
 export interface Runs {
   /** Whether the storage has room for a new run; absent where it has no limits. */
   readonly hasRoom?: () => Promise<boolean>;
@@ -66,6 +69,7 @@ export interface Runs {
   judges(repositoryId: number, head: string, branch: string | null): boolean;
   /** Newest first. */
   runsOf(repositoryId: number, issue: number): readonly RunSeen[];
+  read(run: RunId): Run | null;
   /** When a person started runs in a repository after an instant, newest first. */
   startedBy(repositoryId: number, actorId: number, since: Instant): readonly Instant[];
   /** Rendered Markdown. */

@@ -20,7 +20,8 @@ const [counter, gauge, shared] = [row("counter"), row("gauge"), row("shared")];
 const short = row("histogram", [0.005, 0.025, 0.1, 0.25, 0.5, 1, 2.5, 10, 30]);
 const long = row("histogram", [0.1, 0.5, 1, 2.5, 5, 10, 30, 60, 120, 300, 900, 3600]);
 
-const runPhase = "briefing approval units closing review blocked stopped done failed".split(" ");
+const runPhase =
+  "briefing approval units closing review checking blocked stopped done failed".split(" ");
 const activePhase = ["child", "voting", "elected", "briefing", "blocked"];
 const role = "reading brief approval tests code script review repair amend".split(" ");
 const flag = [...redFlags.map(({ id }) => id), "check", "lint"];
@@ -117,7 +118,7 @@ export const table = {
 export function metricTable(): string {
   const rows = Object.entries<Row>(table).map(([name, { type, labels, help }]) => {
     const shown = Object.entries(labels).map(([label, values]) =>
-      values && values.length < 10 ? `\`${label}\`: ${values.join(", ")}` : `\`${label}\``,
+      values && values.length <= 10 ? `\`${label}\`: ${values.join(", ")}` : `\`${label}\``,
     );
     const word = type === "shared" ? "shared gauge" : type;
     return `| \`${name}\` | ${word} | ${shown.join("<br>")} | ${help} |`;

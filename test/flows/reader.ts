@@ -21,7 +21,11 @@ const check = z.object({
   status: z.string(),
   conclusion: z.string().nullable(),
   app: z.object({ slug: z.string() }),
-  output: z.object({ title: z.string().nullable(), summary: z.string().nullable() }),
+  output: z.object({
+    title: z.string().nullable(),
+    summary: z.string().nullable(),
+    annotations_count: z.number(),
+  }),
 });
 
 const issueShape = z.object({ title: z.string(), body: z.string().nullable(), user });

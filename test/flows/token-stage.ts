@@ -76,6 +76,7 @@ export async function tokenStage(scene: TokenScene = {}) {
     runs,
     clock,
     repository,
+    api: () => api,
     threads: () => github.threads,
     turns: makeTurns(),
     labels: defaultLabels,

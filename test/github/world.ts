@@ -150,6 +150,7 @@ export function fakeRuns(): FakeRuns {
       started
         .filter((one) => one.repository?.id === repositoryId && one.issue.number === issue)
         .map((one) => ({ id: one.run, standing: standings.get(one.run) ?? "live" })),
+    read: () => null,
     words: (run, about) => `words about the ${about} of ${run}`,
   };
 }

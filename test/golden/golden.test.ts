@@ -90,6 +90,7 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
   childSeen: true,
   childTold: true,
   childClosed: true,
+  checked: true,
   failed: true,
 };
 

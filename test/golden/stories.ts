@@ -29,6 +29,7 @@ import * as planning from "./planning.ts";
 import { commands } from "./commands.ts";
 import { contracts } from "./contracts.ts";
 import { proofs } from "./proofs.ts";
+import { regression } from "../flows/checking.ts";
 
 /** A run with the settings of its story changed, as far as it came. */
 type Story = () => Promise<Stage>;
@@ -356,6 +357,15 @@ export const stories: Readonly<Record<string, Story>> = {
     played({ terms: { conventions: { coAuthor: "ann <1+ann@example.org>", docs: true } } }),
   notes: () => played({ terms: { notes: ["`.github/quorum.YML` is not read."] } }),
   followed,
+  "pull-checked": () =>
+    played({
+      terms: { check: { head: stage().started.base.head, branch: "feature", isCommanded: true } },
+      agents: (agents) => ({ ...agents, check: async () => regression }),
+    }),
+  "fork-not-checked": () =>
+    played({
+      terms: { check: { head: stage().started.base.head, branch: null, refusal: "a fork" } },
+    }),
   contracts,
   proofs: () => played(proofs),
   "generated-files": () => played(commands),

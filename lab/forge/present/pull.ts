@@ -51,7 +51,12 @@ export function presentPullShort(world: World, repository: Repository, pull: Pul
     assignees: [],
     requested_reviewers: [],
     requested_teams: [],
-    head: side(world, repository, pull.headRef, pull.headSha),
+    head: side(
+      world,
+      pull.fork ? { ...repository, ...pull.fork, owner: issue.author.user } : repository,
+      pull.headRef,
+      pull.headSha,
+    ),
     base: side(world, repository, pull.baseRef, pull.baseSha),
     _links: links,
     author_association: associationOf(repository, issue.author),

@@ -39,6 +39,7 @@ function listed(request: Seen): Pull[] {
     .filter((one) => state === "all" || one.issue.state === state)
     .filter((one) => head === null || one.headRef === branch)
     .filter((one) => base === null || one.baseRef === base);
+  if (query.get("sort") === "updated") all.sort((a, b) => a.issue.updatedAt - b.issue.updatedAt);
   return query.get("direction") === "asc" ? all : all.reverse();
 }
 

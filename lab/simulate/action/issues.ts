@@ -74,6 +74,7 @@ export function openIssues({ time, weather }: Scene): Issues {
     });
   const routes: Routes = {
     "/issues/comments": ({ page }) => pageOf(listed(commands), page).map(({ shown }) => shown),
+    "/pulls": () => [],
     "/pulls/comments": () => [],
     "/issues/events": ({ page }) => pageOf(events(), page),
     "/issues/{issue_number}": (asked) => issueAt(Number(asked["issue_number"])),

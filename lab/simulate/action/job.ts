@@ -124,6 +124,8 @@ function connector(own: Own, { name, payload }: Trigger): JobParts["connect"] {
           isWrite ? lease.fence(() => machine.receive(write(request))) : machine.receive(request()),
       }),
     ),
+    place,
+    api: () => own.issues.client(machine.read).api,
     threads: () => simulatedThreads(own, (add) => lease.fence(() => machine.receive(write(add)))),
     feed: makeFeed({
       ...own.issues.client(machine.read),

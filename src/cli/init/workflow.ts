@@ -1,5 +1,5 @@
 // The workflow file that runs Quorum as a GitHub Action, as a pure function of its options.
-import { defaultLabels, type Labels } from "../../github/webhook/outcome.ts";
+import { checkLabel, defaultLabels, type Labels } from "../../github/webhook/outcome.ts";
 
 export const workflowPath = ".github/workflows/quorum.yml";
 
@@ -48,12 +48,12 @@ export function renderWorkflow(options: WorkflowOptions): string {
   const lines = [
     "name: Quorum",
     "on:",
-    ...indented(2, [...triggers(usesApp), ...(hasOtherCi ? otherCiTriggers : [])]),
+    ...indented(2, [...triggers, ...(hasOtherCi ? otherCiTriggers : [])]),
     `permissions: { ${(usesApp ? journalPermissions : allPermissions).join(", ")} }`,
     "jobs:",
     "  quorum:",
     "    if: >-",
-    ...indented(6, conditions(labels, hasOtherCi).join(" ||\n").split("\n")),
+    ...indented(6, conditions(labels, hasOtherCi, usesApp).join(" ||\n").split("\n")),
     "    runs-on: ubuntu-24.04",
     "    concurrency: quorum",
     "    steps:",
@@ -69,15 +69,15 @@ export function renderWorkflow(options: WorkflowOptions): string {
  * With the workflow's token, GitHub holds the runs for the first three. So the approval that starts
  * CI also starts a job, however late it comes, and no runner waits for it.
  */
-const pullTypes = "opened, reopened, synchronize, closed";
+const pullTypes = "opened, reopened, synchronize, closed, labeled, ready_for_review";
 
-const triggers = (usesApp: boolean): readonly string[] => [
+const triggers = [
   "issues: { types: [labeled, unlabeled, closed, deleted, transferred] }",
   "issue_comment: { types: [created] }",
   // These two run the file of the pull request's merge commit. Agents cannot change that file, and
   // a fork's gets no secrets. A job refuses a checkout step that would take that commit.
   // `pull_request_target` would avoid this, but GitHub fails its runs in public repositories.
-  `pull_request: { types: [${usesApp ? "closed" : pullTypes}] }`,
+  `pull_request: { types: [${pullTypes}] }`,
   "pull_request_review: { types: [submitted] }",
   'workflow_run: { workflows: ["**"], types: [completed], branches: ["quorum/**"] }',
   "repository_dispatch: { types: [quorum] }",
@@ -99,15 +99,28 @@ const allPermissions = [
 ];
 
 /** Any of these starts a runner. They only save minutes: the job checks each event itself. */
-function conditions(labels: Labels, hasOtherCi: boolean): readonly string[] {
+function conditions(labels: Labels, hasOtherCi: boolean, usesApp: boolean): readonly string[] {
   const names = [labels.plan, labels.auto].map((name) => `'${name.replaceAll("'", "''")}'`);
-  const labelled = names.map((name) => `github.event.label.name == ${name}`).join(" || ");
+  const isOurs = names.map((name) => `github.event.label.name == ${name}`).join(" || ");
+  const labelled = `github.event.issue && (${isOurs})`;
+  const isOwnPull = "startsWith(github.event.pull_request.head.ref, 'quorum/')";
+  const ofPulls = [
+    // The jobs of forks and of Dependabot get no secrets.
+    "github.event.pull_request",
+    "github.event.pull_request.head.repo.id == github.event.repository.id",
+    "github.event.sender.login != 'dependabot[bot]'",
+    `(!github.event.label || github.event.label.name == '${checkLabel}')`,
+    `(${isOwnPull} || !github.event.review && github.event.action != 'closed')`,
+    "github.event.review.user.type != 'Bot'",
+    // An App's own pushes and pull requests are no news to the job that made them.
+    ...(usesApp
+      ? [`(!${isOwnPull} || github.event.sender.type != 'Bot' || github.event.action == 'closed')`]
+      : []),
+  ];
   return [
     // Also for an issue without our labels that was closed: `/quorum run` needs none.
     ...(hasOtherCi ? [...otherCiConditions, labelled] : [`${unfiltered} || ${labelled}`]),
-    "startsWith(github.event.pull_request.head.ref, 'quorum/') && " +
-      "github.event.pull_request.head.repo.id == github.event.repository.id && " +
-      "github.event.review.user.type != 'Bot'",
+    ofPulls.join(" && "),
     // A command may be on any line. The last is for typos. All ignore letter case.
     "(contains(BODY, '/quorum') || contains(BODY, '@quorum') || startsWith(BODY, '/q'))".replaceAll(
       "BODY",

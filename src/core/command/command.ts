@@ -9,6 +9,9 @@ export type Effect =
   | { readonly kind: "tell"; readonly event: CommandEvent }
   /** `isConfirmed`: also if the issue has an open pull request. */
   | { readonly kind: "start"; readonly mode: "plan" | "auto"; readonly isConfirmed?: true }
+  | { readonly kind: "check" }
+  /** `nth` counts the findings of a check from 1; null for all that need a fix. */
+  | { readonly kind: "fixFindings"; readonly nth: number | null }
   | { readonly kind: "ping" }
   | { readonly kind: "config" }
   | { readonly kind: "report"; readonly about: "status" | "why" }

@@ -57,13 +57,21 @@ export const commands: readonly Command[] = [
     },
   },
   {
-    verb: "fix",
-    usage: "fix <what to change>",
+    verb: "check",
+    usage: "check",
     needs: "write",
-    help: "Asks for a change to an open pull request of the run. The text can span several lines.",
+    help: "Runs a pull request beside its base, and reports what changes for callers.",
+    effect: (args) => noArguments(args, { kind: "check" }),
+  },
+  {
+    verb: "fix",
+    usage: "fix [finding number|what to change]",
+    needs: "write",
+    help: "Fixes a check's findings. With one or more lines of text, changes a run's pull request.",
     multiline: true,
     effect(args, sent) {
-      if (args === "") return misused("it needs the change that you want, in your own words");
+      const [all, nth] = /^(?:#?(\d{1,3})\.?)?$/.exec(args) ?? [];
+      if (all !== undefined) return { kind: "fixFindings", nth: nth ? Number(nth) : null };
       const problem = answerProblem(args);
       return problem ? misused(problem) : tell({ kind: "fixRequested", ...sent, text: args });
     },

@@ -39,6 +39,12 @@ const required = z.union(
   { error: "must be the name of a check, or a mapping with `name` and `app`" },
 );
 
+/** The gate does not see Quorum's own checks, so it would wait in vain. */
+const requiredOfCi = required.refine(
+  ({ name }) => name !== "quorum/check",
+  "`quorum/check` is not CI: require it in a branch rule instead",
+);
+
 const optional = (min: number, max: number) => z.number().int().min(min).max(max).optional();
 
 /** Settings of earlier versions: they are accepted and do nothing. */
@@ -214,13 +220,19 @@ export const schema = z.strictObject({
     .optional(),
   checks: z
     .strictObject({
-      required: z.array(required).max(50).default([]),
+      required: z.array(requiredOfCi).max(50).default([]),
       /** How often failed jobs are run again on one commit, where that is permitted. Absent: 1. */
       reruns: z.int().min(0).max(3).optional(),
     })
     .prefault({}),
-  /** When the base branch is merged into a final pull request; absent: `always`. */
-  pulls: z.strictObject({ update: z.enum(["always", "needed", "never"]).optional() }).optional(),
+  pulls: z
+    .strictObject({
+      /** When the base branch is merged into a final pull request; absent: `always`. */
+      update: z.enum(["always", "needed", "never"]).optional(),
+      /** Whether every pull request that is not a draft gets `quorum/check`. */
+      check: z.boolean().optional(),
+    })
+    .optional(),
   merge: z
     .strictObject({ into: z.enum(["line", "base"]).default("line"), approvals: optional(0, 10) })
     .prefault({}),

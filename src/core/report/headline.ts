@@ -64,6 +64,8 @@ function stateOf(run: Run): Pick<Headline, "state" | "doing"> {
   switch (phase.kind) {
     case "briefing":
       return { state: "working", doing: readingProgress(run) ?? briefing(run) };
+    case "checking":
+      return { state: "working", doing: "comparing the pull request with its merge base" };
     case "approval":
       return { state: "waiting for approval", doing: "the brief is ready" };
     case "units": {
@@ -118,6 +120,7 @@ function closing(run: Run): string {
 }
 
 function done(run: Run): string {
+  if (run.started.check) return `the check has ended: ${run.checked?.verdict ?? "cancelled"}`;
   if (run.noChange?.kind === "answer") return "the issue is answered; it asks for no change";
   if (run.noChange) return "the code already does what the issue asks, so nothing was changed";
   if (run.final?.merged) return `pull request #${run.final.pull} is merged`;
@@ -143,6 +146,7 @@ function doneAsks(run: Run): readonly Ask[] {
 /** What only people can do, the run's own need first. */
 export function asks(run: Run): readonly Ask[] {
   const { phase } = run;
+  const start = run.started.check ? "`/quorum check`" : "`/quorum run`";
   const forPull = haltAsk(run);
   if (forPull !== null) return [{ ask: forPull }];
   switch (phase.kind) {
@@ -165,13 +169,14 @@ export function asks(run: Run): readonly Ask[] {
       return [{ ask: settingAsk(run, phase.cause) ?? ask }];
     }
     case "stopped": {
-      const ask = "Comment `/quorum retry` to resume, or `/quorum run` to start a new run.";
+      const ask = `Comment \`/quorum retry\` to resume, or ${start} to start a new run.`;
       return [{ ask }];
     }
     case "failed":
-      return [{ ask: "Comment `/quorum run` to start a new run." }];
+      return [{ ask: `Comment ${start} to start a new run.` }];
     case "done":
       return doneAsks(run);
+    case "checking":
     case "briefing":
       return [];
     case "closing": {

@@ -25,6 +25,10 @@ import { prose } from "./prose.ts";
 /** The reply to a command that does not apply to the run; null if it applies. */
 export function refusalOf(run: Run, event: CommandEvent): string | null {
   if (event.kind === "commandRefused") return event.reply;
+  if (run.started.check) {
+    const applies = !isOver(run) && ["stopped", "retried", "budgetRaised"].includes(event.kind);
+    if (!applies) return onlyChecked;
+  }
   const unseen = unseenProblem(run, event);
   if (unseen !== null) return unseen;
   if (event.kind === "planEdited") return editProblem(run, event);
@@ -50,6 +54,10 @@ export function refusalOf(run: Run, event: CommandEvent): string | null {
   const problem = isOver(run) ? "the run is over" : raiseProblem(run, event);
   return problem === null ? null : `Nothing was done: ${problem}.`;
 }
+
+const onlyChecked =
+  "Nothing was done: Quorum only checks this pull request. `/quorum check` checks it again, and " +
+  "`/quorum fix`, alone or with a number, fixes what was found.";
 
 function editProblem(run: Run, event: EventOf<"planEdited">): string | null {
   if (run.phase.kind !== "approval") {

@@ -127,6 +127,7 @@ const doing: Readonly<Record<ActionKind, string>> = {
   pollFinal: "The next status check of the pull request",
   verifyFinal: "Verifying the pull request in the sandbox",
   reopenFinal: "Reopening the pull request",
+  checkPull: "Checking the pull request",
   closePulls: "Closing the pull requests",
   deleteBranches: "Deleting the merged branches",
   openChild: "Opening the issue of a child run",

@@ -18,7 +18,7 @@ interface Row<K extends ActionKind> {
   readonly access: "compute" | "read" | "poll" | "write";
   /** The journal is flushed first, so that no effect outlives its cause in a crash. */
   readonly flush?: true;
-  /** The file in src/engine/actions that exports a function with the action's name. */
+  /** The feature, or file in src/engine/actions, that has a function with the action's name. */
   readonly by: string;
   /** What that function may return. Errors and costs are recorded separately. */
   readonly events: readonly Event["kind"][];
@@ -56,6 +56,13 @@ const table = {
     access: "compute",
     by: "verification",
     events: ["rehearsed"],
+  },
+  /** Compares the head of a pull request with its merge base. */
+  checkPull: {
+    key: () => "checkPull",
+    access: "compute",
+    by: "check",
+    events: ["rehearsed", "checked"],
   },
   /** Writes the files that a unit gets from Quorum: manifests with its approved packages. */
   prepareFiles: {
@@ -223,7 +230,7 @@ const table = {
     by: "leftovers",
     events: ["branchesDeleted"],
   },
-  /** Creates or updates the status comment. */
+  /** Creates or updates the status comment, or a pull request's check run and comment. */
   publish: {
     key: () => "publish",
     access: "write",

@@ -14,6 +14,7 @@ interface Arguments {
   loadSpec: unknown;
   learnRisk: unknown;
   testBase: unknown;
+  checkPull: unknown;
   prepareFiles: Attempt & { onto: Sha };
   verify: Attempt & { onto: Sha };
   measure: Attempt & { onto: Sha };

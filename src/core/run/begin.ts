@@ -31,7 +31,7 @@ export function begin(started: Started): Run {
   const empty: Run = {
     started,
     rule,
-    phase: { kind: "briefing" },
+    phase: { kind: started.check ? "checking" : "briefing" },
     requirements: started.parent?.requirements ?? [],
     briefing: { attempt: 1, election: emptyElection, notes: [] },
     ...(started.parent?.spec && { spec: started.parent.spec }),
@@ -53,7 +53,7 @@ export function begin(started: Started): Run {
       lost: false,
       foreign: [],
     },
-    baseTests: sandboxes(started) ? "due" : "passed",
+    baseTests: sandboxes(started) && !started.check ? "due" : "passed",
     branchCi: null,
     branchMeasured: null,
     final: null,
@@ -67,7 +67,9 @@ export function begin(started: Started): Run {
     redChecks: [],
     at: started.at,
   };
-  const blocked = unverifiable(started) ?? issueRefusal(started.issue);
+  const blocked = started.check
+    ? started.check.refusal
+    : (unverifiable(started) ?? issueRefusal(started.issue));
   return blocked ? { ...empty, phase: { kind: "failed", because: blocked } } : empty;
 }
 

@@ -21,6 +21,7 @@ import type { RiskLearned } from "../risk/model.ts";
 import type { SpecLoaded } from "../spec/section.ts";
 import type { IssueEdited, PlanEdit } from "./planning/event.ts";
 import type { ContractEdit } from "./contracts/event.ts";
+import type { CheckResult } from "../../features/check/model.ts";
 
 /** Who sent a command, and when. */
 export interface Sent {
@@ -244,6 +245,8 @@ export type Event =
   | RemarkEvent
   | DeferralEvent
   | FilesPrepared
+  /** The check of a pull request has ended; without a result if that is no longer wanted. */
+  | { readonly kind: "checked"; readonly at: Instant; readonly result: CheckResult | null }
   | { readonly kind: "failed"; readonly at: Instant; readonly because: string };
 
 export type EventOf<K extends Event["kind"]> = Extract<Event, { readonly kind: K }>;

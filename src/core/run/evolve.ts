@@ -45,6 +45,7 @@ import { specLoaded } from "./spec/progress.ts";
 import { issueEdited } from "./planning/anew.ts";
 import { withBriefTime } from "./planning/seen.ts";
 import { withChildContracts } from "./contracts/edits.ts";
+import { recordResult } from "./check.ts";
 
 /**
  * The run after the event. The first event of a run is `started`; a second `started` is ignored.
@@ -93,8 +94,6 @@ function step(run: Run, event: Event): Run {
       return { ...run, risk: event.risk };
     case "rehearsed":
       return baseTested(run, event);
-    case "filesPrepared":
-      return filesPrepared(run, event);
     case "observed":
       return observed(run, event);
     case "upgraded":
@@ -123,14 +122,16 @@ function step(run: Run, event: Event): Run {
       return markPullsClosed(run, event);
     case "branchesDeleted":
       return { ...run, branchesDeleted: true };
+    case "checked":
+      return recordResult(run, event.result);
     case "failed":
       return revised({ ...run, phase: { kind: "failed", because: event.because } });
     default:
-      return afterElection(run, event);
+      return aboutUnit(run, event);
   }
 }
 
-function afterElection(run: Run, event: EventOf<AfterElection>): Run {
+function aboutUnit(run: Run, event: EventOf<AboutUnit>): Run {
   switch (event.kind) {
     case "verified":
       return withUnitRevised(run, event.unit, (s, c) => verified(s, event, c));
@@ -150,6 +151,8 @@ function afterElection(run: Run, event: EventOf<AfterElection>): Run {
       return mergedUnit(run, event);
     case "gatePosted":
       return gatePosted(run, event);
+    case "filesPrepared":
+      return filesPrepared(run, event);
     case "jobsRerun":
       return jobsRerun(run, event);
     case "mergeDeferred":
@@ -160,7 +163,7 @@ function afterElection(run: Run, event: EventOf<AfterElection>): Run {
   }
 }
 
-type AfterElection =
+type AboutUnit =
   | "verified"
   | "measured"
   | "pushed"
@@ -170,6 +173,7 @@ type AfterElection =
   | "looked"
   | "merged"
   | "gatePosted"
+  | "filesPrepared"
   | "jobsRerun"
   | "mergeDeferred"
   | "mergeResumed";

@@ -65,6 +65,9 @@ export const statusMarker = (id: RunId): string => `<!-- quorum:status ${id} -->
 
 export const gateName = "quorum/gate";
 
+/** The check run that says what a pull request changes for callers. */
+export const checkName = "quorum/check";
+
 /** The external id of the gate's check run on one head. */
 export const gateCheckId = (id: RunId, unit: string, head: Sha): string =>
   `${id}:${unit}:${head.slice(0, 12)}`;

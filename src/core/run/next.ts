@@ -19,6 +19,7 @@ import { haltedGate } from "./unit/buttons.ts";
 import { briefActions, unitActions } from "./unit/next.ts";
 import { ciRouteOf } from "./unit/plan.ts";
 import { mustLoadSpec, readingActions } from "./spec/progress.ts";
+import { checkActions } from "./check.ts";
 
 /** A part of the run whose actions can be asked for alone: the run itself, or one unit. */
 export type Place = "run" | number;
@@ -40,6 +41,7 @@ export function dueIn(run: Run, place: Place): readonly Due[] {
 }
 
 function runActions(run: Run): Timed[] {
+  if (run.started.check) return checkActions(run);
   const list: Timed[] = [];
   const { phase, started } = run;
   const live = phase.kind === "units" || phase.kind === "closing";

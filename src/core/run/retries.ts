@@ -36,6 +36,8 @@ export function actionFailed(run: Run, event: EventOf<"faltered">): Run {
   if (lasting) return blocked(after, because, budget);
   // A pull request may wait for weeks, and outlasts an outage without a person.
   if (event.key === "pollFinal") return after;
+  // A check has no other progress to show, and may have to wait for tomorrow's budget.
+  if (event.key === "checkPull" && times === 1) return revised(after);
   if (times < retriesMax) return times === 1 ? after : revised(after);
   return blocked(after, `gave up after ${times} tries: ${because}`, budget);
 }
@@ -71,6 +73,8 @@ function settles(event: Event): (key: string) => boolean {
       return (key) => key === "loadSpec";
     case "rehearsed":
       return (key) => key === "rehearse";
+    case "checked":
+      return (key) => key === "checkPull";
     case "measured":
       return (key) => key === keyOf({ ...event, kind: "measure" });
     case "lineMeasured":

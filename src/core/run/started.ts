@@ -46,6 +46,17 @@ export interface Pace {
   readonly publishMs: number;
 }
 
+/** The commit of a pull request that a run checks. */
+export interface CheckedPull {
+  readonly head: Sha;
+  /** Null if it comes from a fork. */
+  readonly branch: string | null;
+  /** A command asked for it, which also holds for later commits. */
+  readonly isCommanded?: true;
+  /** Why the commit may not be checked. The run only says so. */
+  readonly refusal?: string;
+}
+
 export interface Started {
   readonly kind: "started";
   /** The format of the run's journal. */
@@ -55,6 +66,8 @@ export interface Started {
   /** Null for a run that publishes nothing: it only votes. */
   readonly repository: RepositoryRef | null;
   readonly issue: IssueSnapshot;
+  /** Present if the run changes nothing, and checks the pull request that `issue` describes. */
+  readonly check?: CheckedPull;
   /** What the issue refers to; a child run has that of the top issue. Absent for nothing. */
   readonly material?: Material;
   readonly by: Actor;

@@ -23,6 +23,7 @@ import type { Setup } from "../verify/setup.ts";
 import type { Findings } from "../verify/trial.ts";
 import type { Specification } from "../spec/section.ts";
 import type { Planning } from "./planning/event.ts";
+import type { CheckResult } from "../../features/check/model.ts";
 
 /**
  * What a run waits for.
@@ -31,6 +32,7 @@ import type { Planning } from "./planning/event.ts";
  * - units: elections, verification, CI and merges
  * - closing: the final pull request
  * - review: its merge; meanwhile it is kept up to date
+ * - checking: the comparison of a pull request, in a run that does nothing else
  * - blocked: the answer to its question, or `/quorum retry`
  * - stopped: `/quorum retry`
  */
@@ -40,6 +42,7 @@ export type Phase =
   | { readonly kind: "units" }
   | { readonly kind: "closing" }
   | { readonly kind: "review" }
+  | { readonly kind: "checking" }
   | { readonly kind: "done" }
   | {
       readonly kind: "blocked";
@@ -180,6 +183,8 @@ export interface Run {
     readonly merged?: true;
   } | null;
   readonly branchesDeleted?: true;
+  /** What the check of a pull request found; null if it was cancelled. */
+  readonly checked?: CheckResult | null;
   readonly review?: Review;
   readonly watch?: Watch;
   readonly problem?: Problem;

@@ -21,12 +21,19 @@ export function replacesModels({ loaded, ports, agents, spending }: ActionContex
   return names !== null;
 }
 
-/** `blind` collects the models that took no images. */
-export function openCalls(action: ActionOf<"sample" | "testBase">, context: ActionContext) {
+/**
+ * `blind` collects the models that took no images.
+ * @param conversation its name, such as "ballot 2", where the action has several.
+ */
+export function openCalls(
+  action: ActionOf<"sample" | "testBase" | "checkPull">,
+  context: ActionContext,
+  conversation = "",
+) {
   const { loaded, ports, agents, spending, signal } = context;
   const unit = action.kind === "sample" ? action.unit : null;
   const key = keyOf(action);
-  const drawn = drawFor(loaded.run, action, agents.models);
+  const drawn = drawFor(loaded.run, action, agents.models, conversation);
   const name = agents.models[drawn.how.model];
   const blind = new Set<string>();
   const paidCall: Call = async (prompt) => {
@@ -53,8 +60,8 @@ export function openCalls(action: ActionOf<"sample" | "testBase">, context: Acti
     model: drawn.model,
     blind,
     windowTokens: ports.model.windowTokens?.(drawn.how) ?? null,
-    saved: loaded.conversations.of(key),
-    onStep(step: string): void {
+    saved: loaded.conversations.of(conversation ? `${key}/${conversation}` : key),
+    onStep: (step: string): void => {
       if (loaded.steps.has(action)) loaded.steps.set(action, step);
     },
   };

@@ -14,6 +14,7 @@ import type { Ports, Repository } from "../ports.ts";
 import type { Setups } from "../setup/known.ts";
 import type { Trees } from "../tree/trees.ts";
 import type { ActionSandbox } from "../verification/sandbox.ts";
+import type { Checker } from "../../features/check/engine/checker.ts";
 
 /** Performs an action once. Throws OutsideError or Aborted; the run's state decides on retries. */
 export type Performer<K extends ActionKind> = (
@@ -42,7 +43,7 @@ export interface ActionContext extends TreeContext {
   /** Holds the current state, which changes while the action runs. */
   readonly loaded: LoadedRun;
   readonly ports: Ports;
-  readonly agents: Agents;
+  readonly agents: Agents & Checker;
   readonly images: Images;
   readonly setups: Setups;
   readonly sandbox: ActionSandbox;

@@ -31,6 +31,7 @@ import * as specification from "./specification.ts";
 import * as takeover from "./takeover.ts";
 import * as upgrade from "./upgrade.ts";
 import * as verification from "./verification.ts";
+import { checkPull } from "../../features/check/engine/pull.ts";
 
 /** The functions that the table expects of one file. */
 type Exports<File> = {
@@ -38,6 +39,7 @@ type Exports<File> = {
 };
 
 const performers: { [K in ActionKind]: Performer<K> } = {
+  ...({ checkPull } satisfies Exports<"check">),
   ...(children satisfies Exports<"children">),
   ...(election satisfies Exports<"election">),
   ...(leftovers satisfies Exports<"leftovers">),

@@ -10,10 +10,11 @@ import { draftsInto } from "../../core/run/unit/drafts.ts";
 import type { Tree } from "../../core/tree.ts";
 import { changesBetween } from "../tree/trees.ts";
 import { pollCi } from "./ci.ts";
-import type { GitHubContext, Outcome, TreeContext } from "./context.ts";
+import type { ActionContext, GitHubContext, Outcome, TreeContext } from "./context.ts";
 import { branchElsewhere, lookTwice, missingBranch } from "./outside-changes.ts";
 import { OutsideError } from "../ports.ts";
 import { notify } from "./notices.ts";
+import { publishCheck } from "../../features/check/engine/pull.ts";
 
 export async function openBranch(
   action: ActionOf<"openBranch">,
@@ -128,9 +129,13 @@ async function closeMerged(action: ActionOf<"openFinal">, { run, github }: GitHu
 
 export async function publish(
   { revision }: ActionOf<"publish">,
-  context: GitHubContext,
+  context: ActionContext,
 ): Outcome<"publish"> {
   const { run, github, now } = context;
+  if (run.started.check) {
+    const comment = await publishCheck(context);
+    return [{ kind: "published", at: now(), revision, comment }];
+  }
   const { issue, run: id } = run.started;
   const comment = await github.comment(issue.number, statusMarker(id), statusComment(run));
   return [{ kind: "published", at: now(), revision, comment, ...(await notify(context, comment)) }];

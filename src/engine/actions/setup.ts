@@ -11,7 +11,7 @@ import type { ActionContext } from "./context.ts";
 
 /** Nothing for a child run, which has its parent's recipe. */
 export function setupMeansOf(
-  action: ActionOf<"testBase">,
+  action: ActionOf<"testBase" | "checkPull">,
   context: ActionContext,
 ): SetupMeans | undefined {
   const { run, loaded, ports, setups, signal } = context;

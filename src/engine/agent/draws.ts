@@ -48,15 +48,18 @@ export interface Drawn {
  * The model of the role or the number, or the next one that works: when this sample failed twice,
  * when a person has to act before the model can be used, or when it is not configured any more.
  * @param names the configured models, with at least one of the run's.
+ * @param conversation its name, where the action has several. Numbered ones take turns in models.
  */
 export function drawFor(
   run: Run,
-  action: ActionOf<"sample" | "testBase">,
+  action: ActionOf<"sample" | "testBase" | "checkPull">,
   names: readonly string[],
+  conversation = "",
 ): Drawn {
   const { started } = run;
-  // The setup agent works alone and explores, like the author of the first brief.
-  const { role, n } = action.kind === "sample" ? action.task : ({ role: "brief", n: 0 } as const);
+  const nth = Number(/\d+$/.exec(conversation)?.[0] ?? 0);
+  // The agents of a setup or a check explore, like the author of the first brief.
+  const { role, n } = action.kind === "sample" ? action.task : ({ role: "brief", n: nth } as const);
   const key = keyOf(action);
   const own = modelForRole(started, role) ?? modelOf(started, n);
   const model = workingModel(run, key, own, names);
@@ -64,7 +67,7 @@ export function drawFor(
     model: names.indexOf(started.models[model]?.name ?? ""),
     variant: variantOf(started, n) % variants,
     temperature: temperatureOf(variantOf(started, n), roundOf(started, n)),
-    seed: seedOf(`${started.seed}/${key}`),
+    seed: seedOf(`${started.seed}/${key}${conversation}`),
     effort: efforts[role],
   };
   return { how, model };

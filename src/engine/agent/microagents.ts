@@ -31,6 +31,8 @@ import { shortened } from "./short.ts";
 import { testsJob } from "./tests.ts";
 import { readingJob } from "./reading.ts";
 import { measureStrength } from "../contract/strength.ts";
+import { checkChange } from "../../features/check/engine/check.ts";
+import type { Checker } from "../../features/check/engine/checker.ts";
 
 /**
  * @param turns when others have theirs while code is read.
@@ -41,7 +43,7 @@ export function openAgents(
   turns: Turns,
   models: readonly string[],
   indexes: Indexes = openIndexes(syntax, turns),
-): Agents {
+): Agents & Checker {
   const read: Context["read"] = async (tree, make) => {
     const index = await indexes.of(tree);
     const isTest = (path: string): boolean => isTestPath(path, tree);
@@ -57,6 +59,7 @@ export function openAgents(
       const changed = changesBetween(base, tree).map(({ path }) => path);
       return affectedTests(await indexes.of(base), tree, changed);
     },
+    check: (change, means) => checkChange(change, { ...means, syntax }),
     flag: flagManual(syntax),
     strength: (sandbox, tree, contract) => measureStrength(sandbox, syntax, tree, contract),
     async sample(action, place, call) {

@@ -51,11 +51,13 @@ export async function readOutcomes(
   pause: Pause = () => Promise.resolve(),
 ): Promise<Outcomes> {
   const runs: RunRecord[] = [];
+  let damaged = 0;
   for (const read of journals.slice(0, runsMax)) {
     await pause();
-    runs.push(...(await recorded(read)));
+    const records = await recorded(read);
+    if (records === null) damaged += 1;
+    else runs.push(...records);
   }
-  const damaged = Math.min(runsMax, journals.length) - runs.length;
   const gaps = [
     ...(journals.length > runsMax ? [`Only the newest ${runsMax} runs were read.`] : []),
     ...(damaged > 0 ? [`${many(damaged, "run")} cannot be read; \`quorum replay\` says why.`] : []),
@@ -79,15 +81,18 @@ export async function readOutcomes(
   return { ...outcomesOf(runs, outcomes, now), gaps };
 }
 
-/** Anybody who can push can write the Action's journal, so any run may be damaged. */
-async function recorded(read: RunReader): Promise<readonly RunRecord[]> {
+/** Anybody who can push can write the Action's journal, so any run may be damaged: null. */
+async function recorded(read: RunReader): Promise<readonly RunRecord[] | null> {
   try {
-    const record = recordOf(await read());
-    return record ? [record] : [];
+    const events = await read();
+    // The check of a pull request has no unit, and its cost is no unit's.
+    if (events[0]?.kind === "started" && events[0].check) return [];
+    const record = recordOf(events);
+    return record && [record];
   } catch (error) {
     const isStore = error instanceof OutsideError && !(error.cause instanceof SyntaxError);
     if (isStore && !error.lasting) throw error;
-    return [];
+    return null;
   }
 }
 

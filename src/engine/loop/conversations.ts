@@ -81,6 +81,8 @@ export function openConversations(store: ConversationStore, id: RunId, log: Log)
       if (event.kind === "answered" && known.size > 0) remove(sampleKey(event, event.sample));
     },
     removeObsolete(run, inFlight) {
+      // The conversations of a check all belong to one action, and go when the run ends.
+      if (run.started.check) return;
       const idle = [...known.keys()].filter((key) => !inFlight.has(key) && !isPaused(run, key));
       if (idle.length === 0) return;
       const due = new Set(allDue(run).map(({ key }) => key));

@@ -55,6 +55,7 @@ function readSetup(journal: Pick<Journal, "read">, run: RunId): Setup | null | u
         if (event.kind === "started" && event.imported) return null;
         if (event.kind === "started" && event.parent) return parseSetup(event.inheritedSetup);
         if (event.kind === "rehearsed") return parseSetup(event.setup);
+        if (event.kind === "checked") return null;
       }
     }
     return undefined;

@@ -79,6 +79,7 @@ const checkRun = z.object({
       title: z.string().nullish(),
       summary: z.string().nullish(),
       text: z.string().nullish(),
+      annotations_count: z.number().optional(),
     })
     .nullish(),
 });

@@ -12,7 +12,7 @@ import type { Clock, Repository } from "../../engine/ports.ts";
 export async function sayPaused(engine: Engine, github: Repository, clock: Clock): Promise<void> {
   for (const run of engine.live()) {
     const { published, started } = run;
-    if (published === null || !isInterrupted(run, clock.now())) continue;
+    if (published === null || started.check || !isInterrupted(run, clock.now())) continue;
     const { comment } = published;
     await engine.tell(started.run, { kind: "published", at: published.at, revision: 0, comment });
     await github.comment(started.issue.number, statusMarker(started.run), pausedComment(run));

@@ -130,6 +130,8 @@ function connectionOver(api: Api, about: About): Omit<Connection, "feed" | "crea
   const asApp = { locate: () => Promise.resolve(installed) };
   return {
     repository,
+    place,
+    api: () => api,
     threads: () => repository.threads,
     permission: (_: RepositoryRef, actor) => permissionOf(api, actor),
     discussion: (_, issue, until) => discussionOf(api, issue, until),

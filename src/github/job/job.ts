@@ -16,7 +16,7 @@ import type { Runs } from "../runs.ts";
 import { makeReplyLimit } from "../trigger/reply-limit.ts";
 import type { TriggerContext } from "../trigger/start.ts";
 import { wait } from "../waiting.ts";
-import type { Labels } from "../webhook/outcome.ts";
+import type { Labels, Place } from "../webhook/outcome.ts";
 import { makeTurns } from "../../engine/limits/serial.ts";
 import { isCiRunning } from "./approved-ci.ts";
 import { sayPaused } from "./cancelled.ts";
@@ -24,13 +24,22 @@ import type { Feed } from "./feed.ts";
 import { openRequests, type Requests } from "./requests.ts";
 import { retrying } from "./retry.ts";
 import { openSession, type Session, type SessionParts } from "./session.ts";
+import { makePullChecks } from "../trigger/check.ts";
 
 /** The job's repository on GitHub. */
 export interface Connection extends Pick<
   TriggerContext,
-  "threads" | "permission" | "discussion" | "recentChecks" | "issue" | "branches" | "labeller"
+  | "api"
+  | "threads"
+  | "permission"
+  | "discussion"
+  | "recentChecks"
+  | "issue"
+  | "branches"
+  | "labeller"
 > {
   readonly repository: Repository;
+  readonly place: Place;
   readonly feed: Feed;
   /** Tells runs whose base branch was renamed. Never throws. */
   followRename(runs: Runs): Promise<void>;
@@ -152,7 +161,23 @@ function assemble(parts: JobParts, session: Session) {
     load,
     isOver: () => isOver,
   });
-  return { ...opened, github, requests, isOver: () => isOver, end: () => void (isOver = true) };
+  const checks = makePullChecks(context, (_, pull) => load(pull).then(() => !isOver));
+  const followPulls = (): Promise<void> =>
+    retrying(
+      parts,
+      () => checks.sweep(github.place),
+      () => !isOver,
+    ).catch((error: unknown) => {
+      if (!isOver) log.warn({ because: causeOf(error) }, "pull requests not checked");
+    });
+  return {
+    ...opened,
+    github,
+    requests,
+    followPulls,
+    isOver: () => isOver,
+    end: () => void (isOver = true),
+  };
 }
 
 /** What says that a command was carried out waits until that is saved. */
@@ -187,8 +212,6 @@ async function work(parts: JobParts, session: Session, job: Job): Promise<Ending
     while (interruption() === null && !isSo()) await wait(clock, times.idleMs);
     return interruption();
   };
-  const isIdle = (): boolean =>
-    requests.status() === "done" && engine.workAt() > clock.now() + times.lingerMs;
   const awaitsCi = (): boolean => runs.live().some((run) => run.isWorking);
   const poll = (): void => runs.wake({ repositoryId: parts.repository });
 
@@ -198,6 +221,7 @@ async function work(parts: JobParts, session: Session, job: Job): Promise<Ending
   await job.github.followRename(runs);
   engine.resume();
   poll();
+  const isIdle = watchPulls(parts, job);
   const recheckAt = clock.now() + times.recheckMs;
   let hasSwept = false;
   // Who has started a run has the label already.
@@ -212,6 +236,32 @@ async function work(parts: JobParts, session: Session, job: Job): Promise<Ending
   if (awaitsCi()) poll();
   const ended = await until(() => hasSwept && isIdle());
   return ended ?? (hearsApprovedCi ? "idle" : await waitForCi(parts, job, { until, isIdle }));
+}
+
+/**
+ * Follows pull requests while the job works, since a new commit's job has to wait for this one.
+ * @returns whether nothing is left to do. What the job itself pushed last may need a check, and a
+ * merge may have waited for one.
+ */
+function watchPulls({ clock, times, repository }: JobParts, job: Job): () => boolean {
+  const hasWork = (): boolean =>
+    job.requests.status() !== "done" || job.engine.workAt() <= clock.now() + times.lingerMs;
+  let [isCurrent, wasChecking, readAt] = [false, false, 0];
+  const loop = async (): Promise<void> => {
+    for (; !job.isOver(); await wait(clock, times.idleMs)) {
+      const isChecking = job.runs.live().some(({ isCheck }) => isCheck);
+      if (wasChecking && !isChecking) job.runs.wake({ repositoryId: repository });
+      wasChecking = isChecking;
+      const isBusy = hasWork();
+      if (isBusy) isCurrent = false;
+      const dueAt = readAt + times.eventsMs * (isChecking ? 1 : 10);
+      if (isBusy ? clock.now() < dueAt : isCurrent) continue;
+      await job.followPulls();
+      [isCurrent, readAt] = [!isBusy, clock.now()];
+    }
+  };
+  void loop();
+  return () => isCurrent && !hasWork();
 }
 
 interface Waits {

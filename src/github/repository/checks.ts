@@ -76,9 +76,13 @@ function makeOwn(api: Api, appId: number): Pick<Repository, "check"> & OwnChecks
         if (appId === actionsApp.id && isDeepStrictEqual(written?.draft, draft)) return;
         const mine = written && { ...written.draft, id: written.id };
         // A completed run may have a successor, from another process or a post without an answer.
-        const found = mine?.status === "in_progress" ? undefined : await findOwn(api, appId, draft);
+        const isKnown = mine?.status === "in_progress" && !draft.annotations?.length;
+        const found = isKnown ? undefined : await findOwn(api, appId, draft);
         const last = found && found.id > (mine?.id ?? 0) ? found : mine;
-        await write(draft, last && mayUpdate(last, draft, appId) ? last.id : null);
+        const id = last && mayUpdate(last, draft, appId) ? last.id : null;
+        // GitHub appends the annotations of an update to those that are there.
+        const isAnnotated = id !== null && (mine?.annotations ?? found?.output?.annotations_count);
+        await write(isAnnotated ? { ...draft, annotations: [] } : draft, id);
       }),
     checkOnce: (draft, isWanted) =>
       turns(draft.head, async () => {
@@ -217,11 +221,23 @@ function bodyOf(draft: CheckDraft): object {
       lasting: true,
     });
   }
+  const annotations = draft.annotations?.map(({ path, line, level, title, message }) => ({
+    path,
+    start_line: line,
+    end_line: line,
+    annotation_level: level,
+    title: title.slice(0, 200),
+    message,
+  }));
   return {
     external_id: draft.externalId,
     status: draft.status,
     ...(done ? { conclusion: draft.conclusion } : {}),
-    output: { title: draft.title.slice(0, 200), summary: draft.summary.slice(0, postedMax) },
+    output: {
+      title: draft.title.slice(0, 200),
+      summary: draft.summary.slice(0, postedMax),
+      ...(annotations && { annotations }),
+    },
     actions: draft.buttons ?? [],
   };
 }

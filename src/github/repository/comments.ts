@@ -1,7 +1,7 @@
 // Creates or updates the comment that has a marker, and handles duplicates.
 import { hash } from "node:crypto";
 import { usesWorkflowToken } from "../../core/run/workflow-token.ts";
-import { OutsideError } from "../../engine/ports.ts";
+import { OutsideError, type Repository } from "../../engine/ports.ts";
 import { workflowLacks } from "../api/denials.ts";
 import * as answers from "../api/responses.ts";
 import type { Api } from "../api/request.ts";
@@ -34,17 +34,17 @@ export const isWrittenBy = (
   app?.id === identity.appId ||
   [identity.login, ...earlierBots(identity)].includes(user?.login ?? "");
 
-type Commenter = (issue: number, marker: string, body: string) => Promise<number>;
+type Commenter = Repository["comment"];
 
 /** Only comments of our own are looked at: the marker in anybody else's comment means nothing. */
 export function makeCommenter(api: Api, identity: () => Promise<Identity>): Commenter {
   const known = new Map<string, { readonly id: number; readonly digest: string }>();
 
-  const place = async (issue: number, marker: string, body: string): Promise<number> => {
+  const place: Commenter = async (issue, marker, body, how) => {
     const own = await findOwn(api, await identity(), issue, marker);
     const [first, ...rest] = own;
     for (const one of rest) await remove(api, one.id);
-    if (first === undefined) return await create(api, issue, body);
+    if (first === undefined) return how?.onlyRewrites ? 0 : await create(api, issue, body);
     if (first.body === body || (await rewrite(api, first.id, body))) return first.id;
     throw new OutsideError(
       `GitHub lists our comment on #${issue}, but does not find it. Quorum retries automatically.`,
@@ -52,15 +52,15 @@ export function makeCommenter(api: Api, identity: () => Promise<Identity>): Comm
     );
   };
 
-  return async (issue, marker, text) => {
+  return async (issue, marker, text, how) => {
     const key = `${issue} ${marker}`;
     const body = bodyWith(marker, text);
     const [before, digest] = [known.get(key), hash("sha256", body)];
     if (before?.digest === digest) return before.id;
     known.delete(key);
     const there = before !== undefined && (await rewrite(api, before.id, body));
-    const id = there ? before.id : await place(issue, marker, body);
-    known.set(key, { id, digest });
+    const id = there ? before.id : await place(issue, marker, body, how);
+    if (id !== 0) known.set(key, { id, digest });
     return id;
   };
 }

@@ -30,7 +30,7 @@ export function makeIssues(
       const ours = await ownSince(api, await identity(), draft.since);
       const there = ours.find(({ body }) => body?.includes(draft.marker));
       const one = there ?? (await open(api, draft));
-      await place(api, one, draft.parent);
+      if (draft.parent !== undefined) await place(api, one, draft.parent);
       for (const other of ours.filter(({ number }) => draft.blockedBy?.includes(number))) {
         await link(api, one, other);
       }
@@ -44,7 +44,7 @@ async function ownSince(api: Api, identity: Identity, since: number) {
   const all = await api.list({
     route: "GET /repos/{owner}/{repo}/issues",
     phase: "read",
-    doing: "looking for the issue of a child run",
+    doing: "looking for the issue of a run",
     parameters: { state: "all", since: new Date(since - skewMs).toISOString() },
     shape: z.array(issue),
   });
@@ -58,14 +58,14 @@ async function open(api: Api, { title, body }: IssueDraft): Promise<Named> {
   const made = await api.call({
     route: "POST /repos/{owner}/{repo}/issues",
     phase: "talk",
-    doing: "opening the issue of a child run",
+    doing: "opening the issue of a run",
     parameters: { title, body },
     shape: named,
     expected: [403, 410],
   });
   if (made.ok) return made.value;
   throw new OutsideError(
-    "While opening the issue of a child run, GitHub refused " +
+    "While opening the issue of a run, GitHub refused " +
       `(${made.error.message.slice(0, 300)}). ` +
       "Enable issues and give Quorum write access to them, then comment `/quorum retry`.",
     { outcome: "none", lasting: true },

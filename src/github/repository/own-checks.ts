@@ -1,6 +1,6 @@
 // Which check runs and workflow runs on a commit are Quorum's, and so are not CI.
 import type { Sha } from "../../core/kernel.ts";
-import { gateName, runOfCheck } from "../../core/run/names.ts";
+import { checkName, gateName, runOfCheck } from "../../core/run/names.ts";
 import { actionsApp } from "../../core/run/workflow-token.ts";
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
@@ -29,7 +29,7 @@ export function isOwnCheck(run: answers.CheckRun, { appId, repositoryId, head }:
   const id = run.external_id ?? "";
   const isNeutral = run.conclusion === "neutral";
   if (run.name === suiteCheck.name) return id === suiteCheck.externalId && isNeutral;
-  if (run.name !== gateName) return false;
+  if (run.name !== gateName && run.name !== checkName) return false;
   if (run.app?.id === appId && appId !== actionsApp.id) return true;
   if (id === gateIds.neutral) return isNeutral;
   if (id === gateIds.group) return isNeutral || run.conclusion === "success";

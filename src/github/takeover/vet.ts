@@ -52,6 +52,7 @@ const startedShape = z.object({
   format: z.literal(2),
   issue: z.object({ number: z.number(), title: z.string(), body: z.string() }),
   base: z.object({ branch: z.string(), head: z.string().refine((text) => parseSha(text)) }),
+  check: z.object({ head: z.string().refine((text) => parseSha(text)) }).optional(),
   conventions: conventionsShape.optional(),
   notes: z.array(z.string()).max(20).optional(),
   project: projectShape.extend({ name: z.string(), by: z.string() }).optional(),
@@ -149,6 +150,7 @@ export function permitted(events: Events, { pushUnverified, now: at }: Terms) {
 }
 
 function obstacle(run: Run, pushUnverified: boolean): string | null {
+  if (run.started.check) return "it does not continue a check that it did not start";
   if (run.started.config.merge.into !== "line") {
     return "it merges nothing into the base branch on results that it did not see itself";
   }

@@ -8,6 +8,8 @@ import type { OwnChecks } from "../repository/checks.ts";
 import type { Outcome } from "../webhook/outcome.ts";
 import { reply } from "./reply.ts";
 import type { TriggerContext } from "./start.ts";
+import { requestCheck } from "./check.ts";
+import { loading } from "../../engine/journal/not-loaded.ts";
 
 type Pressed = Extract<Outcome, { readonly kind: "pressed" }>;
 
@@ -42,6 +44,11 @@ export async function press(
   const command = commandOf(isRerun ? "retry" : button);
   assert(command !== null, `the button ${button} has no command`);
   if (!atLeast(level, command.needs)) return await refuse(notPermittedReply(command));
+  if (isRerun && (await loading(() => runs.read(run)))?.started.check) {
+    const again = { place, number: issueOf(run), sender, key, seen: head };
+    const started = await requestCheck(context, again);
+    return started.ok ? started.value : await refuse(started.error);
+  }
   const effect = command.effect("", { at: clock.now(), by: sender, key });
   assert(effect.kind === "tell", `the button ${button} records nothing`);
   const { event } = effect;

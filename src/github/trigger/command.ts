@@ -13,6 +13,8 @@ import { commentNumber } from "../webhook/outcome.ts";
 import { reread } from "./edited.ts";
 import { answerInThread, react, refusedMark, type Commented } from "./reply.ts";
 import { ageMsMax, readBase, request, type TriggerContext } from "./start.ts";
+import { requestCheck } from "./check.ts";
+import { fixFindings } from "./fix.ts";
 
 /** Bounds the replies of deliveries that were given up. */
 const unsentMax = 1000;
@@ -130,6 +132,16 @@ async function perform(asked: Asked, effect: Effect, key: string): Promise<Carri
       const started = await request(context, wish);
       return started.ok ? ok({ words: "", result: started.value }) : started;
     }
+    case "check": {
+      if (!issue.isPull) return no("A check is about a pull request: write the command there.");
+      const command = { place, number: issue.number, sender, key, seen: Date.parse(comment.at) };
+      const started = await requestCheck(context, command);
+      return started.ok ? ok({ words: "", result: started.value }) : started;
+    }
+    case "fixFindings": {
+      const started = await fixFindings(context, comment, effect.nth, key);
+      return started.ok ? said(started.value) : started;
+    }
     case "report":
     case "tell": {
       const run = await runFor(context, comment);
@@ -159,7 +171,9 @@ async function runFor({ runs, ...context }: TriggerContext, { place, issue }: Co
   }
   const branch = await context.threads(place.repository).branchOf(issue.number);
   const run: RunId | null = runOfBranch(id, branch ?? "");
-  return run !== null && runs.runsOf(id, issueOf(run)).some((one) => one.id === run) ? run : null;
+  if (run !== null && runs.runsOf(id, issueOf(run)).some((one) => one.id === run)) return run;
+  const [check] = runs.runsOf(id, issue.number);
+  return check?.id ?? null;
 }
 
 const edited =

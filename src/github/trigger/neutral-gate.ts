@@ -3,6 +3,7 @@ import { z } from "zod";
 import { parseSha, type Instant, type Sha } from "../../core/kernel.ts";
 import { neutralGates } from "../../core/report/gate.ts";
 import {
+  checkName,
   gateName as name,
   issueOf,
   runOfBranch,
@@ -62,7 +63,13 @@ export function makeNeutralGates(parts: Parts, limits = localLimits(parts.clock)
     },
     async mergeGroup(ref, head, number) {
       const pull = await readPull(parts.api(ref), number);
-      const draft = await inherited(parts, pull);
+      const own = await parts.repository(ref).ownChecks(pull.head);
+      const check = copyResult(own, checkName, pull);
+      if (check) await parts.repository(ref).checkOnce({ ...check, head });
+      const draft = copyResult(own, name, pull);
+      if (!draft && isLive(parts, pull)) {
+        throw new OutsideError("GitHub does not show the unit's gate yet", { outcome: "none" });
+      }
       if (!draft && !(await isRequired(ref, pull.base, 0))) return "no gate required";
       await parts.repository(ref).checkOnce({ ...(draft ?? neutral(parts, pull)), head });
       return draft?.conclusion ?? "neutral";
@@ -166,21 +173,22 @@ function neutral({ runs }: Parts, { repository, head, branch }: PullSeen): Check
 
 const conclusions = ["success", "failure", "action_required", "neutral", "cancelled"] as const;
 
-/** What a run's gate said on the pull request's head; null if no run judges it. */
-async function inherited(parts: Parts, pull: PullSeen): Promise<CheckDraft | null> {
-  const own = await parts.repository(pull.repository).ownChecks(pull.head);
-  const gate = own.find((one) => one.name === name && runOfCheck(one.external_id ?? ""));
-  const conclusion = conclusions.find((one) => one === gate?.conclusion);
-  if (!gate || !conclusion) {
-    if (!isLive(parts, pull)) return null;
-    throw new OutsideError("GitHub does not show the unit's gate yet", { outcome: "none" });
-  }
-  const from = `The gate's result on ${pull.head}. Quorum did not verify the merge group itself.`;
-  const summary = `${from}\n\n${gate.output?.summary ?? ""}`;
-  const words = { title: gate.output?.title ?? name, summary };
+/** What a run's check of this name said on the pull request's head; null if there is none. */
+function copyResult(
+  own: readonly answers.CheckRun[],
+  named: string,
+  pull: PullSeen,
+): CheckDraft | null {
+  const found = own.find((one) => one.name === named && runOfCheck(one.external_id ?? ""));
+  const conclusion = conclusions.find((one) => one === found?.conclusion);
+  if (!found || !conclusion) return null;
+  const what = named === name ? "The gate" : "The check";
+  const from = `${what}'s result on ${pull.head}. Quorum did not verify the merge group itself.`;
+  const summary = `${from}\n\n${found.output?.summary ?? ""}`;
+  const words = { title: found.output?.title ?? named, summary };
   return {
     head: pull.head,
-    name,
+    name: named,
     externalId: gateIds.group,
     status: "completed",
     conclusion,

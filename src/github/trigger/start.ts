@@ -26,11 +26,13 @@ import { readTarget, type Target, type TargetContext } from "./target.ts";
 import { ciTerms, runRefusal } from "./terms.ts";
 import { replacedBy } from "../../core/report/notices.ts";
 import { guideNotes } from "../../core/context/guides.ts";
+import type { Api } from "../api/request.ts";
 
 export interface TriggerContext extends ReplyContext, TargetContext {
   readonly runs: Runs;
   readonly clock: Clock;
   readonly labels: Labels;
+  api(ref: RepositoryRef): Api;
   /** The comments that belong to an issue, up to an instant. */
   discussion(ref: RepositoryRef, issue: IssueSeen, until: Instant): Promise<Discussion>;
   /** The checks of the latest commits up to a head. */

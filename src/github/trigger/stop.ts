@@ -18,6 +18,7 @@ type Halt = Extract<Outcome, { readonly kind: "halt" }>;
 export const halt = (context: TriggerContext, outcome: Halt): Promise<string> =>
   context.turns(`${outcome.place.repository.id}/${outcome.issue.number}`, async () => {
     const { place, issue } = outcome;
+    if (issue.isPull) return "a pull request, not an issue";
     const runs = context.runs.runsOf(place.repository.id, issue.number);
     const isClosed = outcome.why === "closed";
     const run = runs.find(

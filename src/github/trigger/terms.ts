@@ -4,7 +4,7 @@ import type { RunRules } from "../../core/gate/rules.ts";
 import { rulesRefusal } from "../../core/report/rules.ts";
 import { appInputs, workflowList } from "../../core/report/workflow-token.ts";
 import type { Started } from "../../core/run/started.ts";
-import { gateName, runBranch, unitBranch, type RunId } from "../../core/run/names.ts";
+import { checkName, gateName, runBranch, unitBranch, type RunId } from "../../core/run/names.ts";
 import { usesWorkflowToken } from "../../core/run/workflow-token.ts";
 import type { Tree } from "../../core/tree.ts";
 import type { Place } from "../webhook/outcome.ts";
@@ -35,7 +35,8 @@ export function ciTerms(
   const { route, unstarted, finalCovers } = ciWithToken(tree, config, branches);
   const isRuled =
     rules !== null &&
-    (rules.own.checks.some((name) => name !== gateName) || rules.own.deployments.length > 0);
+    (rules.own.checks.some((name) => name !== gateName && name !== checkName) ||
+      rules.own.deployments.length > 0);
   // As soon as another system reports a required check on a unit, the gate waits for all of them.
   const isMixed = more.hasOtherCi && config.checks.required.length > 0;
   const ciAtEnd = config.merge.into === "line" && finalCovers && !isRuled && !isMixed;

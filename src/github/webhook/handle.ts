@@ -1,4 +1,5 @@
 // Handles one webhook delivery: parses it, acts on it and logs the result.
+import { z } from "zod";
 import { digest } from "../../core/digest.ts";
 import { unreachable, type Sha } from "../../core/kernel.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
@@ -16,11 +17,14 @@ import type { TriggerContext } from "../trigger/start.ts";
 import { readWebhook } from "./parse.ts";
 import { parsePayload, repositoryOf } from "./payload.ts";
 import { edited } from "../trigger/edited.ts";
+import type { PullChecks } from "../trigger/check.ts";
+import { pullNowShape } from "../repository/pull-now.ts";
 
 interface HandlerParts {
   readonly context: TriggerContext;
   readonly log: Log;
   readonly gates: NeutralGates;
+  readonly checks: Pick<PullChecks, "follow">;
   ownChecks(ref: RepositoryRef): OwnChecks;
   /** GitHub created a check suite for the app. @returns what came of it, for the log. */
   suite(ref: RepositoryRef, head: Sha): Promise<string>;
@@ -54,11 +58,31 @@ export function makeWebhookHandler(parts: HandlerParts): (event: Event) => Promi
     const context = { ...parts.context, replying: () => parts.replying?.(event.delivery) };
     const excuse = await parts.excuse?.(outcome, context);
     const result = excuse ?? (await act({ ...parts, context }, outcome, event, unsent));
+    const pull = event.name === "pull_request" && pullEvent.safeParse(event.payload).data;
+    if (pull && repository) {
+      const place = { repository, defaultBranch: pull.repository.default_branch };
+      await posting({ ...parts, context }, () => parts.checks.follow(place, pull.pull_request));
+    }
     const fields = { delivery: event.delivery, event: event.name, outcome: outcome.kind, result };
     if (outcome.kind === "ignored") parts.log.debug(fields, "webhook handled");
     else parts.log.info(fields, "webhook handled");
   };
 }
+
+/** These may start or end a check, also when Quorum itself has caused them. */
+const pullEvent = z.object({
+  action: z.enum([
+    "opened",
+    "reopened",
+    "synchronize",
+    "ready_for_review",
+    "edited",
+    "labeled",
+    "closed",
+  ]),
+  pull_request: pullNowShape,
+  repository: z.object({ default_branch: z.string() }),
+});
 
 async function act(
   parts: HandlerParts,
@@ -105,7 +129,7 @@ async function act(
 }
 
 /** Posts a check that no run owns. A refusal makes no dead letter, as every push would add one. */
-async function posting(parts: HandlerParts, job: () => Promise<string>): Promise<string> {
+async function posting<T>(parts: HandlerParts, job: () => Promise<T>): Promise<T | string> {
   parts.context.replying?.();
   try {
     return await job();

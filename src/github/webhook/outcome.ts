@@ -19,6 +19,9 @@ export interface Labels {
 
 export const defaultLabels: Labels = { plan: "quorum", auto: "quorum:auto" };
 
+/** On a pull request, it asks for a check of each commit. */
+export const checkLabel = "quorum:check";
+
 /** Null for another label. GitHub itself takes names that differ in case for one label. */
 export const modeOfLabel = (labels: Labels, name: string): "plan" | "auto" | null =>
   (["plan", "auto"] as const).find((mode) => labels[mode].toLowerCase() === name.toLowerCase()) ??

@@ -15,6 +15,7 @@ import { missedLabel } from "../trigger/refusals.ts";
 import { identify, labelKey, parsePayload } from "./payload.ts";
 import type { Repository } from "../../engine/ports.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
+import type { PullChecks } from "../trigger/check.ts";
 
 interface SweepParts {
   readonly asApp: AsApp;
@@ -24,6 +25,7 @@ interface SweepParts {
   readonly log: Log;
   readonly labels: Labels;
   readonly gates: Pick<NeutralGates, "sweep">;
+  readonly checks: Pick<PullChecks, "sweep">;
   readonly takeovers: Pick<Takeovers, "sweep" | "seen">;
   api(ref: RepositoryRef): Api;
   repository(ref: RepositoryRef): Repository;
@@ -74,6 +76,9 @@ export function makeSweep(parts: SweepParts): () => Promise<void> {
           if (!(await parts.takeovers.sweep(repo))) return;
           await guarded(`labels in ${repo.id}`, () => findLost(parts, repo, read));
           await guarded(`gates in ${repo.id}`, () => parts.gates.sweep(repo));
+          const { defaultBranch, installation, id, owner, name } = repo;
+          const place = { repository: { installation, id, owner, name }, defaultBranch };
+          await guarded(`checks in ${id}`, () => parts.checks.sweep(place));
         });
       }
     });

@@ -35,6 +35,8 @@ const closed = (ref: string, id = 1) => ({
   pull_request: { head: { ref, repo: { id } } },
   repository: { id: 1 },
 });
+const pushed = (id = 1) => ({ ...closed("feature", id), action: "synchronize" });
+const pullLabel = (name: string, id = 1) => ({ ...pushed(id), action: "labeled", label: { name } });
 const reviewed = (ref: string, type: string) => ({ ...closed(ref), review: { user: { type } } });
 const status = (state: string, ...names: string[]) => ({ state, branches: issue(...names).labels });
 
@@ -57,6 +59,12 @@ it.each<[string, JsonObject, boolean]>([
   ["pull_request", closed("quorum/1-abcd"), true],
   ["pull_request", closed("feature"), false],
   ["pull_request", closed("quorum/1-abcd", 2), false],
+  ["pull_request", pushed(), true],
+  ["pull_request", pushed(2), false],
+  ["pull_request", { ...pushed(), sender: { login: "dependabot[bot]" } }, false],
+  ["pull_request", pullLabel("quorum:check"), true],
+  ["pull_request", pullLabel("bug"), false],
+  ["pull_request", pullLabel(labels.plan, 2), false],
   ["pull_request_review", reviewed("quorum/1-abcd", "User"), true],
   ["pull_request_review", reviewed("quorum/1-abcd", "Bot"), false],
   ["pull_request_review", reviewed("feature", "User"), false],

@@ -62,7 +62,7 @@ async function duplicates(s: VirtualStage): Promise<readonly string[]> {
 async function expectRightEnd(s: VirtualStage, people: People, story: Story, fault: Fault) {
   const started = s.events.filter((event) => event.kind === "started");
   expect(started).toHaveLength(story.runs);
-  for (const { issue } of started) {
+  for (const { issue } of started.filter(({ check }) => !check)) {
     const saysDone = async () =>
       (await s.forge.admin.comments(name, issue.number)).some((one) =>
         /(?:done|ready for review) ·/.test(one),

@@ -9,6 +9,7 @@ import { minute, type VirtualStage } from "../virtual.ts";
 import { hesitant } from "./hesitant.ts";
 import type { People } from "./people.ts";
 import { askInThread } from "./thread.ts";
+import { checking, push, reports } from "../checking.ts";
 
 export interface Story {
   /** Makes a fresh scene, since its faults have state. */
@@ -240,4 +241,32 @@ const linked: Story = {
   runs: 3,
 };
 
-export const stories = { linked, interrupted, ruled, mended };
+/** A labelled pull request has a regression, which its next commit removes. */
+const checked: Story = {
+  scene: () => checking().scene,
+  async play(s, people) {
+    const { admin } = s.forge;
+    const head = await push(admin, "regression");
+    await s.pass(minute);
+    const pull = await admin.openPull(name, "ann", {
+      title: "Tidy",
+      head: "feature",
+      base: "main",
+    });
+    await admin.labelIssue(name, "ann", pull, "quorum:check");
+    const says = (words: string) => async () =>
+      (await reports(admin, pull)).some((one) => one.includes(words));
+    await people.until("the regression is reported", says("total([])"));
+    await push(admin, "passed");
+    await people.until("the comment is rewritten", says("No regression found"));
+    await s.pass(minute);
+    expect(await s.check(head, "quorum/check")).toMatchObject({
+      conclusion: "failure",
+      output: { annotations_count: 2 },
+    });
+  },
+  pulls: ["feature → main open"],
+  runs: 2,
+};
+
+export const stories = { linked, interrupted, ruled, mended, checked };

@@ -37,6 +37,7 @@ async function handled(commentAt: number, withEvents: boolean): Promise<readonly
       turns: makeTurns(),
       replyLimit: makeReplyLimit(clock),
       repository: unused,
+      api: unused,
       threads: unused,
       permission: unused,
       discussion: unused,
@@ -47,6 +48,7 @@ async function handled(commentAt: number, withEvents: boolean): Promise<readonly
       runs: {
         ...runs,
         plansFrom: unused,
+        read: unused,
         judges: unused,
         runsOf: unused,
         words: unused,

@@ -173,6 +173,7 @@ export function outcomeText(run: Run): readonly string[] {
     }
     case "approval":
     case "briefing":
+    case "checking":
     case "closing":
     case "review":
       return [`${capital(headline(run).doing)}.`];

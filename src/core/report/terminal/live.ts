@@ -66,6 +66,7 @@ const silent = [
   "pullsClosed",
   "branchesDeleted",
   "riskLearned",
+  "checked",
 ] as const;
 
 const isSilent = (event: Event): event is EventOf<(typeof silent)[number]> =>

@@ -32,7 +32,7 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a +
 export function pastOf(chunks: Iterable<readonly Event[]>): Past {
   let run: Run | null = null;
   for (const events of chunks) {
-    if (events[0]?.kind === "started" && events[0].imported) return noPast;
+    if (events[0]?.kind === "started" && (events[0].imported || events[0].check)) return noPast;
     for (const event of events) run = evolve(run, event);
   }
   // Votes of a run whose models were replaced belong to neither the old ones nor the new.
