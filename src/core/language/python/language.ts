@@ -14,6 +14,7 @@ import { starters } from "./starters.ts";
 import { style } from "./style.ts";
 import { testing } from "./testing.ts";
 import { tooling } from "./tooling/tooling.ts";
+import { variation } from "./variation.ts";
 
 export const python: LanguageSupport<"python"> = {
   grammars: {
@@ -23,6 +24,7 @@ export const python: LanguageSupport<"python"> = {
   errors: indentationErrors,
   harness: (path, tree) => (path.endsWith(".py") ? pythonHarness(path, tree) : null),
   properties,
+  variation,
   navigation: {
     calls: { call: "function" },
     importLine: /^(?:from \S+ )?import\b/,

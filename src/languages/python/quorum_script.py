@@ -1,0 +1,84 @@
+"""Runs a script. Each top-level statement and each imported name may fail by itself."""
+
+import ast
+import itertools
+import json
+import os
+import sys
+import traceback
+import types
+import warnings
+
+from quorum_values import add_roots, awaited, evaluate, execute, literal, thrown, without_addresses
+
+source = open(".quorum-script", encoding="utf-8").read()
+add_roots(open(".quorum-root", encoding="utf-8").read())
+sys.argv = ["script"]
+warnings.formatwarning = lambda text, kind, *_, **__: "%s: %s\n" % (kind.__name__, text)
+out, skip, numbers = os.fdopen(os.dup(1), "w"), os.environ["QUORUM_SKIP"], itertools.count(1)
+
+
+def say(kind, text):
+    print("@@quorum-row " + kind, json.dumps(text), file=out, flush=True)
+
+
+def show(*given):
+    call = given[-1]
+    if ",%d," % next(numbers) in skip:
+        return
+    label = given[0] if len(given) > 1 else getattr(call, "__name__", "value")
+    say("input", str(label))
+    try:
+        with warnings.catch_warnings():
+            text = literal(awaited(call() if callable(call) else call))
+    except SystemExit as error:
+        text = "exits with code %r" % (error.code or 0,)
+    except BaseException as error:
+        text = thrown(error)
+    say("result", without_addresses(text))
+
+
+def add_labels(tree):
+    for node in ast.walk(tree):
+        if not isinstance(node, ast.Call) or getattr(node.func, "id", "") != "show":
+            continue
+        if len(node.args) != 1 or isinstance(node.args[0], (ast.Starred, ast.Name)):
+            continue
+        shown = node.args[0].body if isinstance(node.args[0], ast.Lambda) else node.args[0]
+        node.args.insert(0, ast.Constant(ast.get_source_segment(source, shown)))
+    return ast.fix_missing_locations(tree)
+
+
+def attempt(node):
+    try:
+        execute([node], scope)
+    except Exception as error:
+        print("script, line %d: %s: %s" % (node.lineno, type(error).__name__, error), file=out)
+        return False
+    return True
+
+
+def main():
+    try:
+        tree = add_labels(ast.parse(source, "script"))
+    except SyntaxError:
+        return traceback.print_exc(0)
+    ended = True
+    for node in tree.body:
+        if isinstance(node, (ast.Import, ast.ImportFrom)):
+            for name in node.names:
+                node.names = [name]
+                attempt(node)
+        elif not attempt(node):
+            ended = False
+    if ended:
+        say("end", "")
+
+
+show.source = lambda text: show(text, lambda: evaluate(text, scope))
+runtime, sys.modules["__main__"] = sys.modules["__main__"], types.ModuleType("__main__")
+scope = vars(sys.modules["__main__"])
+scope.update(show=show, __file__=os.path.abspath("script"))
+main()
+out.flush()
+os._exit(0)
