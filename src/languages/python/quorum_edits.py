@@ -97,7 +97,6 @@ class Editor:
         numbers = [one for one in literals if type(one) is not str and math.isfinite(one)]
         numbers += map(int, re.findall(r"(?<=[{,])\d{1,4}(?=[,}])", str(own)))
         self.numbers = numbers or EDGES
-        self.names = sorted({*re.findall(r"\w+", " ".join(parameters))}) or WORDS
 
     def note(self, slot, text):
         self.values[slot][text] = None
@@ -127,12 +126,23 @@ class Editor:
         self.integer, self.real, self.string = generated
         for _ in range(self.pick([1, 1, 1, 2, 2, 3])):
             source, places = read_call(text)
-            if source and self.random.random() < 0.12:
+            chance = self.random.random()
+            if source and chance < 0.1:
                 text = self.vary_steps(source)
+            elif source and chance < 0.25:
+                text = self.vary_throughout(text)
             elif places:
                 node, slot = self.pick(places)
                 text = source.replace(node, self.vary_node(source, node, slot))
         return text
+
+    def vary_throughout(self, text):
+        """Changes all line endings, or a word such as a key wherever it stands."""
+        if r"\n" in text and self.pick([True, False]):
+            return re.sub(r"(?<!\\r)\\n", r"\\r\\n", text)
+        words = re.findall(r"(?<!=)'\w+'", text)
+        new = self.pick(self.pick([WORDS, self.words, re.findall(r"\.(\w+)", text) or WORDS]))
+        return text.replace(self.pick(words), repr(new)) if words else text
 
     def vary_steps(self, source):
         """Adds what another test does with an object of the same type."""
@@ -198,7 +208,6 @@ class Editor:
             text.replace("\n", pick(["\r\n", "\r"])) if "\n" in text else text + pick(FRAGMENTS),
             pick(WORDS),
             pick(self.words),
-            pick(self.names),
         ])
 
     def vary_options(self, source, node):
@@ -258,7 +267,8 @@ def shrink(text, differs):
 
 def shrink_node(source, node, attempt):
     value = constant_of(node)
-    if type(value) in (str, bytes):
+    # A short word reads better than what would be left of it.
+    if type(value) in (str, bytes) and not re.fullmatch(r"[a-zA-Z_-]{,16}", str(value)):
         join = value[:0].join
         value = join(drop_items(value.splitlines(True), lambda rest: attempt(repr(join(rest)))))
         drop_items(value, lambda rest: rest and attempt(repr(rest)))

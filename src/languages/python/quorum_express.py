@@ -18,6 +18,7 @@ from quorum_source import Source, join_statements
 CHARACTERS_MAX, HISTORY_MAX = 3000, 12
 PLAIN = (type(None), bool, int, float, complex, str, bytes, bytearray, range, slice)
 VALUE_MODULES = ("datetime", "decimal", "fractions", "uuid", "pathlib", "ipaddress", "zoneinfo")
+COMPILED = ("__module__", "__qualname__", "__doc__", "__firstlineno__", "__static_attributes__")
 HIDDEN = re.compile(r"(^|\.)(_|(internals?|pytest|unittest|mock|hypothesis)\b)")
 
 
@@ -123,7 +124,9 @@ class Transcript:
         if kind is tuple:
             return f"({join(map(inner, value))}{',' * (len(value) == 1)})"
         if kind is dict:
-            return "{%s}" % join(f"{inner(key)}: {inner(one)}" for key, one in value.items())
+            # A metaclass is also given what the compiler adds to the body of a class.
+            keys = [key for key in value if "__qualname__" not in value or key not in COMPILED]
+            return "{%s}" % join(f"{inner(key)}: {inner(value[key])}" for key in keys)
         if kind in (set, frozenset):
             return f"{kind.__name__}([{join(sorted(map(inner, value)))}])"
         if kind in (collections.OrderedDict, collections.Counter, collections.deque):
@@ -206,7 +209,8 @@ def qualify(source, node, scope, express):
     names = nodes_in([node], ast.Name)
     bound = {one.id for one in names if type(one.ctx) is ast.Store}
     bound.update(one.arg for one in nodes_in([node], ast.arg))
-    bound.update(getattr(one, "name", None) for one in ast.walk(node))
+    defined = {getattr(one, "name", None) for one in ast.walk(node)}
+    bound.update(defined - scope.keys(), [getattr(node, "name", None)])
     free = [one for one in names if one.id not in bound]
     free = [one for one in free if one.id in scope or one.id not in vars(builtins)]
     text = source.text_of(node, [(one, express(scope[one.id])) for one in free])

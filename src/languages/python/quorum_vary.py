@@ -110,7 +110,7 @@ class Exploration:
         subject = subject_of(text)
         if self.hangs[subject] > 40:
             return None
-        before = base.run(text, SLOW_S if is_recorded else GLANCE_S)
+        before = base.run(text, SLOW_S if is_recorded else SLOW_S / 2)
         self.hangs[subject] += before.kind == "hangs"
         if before.kind != "returns" and not (is_recorded and before.kind == "throws"):
             return None
