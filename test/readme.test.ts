@@ -2,6 +2,7 @@
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { verb as check } from "../src/cli/verbs/check.ts";
 import { verb as init } from "../src/cli/verbs/init.ts";
 import { verb as run } from "../src/cli/verbs/run.ts";
 import { commandTable } from "../src/core/command/table.ts";
@@ -88,6 +89,7 @@ describe("the documentation", () => {
 
   it.each([
     ["run", run, "docs/local-run.md"],
+    ["check", check, "docs/check.md"],
     ["init", init, "docs/action.md"],
   ])("lists the options of %s with what they do", (verb, { options }, page) => {
     const rows = Object.entries(options).map(

@@ -30,6 +30,7 @@ import {
   type Job,
   type UnitContext,
 } from "./job.ts";
+import { variedSection } from "./varied.ts";
 import { cellsOf, examplesScript, harnessOf, isSlip, runScript } from "./scripts.ts";
 import { edited, failuresIn, leavesIn, tryTests } from "./suites.ts";
 import { checkedSection } from "./whole/duty.ts";
@@ -59,6 +60,10 @@ export async function scriptJob(task: TaskOf<"script">, context: UnitContext): P
         ...unitSections(context, goalsOf(context)),
         ["today's code", code],
         ...versionSections(task.versions, tree),
+        await variedSection(
+          task.versions.map(({ edits }) => edited(tree, edits)),
+          context,
+        ),
       ],
       task,
       harness.instructions,
