@@ -142,7 +142,7 @@ function mutationsOf(seeds: Call[], diff: string, keywords: Set<string>) {
       const size = drawSize(random);
       const number = pick(random, [size, size, term + 1, term - 1, -term, term * size, term / 3]);
       const rounded = slot.isWhole ? Math.round(number) : number;
-      return slot.isSigned ? rounded : Math.abs(rounded);
+      return slot.isSigned || number === -term ? rounded : Math.abs(rounded);
     }
     if (random.nextInt(0, 2) === 0) return drop();
     if (Array.isArray(term) && !slot.isTuple) {
