@@ -115,7 +115,7 @@ describe("the documentation", () => {
   it("lists the languages with their extensions", () => {
     const rows = languages.map((name) => {
       const extensions = grammarOf(name).extensions.map((one) => `\`.${one}\``);
-      return `| ${name} | ${extensions.join(" ")} | ${supportOf(name).harness ? "yes" : "no"} |`;
+      return `| ${name} | ${extensions.join(" ")} | ${supportOf(name).harness ? "native" : "shell"} |`;
     });
     const head = ["| language | files | comparison scripts |", "|---|---|---|"];
     expect(table("languages", testRunners)).toBe([...head, ...rows].join("\n"));

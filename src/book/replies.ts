@@ -4,7 +4,8 @@ import { pathsOf } from "../core/brief/plan.ts";
 import type { Patch } from "../core/election/election.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import type { Syntax } from "../core/patch/syntax.ts";
-import { harnessFor } from "../core/script/harness.ts";
+import { harnessOrShellFor } from "../core/script/harness.ts";
+import { shellHarness } from "../core/script/shell.ts";
 import { approval, review } from "./ballots.ts";
 import { entryFor, usableShare, type Answer, type Book, type Entry, type Odds } from "./book.ts";
 import { drawn, type Chance } from "./chance.ts";
@@ -52,7 +53,8 @@ export function replyTo(asking: Asking): Reply {
     case "repair":
       return patchReply(asking, entry.code, task.version, () => true);
     case "script": {
-      const idle = harnessFor(tree, pathsOf(unit))?.scriptOf("", ["0"]) ?? "";
+      const harness = harnessOrShellFor(tree, pathsOf({ ...unit, tests: [] }));
+      const idle = harness?.scriptOf("", [harness === shellHarness ? "true" : "0"]) ?? "";
       // Scripts that do not work as one fail their try, and are then handed in singly.
       const joins = task.isAlone && entry.scripts.length > 1 && triedIn(prompt) === undefined;
       const own = entry.scripts[task.n % entry.scripts.length] ?? idle;

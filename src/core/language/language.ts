@@ -25,7 +25,7 @@ export interface LanguageSupport<Name extends string = string> {
   readonly rules: Rules;
   /** Syntax errors that the grammar accepts, each as `line 3: …`. */
   readonly errors?: (root: SyntaxNode, text: string) => readonly string[];
-  /** Runs comparison scripts about a file. Without it, answers are not compared by behavior. */
+  /** Runs comparison scripts about a file. Without it, they are shell scripts. */
   readonly harness?: (path: Path, tree: Tree) => Harness | null;
   /** Compares a change on variations of the calls that tests make. It needs `harness`. */
   readonly variation?: Variation;

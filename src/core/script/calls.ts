@@ -1,4 +1,5 @@
 // Whether a row of a script can be pasted as it is, and which lines of the script it needs if not.
+import { isShellScript, shellSetupFor } from "./shell.ts";
 
 const strings = /"""[^]*?"""|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|`(?:\\[^]|[^`\\])*`/u.source;
 const stringOrComment = new RegExp(`${strings}|(?<!\\S)(?:// |# ).*`, "gu");
@@ -76,6 +77,7 @@ function freeNamesIn(statement: string): readonly string[] {
 
 /** The statements of a script that a reader needs to repeat one of its rows, in their order. */
 export function setupFor(label: string, script: string): readonly string[] {
+  if (isShellScript(script)) return shellSetupFor(label, script);
   const statements = statementsOf(script);
   const own = statements.findIndex(({ text }) => /\bshow\b/u.test(text) && text.includes(label));
   const earlier = own < 0 ? statements : statements.slice(0, own);
@@ -100,7 +102,9 @@ const helpers = [
 
 /** Whether a row shows the repository's own call: code that uses no function of the script. */
 export const isDirectCall = (label: string, script: string): boolean =>
-  isCode(label) && !setupFor(label, script).some((text) => helpers.some((one) => one.test(text)));
+  // A command looks like words, and its set-up always includes what it runs.
+  isShellScript(script) ||
+  (isCode(label) && !setupFor(label, script).some((text) => helpers.some((one) => one.test(text))));
 
 /** The same for labels that differ only in spacing, quotes, or the number of a repeat. */
 export const callKey = (label: string): string =>

@@ -28,8 +28,9 @@ export async function tryBrief(brief: Change, place: Workplace) {
   for (const unit of brief.units) {
     const own = brief.requirements.filter((r) => r.example && unit.requirements.includes(r.id));
     const harness = harnessOf(tree, unit);
-    if (sandbox === null || harness === null || own.length === 0) continue;
-    const { rows, noise } = await runScript(sandbox, harness, tree, examplesScript(harness, own));
+    const script = harness ? examplesScript(harness, own) : "";
+    if (sandbox === null || harness === null || script === "") continue;
+    const { rows, noise } = await runScript(sandbox, harness, tree, script);
     if (rows.length < own.length) doubts.push(`Not all examples ran:\n${noise}`);
     own.forEach(({ id, kind }, i) => {
       const row = rows[i];

@@ -119,3 +119,26 @@ it.each([
 ])("%s, which gives %s today, calls new code: %s", (call, today, isNew) => {
   expect(callsNewCode(call, today, "+++ b/src/pick.js\n+def omit(x):\n x.strip()")).toBe(isNew);
 });
+
+const shell = String.raw`# The user's file.
+cat >in <<'END'
+it's
+END
+show 'tool '\''a b'\'''
+show 'no input' 'tool </dev/null'
+show_java "$(java_classpath)" 'import a.B;' \
+  'B.f(1)' "B.f(\"x\")"
+serve 8000 'node a.js'; show 'curl localhost:8000'
+show 'curl -d a localhost:8000'
+show 'curl localhost:8000'`;
+
+it.each([
+  ["tool 'a b'", []],
+  ["no input", ["tool </dev/null"]],
+  ['B.f("x")', ["import a.B;"]],
+  ["curl localhost:8000", ["node a.js &"]],
+  ["curl localhost:8000 #2", ["node a.js &", "curl localhost:8000", "curl -d a localhost:8000"]],
+])("gives what repeats the shell row %s", (label, setup) => {
+  expect(setupFor(label, shell)).toEqual(["cat >in <<'END'\nit's\nEND", ...setup]);
+  expect(isDirectCall(label, shell)).toBe(true);
+});

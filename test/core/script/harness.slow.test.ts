@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { describe, expect, it, type TestContext } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
-import { harnessFor } from "../../../src/core/script/harness.ts";
+import { harnessFor, harnessOrShellFor } from "../../../src/core/script/harness.ts";
 import { readRows } from "../../../src/core/script/row.ts";
 import { projectWith, treeOf } from "../../sandbox/job.ts";
 import { finished, isolates, opened } from "../../sandbox/opened.ts";
@@ -48,6 +48,15 @@ it("chooses the first path that has a harness, and keeps scripts out of the comm
   expect(harness?.language).toBe("Python");
   expect(harness?.job(tree, "a").command).toBe(harnessFor(tree, ["b/c.py"])?.job(tree, "").command);
   expect(harnessFor(tree, ["README.md", "../a.py"])).toBeNull();
+});
+
+it.each([
+  [["A.java"], "shell"],
+  [["README.md", "bin/tool"], "shell"],
+  [["a.c", "a.py"], "Python"],
+  [["README.md", "pom.xml", "a.d.ts"], undefined],
+])("compares %j in %s", (paths, language) => {
+  expect(harnessOrShellFor(treeOf({ "bin/tool": "#!/bin/sh" }), paths)?.language).toBe(language);
 });
 
 describe.skipIf(!isolates)("a script", { timeout: 180_000 }, () => {

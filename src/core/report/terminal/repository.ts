@@ -1,7 +1,8 @@
 // The output of `doctor --repo`.
-import { languageOf, supportOf } from "../../language/table.ts";
+import { languageOf } from "../../language/table.ts";
 import { subtree } from "../../project/folder.ts";
 import { isTestPath } from "../../redflag/paths.ts";
+import { harnessOrShellFor } from "../../script/harness.ts";
 import type { ChosenProject } from "../../target/project.ts";
 import type { Tree } from "../../tree.ts";
 import { languagesIn, type TestCommand } from "../../verify/candidates.ts";
@@ -91,7 +92,7 @@ export function limitRows(tree: Tree, { counts, test }: Findings): readonly Row[
   const languages = mainLanguages(tree).map(({ name }) => name);
   const unscripted = languages.filter((name) => {
     const paths = sources.filter((path) => languageOf(path) === name).slice(0, 50);
-    return paths.length > 0 && !paths.some((path) => supportOf(name).harness?.(path, tree));
+    return paths.length > 0 && harnessOrShellFor(tree, paths) === null;
   });
   const weaker = weakerEvidence(test);
   const cannot = [
