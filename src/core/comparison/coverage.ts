@@ -88,6 +88,8 @@ function findSites({ root, text }: SyntaxTree, { roles }: Marking, changed: read
     regions: new Set<Region>(),
   }));
 
+  const top: Region = { site: null };
+
   function walk(place: Place, outer: Region, headers: readonly Region[], near: typeof lines): void {
     const { node } = place;
     const touched = near.filter(({ start, end }) => start < node.end && node.start < end);
@@ -98,7 +100,8 @@ function findSites({ root, text }: SyntaxTree, { roles }: Marking, changed: read
     const region = role === undefined || role === "token" ? outer : { site };
     for (const header of headers) header.site ??= site;
     if (role === "token" || node.children.length === 0) {
-      if (!punctuation.test(place.text)) for (const line of touched) line.regions.add(region);
+      const isCode = region !== top && !punctuation.test(node.type);
+      if (isCode) for (const line of touched) line.regions.add(region);
       return;
     }
     const open =
@@ -109,7 +112,7 @@ function findSites({ root, text }: SyntaxTree, { roles }: Marking, changed: read
       walk({ ...inner, previous: children[i - 1] }, region, open, touched);
     }
   }
-  walk({ node: root, text, parent: null, previous: undefined }, { site: null }, [], lines);
+  walk({ node: root, text, parent: null, previous: undefined }, top, [], lines);
 
   return new Map(
     lines.flatMap(({ number, regions }) => {
@@ -119,7 +122,7 @@ function findSites({ root, text }: SyntaxTree, { roles }: Marking, changed: read
   );
 }
 
-const punctuation = /^(?:[\s()[\]{},;:]*|else|end)$/u;
+const punctuation = /^(?:[\s()[\]{},;:]*|else|end|#\w+|MISSING)$/u;
 
 function insertMarkers(
   { text, root }: SyntaxTree,

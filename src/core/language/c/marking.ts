@@ -32,6 +32,7 @@ export const marking: Marking = {
   roles: [
     ["preproc_def preproc_function_def preproc_include preproc_call type_definition", "ignored"],
     ["using_declaration alias_declaration static_assert_declaration", "ignored"],
+    ["preproc_ifdef.name preproc_if.condition preproc_elif.condition", "ignored"],
     ["statement_identifier", "token"],
     [onlyDeclares, "ignored"],
     [withText("function_definition", /^[^({]*const(?:expr|eval)/iu), "ignored"],

@@ -34,6 +34,7 @@ export const marking: Marking = {
     [exportsNoCode, "ignored"],
     [withText("expression_statement", /^(["'])[\w ]*\1;?$/u), "ignored"],
     [withText("export_statement", /^export (?:default )?(?:async )?function\b/u), "function"],
+    [withText("export_statement>*", /^(?:async )?function\b/u), "header"],
     ["function_declaration generator_function_declaration method_definition", "function"],
     ["function_expression generator_function arrow_function", "function"],
     ["field_definition public_field_definition", "function"],
