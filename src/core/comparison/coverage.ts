@@ -9,7 +9,7 @@ import { type Path, textAt, type Tree } from "../tree.ts";
 
 type Lines = ReadonlyMap<Path, readonly number[]>;
 
-export interface MarkedLines {
+interface MarkedLines {
   /** The head with markers. Every line keeps its number. */
   readonly tree: Tree;
   /** The changed lines that can run, and that markers can observe. */

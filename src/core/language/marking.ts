@@ -18,7 +18,7 @@ export interface Wrapping {
   readonly afterPrevious?: string;
 }
 
-export type Role =
+type Role =
   | Wrapping
   /** Nothing in it counts, as with types and imports. */
   | "ignored"
@@ -30,9 +30,9 @@ export type Role =
   | "token";
 
 /** A test, or alternatives between spaces: `type`, `parent>type`, `parent>*` or `parent.field`. */
-export type Selector = string | ((place: Place) => boolean);
+type Selector = string | ((place: Place) => boolean);
 
-export interface Marker {
+interface Marker {
   /** Unique in the tree. */
   readonly id: number;
   /** What the marker creates when it first runs. */

@@ -66,7 +66,7 @@ export function shellSetupFor(label: string, script: string): readonly string[] 
 }
 
 const writes =
-  /> *[^&\s]| -[dFoX]| --(?:data|json|out)|\b(?:add|cp|create|delete|init|mkdir|mv|rm|set|touch)\b/u;
+  /> *[^&\s]| -[dFoX]| --(?:data|json|out)|\b(?:add|cp|create|delete|init|mkdir|mv|rm|touch)\b/u;
 
 /** Lines, with their strings and here-documents. A row after a semicolon stands alone. */
 const splitCommands = (script: string): readonly string[] =>

@@ -12,11 +12,14 @@ const manifests: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   "a.rs": { "Cargo.toml": '[package]\nname = "a"\nversion = "0.1.0"' },
 };
 
+const runnable = Object.entries(programs).filter(
+  ([, { command }]) => spawnSync("sh", ["-c", `command -v ${command.split(" ")[0]}`]).status === 0,
+);
+
 describe.skipIf(!isolates)("markers", { timeout: 180_000 }, () => {
-  it.for(Object.entries(programs))(
+  it.for(runnable)(
     "tell what ran in %s, and change nothing",
     async ([name, { command, text }], test) => {
-      test.skip(spawnSync("sh", ["-c", `command -v ${command.split(" ")[0]}`]).status !== 0);
       const lines = text.split("\n").map((line) => line.replace(/^[-+ ] /u, ""));
       const head = treeOf({ [name]: `${lines.join("\n")}\n`, ...manifests[name] });
       const changed = new Map([...head.keys()].map((path) => [path, lines.map((_, i) => i + 1)]));

@@ -1,4 +1,4 @@
-// Programs in which every line is new: `+` marks one that runs, and `-` one that could but does not.
+// Programs in which every line is new: `+` marks one that runs, and `-` one that does not.
 
 export const programs: Readonly<Record<string, { command: string; text: string }>> = {
   "a.ts": {
@@ -34,6 +34,13 @@ export const programs: Readonly<Record<string, { command: string; text: string }
   /** Never called. */
 - const g = (n: number): "x" | number => n || "x"
 + ;[1].forEach((n) => console.log(n, f("a"), g.name, new B()))`,
+  },
+  // As in Node before 20.16.
+  "old.mjs": {
+    command: "node --import 'data:text/javascript,delete process.getBuiltinModule' old.mjs",
+    text: `
++ console.log(1);
+- if (process.getBuiltinModule) console.log(2);`,
   },
   "a.py": {
     command: "python3 -W error a.py",

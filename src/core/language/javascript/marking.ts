@@ -53,5 +53,5 @@ export const marking: Marking = {
     `void ("quorum${id}" in "".trim || "".trim.constructor("''.trim.quorum${id} = 1; try { ` +
     `process.getBuiltinModule ? process.getBuiltinModule('fs').symlinkSync('/dev/null', ` +
     `'${file}') : process.binding('spawn_sync').spawn({ file: '/bin/mkdir', ` +
-    `args: ['mkdir', '${file}'], stdio: [] }) } catch (_) {}")())`,
+    `args: ['mkdir', '${file}'], stdio: [{ type: 'ignore' }] }) } catch (_) {}")())`,
 };
