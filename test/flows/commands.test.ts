@@ -17,6 +17,7 @@ const malformed: Readonly<Record<string, string>> = {
   reorder: "reorder",
   contract: "contract R1\nfunction: a.js",
   choose: "choose",
+  check: "check all",
   fix: "fix",
   status: "status u1",
   why: "why not",

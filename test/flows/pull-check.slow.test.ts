@@ -141,7 +141,7 @@ it("turns a finding into one run whose pull request goes into the checked branch
   const s = await open(checking(checksAll).scene);
   const { pull } = await propose(s.admin, "regression");
   await s.pass(minute);
-  expect(await s.say(pull, "/quorum fix 3")).toContain("Nothing was done");
+  expect(await s.say(pull, "/quorum fix 3")).toContain("nothing was done");
   expect(await s.say(pull, "/quorum fix 2")).toContain("#2 has the run");
   await s.within(10 * minute, () => s.run(2).phase.kind === "review");
   expect(s.run(2).started.issue.body).toMatch(/repository's tests.*mean\(\[\]\)/s);

@@ -5,7 +5,7 @@ import { actions, keyOf, observeKey, sampleKey } from "./action-table.ts";
 import { blocked } from "./control.ts";
 import { modelsOf } from "./election/origin.ts";
 import type { Event, EventOf } from "./event.ts";
-import type { Retry, Run } from "./state.ts";
+import { isOver, type Retry, type Run } from "./state.ts";
 import { revised, withUnitRevised } from "./unit/plan.ts";
 import { halted } from "./unit/transitions.ts";
 
@@ -23,7 +23,8 @@ export function actionFailed(run: Run, event: EventOf<"faltered">): Run {
   const { at: when, because, outcome, retryAfterMs, budget } = event;
   const modelsDown = event.lasting ? downAfter(run, event.model) : null;
   // Where another model answers in its place, the question is asked again at once.
-  const lasting = event.lasting && event.unit === undefined && modelsDown === null;
+  const lasting =
+    event.lasting && event.unit === undefined && modelsDown === null && !mustInsist(run, times);
   const retry = { times, model, at: when, because, outcome, retryAfterMs, lasting };
   retries.set(event.key, { ...retry, ...(budget && { budget }) });
   const unknownMerge = event.key.startsWith("merge/") && outcome === "unknown";
@@ -41,6 +42,10 @@ export function actionFailed(run: Run, event: EventOf<"faltered">): Run {
   if (times < retriesMax) return times === 1 ? after : revised(after);
   return blocked(after, `gave up after ${times} tries: ${because}`, budget);
 }
+
+/** No command reaches a check that has ended, so one stray refusal would lose its result. */
+const mustInsist = (run: Run, times: number): boolean =>
+  run.started.check !== undefined && isOver(run) && times <= 5;
 
 /** The models that are out from now on; null when none would be left, or it is no model's fault. */
 function downAfter(

@@ -92,8 +92,8 @@ const task =
   "request was meant to change. Add each call, with that result, to the repository's tests.";
 
 const noFinding = (nth: number | null): string =>
-  `Nothing was done: no finished check here has a finding${nth === null ? "" : ` ${nth}`}. On a ` +
-  "pull request of Quorum's, write `/quorum fix` with the change that you want, in your own words.";
+  `No finished check here has a finding${nth === null ? "" : ` ${nth}`}, so nothing was done. ` +
+  "On a pull request of Quorum's, write `/quorum fix` with the change that you want.";
 
 const outdated =
   "Nothing was done: the findings are about an earlier commit. Comment `/quorum check` first.";

@@ -10,7 +10,7 @@ it("creates the missing labels in the first job only", async () => {
   const asked = () => s.admin.requests().filter(({ path }) => path === `/repos/${name}/labels`);
   expect(await s.job(schedule)).toBe("idle");
   const labels = findRepository(s.forge.world, name)?.labels.map((one) => one.name);
-  expect(labels).toEqual(["bug", "quorum", "quorum:auto"]);
+  expect(labels).toEqual(["bug", "quorum", "quorum:auto", "quorum:check"]);
   expect(await s.job(schedule)).toBe("idle");
   expect(asked()).toHaveLength(3);
 });

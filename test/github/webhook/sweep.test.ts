@@ -51,7 +51,7 @@ function installed(issues: readonly object[]): void {
     .reply(200, [{ id: 5, suspended_at: null }]);
   const repository = { id: 42, name: "hello", owner: { login: "octo" }, default_branch: "main" };
   const repositories = [repository];
-  nock(host).get(`${R}/pulls`).query(true).reply(200, []);
+  nock(host).get(`${R}/pulls`).query(true).twice().reply(200, []);
   nock(host).get("/installation/repositories").query(true).reply(200, { repositories });
   nock(host)
     .get(`${R}/issues`)

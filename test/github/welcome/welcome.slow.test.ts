@@ -11,7 +11,7 @@ import { expectLeast } from "../../flows/least.ts";
 
 afterEach(tearDown);
 
-const both = ["quorum", "quorum:auto"];
+const allLabels = ["quorum", "quorum:auto", "quorum:check"];
 
 it("creates the labels and one welcome issue that shows what was found", async () => {
   const files = { "package.json": '{"scripts":{"test":"node --test"}}', "a.test.js": "" };
@@ -24,7 +24,7 @@ it("creates the labels and one welcome issue that shows what was found", async (
   await s.admin.unlabelIssue(name, "ann", 1, "Quorum");
   await s.admin.install("quorum", [name]);
   await s.within(minute, () => s.issues().length === 2);
-  expect(s.labels()).toEqual(["Quorum", "quorum:auto"]);
+  expect(s.labels()).toEqual(["Quorum", "quorum:auto", "quorum:check"]);
   expectLeast(s, "issues");
   expect(s.issues()[1]?.body).toMatchInlineSnapshot(`
     "Quorum turns an issue into a tested pull request. It starts only when somebody with write access asks for it.
@@ -138,7 +138,7 @@ it("gives many repositories only labels, with a quarter of the hour's writes", a
   await s.pass(30 * minute);
   expect(s.edge.figures().writes).toBe(100);
   await s.within(60 * minute, () => s.store.waiting().length === 0);
-  expect(all.map((one) => [s.labels(one), s.issues(one)])).toEqual(all.map(() => [both, []]));
+  expect(all.map((one) => [s.labels(one), s.issues(one)])).toEqual(all.map(() => [allLabels, []]));
 });
 
 it("waits while something else is being written", async () => {
@@ -172,5 +172,5 @@ it.each(passing)("welcomes once although its requests meet %s", async (_, fault)
   await s.admin.install("quorum", [name]);
   await s.pass(45 * minute);
   expect([...new Set(faulty.fired)].toSorted()).toEqual(operations);
-  expect([s.labels(), s.issues().length, s.store.waiting()]).toEqual([both, 1, []]);
+  expect([s.labels(), s.issues().length, s.store.waiting()]).toEqual([allLabels, 1, []]);
 });
