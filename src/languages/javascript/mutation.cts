@@ -108,6 +108,7 @@ function mutationsOf(seeds: Call[], diff: string, keywords: Set<string>) {
       () => pick(random, edgeTexts),
       () => String(ascii.generate(random, undefined).value),
       () => String(drawSize(random)),
+      () => pick(random, ["a", "1", " "]).repeat(Math.min(drawSize(random), lengthMax)),
       () => middle.repeat(Math.min(drawSize(random), lengthMax / (middle.length + 1))),
     ])();
     if (random.nextInt(0, 5) > 0) return before + piece + pick(random, ["", middle]) + after;

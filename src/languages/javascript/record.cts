@@ -3,6 +3,7 @@
 import type { Call, Step, Term } from "./calls.cts";
 
 const { appendFileSync, existsSync, readFileSync }: typeof import("node:fs") = require("fs");
+const { isProxy }: typeof import("node:util/types") = require("util").types;
 
 /** A call, or the error of one. */
 export type Recorded = { call: Call } | { failure: string };
@@ -37,6 +38,7 @@ function attempt<T>(call: () => T): T | undefined {
 
 function remember(value: unknown, call: Call, depth: number): void {
   if (!isObject(value) || origins.has(value) || call.steps.length > limits.steps) return;
+  if (isProxy(value)) return void origins.set(value, call);
   if (ArrayBuffer.isView(value) || /^(?:Array|Date|Promise)$/.test(tagOf(value))) return;
   origins.set(value, call);
   const isModule = tagOf(value) === "Module" || fieldOf(value, "__esModule");
@@ -59,9 +61,12 @@ function termOf(value: unknown, budget: { left: number }): Term {
   if (typeof value === "bigint") return { code: value + "n" };
   if (value === undefined) return { code: "undefined" };
   if (!isObject(value)) throw new TypeError("a symbol");
-  if (Array.isArray(value)) return Array.from(value, inner);
-  const [origin, tag] = [origins.get(value), tagOf(value)];
+  const origin = origins.get(value);
   if (origin) return origin;
+  if (isProxy(value)) throw new TypeError("a proxy, which would notice being read");
+  if (Array.isArray(value))
+    return Array.from(value.keys(), (at) => inner(fieldOf(value, String(at))));
+  const tag = tagOf(value);
   if (tag === "Date") return builtin([(value as Date).toJSON()], tag);
   if (tag === "URL") return builtin([(value as URL).href], tag);
   if (tag === "RegExp") return { code: RegExp.prototype.toString.call(value) };

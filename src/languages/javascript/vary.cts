@@ -224,14 +224,16 @@ async function* compareAll(all: Call[], share: number) {
   }
 }
 
-function learnFrom(trial: Trial, isSeed: boolean) {
+async function learnFrom(trial: Trial, isSeed: boolean) {
   const { call, text, before, after } = trial;
   const [target, difference] = [targetOf(call), differenceOf(trial)];
   const isCheap = [before, after].every(({ kind, ms }) => kind !== "hangs" && ms < limits.slowMs);
   if (!isCheap) lostMs.set(target, (lostMs.get(target) ?? 0) + limits.callMs);
-  if (difference !== null) {
-    const key = groupOf(trial);
-    if (text.length < (differences.get(key)?.text.length ?? Infinity)) differences.set(key, trial);
+  const group = groupOf(trial);
+  if (difference && text.length < (differences.get(group)?.text.length ?? Infinity)) {
+    // Noise must not take the place of a real difference.
+    if (isCheap && !(await isSteady(trial))) return;
+    differences.set(group, trial);
   }
   const path = [target, difference, before.sort, ...after.reached.toSorted()].join();
   if (before.kind === "returned" && isCheap && (isSeed || !paths.has(path))) {
@@ -257,7 +259,7 @@ async function replay(seeds: Call[], messages: string[]) {
   const withOld = seeds.flatMap((seed) => [withoutNewOptions(seed), seed]);
   for await (const trial of compareAll(withOld, 0.3)) {
     if (withoutNewOptions(trial.call) === trial.call) {
-      learnFrom(trial, true);
+      await learnFrom(trial, true);
       if (trial.before.kind === "returned" && trial.after.kind === "returned")
         accepted.push(trial.call);
     }
@@ -292,7 +294,7 @@ async function search({ vary }: Mutations) {
     const share = differences.size > 0 ? 0.75 : 1;
     idle += 1;
     for await (const trial of compareAll(batch, share)) {
-      learnFrom(trial, false);
+      await learnFrom(trial, false);
       idle = 0;
     }
     return idle < limits.idleBatches && !hasUsed(share);

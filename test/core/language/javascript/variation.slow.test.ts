@@ -81,7 +81,8 @@ describe.skipIf(!isolates)("varied calls in JavaScript", { timeout: 120_000 }, (
         exports.refuse = (is) => { if (is) throw new Error("no«!»"); };
         exports.typed = (o) => { o.mode; «if (o.mode !== "fast" || o.fresh) throw 1;» };`,
       "test.js": `const a = require("."); require("./inner").inner();
-        a.noise(); a.refuse(false); «a.added();» a.typed({ mode: "fast", «fresh: false» });`,
+        a.noise(Object.defineProperty([], 0, { get: () => process.exit(1) }));
+        a.refuse(false); «a.added();» a.typed({ mode: "fast", «fresh: false» });`,
     });
     expect([code, found]).toEqual([0, []]);
   });
