@@ -31,7 +31,8 @@ import {
   type UnitContext,
 } from "./job.ts";
 import { variedSection } from "./varied.ts";
-import { cellsOf, examplesScript, harnessOf, isSlip, runScript } from "./scripts.ts";
+import { runProbe } from "../comparison/probes.ts";
+import { cellsOf, examplesScript, harnessOf, isSlip } from "./scripts.ts";
 import { edited, failuresIn, leavesIn, tryTests } from "./suites.ts";
 import { checkedSection } from "./whole/duty.ts";
 import { withContract } from "../../core/brief/contracts.ts";
@@ -76,13 +77,13 @@ export async function scriptJob(task: TaskOf<"script">, context: UnitContext): P
       if (text === null) {
         return usable ? { answer: usable } : malformed("The reply holds no complete fenced block.");
       }
-      const works = ({ rows, ended }: Awaited<ReturnType<typeof runScript>>): boolean =>
+      const works = ({ rows, ended }: Awaited<ReturnType<typeof runProbe>>): boolean =>
         ended && rows.filter(({ result }) => !isSlip(result)).length * 2 > rows.length;
-      const after = await runScript(sandbox, harness, version, text);
+      const after = await runProbe({ harness, script: text }, { tree: version, sandbox });
       const answer = { kind: "script", text } as const;
       const next = "Send the corrected script, whole.";
       // A script that works today and fails on a version has found something.
-      if (works(after) || works(await runScript(sandbox, harness, tree, text))) {
+      if (works(after) || works(await runProbe({ harness, script: text }, { tree, sandbox }))) {
         const hidden = after.rows
           .map(({ input }) => input)
           .filter((one) => !isDirectCall(one, text));

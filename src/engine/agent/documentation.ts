@@ -20,7 +20,7 @@ import { harnessFor } from "../../core/script/harness.ts";
 import { findPath, resolvePath, type Path, type Tree } from "../../core/tree.ts";
 import type { Checked, UnitContext } from "./job.ts";
 import { failed } from "./patching.ts";
-import { runScript } from "./scripts.ts";
+import { runProbe } from "../comparison/probes.ts";
 import { edited } from "./suites.ts";
 
 const examplesMax = 8;
@@ -152,7 +152,11 @@ async function runExample(
   if (!sandbox || !harness || !support.examples) return [notRun];
   const about = { path: file, names: namesIn(file) };
   const { script, stated } = support.examples.scripted(code, harness, about);
-  return faultsIn(await runScript(sandbox, harness, tree, script, time), stated, support.examples);
+  return faultsIn(
+    await runProbe({ harness, script }, { tree, sandbox }, time),
+    stated,
+    support.examples,
+  );
 }
 
 /** Files at the top are often programs, such as a build's settings. */

@@ -8,7 +8,8 @@ import { isOutdated } from "../../core/verify/cases.ts";
 import { listed } from "../../core/verify/verdict.ts";
 import type { Workplace } from "./agents.ts";
 import { doubtGenerators } from "./generators.ts";
-import { examplesScript, harnessOf, isSlip, runScript } from "./scripts.ts";
+import { runProbe } from "../comparison/probes.ts";
+import { examplesScript, harnessOf, isSlip } from "./scripts.ts";
 import { reportOf } from "./suites.ts";
 import { tryBriefContracts } from "./contracts.ts";
 
@@ -30,7 +31,7 @@ export async function tryBrief(brief: Change, place: Workplace) {
     const harness = harnessOf(tree, unit);
     const script = harness ? examplesScript(harness, own) : "";
     if (sandbox === null || harness === null || script === "") continue;
-    const { rows, noise } = await runScript(sandbox, harness, tree, script);
+    const { rows, noise } = await runProbe({ harness, script }, { tree, sandbox });
     if (rows.length < own.length) doubts.push(`Not all examples ran:\n${noise}`);
     own.forEach(({ id, kind }, i) => {
       const row = rows[i];

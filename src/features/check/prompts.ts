@@ -7,9 +7,10 @@ import type { Harness } from "../../core/language/harness.ts";
 import { escaped } from "../../core/script/escape.ts";
 import type { Coverage, Finding } from "./model.ts";
 
-const probeTask = `Find out what a change breaks for those who use this code today. Read the diff, \
-predict which inputs of real use now give another result although the description does not ask for \
-that, and write a probe with them. It runs before and after the change; others judge what differs.
+const probeTask = `Find out what a change breaks for those who use this code today. Read the \
+diff, predict which inputs of real use now give another result although the description does not \
+ask for that, and write a probe with them. It runs before and after the change; others judge what \
+differs.
 Look at what else passes through the changed lines: other callers, options and accepted types, \
 empty, long and unusual values, line endings, names that clash, the order of events as callbacks \
 see it, printed output, and large inputs. Reach every changed line.
@@ -55,9 +56,9 @@ export const differenceText = ({ call, before, after }: Shown): string =>
   );
 
 const ballotTask = `You maintain this repository. The numbered calls were run before and after a \
-change, and their results differ. Judge each by what the description asks for, and by the tests and \
-documentation that come with the change. A regression stops the merge, so report one only if the \
-author, on seeing it, would correct the change. Your shell has the code after the change.`;
+change, and their results differ. Judge each by what the description asks for, and by the tests \
+and documentation that come with the change. A regression stops the merge, so report one only if \
+the author, on seeing it, would correct the change. Your shell has the code after the change.`;
 
 const ballotForm = `asked: 1-3 - halves now round up
 harmless: 4 6 - only the wording of an error differs
@@ -70,9 +71,9 @@ that the interface excludes, its result was an accident or a fault before, or no
 change could avoid it.
 regression: a call that users may well make had a right result, and now has a worse one, although \
 the aim of the change could be met without that.
-Every number needs a verdict. Write one line for each cause, with the clearest small call first. \
-For a regression, name the changed line that causes it, and tell a reader who sees only that first \
-call why it is not what the change asks for.`;
+Every number needs a verdict. Put calls on one line only if they differ in the same way for the \
+same reason, with the clearest small call first. For a regression, name the changed line that \
+causes it, and tell a reader who sees only that first call why the change does not ask for it.`;
 
 export const askBallot = (
   sections: readonly Section[],

@@ -12,7 +12,7 @@ import { examplesIn, isStated, readmeIn } from "../../../core/whole/readme.ts";
 import { noSandbox } from "../../verification/sandbox.ts";
 import type { Workplace } from "../agents.ts";
 import type { Context } from "../job.ts";
-import { runScript } from "../scripts.ts";
+import { runProbe } from "../../comparison/probes.ts";
 import { failuresIn, leavesIn, tryTests } from "../suites.ts";
 
 /** Runs test files together. `failed` holds every failing case, without their groups. */
@@ -44,7 +44,10 @@ export async function measureWith(
   const harness = entryHarness(place);
   if (!harness || !place.sandbox || script === "")
     return { value: null, because: "no script could measure it" };
-  const { rows, noise } = await runScript(place.sandbox, harness, place.tree, script);
+  const { rows, noise } = await runProbe(
+    { harness, script },
+    { tree: place.tree, sandbox: place.sandbox },
+  );
   const shown = rows.map(({ result }) => result).join("; ");
   if (shown !== "" && Number.isFinite(Number(shown))) return { value: Number(shown), because: "" };
   return {
@@ -71,7 +74,7 @@ export async function readmeProblems(place: Workplace): Promise<readonly string[
       setup,
       calls.map(({ call }) => call),
     );
-    const { rows, ended, noise } = await runScript(sandbox, harness, tree, script);
+    const { rows, ended, noise } = await runProbe({ harness, script }, { tree, sandbox });
     if (!ended || rows.length !== calls.length) return [`${block} does not run: ${noise}`];
     return calls.flatMap(({ call, expected }, i) => {
       const result = rows[i]?.result ?? "";

@@ -72,8 +72,7 @@ export async function observeProbe(probe: Probe, context: Context): Promise<Obse
     before.ended ? "" : `Before the change, the probe stops early:\n${before.noise}`,
     after.noise && `Other output after the change:\n${after.noise}`,
   ];
-  const isRun = (result: string) => !isSlip(result) && !/command not found/u.test(result);
-  const results = before.rows.map(({ result }) => result).filter(isRun);
+  const results = before.rows.map(({ result }) => result).filter((one) => !isSlip(one));
   const calls = results.some(works) ? results.length : 0;
   return { calls, seen, report: report.filter(Boolean).join("\n") };
 }
