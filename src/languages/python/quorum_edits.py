@@ -87,10 +87,14 @@ class Editor:
         self.values, self.options, self.endings = (collections.defaultdict(dict) for _ in range(3))
         for text in calls:
             self.learn(*read_call(text))
+        self.closed_slots = set()
         for callee, described in parameters.items():
             for index, one in enumerate(described):
+                slot = callee, one["name"] if one["isOptional"] else index
                 for value in allowed_by(one):
-                    self.note((callee, one["name"] if one["isOptional"] else index), value)
+                    self.note(slot, value)
+                if "Literal[" in one["annotation"]:
+                    self.closed_slots.add(slot)
         own = change["literals"]
         literals = own * (1 + len(change["nearby"]) // (1 + len(own))) + change["nearby"]
         self.words = [one for one in literals if type(one) is str and len(one) < 40] or WORDS
@@ -140,7 +144,7 @@ class Editor:
         """Changes all line endings, or a word such as a key wherever it stands."""
         if r"\n" in text and self.pick([True, False]):
             return re.sub(r"(?<!\\r)\\n", r"\\r\\n", text)
-        words = re.findall(r"(?<!=)'\w+'", text)
+        words = [one for one in re.findall(r"(?<!=)'\w+'", text) if text.count(one) > 1]
         new = self.pick(self.pick([WORDS, self.words, re.findall(r"\.(\w+)", text) or WORDS]))
         return text.replace(self.pick(words), repr(new)) if words else text
 
@@ -158,7 +162,7 @@ class Editor:
         value, own = constant_of(node), source.text_of(node)
         other = self.pick(list(self.values[slot]) or [own])
         is_option = len(slot) > 1 and type(slot[1]) is str
-        if other != own and self.random.random() < 0.2:
+        if slot in self.closed_slots or (other != own and self.random.random() < 0.2):
             return other
         if type(value) is bool:
             return repr(not value)

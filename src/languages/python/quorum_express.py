@@ -172,7 +172,8 @@ class Transcript:
         """Takes a lambda, a definition or an assignment from the text of the tests."""
         for path, name, scope, lines in find_bindings(value, frame):
             source, bindings = read_test(path)
-            nodes = [n for n in bindings[name] if (n.lineno in lines if lines else not n.col_offset)]
+            nodes = bindings[name]
+            nodes = [one for one in nodes if (one.lineno in lines if lines else not one.col_offset)]
             if not nodes:
                 continue
             node, own = max(nodes, key=lambda one: one.lineno), set()

@@ -8,12 +8,21 @@ RUNNERS = {
 }
 
 
+def open_recording(test, result):
+    """A suite may have replaced what the recorder needs. Its test then runs unrecorded."""
+    import contextlib
+
+    with contextlib.suppress(Exception):
+        from quorum_record import Recording
+
+        return Recording(test, result)
+    return contextlib.nullcontext()
+
+
 def recorded(method):
     def run(test, *given, **named):
         __tracebackhide__ = True
-        from quorum_record import Recording
-
-        with Recording(test, given[0] if given else named.get("result")):
+        with open_recording(test, given[0] if given else named.get("result")):
             return method(test, *given, **named)
 
     return run

@@ -1,5 +1,6 @@
 """Records the outermost calls that one test makes into the repository, by tracing it."""
 import collections
+import contextlib
 import dis
 import inspect
 import json
@@ -114,7 +115,9 @@ class Recording:
         self.set_tracer(None)
         spent.update(dict.fromkeys(["all", self.path, self.key], self.allowed - self.left))
         has_passed = error is None and self.count_problems() == self.problems
-        if self.calls or self.failures:
+        if not self.calls and not self.failures:
+            return
+        with contextlib.suppress(Exception):
             write(output, encode({
                 "calls": [{**one, "hasPassed": has_passed} for one in self.calls],
                 "failures": sorted(self.failures) if has_passed else [],

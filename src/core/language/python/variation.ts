@@ -6,7 +6,7 @@ import { moduleOf, pythonProgram } from "./script.ts";
 
 const recordedMark = "@@quorum-python-calls ";
 
-export const variation: Variation = {
+export const variation = {
   record: (tests, change) => ({
     ...tests,
     tree: withFiles(tests.tree, { ".quorum-change.json": JSON.stringify(describe(change)) }),
@@ -29,7 +29,7 @@ export const variation: Variation = {
       programs: ["python"],
     };
   },
-};
+} satisfies Variation;
 
 /** The changed sources, and both texts of every changed Python file, tests included. */
 function describe({ base, head, lines }: Compared) {
