@@ -20,6 +20,8 @@ export interface Finding {
   readonly reason: string;
   /** How many more calls differ for the same cause. */
   readonly others: number;
+  /** Some of those, shortened, if nobody judged them. */
+  readonly similar?: readonly Pick<Finding, "call" | "before" | "after">[];
 }
 
 export interface Flag {

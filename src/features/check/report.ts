@@ -44,16 +44,20 @@ function headingOf({ kind, cause }: Finding, quoting: Quoting): string {
   return `${headings[kind]}${cause.isProved ? "" : ", probably"} at ${place}`;
 }
 
-const proofOf = ({ setup, call, before, after }: Finding): string =>
+const similarMax = 4;
+
+const proofOf = ({ setup, call, before, after, similar = [] }: Finding): string =>
   [
     ...(setup === "" ? [] : [setup]),
     call,
     `  before: ${around(before, [after], 300)}`,
     `  after:  ${around(after, [before], 300)}`,
+    ...similar.slice(0, similarMax).map((one) => `${one.call}\n  ${one.before} → ${one.after}`),
   ].join("\n");
 
-function reasonOf({ reason, others }: Finding, quoting: Quoting): string {
-  const more = others > 0 ? `(${many(others, "more call")} like this)` : "";
+function reasonOf({ reason, others, similar = [] }: Finding, quoting: Quoting): string {
+  const left = others - Math.min(similar.length, similarMax);
+  const more = left > 0 ? `(${many(left, "more call")} like this)` : "";
   return `${quoting.prose(reason, 600)} ${more}`.trim();
 }
 

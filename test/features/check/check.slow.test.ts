@@ -110,6 +110,12 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
     expect([verdict, notes[0]]).toEqual(["regression", expect.stringContaining("no credit")]);
   });
 
+  it("uses tests that only the change makes run", async () => {
+    const broken = { ...library, "test/a.test.js": 'import "absent";\n' };
+    const notes = [expect.stringContaining("run only with the change")];
+    expect(await check(broken, library)).toMatchObject({ verdict: "passed", notes });
+  });
+
   it("flags a weakened test", async () => {
     const { flags } = await check(library, { "test/a.test.js": testOf("first letter", "") });
     expect(flags).toMatchObject([{ id: "test-weakened", path: "test/a.test.js" }]);

@@ -59,3 +59,12 @@ it("keeps the text of others inert, and within GitHub's limit", () => {
   expect(markdown.replace(/^````\n[^]*?^````$/gm, "")).not.toMatch(/@all|<img/);
   expect(checkText(hostile)).not.toContain("\u001b");
 });
+
+it("lists further calls of a difference that nobody judged", () => {
+  const similar = [{ call: "label(2.5)", before: "2", after: "2.5" }];
+  const text = checkText({
+    ...emptyResult,
+    findings: [{ ...finding, kind: "difference", similar }],
+  });
+  expect(text).toMatch(/label\(2\.5\)\s+2 → 2\.5[^]*\(1 more call like/u);
+});

@@ -32,11 +32,10 @@ export async function checkChange(change: CheckedChange, means: CheckMeans): Pro
   }
 
   means.onStep?.("installing and testing the base");
-  const settings = { ...change.settings, format: false, lint: false } as const;
-  const bench = { project: change.project, settings, sandbox: means.sandbox };
-  const found = await findTests(bench, {}, means.setup);
+  const { found, isOfHead } = await findSuite(change, means);
   if (found.kind === "unavailable") throw new OutsideError(found.because, { outcome: "none" });
   const context = openContext(change, means, found.kind === "found" ? found : null);
+  if (isOfHead) context.notes.push("The tests run only with the change, so none counts as broken.");
   if (found.kind !== "found") {
     const because = `The tests do not run on the base: ${found.because}`;
     if (means.agent === null) return refuse(because);
@@ -69,6 +68,18 @@ export async function checkChange(change: CheckedChange, means: CheckMeans): Pro
     comparedCalls,
     notes: [...new Set(context.notes)].map((note) => clipped(note, 1000)),
   };
+}
+
+/** A change may repair tests that do not run on its base. A stranger's never chooses the recipe. */
+async function findSuite(change: CheckedChange, { sandbox, setup }: CheckMeans) {
+  const { project, head, trustsManifests } = change;
+  const settings = { ...change.settings, format: false, lint: false } as const;
+  const found = await findTests({ project, settings, sandbox }, {}, setup);
+  const mayBeRepaired = found.kind === "empty" || (found.kind === "unusable" && !found.isSlow);
+  if (!mayBeRepaired || !trustsManifests) return { found, isOfHead: false };
+  const changed = { ...project, base: { ...project.base, tree: head }, manifests: head };
+  const own = await findTests({ project: changed, settings, sandbox }, {});
+  return own.kind === "found" ? { found: own, isOfHead: true } : { found, isOfHead: false };
 }
 
 /** @returns why the change may lack a package that it names. */

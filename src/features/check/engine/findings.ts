@@ -1,5 +1,5 @@
 // Turns judged differences into findings: one for each cause, with the line that causes it.
-import { clipped } from "../../../core/clip.ts";
+import { around, clipped } from "../../../core/clip.ts";
 import { addedLines, type Hunk } from "../../../core/comparison/hunks.ts";
 import { works } from "../../../core/election/findings.ts";
 import { redactShapes } from "../../../core/redact.ts";
@@ -63,7 +63,14 @@ export async function buildFindings(
     JSON.stringify([kind, cause, reason, cause?.isProved || works(after) || after.split(":")[0]]);
   return [...Map.groupBy(findings, keyOf).values()].slice(0, findingsMax).flatMap((same) => {
     const others = same.reduce((sum, one) => sum + one.others + 1, -1);
-    return same.slice(0, 1).map((first) => ({ ...first, others }));
+    const similar = same.slice(1, findingsMax).map(({ call, before, after }) => ({
+      call: clipped(call, 200),
+      before: around(before, [after], 80),
+      after: around(after, [before], 80),
+    }));
+    return same
+      .slice(0, 1)
+      .map((first) => ({ ...first, others, ...(first.kind === "difference" && { similar }) }));
   });
 }
 
