@@ -39,9 +39,11 @@ MUTATING = re.compile(r"_*(add|append|insert|pop|push|put|set|remove|update|read
 
 def allowance(path, is_changed):
     """What one test function may spend on all its cases. A large suite gets less for each."""
-    if spent["all"] < 20_000_000 and (is_changed or path in files_that_reach):
+    if spent[path] > (3_000_000 if is_changed else 1_500_000):
+        return 0
+    if spent["all"] < 8_000_000 and (is_changed or path in files_that_reach):
         return 600_000 if is_changed else 150_000
-    if is_changed or spent["all"] < 6_000_000:
+    if is_changed or spent["all"] < 4_000_000:
         return 40_000
     return 3000 if spent[path] < 60_000 else 0
 
