@@ -3,7 +3,7 @@ import { z } from "zod";
 import { findPath, type Path, textAt, type Tree } from "../../tree.ts";
 import { folderOf, isRelative, joined } from "../modules.ts";
 
-export interface Package {
+interface Package {
   /** Empty, or with a final slash. */
   readonly folder: string;
   readonly name: string;
