@@ -29,6 +29,8 @@ interface SteadyRow {
 
 /** Shorter times say more about the machine than about the code. */
 const slowMsMin = 200;
+/** No row is ended sooner. One that was ended may have no time. */
+const hangMsMin = 1000;
 
 export function steadyRows(first: readonly Row[], second: readonly Row[]): readonly SteadyRow[] {
   const again = new Map(second.map((row) => [row.input, row]));
@@ -59,7 +61,7 @@ export function findDifferences(probe: Probe, base: TwoRuns, head: TwoRuns): rea
     }
     const slowMs = Math.max(slowMsMin, 10 * Math.max(...row.times));
     // A call that nearly used up its time before has not begun to hang.
-    const isNearLimit = 3 * Math.max(...row.times) > Math.min(...other.times);
+    const isNearLimit = 3 * Math.max(...row.times) > Math.max(hangMsMin, ...other.times);
     if (other.result === timedOut && isNearLimit) return [];
     if (other.result !== before) return [{ probe, label, before, after: other.result }];
     const after = "the same, but it takes over ten times as long";

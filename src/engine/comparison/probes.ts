@@ -11,7 +11,7 @@ import type { Tree } from "../../core/tree.ts";
 import { ran, type RunSandbox } from "../verification/sandbox.ts";
 
 /** A version of the code, and the sandbox that has its dependencies. */
-export interface Side {
+interface Side {
   readonly tree: Tree;
   readonly sandbox: Pick<RunSandbox, "command">;
 }
@@ -40,14 +40,15 @@ export async function compareProbe(probe: Probe, base: Side, head: Side) {
   return { before, after, differences: findDifferences(probe, bases, heads) };
 }
 
-/** The search for causes starts no job after this time. */
-const searchMsMax = 15_000;
-
-/** For each difference, the first of the hunks without which it is gone, if one is found. */
+/**
+ * For each difference, the first of the hunks without which it is gone, if one is found.
+ * @param searchMsMax no job starts after this time.
+ */
 export async function findCauses(
   differences: readonly Difference[],
   hunks: readonly Hunk[],
   head: Side,
+  searchMsMax: number,
 ): Promise<ReadonlyMap<Difference, Hunk>> {
   const causes = new Map<Difference, Hunk>();
   let spentMs = 0;

@@ -6,7 +6,7 @@ import { timedOut } from "../../../src/core/language/harness.ts";
 import { shellHarness } from "../../../src/core/script/shell.ts";
 
 const run = (result: string, ms = 1) => [{ input: "f()", result, ms }];
-const [one, two, late] = [run("1"), run("2"), run(timedOut, 3000)];
+const [one, two, late] = [run("1"), run("2"), [{ input: "f()", result: timedOut }]];
 const slower = expect.stringContaining("ten times");
 
 it.each([

@@ -67,7 +67,7 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
     return checkChange(change, { sandbox, syntax: await openSyntax(), agent });
   }
 
-  it("finds without a model a call that now throws, its line, and what proves nothing", async () => {
+  it("finds a call that now throws, its line, and what proves nothing", async () => {
     const idle = { "test/b.test.js": testOf("idle", 'assert.equal(initial("z"), "Z");') };
     expect(await check(library, { ...throwing, ...idle })).toMatchObject({
       verdict: "regression",
@@ -114,6 +114,17 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
     const broken = { ...library, "test/a.test.js": 'import "absent";\n' };
     const notes = [expect.stringContaining("run only with the change")];
     expect(await check(broken, library)).toMatchObject({ verdict: "passed", notes });
+  });
+
+  it("finds a hang, and its line among many edits", async () => {
+    const constants = (n: number) =>
+      Array.from({ length: 12 }, (_, i) => `const a${i} = ${n};\n\n`).join("");
+    const hanging = source("while (!text) {} return text.charAt(0).toUpperCase();");
+    const base = { ...library, "index.js": constants(1) + library["index.js"] };
+    expect(await check(base, { "index.js": constants(2) + hanging })).toMatchObject({
+      verdict: "regression",
+      findings: [{ after: "did not end in time", cause: { line: 26, isProved: true } }],
+    });
   });
 
   it("flags a weakened test", async () => {

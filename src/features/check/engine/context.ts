@@ -1,4 +1,4 @@
-// What the steps of a check share: the change, its two sides in the sandbox, and the lines that ran.
+// What the steps of a check share: the change, its sides in the sandbox, and the lines that ran.
 import { markLines } from "../../../core/comparison/coverage.ts";
 import { addedLines, findHunks } from "../../../core/comparison/hunks.ts";
 import type { Config } from "../../../core/config/config.ts";
@@ -115,6 +115,7 @@ function openCoverage(compared: Compared, syntax: Syntax) {
   const hasRun = (path: string, line: number): boolean => reached.has(`${line} ${path}`);
   return {
     hasRun,
+    linesIn: marked.read,
     /** The head with the markers. */
     tree: (): Tree => (isUsable ? marked.tree : compared.head),
     watch: (job: ProbeJob): ProbeJob => (isUsable ? marked.watch(job) : job),

@@ -26,7 +26,7 @@ export interface Observed {
   readonly report?: string;
 }
 
-async function runWatched(job: ProbeJob, { head, coverage }: Context): Promise<string> {
+export async function runWatched(job: ProbeJob, { head, coverage }: Context): Promise<string> {
   const { output } = ran(await head.sandbox.command(coverage.watch(job)));
   coverage.read(output);
   return output;
