@@ -17,10 +17,10 @@ interface MarkedLines {
   /** The same job, which then also prints the markers that ran. */
   watch<Job extends ProbeJob>(job: Job): Job;
   /**
-   * The lines of which every statement ran.
+   * The lines of which every statement ran, or some.
    * @param output of watched jobs. Join several, because each may run a part of a line.
    */
-  read(output: string): Lines;
+  read(output: string, statements?: "every" | "some"): Lines;
 }
 
 const filePrefix = "/tmp/.quorum-ran-";
@@ -42,10 +42,15 @@ export function markLines(change: Compared, syntax: Syntax): MarkedLines {
     files.set(path, byLine);
     all.push(...sites);
   }
-  const linesWhere = (holds: (site: Site) => boolean): Lines =>
+  const linesWhere = (
+    holds: (site: Site) => boolean,
+    statements: "every" | "some" = "every",
+  ): Lines =>
     new Map(
       [...files].flatMap(([path, byLine]) => {
-        const lines = [...byLine].filter(([, sites]) => sites.every(holds)).map(([line]) => line);
+        const lines = [...byLine]
+          .filter(([, sites]) => sites[statements](holds))
+          .map(([line]) => line);
         return lines.length > 0 ? [[path, lines.toSorted((a, b) => a - b)] as const] : [];
       }),
     );
@@ -59,11 +64,11 @@ export function markLines(change: Compared, syntax: Syntax): MarkedLines {
         `rm -rf ${filePrefix}*; (${job.command}\n); code=$?; ` +
         `echo; echo ${ranMark}${filePrefix}* | sed 's|${filePrefix}||g'; exit $code`,
     }),
-    read(output) {
+    read(output, statements) {
       const reports = output.split("\n").filter((line) => line.startsWith(ranMark));
       const ids = reports.flatMap((line) => line.match(/\d+/gu) ?? []);
       const ran = new Set(ids.map((id) => all[Number(id)]));
-      return linesWhere((site) => ran.has(site));
+      return linesWhere((site) => ran.has(site), statements);
     },
   };
 }

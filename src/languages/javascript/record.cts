@@ -135,7 +135,8 @@ function watch(value: unknown, origin: string[] | undefined, test: string, isCha
   if (origin || !isObject(value) || !origins.has(value) || charsLeft < 0) return value;
   const group = (isChanged ? "+" : "-") + test;
   const standIn = (callee: unknown, receiver: unknown, step: Step): unknown =>
-    new Proxy(function () {}, {
+    // A plain function has fixed properties such as `arguments`, which a proxy may not replace.
+    new Proxy(Object.bind(null), {
       apply: (_, __, args) =>
         recordCall(group, value, step, args, () =>
           Reflect.apply(callee as Function, receiver, args),

@@ -115,7 +115,8 @@ function openCoverage(compared: Compared, syntax: Syntax) {
   const hasRun = (path: string, line: number): boolean => reached.has(`${line} ${path}`);
   return {
     hasRun,
-    linesIn: marked.read,
+    /** Also those in which a call hung or threw. */
+    linesIn: (output: string) => marked.read(output, "some"),
     /** The head with the markers. */
     tree: (): Tree => (isUsable ? marked.tree : compared.head),
     watch: (job: ProbeJob): ProbeJob => (isUsable ? marked.watch(job) : job),
