@@ -53,11 +53,11 @@ describe.skipIf(!isolates)("varied calls in JavaScript", { timeout: 120_000 }, (
   it("keep the calls that built a receiver, and know a failure that the tests expect", async () => {
     const { code, found } = await compare({
       "box.js": `exports.Box = class { #isShut;
-        shut(is) { this.#isShut = is; } look() {}
+        shut(is) { this.#isShut = is; } arguments() {}
         take() { «if (this.#isShut) throw new Error("shut");» } };`,
       "test.js": `const assert = require("assert"), lib = require("./box"), b = new lib.Box();
         assert(b.constructor === lib.Box);
-        b.look(); b.shut(true); «assert.throws(() => b.take());»`,
+        b.arguments(); b.shut(true); «assert.throws(() => b.take());»`,
     });
     const call = "(() => { const it = new box.Box(); it.shut(true); return it.take(); })()";
     expect(found).toMatchObject([{ call, isExpected: true }]);
