@@ -95,6 +95,21 @@ export function setupFor(label: string, script: string): readonly string[] {
   return statements.filter((one) => needed.has(one)).map(({ text }) => text);
 }
 
+/** The same with the imports that it needs, so that the row runs by itself. */
+export function wholeSetupFor(label: string, script: string): readonly string[] {
+  const own = setupFor(label, script);
+  if (isShellScript(script)) return own;
+  const used = new Set(namesIn([label, ...own].join("\n")).filter((name) => !keywords.has(name)));
+  const isImport = /^(?:import|from|use|require\w*)\b|\brequire\(/u;
+  // These imports do not say which names they bring.
+  const isBlanket = /^require|\*;?$/u;
+  const isUsed = (text: string): boolean =>
+    isBlanket.test(text) || text.split(/[^\w$]+/u).some((word) => used.has(word));
+  return statementsOf(script)
+    .map(({ text }) => text)
+    .filter((text) => own.includes(text) || (isImport.test(text) && isUsed(text)));
+}
+
 const helpers = [
   /^(?:async )?(?:function|def|func|fn)\b/u,
   /^[^=]*= *(?:async |move )?(?:(?:\([^)]*\)|[\w$]+) *=>|function\b|lambda\b|func\(|\||->)/u,

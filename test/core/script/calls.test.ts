@@ -6,6 +6,7 @@ import {
   isCode,
   isDirectCall,
   setupFor,
+  wholeSetupFor,
 } from "../../../src/core/script/calls.ts";
 
 it.each([
@@ -141,4 +142,10 @@ it.each([
 ])("gives what repeats the shell row %s", (label, setup) => {
   expect(setupFor(label, shell)).toEqual(["cat >in <<'END'\nit's\nEND", ...setup]);
   expect(isDirectCall(label, shell)).toBe(true);
+});
+
+it("gives a row that runs by itself the imports that it uses, and no others", () => {
+  const needed = ["from sizes import label", "import math", "big = math.inf"];
+  const script = ["import os", ...needed, "show(lambda: label(big))"].join("\n");
+  expect(wholeSetupFor("label(big)", script)).toEqual(needed);
 });

@@ -8,7 +8,6 @@ import { digest } from "../../../core/digest.ts";
 import type { Harness } from "../../../core/language/harness.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
 import { recipeForAgents } from "../../../core/recipe/describe.ts";
-import { redactShapes } from "../../../core/redact.ts";
 import { harnessFor } from "../../../core/script/harness.ts";
 import { shellHarness } from "../../../core/script/shell.ts";
 import type { Change } from "../../../core/tree.ts";
@@ -129,7 +128,7 @@ export async function askForBallots(
 
 function changeSections({ base, changes, description }: Context): readonly Section[] {
   const diff = (some: readonly Change[], charsMax: number): string => {
-    const whole = redactShapes(diffOf(base.tree, some));
+    const whole = diffOf(base.tree, some);
     const note = whole.length > charsMax ? "\n[`git diff` and `git status` show the rest]" : "";
     return clipped(whole, charsMax) + note;
   };

@@ -4,7 +4,7 @@ import type { Difference, Probe } from "../../../core/comparison/difference.ts";
 import { works } from "../../../core/election/findings.ts";
 import type { ProbeJob } from "../../../core/language/variation.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
-import { callsNewCode, setupFor } from "../../../core/script/calls.ts";
+import { callsNewCode, wholeSetupFor } from "../../../core/script/calls.ts";
 import { isSlip } from "../../../engine/agent/scripts.ts";
 import { compareProbe } from "../../../engine/comparison/probes.ts";
 import { varyCalls } from "../../../engine/comparison/vary.ts";
@@ -60,7 +60,7 @@ export async function observeProbe(probe: Probe, context: Context): Promise<Obse
   const seen = differences
     .map((one) => {
       const call = before.rows.find(({ input }) => input === one.label)?.call ?? one.label;
-      return { ...one, call, setup: setupFor(call, probe.script).join("\n") };
+      return { ...one, call, setup: wholeSetupFor(call, probe.script).join("\n") };
     })
     .filter(({ setup, call, before: was }) => !callsNewCode(`${setup}\n${call}`, was, diff))
     .map((one) => ({ ...one, isExpected: null }));
