@@ -30,14 +30,17 @@ interface Work {
   readonly tests?: string;
   readonly files?: Readonly<Record<string, string>>;
   readonly testAuthors?: number;
+  readonly scripts?: readonly string[];
 }
 
 /** A run in which every agent answers right, and a person approves what waits. */
-async function deliver({ brief, code, tests, files, testAuthors }: Work) {
+async function deliver({ brief, code, tests, files, testAuthors, scripts }: Work) {
   const folder = mkdtempSync(join(tmpdir(), "quorum-kinds-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const at = (name: string): string => join(folder, name);
-  const few = "unanimous: 1, lead: 1, strataMin: 1, proposals: 1, ballots: 1, scripts: 0";
+  const few =
+    "unanimous: 1, lead: 1, strataMin: 1, proposals: 1, ballots: 1, " +
+    `scripts: ${scripts ? 1 : 0}`;
   const authors = testAuthors === undefined ? "" : `, testAuthors: ${testAuthors}`;
   const config = `test: node --test\nvote: { ${few}${authors} }\nlimits: { testRuns: 1 }\n`;
   repository(at("repo"), { ...committed, ...files, ".github/quorum.yml": config });
@@ -49,7 +52,7 @@ async function deliver({ brief, code, tests, files, testAuthors }: Work) {
     odds: { right: 1, ...none },
     choice: { right: 1, other: 0, none: 0 },
     brief: entry(`kind: change\nunit: ${unit}\n${brief}\nmust: It is done.\nquote: Please do it`),
-    units: [{ unit, code: entry(code), ...(tests && { tests: entry(tests) }) }],
+    units: [{ unit, scripts, code: entry(code), ...(tests && { tests: entry(tests) }) }],
   };
   write(folder, { "issue.md": "# Work\n\nPlease do it.\n", "book.json": JSON.stringify(book) });
   const args = ["--repo", at("repo"), "--issue", at("issue.md"), "--answers", at("book.json")];
@@ -90,6 +93,18 @@ describe.skipIf(!isolates)(`a unit${needsBubblewrap}`, { timeout: 240_000 }, () 
     });
     expect(done.changed).toEqual(["README.md", "limit.json", "notes.sh"]);
     expect(done.inRepo("ls-tree", "FETCH_HEAD", "notes.sh")).toMatch(/^100755/);
+  });
+
+  it.each([
+    [["show 'sh notes.sh'"], 'prints "news'],
+    [[], "comparison script 1: written"],
+  ])("of a shell program is compared with a book's scripts %j", async (scripts, shown) => {
+    const done = await deliver({
+      brief: "does: Prints news.\nfiles: notes.sh\ntests: none",
+      code: replace("notes.sh", "echo notes", "echo news"),
+      scripts,
+    });
+    expect(done.said).toContain(shown);
   });
 
   it("renames a function in 30 files and in its tests", async () => {
