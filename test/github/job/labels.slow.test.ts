@@ -12,7 +12,7 @@ it("creates the missing labels in the first job only", async () => {
   const labels = findRepository(s.forge.world, name)?.labels.map((one) => one.name);
   expect(labels).toEqual(["bug", "quorum", "quorum:auto", "quorum:check"]);
   expect(await s.job(schedule)).toBe("idle");
-  expect(asked()).toHaveLength(3);
+  expect(asked()).toHaveLength(4);
 });
 
 it("spends no write on labels in a first job that starts a run", async () => {

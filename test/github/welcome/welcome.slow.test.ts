@@ -51,7 +51,7 @@ it("creates the labels and one welcome issue that shows what was found", async (
 
     <!-- quorum:welcome -->"
   `);
-  expect(s.edge.figures().writes).toBe(2);
+  expect(s.edge.figures().writes).toBe(3);
 });
 
 it("names a settings file that is not read", async () => {
@@ -136,7 +136,8 @@ it("gives many repositories only labels, with a quarter of the hour's writes", a
   const all = await s.create(54);
   await s.admin.install("quorum", all);
   await s.pass(30 * minute);
-  expect(s.edge.figures().writes).toBe(100);
+  // The repository that reaches the 100th write gets all three labels.
+  expect(s.edge.figures().writes).toBe(102);
   await s.within(60 * minute, () => s.store.waiting().length === 0);
   expect(all.map((one) => [s.labels(one), s.issues(one)])).toEqual(all.map(() => [allLabels, []]));
 });
@@ -152,7 +153,7 @@ it("waits while something else is being written", async () => {
   await Promise.all([write(), s.pass(2 * minute)]);
   const posts = s.admin.requests().filter(({ method }) => method === "POST");
   const kinds = posts.flatMap(({ path }) => /\/(comments|labels)$/.exec(path)?.[1] ?? []);
-  expect(kinds.slice(19)).toEqual(["comments", "labels", "labels"]);
+  expect(kinds.slice(19)).toEqual(["comments", "labels", "labels", "labels"]);
 });
 
 const operations = operationsInSource((file) => file.startsWith("welcome/"));
