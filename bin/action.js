@@ -8,7 +8,7 @@ const own = (path) => new URL(`../${path}`, import.meta.url);
 function entry() {
   if (existsSync(own("bundle/src/action.js"))) return own("bundle/src/action.js");
   // The installed command runs it on the local forge.
-  if (!existsSync(own("src")) && existsSync(own("dist"))) return own("dist/src/action.js");
+  if (!existsSync(own("src/action.ts")) && existsSync(own("dist"))) return own("dist/src/action.js");
   if (!existsSync(own("node_modules"))) return null;
   enableCompileCache(fileURLToPath(own("node_modules/.cache/compiled")));
   return own("src/action.ts");

@@ -1,4 +1,4 @@
-// Loads an entry module. The package has no src/, and a checkout never runs its dist/.
+// Loads an entry module. The package has no sources, and a checkout never runs its dist/.
 import { existsSync } from "node:fs";
 
 export function load(name) {

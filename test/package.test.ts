@@ -65,7 +65,7 @@ it("runs the action from dist/ where it is installed", () => {
   for (const name of ["bin", "package.json"]) {
     cpSync(join(top, name), join(folder, name), { recursive: true });
   }
-  for (const name of ["dist/src", "node_modules"])
+  for (const name of ["dist/src", "src/languages", "node_modules"])
     mkdirSync(join(folder, name), { recursive: true });
   const script = 'export const runAction = () => (console.log("compiled"), 0);';
   writeFileSync(join(folder, "dist/src/action.js"), script);

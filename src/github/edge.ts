@@ -82,8 +82,10 @@ export function githubEdge(
   const context = contextOf(outside, { runs, clock, labels }, settings.limits);
   const [{ apiUrl, relay }, { replyLimit }] = [settings, context];
   const takeovers = home ? makeTakeovers({ ...outside, home, context, log, apiUrl }) : noTakeovers;
-  const checks = makePullChecks(context, ({ repository, defaultBranch }) =>
-    takeovers.sweep({ ...repository, defaultBranch }),
+  const checks = makePullChecks(
+    context,
+    ({ repository, defaultBranch }) => takeovers.sweep({ ...repository, defaultBranch }),
+    outside.repository,
   );
   const handle = makeWebhookHandler({
     checks,

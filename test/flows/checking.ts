@@ -33,6 +33,7 @@ export const regression: CheckResult = {
 const results: Readonly<Record<string, CheckResult>> = {
   regression,
   difference: { ...emptyResult, findings: [{ ...finding, kind: "difference" }] },
+  asked: { ...emptyResult, findings: [{ ...finding, kind: "asked" }] },
   unjudged: { ...emptyResult, verdict: "unjudged", because: "The tests do not run." },
 };
 

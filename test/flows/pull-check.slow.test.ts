@@ -121,6 +121,39 @@ it("checks each commit of a fork only on a command, with the base's settings", a
   expect(await s.say(pull, "/quorum fix")).toContain("goes into `main`");
 });
 
+it("comments on a break that a fork's description asks for", async () => {
+  const s = await open(checking().scene);
+  const pull = await s.admin.openForkPull(name, "eve", "Tidy up", { verdict: "asked" });
+  await s.say(pull, "/quorum check");
+  expect(await reports(s.admin, pull)).toEqual([expect.stringContaining("total([])")]);
+});
+
+it("keeps a result when a stranger proposes the same commit", async () => {
+  const s = await open(checking(checksAll).scene);
+  const { head } = await propose(s.admin, "passed");
+  expect(await s.conclusion(head)).toBe("success");
+  await push(s.admin, "other", "other");
+  await s.admin.openPull(name, "eve", { title: "Again", body: "", head: "feature", base: "other" });
+  expect(await s.conclusion(head)).toBe("success");
+});
+
+it("says why a label started no check", async () => {
+  const s = await open(checking("pulls: 7\n").scene);
+  const { head, pull } = await propose(s.admin, "passed");
+  await s.admin.labelIssue(name, "ann", pull, "quorum:check");
+  expect(await s.conclusion(head)).toBe("action_required");
+  expect((await s.shown(head))?.output.summary).toContain("quorum.yml");
+});
+
+it("follows no commit after a stop", async () => {
+  const s = await open(checking().scene);
+  const { pull } = await propose(s.admin, "endless");
+  await s.say(pull, "/quorum check");
+  await s.say(pull, "/quorum stop");
+  for (const verdict of ["a", "b"])
+    expect(await s.conclusion(await push(s.admin, verdict))).toBeUndefined();
+});
+
 it("does not pass beyond its budget, and continues when that is raised", async () => {
   const s = await open(checking(`${checksAll}budget: {runUsd: 0.000001}\n`).withModel);
   const { head, pull } = await propose(s.admin, "passed");

@@ -9,6 +9,7 @@ import { makeFeed } from "../../../src/github/job/feed.ts";
 import { runJob, type JobParts } from "../../../src/github/job/job.ts";
 import { jobTimes } from "../../../src/github/job/times.ts";
 import { defaultLabels } from "../../../src/github/webhook/outcome.ts";
+import { makeChecks } from "../../../src/github/repository/checks.ts";
 import { parsePayload } from "../../../src/github/webhook/payload.ts";
 import { githubPace, openRuns } from "../../../src/runs.ts";
 import { simulatedAgents } from "../agents.ts";
@@ -126,6 +127,7 @@ function connector(own: Own, { name, payload }: Trigger): JobParts["connect"] {
     ),
     place,
     api: () => own.issues.client(machine.read).api,
+    ownChecks: () => makeChecks(own.issues.client(machine.read).api, 0),
     threads: () => simulatedThreads(own, (add) => lease.fence(() => machine.receive(write(add)))),
     feed: makeFeed({
       ...own.issues.client(machine.read),

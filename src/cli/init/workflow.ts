@@ -69,7 +69,7 @@ export function renderWorkflow(options: WorkflowOptions): string {
  * With the workflow's token, GitHub holds the runs for the first three. So the approval that starts
  * CI also starts a job, however late it comes, and no runner waits for it.
  */
-const pullTypes = "opened, reopened, synchronize, closed, labeled, ready_for_review";
+const pullTypes = "opened, reopened, synchronize, closed, labeled, ready_for_review, edited";
 
 const triggers = [
   "issues: { types: [labeled, unlabeled, closed, deleted, transferred] }",
@@ -111,6 +111,7 @@ function conditions(labels: Labels, hasOtherCi: boolean, usesApp: boolean): read
     "github.event.sender.login != 'dependabot[bot]'",
     `(!github.event.label || github.event.label.name == '${checkLabel}')`,
     `(${isOwnPull} || !github.event.review && github.event.action != 'closed')`,
+    "(github.event.action != 'edited' || github.event.changes.base)",
     "github.event.review.user.type != 'Bot'",
     // An App's own pushes and pull requests are no news to the job that made them.
     ...(usesApp

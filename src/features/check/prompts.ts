@@ -24,7 +24,7 @@ export const askProbe = (sections: readonly Section[], harnesses: readonly Harne
   task: probeTask,
   sections,
   form: [
-    "the probe in a fenced block that names its language; `none` if nothing can be run.",
+    "the probe in a fenced block that names its language, even if you expect no difference.",
     ...harnesses.map(({ language, instructions }) => `In ${language}: ${instructions}`),
   ].join("\n\n"),
 });

@@ -130,6 +130,7 @@ function connectionOver(api: Api, about: About): Omit<Connection, "feed" | "crea
   const asApp = { locate: () => Promise.resolve(installed) };
   return {
     repository,
+    ownChecks: () => repository,
     place,
     api: () => api,
     threads: () => repository.threads,

@@ -24,6 +24,7 @@ import type { Feed } from "./feed.ts";
 import { openRequests, type Requests } from "./requests.ts";
 import { retrying } from "./retry.ts";
 import { openSession, type Session, type SessionParts } from "./session.ts";
+import type { OwnChecks } from "../repository/checks.ts";
 import { makePullChecks } from "../trigger/check.ts";
 
 /** The job's repository on GitHub. */
@@ -39,6 +40,7 @@ export interface Connection extends Pick<
   | "labeller"
 > {
   readonly repository: Repository;
+  ownChecks(): OwnChecks;
   readonly place: Place;
   readonly feed: Feed;
   /** Tells runs whose base branch was renamed. Never throws. */
@@ -161,7 +163,11 @@ function assemble(parts: JobParts, session: Session) {
     load,
     isOver: () => isOver,
   });
-  const checks = makePullChecks(context, (_, pull) => load(pull).then(() => !isOver));
+  const checks = makePullChecks(
+    context,
+    (_, pull) => load(pull).then(() => !isOver),
+    github.ownChecks,
+  );
   const followPulls = (): Promise<void> =>
     retrying(
       parts,

@@ -5,14 +5,15 @@ import { quoted } from "../../core/command/replies.ts";
 import { settingsPaths } from "../../core/config/file.ts";
 import { resolveSettings } from "../../core/config/shared.ts";
 import { no, ok, type Instant, type Result, type Sha } from "../../core/kernel.ts";
-import { checkName, isOwnBranch, runId, type RunId } from "../../core/run/names.ts";
+import { checkName, gateCheckId, isOwnBranch, runId, type RunId } from "../../core/run/names.ts";
 import type { Actor, CheckedPull } from "../../core/run/started.ts";
 import { isOver, type Run } from "../../core/run/state.ts";
 import { chooseProject, settingsFor } from "../../core/target/project.ts";
 import { loading } from "../../engine/journal/not-loaded.ts";
 import { readMaterial } from "../../engine/material/read.ts";
-import { OutsideError } from "../../engine/ports.ts";
+import { OutsideError, type CheckDraft } from "../../engine/ports.ts";
 import { atLeast } from "../api/permission.ts";
+import type { OwnChecks } from "../repository/checks.ts";
 import { readFiles } from "../repository/files.ts";
 import { listRecentPulls, readPullNow, type PullNow } from "../repository/pull-now.ts";
 import { checkLabel, type Place } from "../webhook/outcome.ts";
@@ -81,8 +82,18 @@ const lagMs = 60_000;
 export function makePullChecks(
   context: TriggerContext,
   prepare: (place: Place, number: number) => Promise<boolean>,
+  checksOf: (ref: Place["repository"]) => OwnChecks,
 ): PullChecks {
   const isCovered = makeCoverage(context);
+
+  /** A check run belongs to a commit, and anybody can open another pull request with that commit. */
+  async function isJudgedElsewhere({ repository }: Place, { number, head }: PullNow) {
+    const own = context.runs
+      .runsOf(repository.id, number)
+      .map(({ id }) => gateCheckId(id, "check", head));
+    const shown = await checksOf(repository).ownChecks(head);
+    return shown.some((one) => one.name === checkName && !own.includes(one.external_id ?? ""));
+  }
 
   const update = async (place: Place, number: number, hint?: PullNow): Promise<void> => {
     if (!(await prepare(place, number))) return;
@@ -95,10 +106,13 @@ export function makePullChecks(
       const last = await lastCheck(context, place, number);
       const isCurrent = last && last.checked !== null && isOfHead(last.started.run, pull);
       if (isCurrent && pull.state === "open") return;
-      await endCheck(context, last);
+      // A check that was stopped stays so, or the next commit would inherit its command.
+      if (last?.phase.kind !== "stopped" || pull.state !== "open") await endCheck(context, last);
       if (pull.state !== "open") return;
       const mandate = await findMandate(context, place, pull, last, await isCovered(place, pull));
-      if (mandate) await startCheck(context, place, pull, mandate, last?.started.run ?? "");
+      if (!mandate || (mandate.refusal && (await isJudgedElsewhere(place, pull)))) return;
+      const started = await startCheck(context, place, pull, mandate, last?.started.run ?? "");
+      if (!started.ok) await checksOf(place.repository).checkOnce(notStarted(pull, started.error));
     });
   };
 
@@ -129,6 +143,17 @@ export function makePullChecks(
     },
   };
 }
+
+/** Without it, a required check would be waited for with no word on the cause. */
+const notStarted = ({ head }: PullNow, summary: string): CheckDraft => ({
+  head,
+  name: checkName,
+  externalId: `not started ${head}`,
+  status: "completed",
+  conclusion: "action_required",
+  title: "Not checked",
+  summary,
+});
 
 const labelOf = ({ labels }: PullNow) => labels.find((one) => one.toLowerCase() === checkLabel);
 
@@ -172,7 +197,8 @@ async function findMandate(
   const label = labelOf(pull);
   const labeller = label && (await context.labeller(repository, pull.number, label));
   const all: Mandate[] = [];
-  if (last?.started.check?.isCommanded) all.push({ by: last.started.by, isCommanded: true });
+  if (last?.started.check?.isCommanded && last.phase.kind !== "stopped")
+    all.push({ by: last.started.by, isCommanded: true });
   if (labeller) all.push({ by: labeller });
   if (isCovered && pull.author) all.push({ by: pull.author });
   const [first] = all;

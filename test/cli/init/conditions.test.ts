@@ -60,6 +60,8 @@ it.each<[string, JsonObject, boolean]>([
   ["pull_request", closed("feature"), false],
   ["pull_request", closed("quorum/1-abcd", 2), false],
   ["pull_request", pushed(), true],
+  ["pull_request", { ...pushed(), action: "edited", changes: { base: {} } }, true],
+  ["pull_request", { ...pushed(), action: "edited", changes: { body: {} } }, false],
   ["pull_request", pushed(2), false],
   ["pull_request", { ...pushed(), sender: { login: "dependabot[bot]" } }, false],
   ["pull_request", pullLabel("quorum:check"), true],

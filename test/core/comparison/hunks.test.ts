@@ -1,5 +1,5 @@
 // The edits of a change, and undoing them.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { addedLines, findHunks, lineRanges, undoHunk } from "../../../src/core/comparison/hunks.ts";
 import { withFiles } from "../../../src/core/language/supervisor.ts";
@@ -20,7 +20,12 @@ it("gives the base when every edit is undone", () => {
   const text = fc.string({ unit: fc.constantFrom("a", "b\n", "\n", "c\r\n") });
   const property = fc.property(text, text, (before, after) => {
     const hunks = findHunks(treeOf(before), treeOf(after), path);
-    expect(textAt(hunks.reduceRight(undoHunk, treeOf(after)), path)).toBe(before);
+    expect(
+      textAt(
+        hunks.reduceRight((tree, hunk) => undoHunk(tree, hunk), treeOf(after)),
+        path,
+      ),
+    ).toBe(before);
   });
   fc.assert(property, { seed: 1 });
 });

@@ -44,7 +44,7 @@ export async function checkChange(change: CheckedChange, means: CheckMeans): Pro
 
   means.onStep?.("testing the change");
   const lack = await installChange(context);
-  if (lack !== null) (change.trustsManifests ? context.doubts : context.notes).push(lack);
+  if (lack !== null) context.doubts.push(lack);
   const untested: Tested = { broken: [], idle: [], recorded: "" };
   const tested = found.kind === "found" ? await testChange(context, found) : untested;
   if (lack !== null && tested.broken.length > 0) {

@@ -101,7 +101,10 @@ export async function publishCheck({ run, github, ports }: ActionContext): Promi
   await github.check({ head, name: checkName, externalId, status, ...shown });
 
   const [newest, earlier] = ports.journal.ofIssue(repository.id, issue.number);
-  const hasFinding = !!run.checked && needsAttention(run.checked);
+  // A stranger can ask for a break in the description, and remove those words afterwards.
+  const isExcused =
+    check.branch === null && run.checked?.findings.some(({ kind }) => kind === "asked");
+  const hasFinding = isExcused || (!!run.checked && needsAttention(run.checked));
   if (newest?.run !== id || (!hasFinding && !earlier)) return 0;
   const body = `**Quorum:** ${shown.title} · ${head}\n\n${shown.summary}`;
   return await github.comment(issue.number, marker, body, { onlyRewrites: !hasFinding });
