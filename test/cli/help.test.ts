@@ -9,7 +9,7 @@ it("lists every verb under a heading, the benchmarks last", async () => {
     .slice(1, -1)
     .map((group) => group.replace(/\n {2}(\S+).*/gu, " $1"));
   expect(groups).toEqual([
-    "Try, set up and run: demo run doctor init start forge",
+    "Try, set up and run: demo check run doctor init start forge",
     "Inspect runs and manage their data: dashboard replay audit flags odds move forget",
     "Benchmarks: eval exercises hanoi scale month simulate protocol timing webhooks cluster " +
       "open-runs",

@@ -86,7 +86,7 @@ export function makePullChecks(
 ): PullChecks {
   const isCovered = makeCoverage(context);
 
-  /** A check run belongs to a commit, and anybody can open another pull request with that commit. */
+  /** A check run belongs to a commit, and anybody can open another pull request with it. */
   async function isJudgedElsewhere({ repository }: Place, { number, head }: PullNow) {
     const own = context.runs
       .runsOf(repository.id, number)
