@@ -81,7 +81,7 @@ function describeFix({ verdict, findings, brokenTests }: CheckResult, nth: numbe
   const tests = nth === null ? brokenTests : [];
   if (chosen.length + tests.length === 0) return null;
   const parts = [
-    ...chosen.map((one) => findingMarkdown(one)),
+    ...chosen.map((one) => findingMarkdown({ ...one, others: 0 })),
     ...tests.map((name) => `The test ${code(name)} must pass again, unchanged.`),
   ];
   return [task, ...fit(parts, 12_000, (left) => `${left} more are left for later.`)].join("\n\n");

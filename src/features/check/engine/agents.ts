@@ -4,6 +4,7 @@ import type { Section } from "../../../core/agent/question.ts";
 import { spoiled } from "../../../core/agent/reply.ts";
 import { conversationTokens } from "../../../core/agent/window.ts";
 import { clipped } from "../../../core/clip.ts";
+import { isAuxiliary } from "../../../core/context/places.ts";
 import { digest } from "../../../core/digest.ts";
 import type { Harness } from "../../../core/language/harness.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
@@ -82,7 +83,11 @@ export async function askForProbes(
 
 /** One for each language of the change, and the shell. */
 function harnessesFor({ head, changes }: Context): readonly Harness[] {
-  const own = changes.source.flatMap(({ path }) => harnessFor(head.tree, [path]) ?? []);
+  // The first file of a language is the example of an import.
+  const rank = ({ path, entry }: Change): number => Number(entry === null || isAuxiliary(path));
+  const own = changes.source
+    .toSorted((a, b) => rank(a) - rank(b))
+    .flatMap(({ path }) => harnessFor(head.tree, [path]) ?? []);
   const byLanguage = Map.groupBy([...own, shellHarness], ({ language }) => language);
   return [...byLanguage.values()].flatMap((same) => same.slice(0, 1));
 }

@@ -66,7 +66,7 @@ export async function observeProbe(probe: Probe, context: Context): Promise<Obse
     .map((one) => ({ ...one, isExpected: null }));
   const others = after.rows.filter(({ input }) => !seen.some(({ label }) => label === input));
   const report = [
-    `${seen.length} of ${after.rows.length} rows differ.`,
+    `${seen.length} of ${after.rows.length} rows differ; calls of new code do not count.`,
     ...seen.map(differenceText),
     ...others.map(({ input, result }) => `${clipped(input, 100)} gives ${clipped(result, 120)}`),
     before.ended ? "" : `Before the change, the probe stops early:\n${before.noise}`,
