@@ -10,6 +10,7 @@ import { combined } from "../../src/sandbox/provision.ts";
 import { openSlots } from "../../src/sandbox/slots.ts";
 import { aborted, supervise } from "../../src/sandbox/supervise.ts";
 import { openWorkspaces } from "../../src/sandbox/workspaces/workspaces.ts";
+import { withPrograms } from "../../src/sandbox/programs.ts";
 import { writeTree } from "../../src/sandbox/write-tree.ts";
 
 const script = 'exec 2>&1; if [ -n "$1" ]; then sh -c "$1" || exit; fi; exec "$3" -c "$2"';
@@ -57,7 +58,7 @@ async function runPlain(job: SandboxJob, folder: string): Promise<SandboxOutcome
     mkdirSync(join(folder, name));
     chmodSync(join(folder, name), 0o755);
   }
-  const unwritten = await writeTree(job.tree, join(folder, "tree"));
+  const unwritten = await writeTree(withPrograms(job).tree, join(folder, "tree"));
   return unwritten === null ? runCommand(job, folder) : { kind: "unavailable", ...unwritten };
 }
 
