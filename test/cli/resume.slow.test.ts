@@ -94,7 +94,8 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
   });
 
   // What was told last may not be in the journal yet: then it is found where it was done.
-  it.concurrent.each([
+  // They run in turn, because reading the journal of one would delay the signal of the other.
+  it.each([
     ["push", /u1 committed as/, "good.json", { opened: 1, merged: 0, finalOpened: 0 }],
     ["merge", /u1 merged as/, "two.json", { opened: 2, merged: 2, finalOpened: 1 }],
   ])(
