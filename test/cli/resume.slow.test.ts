@@ -94,17 +94,17 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
   });
 
   // What was told last may not be in the journal yet: then it is found where it was done.
-  // They run in turn, because reading the journal of one would delay the signal of the other.
-  it.each([
-    ["push", /u1 committed as/, "good.json", { opened: 1, merged: 0, finalOpened: 0 }],
-    ["merge", /u1 merged as/, "two.json", { opened: 2, merged: 2, finalOpened: 1 }],
+  it.concurrent.each([
+    ["push", "u1 committed as", "good.json", { opened: 1, merged: 0, finalOpened: 0 }],
+    ["merge", "u1 merged as", "two.json", { opened: 2, merged: 2, finalOpened: 1 }],
   ])(
     "by kill -9 after a %s resumes the run, and buys no sample and opens nothing twice",
     async (what, said, book, counts) => {
       const env = { TMPDIR: folder, QUORUM_SEED: "7" };
       const keep = `killed after a ${what}`;
       const args = line(keep, "issue.md", book);
-      const killed = await ended(args, env, said, "SIGKILL");
+      const NODE_OPTIONS = `--import=${new URL("killed-after.ts", import.meta.url).href}`;
+      const killed = await quorum(args, { ...env, NODE_OPTIONS, KILLED_AFTER: said });
       expect(killed.code).toBeNull();
       const before = factsIn(keep).facts;
       const again = await quorum(args, env);

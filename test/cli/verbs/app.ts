@@ -83,6 +83,8 @@ export function started(
   child.stderr.on("data", hear);
   const ended = once(child, "close").then(([code]): unknown => code);
   void ended.then(() => listens.reject(new Error(said)));
+  // Not every test waits for it, and an unhandled rejection would fail some other test file.
+  listens.promise.catch(() => {});
   const stop = (): Promise<unknown> => (child.kill("SIGTERM"), ended);
   return { child, ended, listens: listens.promise, said: () => said, stop };
 }

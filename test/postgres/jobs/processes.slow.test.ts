@@ -49,22 +49,29 @@ it.skipIf(!hasPostgres || !isolates)(
       // The first worker keeps the lowest shards.
       const [name = ""] = [...github.repositories].find(([, id]) => shardOf(id) < 16) ?? [];
       const { admin } = github.forge;
-      const issue = await admin.createIssue(name, "ann", {
-        title: "Add",
-        body: demand("add1", 11),
+      // The owner makes model calls too, and by chance it may take all those of one issue.
+      let issues = 0;
+      const areDone = async () => (await github.attend()) === issues;
+      await until("the helper is killed in a call", async () => {
+        if (killed.child.killed || !(await areDone())) return killed.child.killed;
+        issues += 1;
+        const text = { title: "Add", body: demand(`add${issues}`, 11) };
+        const issue = await admin.createIssue(name, "ann", text);
+        await admin.labelIssue(name, "ann", issue, defaultLabels.auto);
+        return false;
       });
-      await admin.labelIssue(name, "ann", issue, defaultLabels.auto);
-      await killed.ended;
       const last = helper("last");
-      await until("the issue is done", async () => (await github.attend()) === 1);
+      await until("the issue is done", areDone);
 
       const rows = await db.query<{ body: string }>("select body from quorum.event");
       const events = rows.flatMap(({ body }): Event[] => JSON.parse(body));
       const of = (kind: string) => events.filter((event) => event.kind === kind);
-      expect(of("started")).toMatchObject([{ sandboxed: true }]);
+      expect(of("started")).toMatchObject(
+        Array.from({ length: issues }, () => ({ sandboxed: true })),
+      );
       expect(of("called")).toContainEqual(expect.objectContaining({ interrupted: true }));
       expect([...of("faltered"), ...of("resumed")]).toEqual([]);
-      expect(of("verified")).toHaveLength(1);
+      expect(of("verified")).toHaveLength(issues);
       await emptied(db);
       expect(await Promise.all([owner.stop(), last.stop()])).toEqual([0, 0]);
       expect(owner.said() + last.said()).not.toMatch(/"level":(?:50|"error")/);
