@@ -30,8 +30,11 @@ export const regression: CheckResult = {
   findings: [finding, { ...finding, call: "mean([])" }],
 };
 
+export const probes = [{ language: "Python", script: "show(lambda: total([]))" }];
+
 const results: Readonly<Record<string, CheckResult>> = {
-  regression,
+  regression: { ...regression, probes },
+  fixed: { ...emptyResult, probes: [] },
   difference: { ...emptyResult, findings: [{ ...finding, kind: "difference" }] },
   asked: { ...emptyResult, findings: [{ ...finding, kind: "asked" }] },
   unjudged: { ...emptyResult, verdict: "unjudged", because: "The tests do not run." },
@@ -46,7 +49,10 @@ const prompt = {
 
 export const checksAll = "pulls: {check: true}\n";
 
-/** Each comparison buys two replies, and saves the first. `endless` runs until it is aborted. */
+/**
+ * Each comparison buys two replies, and saves the first. `endless` runs until it is aborted, and
+ * `proved` has a regression that needs no model.
+ */
 export function checking(more = "") {
   const changes: CheckedChange[] = [];
   const jobs = { running: 0 };
@@ -67,6 +73,14 @@ export function checking(more = "") {
       const verdict = textAt(change.head, pathAt("verdict")) ?? "";
       if (verdict === "endless")
         await means.sandbox.run({ tree: change.head, command: "", limitMs: 1 });
+      if (verdict === "proved") {
+        await agent
+          ?.call("probe")(prompt)
+          .catch((error: Error) => {
+            if (!agent.isLasting?.(error)) throw error;
+          });
+        return regression;
+      }
       const saved = agent?.saved?.("probe");
       if (!(await saved?.load())) await agent?.call("probe")(prompt);
       await saved?.save("{}");

@@ -1,6 +1,6 @@
 // The App checks pull requests: who may ask, what is shown, what follows a commit, and fixes.
 import { afterEach, expect, it } from "vitest";
-import { checking, checksAll, propose, push, reports } from "./checking.ts";
+import { checking, checksAll, probes, propose, push, reports } from "./checking.ts";
 import { name, tearDown, type Scene } from "./stage.ts";
 import { minute, virtualStage } from "./virtual.ts";
 
@@ -53,6 +53,16 @@ it("checks on a command, comments only for a finding, and follows new commits", 
   await s.admin.setPermission(name, "ann", "read");
   expect(await s.conclusion(await push(s.admin, "fine"))).toBe("action_required");
   expect([changes.length, s.engine.live(), s.logged]).toEqual([4, [], []]);
+});
+
+it("hands a finding's probes to later commits, until a comparison no longer needs them", async () => {
+  const { scene, changes } = checking(checksAll);
+  const s = await open(scene);
+  await s.conclusion((await propose(s.admin, "regression")).head);
+  for (const verdict of ["endless", "unjudged", "fixed", "passed"]) {
+    await s.conclusion(await push(s.admin, verdict));
+  }
+  expect(changes.map((one) => one.probes)).toEqual([[], probes, probes, probes, []]);
 });
 
 it("stops the work on a commit that is replaced, stopped or closed", async () => {
@@ -161,6 +171,18 @@ it("does not pass beyond its budget, and continues when that is raised", async (
   expect((await s.shown(head))?.output.summary).toContain("`/quorum budget 1`");
   await s.say(pull, "/quorum budget 1");
   expect([await s.conclusion(head), s.run(pull).spend.calls]).toEqual(["success", 2]);
+});
+
+it.each([
+  ["at once if a person has to act", true, 1],
+  ["after its retries", false, 10],
+])("shows what is proved when the model fails: %s", async (_, lasting, tries) => {
+  const { withModel, changes } = checking(checksAll);
+  const failure = { kind: "faltered", because: "no credit", retryAfterMs: null, lasting } as const;
+  const s = await open({ ...withModel, model: { costMax: () => 1, sample: async () => failure } });
+  const { head } = await propose(s.admin, "proved");
+  await s.pass(15 * minute);
+  expect([await s.conclusion(head), changes.length]).toEqual(["failure", tries]);
 });
 
 it("waits for tomorrow's budget, and says so", async () => {

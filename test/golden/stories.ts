@@ -29,7 +29,7 @@ import * as planning from "./planning.ts";
 import { commands } from "./commands.ts";
 import { contracts } from "./contracts.ts";
 import { proofs } from "./proofs.ts";
-import { regression } from "../flows/checking.ts";
+import { probes, regression } from "../flows/checking.ts";
 
 /** A run with the settings of its story changed, as far as it came. */
 type Story = () => Promise<Stage>;
@@ -361,6 +361,18 @@ export const stories: Readonly<Record<string, Story>> = {
     played({
       terms: { check: { head: stage().started.base.head, branch: "feature", isCommanded: true } },
       agents: (agents) => ({ ...agents, check: async () => regression }),
+    }),
+  "pull-checked-again": () =>
+    played({
+      terms: { check: { head: stage().started.base.head, branch: "feature", probes } },
+      agents: (agents) => ({ ...agents, check: async () => ({ ...regression, probes }) }),
+    }),
+  "unreached-lines": () =>
+    played({
+      agents: (agents) => ({
+        ...agents,
+        observe: async (...all) => ({ ...(await agents.observe(...all)), unreached: ["a.js:3"] }),
+      }),
     }),
   "fork-not-checked": () =>
     played({

@@ -21,6 +21,14 @@ export const rowsRule =
   "Each row is one call that a reader can paste: literal arguments, no helper function of " +
   "yours, no loop, and no label in words.";
 
+/** What an author is told after the problem with a script. */
+export const nextScript = {
+  corrected: "Send the corrected script, whole.",
+  wider:
+    "Send the whole script again, with more rows that run these lines. If no caller can reach " +
+    "them, answer `none`.",
+} as const;
+
 const angles = [
   "each demand of the issue at its limits, and every other path through the changed " +
     "lines, also from other functions.",

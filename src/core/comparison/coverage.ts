@@ -6,8 +6,17 @@ import { supportOf } from "../language/table.ts";
 import type { Compared, ProbeJob } from "../language/variation.ts";
 import type { Syntax } from "../patch/syntax.ts";
 import { type Path, textAt, type Tree } from "../tree.ts";
+import { lineRanges } from "./hunks.ts";
 
 type Lines = ReadonlyMap<Path, readonly number[]>;
+
+/** The changed lines of one file that nothing ran. */
+export interface Unreached {
+  readonly path: Path;
+  readonly lines: readonly number[];
+}
+
+export const unreachedText = ({ path, lines }: Unreached): string => `${path}:${lineRanges(lines)}`;
 
 interface MarkedLines {
   /** The head with markers. Every line keeps its number. */
@@ -21,6 +30,8 @@ interface MarkedLines {
    * @param output of watched jobs. Join several, because each may run a part of a line.
    */
   read(output: string, statements?: "every" | "some"): Lines;
+  /** The lines that `read` leaves out. */
+  unreached(output: string): readonly Unreached[];
 }
 
 const filePrefix = "/tmp/.quorum-ran-";
@@ -54,6 +65,10 @@ export function markLines(change: Compared, syntax: Syntax): MarkedLines {
         return lines.length > 0 ? [[path, lines.toSorted((a, b) => a - b)] as const] : [];
       }),
     );
+  function sitesIn(output: string): ReadonlySet<Site | undefined> {
+    const reports = output.split("\n").filter((line) => line.startsWith(ranMark));
+    return new Set(reports.flatMap((line) => line.match(/\d+/gu) ?? []).map((id) => all[+id]));
+  }
   return {
     tree,
     lines: linesWhere(() => true),
@@ -65,10 +80,15 @@ export function markLines(change: Compared, syntax: Syntax): MarkedLines {
         `echo; echo ${ranMark}${filePrefix}* | sed 's|${filePrefix}||g'; exit $code`,
     }),
     read(output, statements) {
-      const reports = output.split("\n").filter((line) => line.startsWith(ranMark));
-      const ids = reports.flatMap((line) => line.match(/\d+/gu) ?? []);
-      const ran = new Set(ids.map((id) => all[Number(id)]));
+      const ran = sitesIn(output);
       return linesWhere((site) => ran.has(site), statements);
+    },
+    unreached(output) {
+      const ran = sitesIn(output);
+      return [...linesWhere((site) => !ran.has(site), "some")].map(([path, lines]) => ({
+        path,
+        lines,
+      }));
     },
   };
 }

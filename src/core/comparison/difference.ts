@@ -28,7 +28,7 @@ interface SteadyRow {
 }
 
 /** Shorter times say more about the machine than about the code. */
-const slowMsMin = 200;
+export const slowMsMin = 200;
 /** No row is ended sooner. One that was ended may have no time. */
 const hangMsMin = 1000;
 

@@ -1,4 +1,6 @@
 // The separate edits of a change. Undoing one at a time shows which of them causes a difference.
+import { isAuxiliary } from "../context/places.ts";
+import type { Compared } from "../language/variation.ts";
 import { compareLines, linesOf } from "../patch/lines.ts";
 import { textAt, withChanges, type Path, type Tree } from "../tree.ts";
 
@@ -27,6 +29,14 @@ export function findHunks(base: Tree, head: Tree, path: Path): readonly Hunk[] {
 
 export const addedLines = ({ line, added }: Hunk): readonly number[] =>
   Array.from({ length: added }, (_, i) => line + i);
+
+/** @param paths changed source files. Benchmarks and examples among them have no callers. */
+export function compareTrees(base: Tree, head: Tree, paths: readonly Path[]): Compared {
+  const lines = paths
+    .filter((path) => !isAuxiliary(path))
+    .map((path) => [path, findHunks(base, head, path).flatMap(addedLines)] as const);
+  return { base, head, lines: new Map(lines) };
+}
 
 export function undoHunk(head: Tree, { path, line, added, removed }: Hunk): Tree {
   const lines = linesOf(textAt(head, path) ?? "");

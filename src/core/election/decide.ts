@@ -6,7 +6,8 @@ import { standing, type Standing, type StopRule } from "../vote/rule.ts";
 import { bestOf, candidatesOf, disqualifying, dividingRows, type Candidate } from "./classes.ts";
 import { failuresMax } from "./collect.ts";
 import { departuresOf } from "./departures.ts";
-import { sampleAt, type Election, type Patch, type Sampled, type Solution } from "./election.ts";
+import { observationOf, sampleAt } from "./election.ts";
+import type { Election, Patch, Sampled, Solution } from "./election.ts";
 import { wrongEnvironment } from "./environment.ts";
 import { examine, suitesOf, unexamined, type Examined, type Panels } from "./examine.ts";
 import { findingLine, questionOn, resultsOn } from "./question.ts";
@@ -240,10 +241,12 @@ function elected(
   const tested = isChecked || (suite !== null && (suite.red || !observes));
   const departures = departuresOf(winner.findings, examples);
   const unrepaired = winner.refused.length > 0 ? [regression] : [];
+  const unreached = observationOf(election, key)?.unreached;
   const won: Won = {
     ...behaviour,
     departs: departures.length > 0,
     ...(departures.length > 0 && { departures }),
+    ...(unreached && { unreached }),
     ...(summary !== undefined && { summary }),
     ...(choices && { choices }),
     key,

@@ -202,6 +202,8 @@ export interface Observation {
   readonly of: string;
   readonly cells: readonly Cell[];
   readonly suites: readonly SuiteRun[];
+  /** The changed lines that no script ran, as `path:3-5, 9` for each file. */
+  readonly unreached?: readonly string[];
   readonly survey?: Survey;
 }
 

@@ -69,6 +69,8 @@ export interface Won extends Behaviour, Pick<Patch, "summary" | "choices"> {
   /** An example of the brief gives another result than the brief says. */
   readonly departs: boolean;
   readonly departures?: readonly Departure[];
+  /** As in `Observation`. */
+  readonly unreached?: readonly string[];
   /** No test fails without it, or, where it has no tests, no script shows it: read, not run. */
   readonly read: boolean;
   /** Flags that ask for a person at the gate, and those that are only shown. */

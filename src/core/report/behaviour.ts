@@ -81,6 +81,8 @@ export function overviewOf(run: Run, i?: number): Overview | null {
     choices: [...new Set(winners.flatMap((won) => won.choices ?? []))],
     notes: [
       ...(run.withoutCode && i === undefined ? [] : unchangedNote(unchanged, rows.length)),
+      // A later unit may have moved the lines of an earlier one.
+      ...(winners.length === 1 ? unreachedNote(winners[0]?.unreached ?? []) : []),
       ...(read.length > 0 ? [`${which} was read, not run: no test or call shows its effect.`] : []),
       ...(texts.length > 0 && read.length < units.length
         ? [`Read, not run: ${names(texts)}.`]
@@ -113,6 +115,9 @@ function unchangedNote(unchanged: number, changed: number): readonly string[] {
     `${calls} that ${unchanged === 1 ? "was tried gives" : "were tried give"} the same as today.`,
   ];
 }
+
+const unreachedNote = (places: readonly string[]): readonly string[] =>
+  places.length === 0 ? [] : [`No compared call ran ${clipped(places.join("; "), 300)}.`];
 
 /** Rows of all units, each once. An accepted row that another unit changes again is one row. */
 function combined(winners: readonly Won[]): readonly ChangedRow[] {

@@ -43,6 +43,17 @@ export function actionFailed(run: Run, event: EventOf<"faltered">): Run {
   return blocked(after, `gave up after ${times} tries: ${because}`, budget);
 }
 
+/** Whether a failure is a model's, after which no model would be asked again for this action. */
+export function leavesNoModel(
+  run: Run,
+  key: string,
+  { model, lasting }: { readonly model: number | null; readonly lasting: boolean },
+): boolean {
+  if (model === null) return false;
+  if (lasting) return downAfter(run, model) === null;
+  return (run.retries.get(key)?.times ?? 0) + 1 >= retriesMax;
+}
+
 /** No command reaches a check that has ended, so one stray refusal would lose its result. */
 const mustInsist = (run: Run, times: number): boolean =>
   run.started.check !== undefined && isOver(run) && times <= 5;

@@ -1,4 +1,5 @@
 // The first event of a run: everything that is frozen when it starts. Fields are never renamed.
+import type { WrittenProbe } from "../../features/check/model.ts";
 import type { Config } from "../config/config.ts";
 import type { Conventions } from "../convention/conventions.ts";
 import type { RunRules } from "../gate/rules.ts";
@@ -55,6 +56,8 @@ export interface CheckedPull {
   readonly isCommanded?: true;
   /** Why the commit may not be checked. The run only says so. */
   readonly refusal?: string;
+  /** Those that found something in an earlier commit. */
+  readonly probes?: readonly WrittenProbe[];
 }
 
 export interface Started {

@@ -4,7 +4,7 @@ import { comparable } from "./modules.ts";
 import { isNewCode } from "../../core/brief/modules.ts";
 import { fencedIn, spoiled } from "../../core/agent/reply.ts";
 import { askReview, markRepeats, numbered, readReview } from "../../core/agent/review.ts";
-import { askScript, rowsRule } from "../../core/agent/script.ts";
+import { askScript, nextScript, rowsRule } from "../../core/agent/script.ts";
 import { requirementsText } from "../../core/brief/text.ts";
 import { today, type Answer, type Observation, type Patch } from "../../core/election/election.ts";
 import type { TaskOf } from "../../core/election/task.ts";
@@ -15,7 +15,13 @@ import type { Section } from "../../core/agent/question.ts";
 import { letterOf } from "../../core/brief/brief.ts";
 import { diffOf } from "../../core/patch/diff.ts";
 import { isDirectCall } from "../../core/script/calls.ts";
-import type { Tree } from "../../core/tree.ts";
+import { textAt, type Tree } from "../../core/tree.ts";
+import { clipped } from "../../core/clip.ts";
+import { unreachedText } from "../../core/comparison/coverage.ts";
+import type { Harness } from "../../core/language/harness.ts";
+import { linesOf } from "../../core/patch/lines.ts";
+import type { Syntax } from "../../core/patch/syntax.ts";
+import type { RunSandbox } from "../verification/sandbox.ts";
 import { changesBetween } from "../tree/trees.ts";
 import type { Workplace } from "./agents.ts";
 import {
@@ -27,12 +33,13 @@ import {
   unitSections,
   unitWithoutMeans,
   wordsOf,
+  type Checked,
   type Job,
   type UnitContext,
 } from "./job.ts";
 import { variedSection } from "./varied.ts";
 import { runProbe } from "../comparison/probes.ts";
-import { cellsOf, examplesScript, harnessOf, isSlip } from "./scripts.ts";
+import { cellsOf, examplesScript, harnessOf, isSlip, unreachedBy } from "./scripts.ts";
 import { edited, failuresIn, leavesIn, tryTests } from "./suites.ts";
 import { checkedSection } from "./whole/duty.ts";
 import { withContract } from "../../core/brief/contracts.ts";
@@ -50,9 +57,8 @@ export async function scriptJob(task: TaskOf<"script">, context: UnitContext): P
     : await read(tree, (sources) =>
         codeOf(toRead(unit), sources, wordsOf(context), share(context, 5000)),
       );
-  const version = edited(tree, task.versions[0]?.edits ?? []);
-  /** A script that works, while its author is asked for rows that people can read. */
-  const latest = { usable: null as Answer | null };
+  const versions = task.versions.map(({ edits }) => edited(tree, edits));
+  const latest: LatestScript = { usable: null, linesMax: null };
   return {
     task,
     memory: { latest },
@@ -61,45 +67,93 @@ export async function scriptJob(task: TaskOf<"script">, context: UnitContext): P
         ...unitSections(context, goalsOf(context)),
         ["today's code", code],
         ...versionSections(task.versions, tree),
-        await variedSection(
-          task.versions.map(({ edits }) => edited(tree, edits)),
-          context,
-        ),
+        await variedSection(versions, context),
       ],
       task,
       harness.instructions,
       isNewCode(unit),
     ),
     effort: 1 / 2,
-    async check({ body }) {
-      const { usable } = latest;
-      const text = fencedIn(body);
-      if (text === null) {
-        return usable ? { answer: usable } : malformed("The reply holds no complete fenced block.");
-      }
-      const works = ({ rows, ended }: Awaited<ReturnType<typeof runProbe>>): boolean =>
-        ended && rows.filter(({ result }) => !isSlip(result)).length * 2 > rows.length;
-      const after = await runProbe({ harness, script: text }, { tree: version, sandbox });
-      const answer = { kind: "script", text } as const;
-      const next = "Send the corrected script, whole.";
-      // A script that works today and fails on a version has found something.
-      if (works(after) || works(await runProbe({ harness, script: text }, { tree, sandbox }))) {
-        const hidden = after.rows
-          .map(({ input }) => input)
-          .filter((one) => !isDirectCall(one, text));
-        // A few such rows are shown with their set-up, which costs less than another reply.
-        if (usable || 3 * hidden.length <= after.rows.length) return { answer };
-        latest.usable = answer;
-        const problem = `${rowsRule} These are not:\n${hidden.slice(0, 3).join("\n")}`;
-        return { answer, feedback: { problem, next } };
-      }
-      if (usable) return { answer: usable };
-      const slip = after.rows.find(({ result }) => isSlip(result));
-      const problem = `The script fails on version A:\n${slip?.result ?? ""}\n${after.noise}`;
-      return { answer: spoiled("check", problem), feedback: { problem, next } };
+    check({ body }) {
+      // Only the first author's part is every path through the change.
+      const covered = task.n === 0 ? versions : [];
+      const trying = { ...context, sandbox, harness, version: versions[0] ?? tree, covered };
+      return checkScript(fencedIn(body), latest, trying);
     },
   };
 }
+
+/** A script that works, while its author is asked once for a better one. */
+interface LatestScript {
+  usable: Answer | null;
+  /** If it was asked only for more coverage, the unreached lines that a better one may leave. */
+  linesMax: number | null;
+}
+
+interface Trying extends UnitContext {
+  readonly sandbox: RunSandbox;
+  readonly harness: Harness;
+  readonly version: Tree;
+  /** The versions whose changed lines the script should run. */
+  readonly covered: readonly Tree[];
+}
+
+async function checkScript(
+  text: string | null,
+  latest: LatestScript,
+  trying: Trying,
+): Promise<Checked<Answer>> {
+  const { usable, linesMax } = latest;
+  if (text === null) {
+    return usable ? { answer: usable } : malformed("The reply holds no complete fenced block.");
+  }
+  const { harness, sandbox, version, tree } = trying;
+  const runOn = (one: Tree) => runProbe({ harness, script: text }, { tree: one, sandbox });
+  const works = ({ rows, ended }: Awaited<ReturnType<typeof runOn>>): boolean =>
+    ended && rows.filter(({ result }) => !isSlip(result)).length * 2 > rows.length;
+  const after = await runOn(version);
+  // A script that works today and fails on a version has found something.
+  if (!works(after) && !works(await runOn(tree))) {
+    if (usable) return { answer: usable };
+    const slip = after.rows.find(({ result }) => isSlip(result));
+    const problem = `The script fails on version A:\n${slip?.result ?? ""}\n${after.noise}`;
+    return { answer: spoiled("check", problem), feedback: { problem, next: nextScript.corrected } };
+  }
+
+  const answer = { kind: "script", text } as const;
+  const unreached = await findUnreachedIn(text, trying);
+  const lines = unreached.flatMap((one) => one.lines).length;
+  if (usable) return { answer: lines <= (linesMax ?? lines) ? answer : usable };
+  const hidden = after.rows.map(({ input }) => input).filter((one) => !isDirectCall(one, text));
+  // A few such rows are shown with their set-up, which costs less than another reply.
+  const isReadable = 3 * hidden.length <= after.rows.length;
+  if (isReadable && lines === 0) return { answer };
+  latest.usable = answer;
+  latest.linesMax = isReadable ? lines - 1 : null;
+  const problems = [
+    ...(isReadable ? [] : [`${rowsRule} These are not:`, ...hidden.slice(0, 3)]),
+    ...(lines === 0 ? [] : ["No row runs these changed lines:", quoteUnreached(unreached)]),
+  ];
+  const next = isReadable ? nextScript.wider : nextScript.corrected;
+  return { answer, feedback: { problem: problems.join("\n"), next } };
+}
+
+/** The changed lines that neither a script nor the brief's examples run, with their text. */
+async function findUnreachedIn(script: string, trying: Trying) {
+  const { harness, covered, run, index } = trying;
+  const scripts = [script, examplesScript(harness, requirementsOf(run, index))];
+  const all = covered.map(async (version, i) =>
+    (await unreachedBy(trying, harness, version, scripts)).map(({ path, lines }) => {
+      const texts = linesOf(textAt(version, path) ?? "");
+      const place = `version ${letterOf(i)}, ${path}`;
+      return { place, lines: lines.map((line) => `${line}: ${texts[line - 1]?.trim()}`) };
+    }),
+  );
+  return (await Promise.all(all)).flat();
+}
+
+const quoteUnreached = (all: Awaited<ReturnType<typeof findUnreachedIn>>): string =>
+  clipped(all.flatMap(({ place, lines }) => [place, ...lines]).join("\n"), 4000);
 
 /**
  * Every version under its letter. Solutions of one unit are often nearly equal, so one is shown as
@@ -153,7 +207,10 @@ export function reviewJob(given: TaskOf<"review">, context: UnitContext): Job {
 }
 
 /** Runs the brief's examples, all scripts and each author's tests on one version. */
-export async function observe(action: ActionOf<"observe">, place: Workplace): Promise<Observation> {
+export async function observe(
+  action: ActionOf<"observe">,
+  place: Workplace & { readonly syntax: Syntax },
+): Promise<Observation> {
   const { run, tree, sandbox } = place;
   const { version, scripts, suites, isKnown } = action.observing;
   const unit = run.plan.units[action.unit];
@@ -161,7 +218,8 @@ export async function observe(action: ActionOf<"observe">, place: Workplace): Pr
   const code = version?.edits ?? [];
   const harness = isKnown ? null : harnessOf(tree, unit);
   const examples = harness ? examplesScript(harness, requirementsOf(run, action.unit)) : "";
-  const shown = harness && cellsOf(sandbox, harness, edited(tree, code), [examples, ...scripts]);
+  const [base, after] = [{ ...place, sandbox }, edited(tree, code)];
+  const shown = harness && cellsOf(base, harness, after, [examples, ...scripts]);
   const runs = suites.map(async ({ key, edits }) => {
     const tried = await tryTests({ ...place, sandbox }, unit, code, edits);
     const passed = tried.fresh.filter((name) => !tried.failed.some((one) => one.name === name));
@@ -169,9 +227,11 @@ export async function observe(action: ActionOf<"observe">, place: Workplace): Pr
     return { suite: key, passed, failed };
   });
   const [cells, tried] = await Promise.all([shown, Promise.all(runs)]);
+  const unreached = harness ? await unreachedBy(base, harness, after, [...scripts, examples]) : [];
   return {
     of: version?.key ?? today,
     cells: cells ? comparable(cells, run, unit) : [],
     suites: tried,
+    ...(unreached.length > 0 && { unreached: unreached.map(unreachedText) }),
   };
 }

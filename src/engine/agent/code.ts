@@ -251,7 +251,7 @@ async function repeatedIn(
   const harness = results.length > 0 ? harnessOf(tree, unit) : null;
   if (harness === null) return [];
   const all = [examplesScript(harness, requirementsOf(run, index)), ...scripts];
-  const cells = comparable(await cellsOf(sandbox, harness, after, all), run, unit);
+  const cells = comparable(await cellsOf({ tree, sandbox }, harness, after, all), run, unit);
   return results.filter((one) =>
     cells.some((c) => c.script === one.script && c.input === one.input && c.result === one.result),
   );

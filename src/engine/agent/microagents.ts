@@ -54,7 +54,7 @@ export function openAgents(
     observe: (action, place) =>
       isBranchVersion(action.observing.version?.key ?? "")
         ? observeBranch(action.observing, { ...place, read })
-        : observe(action, place),
+        : observe(action, { ...place, syntax }),
     async affected(base, tree) {
       const changed = changesBetween(base, tree).map(({ path }) => path);
       return affectedTests(await indexes.of(base), tree, changed);

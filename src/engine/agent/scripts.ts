@@ -1,13 +1,17 @@
 // Scripts in the sandbox: those that agents write, and the one made of a brief's examples.
 import { pathsOf, type Unit } from "../../core/brief/plan.ts";
 import type { Requirement } from "../../core/brief/requirement.ts";
-import { steadyRows } from "../../core/comparison/difference.ts";
+import type { Unreached } from "../../core/comparison/coverage.ts";
+import { compareTrees } from "../../core/comparison/hunks.ts";
 import type { Cell } from "../../core/election/election.ts";
 import type { Harness } from "../../core/language/harness.ts";
+import type { Syntax } from "../../core/patch/syntax.ts";
+import { isTestPath } from "../../core/redflag/paths.ts";
 import { harnessOrShellFor } from "../../core/script/harness.ts";
 import { shellHarness } from "../../core/script/shell.ts";
-import type { Tree } from "../../core/tree.ts";
-import { runProbe } from "../comparison/probes.ts";
+import type { Path, Tree } from "../../core/tree.ts";
+import { findUnreached, observeSteadily } from "../comparison/probes.ts";
+import { changesBetween } from "../tree/trees.ts";
 import type { RunSandbox } from "../verification/sandbox.ts";
 
 /** The harness for the code that a unit changes; null where that is no code that can be called. */
@@ -28,18 +32,44 @@ export const isSlip = (result: string): boolean =>
   /^throws (?:Reference|Name|Import|ModuleNotFound)Error/u.test(result) ||
   /^does not compile|^exits with code 12[67]\b|Cannot find (?:module|package)/u.test(result);
 
-/** Runs each script twice on a tree; what differs between the two does not count. */
+/** Today's code, and where scripts run. */
+interface Today {
+  readonly tree: Tree;
+  readonly sandbox: RunSandbox;
+}
+
+/** Runs each script twice on a version; what differs between the two does not count. */
 export async function cellsOf(
-  sandbox: RunSandbox,
+  today: Today,
   harness: Harness,
-  tree: Tree,
+  version: Tree,
   scripts: readonly string[],
 ): Promise<readonly Cell[]> {
   const cells = scripts.map(async (text, script) => {
     if (text === "") return [];
-    const run = (time: number) => runProbe({ harness, script: text }, { tree, sandbox }, time);
-    const rows = steadyRows((await run(1)).rows, (await run(2)).rows);
-    return rows.map(({ input, result }) => ({ script, input, result }));
+    const rows = await observeSteadily(
+      { harness, script: text },
+      { ...today, tree: version },
+      today,
+    );
+    return rows.map((row) => ({ script, ...row }));
   });
   return (await Promise.all(cells)).flat();
+}
+
+/** The files that a version changes, without tests. */
+export const changedSources = (base: Tree, version: Tree): readonly Path[] =>
+  changesBetween(base, version).flatMap(({ path }) => (isTestPath(path, base) ? [] : path));
+
+/** The lines of a version's change that no script runs. */
+export async function unreachedBy(
+  { tree, sandbox, syntax }: Today & { readonly syntax: Syntax },
+  harness: Harness,
+  version: Tree,
+  scripts: readonly string[],
+): Promise<readonly Unreached[]> {
+  const probes = scripts.filter(Boolean).map((script) => ({ harness, script }));
+  if (probes.length === 0) return [];
+  const change = compareTrees(tree, version, changedSources(tree, version));
+  return findUnreached(probes, change, sandbox, syntax);
 }

@@ -3,15 +3,14 @@
 import type { Section } from "../../core/agent/question.ts";
 import { letterOf } from "../../core/brief/brief.ts";
 import { clipped } from "../../core/clip.ts";
-import { addedLines, findHunks } from "../../core/comparison/hunks.ts";
-import type { Compared, ProbeJob } from "../../core/language/variation.ts";
-import { isTestPath } from "../../core/redflag/paths.ts";
+import { compareTrees } from "../../core/comparison/hunks.ts";
+import type { ProbeJob } from "../../core/language/variation.ts";
 import { commandsOf } from "../../core/run/tests.ts";
 import type { Tree } from "../../core/tree.ts";
 import { recordCalls, variationsOf, varyCalls } from "../comparison/vary.ts";
-import { changesBetween } from "../tree/trees.ts";
 import { ran } from "../verification/sandbox.ts";
 import type { Context } from "./job.ts";
+import { changedSources } from "./scripts.ts";
 
 /** Recording costs a run of the suite, which pays only if that is quick and makes many calls. */
 const [testsMin, suiteMsMax] = [100, 30_000];
@@ -29,7 +28,9 @@ export async function variedSection(versions: readonly Tree[], context: Context)
   const lines = new Set<string>();
   let recorded: string | null = null;
   for (const [i, tree] of versions.slice(0, versionsMax).entries()) {
-    const change = compareTrees(base, tree);
+    // No test of today calls a new file.
+    const edited = changedSources(base, tree).filter((path) => base.has(path));
+    const change = compareTrees(base, tree, edited);
     if (variationsOf(change).length === 0) continue;
     recorded ??= await outputOf(recordCalls({ tree, command }, change, syntax));
     const { probes } = await varyCalls(change, { tree, recorded, syntax, limitMs }, outputOf);
@@ -41,12 +42,4 @@ export async function variedSection(versions: readonly Tree[], context: Context)
     }
   }
   return [name, [...lines].join("\n")];
-}
-
-/** Without new files, which no test of today calls. */
-function compareTrees(base: Tree, head: Tree): Compared {
-  const lines = changesBetween(base, head)
-    .filter(({ path }) => base.has(path) && !isTestPath(path, base))
-    .map(({ path }) => [path, findHunks(base, head, path).flatMap(addedLines)] as const);
-  return { base, head, lines: new Map(lines) };
 }

@@ -1,12 +1,18 @@
-// Runs probes on two versions of the code: what differs, and which edit causes it.
+// Runs probes on two versions of the code: what differs, which edit causes it, and what never ran.
+import { markLines, type Unreached } from "../../core/comparison/coverage.ts";
 import {
   findDifferences,
   isRestored,
+  slowMsMin,
+  steadyRows,
   type Difference,
   type Probe,
 } from "../../core/comparison/difference.ts";
 import { undoHunk, type Hunk } from "../../core/comparison/hunks.ts";
-import { readRows } from "../../core/script/row.ts";
+import { works } from "../../core/election/findings.ts";
+import type { Compared } from "../../core/language/variation.ts";
+import type { Syntax } from "../../core/patch/syntax.ts";
+import { readRows, type Row } from "../../core/script/row.ts";
 import type { Tree } from "../../core/tree.ts";
 import { ran, type RunSandbox } from "../verification/sandbox.ts";
 
@@ -38,6 +44,45 @@ export async function compareProbe(probe: Probe, base: Side, head: Side) {
   const heads = [after.rows, (await runProbe(probe, head, 2)).rows] as const;
   const bases = [before.rows, (await runProbe(probe, base, 2)).rows] as const;
   return { before, after, differences: findDifferences(probe, bases, heads) };
+}
+
+/**
+ * What two runs on one of several versions agree on, where a slowdown is a result of its own. The
+ * base runs only if a row is slow enough to be one.
+ */
+export async function observeSteadily(probe: Probe, version: Side, base: Side) {
+  const runTwice = async (side: Side) =>
+    [(await runProbe(probe, side)).rows, (await runProbe(probe, side, 2)).rows] as const;
+  const runs = await runTwice(version);
+  const rows = steadyRows(...runs);
+  const isSlow = rows.some(({ times }) => Math.min(...times) > slowMsMin);
+  const differences = isSlow ? findDifferences(probe, await runTwice(base), runs) : [];
+  return rows.map(({ input, result }) => {
+    const slowdown = differences.find(({ label, slowMs }) => slowMs && label === input);
+    return { input, result: slowdown?.after ?? result };
+  });
+}
+
+/** The changed lines that none of the probes runs; none if the code fails with the markers. */
+export async function findUnreached(
+  probes: readonly Probe[],
+  change: Compared,
+  sandbox: Side["sandbox"],
+  syntax: Syntax,
+): Promise<readonly Unreached[]> {
+  const marked = markLines(change, syntax);
+  const countValues = (rows: readonly Row[]) => rows.filter(({ result }) => works(result)).length;
+  let outputs = "";
+  for (const probe of probes) {
+    if (marked.unreached(outputs).length === 0) break;
+    const job = marked.watch(probe.harness.job(marked.tree, probe.script));
+    const { kind, output } = ran(await sandbox.command(job, 1));
+    const { rows } = await runProbe(probe, { tree: change.head, sandbox });
+    if (kind !== "finished" || 2 * countValues(readRows(output).rows) < countValues(rows))
+      return [];
+    outputs += `\n${output}`;
+  }
+  return marked.unreached(outputs);
 }
 
 /**

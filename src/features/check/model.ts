@@ -1,4 +1,5 @@
 // The result of checking a change. It is plain data, which `quorum check --json` prints.
+import type { Unreached } from "../../core/comparison/coverage.ts";
 
 /** A call whose result differs between the base and the change, twice on each side. */
 export interface Finding {
@@ -24,6 +25,9 @@ export interface Finding {
   readonly similar?: readonly Pick<Finding, "call" | "before" | "after">[];
 }
 
+export const needsAttention = ({ kind }: Pick<Finding, "kind">): boolean =>
+  kind === "regression" || kind === "difference";
+
 export interface Flag {
   readonly id: string;
   readonly path: string;
@@ -35,7 +39,13 @@ export interface Flag {
 export interface Coverage {
   readonly lines: number;
   readonly ran: number;
-  readonly unreached: readonly { readonly path: string; readonly lines: readonly number[] }[];
+  readonly unreached: readonly Unreached[];
+}
+
+/** A script that an agent wrote. */
+export interface WrittenProbe {
+  readonly language: string;
+  readonly script: string;
 }
 
 export interface CheckResult {
@@ -52,6 +62,8 @@ export interface CheckResult {
   /** Null where it could not be measured. */
   readonly coverage: Coverage | null;
   readonly comparedCalls: number;
+  /** Those that showed a regression or an unjudged difference; absent if no call was compared. */
+  readonly probes?: readonly WrittenProbe[];
   /** What limits this result. */
   readonly notes: readonly string[];
 }

@@ -1,11 +1,10 @@
 // What the agents of a check are asked, and how their answers are read.
 import type { Asked, Section } from "../../core/agent/question.ts";
 import { around } from "../../core/clip.ts";
-import { lineRanges } from "../../core/comparison/hunks.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import type { Harness } from "../../core/language/harness.ts";
 import { escaped } from "../../core/script/escape.ts";
-import type { Coverage, Finding } from "./model.ts";
+import type { Finding } from "./model.ts";
 
 const probeTask = `Find out what a change breaks for those who use this code today. Read the \
 diff, predict which inputs of real use now give another result although the description does not \
@@ -44,9 +43,6 @@ export function readProbes(answer: string, harnesses: readonly Harness[]) {
     return { harness: Math.max(0, index), script };
   });
 }
-
-export const unreachedText = (coverage: Coverage | null): string =>
-  (coverage?.unreached ?? []).map(({ path, lines }) => `${path}: ${lineRanges(lines)}`).join("\n");
 
 type Shown = Pick<Finding, "call" | "before" | "after">;
 

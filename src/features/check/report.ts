@@ -1,11 +1,11 @@
 // The result of a check for people: in the terminal, in Markdown, and as annotations.
 import { around } from "../../core/clip.ts";
-import { lineRanges } from "../../core/comparison/hunks.ts";
+import { unreachedText } from "../../core/comparison/coverage.ts";
 import { redactShapes } from "../../core/redact.ts";
 import { fenced, fit, flat, folded, neutral, visible } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import { code } from "../../core/report/prose.ts";
-import type { CheckResult, Finding } from "./model.ts";
+import { needsAttention, type CheckResult, type Finding } from "./model.ts";
 
 /** How text that others wrote is shown: names and code, and sentences. */
 interface Quoting {
@@ -22,9 +22,6 @@ const headings: Readonly<Record<Finding["kind"], string>> = {
   asked: "Asked for",
   harmless: "Harmless",
 };
-
-const needsAttention = ({ kind }: Finding): boolean =>
-  kind === "regression" || kind === "difference";
 
 export function checkTitle({ verdict, findings, brokenTests }: CheckResult): string {
   if (verdict === "unjudged") return "Could not judge the change";
@@ -69,7 +66,6 @@ function remarksOf(result: CheckResult, quoting: Quoting): readonly string[] {
     const rest = all.length > 3 ? [`and ${all.length - 3} more`] : [];
     return all.length === 0 ? [] : [`${heading}: ${[...first, ...rest].join("; ")}`];
   };
-  const unreached = coverage?.unreached.map(({ path, lines }) => `${path}:${lineRanges(lines)}`);
   return [
     ...list("Tests that pass before the change and fail with it", brokenTests),
     ...[...Map.groupBy(flags, ({ id }) => id)].flatMap(([id, same]) =>
@@ -79,7 +75,7 @@ function remarksOf(result: CheckResult, quoting: Quoting): readonly string[] {
       ),
     ),
     ...list("New tests that also pass without the change", idleTests),
-    ...list("Changed lines that nothing ran", unreached ?? []),
+    ...list("Changed lines that nothing ran", coverage?.unreached.map(unreachedText) ?? []),
     ...notes.map((note) => quoting.prose(note, 1000)),
   ];
 }

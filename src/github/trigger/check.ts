@@ -254,14 +254,17 @@ async function startCheck(
     const wish = { place, issue, sender: by, mode: "auto" } as const;
     const limit = await loading(() => limitRefusal(runs, config, wish, clock.now()));
     if (limit !== null) return refuse(limit);
-    await endCheck(context, await lastCheck(context, place, number));
+    const last = await lastCheck(context, place, number);
+    await endCheck(context, last);
+    // A check that compared nothing hands on what it was given.
+    const probes = last?.checked?.probes ?? last?.started.check?.probes ?? [];
     const started = await runs.start({
       kind: "started",
       format: 2,
       at: clock.now(),
       run: runId(place.repository, number, nameOfHead(pull) + digest(cause)),
       repository: place.repository,
-      check: { head, branch, ...mandate },
+      check: { head, branch, ...mandate, ...(probes.length > 0 && { probes }) },
       issue,
       ...material,
       by,

@@ -147,6 +147,12 @@ it("says what was read and not run", () => {
   expect(words).toContain("This change was read, not run");
 });
 
+it("names the changed lines that no compared call ran, unless another unit may have moved them", () => {
+  const run = won({ unreached: ["src/a.js:3-5, 9", "src/b.js:2"] }, {});
+  expect(unitPull(run, 0).body).toContain("No compared call ran src/a.js:3-5, 9; src/b.js:2.");
+  expect(markdown(run)).not.toContain("No compared call ran");
+});
+
 it("makes one row of a call that two units change in turn", () => {
   const run = won({ changed: [row("f()", "1", "2")] }, { changed: [row("f()", "2", "3")] });
   expect(overviewOf(run)?.asked).toEqual([row("f()", "1", "3")]);

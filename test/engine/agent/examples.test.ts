@@ -158,6 +158,39 @@ describe.skipIf(!isolates)("a script", () => {
     });
   });
 
+  describe("that leaves a changed line out", () => {
+    const guarded = patchOf(swap(`x === 0\n    ? 0\n    : ${right}`));
+    const asked = { role: "script", versions: [version, guarded] } as const;
+    const narrow = script("round(1)");
+    const wide = script("round(1)", "round(0)");
+
+    it.each([
+      ["is replaced by one that runs it", fenced(wide), wide],
+      ["stays if the next runs no more", fenced(script("round(2)")), narrow],
+      ["stays if no caller can reach the line", "none", narrow],
+    ])("%s", async (_, reply, text) => {
+      expect(await ask(place, asked, fenced(narrow), reply)).toMatchObject({
+        answer: { text },
+        told: [containing(`version B, ${source}\n3: ? 0\n`)],
+      });
+    });
+
+    it("is reported with the version, where no other script runs the line", async () => {
+      const unreached = async (scripts: readonly string[]) =>
+        (await observe(place, { version: guarded, scripts, suites: [] })).unreached;
+      expect(await unreached([narrow])).toEqual([`${source}:3`]);
+      expect(await unreached([narrow, wide])).toBeUndefined();
+    });
+  });
+
+  it("shows a version's tenfold slowdown as a result of its own", async () => {
+    const waits = "Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, x > 5 ? 900 : 0)";
+    const slow = patchOf(swap(`(${waits}, Math.round(x))`));
+    const scripts = [script("round(1)", "round(9)")];
+    const { cells } = await observe(place, { version: slow, scripts, suites: [] });
+    expect(cells.map(({ result }) => result)).toEqual(["-2", "1", containing("ten times as long")]);
+  });
+
   it("costs no call where the unit changes no code", async () => {
     const { run } = workplace({ unit: { files: ["README.md"] } });
     expect(await ask({ ...place, run }, task)).toMatchObject({ answer: { text: "" }, prompts: [] });

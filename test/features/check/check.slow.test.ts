@@ -7,6 +7,7 @@ import { withFiles } from "../../../src/core/language/supervisor.ts";
 import { baseProject } from "../../../src/engine/verification/project.ts";
 import { checkChange } from "../../../src/features/check/engine/check.ts";
 import type { CheckAgent } from "../../../src/features/check/engine/context.ts";
+import type { WrittenProbe } from "../../../src/features/check/model.ts";
 import { openSyntax } from "../../../src/syntax/open.ts";
 import { isolates, needsBubblewrap, opened } from "../../sandbox/opened.ts";
 
@@ -54,7 +55,12 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
   beforeAll(async () => void (sandbox = await opened()));
   afterAll(() => sandbox.close());
 
-  async function check(base: Files, changed: Files, agent: CheckAgent | null = null) {
+  async function check(
+    base: Files,
+    changed: Files,
+    agent: CheckAgent | null = null,
+    probes: readonly WrittenProbe[] = [],
+  ) {
     const tree = withFiles(new Map(), base);
     const repository = { installation: 0, id: 1, owner: "a", name: "b" };
     const change = {
@@ -63,6 +69,7 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
       head: withFiles(tree, changed),
       description: "Tidy up",
       trustsManifests: true,
+      probes,
     };
     return checkChange(change, { sandbox, syntax: await openSyntax(), agent });
   }
@@ -143,11 +150,35 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
     const { agent, prompts } = scripted({ probe: [script] });
     const same = source("return text.charAt(0).toUpperCase();", "return +text.length;");
     const result = await check(library, { "index.js": same }, agent);
-    expect(prompts[0]?.user).toContain("index.js: 6");
+    expect(prompts[0]?.user).toContain("index.js:6");
     expect(result).toMatchObject({ verdict: "passed", findings: [], coverage: { ran: 1 } });
   });
 
   const [bad, fine] = ["regression: 1 - greet:2 - the default is lost", "harmless: 1 - unused"];
+
+  it("repeats the probe of an earlier finding until that is fixed", async () => {
+    const agentWith = (probes: string[]) =>
+      scripted({ probe: probes, "ballot 1": [bad], "ballot 2": [bad] }).agent;
+    const broken = program('echo "hello $1"');
+    const { probes } = await check(greeting, broken, agentWith([probe]));
+    const blind = "```sh\nshow 'sh greet you'\n```";
+    expect(await check(greeting, broken, agentWith([blind]), probes)).toMatchObject({
+      verdict: "regression",
+      findings: [{ call: "sh greet" }],
+      probes,
+    });
+    const fixed = program('echo hello "${1:-world}"');
+    expect(await check(greeting, fixed, agentWith([blind]), probes)).toMatchObject({
+      verdict: "passed",
+      probes: [],
+    });
+  });
+
+  it("counts no line of a benchmark", async () => {
+    const { coverage } = await check(library, { ...throwing, "bench/run.js": "console.time();\n" });
+    expect(coverage?.lines).toBe(2);
+  });
+
   it.each([
     [[bad, bad], "regression", "regression"],
     [[bad, fine, fine], "passed", "harmless"],

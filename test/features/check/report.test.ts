@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import { emptyResult, type CheckResult, type Finding } from "../../../src/features/check/model.ts";
 import { annotationsOf, checkMarkdown, checkText } from "../../../src/features/check/report.ts";
+import { pathAt } from "../../core/patch/trees.ts";
 
 const finding: Finding = {
   kind: "regression",
@@ -20,7 +21,7 @@ const result: CheckResult = {
   findings: [finding, { ...finding, kind: "asked", cause: null, reason: "It rounds.", others: 0 }],
   idleTests: ["a", "b", "c", "d"],
   flags: [{ id: "stub", path: "sizes.py", line: 9, text: "pass" }],
-  coverage: { lines: 5, ran: 3, unreached: [{ path: "sizes.py", lines: [8, 9] }] },
+  coverage: { lines: 5, ran: 3, unreached: [{ path: pathAt("sizes.py"), lines: [8, 9] }] },
   comparedCalls: 1200,
 };
 

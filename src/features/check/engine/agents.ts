@@ -4,6 +4,7 @@ import type { Section } from "../../../core/agent/question.ts";
 import { spoiled } from "../../../core/agent/reply.ts";
 import { conversationTokens } from "../../../core/agent/window.ts";
 import { clipped } from "../../../core/clip.ts";
+import { unreachedText } from "../../../core/comparison/coverage.ts";
 import { isAuxiliary } from "../../../core/context/places.ts";
 import { digest } from "../../../core/digest.ts";
 import type { Harness } from "../../../core/language/harness.ts";
@@ -23,7 +24,6 @@ import {
   nextProbe,
   readBallot,
   readProbes,
-  unreachedText,
   type Ruling,
 } from "../prompts.ts";
 import type { CheckAgent, Context } from "./context.ts";
@@ -33,7 +33,18 @@ const answersMax = 3;
 /** Replies with tools, after which an agent has to answer. */
 const toolRepliesMax = { probe: 8, triage: 2 };
 
-/** @param known what varying the tests' calls has shown. */
+/** Another conversation would write other probes, so a finding could vanish with any new commit. */
+export async function repeatProbes(context: Context): Promise<readonly Observed[]> {
+  const harnesses = harnessesFor(context);
+  const observed: Observed[] = [];
+  for (const { language, script } of context.probes ?? []) {
+    const harness = harnesses.find((one) => one.language === language);
+    if (harness) observed.push(await observeProbe({ harness, script }, context));
+  }
+  return observed;
+}
+
+/** @param known what varied calls and repeated probes have shown. */
 export async function askForProbes(
   context: Context,
   agent: CheckAgent,
@@ -49,7 +60,8 @@ export async function askForProbes(
       observed.push(await observeProbe(probe, context));
     }
   }
-  const unreached = (): string => unreachedText(context.coverage.sum());
+  const unreached = (): string =>
+    context.coverage.sum()?.unreached.map(unreachedText).join("\n") ?? "";
   const sections: Section[] = [
     ...changeSections(context),
     ["environment", recipeForAgents(context.head.terms.project.recipe)],

@@ -13,10 +13,10 @@ import { variationsOf } from "../../../engine/comparison/vary.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { findTests } from "../../../engine/setup/tests.ts";
 import { emptyResult, type CheckResult, type Flag } from "../model.ts";
-import { askForBallots, askForProbes } from "./agents.ts";
+import { askForBallots, askForProbes, repeatProbes } from "./agents.ts";
 import { openContext, sortChanges } from "./context.ts";
 import type { CheckedChange, CheckMeans, Context } from "./context.ts";
-import { buildFindings, failsNow, judgeByRule } from "./findings.ts";
+import { buildFindings, failsNow, judgeByRule, probesBehind } from "./findings.ts";
 import { observeVaried, type Seen } from "./observe.ts";
 import { testChange, type Tested } from "./suite.ts";
 
@@ -52,7 +52,7 @@ export async function checkChange(change: CheckedChange, means: CheckMeans): Pro
     return { ...refuse(because), notes: [clipped(lack, 1000)] };
   }
 
-  const { findings, comparedCalls } = await compareCalls(context, tested);
+  const { findings, comparedCalls, probes } = await compareCalls(context, tested);
   const hasRegression = tested.broken.length > 0 || findings[0]?.kind === "regression";
   const hasTests = found.kind === "found" && !found.findings.test.isBuildOnly;
   const doubt = context.doubts.join(" ") || findDoubt(context, comparedCalls, hasTests);
@@ -66,6 +66,7 @@ export async function checkChange(change: CheckedChange, means: CheckMeans): Pro
     idleTests: tested.idle.slice(0, namesMax).map((name) => clipped(name, 200)),
     coverage: context.coverage.sum(),
     comparedCalls,
+    ...(comparedCalls > 0 && { probes }),
     notes: [...new Set(context.notes)].map((note) => clipped(note, 1000)),
   };
 }
@@ -96,18 +97,20 @@ async function installChange(context: Context): Promise<string | null> {
 async function compareCalls(context: Context, { recorded }: Tested) {
   const { agent, onStep } = context;
   if (variationsOf(context.compared).length > 0) onStep?.("varying the calls of the tests");
-  const varied = await observeVaried(recorded, context);
-  const observed = [varied];
+  const observed = [await observeVaried(recorded, context), ...(await repeatProbes(context))];
   if (agent && context.changes.product.length > 0) {
     onStep?.("asking the model for probes");
-    observed.push(...(await askForProbes(context, agent, varied.seen)));
+    const known = selectDistinct(observed.flatMap((one) => one.seen));
+    observed.push(...(await askForProbes(context, agent, known)));
   }
   const seen = selectDistinct(observed.flatMap((one) => one.seen));
   if (seen.length > 0) onStep?.("judging the differences and finding their causes");
   const voted = agent && seen.length > 0 ? await askForBallots(context, agent, seen) : [];
   const rest = judgeByRule(seen).filter((_, i) => !voted.some(({ about }) => about.includes(i)));
+  const rulings = [...voted, ...rest];
   return {
-    findings: await buildFindings(seen, [...voted, ...rest], context),
+    findings: await buildFindings(seen, rulings, context),
+    probes: probesBehind(seen, rulings),
     comparedCalls: observed.reduce((sum, { calls }) => sum + calls, 0),
   };
 }

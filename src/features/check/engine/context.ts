@@ -1,6 +1,6 @@
 // What the steps of a check share: the change, its sides in the sandbox, and the lines that ran.
 import { markLines } from "../../../core/comparison/coverage.ts";
-import { addedLines, findHunks } from "../../../core/comparison/hunks.ts";
+import { compareTrees, findHunks } from "../../../core/comparison/hunks.ts";
 import type { Config } from "../../../core/config/config.ts";
 import { isDocument } from "../../../core/context/places.ts";
 import { supportAt } from "../../../core/language/table.ts";
@@ -17,7 +17,7 @@ import type { SavedConversation } from "../../../engine/loop/conversations.ts";
 import type { Found } from "../../../engine/setup/check.ts";
 import type { SetupMeans } from "../../../engine/setup/tests.ts";
 import { changesBetween } from "../../../engine/tree/trees.ts";
-import type { Coverage } from "../model.ts";
+import type { Coverage, WrittenProbe } from "../model.ts";
 
 export interface CheckedChange {
   /** Its base is the merge base. */
@@ -28,6 +28,8 @@ export interface CheckedChange {
   readonly description: string;
   /** Otherwise the change runs with the dependencies of the base. */
   readonly trustsManifests: boolean;
+  /** Those that found something in an earlier commit of this change. */
+  readonly probes?: readonly WrittenProbe[];
 }
 
 export interface CheckAgent {
@@ -75,9 +77,11 @@ export function openContext(change: CheckedChange, means: CheckMeans, tests: Fou
   const base = change.project.base.tree;
   const changes = sortChanges(change);
   const hunks = changes.product.flatMap(({ path }) => findHunks(base, head, path));
-  const linesIn = (path: Path) => hunks.filter((one) => one.path === path).flatMap(addedLines);
-  const lines = new Map(changes.source.map(({ path }) => [path, linesIn(path)]));
-  const compared: Compared = { base, head, lines };
+  const compared = compareTrees(
+    base,
+    head,
+    changes.source.map(({ path }) => path),
+  );
 
   const project = tests?.job.project ?? { ...change.project, recipe: statedRecipe(base, settings) };
   const limitMs = settings.limits.scriptSeconds * 1000 + 2 * (tests?.findings.buildMs ?? 0);
@@ -130,9 +134,7 @@ function openCoverage(compared: Compared, syntax: Syntax) {
       }
     },
     sum(): Coverage | null {
-      const unreached = [...marked.lines]
-        .map(([path, all]) => ({ path, lines: all.filter((line) => !hasRun(path, line)) }))
-        .filter((one) => one.lines.length > 0);
+      const unreached = marked.unreached(reports);
       const lines = [...marked.lines.values()].flat().length;
       const ran = lines - unreached.flatMap((one) => one.lines).length;
       return isUsable ? { lines, ran, unreached } : null;

@@ -2,7 +2,7 @@
 import { around, clipped } from "../../../core/clip.ts";
 import { works } from "../../../core/election/findings.ts";
 import { redactShapes } from "../../../core/redact.ts";
-import type { Finding } from "../model.ts";
+import { needsAttention, type Finding, type WrittenProbe } from "../model.ts";
 import type { Ruling } from "../prompts.ts";
 import { locateCauses } from "./causes.ts";
 import type { Context } from "./context.ts";
@@ -10,6 +10,7 @@ import type { Seen } from "./observe.ts";
 
 const order: readonly Finding["kind"][] = ["regression", "difference", "asked", "harmless"];
 const findingsMax = 20;
+const probesMax = 6;
 
 export const failsNow = ({ before, after }: Seen): boolean => works(before) && !works(after);
 
@@ -24,6 +25,20 @@ export const judgeByRule = (seen: readonly Seen[]): readonly Ruling[] =>
     return { ...own, kind: "regression", reason };
   });
 
+/** Varied calls are left out, because their search is seeded and makes them again. */
+export function probesBehind(
+  seen: readonly Seen[],
+  rulings: readonly Ruling[],
+): readonly WrittenProbe[] {
+  const probes = rulings
+    .filter(needsAttention)
+    .flatMap(({ about }) => about.flatMap((index) => seen[index] ?? []))
+    .flatMap(({ probe, isExpected }) => (isExpected === null ? probe : []));
+  return [...new Set(probes)]
+    .slice(0, probesMax)
+    .map(({ harness, script }) => ({ language: harness.language, script }));
+}
+
 export async function buildFindings(
   seen: readonly Seen[],
   rulings: readonly Ruling[],
@@ -35,7 +50,7 @@ export async function buildFindings(
       return shown ? { ...ruling, shown } : [];
     })
     .toSorted((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind));
-  const open = groups.filter(({ kind }) => kind === "regression" || kind === "difference");
+  const open = groups.filter(needsAttention);
   const causes = await locateCauses(open, context);
 
   const findings = groups.map(({ kind, about, reason, shown }): Finding => ({

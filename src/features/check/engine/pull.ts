@@ -8,6 +8,7 @@ import { spentText } from "../../../core/report/terminal/activity.ts";
 import type { ActionOf } from "../../../core/run/action.ts";
 import { budgetOf } from "../../../core/run/budget/limits.ts";
 import { checkName, gateCheckId, isOwnBranch } from "../../../core/run/names.ts";
+import { leavesNoModel } from "../../../core/run/retries.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { sanitize } from "../../../core/sanitize.ts";
 import type { Sandbox } from "../../../core/verify/sandboxing.ts";
@@ -15,11 +16,11 @@ import type { Setup } from "../../../core/verify/setup.ts";
 import { openCalls, replacesModels } from "../../../engine/actions/calls.ts";
 import type { ActionContext, Outcome } from "../../../engine/actions/context.ts";
 import { setupMeansOf } from "../../../engine/actions/setup.ts";
-import type { CheckDraft } from "../../../engine/ports.ts";
+import { OutsideError, type CheckDraft } from "../../../engine/ports.ts";
 import { hasSpentShare } from "../../../engine/setup/agent.ts";
 import { baseProject } from "../../../engine/verification/project.ts";
 import { noSandbox, runJob } from "../../../engine/verification/sandbox.ts";
-import type { CheckResult } from "../model.ts";
+import { needsAttention, type CheckResult } from "../model.ts";
 import { annotationsOf, checkMarkdown, checkTitle } from "../report.ts";
 
 export async function checkPull(
@@ -38,6 +39,7 @@ export async function checkPull(
     head: await trees.at(run, check.head),
     description: [issue.title, sanitize(issue.body).text, quotableText(material)].join("\n\n"),
     trustsManifests: check.branch !== null,
+    probes: check.probes ?? [],
   };
   const { windowTokens, onStep } = openCalls(action, context);
   const agent = {
@@ -49,6 +51,8 @@ export async function checkPull(
       const { spent: microUsd, tokens } = loaded.run.spend;
       return hasSpentShare({ microUsd, tokens }, budgetOf(loaded.run));
     },
+    isLasting: (error: Error) =>
+      error instanceof OutsideError && leavesNoModel(loaded.run, action.kind, error),
   };
   const setup = recordedSetup(action, context);
   const result = await agents.check(change, {
@@ -104,15 +108,14 @@ export async function publishCheck({ run, github, ports }: ActionContext): Promi
   // A stranger can ask for a break in the description, and remove those words afterwards.
   const isExcused =
     check.branch === null && run.checked?.findings.some(({ kind }) => kind === "asked");
-  const hasFinding = isExcused || (!!run.checked && needsAttention(run.checked));
+  const hasFinding = isExcused || (!!run.checked && hasOpenFinding(run.checked));
   if (newest?.run !== id || (!hasFinding && !earlier)) return 0;
   const body = `**Quorum:** ${shown.title} · ${head}\n\n${shown.summary}`;
   return await github.comment(issue.number, marker, body, { onlyRewrites: !hasFinding });
 }
 
-const needsAttention = ({ findings, brokenTests }: CheckResult): boolean =>
-  brokenTests.length > 0 ||
-  findings.some(({ kind }) => kind === "regression" || kind === "difference");
+const hasOpenFinding = ({ findings, brokenTests }: CheckResult): boolean =>
+  brokenTests.length > 0 || findings.some(needsAttention);
 
 type Shown = Pick<CheckDraft, "conclusion" | "title" | "summary" | "annotations">;
 
@@ -132,7 +135,7 @@ const fixHint =
 function describeCheck(run: Run): Shown {
   const { phase, checked, started } = run;
   if (checked) {
-    const next = needsAttention(checked) ? [fixHint] : checked.verdict === "passed" ? [] : [again];
+    const next = hasOpenFinding(checked) ? [fixHint] : checked.verdict === "passed" ? [] : [again];
     return {
       conclusion: conclusions[checked.verdict],
       title: checkTitle(checked),
