@@ -55,7 +55,7 @@ it("checks on a command, comments only for a finding, and follows new commits", 
   expect([changes.length, s.engine.live(), s.logged]).toEqual([4, [], []]);
 });
 
-it("hands a finding's probes to later commits, until a comparison no longer needs them", async () => {
+it("hands a finding's probes to later commits, until no comparison needs them", async () => {
   const { scene, changes } = checking(checksAll);
   const s = await open(scene);
   await s.conclusion((await propose(s.admin, "regression")).head);

@@ -147,7 +147,7 @@ it("says what was read and not run", () => {
   expect(words).toContain("This change was read, not run");
 });
 
-it("names the changed lines that no compared call ran, unless another unit may have moved them", () => {
+it("names changed lines that no compared call ran, unless another unit may have moved them", () => {
   const run = won({ unreached: ["src/a.js:3-5, 9", "src/b.js:2"] }, {});
   expect(unitPull(run, 0).body).toContain("No compared call ran src/a.js:3-5, 9; src/b.js:2.");
   expect(markdown(run)).not.toContain("No compared call ran");
