@@ -145,7 +145,9 @@ function watch(value: unknown, origin: string[] | undefined, test: string, isCha
         recordCall(group, value, { ...step, isNew: true }, args, () =>
           Reflect.construct(callee as Function, args),
         ) as object,
-      get(_, key) {
+      get(plain, key) {
+        // Compilers turn `a.b(...c)` into `a.b.apply(a, c)`.
+        if (step.key !== undefined) return Reflect.get(plain, key);
         const member = Reflect.get(value, key);
         if (typeof member !== "function") return member;
         return typeof key === "string" ? standIn(member, value, { key }) : member.bind(value);

@@ -175,6 +175,21 @@ describe("real output is read as named tests", () => {
     expect(readReport(output(name))).toMatchObject({ runner, complete: false });
   });
 
+  it("reads generated tests of unittest whose names are no identifiers", () => {
+    const [good, bad] = ["test_a,_b (m.C.test_a,_b)", "test_(c) (m.C.test_(c))"];
+    const failure = ["=".repeat(70), `FAIL: ${bad}`, "-".repeat(70), "AssertionError"];
+    const sums = ["-".repeat(70), "Ran 2 tests in 0.001s", "", "FAILED (failures=1)"];
+    const lines = [`${good} ... ok`, `${bad} ... FAIL`, "", ...failure, "", ...sums];
+    expect(readReport(lines.join("\n"))).toEqual({
+      runner: "unittest",
+      tests: new Map([
+        ["m > C > test_a,_b", "passed"],
+        ["m > C > test_(c)", "failed"],
+      ]),
+      complete: true,
+    });
+  });
+
   it.each([
     ["vitest", "No test files found, exiting with code 1\n\ninclude: **/*.test.js\n"],
     ["jest", "No tests found, exiting with code 1\nRun with `--passWithNoTests`\n"],

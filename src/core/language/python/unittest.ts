@@ -15,7 +15,9 @@ const summary = /^Ran (\d+) tests? in [\d.]+s$/u;
 const verdict = /^(?:OK|FAILED|NO TESTS RAN)(?: \((.*)\))?$/u;
 /** Above each failure, and above the sums where there is none. */
 const rule = /^(?:={70}|-{70})$/u;
-const begun = /^([\w.]+) \(([\w.]+)\)(?: \.\.\. |$)/u;
+/** A generated test's name need not be an identifier. */
+const title = String.raw`([\w.]+|test\S+) \(([\w.]+|[\w.]+\.test\S+)\)`;
+const begun = new RegExp(String.raw`^${title}(?: \.\.\. |$)`, "u");
 /** A test begins in the line of one without a result of its own, or of Django's last migration. */
 const within = /(?<= \.\.\. |\w\.\.\.)(?=[\w.]+ \([\w.]+\)(?: \.\.\. |$))/u;
 const results = "ok|FAIL|ERROR|expected failure|unexpected success|skipped ['\"].*['\"]";
@@ -114,7 +116,7 @@ function failuresIn(lines: readonly string[]) {
 }
 
 /** A failure's title; a subtest is named behind it. */
-const listing = /^(FAIL|ERROR): ([\w.]+) \(([\w.]+)\)(?: .*)?$/u;
+const listing = new RegExp(`^(FAIL|ERROR): ${title}(?: .*)?$`, "u");
 
 function statusOf(said: string): Status {
   if (said === "ok") return "passed";

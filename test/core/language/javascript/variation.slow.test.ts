@@ -64,6 +64,16 @@ describe.skipIf(!isolates)("varied calls in JavaScript", { timeout: 120_000 }, (
     expect(code).toBe(0);
   });
 
+  it("record a method call with spread arguments that a compiler has rewritten", async () => {
+    const { code, found } = await compare({
+      "a.js": "exports.f = (is) => { «if (is) throw 1;» };",
+      "test.js": `const a = require("./a");
+        const spread = (name, args) => (t = $quorum(a))[name].apply(t, args);
+        spread("f", [false]); a.f.name.trim();`,
+    });
+    expect([code, found.map(({ call }) => call)]).toEqual([0, ["a.f(true)"]]);
+  });
+
   it("survive a hang and a crash, and report both", async () => {
     const { found } = await compare({
       "a.js": `exports.f = (is) => { «while (is);» };
