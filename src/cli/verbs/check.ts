@@ -6,6 +6,7 @@ import { sha } from "../../core/kernel.ts";
 import { redactShapes } from "../../core/redact.ts";
 import { flat } from "../../core/report/markdown.ts";
 import { setupCostText } from "../../core/report/terminal/activity.ts";
+import { projectHolding } from "../../core/target/project.ts";
 import type { Sandbox } from "../../core/verify/sandboxing.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { hasSpentShare } from "../../engine/setup/agent.ts";
@@ -131,13 +132,9 @@ async function readChange(checkout: Checkout, values: Values) {
   const runUsd = numberOf(values, "budget", { min: 0.01, max: 10_000 }, stated.budget.runUsd);
   tell(`comparing the working tree with ${commit.slice(0, 12)} (${name})`);
   const { base: tree, head, notes } = await readSides(checkout, commit);
-  const issue = {
-    title: "",
-    body: changesBetween(tree, head)
-      .map(({ path }) => path)
-      .join(" "),
-  };
-  const { config, project } = scoped(stated, tree, { project: textOf(values, "project"), issue });
+  const paths = changesBetween(tree, head).map(({ path }) => path);
+  const named = textOf(values, "project") ?? projectHolding(stated, tree, paths)?.name ?? null;
+  const { config, project } = scoped(stated, tree, { project: named });
   const test = textOf(values, "test");
   return {
     project: baseProject(localRef(checkout), { head: sha(commit), tree }, stated, project?.path),

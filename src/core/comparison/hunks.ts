@@ -1,5 +1,5 @@
 // The separate edits of a change. Undoing one at a time shows which of them causes a difference.
-import { isAuxiliary } from "../context/places.ts";
+import { hasNoCallers } from "../context/places.ts";
 import type { Compared } from "../language/variation.ts";
 import { compareLines, linesOf } from "../patch/lines.ts";
 import { textAt, withChanges, type Path, type Tree } from "../tree.ts";
@@ -30,11 +30,17 @@ export function findHunks(base: Tree, head: Tree, path: Path): readonly Hunk[] {
 export const addedLines = ({ line, added }: Hunk): readonly number[] =>
   Array.from({ length: added }, (_, i) => line + i);
 
-/** @param paths changed source files. Benchmarks and examples among them have no callers. */
+/** Code that is only removed from a block shows where the next line runs. */
+function linesToRun(hunk: Hunk): readonly number[] {
+  const first = hunk.removed.find((text) => !/^\s*(?:$|#|\/[/*]|\*)/u.test(text)) ?? "";
+  return hunk.added === 0 && /^\s/u.test(first) ? [hunk.line] : addedLines(hunk);
+}
+
+/** @param paths changed source files. */
 export function compareTrees(base: Tree, head: Tree, paths: readonly Path[]): Compared {
   const lines = paths
-    .filter((path) => !isAuxiliary(path))
-    .map((path) => [path, findHunks(base, head, path).flatMap(addedLines)] as const);
+    .filter((path) => !hasNoCallers(path))
+    .map((path) => [path, findHunks(base, head, path).flatMap(linesToRun)] as const);
   return { base, head, lines: new Map(lines) };
 }
 

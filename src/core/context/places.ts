@@ -18,6 +18,12 @@ const auxiliary = /(?:^|\/)(?:\.|(?:bench\w*|perf|examples?|docs?|scripts|fixtur
 export const isAuxiliary = (path: string): boolean =>
   auxiliary.test(path) || /\.(?:config|bench|d|test-d)\.\w+$/.test(path);
 
+/** Stricter than `isAuxiliary`: `src/doc.js` and `app/scripts/run.py` may well be the product. */
+export const hasNoCallers = (path: string): boolean =>
+  /^(?:bench(?:marks?)?\.\w+$|(?:perf|docs?|demos?|scripts|fixtures)\/)/iu.test(path) ||
+  /(?:^|\/)(?:\.|(?:bench(?:es|marks?)?|examples?)\/)/iu.test(path.replace(/\bsrc\/.*/u, "")) ||
+  /^[^/]+\.config\.\w+$|\.(?:bench|d|test-d)\.\w+$/u.test(path);
+
 /** Other text files, such as requirements.txt, are read by programs. */
 export const isDocument = (file: string): boolean =>
   /\.(?:md|mdx|markdown|rst|adoc)$|^docs?\/.*\.txt$/iu.test(file);

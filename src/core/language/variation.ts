@@ -36,13 +36,14 @@ export interface Variation {
    * for each difference, as `Harness.scriptOf` takes them. A difference is expected if the change's
    * tests make a call that fails in the same way.
    * @param tree the head, perhaps with markers of coverage.
-   * @param recorded the output of the `record` job.
+   * @param recorded the output of the `record` job, and perhaps of one for the base's tests, whose
+   * calls are tried too but expect nothing.
    * @returns null where nothing was recorded.
    */
   vary(
     tree: Tree,
     change: Compared,
-    recorded: string,
+    recorded: readonly string[],
     limitMs: number,
     syntax: Parser,
   ): ProbeJob | null;

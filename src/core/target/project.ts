@@ -1,5 +1,6 @@
 // The project of a monorepo that a run works on, and the settings that follow from it.
 import type { Config } from "../config/config.ts";
+import { isDocument } from "../context/places.ts";
 import { no, ok, type Result } from "../kernel.ts";
 import { inFolder, isInFolder } from "../project/folder.ts";
 import { sanitize } from "../sanitize.ts";
@@ -63,6 +64,21 @@ function byPaths({ projects = {} }: Config, tree: Tree, issue: Issue): ChosenPro
   });
   const [first, second] = new Set(found);
   return first && !second ? { ...first[1], name: first[0], by: "paths" } : null;
+}
+
+/** The innermost project that holds all of a change but its documents; else the whole repository. */
+export function projectHolding(
+  config: Config,
+  tree: Tree,
+  changed: readonly string[],
+): ChosenProject | null {
+  const paths = changed.filter((path) => !isDocument(path));
+  const [name] = Object.entries(config.projects ?? {})
+    .filter(([, one]) => paths.length > 0 && paths.every((path) => isInFolder(one.path, path)))
+    .toSorted(([, a], [, b]) => b.path.length - a.path.length)
+    .map(([key]) => key);
+  const found = name && projectNamed(config, tree, { value: name, by: "option" });
+  return found && found.ok ? { ...found.value, by: "paths" } : null;
 }
 
 const upTo = (path: string) => (slash: RegExpExecArray) => path.slice(0, slash.index);

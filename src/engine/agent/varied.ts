@@ -26,13 +26,13 @@ export async function variedSection(versions: readonly Tree[], context: Context)
 
   const outputOf = async (job: ProbeJob) => ran(await sandbox.command(job, 1)).output;
   const lines = new Set<string>();
-  let recorded: string | null = null;
+  let recorded: readonly string[] | null = null;
   for (const [i, tree] of versions.slice(0, versionsMax).entries()) {
     // No test of today calls a new file.
     const edited = changedSources(base, tree).filter((path) => base.has(path));
     const change = compareTrees(base, tree, edited);
     if (variationsOf(change).length === 0) continue;
-    recorded ??= await outputOf(recordCalls({ tree, command }, change, syntax));
+    recorded ??= [await outputOf(recordCalls({ tree, command }, change, syntax))];
     const { probes } = await varyCalls(change, { tree, recorded, syntax, limitMs }, outputOf);
     const calls = probes.flatMap(({ setup, suspects }) =>
       suspects.map(({ call }) => ({ setup, call })),

@@ -24,7 +24,7 @@ interface VariedProbe extends Probe {
 interface Varying {
   /** The head, perhaps with markers of coverage. */
   readonly tree: Tree;
-  readonly recorded: string;
+  readonly recorded: readonly string[];
   readonly syntax: Parser;
   readonly limitMs: number;
 }

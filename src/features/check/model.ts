@@ -42,7 +42,7 @@ export interface Coverage {
   readonly unreached: readonly Unreached[];
 }
 
-/** A script that an agent wrote. */
+/** An agent's script, or one with varied calls. */
 export interface WrittenProbe {
   readonly language: string;
   readonly script: string;

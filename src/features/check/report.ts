@@ -84,7 +84,7 @@ function evidenceOf({ because, comparedCalls, coverage }: CheckResult, quoting: 
   const calls = `${comparedCalls.toLocaleString("en-US")} call${comparedCalls === 1 ? "" : "s"}`;
   const sentences = [
     because !== null && quoting.prose(because, 1500),
-    comparedCalls > 0 && `Compared ${calls}.`,
+    comparedCalls > 0 ? `Compared ${calls}.` : because === null && "No call was compared.",
     coverage?.lines && `${coverage.ran} of ${many(coverage.lines, "changed line")} ran.`,
   ];
   return sentences.filter(Boolean).join(" ");

@@ -8,7 +8,7 @@ import { no, ok, type Instant, type Result, type Sha } from "../../core/kernel.t
 import { checkName, gateCheckId, isOwnBranch, runId, type RunId } from "../../core/run/names.ts";
 import type { Actor, CheckedPull } from "../../core/run/started.ts";
 import { isOver, type Run } from "../../core/run/state.ts";
-import { chooseProject, settingsFor } from "../../core/target/project.ts";
+import { projectHolding, settingsFor } from "../../core/target/project.ts";
 import { loading } from "../../engine/journal/not-loaded.ts";
 import { readMaterial } from "../../engine/material/read.ts";
 import { OutsideError, type CheckDraft } from "../../engine/ports.ts";
@@ -243,9 +243,7 @@ async function startCheck(
   const target = await repository.head(pull.base);
   if (target === null) return refuse(refusals.noBranch(pull.base));
   const { base, paths } = await repository.compare(target, head);
-  const changed = { title: paths.join(" "), body: "" };
-  const chosen = chooseProject(main.value.config, main.value.tree, changed);
-  const project = chosen.ok ? chosen.value : null;
+  const project = projectHolding(main.value.config, main.value.tree, paths);
   const config = settingsFor(main.value.config, project);
   const issue = { number, title, body };
   const sources = mandate.refusal ? undefined : repository.sources;

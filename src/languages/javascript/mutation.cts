@@ -27,8 +27,14 @@ const pick = <T,>(random: Random, items: readonly T[]) =>
   items[random.nextInt(0, Math.max(0, items.length - 1))] as T;
 const tokensOf = (text: string): string[] => text.match(/[a-z]+|\d+|[^]/giu) ?? [];
 
+/** What the sources say about the values that a type allows. */
+interface Vocabulary {
+  keywords: Set<string>;
+  unions: string[][];
+}
+
 /** What the tests passed in one slot. */
-function describeSlot(places: Place[], keywords: Set<string>) {
+function describeSlot(places: Place[], { keywords, unions }: Vocabulary) {
   const terms = [...new Map(places.map(({ term }) => [write(term), term])).values()];
   const texts = terms.filter((one) => typeof one === "string");
   const numbers = terms.filter((one) => typeof one === "number");
@@ -38,6 +44,8 @@ function describeSlot(places: Place[], keywords: Set<string>) {
   const uses = Map.groupBy(fields, ([key]) => key);
   const lengths = new Set(lists.map(({ length }) => length));
   const isMixed = lists.some((list) => list.some((one) => typeof one !== typeof list[0]));
+  const written = [...texts, ...numbers].map((one) => JSON.stringify(one));
+  const isUnion = unions.some((members) => written.every((one) => members.includes(one)));
   return {
     terms,
     texts,
@@ -46,8 +54,8 @@ function describeSlot(places: Place[], keywords: Set<string>) {
     isRequired: (key: string) => uses.get(key)?.length === objects.length,
     shortest: Math.min(...lengths),
     isTuple: lengths.size === 1 && (isMixed || lists.length > 2) && !lengths.has(1),
-    /** Words that the source names are probably the members of a union type. */
-    isChoice: texts.filter((one) => keywords.has(one)).length > texts.length * 0.7,
+    /** Words that the source names are probably a choice, even where no type says so. */
+    isChoice: isUnion || texts.filter((one) => keywords.has(one)).length > texts.length * 0.7,
     isSigned: numbers.some((one) => one < 0),
     isWhole: numbers.every(Number.isInteger),
   };
@@ -68,13 +76,13 @@ function shortenings<T>(items: T[]): T[][] {
 }
 
 /** @param seeds calls that the base accepts. */
-function mutationsOf(seeds: Call[], diff: string, keywords: Set<string>) {
+function mutationsOf(seeds: Call[], diff: string, vocabulary: Vocabulary) {
   const grouped = Map.groupBy(
     seeds.flatMap((one) => placesOf(one).slice(1)),
     ({ slot }) => slot,
   );
-  const slots = new Map([...grouped].map(([name, all]) => [name, describeSlot(all, keywords)]));
-  const slotAt = (name: string) => slots.get(name) ?? describeSlot([], keywords);
+  const slots = new Map([...grouped].map(([name, all]) => [name, describeSlot(all, vocabulary)]));
+  const slotAt = (name: string) => slots.get(name) ?? describeSlot([], vocabulary);
   const allTexts = ["a", ...[...slots.values()].flatMap(({ texts }) => texts)];
   const literals = [...diff.matchAll(/(["'`/])((?:\\.|[^\\\n]){1,40}?)\1/g)].map(
     ([, , text = ""]) => text.replace(/\\(\W)/g, "$1"),
@@ -89,10 +97,22 @@ function mutationsOf(seeds: Call[], diff: string, keywords: Set<string>) {
   const sizes = generator({ kind: "integer", min: 0, max: 12, edges });
   const drawSize = (random: Random) => sizes.generate(random, undefined).value as number;
 
+  /** Often just behind a word that the change names, such as the value of that key. */
+  function chooseStart(random: Random, parts: string[]): number {
+    const text = parts.join("");
+    const word = pick(
+      random,
+      literals.filter((one) => one.length > 1 && text.includes(one)),
+    );
+    if (word === undefined || random.nextInt(0, 2) > 0) return random.nextInt(0, parts.length);
+    let charsLeft = text.indexOf(word) + word.length;
+    return parts.findIndex(({ length }) => (charsLeft -= length) <= 0) + random.nextInt(1, 3);
+  }
+
   function varyText(random: Random, text: string, others: string[]): string {
     const cut = (whole: string) => {
       const parts = random.nextBoolean() ? tokensOf(whole) : Array.from(whole);
-      const start = random.nextInt(0, parts.length);
+      const start = chooseStart(random, parts);
       const end = start + pick(random, [0, 1, 1, 2, random.nextInt(0, parts.length)]);
       const part = (from: number, to?: number) => parts.slice(from, to).join("");
       return [part(0, start), part(start, end), part(end)] as const;
@@ -134,7 +154,7 @@ function mutationsOf(seeds: Call[], diff: string, keywords: Set<string>) {
       return fits ? [...term, ...other.slice(term.length)] : drop();
     }
     if (typeof term === "boolean") return !term;
-    if (random.nextInt(0, 4) === 0 || (typeof term === "string" && slot.isChoice)) {
+    if (random.nextInt(0, 4) === 0 || (typeof term !== "object" && slot.isChoice)) {
       const other = pick(random, slot.terms);
       return typeof other === typeof term ? other : term;
     }
@@ -158,8 +178,8 @@ function mutationsOf(seeds: Call[], diff: string, keywords: Set<string>) {
 
   function smallerTerms({ term, slot: name }: Place): Term[] {
     const slot = slotAt(name);
-    if (typeof term === "string")
-      return slot.isChoice ? [] : shortenings(Array.from(term)).map((one) => one.join(""));
+    if (typeof term !== "object" && slot.isChoice) return [];
+    if (typeof term === "string") return shortenings(Array.from(term)).map((one) => one.join(""));
     if (typeof term === "number") {
       return [1, term / 2, term * 0.9, term - Math.sign(term)]
         .map(Math.trunc)

@@ -12,6 +12,8 @@ export interface Outcome {
   text: string;
   /** The type of the value, or the place that threw. */
   sort: string;
+  /** The place in the repository that called the one that threw. */
+  caller?: string | undefined;
   /** Processor time. */
   ms: number;
   /** The marked blocks that ran. */
@@ -77,12 +79,11 @@ const returned = (value: unknown) =>
 
 function thrown(error: unknown): Outcome {
   if (error === exiting) return endCall("crashes");
-  const frame = String(Object(error).stack)
+  const [place, caller] = String(Object(error).stack)
     .split("\n")
-    .find(
-      (one) => /^\s+at (?!.*(?:node_modules|\.quorum-programs))/.test(one) && one.includes(root),
-    );
-  return endCall("throws", error, frame?.split(root)[1]);
+    .filter((one) => /^\s+at (?!.*(?:node_modules|\.quorum-programs))/.test(one))
+    .flatMap((one) => one.split(root)[1] ?? []);
+  return { ...endCall("throws", error, place), caller };
 }
 
 function startCall(call: string, limitMs: number): Outcome | Promise<Outcome> {

@@ -15,7 +15,8 @@ const { arbitraryOf, findFailure }: Generators = require("./generators.cjs");
 const { mutationsOf, pick }: Mutation = require("./mutation.cjs");
 
 interface Plan {
-  recorded: string;
+  /** The sample of the change's tests, and perhaps one of the base's. */
+  recorded: (string | null)[];
   limitMs: number;
   /** The changed files, with blocks that report when they run. */
   marked: [path: string, text: string][];
@@ -27,6 +28,7 @@ interface Plan {
   newNames: string[];
   /** Words that the sources have in quotes. */
   keywords: string[];
+  unions: string[][];
 }
 
 interface Trial {
@@ -46,6 +48,7 @@ const limits = {
   batches: 1000,
   idleBatches: 10,
   shown: 20,
+  lost: 500,
 };
 const say = (value: object) => console.log("@@quorum-varied " + JSON.stringify(value));
 let [calls, startedAt] = [0, 0];
@@ -250,14 +253,22 @@ async function learnFrom(trial: Trial, isSeed: boolean) {
 const wordingOf = (message: string) =>
   message.replace(/^\w*(?:Error|Exception): /, "").replace(/(["'`]).*\1|: .*|-?\d+/gs, "");
 
+/** A helper such as `assert` throws at one place for many reasons. */
+function failsAlike(a: Outcome, b: Outcome): boolean {
+  const hasSameCaller = a.sort !== "" && a.caller === b.caller;
+  const isSamePlace = a.kind === b.kind && a.sort === b.sort;
+  return isSamePlace && (hasSameCaller || wordingOf(a.text) === wordingOf(b.text));
+}
+
 /** Runs the tests' own calls, which tell what callers pass and which new failures are meant. */
-async function replay(seeds: Call[], messages: string[]) {
+async function replay(seeds: Call[], earlierSeeds: Call[], messages: string[]) {
   const accepted: Call[] = [];
-  const [newFailures, oldWordings] = [new Set<string>(), new Set<string>()];
-  const failureOf = ({ kind, sort, text }: Outcome) => kind + (sort || wordingOf(text));
+  const newFailures: Outcome[] = [];
+  const oldWordings = new Set<string>();
   const ofTests = new Set(seeds.map(write));
+  const lost = earlierSeeds.filter((one) => !ofTests.has(write(one))).slice(0, limits.lost);
   const withOld = seeds.flatMap((seed) => [withoutNewOptions(seed), seed]);
-  for await (const trial of compareAll(withOld, 0.3)) {
+  for await (const trial of compareAll([...lost, ...withOld], 0.3)) {
     if (withoutNewOptions(trial.call) === trial.call) {
       await learnFrom(trial, true);
       if (trial.before.kind === "returned" && trial.after.kind === "returned")
@@ -266,7 +277,7 @@ async function replay(seeds: Call[], messages: string[]) {
     if (trial.after.kind === "returned" || !ofTests.has(trial.text)) continue;
     if (trial.before.kind === trial.after.kind && trial.before.text === trial.after.text)
       oldWordings.add(wordingOf(trial.after.text));
-    else newFailures.add(failureOf(trial.after));
+    else newFailures.push(trial.after);
   }
   // An error that the tests already got from the base does not excuse refusing more inputs.
   const wordings = new Set(messages.map(wordingOf).filter((one) => !oldWordings.has(one)));
@@ -274,7 +285,8 @@ async function replay(seeds: Call[], messages: string[]) {
     const wording = wordingOf(after.text);
     const isNamed =
       wordings.has(wording) || (wording.length > 10 && plan.newTests.includes(wording));
-    return newFailures.has(failureOf(after)) || (after.kind === "throws" && isNamed);
+    const isTested = newFailures.some((one) => failsAlike(one, after));
+    return isTested || (after.kind === "throws" && isNamed);
   }
   return { accepted, isExpected };
 }
@@ -369,21 +381,27 @@ function prepareFiles() {
   }
 }
 
-async function main() {
-  prepareFiles();
-  const recorded: Recorded[] = JSON.parse(
-    gunzipSync(Buffer.from(plan.recorded, "base64")).toString(),
-  );
+async function readSeeds(recorded: Recorded[]): Promise<Call[]> {
   const seeds: Call[] = [];
   for (const one of recorded)
     if ("call" in one && (await makePublic(one.call))) seeds.push(one.call);
+  return seeds;
+}
+
+async function main() {
+  prepareFiles();
+  const [recorded = [], earlier = []] = plan.recorded.map((one): Recorded[] =>
+    one ? JSON.parse(gunzipSync(Buffer.from(one, "base64")).toString()) : [],
+  );
+  const [seeds, earlierSeeds] = [await readSeeds(recorded), await readSeeds(earlier)];
   await Promise.all([base, head].map((side) => side.run(["0"], limits.callMs)));
   startedAt = performance.now();
   const { accepted, isExpected } = await replay(
     seeds,
+    earlierSeeds,
     recorded.flatMap((one) => ("failure" in one ? [one.failure] : [])),
   );
-  const mutations = mutationsOf(accepted, plan.diff, new Set(plan.keywords));
+  const mutations = mutationsOf(accepted, plan.diff, { ...plan, keywords: new Set(plan.keywords) });
   await search(mutations);
   const shown = new Set<string>();
   for (const found of rankDifferences(isExpected).slice(0, 5 * limits.shown)) {

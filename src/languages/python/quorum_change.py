@@ -32,14 +32,18 @@ def read_text(path):
 
 
 def describe_failure(kind, trace):
-    """Calls fail in the same way if the same line of the repository raises the same type."""
-    path, number = "", 0
+    """
+    Calls fail in the same way if the same line of the repository raises the same type, below the
+    same changed line. A helper that only raises does so for many reasons.
+    """
+    path, number, changed = "", 0, 0
     while trace:
         file, role = locate(trace.tb_frame.f_code.co_filename)
         if role == "source" and file.endswith(".py"):
             path, number = file, trace.tb_lineno
+            changed = number if number in GIVEN["sources"].get(path, ()) else changed
         trace = trace.tb_next
-    return f"{kind.__name__} {path}:{number}"
+    return f"{kind.__name__}@{changed} {path}:{number}"
 
 
 def in_turns(items, group_of):

@@ -98,6 +98,7 @@ class Editor:
         own = change["literals"]
         literals = own * (1 + len(change["nearby"]) // (1 + len(own))) + change["nearby"]
         self.words = [one for one in literals if type(one) is str and len(one) < 40] or WORDS
+        self.own_words = [one for one in own if type(one) is str and len(one) > 1]
         numbers = [one for one in literals if type(one) is not str and math.isfinite(one)]
         numbers += map(int, re.findall(r"(?<=[{,])\d{1,4}(?=[,}])", str(own)))
         self.numbers = numbers or EDGES
@@ -189,9 +190,16 @@ class Editor:
             near += [self.real, self.real, value + 0.5, named - 0.001, value / 1000]
         return type(value)(self.pick(near))
 
+    def choose_token(self, text, count):
+        """Often one just behind a word that the change names, such as the value of that key."""
+        ends = [text.index(one) + len(one) for one in self.own_words if one in text]
+        if ends and self.random.random() < 0.3:
+            return len(TOKEN.findall(text[: self.pick(ends)])) + self.random.randint(0, 2)
+        return self.pick([0, count, *(self.random.randint(0, count) for _ in range(4))])
+
     def vary_text(self, text, other):
         pick, tokens = self.pick, TOKEN.findall(text)
-        at = pick([0, len(tokens), *(self.random.randint(0, len(tokens)) for _ in range(4))])
+        at = self.choose_token(text, len(tokens))
         end = at + pick([1, 1, 1, 2, 4])
         before, part, after = map("".join, (tokens[:at], tokens[at:end], tokens[end:]))
         donor = TOKEN.findall(ast.literal_eval(other) if re.fullmatch(r"'[^']*'", other) else text)

@@ -16,7 +16,7 @@ from quorum_change import GIVEN, ROOT, in_turns, read_change, read_text
 from quorum_edits import Editor, read_call, shrink
 from quorum_search import search
 
-DIFFERENCES_MAX, CALLS_MAX, CHARACTERS_MAX = 20, 20_000, 2200
+DIFFERENCES_MAX, CALLS_MAX, CHARACTERS_MAX, LOST_MAX = 20, 20_000, 2200, 100
 # Processor time. The head is slow where it takes SLOW_S, and ten times as long as the base.
 GLANCE_S, SLOW_S, HANG_S = 0.03, 0.2, 1.0
 
@@ -208,7 +208,23 @@ def say(**fields):
     print(sys.argv[1] + json.dumps(fields))
 
 
-recorded = json.loads(zlib.decompress(base64.b64decode(read_text(".quorum-recorded"))))
+def read_samples():
+    """Calls that only the base's tests make come first. No failure of theirs is expected."""
+    empty = {"calls": [], "failures": {}, "setup": {}, "parameters": {}}
+    whole, *earlier = [
+        json.loads(zlib.decompress(base64.b64decode(one))) if one else empty
+        for one in json.loads(read_text(".quorum-recorded"))
+    ]
+    known = {one["text"] for one in whole["calls"]}
+    for sample in earlier:
+        lost = [{**one, "hasPassed": False} for one in sample["calls"] if one["text"] not in known]
+        whole["calls"] = lost[:LOST_MAX] + whole["calls"]
+        for table in ("setup", "parameters"):
+            whole[table] = {**sample[table], **whole[table]}
+    return whole
+
+
+recorded = read_samples()
 change = read_change()
 complete_base(Path(ROOT, ".quorum-base"), Path(ROOT))
 base, head = Side(Path(ROOT, ".quorum-base")), Side(ROOT)

@@ -1,7 +1,13 @@
 // The edits of a change, and undoing them.
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { addedLines, findHunks, lineRanges, undoHunk } from "../../../src/core/comparison/hunks.ts";
+import {
+  addedLines,
+  compareTrees,
+  findHunks,
+  lineRanges,
+  undoHunk,
+} from "../../../src/core/comparison/hunks.ts";
 import { withFiles } from "../../../src/core/language/supervisor.ts";
 import { textAt, type Path } from "../../../src/core/tree.ts";
 
@@ -14,6 +20,17 @@ it("numbers the lines of each edit as they are after the change", () => {
     [2, [2, 3], ["b\n"]],
     [5, [], ["d\n"]],
   ]);
+});
+
+it("compares code that is only named like a benchmark, an example or a setting", () => {
+  const own = ["src/doc.js", "src/examples/a.js", "app/scripts/run.py", "src/app.config.ts"];
+  const others = ["bench.js", "docs/conf.py", "a/examples/b.js", "vite.config.ts", "src/a.d.ts"];
+  const head = withFiles(
+    new Map(),
+    Object.fromEntries([...own, ...others].map((one) => [one, "a"])),
+  );
+  const { lines } = compareTrees(new Map(), head, [...head.keys()]);
+  expect(new Set(lines.keys())).toEqual(new Set(own));
 });
 
 it("gives the base when every edit is undone", () => {

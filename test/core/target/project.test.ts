@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { parseConfig } from "../../../src/core/config/parse.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { styleTools } from "../../../src/core/style/tools.ts";
-import { chooseProject, settingsFor } from "../../../src/core/target/project.ts";
+import { chooseProject, projectHolding, settingsFor } from "../../../src/core/target/project.ts";
 import { testCandidates } from "../../../src/core/verify/candidates.ts";
 import { dependenciesOf } from "../../../src/core/verify/dependencies.ts";
 import { treeOf } from "../../github/memory.ts";
@@ -39,6 +39,16 @@ function chosen(body: string, ...labels: string[]) {
   const found = chooseProject(config, tree, { title: "Title", body, labels });
   return found.ok ? found.value?.name : found.error.kind;
 }
+
+it.each([
+  [["tool/a.js", "tool/new.js", "README.md"], "tool"],
+  [["tool/a.js", "shared/util.js"], undefined],
+  [["tool/a.js", "api/users.py"], undefined],
+  [["gone/new.js"], undefined],
+  [[], undefined],
+])("checks a change of %j in the project %s", (paths, name) => {
+  expect(projectHolding(config, tree, paths)?.name).toBe(name);
+});
 
 function settingsOf(name: string) {
   const found = chooseProject(config, tree, { title: "", body: `Project: ${name}` });

@@ -100,6 +100,47 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
     });
   });
 
+  it("finds a call that fails after its test was deleted", async () => {
+    const guarded = source('if (!text) return "";\n  return text[0].toUpperCase();');
+    const base = { ...library, "index.js": guarded, "test/a.test.js": testOf("a", 'initial("");') };
+    const changed = {
+      "index.js": source("return text[0].toUpperCase();"),
+      "test/a.test.js": testOf("a", ""),
+    };
+    expect(await check(base, changed)).toMatchObject({
+      verdict: "regression",
+      findings: [{ call: expect.stringContaining('initial("")') }],
+    });
+  });
+
+  it("does not pass a removal that nothing ran", async () => {
+    const first = "return text.charAt(0).toUpperCase();";
+    const guarded = source(first, "if (!text) return 0;\n  return text.length;");
+    expect(await check({ ...library, "index.js": guarded }, library)).toMatchObject({
+      verdict: "unjudged",
+      coverage: { unreached: [{ path: "index.js", lines: [6] }] },
+    });
+  });
+
+  it("compares the callers of code that reads a changed data file", async () => {
+    const reader = `import { readFileSync as read } from "node:fs";
+      export const initial = () => JSON.parse(read(new URL("words.json", import.meta.url))).a;`;
+    const test = testOf("runs", "initial();");
+    const base = { ...library, "index.js": reader, "test/a.test.js": test };
+    expect(
+      await check({ ...base, "words.json": '{"a": 1}' }, { "words.json": '{"b": 1}' }),
+    ).toMatchObject({
+      findings: [{ before: "1", after: "undefined", cause: { path: "words.json", line: 1 } }],
+    });
+  });
+
+  it("keeps the script of varied calls for the next commit", async () => {
+    const { probes } = await check(library, throwing);
+    const [untested, agent] = [{ ...library, "test/a.test.js": testOf("none", "") }, null];
+    const { findings } = await check(untested, throwing, agent, probes);
+    expect(findings).toMatchObject([{ call: expect.stringContaining('initial("")') }]);
+  });
+
   it("reports a test that the change breaks", async () => {
     const result = await check(library, { "index.js": "export const other = 1;\n" });
     expect(result).toMatchObject({ verdict: "regression", brokenTests: [expect.any(String)] });

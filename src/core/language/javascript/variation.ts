@@ -46,9 +46,9 @@ export const variation: Variation = {
     return { ...tests, tree: withChanges(tests.tree, changes), command, programs };
   },
 
-  vary(tree, change, output, limitMs, syntax) {
-    const recorded = /^@@quorum-javascript-calls (\S+)/mu.exec(output)?.[1];
-    if (recorded === undefined) return null;
+  vary(tree, change, outputs, limitMs, syntax) {
+    const recorded = outputs.map((one) => /^@@quorum-javascript-calls (\S+)/mu.exec(one)?.[1]);
+    if (!recorded.some(Boolean)) return null;
     const marked = [...change.lines].flatMap(([path, lines], index) => {
       const parsed = parse(syntax, tree, path);
       return parsed ? [[path, markBlocks(parsed, lines, index)]] : [];
@@ -239,5 +239,20 @@ function wordsOf({ base, head }: Compared) {
     newTests: onlyIn(head, base, paths.filter(isTest)).slice(0, 200_000),
     newNames: [...new Set(added.match(/[a-z_$][\w$]{2,}/giu))].filter((one) => !oldNames.has(one)),
     keywords: [...new Set((old + added).match(/(?<=["'])[a-z][\w-]+(?=["'])/giu))],
+    unions: unionsIn(`${old}\n${added}`),
   };
+}
+
+/** The members of each type such as `"s" | "ms"` or `1 | 2`, as JSON. JSDoc counts too. */
+function unionsIn(text: string): readonly (readonly string[])[] {
+  const unions = new Map<number, string[]>();
+  for (const found of text.matchAll(/(["'])([^"'\n]{0,60})\1|(?<![\w.])-?\d{1,15}\b/gu)) {
+    const member = found[2] === undefined ? found[0] : JSON.stringify(found[2]);
+    const before = text.slice(Math.max(0, found.index - 41), found.index);
+    const gap = /\s{0,20}\|\s{0,20}$/u.exec(before);
+    const previous = gap ? found.index - gap[0].length : -1;
+    unions.set(found.index + found[0].length, [...(unions.get(previous) ?? []), member]);
+    unions.delete(previous);
+  }
+  return [...unions.values()].filter(({ length }) => length > 1).slice(0, 2000);
 }

@@ -16,13 +16,16 @@ export const variation = {
       `${pythonProgram("suite")} report '${recordedMark}'; exit $code`,
   }),
   vary(tree, change, recorded, limitMs) {
-    const line = recorded.split("\n").findLast((one) => one.startsWith(recordedMark));
-    if (line === undefined) return null;
+    const samples = recorded.map((output) => {
+      const line = output.split("\n").findLast((one) => one.startsWith(recordedMark));
+      return line?.slice(recordedMark.length) ?? "";
+    });
+    if (!samples.some(Boolean)) return null;
     const added = [...change.head.keys()].filter((path) => !change.base.has(path));
     return {
       tree: withFiles(withBase(tree, change.base), {
         ".quorum-change.json": JSON.stringify({ ...describe(change), added, limitMs }),
-        ".quorum-recorded": line.slice(recordedMark.length),
+        ".quorum-recorded": JSON.stringify(samples),
       }),
       command: `${pythonProgram("vary")} '${variedMark}'`,
       library: "hypothesis",

@@ -33,7 +33,7 @@ const answersMax = 3;
 /** Replies with tools, after which an agent has to answer. */
 const toolRepliesMax = { probe: 8, triage: 2 };
 
-/** Another conversation would write other probes, so a finding could vanish with any new commit. */
+/** Another search would try other calls, so a finding could vanish with any new commit. */
 export async function repeatProbes(context: Context): Promise<readonly Observed[]> {
   const harnesses = harnessesFor(context);
   const observed: Observed[] = [];

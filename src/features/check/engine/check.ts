@@ -1,7 +1,7 @@
 // Checks a change: runs it beside its base, and says what is different for callers.
 import { clipped } from "../../../core/clip.ts";
 import { switchesOf } from "../../../core/config/config.ts";
-import { isAuxiliary } from "../../../core/context/places.ts";
+import { hasNoCallers } from "../../../core/context/places.ts";
 import { supportAt } from "../../../core/language/table.ts";
 import { voteKey } from "../../../core/patch/key.ts";
 import { flagChange } from "../../../core/redflag/judge.ts";
@@ -45,7 +45,7 @@ export async function checkChange(change: CheckedChange, means: CheckMeans): Pro
   means.onStep?.("testing the change");
   const lack = await installChange(context);
   if (lack !== null) context.doubts.push(lack);
-  const untested: Tested = { broken: [], idle: [], recorded: "" };
+  const untested: Tested = { broken: [], idle: [], recorded: [] };
   const tested = found.kind === "found" ? await testChange(context, found) : untested;
   if (lack !== null && tested.broken.length > 0) {
     const because = `Tests such as ${tested.broken[0]} fail, perhaps only for lack of a package.`;
@@ -130,7 +130,7 @@ function findDoubt(context: Context, comparedCalls: number, hasTests: boolean): 
   const edited = (hasTests ? changes.source : changes.product).filter(
     (one) =>
       base.tree.has(one.path) &&
-      !isAuxiliary(one.path) &&
+      !hasNoCallers(one.path) &&
       voteKey(base.tree, [one], syntax) !== unchanged,
   );
   if (edited.length === 0) return null;

@@ -2,7 +2,7 @@
 import { markLines } from "../../../core/comparison/coverage.ts";
 import { compareTrees, findHunks } from "../../../core/comparison/hunks.ts";
 import type { Config } from "../../../core/config/config.ts";
-import { isDocument } from "../../../core/context/places.ts";
+import { hasNoCallers, isDocument } from "../../../core/context/places.ts";
 import { supportAt } from "../../../core/language/table.ts";
 import type { Compared, ProbeJob } from "../../../core/language/variation.ts";
 import type { Syntax } from "../../../core/patch/syntax.ts";
@@ -69,6 +69,18 @@ export function sortChanges({ project, head }: CheckedChange) {
   return { all, tests: all.filter(({ path }) => isTest(path)), others, product, source };
 }
 
+/** Some sources that name a changed data file, such as a template. */
+function findReaders(data: readonly Path[], head: Tree): readonly Path[] {
+  const names = data
+    .filter((path) => !protectedPath(path) && !hasNoCallers(path))
+    .map((path) => path.slice(path.lastIndexOf("/") + 1))
+    .slice(0, 20);
+  return [...head.keys()]
+    .filter((path) => names.some((name) => supportAt(path) && textAt(head, path)?.includes(name)))
+    .filter((path) => !isTestPath(path, head) && !protectedPath(path))
+    .slice(0, 5);
+}
+
 export type Context = ReturnType<typeof openContext>;
 
 /** @param tests null where the repository's tests do not run. */
@@ -77,11 +89,9 @@ export function openContext(change: CheckedChange, means: CheckMeans, tests: Fou
   const base = change.project.base.tree;
   const changes = sortChanges(change);
   const hunks = changes.product.flatMap(({ path }) => findHunks(base, head, path));
-  const compared = compareTrees(
-    base,
-    head,
-    changes.source.map(({ path }) => path),
-  );
+  const sources = changes.source.map(({ path }) => path);
+  const data = changes.product.map(({ path }) => path).filter((path) => !sources.includes(path));
+  const compared = compareTrees(base, head, [...sources, ...findReaders(data, head)]);
 
   const project = tests?.job.project ?? { ...change.project, recipe: statedRecipe(base, settings) };
   const limitMs = settings.limits.scriptSeconds * 1000 + 2 * (tests?.findings.buildMs ?? 0);

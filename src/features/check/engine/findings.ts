@@ -25,7 +25,6 @@ export const judgeByRule = (seen: readonly Seen[]): readonly Ruling[] =>
     return { ...own, kind: "regression", reason };
   });
 
-/** Varied calls are left out, because their search is seeded and makes them again. */
 export function probesBehind(
   seen: readonly Seen[],
   rulings: readonly Ruling[],
@@ -33,7 +32,7 @@ export function probesBehind(
   const probes = rulings
     .filter(needsAttention)
     .flatMap(({ about }) => about.flatMap((index) => seen[index] ?? []))
-    .flatMap(({ probe, isExpected }) => (isExpected === null ? probe : []));
+    .map(({ probe }) => probe);
   return [...new Set(probes)]
     .slice(0, probesMax)
     .map(({ harness, script }) => ({ language: harness.language, script }));

@@ -32,7 +32,10 @@ export async function runWatched(job: ProbeJob, { head, coverage }: Context): Pr
   return output;
 }
 
-export async function observeVaried(recorded: string, context: Context): Promise<Observed> {
+export async function observeVaried(
+  recorded: readonly string[],
+  context: Context,
+): Promise<Observed> {
   const { base, head, compared, coverage } = context;
   const given = { tree: coverage.tree(), recorded, syntax: context.syntax, limitMs: 15_000 };
   const { calls, probes } = await varyCalls(compared, given, (job) => runWatched(job, context));

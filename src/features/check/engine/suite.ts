@@ -1,11 +1,13 @@
 // The repository's tests in a check: those that the change breaks, and those that prove nothing.
+import { findHunks } from "../../../core/comparison/hunks.ts";
+import { supportAt } from "../../../core/language/table.ts";
 import type { ProbeJob } from "../../../core/language/variation.ts";
 import { withChanges, type Change, type Tree } from "../../../core/tree.ts";
 import { partFor } from "../../../core/verify/part.ts";
 import { testLimitMs } from "../../../core/verify/time-limits.ts";
 import { namesWith, shown, trialOf, type Trial } from "../../../core/verify/trial.ts";
 import { listed } from "../../../core/verify/verdict.ts";
-import { recordCalls } from "../../../engine/comparison/vary.ts";
+import { recordCalls, variationsOf } from "../../../engine/comparison/vary.ts";
 import type { Found } from "../../../engine/setup/check.ts";
 import { ran } from "../../../engine/verification/sandbox.ts";
 import type { Context } from "./context.ts";
@@ -13,8 +15,8 @@ import type { Context } from "./context.ts";
 export interface Tested {
   readonly broken: readonly string[];
   readonly idle: readonly string[];
-  /** The output that holds the calls of the tests. */
-  readonly recorded: string;
+  /** The outputs that hold the calls of the tests. */
+  readonly recorded: readonly string[];
 }
 
 /** Only a run without markers and recorders is evidence against the change. */
@@ -55,7 +57,12 @@ export async function testChange(context: Context, found: Found): Promise<Tested
   if (broken.length > 0 && after.problem) notes.push(`The tests with the change: ${after.problem}`);
   if (suspects.length === 0) noteOtherLosses(before, after, context);
 
-  const recorded = watched.outcome.output;
+  const recorded = [watched.outcome.output];
+  const earlier = findEarlierTests(context, test.command);
+  if (earlier) {
+    const job = recordCalls({ ...jobOn(base.tree), tree: earlier }, compared, context.syntax);
+    recorded.push((await run(base, job)).outcome.output);
+  }
   const added = namesWith(after.report, "passed").filter((name) => !before.report.tests.has(name));
   if ([added, changes.tests, changes.source].some((list) => list.length === 0)) {
     return { broken, idle: [], recorded };
@@ -63,6 +70,20 @@ export async function testChange(context: Context, found: Found): Promise<Tested
   const onlyTests = withChanges(base.tree, [...changes.tests, ...deletionsFor(changes.tests, 0)]);
   const { report } = await run(base, jobOn(onlyTests));
   return { broken, idle: added.filter((name) => report.tests.get(name) === "passed"), recorded };
+}
+
+/** The base with only the test files that lose lines, and so perhaps a call that no longer works. */
+function findEarlierTests({ base, head, changes, compared, project }: Context, command: string) {
+  const changed = changes.tests
+    .map(({ path }) => path)
+    .filter((path) => supportAt(path)?.variation)
+    .filter((path) =>
+      findHunks(base.tree, head.tree, path).some(({ removed }) => removed.join().includes("(")),
+    );
+  if (changed.length === 0 || variationsOf(compared).length === 0) return null;
+  const suite = { command, folder: project.folder, charsMax: 0 };
+  const { deletions } = partFor({ base: base.tree, tree: base.tree, changed }, [], suite);
+  return withChanges(base.tree, deletions);
 }
 
 const newFailures = (before: Trial, after: Trial): readonly string[] =>

@@ -28,7 +28,7 @@ async function compare(files: Readonly<Record<string, string>>) {
   const change = { base, head, lines: new Map([...head.keys()].map((path) => [path, [1]])) };
   const command = `node ${Object.keys(files).at(-1)}`;
   const tests = await run(variation.record({ tree: head, command }, change, syntax));
-  const { output } = await run(variation.vary(head, change, tests.output, 12_000, syntax));
+  const { output } = await run(variation.vary(head, change, [tests.output], 12_000, syntax));
   expect(output).toMatch(/"calls":[1-9]/u);
   const lines = output.trim().split("\n").slice(0, -1);
   return {
@@ -72,6 +72,30 @@ describe.skipIf(!isolates)("varied calls in JavaScript", { timeout: 120_000 }, (
         spread("f", [false]); a.f.name.trim();`,
     });
     expect([code, found.map(({ call }) => call)]).toEqual([0, ["a.f(true)"]]);
+  });
+
+  it("do not take one tested refusal of a shared helper for all of them", async () => {
+    const { found } = await compare({
+      "a.js": `const need = (is, text) => { if (!is) throw new Error(text); };
+        exports.f = (is) => { «need(is, "one reason");» };
+        exports.g = (is) => { «need(is, "another cause");» };`,
+      "test.js": 'const a = require("./a"); a.f(true); a.g(true); «try { a.f(false); } catch {}»',
+    });
+    expect(found).toMatchObject([
+      { call: "a.g(false)", isExpected: false },
+      { call: "a.f(false)", isExpected: true },
+    ]);
+  });
+
+  it("stay within a union of literals", async () => {
+    const { found } = await compare({
+      "package.json": '{ "type": "module" }',
+      "a.ts": `type Unit =\n  | "s"\n  | "+";
+        export function f(unit: Unit, base: 2 | 10) {
+          «if (!/^[s+]$/.test(unit) || ![2, 10].includes(base)) throw 1;» }`,
+      "a.test.ts": 'import { f } from "./a.ts"; f("s", 2); f("+", 10);',
+    });
+    expect(found).toEqual([]);
   });
 
   it("survive a hang and a crash, and report both", async () => {

@@ -20,6 +20,10 @@ def stop(is_hard=False):
     if is_hard and ${side}: os._exit(1)
 def strict(is_odd):
     if is_odd and ${side}: raise ValueError("odd")
+def _need(holds):
+    if not holds: raise KeyError()
+def tested(is_on): ${["pass", "_need(is_on)"][side]}
+def untested(is_on): ${["pass", "_need(is_on)"][side]}
 class Diary:
     def __init__(self): self.days = []
     def add(self, day): self.days.append(day)
@@ -31,16 +35,19 @@ class Test(unittest.TestCase):
     def test_calls(self):
         for function in shop.mean, shop._mean, shop.lenient: function([4, 8])
         shop.token(True), shop.save("a"), shop.wait(), shop.stop(), shop.strict(False)
+        shop.tested(True), shop.untested(True)
         diary = shop.Diary()
         diary.add(datetime.date(2020, 5, 6))
         diary.last()
     def test_fails(self): self.fail()
 `;
-const added = "    def test_odd(self): self.assertRaises(ValueError, shop.strict, True)\n";
+const added = `    def test_odd(self): self.assertRaises(ValueError, shop.strict, True)
+    def test_off(self): self.assertRaises(KeyError, shop.tested, False)
+`;
 
 const base = treeOf({ "src/shop/__init__.py": source(0), "test_shop.py": tests });
 const head = treeOf({ "src/shop/__init__.py": source(1), "test_shop.py": tests + added });
-const lines = new Map([...head.keys()].slice(0, 1).map((path) => [path, [2]]));
+const lines = new Map([...head.keys()].slice(0, 1).map((path) => [path, [2, 15, 16]]));
 const change = { base, head, lines };
 
 const difference = z.object({ setup: z.string(), call: z.string(), isExpected: z.boolean() });
@@ -53,7 +60,7 @@ async function run(job: ProbeJob | null) {
 }
 
 it("has no job where nothing was recorded", () => {
-  expect(variation.vary(head, change, "OK\n", 1000)).toBeNull();
+  expect(variation.vary(head, change, ["OK\n"], 1000)).toBeNull();
 });
 
 describe.skipIf(!canRun)("a change in Python (needs python3-hypothesis)", () => {
@@ -64,7 +71,7 @@ describe.skipIf(!canRun)("a change in Python (needs python3-hypothesis)", () => 
   beforeAll(async () => {
     const command = "PYTHONPATH=$PWD/src python3 -m unittest -v";
     suite = await run(variation.record({ tree: head, command }, change));
-    const { code, output } = await run(variation.vary(head, change, suite.output, 30_000));
+    const { code, output } = await run(variation.vary(head, change, [suite.output], 30_000));
     assert(code === 0, output);
     const [, ...rows] = output.trim().split("\n");
     found = rows.map((row) => difference.parse(JSON.parse(row.slice(variedMark.length))));
@@ -72,7 +79,7 @@ describe.skipIf(!canRun)("a change in Python (needs python3-hypothesis)", () => 
 
   it("keeps the results and the exit code of the tests", () => {
     expect(suite.code).toBe(1);
-    expect(suite.output).toMatch(/Ran 3 tests.*\n\nFAILED \(failures=1\)\n/u);
+    expect(suite.output).toMatch(/Ran 4 tests.*\n\nFAILED \(failures=1\)\n/u);
   });
 
   it.each([
@@ -86,6 +93,28 @@ describe.skipIf(!canRun)("a change in Python (needs python3-hypothesis)", () => 
   it("expects the failure that a new test asks for", () => {
     expect(about("strict")).toMatchObject([{ isExpected: true }]);
   });
+
+  it("does not take one tested refusal of a shared helper for all of them", () => {
+    expect([about("tested"), about("untested")]).toMatchObject([
+      [{ isExpected: true }],
+      [{ isExpected: false }],
+    ]);
+  });
+
+  it("tries the calls of the base's tests, and expects none of their failures", async () => {
+    const side = (body: string, call: string) =>
+      treeOf({
+        "a.py": `def f(items): return ${body}\n`,
+        "test_a.py": `import a, unittest\nclass T(unittest.TestCase):\n  def test(_): ${call}\n`,
+      });
+    const [base, head] = [side("items and items[0]", "a.f([])"), side("items[0]", "pass")];
+    const own = { base, head, lines: new Map([...head.keys()].slice(0, 1).map((p) => [p, [1]])) };
+    const { output } = await run(
+      variation.record({ tree: base, command: "python3 -m unittest" }, own),
+    );
+    const varied = await run(variation.vary(head, own, ["", output], 10_000));
+    expect(varied.output).toContain('"call": "a.f([])", "isExpected": false');
+  }, 100_000);
 
   it("builds a method's receiver, and shrinks its values", () => {
     expect(about("last")[0]).toMatchObject({
