@@ -66,7 +66,7 @@ function byPaths({ projects = {} }: Config, tree: Tree, issue: Issue): ChosenPro
   return first && !second ? { ...first[1], name: first[0], by: "paths" } : null;
 }
 
-/** The innermost project that holds all of a change but its documents; else the whole repository. */
+/** The innermost project that holds all of a change but its documents; null for none. */
 export function projectHolding(
   config: Config,
   tree: Tree,

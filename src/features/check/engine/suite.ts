@@ -72,7 +72,7 @@ export async function testChange(context: Context, found: Found): Promise<Tested
   return { broken, idle: added.filter((name) => report.tests.get(name) === "passed"), recorded };
 }
 
-/** The base with only the test files that lose lines, and so perhaps a call that no longer works. */
+/** The base with only the test files that lose a call, which perhaps no longer works. */
 function findEarlierTests({ base, head, changes, compared, project }: Context, command: string) {
   const changed = changes.tests
     .map(({ path }) => path)
