@@ -1,4 +1,5 @@
 """Runs the recorded calls and variations of them on both sides, and prints what differs."""
+import ast
 import base64
 import collections
 import itertools
@@ -12,8 +13,8 @@ import time
 import zlib
 from pathlib import Path
 
-from quorum_change import GIVEN, ROOT, in_turns, read_change, read_text
-from quorum_edits import Editor, read_call, shrink
+from quorum_change import GIVEN, ROOT, in_turns, nodes_in, read_change, read_text
+from quorum_edits import Editor, constant_of, read_call, shrink
 from quorum_search import search
 
 DIFFERENCES_MAX, CALLS_MAX, CHARACTERS_MAX, LOST_MAX = 20, 20_000, 2200, 100
@@ -87,7 +88,10 @@ def is_steady(text):
 
 def uses_new_option(text):
     """Through **kwargs or a dictionary, the base may have ignored an option that it lacks."""
-    return not set(re.findall(r"(\w+)(?:=|': )", text)).isdisjoint(change["newOptions"])
+    tree = [read_call(text)[0].tree]
+    names = {one.arg for one in nodes_in(tree, ast.keyword)}
+    names.update(constant_of(key) for one in nodes_in(tree, ast.Dict) for key in one.keys)
+    return not names.isdisjoint(change["newOptions"])
 
 
 def subject_of(text):

@@ -175,6 +175,12 @@ describe("real output is read as named tests", () => {
     expect(readReport(output(name))).toMatchObject({ runner, complete: false });
   });
 
+  it("reads a file of node-tap whose only point has no number", () => {
+    const text = "1..1\n# Subtest: a.js\n    1..1\n    ok\nok 1 - a.js # time=1ms\n# time=2ms\n";
+    const tests = new Map([["a.js", "passed"]]);
+    expect(readReport(text)).toEqual({ runner: "tap", tests, complete: true });
+  });
+
   it("reads generated tests of unittest whose names are no identifiers", () => {
     const [good, bad] = ["test_a,_b (m.C.test_a,_b)", "test_(c) (m.C.test_(c))"];
     const failure = ["=".repeat(70), `FAIL: ${bad}`, "-".repeat(70), "AssertionError"];

@@ -24,6 +24,7 @@ def _need(holds):
     if not holds: raise KeyError()
 def tested(is_on): ${["pass", "_need(is_on)"][side]}
 def untested(is_on): ${["pass", "_need(is_on)"][side]}
+def width(tag): ${["return 1", `return int(tag.split("span=")[1]) if "span" in tag else 1`][side]}
 class Diary:
     def __init__(self): self.days = []
     def add(self, day): self.days.append(day)
@@ -35,7 +36,7 @@ class Test(unittest.TestCase):
     def test_calls(self):
         for function in shop.mean, shop._mean, shop.lenient: function([4, 8])
         shop.token(True), shop.save("a"), shop.wait(), shop.stop(), shop.strict(False)
-        shop.tested(True), shop.untested(True)
+        shop.tested(True), shop.untested(True), shop.width("td span=1")
         diary = shop.Diary()
         diary.add(datetime.date(2020, 5, 6))
         diary.last()
@@ -115,6 +116,10 @@ describe.skipIf(!canRun)("a change in Python (needs python3-hypothesis)", () => 
     const varied = await run(variation.vary(head, own, ["", output], 10_000));
     expect(varied.output).toContain('"call": "a.f([])", "isExpected": false');
   }, 100_000);
+
+  it("does not take a word in a text for an option that the base lacks", () => {
+    expect(about("width").map(({ call }) => call)).toContainEqual(expect.stringContaining("span="));
+  });
 
   it("builds a method's receiver, and shrinks its values", () => {
     expect(about("last")[0]).toMatchObject({
