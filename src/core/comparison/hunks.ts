@@ -30,17 +30,24 @@ export function findHunks(base: Tree, head: Tree, path: Path): readonly Hunk[] {
 export const addedLines = ({ line, added }: Hunk): readonly number[] =>
   Array.from({ length: added }, (_, i) => line + i);
 
-/** Code that is only removed from a block shows where the next line runs. */
-function linesToRun(hunk: Hunk): readonly number[] {
+/** For code that is only removed from a block, its neighbour in that block stands in. */
+function linesToRun(hunk: Hunk, head: Tree): readonly number[] {
   const first = hunk.removed.find((text) => !/^\s*(?:$|#|\/[/*]|\*)/u.test(text)) ?? "";
-  return hunk.added === 0 && /^\s/u.test(first) ? [hunk.line] : addedLines(hunk);
+  const depth = first.search(/\S/u);
+  if (hunk.added > 0 || depth <= 0) return addedLines(hunk);
+  const lines = linesOf(textAt(head, hunk.path) ?? "");
+  const isInBlock = (line: number): boolean => lines[line - 1]?.search(/\S/u) === depth;
+  return [hunk.line, hunk.line - 1].filter(isInBlock).slice(0, 1);
 }
 
 /** @param paths changed source files. */
 export function compareTrees(base: Tree, head: Tree, paths: readonly Path[]): Compared {
   const lines = paths
     .filter((path) => !hasNoCallers(path))
-    .map((path) => [path, findHunks(base, head, path).flatMap(linesToRun)] as const);
+    .map(
+      (path) =>
+        [path, findHunks(base, head, path).flatMap((one) => linesToRun(one, head))] as const,
+    );
   return { base, head, lines: new Map(lines) };
 }
 

@@ -7,7 +7,7 @@ const countShape = z.object({ calls: z.int().min(0) });
 const suspectShape = z.object({
   setup: z.string().max(4000),
   call: z.string().max(4000),
-  isExpected: z.boolean(),
+  isExpected: z.boolean().nullable(),
 });
 
 export function readVaried(output: string) {

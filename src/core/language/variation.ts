@@ -34,7 +34,7 @@ export interface Variation {
    * A job that varies those calls, runs them on both sides for about `limitMs`, and shrinks what
    * differs. It prints `{"calls": 5210}`, and `{"setup": "…", "call": "…", "isExpected": false}`
    * for each difference, as `Harness.scriptOf` takes them. A difference is expected if the change's
-   * tests make a call that fails in the same way.
+   * tests make a call that fails in the same way; null leaves it unjudged.
    * @param tree the head, perhaps with markers of coverage.
    * @param recorded the output of the `record` job, and perhaps of one for the base's tests, whose
    * calls are tried too but expect nothing.

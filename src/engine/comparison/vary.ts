@@ -18,7 +18,7 @@ export const variationsOf = ({ head, lines }: Compared) =>
 interface VariedProbe extends Probe {
   readonly setup: string;
   /** One for each row, in order. */
-  readonly suspects: readonly { readonly call: string; readonly isExpected: boolean }[];
+  readonly suspects: readonly { readonly call: string; readonly isExpected: boolean | null }[];
 }
 
 interface Varying {

@@ -45,7 +45,12 @@ function describeSlot(places: Place[], { keywords, unions }: Vocabulary) {
   const lengths = new Set(lists.map(({ length }) => length));
   const isMixed = lists.some((list) => list.some((one) => typeof one !== typeof list[0]));
   const written = [...texts, ...numbers].map((one) => JSON.stringify(one));
-  const isUnion = unions.some((members) => written.every((one) => members.includes(one)));
+  // A few small numbers fit into many an unrelated union.
+  const isUnion = unions.some(
+    (members) =>
+      (texts.length > 0 || members.length === numbers.length) &&
+      written.every((one) => members.includes(one)),
+  );
   return {
     terms,
     texts,

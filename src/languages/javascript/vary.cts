@@ -257,7 +257,11 @@ const wordingOf = (message: string) =>
 function failsAlike(a: Outcome, b: Outcome): boolean {
   const hasSameCaller = a.sort !== "" && a.caller === b.caller;
   const isSamePlace = a.kind === b.kind && a.sort === b.sort;
-  return isSamePlace && (hasSameCaller || wordingOf(a.text) === wordingOf(b.text));
+  // The rest of a message may be its input.
+  const [ours = [], theirs = []] = [a, b].map(({ text }) => wordingOf(text).split(" "));
+  const share = (from: number, to?: number) =>
+    ours.slice(from, to).join() === theirs.slice(from, to).join();
+  return isSamePlace && (hasSameCaller || share(0, 2) || share(-2));
 }
 
 /** Runs the tests' own calls, which tell what callers pass and which new failures are meant. */

@@ -34,14 +34,15 @@ def read_text(path):
 def describe_failure(kind, trace):
     """
     Calls fail in the same way if the same line of the repository raises the same type, below the
-    same changed line. A helper that only raises does so for many reasons.
+    same line of a changed function. An old helper that only raises does so for many reasons.
     """
     path, number, changed = "", 0, 0
     while trace:
         file, role = locate(trace.tb_frame.f_code.co_filename)
         if role == "source" and file.endswith(".py"):
             path, number = file, trace.tb_lineno
-            changed = number if number in GIVEN["sources"].get(path, ()) else changed
+            first, lines = trace.tb_frame.f_code.co_firstlineno, GIVEN["sources"].get(path, ())
+            changed = number if any(first <= one <= (number or 0) for one in lines) else changed
         trace = trace.tb_next
     return f"{kind.__name__}@{changed} {path}:{number}"
 

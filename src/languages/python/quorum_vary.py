@@ -173,14 +173,21 @@ class Exploration:
         suspects.sort(key=lambda one: (one[0][0][1] in self.expected, one[0][0][0] == "returns"))
         found, counts = {}, collections.Counter()
         for (symptom, subject, *_), text in in_turns(suspects, lambda one: one[0][0]):
-            group, most = (subject, 4) if symptom[0] == "returns" else (symptom, 1)
+            is_open = is_inner_name_gone(symptom, subject)
+            group, most = (subject, 4) if symptom[0] == "returns" else ((symptom, is_open), 1)
             if len(found) == DIFFERENCES_MAX or not has_time(1.1 if found else 1.5):
                 break
             call = counts[group] < most and confirm(text, symptom)
             if call and call not in found:
                 counts[group] += 1
-                found[call] = symptom[1] in self.expected, symptom[0] == "returns"
-        return [(call, found[call][0]) for call in sorted(found, key=found.get)]
+                found[call] = symptom[1] in self.expected, symptom[0] == "returns", is_open
+        ranked = sorted(found, key=found.get)
+        return [(call, None if found[call][2] else found[call][0]) for call in ranked]
+
+
+def is_inner_name_gone(symptom, subject):
+    """Nothing tells whether users call a function of a submodule, so its renaming is not judged."""
+    return symptom[0] == "throws" and symptom[1].endswith(" :0") and subject.count(".") > 1
 
 
 def is_tested_failure(failure):

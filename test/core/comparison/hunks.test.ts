@@ -33,6 +33,16 @@ it("compares code that is only named like a benchmark, an example or a setting",
   expect(new Set(lines.keys())).toEqual(new Set(own));
 });
 
+it.each([
+  ["if a:\n  gone\n  b\n", [2]],
+  ["if a:\n  b\n  gone\nelse:\n  c\n", [2]],
+  ["if a:\n  # gone\n  b\n", []],
+  ["gone\nb\n", []],
+])("lets a neighbour in the block stand for the removal in %j", (before, lines) => {
+  const after = before.replace(/.*gone\n/u, "");
+  expect(compareTrees(treeOf(before), treeOf(after), [path]).lines.get(path)).toEqual(lines);
+});
+
 it("gives the base when every edit is undone", () => {
   const text = fc.string({ unit: fc.constantFrom("a", "b\n", "\n", "c\r\n") });
   const property = fc.property(text, text, (before, after) => {

@@ -177,7 +177,8 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
 
   it("flags a weakened test", async () => {
     const { flags } = await check(library, { "test/a.test.js": testOf("first letter", "") });
-    expect(flags).toMatchObject([{ id: "test-weakened", path: "test/a.test.js" }]);
+    const text = expect.stringMatching(/^\d assertions became 0$/u);
+    expect(flags).toEqual([{ id: "test-weakened", path: "test/a.test.js", line: null, text }]);
   });
 
   it("does not pass a change of which it compared no call", async () => {

@@ -4,6 +4,7 @@ import { switchesOf } from "../../../core/config/config.ts";
 import { hasNoCallers } from "../../../core/context/places.ts";
 import { supportAt } from "../../../core/language/table.ts";
 import { voteKey } from "../../../core/patch/key.ts";
+import { redactShapes } from "../../../core/redact.ts";
 import { flagChange } from "../../../core/redflag/judge.ts";
 import { redFlags } from "../../../core/redflag/table.ts";
 import { callKey } from "../../../core/script/calls.ts";
@@ -170,7 +171,11 @@ function findFlags(change: CheckedChange, { syntax }: CheckMeans): readonly Flag
     ...flagChange({ ...terms, role: "code", before: base, changes: others }),
     ...flagChange({ ...terms, role: "tests", before: withChanges(base, others), changes: tests }),
   ];
-  return raised
-    .flatMap(({ lines }) => lines.slice(0, 5))
-    .map(({ id, path, line, isOld, text }) => ({ id, path, line: (!isOld && line) || null, text }));
+  return raised.flatMap(({ lines, detail }) =>
+    lines.slice(0, 5).map(({ id, path, line, isOld, text }) => {
+      // Without a line to quote, this is what the flag says about the file, less its advice.
+      const [said = ""] = detail.split(`${path}: `)[1]?.split(/; |\. (?=[A-Z])/u) ?? [];
+      return { id, path, line: (!isOld && line) || null, text: line ? text : redactShapes(said) };
+    }),
+  );
 }

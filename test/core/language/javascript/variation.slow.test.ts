@@ -87,6 +87,24 @@ describe.skipIf(!isolates)("varied calls in JavaScript", { timeout: 120_000 }, (
     ]);
   });
 
+  it("know a tested refusal through another caller, whatever input it quotes", async () => {
+    const { found } = await compare({
+      "a.js": `const read = (n, is) => { «if (is) throw new Error("no unit in " + n);» };
+        exports.f = (is) => read("f", is);
+        exports.g = (is) => read("g", is);`,
+      "test.js": 'const a = require("./a"); a.f(false); a.g(false); «try { a.f(true); } catch {}»',
+    });
+    expect(found.map(({ isExpected }) => isExpected)).toEqual([true, true]);
+  });
+
+  it("are not held to a union that the tests' numbers only happen to fit", async () => {
+    const { found } = await compare({
+      "a.js": "/** @type {1 | 2 | 3} */ let level; exports.f = (n) => { «if (!n) throw 1;» };",
+      "test.js": 'const a = require("./a"); a.f(1); a.f(2);',
+    });
+    expect(found).toMatchObject([{ call: "a.f(0)" }]);
+  });
+
   it("stay within a union of literals", async () => {
     const { found } = await compare({
       "package.json": '{ "type": "module" }',

@@ -117,6 +117,22 @@ describe.skipIf(!canRun)("a change in Python (needs python3-hypothesis)", () => 
     expect(varied.output).toContain('"call": "a.f([])", "isExpected": false');
   }, 100_000);
 
+  it("does not judge the renaming of a submodule's function", async () => {
+    const side = (name: string) =>
+      treeOf({
+        "a/b.py": `def ${name}(): return 1\n`,
+        "a/__init__.py": "",
+        "test_a.py": `import a.b, unittest as u\nclass T(u.TestCase):\n def test(_): a.b.${name}()`,
+      });
+    const [base, head] = [side("f"), side("g")];
+    const own = { base, head, lines: new Map([...head.keys()].slice(0, 1).map((p) => [p, [1]])) };
+    const { output } = await run(
+      variation.record({ tree: base, command: "python3 -m unittest" }, own),
+    );
+    const varied = await run(variation.vary(head, own, ["", output], 10_000));
+    expect(varied.output).toContain('"call": "a.b.f()", "isExpected": null');
+  }, 100_000);
+
   it("does not take a word in a text for an option that the base lacks", () => {
     expect(about("width").map(({ call }) => call)).toContainEqual(expect.stringContaining("span="));
   });
