@@ -57,7 +57,7 @@ const definitions = [
   /^import (?:\* as |[\w.]+ as )([\w$]+)/u,
   /^import ([\w$]+) from/u,
   /^(?:async )?(?:function\*?|def|class|func|fn|type|struct) +([\w$]+)/u,
-  /^(?:const|let|var)(?: mut)? +([\w$]+|[[(][^=]*[\])])/u,
+  /^(?:const|let|var)(?: mut)? +([\w$]+|[[({][^=]*[\])}])/u,
   /^([\w$]+(?:, *[\w$]+)*) *:?=(?!=)/u,
   /^(?:await )?([\w$]+)[.[]/u,
 ] as const;

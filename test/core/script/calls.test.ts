@@ -149,3 +149,9 @@ it("gives a row that runs by itself the imports that it uses, and no others", ()
   const script = ["import os", ...needed, "show(lambda: label(big))"].join("\n");
   expect(wholeSetupFor("label(big)", script)).toEqual(needed);
 });
+
+it("keeps the line that takes a call's function out of an object", () => {
+  const needed = ['import * as lib from "./a.js";', "const { format, parse } = lib;"];
+  const script = [...needed, "show(() => parse(1));"].join("\n");
+  expect(wholeSetupFor("parse(1)", script)).toEqual(needed);
+});
