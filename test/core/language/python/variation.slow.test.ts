@@ -5,6 +5,7 @@ import { z } from "zod";
 import { assert } from "../../../../src/core/kernel.ts";
 import { variation } from "../../../../src/core/language/python/variation.ts";
 import { type ProbeJob, variedMark } from "../../../../src/core/language/variation.ts";
+import type { Tree } from "../../../../src/core/tree.ts";
 import { treeOf } from "../../../sandbox/job.ts";
 import { finished, isolates, opened } from "../../../sandbox/opened.ts";
 
@@ -24,7 +25,7 @@ def _need(holds):
     if not holds: raise KeyError()
 def tested(is_on): ${["pass", "_need(is_on)"][side]}
 def untested(is_on): ${["pass", "_need(is_on)"][side]}
-def width(tag): ${["return 1", `return int(tag.split("span=")[1]) if "span" in tag else 1`][side]}
+def width(tag): ${["return 1", `return int(tag[5:]) if tag[:5] == "span" + "=" else 1`][side]}
 class Diary:
     def __init__(self): self.days = []
     def add(self, day): self.days.append(day)
@@ -36,7 +37,7 @@ class Test(unittest.TestCase):
     def test_calls(self):
         for function in shop.mean, shop._mean, shop.lenient: function([4, 8])
         shop.token(True), shop.save("a"), shop.wait(), shop.stop(), shop.strict(False)
-        shop.tested(True), shop.untested(True), shop.width("td span=1")
+        shop.tested(True), shop.untested(True), shop.width("span=1")
         diary = shop.Diary()
         diary.add(datetime.date(2020, 5, 6))
         diary.last()
@@ -58,6 +59,13 @@ async function run(job: ProbeJob | null) {
   assert(job !== null, "calls were recorded");
   const sandbox = await opened({ slots: 1 });
   return finished(await sandbox.run({ ...job, limitMs: 150_000 }).finally(() => sandbox.close()));
+}
+
+/** Only the base's tests are recorded. The first file is the changed source. */
+async function varyEarlierCalls(base: Tree, head: Tree): Promise<string> {
+  const own = { base, head, lines: new Map([...head.keys()].slice(0, 1).map((p) => [p, [1]])) };
+  const tests = await run(variation.record({ tree: base, command: "python3 -m unittest" }, own));
+  return (await run(variation.vary(head, own, ["", tests.output], 10_000))).output;
 }
 
 it("has no job where nothing was recorded", () => {
@@ -108,13 +116,11 @@ describe.skipIf(!canRun)("a change in Python (needs python3-hypothesis)", () => 
         "a.py": `def f(items): return ${body}\n`,
         "test_a.py": `import a, unittest\nclass T(unittest.TestCase):\n  def test(_): ${call}\n`,
       });
-    const [base, head] = [side("items and items[0]", "a.f([])"), side("items[0]", "pass")];
-    const own = { base, head, lines: new Map([...head.keys()].slice(0, 1).map((p) => [p, [1]])) };
-    const { output } = await run(
-      variation.record({ tree: base, command: "python3 -m unittest" }, own),
+    const output = await varyEarlierCalls(
+      side("items and items[0]", "a.f([])"),
+      side("items[0]", "pass"),
     );
-    const varied = await run(variation.vary(head, own, ["", output], 10_000));
-    expect(varied.output).toContain('"call": "a.f([])", "isExpected": false');
+    expect(output).toContain('"call": "a.f([])", "isExpected": false');
   }, 100_000);
 
   it("does not judge the renaming of a submodule's function", async () => {
@@ -124,13 +130,8 @@ describe.skipIf(!canRun)("a change in Python (needs python3-hypothesis)", () => 
         "a/__init__.py": "",
         "test_a.py": `import a.b, unittest as u\nclass T(u.TestCase):\n def test(_): a.b.${name}()`,
       });
-    const [base, head] = [side("f"), side("g")];
-    const own = { base, head, lines: new Map([...head.keys()].slice(0, 1).map((p) => [p, [1]])) };
-    const { output } = await run(
-      variation.record({ tree: base, command: "python3 -m unittest" }, own),
-    );
-    const varied = await run(variation.vary(head, own, ["", output], 10_000));
-    expect(varied.output).toContain('"call": "a.b.f()", "isExpected": null');
+    const output = await varyEarlierCalls(side("f"), side("g"));
+    expect(output).toContain('"call": "a.b.f()", "isExpected": null');
   }, 100_000);
 
   it("does not take a word in a text for an option that the base lacks", () => {
