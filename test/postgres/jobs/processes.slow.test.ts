@@ -38,11 +38,16 @@ it.skipIf(!hasPostgres || !isolates)(
           OPENAI_API_KEY: name,
           ...more,
         });
-      const joined = (app: typeof owner) => until("it joins", () => app.said().includes("joined"));
+      const joined = (app: ReturnType<typeof start>) =>
+        until("it joins", () => app.said().includes("joined"));
+      const helper = (name: string) => start(name, { PORT: "0", QUORUM_ROLE: "worker" });
+      // A worker reads at its start whether any has a sandbox, and after that only now and then.
+      const earlier = helper("earlier");
+      await joined(earlier);
+      expect(await earlier.stop()).toBe(0);
       const owner = start("owner", { PORT: String(port), QUORUM_SANDBOX_MEMORY_MB: "none" });
       await joined(owner);
       expect(owner.said()).toContain("no sandbox: other workers run its jobs");
-      const helper = (name: string) => start(name, { PORT: "0", QUORUM_ROLE: "worker" });
       const killed = helper("killed");
       await joined(killed);
 
