@@ -22,7 +22,7 @@ function cut(path: string, text: string, charsMax: number): readonly SpecSection
   const all = withoutPageBreaks(text.split("\n"));
   const skipped = frontMatterLines(all);
   const lines = all.slice(skipped);
-  const headings = headingsIn(lines, /\.(?:md|mdx|mkd|markdown)$/iu.test(path));
+  const headings = headingsIn(lines, path);
   const [first, ...rest] = headings;
   const isTitle =
     first?.number === null && rest.length > 0 && rest.every(({ level }) => level > first.level);

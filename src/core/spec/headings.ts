@@ -1,4 +1,4 @@
-// Finds the headings of a Markdown or plain text document.
+// Finds the headings of a Markdown, reStructuredText, AsciiDoc or plain text document.
 
 export interface Heading {
   /** Index of its line. */
@@ -19,10 +19,17 @@ function headingOf(at: number, level: number, text: string): Heading {
   return { at, level, number: letter ?? digits ?? null, title: words.slice(lead.length) };
 }
 
-/** Either kind of document may use the other's headings. */
-export function headingsIn(lines: readonly string[], isMarkdown: boolean): readonly Heading[] {
+const formats = [
+  { name: /\.(?:md|mdx|mkd|markdown)$/iu, find: markdownHeadings },
+  { name: /\.rst$/iu, find: restructuredHeadings },
+  { name: /\.adoc$/iu, find: asciiDocHeadings },
+];
+
+/** Those of the format that the path names, or else of the style that the text uses most. */
+export function headingsIn(lines: readonly string[], path: string): readonly Heading[] {
+  const own = formats.find(({ name }) => name.test(path))?.find(lines) ?? [];
+  if (own.length > 0) return own;
   const [marked, numbered] = [markdownHeadings(lines), numberedHeadings(lines)];
-  if (isMarkdown) return marked.length > 0 ? marked : numbered;
   return numbered.length >= marked.length ? numbered : marked;
 }
 
@@ -54,6 +61,44 @@ function markdownHeadings(lines: readonly string[]): readonly Heading[] {
     }
   }
   return found;
+}
+
+const adornment = /^([!-/:-@[-`{-~])\1{2,}\s*$/u;
+
+/** A title with a line of punctuation below it. Each new style of line is one level deeper. */
+function restructuredHeadings(lines: readonly string[]): readonly Heading[] {
+  const styles: string[] = [];
+  return lines.flatMap((line, i) => {
+    const mark = adornment.exec(lines[i + 1] ?? "")?.[1];
+    if (!mark || !line.trim() || adornment.test(line) || line.length > headingCharsMax) return [];
+    const isOverlined = lines[i - 1]?.trim() === lines[i + 1]?.trim();
+    const top = isOverlined ? i - 1 : i;
+    const at = labelsAbove(lines, top);
+    if (!isOverlined && (/^\s/u.test(line) || (at === top && lines[i - 1]?.trim()))) return [];
+    const style = isOverlined ? mark + mark : mark;
+    if (!styles.includes(style)) styles.push(style);
+    return headingOf(at, styles.indexOf(style) + 1, line);
+  });
+}
+
+/** Link targets and index entries stand before the title that they belong to. */
+function labelsAbove(lines: readonly string[], title: number): number {
+  let first = title;
+  for (let i = title - 1; i >= 0 && title - i <= 100; i -= 1) {
+    const line = lines[i] ?? "";
+    if (/^\.\. (?:_.*:\s*$|index::)/u.test(line)) first = i;
+    else if (/^\S/u.test(line)) break;
+  }
+  return first;
+}
+
+function asciiDocHeadings(lines: readonly string[]): readonly Heading[] {
+  let fence: string | null = null;
+  return lines.flatMap((line, i) => {
+    if (/^([-.+/])\1{3,}\s*$/u.test(line) && (fence ?? line) === line) fence = fence ? null : line;
+    const [, marks, title = ""] = /^(={1,6}) +(\S.*)/u.exec(line.slice(0, headingCharsMax)) ?? [];
+    return marks && !fence ? headingOf(i, marks.length, title) : [];
+  });
 }
 
 /** As in an RFC: a number in the first column after a blank line, higher than the one before. */
