@@ -21,6 +21,16 @@ const continued =
   "the whole new `interface:`, its callers in `files:`, and its `outdated:` tests. `revises:` " +
   'also replaces the "interface to provide". `after:` counts only the units of your brief.';
 
+const design =
+  "- Before the first unit, write a line `design: topic => decision` for each thing that authors " +
+  "of different units would otherwise decide differently: how data is represented, where a " +
+  "table or helper lives so that it exists once, how errors and limits are handled, what must " +
+  "be fast and how, naming, and the form of tests. Every later agent reads these notes.";
+
+const designContinued =
+  "- The design notes stay in force. Add `design: topic => decision` only for a new thing that " +
+  "your units share, or with an existing topic to replace a note that has proved wrong.";
+
 /** How a brief divides large work. */
 export function modulesRule(bounds: Bounds, modules: ModuleBounds): string {
   const { linesMax, filesMax, unitsMax, parts } = bounds;
@@ -45,6 +55,7 @@ export function modulesRule(bounds: Bounds, modules: ModuleBounds): string {
     `- The brief may have at most ${unitsMax} units${parts ? " and parts" : ""}.`,
     "- Put each must below the unit that completes it.",
     "- Write no call, gives or stays for new modules. Avoid `check: read`: it waits for a person.",
+    modules.continues ? designContinued : design,
     modules.continues
       ? continued
       : "- Name the files that the program's users import, once: `public: src/index.ts`.",
@@ -64,8 +75,9 @@ export function modulesRule(bounds: Bounds, modules: ModuleBounds): string {
 
 export const approvalRule =
   "These briefs fix interfaces between modules whose authors cannot talk to each other. It is a " +
-  "fault if the interfaces cannot express what is asked or contradict each other, if a unit " +
-  "needs code of one that it is not after (directly or through others), or if no unit does a " +
+  "fault if the interfaces or design notes cannot express what is asked or contradict each " +
+  "other, if a unit needs code of one that it is not after (directly or through others), if " +
+  "several units would each have to write the same table or helper, or if no unit does a " +
   "demanded job. Another division into modules is no fault, nor is a detail that authors can " +
   "read in the issue or its specification.";
 
@@ -74,8 +86,8 @@ export const codeRule = (mayObject: boolean): string =>
   'Export exactly the "interface to provide", if one is shown, and import what exists instead of ' +
   "writing it again." +
   (mayObject
-    ? " Only if no correct code is possible with these interfaces, answer with one line in " +
-      "place of edits: `wrong interface: the path, and what must change`."
+    ? " Only if no correct code is possible with these interfaces and design notes, answer with " +
+      "one line in place of edits: `wrong interface: the path or topic, and what must change`."
     : "");
 
 /** The reason in an answer that objects to an interface. */

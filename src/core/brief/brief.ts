@@ -1,4 +1,5 @@
 // What agents propose for an issue: a change in units, or a reason why no work starts.
+import type { DesignNote } from "./design.ts";
 import type { Unit } from "./plan.ts";
 import type { Requirement } from "./requirement.ts";
 import type { Unassigned } from "../spec/section.ts";
@@ -11,6 +12,7 @@ export type Brief =
       readonly units: readonly Unit[];
       /** See `Plan.entry`. */
       readonly entry?: readonly string[];
+      readonly design?: readonly DesignNote[];
       readonly unassigned?: readonly Unassigned[];
     }
   | NoChange

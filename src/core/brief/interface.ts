@@ -39,15 +39,17 @@ export function readModules(values: readonly string[], files: readonly string[])
     .filter(({ path, code }) => path !== "" && code !== "");
 }
 
-/** A sentence of `does:` may begin with "Interface:", "Public:" or "Contract:" too. */
+/** A sentence of `does:` may begin with "Interface:", "Public:", "Design:" or "Contract:" too. */
 export function withProseRestored(fields: readonly Field[]): readonly Field[] {
   const all: Field[] = [];
   for (const { key, value } of fields) {
     const last = all.at(-1);
     const isProse =
-      ["interface", "public", "revises", "contract"].includes(key) &&
-      !value.includes("```") &&
-      !pathLine.test(value.split(/[,\n]/u, 1)[0] ?? "");
+      key === "design"
+        ? !value.includes("=>")
+        : ["interface", "public", "revises", "contract"].includes(key) &&
+          !value.includes("```") &&
+          !pathLine.test(value.split(/[,\n]/u, 1)[0] ?? "");
     if (isProse && last?.key === "does") {
       all.splice(-1, 1, { ...last, value: `${last.value}\n${key}: ${value}` });
     } else all.push({ key, value });

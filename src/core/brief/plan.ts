@@ -1,6 +1,7 @@
 // The units of a run: changes that are each elected, verified and reviewed alone.
 import type { Package } from "../project/packages.ts";
 import type { ProjectName } from "../project/starter.ts";
+import type { DesignNote } from "./design.ts";
 
 /** What a unit has to achieve that Quorum adds to verify and finish the whole program. */
 export type Duty =
@@ -65,6 +66,8 @@ export interface Plan {
   readonly units: readonly Unit[];
   /** Paths of the files that the program's users import. */
   readonly entry?: readonly string[];
+  /** In a child run, only those that it added or replaced. */
+  readonly design?: readonly DesignNote[];
 }
 
 /** Whether a child run works on the unit. */

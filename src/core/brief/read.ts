@@ -5,6 +5,7 @@ import { claimOf, overlap } from "./claims.ts";
 import { clipped } from "../clip.ts";
 import { no, ok, type Result } from "../kernel.ts";
 import type { Brief } from "./brief.ts";
+import { readDesign } from "./design.ts";
 import { firstLine, readFields, unfenced, type Field } from "./fields.ts";
 import { isChild, owns, pathsOf, type Unit } from "./plan.ts";
 import { comparisons, type Measure, type Requirement } from "./requirement.ts";
@@ -19,7 +20,7 @@ const keys = [
   ["must", "stays", "quote", "call", "gives", "check", "measure", "contract"],
   ["sections", "unassigned"],
   ["facts", "command"],
-  ["interface", "public", "revises"],
+  ["interface", "public", "revises", "design"],
   ["generate", "mechanical"],
 ].flat();
 
@@ -57,6 +58,7 @@ function briefIn(text: string, given: readonly Requirement[]): Result<Brief, str
   const setup = valuesOf(fields, "setup").map(unfenced).join("\n");
   const unassigned = unassignedIn(valuesOf(fields, "unassigned"));
   const entry = pathsIn(valuesOf(fields, "public"));
+  const design = readDesign(valuesOf(fields, "design").filter(isSomething));
   const requirements: Requirement[] = [];
   const units: Unit[] = [];
   for (const group of groups) {
@@ -83,6 +85,7 @@ function briefIn(text: string, given: readonly Requirement[]): Result<Brief, str
     requirements,
     units,
     ...(entry.length > 0 && { entry }),
+    ...(design.length > 0 && { design }),
   });
 }
 

@@ -2,6 +2,7 @@
 import { isDeclared } from "./claims.ts";
 import { around } from "../clip.ts";
 import { letterOf, type Brief } from "./brief.ts";
+import { designText } from "./design.ts";
 import { pathsOf, isChild, type Unit } from "./plan.ts";
 import { measureLine, type Requirement } from "./requirement.ts";
 import { packageText } from "../project/packages.ts";
@@ -78,6 +79,7 @@ export function briefText(brief: Brief): string {
         return `${head}: ${unitText(unit)}\n${where}${declared}${facts}`;
       });
       return [
+        ...(brief.design ? [`Design notes:\n${designText(brief.design)}`] : []),
         ...units,
         ...(brief.unassigned ?? []).map(
           (one) => `No unit has the sections ${one.sections.join(" ")}: ${one.because}`,

@@ -12,6 +12,7 @@ import { allInterrupted } from "../run/budget/spend.ts";
 import type { ChildView } from "../run/children/event.ts";
 import { childIssues } from "../run/children/parent.ts";
 import type { Run } from "../run/state.ts";
+import { replacedDesign } from "../run/unit/design.ts";
 import { revisionsFor } from "../run/unit/interfaces.ts";
 import { blockingBudget } from "./budget.ts";
 import { hasManual, manualCommits } from "../run/unit/takeover.ts";
@@ -41,7 +42,7 @@ export function childView(run: Run): ChildView {
     pull: final === null || final.draft ? null : final.pull,
     head: branch.head,
     ...(run.spec && state === "done" && { coverage: coverageOf(run) }),
-    ...(state === "done" && revisionsFor(run)),
+    ...(state === "done" && { ...revisionsFor(run), ...replacedDesign(run) }),
     ...changedContracts(run),
     touched,
     ...((touched || manual.length > 0) && { manual: manual.flatMap(manualCommits) }),

@@ -6,36 +6,52 @@ import type { SpecSection } from "./section.ts";
 
 const lineCharsMax = 330;
 
-/** A line a section. To fit, subsections fold into their sections, then those into ranges. */
+/** The widths to try for a line. The last leaves out its summary. */
+const widths = [lineCharsMax, 150, 0];
+
+/**
+ * A line a section. To fit, summaries shrink, then subsections fold into their sections, and at
+ * last those into ranges.
+ */
 export function outlineText(sections: readonly SpecSection[], charsMax: number): string {
-  const lines = sections.map((one) => lineOf(one.id, [one]));
-  for (const width of [lineCharsMax, 150]) {
-    const whole = lines.map((line) => clipped(line, width)).join("\n");
-    if (whole.length <= charsMax) return whole;
-  }
-  for (let depth = 6; ; depth -= 1) {
+  const deepest = sections.reduce((most, { id }) => Math.max(most, id.split(".").length), 1);
+  for (let depth = deepest; ; depth -= 1) {
     const groups = groupsAt(sections, depth);
-    const text = groups.map(([id, group]) => lineOf(id, group)).join("\n");
-    if (text.length <= charsMax) return text;
+    for (const width of widths) {
+      const text = linesOf(groups, width);
+      if (text.length <= charsMax) return text;
+    }
     if (depth > 1 && groupsAt(sections, depth - 1).length > 1) continue;
     const size = Math.ceil(groups.length / Math.max(1, Math.floor(charsMax / (lineCharsMax + 1))));
     return [...Map.groupBy(groups, (_, i) => Math.floor(i / size)).values()]
       .map((range) => {
         const ref = `${range[0]?.[0]}-${range.at(-1)?.[0]}`;
-        return lineOf(
-          ref,
-          range.flatMap(([, group]) => group),
-        );
+        const all = range.flatMap(([, group]) => group);
+        return lineOf(ref, all, lineCharsMax);
       })
       .join("\n");
   }
 }
 
-const groupsAt = (sections: readonly SpecSection[], depth: number) => [
+type Group = readonly [ref: string, sections: readonly SpecSection[]];
+
+const groupsAt = (sections: readonly SpecSection[], depth: number): readonly Group[] => [
   ...Map.groupBy(sections, ({ id }) => id.split(".", depth).join(".")),
 ];
 
-function lineOf(ref: string, group: readonly SpecSection[]): string {
+/** Documents often share titles, so where there are several, each starts with its path. */
+function linesOf(groups: readonly Group[], width: number): string {
+  const paths = groups.map(([, [first]]) => first?.path);
+  const areSeveral = new Set(paths).size > 1;
+  return groups
+    .flatMap(([ref, group], i) => [
+      ...(areSeveral && paths[i] !== paths[i - 1] ? [`[${paths[i]}]`] : []),
+      lineOf(ref, group, width),
+    ])
+    .join("\n");
+}
+
+function lineOf(ref: string, group: readonly SpecSection[], width: number): string {
   const [first] = group;
   const { length } = group.flatMap(requirementsIn);
   const facts = [
@@ -43,8 +59,8 @@ function lineOf(ref: string, group: readonly SpecSection[]): string {
     `${charsIn(group)} chars`,
     ...(first?.reading ? [length === 0 ? "informative" : `${length} req.`] : []),
   ];
-  const summary = first?.reading?.summary ?? "";
-  return clipped(`${ref} ${first?.title} (${facts.join(", ")}) ${summary}`, lineCharsMax);
+  const head = `${ref} ${first?.title} (${facts.join(", ")})`;
+  return width === 0 ? head : clipped(`${head} ${first?.reading?.summary ?? ""}`, width);
 }
 
 /** The ids and ranges in a list such as `§2.3 (Names), 4 – 6`. */

@@ -2,6 +2,7 @@
 import { briefProofSection, proofMistakes, shownRefs, withProofs } from "./proofs.ts";
 import { moduleBounds } from "./modules.ts";
 import { withModules } from "../../core/brief/modules.ts";
+import { designSection } from "../../core/run/unit/design.ts";
 import { interfaceSections } from "../../core/run/unit/interfaces.ts";
 import { isOthers } from "../../core/run/children/ownership.ts";
 import { askApproval, readApproval } from "../../core/agent/approval.ts";
@@ -277,6 +278,7 @@ function situation(context: Context): readonly Section[] {
     checksOf(run),
     briefProofSection(context),
     ["what Quorum adds", index === null && verifiesWhole(run) ? wholeNote : ""],
+    designSection(run),
     ...interfaceSections(run, unit),
     ["limits of this part", run.started.parent ? partLimits : ""],
     ["workflows", mentionsWorkflows(issueOf(run)) ? workflowNote : ""],

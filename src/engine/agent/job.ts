@@ -1,4 +1,5 @@
 // One agent's job: what it works with, and how its answers are checked.
+import { designSection } from "../../core/run/unit/design.ts";
 import { interfaceSections } from "../../core/run/unit/interfaces.ts";
 import type { Asked, Section } from "../../core/agent/question.ts";
 import { spoiled, type Handed } from "../../core/agent/reply.ts";
@@ -175,6 +176,7 @@ export function unitSections(context: UnitContext, words = wordsOf(context)): re
     recipeSection(run),
     ["unit", words],
     ["what the brief's author found out", context.unit.facts ?? ""],
+    designSection(run),
     ...interfaceSections(run, context.unit),
     specSection(run, context.unit),
     ["other units, done by others", others.map(({ title }) => title).join("\n")],

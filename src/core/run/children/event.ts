@@ -1,4 +1,5 @@
 // What a run and its child runs know of each other: facts in the journals of both.
+import type { DesignNote } from "../../brief/design.ts";
 import type { Question } from "../../brief/brief.ts";
 import type { Instant, Sha } from "../../kernel.ts";
 import type { Requirement } from "../../brief/requirement.ts";
@@ -31,6 +32,7 @@ export interface Parent {
     readonly uses: string;
     readonly created: readonly string[];
   };
+  readonly design?: readonly DesignNote[];
   /** The only files and folders that it may write; absent where no other part works beside it. */
   readonly owns?: readonly string[];
   /** How many of its own parts may work at the same time. */
@@ -72,6 +74,8 @@ export interface ChildView {
   readonly coverage?: Coverage;
   /** Its revisions of interfaces that it was given, once it is done. */
   readonly revised?: { readonly paths: readonly string[]; readonly interface: string };
+  /** The design notes that it was given and has replaced, once it is done. */
+  readonly design?: readonly DesignNote[];
   /** Requirements that it was given, and whose contracts people changed or removed. */
   readonly contracts?: readonly Requirement[];
   /** Somebody else pushed to its run branch: a person must approve what is in it. */

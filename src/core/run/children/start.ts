@@ -1,4 +1,5 @@
 // The beginning of a child run: everything is frozen by its parent, whose authority it has.
+import { designOf } from "../unit/design.ts";
 import { interfacesFor } from "../unit/interfaces.ts";
 import { issueText } from "../../brief/issue.ts";
 import { baseOf, scopeOf } from "./ownership.ts";
@@ -53,6 +54,7 @@ export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: In
 
 function parentOf(run: Run, unit: number): Parent {
   const { started, plan } = run;
+  const design = designOf(run);
   return {
     run: started.run,
     issue: started.issue.number,
@@ -62,6 +64,7 @@ function parentOf(run: Run, unit: number): Parent {
     ...(started.parent && { root: started.parent.root ?? started.parent.issue }),
     requirements: requirementsOf(run, unit).map((one) => handedDown(run, unit, one)),
     ...interfacesFor(run, unit),
+    ...(design.length > 0 && { design }),
     ...(run.spec && { spec: specOfPart(run.spec, plan.units[unit]?.sections) }),
     ...scopeOf(run, unit),
     top: topOf(run),

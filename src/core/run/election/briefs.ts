@@ -1,4 +1,5 @@
 // How an elected brief enters the run: the run's own, or a new one for a unit that failed.
+import { addDesign } from "../unit/design.ts";
 import { withRevisions } from "../unit/interfaces.ts";
 import type { Brief } from "../../brief/brief.ts";
 import { isChild, lastNumber, type Unit } from "../../brief/plan.ts";
@@ -77,13 +78,12 @@ const undecided = "the issue leaves a decision open";
 
 function adopted(
   run: Run,
-  { units, requirements, entry }: Extract<Brief, { kind: "change" }>,
+  { units, requirements, entry, design }: Extract<Brief, { kind: "change" }>,
 ): Run {
-  const after = withUnits(
-    entry ? { ...run, plan: { ...run.plan, entry } } : run,
-    units,
-    requirements,
-  );
+  // The notes of a rejected brief go with it, unless merged code follows them.
+  const { design: _rejected, ...bare } = run.plan;
+  const plan = { ...addDesign(run.merged > 0 ? run.plan : bare, design), ...(entry && { entry }) };
+  const after = withUnits({ ...run, plan }, units, requirements);
   const waits = isGated(run) || units[0]?.starter;
   const next = settled(run.planning ? replaced(after, null) : after);
   return openUnits({ ...next, phase: { kind: waits ? "approval" : "units" } });
@@ -173,7 +173,8 @@ export function rebriefed(run: Run, i: number, sample: Sampled): Run {
     title: j === 0 && title ? title : unit.title,
     requirements: unit.requirements.filter((id) => run.plan.units[i]?.requirements.includes(id)),
   }));
-  const split = planned(run, withRevisions(splitInPlace(run.plan, i, units), run.units), run.units);
+  const plan = addDesign(splitInPlace(run.plan, i, units), brief.design);
+  const split = planned(run, withRevisions(plan, run.units), run.units);
   // The units that share the old one's work inherit what ballots found.
   const { faults } = state;
   const heirs = split.units.map((one, j) => (faults && !run.units[j] ? { ...one, faults } : one));

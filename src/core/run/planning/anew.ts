@@ -18,7 +18,7 @@ export function briefRejected(run: Run, { by, because, replans }: EventOf<"rejec
   const cause = `the brief was rejected: ${because || "no reason given"}`;
   const { requirements, plan } = run;
   const again = withPlanning(briefingAgain(run, rejectionNote(because)), {
-    rejected: briefText({ kind: "change", requirements, units: plan.units }),
+    rejected: briefText({ kind: "change", requirements, ...plan }),
     note: `${by.login} rejected the previous brief${replans ? `: ${because}` : ""}`,
     takesRetry: replans === true,
     isGated: replans === true || run.planning?.isGated === true,

@@ -14,6 +14,7 @@ import { originOf } from "../election/origin.ts";
 import { ready } from "../review/begin.ts";
 import { openRounds } from "../mend/remarks.ts";
 import type { Run } from "../state.ts";
+import { addDesign } from "./design.ts";
 import { withPartRevisions } from "./interfaces.ts";
 import * as unit from "./transitions.ts";
 
@@ -145,7 +146,7 @@ export function ciRouteOf(run: Run): CiRoute {
 export function released(run: Run, i: number, target: Sha): Run {
   let after: Run = {
     ...run,
-    plan: withPartRevisions(run, i),
+    plan: addDesign(withPartRevisions(run, i), run.units[i]?.child?.view?.design),
     merged: run.merged + 1,
     active: run.active.filter((a) => a !== i),
   };

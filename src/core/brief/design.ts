@@ -1,0 +1,36 @@
+// Design notes: the decisions that all units of a large program share. Only an elected brief adds
+// or replaces one.
+import { clipped } from "../clip.ts";
+
+export interface DesignNote {
+  /** In lower case. A later note on the same topic replaces this one. */
+  readonly topic: string;
+  readonly says: string;
+}
+
+const notesMax = 20;
+
+/** Reads the values of `design:` lines. Without `topic =>`, the first words are the topic. */
+export function readDesign(values: readonly string[]): readonly DesignNote[] {
+  const notes = values
+    .flatMap((value) => value.split(/\n(?=[-* ]*[\w -]{1,40}=>)/u))
+    .map((value) => value.replace(/^[-* ]+/u, "").trim())
+    .filter((value) => value !== "")
+    .map((value): DesignNote => {
+      const [, topic = value.split(/\s+/u, 3).join(" "), says = value] =
+        /^([^\n=]{1,40}?) *=> *([^]+)/u.exec(value) ?? [];
+      return { topic: clipped(topic.toLowerCase(), 40), says: clipped(says, 1500) };
+    });
+  return mergeDesign([], notes).slice(0, notesMax);
+}
+
+/** The notes in force after later ones, each in the place where its topic first stood. */
+export const mergeDesign = (
+  earlier: readonly DesignNote[] = [],
+  later: readonly DesignNote[] = [],
+): readonly DesignNote[] => [
+  ...new Map([...earlier, ...later].map((note) => [note.topic, note])).values(),
+];
+
+export const designText = (notes: readonly DesignNote[] = []): string =>
+  notes.map(({ topic, says }) => `${topic} => ${says}`).join("\n");
