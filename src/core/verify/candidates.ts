@@ -55,7 +55,8 @@ const kinds: readonly TestCandidate["kind"][] = [
 ];
 export const makefile = /^(?:GNUm|M|m)akefile$/u;
 const candidatesMax = 8;
-const foreign = /(?:^|\/)(?:vendor|third.party|docs?|website|examples?|fixtures|testdata|dist)\//u;
+const foreign =
+  /(?:^|\/)(?:vendor|third.party|docs?|documents?|documentation|website|examples?|fixtures|testdata|dist)\//u;
 
 /** The languages of a tree's own source files, the most frequent first. */
 export function languagesIn(tree: Tree): readonly { name: Language; files: number }[] {
