@@ -5,16 +5,11 @@ import { no, ok, type Result } from "./core/kernel.ts";
 import { routed } from "./core/run/election/question.ts";
 import type { CommandEvent, Event } from "./core/run/event.ts";
 import type { Pace } from "./core/run/started.ts";
-import {
-  costsInReview,
-  modelTerms,
-  unitCostsOf,
-  type CostRecord,
-} from "./core/run/history/past.ts";
+import { modelTerms, unitCostsOf, type CostRecord } from "./core/run/history/past.ts";
 import { judges } from "./core/run/news.ts";
 import type { RunId } from "./core/run/names.ts";
-import { completingPull } from "./core/run/unit/completing.ts";
-import { isOver, type Run } from "./core/run/state.ts";
+import { takeSnapshot, type RunSnapshot } from "./core/run/snapshot.ts";
+import type { Run } from "./core/run/state.ts";
 import { refusalOf } from "./core/report/inapplicable.ts";
 import { handledBefore, isCommand } from "./core/run/commands.ts";
 import { explain } from "./core/report/why.ts";
@@ -65,7 +60,7 @@ export function openRuns(frame: Frame): { readonly engine: Engine; readonly runs
       const used = modelTerms(past, selectModels(config, models));
       const names = used.map(({ name }) => name);
       const sandboxed = ports.sandbox !== null && ports.sandbox.isAvailable?.() !== false;
-      const costs = frame.costs ?? [...costsInReview(engine.live()), ...past];
+      const costs = frame.costs ?? [...costsInReview(engine.snapshots()), ...past];
       const unitCosts = unitCostsOf(costs, names);
       return {
         sandboxed,
@@ -82,23 +77,22 @@ export function openRuns(frame: Frame): { readonly engine: Engine; readonly runs
       engine.start(pushUnverified === undefined ? started : { ...started, pushUnverified }),
     tell: (id, event) => loading(() => tell(engine, ports, id, event)),
     plansFrom(id, edit) {
-      const run = engine.live().find(({ started }) => started.run === id);
+      const run = engine.read(id);
       const issue = run && issueEdited(run, edit).started.issue;
       return issue && issue !== run.started.issue ? issue : null;
     },
-    live: (repositoryId) =>
-      engine
-        .live()
-        .filter((run) => repositoryId === undefined || concerns(run, { repositoryId }))
-        .flatMap(liveRun),
-    wake: (where) => engine.wake((run) => concerns(run, where), newsOf(where)),
+    live: (repositoryId) => engine.snapshots(repositoryId).flatMap(liveRun),
+    wake: (where) => engine.wake(where, newsOf(where)),
     judges: (repositoryId, head, branch) =>
-      engine.live().some((run) => concerns(run, { repositoryId }) && judges(run, head, branch)),
-    runsOf: (repositoryId, issue) =>
-      ports.journal.ofIssue(repositoryId, issue).map(({ run: id, ended }) => {
-        const run = ended ? null : engine.read(id);
+      engine.snapshots(repositoryId).some((run) => judges(run, head, branch)),
+    runsOf(repositoryId, issue) {
+      const open = engine.snapshots(repositoryId);
+      return ports.journal.ofIssue(repositoryId, issue).map(({ run: id, ended }) => {
+        const run =
+          open.find((one) => one.id === id) ?? (ended ? null : unresumed(engine, ports, id));
         return { id, standing: run === null ? "over" : standingOf(run) };
-      }),
+      });
+    },
     read: (id) => engine.read(id),
     startedBy: (...all) => startedBy(ports.journal, ...all),
     words(id, about) {
@@ -147,35 +141,32 @@ async function execute(engine: Engine, run: Run, event: CommandEvent) {
   return no(reply);
 }
 
-function liveRun(run: Run): LiveRun[] {
-  const { started, phase, retries } = run;
-  const { run: id, repository, issue, base } = started;
+/** Newest first. */
+const costsInReview = (open: readonly RunSnapshot[]): readonly CostRecord[] =>
+  open.toSorted((a, b) => b.startedAt - a.startedAt).flatMap(({ cost }) => cost ?? []);
+
+/** An open run that the engine does not work on: it is paused, unreadable, or just starting. */
+function unresumed(engine: Engine, { journal }: Ports, id: RunId): RunSnapshot | null {
+  const stored = journal.snapshots?.read(id);
+  const run = stored ? null : engine.read(id);
+  return run ? takeSnapshot(run) : (stored ?? null);
+}
+
+function liveRun(run: RunSnapshot): LiveRun[] {
+  const { id, repository, issue, base, phase, isStalled, isCheck, completingPull } = run;
   if (repository === null) return [];
-  const isWorking = ["briefing", "units", "closing", "checking"].includes(phase.kind);
-  const isStalled = [...retries].some(
-    ([key, one]) => one.lasting && /^(?:publish|dequeue)/.test(key),
-  );
-  const pull = completingPull(run);
-  const about = { id, repository, issue: issue.number, base: base.branch, isWorking, isStalled };
+  const isWorking = ["briefing", "units", "closing", "checking"].includes(phase);
+  const about = { id, repository, issue, base, isWorking, isStalled };
   return [
-    {
-      ...about,
-      ...(started.check && { isCheck: true }),
-      ...(pull !== null && { completingPull: pull }),
-    },
+    { ...about, ...(isCheck && { isCheck }), ...(completingPull !== null && { completingPull }) },
   ];
 }
 
-function standingOf(run: Run): RunSeen["standing"] {
-  if (isOver(run)) return "over";
-  if (run.phase.kind === "stopped") return "stopped";
-  return run.review ? "review" : "live";
+function standingOf({ phase, isInReview }: RunSnapshot): RunSeen["standing"] {
+  if (phase === "done" || phase === "failed") return "over";
+  if (phase === "stopped") return "stopped";
+  return isInReview ? "review" : "live";
 }
 
 const newsOf = (where: Where): Where | undefined =>
   (where.head ?? where.branch ?? where.pull) === undefined ? undefined : where;
-
-function concerns(run: Run, where: Where): boolean {
-  if (run.started.repository?.id !== where.repositoryId) return false;
-  return where.issue === undefined || where.issue === run.started.issue.number;
-}

@@ -4,6 +4,8 @@ import { join } from "node:path";
 import { assert } from "../../src/core/kernel.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { runId, type RepositoryRef } from "../../src/core/run/names.ts";
+import { takeSnapshot, type RunSnapshot } from "../../src/core/run/snapshot.ts";
+import { fold } from "../../src/engine/journal/fold.ts";
 import { openJournal } from "../../src/sqlite/journal.ts";
 import { addUser } from "../forge/accounts.ts";
 import type { Forge } from "../forge/forge.ts";
@@ -55,8 +57,13 @@ export function copyRepositories({ world }: Forge, template: Template, count: nu
   });
 }
 
-/** @returns how many events were written. */
-export function copyJournals(data: string, template: Template, copies: readonly Copy[]): number {
+/** @param withSnapshots false for the journal that an earlier version leaves. */
+export function copyJournals(
+  data: string,
+  template: Template,
+  copies: readonly Copy[],
+  withSnapshots: boolean,
+) {
   const { run: old, issue, at: began } = template.started;
   const earlier = (_: string, value: unknown): unknown =>
     typeof value === "number" && value >= began && value <= Date.now() ? value - downMs : value;
@@ -64,6 +71,7 @@ export function copyJournals(data: string, template: Template, copies: readonly 
   const texts = new Map(cuts.map(([phase, all]) => [phase, JSON.stringify(all, earlier)]));
   mkdirSync(data, { recursive: true });
   const journal = openJournal(join(data, "journal.db"));
+  const snapshots: { version: number; snapshot: RunSnapshot }[] = [];
   let written = 0;
   for (const { ref, phase } of copies) {
     const run = runId(ref, issue.number, old.slice(old.lastIndexOf("-") + 1));
@@ -73,8 +81,11 @@ export function copyJournals(data: string, template: Template, copies: readonly 
       const own = event.kind === "started" ? { ...event, repository: ref, models } : event;
       journal.append(run, seen, [own]);
     }
+    const folded = withSnapshots ? fold(journal, run).run : null;
+    if (folded) snapshots.push({ version: events.length, snapshot: takeSnapshot(folded) });
     written += events.length;
   }
+  for (const { version, snapshot } of snapshots) journal.snapshots?.save(version, snapshot);
   journal.close();
-  return written;
+  return { events: written, snapshots };
 }

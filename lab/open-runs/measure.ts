@@ -8,6 +8,8 @@ import { promisify } from "node:util";
 import { Refusal } from "../../src/cli/verb.ts";
 import { webhookPath } from "../../src/github/ingress.ts";
 import { packageFile } from "../../src/package.ts";
+import { openDatabase } from "../../src/postgres/database.ts";
+import { storeSnapshots } from "../../src/postgres/snapshots.ts";
 import { freePort, listen } from "../cluster/ports.ts";
 import { startQuorum, textAt, totalOf, until, type Quorum } from "../cluster/process.ts";
 import type { Scope } from "../cluster/scope.ts";
@@ -20,19 +22,22 @@ interface Setting {
   readonly runs: number;
   readonly template: Template;
   readonly isOnPostgres: boolean;
+  readonly withSnapshots: boolean;
 }
 
-const limitMs = 900_000;
+const limitMs = 1_800_000;
 
-export async function measure({ runs, template, isOnPostgres }: Setting, scope: Scope) {
+export async function measure(setting: Setting, scope: Scope) {
+  const { runs, template, isOnPostgres, withSnapshots } = setting;
   const { folder, stop, atEnd } = scope;
   const forge = await startForge({ dir: join(folder, "forge") });
   atEnd(() => forge.close());
   const copies = copyRepositories(forge, template, runs);
   const data = join(folder, "app", "data");
-  const events = copyJournals(data, template, copies);
+  const { events, snapshots } = copyJournals(data, template, copies, withSnapshots);
   const journalMb = Math.round(statSync(join(data, "journal.db")).size / 1e6);
-  const database = isOnPostgres ? { QUORUM_DATABASE_URL: await move(data, scope) } : {};
+  const database = isOnPostgres ? { QUORUM_DATABASE_URL: await move(data, scope) } : null;
+  if (database) await addSnapshots(database.QUORUM_DATABASE_URL, snapshots);
   const model = await openHeldModel();
   atEnd(model.close);
   const [port, metricsPort] = [await freePort(), await freePort()];
@@ -65,6 +70,12 @@ async function move(data: string, { folder, atEnd, stop }: Scope): Promise<strin
   const options = { cwd: folder, env: { QUORUM_DATABASE_URL: url }, signal: stop };
   await promisify(execFile)(process.execPath, args, options);
   return url;
+}
+
+/** A move leaves them out, and a worker that had the runs before would have stored them. */
+async function addSnapshots(url: string, rows: Parameters<typeof storeSnapshots>[1]) {
+  const db = await openDatabase(url);
+  await db.transaction((query) => storeSnapshots(query, rows)).finally(() => db.close());
 }
 
 interface Watched {
@@ -108,6 +119,8 @@ async function watch({ forge: { admin }, quorum, copies, metricsPort, model, sto
   const polled = await reach("all polled", () => wereAsked(reviewed, "pulls"));
   model.refuse();
   const read = await reach("all trees read", () => wereAsked(working, "git-upload-pack"));
+  const leasesLost = totalOf(await textAt(metricsPort, "/metrics"), "quorum_leases_lost_total");
+  if (leasesLost > 0) throw new Refusal(`The worker lost its lease ${leasesLost} times.`);
   return { resumed, answered, polled, read };
 }
 

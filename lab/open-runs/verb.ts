@@ -14,13 +14,15 @@ export const verb: Verb = {
     runs: { type: "string", value: "N", help: "open runs, one a repository, 10 to 20000; 2000" },
     kb: { type: "string", value: "N", help: "kilobytes of source in each repository; 300" },
     postgres: { type: "boolean", help: "move the data to a private PostgreSQL server first" },
+    upgrade: { type: "boolean", help: "start without snapshots, as after an upgrade" },
   },
   async run(values) {
     const runs = numberOf(values, "runs", { min: 10, max: 20_000, whole: true }, 2000);
     const treeBytes = 1000 * numberOf(values, "kb", { min: 0, max: 50_000 }, 300);
     const { stages, events, journalMb } = await inScope(async (scope) => {
       const template = await playTemplate(join(scope.folder, "template"), treeBytes, scope.stop);
-      return await measure({ runs, template, isOnPostgres: values["postgres"] === true }, scope);
+      const [isOnPostgres, withSnapshots] = [values["postgres"] === true, !values["upgrade"]];
+      return await measure({ runs, template, isOnPostgres, withSnapshots }, scope);
     });
     console.log(`${runs} open runs with ${events} events, ${journalMb} MB of journal\n`);
     console.log("| Until | Seconds | Processor seconds | Peak memory, MB |\n|---|---|---|---|");

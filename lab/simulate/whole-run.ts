@@ -74,7 +74,7 @@ export async function wholeRun(setting: Setting): Promise<Ended> {
   };
   const engine = openEngine(ports, desk, silent);
   function wake(): void {
-    engine.wake(() => true);
+    engine.wake();
   }
   const id = runId(ref, 7, "whole");
   const begun = engine.start({

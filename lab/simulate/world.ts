@@ -169,7 +169,7 @@ function lives(scene: Scene): Life {
     wake() {
       deliver(scene, () => {
         if (!current) return scene.count("webhook while down");
-        current.engine.wake(() => true);
+        current.engine.wake();
       });
     },
   };

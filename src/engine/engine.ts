@@ -16,7 +16,7 @@ import { openPerformer } from "./actions/perform.ts";
 import { openConversations } from "./loop/conversations.ts";
 import { failure } from "./loop/failure.ts";
 import { listWorking, openHeartbeat } from "./loop/heartbeat.ts";
-import type { Engine } from "./interface.ts";
+import type { Engine, Scope } from "./interface.ts";
 import { fold } from "./journal/fold.ts";
 import type { Log, Watcher } from "./log.ts";
 import {
@@ -29,7 +29,10 @@ import {
   workAt,
   type LoadedRun,
 } from "./loop/loaded-run.ts";
-import type { Ports } from "./ports.ts";
+import type { Ports, Version } from "./ports.ts";
+import { openDormantRuns } from "./loop/dormant.ts";
+import { NotLoaded } from "./journal/not-loaded.ts";
+import { takeSnapshot, type RunSnapshot } from "../core/run/snapshot.ts";
 import { monotonic } from "./loop/monotonic-clock.ts";
 import { notRecorded, openRecovery } from "./journal/recovery.ts";
 import { trackRunning } from "./loop/shutdown.ts";
@@ -47,6 +50,10 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   const slots = openSampleSlots(drain);
   const working = () => listWorking(runs.values());
   const heartbeat = openHeartbeat(clock, log, working);
+  const loadedMax = ports.loadedMax ?? Infinity;
+  const snapshots = loadedMax < Infinity ? ports.journal.snapshots : undefined;
+  const { pause } = recovery;
+  const dormant = openDormantRuns({ clock, runs, loadedMax, resume: resumeRun, unload, pause });
   const conversationsOf = (id: RunId) => openConversations(ports.journal.conversations, id, log);
 
   function note(loaded: LoadedRun, event: Event): void {
@@ -68,6 +75,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     if (events.length > 0 && !append(loaded, events)) return false;
     failOnBug(loaded, () => {
       for (const event of events) apply(loaded, event);
+      if (events.length > 0) snapshots?.save(loaded.version, takeSnapshot(loaded.run));
       launchDue(loaded);
     });
     return true;
@@ -79,20 +87,37 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     mark(loaded, event, before);
     loaded.conversations.removeAnswered(event);
     if (watch) watch(event, loaded.run, before);
-    const parent = loaded.run.started.parent && runs.get(loaded.run.started.parent.run);
+    const above = loaded.run.started.parent?.run;
     const moved = loaded.run.phase.kind !== before.phase.kind;
     if (moved) abortIfStopped(loaded, runs);
-    if (!parent || !concernsParent(event, before, loaded.run)) return;
+    if (!above || !concernsParent(event, before, loaded.run)) return;
+    const parent = runs.get(above);
+    if (!parent) return dormant.wake(above, requestChildPolls);
     requestPoll(parent, loaded.run);
     queueMicrotask(() => drain(parent));
   }
 
-  function wake(loaded: LoadedRun, news: News | undefined): void {
-    failOnBug(loaded, () => {
-      if (!news) loaded.woken = loaded.allDirty = true;
-      if (!news || schedulePolls(loaded, news, clock.now())) launchDue(loaded);
-    });
+  /** @returns whether a poll may have become due. */
+  function hear(loaded: LoadedRun, news: News | undefined): boolean {
+    if (!news) loaded.woken = loaded.allDirty = true;
+    return !news || schedulePolls(loaded, news, clock.now());
   }
+
+  function wake(scope?: Scope, news?: News): void {
+    const isWanted = (issue: number): boolean => (scope?.issue ?? issue) === issue;
+    for (const loaded of loadedIn(scope?.repositoryId)) {
+      if (!isWanted(loaded.run.started.issue.number)) continue;
+      failOnBug(loaded, () => hear(loaded, news) && launchDue(loaded));
+    }
+    for (const { id, issue } of dormant.list(scope?.repositoryId)) {
+      if (isWanted(issue)) dormant.wake(id, (loaded) => hear(loaded, news));
+    }
+  }
+
+  const loadedIn = (repository: number | undefined): readonly LoadedRun[] =>
+    [...runs.values()].filter(
+      ({ run }) => repository === undefined || run.started.repository?.id === repository,
+    );
 
   /** A bug fails only the run in which it occurs. */
   function failOnBug(loaded: LoadedRun, work: () => void): void {
@@ -128,6 +153,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
 
   function unloadAll(): void {
     for (const loaded of runs.values()) unload(loaded);
+    dormant.clear();
   }
 
   function unload(loaded: LoadedRun): void {
@@ -149,6 +175,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     if (loaded.run.retries.size > 0) heartbeat.start();
     if (soonest < loaded.timerAt) setTimer(loaded, soonest);
     if (isOver(loaded.run)) retire(loaded);
+    dormant.schedule();
   }
 
   function setTimer(loaded: LoadedRun, when: number): void {
@@ -215,18 +242,27 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     if (events.length === 0 && !stopping) setTimer(loaded, clock.now() + 1);
   }
 
+  function foldOpen(id: RunId): { run: Run; version: Version } | null {
+    const { run, version, unreadable } = fold(ports.journal, id);
+    ports.journal.folded?.(id);
+    if (unreadable) log.error({ run: id, because: unreadable }, "a run cannot be read; left alone");
+    return run === null || unreadable !== null ? null : { run, version };
+  }
+
   /** Loads the run from the journal if needed; the outcomes of its earlier actions are unknown. */
   function take(id: RunId): LoadedRun | null {
     const known = runs.get(id);
     if (known) return known;
-    const { run, version, unreadable } = fold(ports.journal, id);
-    if (unreadable) log.error({ run: id, because: unreadable }, "a run cannot be read; left alone");
-    if (run === null || unreadable !== null) return null;
-    clock.notBefore(run.at);
-    const loaded = load(run, version, conversationsOf(id));
+    const folded = foldOpen(id);
+    const slept = dormant.remove(id);
+    if (!folded) return null;
+    clock.notBefore(folded.run.at);
+    const loaded = load(folded.run, folded.version, conversationsOf(id));
+    const resumedAt = slept ? slept.resumedAt : clock.now();
     if (adopted.delete(id)) requestChildPolls(loaded);
-    else loaded.noted.push({ kind: "resumed", at: clock.now() });
+    else if (resumedAt !== null) loaded.noted.push({ kind: "resumed", at: resumedAt });
     runs.set(id, loaded);
+    for (const then of slept?.waiting ?? []) failOnBug(loaded, () => then(loaded));
     return loaded;
   }
 
@@ -234,18 +270,44 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     return runs.get(id)?.run ?? fold(ports.journal, id).run;
   }
 
+  function resumeRun(id: RunId): void {
+    const loaded = take(id);
+    if (loaded) queueMicrotask(() => drain(loaded));
+  }
+
+  /** Null for a run that cannot be read. */
+  function snapshotOf(id: RunId): RunSnapshot | null {
+    const stored = snapshots?.read(id);
+    const folded = stored ? null : foldOpen(id);
+    if (!folded) return stored ?? null;
+    const snapshot = takeSnapshot(folded.run);
+    snapshots?.save(folded.version, snapshot);
+    return snapshot;
+  }
+
   function resume(): void {
+    const fetches: Promise<void>[] = [];
     for (const id of ports.journal.live()) {
-      if (runs.has(id)) continue;
-      const loaded = take(id);
-      if (loaded) queueMicrotask(() => drain(loaded));
+      if (runs.has(id) || dormant.find(id)) continue;
+      try {
+        if (loadedMax === Infinity) resumeRun(id);
+        const snapshot = loadedMax === Infinity ? null : snapshotOf(id);
+        if (snapshot) dormant.add(snapshot, clock.now());
+      } catch (error) {
+        if (!(error instanceof NotLoaded)) throw error;
+        fetches.push(error.loaded);
+      }
     }
+    const again = (): void => recovery.guarded(() => !stopping && resume());
+    if (fetches.length > 0) Promise.all(fetches).then(again, pause);
   }
 
   async function start(event: Started): Promise<"started" | "exists"> {
     const appended = ports.journal.append(event.run, 0, [event]);
     if (!appended.ok) return "exists";
     await ports.journal.flush();
+    // A resume during the flush has found the run in the journal.
+    dormant.remove(event.run);
     const loaded = load(evolve(null, event), appended.value, conversationsOf(event.run));
     runs.set(event.run, loaded);
     if (watch) watch(event, loaded.run, null);
@@ -266,24 +328,31 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   return {
     start,
     tell,
-    wake(wanted, news) {
-      for (const loaded of runs.values()) if (wanted(loaded.run)) wake(loaded, news);
-    },
+    wake,
     resume: () => recovery.guarded(resume),
     release(wanted) {
       const all = [...runs.values()].filter(({ run }) => wanted(run.started.repository?.id ?? 0));
       const isIdle = all.every((one) => one.inFlight.size + one.noted.length === 0);
-      if (isIdle) all.forEach(unload);
-      return isIdle;
+      if (!isIdle) return false;
+      all.forEach(unload);
+      for (const { id, repository } of dormant.list()) {
+        if (wanted(repository?.id ?? 0)) dormant.remove(id);
+      }
+      return true;
     },
     adopt: () => ports.journal.live().forEach((id) => adopted.add(id)),
     workAt: () => Math.min(...[...runs.values()].map((one) => workAt(one, clock.now()))),
     read,
     unreadable: (id) => (runs.has(id) ? null : fold(ports.journal, id).unreadable),
     live: () => [...runs.values()].map((o) => o.run),
+    snapshots: (repository) => [
+      ...loadedIn(repository).map(({ run }) => takeSnapshot(run)),
+      ...dormant.list(repository),
+    ],
     working,
     async stop() {
       stopping = true;
+      dormant.stop();
       heartbeat.stop();
       for (const loaded of runs.values()) {
         loaded.cancelTimer();

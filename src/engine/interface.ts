@@ -3,6 +3,7 @@ import type { Instant } from "../core/kernel.ts";
 import type { Event } from "../core/run/event.ts";
 import type { RunId } from "../core/run/names.ts";
 import type { News } from "../core/run/news.ts";
+import type { RunSnapshot } from "../core/run/snapshot.ts";
 import type { Started } from "../core/run/started.ts";
 import type { Run } from "../core/run/state.ts";
 
@@ -12,6 +13,11 @@ export interface Working {
   readonly activities: readonly string[];
 }
 
+export interface Scope {
+  readonly repositoryId: number;
+  readonly issue?: number;
+}
+
 export interface Engine {
   /** Begins a run, durably; `exists` when the journal knows it already. */
   start(event: Started): Promise<"started" | "exists">;
@@ -19,8 +25,8 @@ export interface Engine {
    * Records an outside event, durably. False: no live run. After an OutsideError, call it again.
    */
   tell(run: RunId, event: Event): Promise<boolean>;
-  /** Polls for the runs that match the filter: everything at once, or soon what `news` concerns. */
-  wake(wanted: (run: Run) => boolean, news?: News): void;
+  /** Polls for these runs, or for all: everything at once, or soon what `news` concerns. */
+  wake(scope?: Scope, news?: News): void;
   /** Resumes every live run of the journal. */
   resume(): void;
   /** Unloads the runs of these repositories, unless one is busy. @returns whether it did. */
@@ -33,7 +39,10 @@ export interface Engine {
   read(run: RunId): Run | null;
   /** Why the run's journal cannot be read to its end; null when it can. */
   unreadable(run: RunId): string | null;
+  /** The open runs in memory: all of them, unless the ports have a `loadedMax`. */
   live(): readonly Run[];
+  /** All open runs, or those of one repository, whether they are in memory or not. */
+  snapshots(repository?: number): readonly RunSnapshot[];
   /** The runs that are doing something other than waiting for CI or for people. */
   working(): readonly Working[];
   /**

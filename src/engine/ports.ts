@@ -17,6 +17,7 @@ import type { Jobs, RemarkPort, Submitted } from "./mending.ts";
 import type { DayStore } from "./day-store.ts";
 import type { Around } from "./log.ts";
 import type { Learned } from "./learned.ts";
+import type { RunSnapshot } from "../core/run/snapshot.ts";
 import type { Sources } from "./material/sources.ts";
 import type { PastReader } from "./risk/past.ts";
 import { redact } from "./secrets.ts";
@@ -48,8 +49,17 @@ export interface ConversationStore {
   save(run: RunId, key: string, json: string | null): void;
 }
 
+/** A snapshot becomes durable by itself soon, and goes when its run is ended. */
+export interface SnapshotStore {
+  /** Null unless it was taken at the run's last event. Call it after `Journal.live`. */
+  read(run: RunId): RunSnapshot | null;
+  save(version: Version, snapshot: RunSnapshot): void;
+}
+
 export interface Journal {
   readonly conversations: ConversationStore;
+  /** Absent where the store holds all open runs in memory anyway. */
+  readonly snapshots?: SnapshotStore;
   /**
    * Appends events behind version `seen`; they are readable at once and durable after flush().
    * @returns the new version, or `stale` when somebody else appended (then nothing was written).
@@ -58,8 +68,10 @@ export interface Journal {
   append(run: RunId, seen: Version, events: readonly Event[]): Result<Version, "stale">;
   /** Resolves when everything appended so far survives a power cut. Rejects with OutsideError. */
   flush(): Promise<void>;
-  /** The events of a run in order, in chunks. May throw NotLoaded for an ended run. */
+  /** The events of a run in order, in chunks. May throw NotLoaded. */
   read(run: RunId): Iterable<readonly Event[]>;
+  /** The caller has folded the run, so a store that fetched its events can drop them. */
+  folded?(run: RunId): void;
   /** Runs that were not ended, oldest first. */
   live(): readonly RunId[];
   /** Nothing will be appended to this run by itself any more. Removes its conversations. */
@@ -293,6 +305,8 @@ export interface Ports {
   readonly setups?: KnownSetups | undefined;
   /** How many repositories are worked on, and how many polled, at once; absent: all. */
   readonly repositoriesAtOnce?: number;
+  /** Idle runs beyond so many leave memory until they are due; absent: all open runs are loaded. */
+  readonly loadedMax?: number;
   /** For metrics and traces. */
   readonly around?: Around | undefined;
 }

@@ -7,6 +7,7 @@ import type { WelcomeStore } from "../engine/welcome-store.ts";
 import { isAllowed, onlyAllowed } from "./accounts.ts";
 import { makeApi, makeOctokit, type Api } from "./api/request.ts";
 import { makeAsApp } from "./api/app.ts";
+import { keepClients } from "./api/clients.ts";
 import { makeRateLimit, type RateLimit } from "./api/rate-limit.ts";
 import type { Identity } from "./repository/comments.ts";
 import { discussionOf } from "./trigger/discussion.ts";
@@ -219,10 +220,9 @@ function makeOutside(
   );
   const rateLimits = new Map<number, RateLimit>();
   const [places, keepTree] = [makePlaces(), keepRecentTrees()];
-  const apis = new Map<
-    string,
-    { readonly api: Api; readonly repository: ReturnType<typeof makeRepository> }
-  >();
+  const findClient = keepClients<{ api: Api; repository: ReturnType<typeof makeRepository> }>(
+    clock,
+  );
   let known: Identity | null = null;
 
   const identity = async (): Promise<Identity> => (known ??= await asApp.identity());
@@ -238,16 +238,13 @@ function makeOutside(
   const clientOf = (from: RepositoryRef) => {
     const ref = places.current(from);
     const key = JSON.stringify([ref.installation, ref.id, ref.owner, ref.name]);
-    const found = apis.get(key);
-    if (found) return found;
-    const rateLimit = rateLimitOf(ref.installation);
-    const api = makeApi({ octokit, tokens, rateLimit, clock, explain: lifecycle.explain }, ref);
-    const { appId, apiUrl } = settings;
-    const self = async () => ({ ...(await identity()), earlier: earlier(ref.id) });
-    const repository = makeRepository({ api, appId, identity: self, apiUrl, keepTree });
-    const client = { api, repository };
-    apis.set(key, client);
-    return client;
+    return findClient(key, (onRequest) => {
+      const [rateLimit, { explain }] = [rateLimitOf(ref.installation), lifecycle];
+      const api = makeApi({ octokit, tokens, rateLimit, clock, explain, onRequest }, ref);
+      const { appId, apiUrl } = settings;
+      const self = async () => ({ ...(await identity()), earlier: earlier(ref.id) });
+      return { api, repository: makeRepository({ api, appId, identity: self, apiUrl, keepTree }) };
+    });
   };
 
   const api = (ref: RepositoryRef): Api => clientOf(ref).api;

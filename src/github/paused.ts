@@ -16,7 +16,8 @@ export const isPaused = (paused: Paused | undefined, installation: number | null
 export function pausedJournal(journal: Journal, paused: Paused | undefined): Journal {
   if (paused === undefined) return journal;
   const installationOf = (id: RunId): number | null =>
-    fold(journal, id).run?.started.repository?.installation ?? null;
+    (journal.snapshots?.read(id) ?? fold(journal, id).run?.started)?.repository?.installation ??
+    null;
   // A worker asks again for each shard that it gains, and folding takes long.
   let known = new Map<RunId, boolean>();
   return {

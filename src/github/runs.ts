@@ -51,7 +51,7 @@ export interface LiveRun {
   readonly isCheck?: true;
 }
 
-/** `terms`, `read`, `startedBy` and `words` read ended runs: call them through `loading`. */
+/** `terms`, `plansFrom`, `read`, `startedBy` and `words` read the journal: use `loading`. */
 export interface Runs {
   /** Whether the storage has room for a new run; absent where it has no limits. */
   readonly hasRoom?: () => Promise<boolean>;

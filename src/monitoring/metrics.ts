@@ -1,7 +1,7 @@
 // The App's Prometheus metrics: what counts them, and the handler that serves them.
 import { statfs } from "node:fs/promises";
 import type { RequestListener } from "node:http";
-import type { Run } from "../core/run/state.ts";
+import type { RunSnapshot } from "../core/run/snapshot.ts";
 import type { Inbox } from "../engine/inbox.ts";
 import type { Log } from "../engine/log.ts";
 import { countEvents } from "./count-events.ts";
@@ -15,7 +15,7 @@ import { table } from "./table.ts";
 /** What the gauges are read from, at each scrape. */
 interface Sources {
   /** The open runs that this process owns. */
-  runs(): readonly Run[];
+  runs(): readonly RunSnapshot[];
   readonly inbox: Pick<Inbox, "figures">;
   readonly hasSandbox: boolean;
   /** Only on PostgreSQL. */
@@ -133,13 +133,13 @@ function fillCensus({ add }: Meter, census: Census | null): void {
   }
 }
 
-function fillRuns({ add }: Meter, runs: readonly Run[]): void {
+function fillRuns({ add }: Meter, runs: readonly RunSnapshot[]): void {
   for (const name of ["quorum_runs", "quorum_units"] as const) {
     for (const phase of table[name].labels.phase) add(name, { phase }, 0);
   }
-  for (const { phase, active, units } of runs) {
-    add("quorum_runs", { phase: phase.kind });
-    if (phase.kind === "stopped" || phase.kind === "failed") continue;
-    for (const index of active) add("quorum_units", { phase: units[index]?.phase.kind ?? "" });
+  for (const [phase, all] of Map.groupBy(runs, (run) => run.phase)) {
+    add("quorum_runs", { phase }, all.length);
+    if (phase === "stopped" || phase === "failed") continue;
+    for (const unit of all.flatMap((run) => run.unitPhases)) add("quorum_units", { phase: unit });
   }
 }

@@ -83,7 +83,19 @@ const conversations = `
     for each row when (new.ended) execute function quorum.remove_conversations();
 `;
 
-export const migrations: readonly string[] = [first, conversations];
+const snapshots = `
+  create table quorum.snapshot (
+    run text collate "C" primary key references quorum.run on delete cascade,
+    version integer not null, body text not null
+  );
+  create function quorum.remove_snapshot() returns trigger language plpgsql as $$
+    begin delete from quorum.snapshot where run = new.id; return null; end
+  $$;
+  create trigger snapshot_ended after update of ended on quorum.run
+    for each row when (new.ended) execute function quorum.remove_snapshot();
+`;
+
+export const migrations: readonly string[] = [first, conversations, snapshots];
 
 /** Commands that do not migrate, such as `quorum audit`, use only what so many have created. */
 export const guestMigrations = 1;

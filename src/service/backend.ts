@@ -1,5 +1,5 @@
 // What the App's HTTP side needs of its storage and work, on SQLite and on PostgreSQL alike.
-import type { Run } from "../core/run/state.ts";
+import type { RunSnapshot } from "../core/run/snapshot.ts";
 import type { DashboardSettings } from "../dashboard/settings.ts";
 import type { Health } from "../engine/health.ts";
 import type { Inbox } from "../engine/inbox.ts";
@@ -30,7 +30,7 @@ export interface Backend {
   /** New deliveries are in the inbox. */
   readonly arrived: () => void;
   /** The open runs that this process owns. */
-  readonly runs: () => readonly Run[];
+  readonly runs: () => readonly RunSnapshot[];
   /** Only on PostgreSQL. */
   readonly census?: () => Promise<Census>;
   readonly isReady: () => boolean;

@@ -39,7 +39,7 @@ export async function openSingle(service: Service, settings: MachineSettings): P
     },
     hasSandbox: sandbox !== null,
     arrived: () => void (isStarted && edge.arrived()),
-    runs: () => engine.live(),
+    runs: () => engine.snapshots(),
     isReady: () => true,
     start() {
       engine.resume();

@@ -51,6 +51,7 @@ export function openWork({ github, own, log, metrics, traces }: Service, parts: 
     sandbox,
     days,
     repositoriesAtOnce: own.repositoriesAtOnce,
+    loadedMax: Math.max(200, 12 * own.repositoriesAtOnce),
     repository: (ref) => edge.repository(ref),
   };
   const ports = observer.ports(given, agents.models);

@@ -1,7 +1,7 @@
 // One worker for the time of one lease: an engine and a GitHub edge over its shards.
 import { setTimeout as delay } from "node:timers/promises";
 import { machineClock } from "../clock.ts";
-import type { Run } from "../core/run/state.ts";
+import type { RunSnapshot } from "../core/run/snapshot.ts";
 import { DayLedger } from "../engine/budget/ledger.ts";
 import { causeOf } from "../engine/log.ts";
 import { httpFetch } from "../http.ts";
@@ -18,7 +18,7 @@ import type { Machine } from "./machine.ts";
 import { openWork } from "./work.ts";
 
 export interface Worker {
-  runs(): readonly Run[];
+  runs(): readonly RunSnapshot[];
   /** Resolves when the lease has ended. The worker has then dropped all its work. */
   readonly lost: Promise<void>;
   /** Finishes what it can and frees its shards for the other workers. Never rejects. */
@@ -93,7 +93,7 @@ async function work(service: Service, db: Database, member: Member, machine: Mac
     void member.leave();
   });
   return {
-    runs: () => engine.live(),
+    runs: () => engine.snapshots(),
     lost,
     stop: () => (stopping ??= stop()),
   } satisfies Worker;

@@ -11,6 +11,7 @@ import { archiveOf } from "./archive.ts";
 import { chainOlder, chainSchema, linksMax, openChains, type Link } from "./chain.ts";
 import { conversationSchema, openConversations } from "./conversations.ts";
 import { openDisk } from "./disk.ts";
+import { openSnapshots, snapshotSchema } from "./snapshots.ts";
 
 const schema = `
   create table if not exists run (
@@ -27,6 +28,7 @@ const schema = `
 const commitRows = 4000;
 const commitMs = 20;
 const chunkRows = 1000;
+const headsMax = 1000;
 
 interface Head {
   readonly number: number;
@@ -66,6 +68,7 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
   );
   const chains = openChains(db);
   const conversations = openConversations(db, () => commitSoon());
+  const snapshots = openSnapshots(db, () => commitSoon());
   const known = new Map<RunId, Head>();
   let rows = 0;
   let timer: NodeJS.Timeout | null = null;
@@ -89,8 +92,12 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
     if (unseen) throw forgotten(unseen);
     try {
       disk.check();
+      if (!db.isTransaction && snapshots.hasChanges()) db.exec("begin immediate");
       if (db.isTransaction) {
         for (const [run, entry] of known) if (entry.links.length > 0) writeHead(run, entry);
+        snapshots.write();
+        // Every head is in the file now, and keeping them would grow with the open runs.
+        if (known.size > headsMax) known.clear();
         db.exec("commit");
         rows = 0;
       }
@@ -118,6 +125,7 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
     rows = 0;
     known.clear();
     conversations.discard();
+    snapshots.discard();
     if (db.isTransaction) db.exec("rollback");
     const what = error instanceof Error ? error.message : String(error);
     const room = isFull(error) ? ". Free up space: Quorum resumes automatically" : "";
@@ -153,7 +161,7 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
 
   function commitSoon(): void {
     // After a failure that nobody has seen, the events before a conversation are lost.
-    if (unseen) conversations.discard();
+    if (unseen) [conversations, snapshots].forEach((store) => store.discard());
     else timer ??= setTimeout(commitQuietly, commitMs);
   }
 
@@ -219,6 +227,7 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
     },
     read,
     conversations: conversations.store,
+    snapshots: snapshots.store,
     archive: archiveOf(db),
     live() {
       commit();
@@ -281,7 +290,7 @@ export function lockJournal(file: string): DatabaseSync {
       "pragma locking_mode = exclusive; pragma journal_mode = wal; pragma synchronous = normal",
     );
     db.exec("begin immediate; commit");
-    db.exec(schema + chainSchema + conversationSchema);
+    db.exec(schema + chainSchema + conversationSchema + snapshotSchema);
     chainOlder(db, Date.now());
     return db;
   } catch (error) {

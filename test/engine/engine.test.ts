@@ -89,7 +89,7 @@ describe("a run", () => {
       await one.play(24 * 60 * minute);
       expect(eventsOf(one)).toHaveLength(recorded);
       const before = tries();
-      one.engine().wake(() => true);
+      one.engine().wake();
       await one.play(minute);
       expect(tries()).toBe(kind === "blocked" ? before + 1 : before);
     },
@@ -122,11 +122,11 @@ describe("a run", () => {
     const looks = (): number => one.calls.filter((call) => call === "checks").length;
     while (looks() === 0) await one.play(100);
     await one.play(1000);
-    const before = looks();
-    one.engine().wake((run) => run.started.issue.number === 8);
+    const [before, repositoryId] = [looks(), one.run().started.repository?.id ?? 0];
+    one.engine().wake({ repositoryId, issue: 8 });
     await one.play(1000);
     expect(looks()).toBe(before);
-    one.engine().wake((run) => run.started.issue.number === 7);
+    one.engine().wake({ repositoryId, issue: 7 });
     await one.play(1000);
     expect(looks()).toBe(before + 1);
   });

@@ -195,7 +195,7 @@ export function stage(play: Play = {}): Stage {
       void verified.add(treeDigest(tree));
     const boxed = simulatedSandbox(random("never out of slots"), nap, faults, passed);
     const sandbox = play.sandbox?.(boxed) ?? boxed;
-    const wake = (): void => void (one.alive && engine.wake(() => true));
+    const wake = (): void => void (one.alive && engine.wake());
     const simulated = simulatedRepository({
       hub: github,
       random: chance.fork("api"),
@@ -205,7 +205,7 @@ export function stage(play: Play = {}): Stage {
       sleep: nap,
       happened: ({ head }) => {
         if (head) runCi(head);
-        time.at(time.now() + 6000, () => engine.wake(() => true));
+        time.at(time.now() + 6000, () => engine.wake());
         wake();
       },
     });

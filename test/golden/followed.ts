@@ -9,7 +9,7 @@ export async function followed(): Promise<Stage> {
   const one = stage({ plan, terms: { follows: true }, green: (_, n) => n !== 2 });
   const pass = async (): Promise<void> => {
     await one.play(3000);
-    one.engine().wake(() => true);
+    one.engine().wake();
     await one.play(10 * minute);
   };
   await one.play(5 * minute);

@@ -1,5 +1,6 @@
 // What the metrics count of a run, over the processes that worked on it.
 import { describe, expect, it } from "vitest";
+import { takeSnapshot } from "../../src/core/run/snapshot.ts";
 import { defaultConfig } from "../../src/core/config/config.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { OutsideError } from "../../src/engine/ports.ts";
@@ -62,7 +63,7 @@ describe("a run", () => {
       config: { vote: defaultConfig.vote },
     });
     expect(sumOf(text, "quorum_elections_total", { outcome: "no_agreement" })).toBe(1);
-    const gauges = await scraped(makeMetrics(), { runs: () => [s.run()] });
+    const gauges = await scraped(makeMetrics(), { runs: () => [takeSnapshot(s.run())] });
     expect(sumOf(gauges, "quorum_units", { phase: "blocked" })).toBe(1);
     expect(sumOf(gauges, "quorum_runs", { phase: s.run().phase.kind })).toBe(1);
   });

@@ -1,6 +1,6 @@
 // Which parts of a run an event on GitHub concerns: those whose decision it could change.
 import { branchOf } from "./children/parent.ts";
-import { runBranch, runOfBranch } from "./names.ts";
+import { runBranch, runOfBranch, type RepositoryRef, type RunId } from "./names.ts";
 import type { Place } from "./next.ts";
 import { watchedPull } from "./review/begin.ts";
 import { isOver, type Run } from "./state.ts";
@@ -59,14 +59,33 @@ function lastReading(run: Run, place: Place) {
   return phase?.kind === "elected" ? phase.status : null;
 }
 
+/** Where a run's gate is or will be, besides on any branch that has the run's name. */
+export interface Gated {
+  readonly heads: readonly string[];
+  readonly branches: readonly string[];
+  /** The commit of the base that a new run branch shows. */
+  readonly except: string | null;
+}
+
+/** Null for a run that posts no gate any more. */
+export function gatedBy(run: Run): Gated | null {
+  const { started, units, active, branch } = run;
+  if (isOver(run) || started.repository === null) return null;
+  const own = branch.name === runBranch(started.run) ? branch.head : null;
+  return {
+    heads: [own, ...active.map((i) => units[i]?.branch)].flatMap((head) => head ?? []),
+    branches: active.map((i) => branchOf(run, i)),
+    except: run.merged === 0 ? (branch.heads.at(-1) ?? null) : null,
+  };
+}
+
 /** Whether the run's gate is, or will be, the one on this commit or on this branch of its own. */
-export function judges(run: Run, head: string, branch: string | null): boolean {
-  const { started, units, active } = run;
-  if (isOver(run) || started.repository === null) return false;
-  // A new run branch shows a commit of the base.
-  if (run.merged === 0 && run.branch.heads.at(-1) === head) return false;
-  if (runOfBranch(started.repository.id, branch ?? "") === started.run) return true;
-  const isOwn = run.branch.name === runBranch(started.run);
-  if (isOwn && run.branch.head === head) return true;
-  return active.some((i) => units[i]?.branch === head || branchOf(run, i) === branch);
+export function judges(
+  { id, repository, gated }: { id: RunId; repository: RepositoryRef | null; gated: Gated | null },
+  head: string,
+  branch: string | null,
+): boolean {
+  if (gated === null || repository === null || gated.except === head) return false;
+  if (runOfBranch(repository.id, branch ?? "") === id) return true;
+  return gated.heads.includes(head) || gated.branches.includes(branch ?? "");
 }

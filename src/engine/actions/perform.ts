@@ -88,9 +88,8 @@ export function openPerformer(ports: Ports, agents: Agents, spending: Spending, 
       },
     };
     const perform = () => performers[action.kind](action, context);
-    // These read child runs, which may have ended, and are safe to repeat at once.
-    const { by, access } = actions[action.kind];
-    return by === "children" && access !== "write" ? loading(perform) : perform();
+    // These read child runs, which may not be in memory, and are safe to repeat at once.
+    return ["children", "upgrade"].includes(actions[action.kind].by) ? loading(perform) : perform();
   };
   const { around } = ports;
   const open = () => openRepositorySlots(ports.repositoriesAtOnce ?? Infinity, ports.clock);

@@ -1,4 +1,4 @@
-// Reads of ended runs from a journal that has to fetch them first.
+// Reads of runs from a journal that has to fetch them first.
 import { OutsideError } from "../ports.ts";
 
 /** The journal has begun to load the run, so the same read succeeds once `loaded` resolves. */

@@ -125,6 +125,8 @@ interface Parts {
   readonly clock: Clock;
   /** What became of the repository, if that explains a refusal. */
   readonly explain?: (repository: RepositoryRef) => Promise<OutsideError | null>;
+  /** Called when a request has been answered or has failed. */
+  readonly onRequest?: () => void;
 }
 
 /** Source: GitHub docs, "Authenticating as a GitHub App installation"; gitprotocol-http(5). */
@@ -249,7 +251,9 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
 
   const once = async <T>(one: Call<T>, write: boolean): Promise<Result<T, Refusal>> => {
     const sending = write ? rateLimit.write(() => send(one), repository.id) : read(one);
-    const sent = await explained(parts, repository, { call: one, write }, sending);
+    const sent = await explained(parts, repository, { call: one, write }, sending).finally(
+      parts.onRequest,
+    );
     return interpret(one, sent, write, clock.now(), repository);
   };
 

@@ -161,6 +161,11 @@ export function makeTokens(
     const found = kept.get(key);
     if (found && found.until > clock.now()) return found.token;
     const token = mint(installation, repository, phase).then((made) => made.token);
+    // Oldest first, so the expired ones are at the front.
+    for (const [old, { until }] of kept) {
+      if (until > clock.now()) break;
+      kept.delete(old);
+    }
     kept.set(key, { token, until: clock.now() + keepMs });
     // Only optional permissions stay refused; for the others, a retry must ask again.
     token.catch((error: unknown) => {

@@ -19,7 +19,7 @@ export interface Home {
   readonly store: TakeoverStore;
   readonly journal: Journal;
   readonly days: DayStore;
-  readonly engine: Pick<Engine, "resume" | "live">;
+  readonly engine: Pick<Engine, "resume" | "snapshots">;
   readonly pushUnverified: boolean;
   readonly pace: Pace;
   readonly tryOut: TryOut;

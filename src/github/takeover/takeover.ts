@@ -78,14 +78,12 @@ const refOf = (steps: Steps, bytesMax: number) =>
 async function importAll(steps: Steps, before: Takeover, state: State, snapshot: Snapshot) {
   const { home, place, context, log } = steps;
   const { repository } = place;
-  const live = home.engine
-    .live()
-    .flatMap(({ started }) => (started.repository?.id === repository.id ? started : []));
+  const live = home.engine.snapshots(repository.id);
   const logins = [...before.logins, ...state.identities.map(({ login }) => login)];
   const record = {
     ...before,
     logins: [...new Set(logins.map((login) => login.slice(0, 120)))].slice(-loginsMax),
-    ownIssues: live.flatMap(({ imported, issue }) => (imported ? [] : issue.number)),
+    ownIssues: live.flatMap(({ isImported, issue }) => (isImported ? [] : issue)),
   };
   // A restart resumes the imported runs at once, and they must know their comments by then.
   writeRecord(home.store, repository.id, record);
@@ -94,7 +92,7 @@ async function importAll(steps: Steps, before: Takeover, state: State, snapshot:
   const terms = { repository, url, pushUnverified, pace, now: context.clock.now() };
   await importSpending(home.days, state, terms);
   // Otherwise one repository could add journal after journal to the App's memory.
-  const isFull = before.at > 0 && live.some(({ imported }) => imported);
+  const isFull = before.at > 0 && live.some(({ isImported }) => isImported);
   const barred = isFull ? "runs from an earlier journal are still open" : null;
   const source = { ref: refOf(steps, runsBytesMax), snapshot };
   const refused = await steps.inTurn(() => importRuns(home, source, terms, barred));

@@ -1,4 +1,5 @@
 // Tells a run what its issue says now: after an edit, and before an approval.
+import { loading } from "../../engine/journal/not-loaded.ts";
 import type { RunId } from "../../core/run/names.ts";
 import { readMaterial } from "../../engine/material/read.ts";
 import { atLeast } from "../api/permission.ts";
@@ -49,7 +50,7 @@ export async function reread(
   const { title, body, updatedAt } = carried.updatedAt > now.updatedAt ? carried : now;
   const read = { at: context.clock.now(), title, body, updatedAt, trusted };
   const event = { kind: "issueEdited", ...read } as const;
-  const edited = context.runs.plansFrom(run, event);
+  const edited = await loading(() => context.runs.plansFrom(run, event));
   const { sources } = context.repository(place.repository);
   const trust = { author: issue.author, until: updatedAt };
   const material = edited && (await readMaterial(edited, sources, trust));

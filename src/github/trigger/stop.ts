@@ -39,7 +39,9 @@ export const halt = (context: TriggerContext, outcome: Halt): Promise<string> =>
   });
 
 async function tellRun(context: TriggerContext, outcome: Halt, run: RunId, event: Event) {
-  const pull = context.runs.live().find(({ id }) => id === run)?.completingPull;
+  const pull = context.runs
+    .live(outcome.place.repository.id)
+    .find(({ id }) => id === run)?.completingPull;
   if (pull !== undefined && outcome.why === "closed") {
     return await closedByMerge(context, outcome, { run, pull, event });
   }

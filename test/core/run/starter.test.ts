@@ -36,6 +36,9 @@ const approve = (...packages: string[]) =>
 it.each([
   ["docs/spec.md", true],
   ["LICENSE", true],
+  ["document/core/conf.py", true],
+  ["docs/requirements.txt", true],
+  ["src/docs/conf.py", false],
   ["Main.hs", false],
   ["package.json", false],
 ])("a repository with %s has no code: %s", (path, expected) => {

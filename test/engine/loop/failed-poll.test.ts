@@ -19,10 +19,10 @@ it("reads CI again a second after a requested poll failed", async () => {
     }),
   });
   await one.play(5 * minute);
-  one.engine().wake(() => true);
+  one.engine().wake();
   await one.play(2000);
   [failuresLeft, reads] = [1, 0];
-  one.engine().wake(() => true);
+  one.engine().wake();
   await one.play(3000);
   expect(reads).toBe(2);
 });

@@ -90,12 +90,11 @@ export function modelTerms(past: Past, names: readonly string[]): readonly Model
 
 const setOf = (names: readonly string[]): string => JSON.stringify([...new Set(names)].sort());
 
-/** The costs of live runs whose pull request is ready, newest first. A merge may take weeks. */
-export const costsInReview = (live: readonly Run[]): readonly CostRecord[] =>
-  live
-    .filter(({ review, started }) => review && !started.imported)
-    .toSorted((a, b) => b.started.at - a.started.at)
-    .map((run) => ({ models: run.started.models, unitCost: unitCostOf(run) }));
+/** The cost of an open run whose pull request is ready. A merge may take weeks. */
+export function costInReview(run: Run): CostRecord | null {
+  if (!run.review || run.started.imported) return null;
+  return { models: run.started.models.map(({ name }) => ({ name })), unitCost: unitCostOf(run) };
+}
 
 /** Enough to rank, and few enough to follow a change of prices. */
 const costsMax = 50;
