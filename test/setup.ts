@@ -2,6 +2,8 @@
 import * as fc from "fast-check";
 import nock from "nock";
 import { afterEach, expect } from "vitest";
+import { layersOf } from "../src/core/layered.ts";
+import type { Tree } from "../src/core/tree.ts";
 import { takeObjections } from "./contract/objections.ts";
 import { offline } from "./offline.ts";
 
@@ -15,6 +17,16 @@ Object.assign(process.env, offline);
 
 /** A property that fails fails again. */
 fc.configureGlobal({ seed: 251109030 });
+
+/** A changed tree equals the Map with the same files. */
+expect.addEqualityTesters([
+  function (a: unknown, b: unknown, testers) {
+    const [one, other] = [a, b].map((x) =>
+      x && layersOf(x as Tree).base !== x ? new Map(x as Tree) : x,
+    );
+    return one === a && other === b ? undefined : this.equals(one, other, testers);
+  },
+]);
 
 afterEach(() => {
   expect(takeObjections()).toEqual([]);

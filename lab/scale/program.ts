@@ -2,7 +2,7 @@
 import type { Prompt } from "../../src/core/agent/prompt.ts";
 import { letterOf } from "../../src/core/brief/brief.ts";
 import { mark } from "../../src/core/language/harness.ts";
-import type { Tree } from "../../src/core/tree.ts";
+import { selectPaths, type Tree } from "../../src/core/tree.ts";
 import type { SandboxJob, SandboxOutcome } from "../../src/core/verify/sandboxing.ts";
 
 export interface Shape {
@@ -85,24 +85,28 @@ function briefText(part: string | null, { units, chain }: Shape): string {
   return ["kind: change", ...entries].join("\n");
 }
 
-/** What the module that a test or script imports adds; undefined where it does not exist. */
-function addedBy(tree: Tree, text: string): string | undefined {
-  const files: ReadonlyMap<string, { content: unknown }> = tree;
-  const code = files.get(/src\/[^"]+/u.exec(text)?.[0] ?? "")?.content;
-  return typeof code === "string" ? /x \+ (\d+)/u.exec(code)?.[1] : undefined;
+function textOf(files: ReadonlyMap<string, { content: unknown }>, path = ""): string | undefined {
+  const content = files.get(path)?.content;
+  return typeof content === "string" ? content : undefined;
 }
+
+/** What the module that a test or script imports adds; undefined where it does not exist. */
+const addedBy = (tree: Tree, text: string): string | undefined =>
+  /x \+ (\d+)/u.exec(textOf(tree, /src\/[^"]+/u.exec(text)?.[0]) ?? "")?.[1];
+
+const testsIn = selectPaths((path) => path.startsWith("test/"));
 
 /** Prints what a script would, or one result for every test in the tree. */
 export function outcomeOf({ tree, command }: SandboxJob): SandboxOutcome {
   if (command.includes(".quorum-run")) {
-    const script = String([...tree].find(([path]) => path === ".quorum-script")?.[1].content);
+    const script = textOf(tree, ".quorum-script") ?? "";
     const result = addedBy(tree, script) ?? "throws Error: Cannot find module";
     const output = `${mark}input "add(0)"\n${mark}result "${result}"\n${mark}end ""\n`;
     return { kind: "finished", code: 0, output, ms: 1 };
   }
   const results: (readonly [string, boolean])[] = [];
-  for (const [path, { content }] of tree) {
-    if (!path.startsWith("test/") || typeof content !== "string") continue;
+  for (const path of testsIn(tree)) {
+    const content = textOf(tree, path) ?? "";
     const n = /add(\d+)/u.exec(content)?.[1];
     results.push([`add${n}`, addedBy(tree, content) === n]);
     if (content.includes("quorum control")) results.push(["quorum control", false]);

@@ -11,6 +11,7 @@ import { openEngine } from "../../src/engine/engine.ts";
 import type { Engine } from "../../src/engine/interface.ts";
 import type { Log } from "../../src/engine/log.ts";
 import type { Ports } from "../../src/engine/ports.ts";
+import { publicFingerprint } from "../../src/engine/tree/digest.ts";
 import { githubPace } from "../../src/runs.ts";
 import { hub } from "../simulate/hub.ts";
 import { memoryJournal } from "../simulate/journal.ts";
@@ -34,7 +35,7 @@ function worldOf(setting: Setting) {
   return {
     setting,
     time,
-    github: hub(2000),
+    github: hub(2000, publicFingerprint),
     journal: memoryJournal(),
     chance: random(`scale/${setting.seed}`),
     counts: { crashes: 0, calls: 0, callsAtOnce: 0, longestPrompt: 0, longestComment: 0 },

@@ -86,7 +86,7 @@ export interface Hub {
   move(name: string, expected: Sha | null, to: Sha, now: number, by: Commit["by"]): boolean;
 }
 
-export function hub(lagMs: number): Hub {
+export function hub(lagMs: number, identify = treeDigest): Hub {
   const commits = new Map<Sha, Commit>();
   const refs = new Map<string, { at: number; to: Sha }[]>();
   const history: Happening[] = [];
@@ -116,7 +116,7 @@ export function hub(lagMs: number): Hub {
       ),
     commit(tree, parents, by) {
       serial += 1;
-      const digest = treeDigest(tree).slice(0, 24);
+      const digest = identify(tree).slice(0, 24);
       const tail = (hash(`${parents.join()}${serial}`) >>> 0).toString(16).padStart(8, "0");
       const id = sha(`${digest}${tail}${(serial % 0xffffffff).toString(16).padStart(8, "0")}`);
       commits.set(id, { sha: id, tree, parents, by });

@@ -104,7 +104,9 @@ export function simulatedRepository(world: World): Repository {
       const from = bug === "push by force" ? standing : draft.expected;
       if (from !== standing)
         return standing && ours(standing, draft) ? ok(standing) : no("moved" as const);
-      const made = hub.commit(withChanges(base.tree, draft.changes), draft.parents, "quorum");
+      // As from GitHub, a commit's tree shares its files with its parent, but not its listing.
+      const tree = new Map(withChanges(base.tree, draft.changes));
+      const made = hub.commit(tree, draft.parents, "quorum");
       hub.move(draft.branch, from, made, world.now(), "quorum");
       world.happened({ head: made });
       return ok(made);

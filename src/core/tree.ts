@@ -1,6 +1,8 @@
 // A repository's files at one commit, as plain values with modes; paths are branded by their
 // parser.
 import type { Brand } from "./kernel.ts";
+import { applyChanges, layersOf } from "./layered.ts";
+import { memoizeWeakly } from "./memo.ts";
 
 /**
  * A relative path that stays in the repository: no empty, `.`, `..` or `.git`-like part. It may
@@ -63,7 +65,7 @@ export const isUndecodable = (path: string): boolean => path.includes("\uFFFD");
 
 /** A path that a model wrote. The part that exists may have any name; the rest is strict. */
 export function resolvePath(tree: Tree, text: string): Path | null {
-  if (isUndecodable(text)) return null;
+  if (text === "" || isUndecodable(text)) return null;
   const found = findPath(tree, text);
   if (found !== null || text.length > pathLengthMax) return found;
   if (parsePath(text) !== null && !/\P{ASCII}/u.test(text)) return parsePath(text);
@@ -80,14 +82,67 @@ export function resolvePath(tree: Tree, text: string): Path | null {
   return parsePath(text);
 }
 
-/** The tree after the changes, in the order given. */
+/** The tree after the changes, in the order given. It shares all else with the tree before. */
 export function withChanges(tree: Tree, changes: readonly Change[]): Tree {
-  const after = new Map(tree);
-  for (const { path, entry } of changes) {
-    if (entry === null) after.delete(path);
-    else after.set(path, entry);
+  // What was derived from a tree is kept by its identity.
+  if (changes.length === 0) return tree;
+  return applyChanges(
+    tree,
+    changes.map(({ path, entry }) => [path, entry]),
+  );
+}
+
+/** The paths whose entries are not one and the same object in both trees. */
+export function pathsReplaced(before: Tree, after: Tree): readonly Path[] {
+  const [one, other] = [layersOf(before), layersOf(after)];
+  const sides = one.base === other.base ? [one.changes, other.changes] : [before, after];
+  const paths = new Set(sides.flatMap((side) => [...side.keys()]));
+  return [...paths].filter((path) => before.get(path) !== after.get(path));
+}
+
+/**
+ * @returns a function that lists the paths which pass the test, in the order of the tree. After a
+ * change, only the changed files are tested again.
+ */
+export function selectPaths(test: (path: Path, entry: Entry) => boolean) {
+  const ofBase = memoizeWeakly((base: Tree) => {
+    const paths: Path[] = [];
+    base.forEach((entry, path) => test(path, entry) && paths.push(path));
+    return paths;
+  });
+  return (tree: Tree): readonly Path[] => {
+    const { base, changes } = layersOf(tree);
+    const [added, left]: [Path[], Set<Path>] = [[], new Set()];
+    for (const [path, entry] of changes) {
+      const old = base.get(path);
+      const [was, is] = [old !== undefined && test(path, old), entry !== null && test(path, entry)];
+      if (is && !was) added.push(path);
+      if (was && !is) left.add(path);
+    }
+    return ofBase(base)
+      .filter((path) => left.size === 0 || !left.has(path))
+      .concat(added);
+  };
+}
+
+const foldersOf = memoizeWeakly((base: Tree) => {
+  const folders = new Set<string>();
+  for (const path of base.keys()) {
+    let end = path.lastIndexOf("/");
+    for (; end > 0 && !folders.has(path.slice(0, end)); end = path.lastIndexOf("/", end - 1)) {
+      folders.add(path.slice(0, end));
+    }
   }
-  return after;
+  return folders;
+});
+
+/** Whether any file lies below the path. */
+export function hasFolder(tree: Tree, folder: string): boolean {
+  const { base, changes } = layersOf(tree);
+  const isInside = (path: string): boolean => path.startsWith(`${folder}/`);
+  const changed = [...changes].filter(([path]) => isInside(path));
+  if (changed.length === 0) return foldersOf(base).has(folder);
+  return changed.some(([, entry]) => entry !== null) || [...tree.keys()].some(isInside);
 }
 
 /** Whether both have the same mode and content, or both are absent. */

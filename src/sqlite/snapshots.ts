@@ -25,7 +25,7 @@ interface SqliteSnapshots {
 /** @param changed asks for a `write` soon. */
 export function openSnapshots(db: DatabaseSync, changed: () => void): SqliteSnapshots {
   const find = db.prepare(
-    "select body from snapshot join run on id = run where id = ? and run.version = snapshot.version",
+    "select body from snapshot join run using (version) where id = ?1 and snapshot.run = ?1",
   );
   const put = db.prepare(
     "insert or replace into snapshot select id, ?, ? from run where id = ? and over = 0",

@@ -1,5 +1,5 @@
 // The attributes that `.gitattributes` files give to a path. Source: gitattributes(5).
-import { textAt, type Tree } from "../tree.ts";
+import { selectPaths, textAt, type Tree } from "../tree.ts";
 import { compilePattern } from "./pattern.ts";
 
 /** True for `name`, false for `-name`, a string for `name=value`. */
@@ -20,10 +20,11 @@ export function attributeIn(tree: Tree, name: string) {
   return (path: string) => attributesOf(path).get(name);
 }
 
+const attributeFilesIn = selectPaths((path) => path === fileName || path.endsWith(`/${fileName}`));
+
 function attributesIn(tree: Tree, matters: (word: string) => boolean) {
-  const lines = [...tree.keys()]
-    .filter((path) => path === fileName || path.endsWith(`/${fileName}`))
-    .sort((a, b) => a.length - b.length)
+  const lines = attributeFilesIn(tree)
+    .toSorted((a, b) => a.length - b.length)
     .flatMap((path) => parse(textAt(tree, path) ?? "", path.slice(0, -fileName.length)));
   const macros = new Map([["binary", ["-text"]]]);
   for (const { folder, pattern, words } of lines) {

@@ -5,7 +5,7 @@ import { isComment, type SyntaxTree } from "../language/nodes.ts";
 import { supportOf } from "../language/table.ts";
 import type { Compared, ProbeJob } from "../language/variation.ts";
 import type { Syntax } from "../patch/syntax.ts";
-import { type Path, textAt, type Tree } from "../tree.ts";
+import { withChanges, type Path, textAt, type Tree, type Change } from "../tree.ts";
 import { lineRanges } from "./hunks.ts";
 
 type Lines = ReadonlyMap<Path, readonly number[]>;
@@ -38,21 +38,24 @@ const filePrefix = "/tmp/.quorum-ran-";
 const ranMark = "@@quorum-ran ";
 
 export function markLines(change: Compared, syntax: Syntax): MarkedLines {
-  const tree = new Map(change.head);
+  const { head } = change;
+  const marked: Change[] = [];
   const files = new Map<Path, ReadonlyMap<number, readonly Site[]>>();
   const all: Site[] = [];
   for (const [path, changed] of change.lines) {
-    const [language, text, entry] = [syntax.languageOf(path), textAt(tree, path), tree.get(path)];
+    const [language, text, entry] = [syntax.languageOf(path), textAt(head, path), head.get(path)];
     const parsed = language && text !== null && syntax.parse(language, text);
     if (!parsed || !entry || /\.d\.[cm]?ts$/u.test(path)) continue;
     const { marking } = supportOf(parsed.language);
     const byLine = findSites(parsed, marking, changed);
     if (byLine.size === 0) continue;
     const sites = [...new Set([...byLine.values()].flat())];
-    tree.set(path, { ...entry, content: insertMarkers(parsed, marking, sites, all.length) });
+    const content = insertMarkers(parsed, marking, sites, all.length);
+    marked.push({ path, entry: { ...entry, content } });
     files.set(path, byLine);
     all.push(...sites);
   }
+  const tree = withChanges(head, marked);
   const linesWhere = (
     holds: (site: Site) => boolean,
     statements: "every" | "some" = "every",

@@ -1,6 +1,7 @@
 // The code that a brief refers to, for those who write the change and its tests.
+import { namedLikeTests } from "../redflag/paths.ts";
 import { languageOf } from "../language/table.ts";
-import type { Path } from "../tree.ts";
+import { hasFolder, type Path } from "../tree.ts";
 import { definitionsOf } from "./definitions.ts";
 import {
   contains,
@@ -51,8 +52,9 @@ function targetsOf(refs: readonly string[], sources: Sources, view: View): reado
 
 function absence(path: Path, { tree }: Sources): string {
   if (tree.has(path)) return "is not a text file.";
-  const folder = [...tree.keys()].some((other) => other.startsWith(`${path}/`));
-  return folder ? `is a folder: LIST ${path}/` : "is a new file: it does not exist yet.";
+  return hasFolder(tree, path)
+    ? `is a folder: LIST ${path}/`
+    : "is a new file: it does not exist yet.";
 }
 
 const docCharsMax = 2000;
@@ -234,8 +236,14 @@ export function testExcerpts(
 }
 
 function neighbourOf(path: Path, sources: Sources): File | null {
-  const tests = [...sources.tree.keys()].filter((one) => sources.isTest(one));
-  const alike = tests.filter((one) => lastPart(one) === lastPart(path));
+  const named = namedLikeTests(sources.tree);
+  const testsBelow = (folder: string): readonly Path[] =>
+    named.filter((one) => one.startsWith(folder) && sources.isTest(one));
+  const isAlike = (one: Path): boolean => lastPart(one) === lastPart(path);
+  const folders = [...path.matchAll(/\//gu)].map(({ index }) => path.slice(0, index + 1));
+  // The nearest lies in the deepest folder that has any, so the others need no ranking.
+  const tests = testsBelow(folders.findLast((one) => testsBelow(one).some(isAlike)) ?? "");
+  const alike = tests.filter(isAlike);
   const code = alike.length > 0 ? alike : tests.filter((one) => languageOf(one));
   const folder = nearestFirst(code, path)[0]?.replace(/[^/]*$/, "") ?? "";
   const near = code.filter((one) => one.startsWith(folder));

@@ -7,7 +7,7 @@ import type { Config } from "../config/config.ts";
 import { upFrom } from "../project/folder.ts";
 import { readText } from "../project/read.ts";
 import { sanitize } from "../sanitize.ts";
-import type { Tree } from "../tree.ts";
+import { selectPaths, type Tree } from "../tree.ts";
 
 interface Guide {
   readonly path: string;
@@ -123,6 +123,7 @@ function findGuides(tree: Tree) {
 const guideName = /(?:^|\/)(?:agents\.md|contributing(?:\.md)?)$/iu;
 const isGuide = (path: string): boolean =>
   guideName.test(path) || /(?:^|\/)CLAUDE\.md$/u.test(path);
+const guidesIn = selectPaths(isGuide);
 const folderOf = (path: string): string => upFrom(path)[1] ?? "";
 const nameOf = (path: string): string => path.slice(path.lastIndexOf("/") + 1).toLowerCase();
 /** Where GitHub, and Claude Code for its own file, look besides the top. */
@@ -131,9 +132,9 @@ const sideFolders = /^(?:\.github|docs|\.claude)$/iu;
 /** The files by the folder that they apply to, AGENTS.md first and CONTRIBUTING last. */
 function guideFiles(tree: Tree): ReadonlyMap<string, readonly string[]> {
   const compare = (a: string, b: string): number => Number(a > b) - Number(a < b);
-  const all = [...tree.keys()]
-    .filter(isGuide)
-    .toSorted((a, b) => compare(nameOf(a), nameOf(b)) || a.length - b.length || compare(a, b));
+  const all = guidesIn(tree).toSorted(
+    (a, b) => compare(nameOf(a), nameOf(b)) || a.length - b.length || compare(a, b),
+  );
   const atTop = all.filter((path) => !path.includes("/")).map(nameOf);
   const files = new Map<string, string[]>();
   const seen = new Set<string>();

@@ -1,4 +1,5 @@
 // An index of a repository at one commit: which files mention, define or use a name.
+import { memoizeByPath } from "../memo.ts";
 import type { Path } from "../tree.ts";
 import { positionOf, wordsOf, type Facts } from "./facts.ts";
 import { nameHash } from "./words.ts";
@@ -17,11 +18,13 @@ export interface Index<P extends string = Path> {
   readonly unread: number;
 }
 
+const wordsOfPath = memoizeByPath(wordsOf);
+
 export const indexOf = <P extends string>(
   files: Iterable<readonly [P, Facts]>,
   unread = 0,
 ): Index<P> => ({
-  files: Array.from(files, ([path, facts]) => ({ path, facts, named: wordsOf(path) })),
+  files: Array.from(files, ([path, facts]) => ({ path, facts, named: wordsOfPath(path) })),
   unread,
 });
 

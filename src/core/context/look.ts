@@ -102,5 +102,8 @@ export function nearestFirst(paths: readonly Path[], from: Path): readonly Path[
     while (same < own.length - 1 && own[same] === parts[same]) same += 1;
     return same * 100 - parts.length;
   };
-  return [...paths].sort((a, b) => common(b) - common(a) || (a < b ? -1 : 1));
+  return paths
+    .map((path) => ({ path, score: common(path) }))
+    .sort((a, b) => b.score - a.score || (a.path < b.path ? -1 : 1))
+    .map(({ path }) => path);
 }

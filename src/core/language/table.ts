@@ -62,7 +62,7 @@ const byExtension = new Map(
 
 /** The language of a file by its extension, or null when no grammar fits. */
 export const languageOf = (path: string): Language | null =>
-  byExtension.get(/\.([a-z]+)$/.exec(path)?.[1] ?? "") ?? null;
+  path.includes(".") ? (byExtension.get(path.slice(path.lastIndexOf(".") + 1)) ?? null) : null;
 
 /** The support for a file by its extension, or null when no grammar fits. */
 export function supportAt(path: string): LanguageSupport | null {

@@ -1,7 +1,7 @@
 // Applies edits to a tree, exactly: old text is found once or the edit fails, never guessed.
 import { fromBase64 } from "../encoding.ts";
 import { no, ok, type Result } from "../kernel.ts";
-import { isSameEntry, textAt, type Change, type Entry, type Tree } from "../tree.ts";
+import { isSameEntry, textAt, type Change, type Entry, type Path, type Tree } from "../tree.ts";
 import { closestLines } from "./closest.ts";
 import { hashContent, type Edit } from "./edit.ts";
 import { compareLines, endingOf, linesOf } from "./lines.ts";
@@ -13,7 +13,16 @@ import { modeOfNew } from "./mode.ts";
  * Fails with a message for the model that names the file and says what to do.
  */
 export function applyEdits(tree: Tree, edits: readonly Edit[]): Result<readonly Change[], string> {
-  const after = new Map(tree);
+  const paths = [...new Set(edits.map(({ path }) => path))];
+  // Only the files that the edits name are copied.
+  const after = new Map<Path, Entry>();
+  for (const path of [
+    ...paths,
+    ...edits.flatMap((edit) => (edit.kind === "copy" ? edit.from : [])),
+  ]) {
+    const entry = tree.get(path);
+    if (entry) after.set(path, entry);
+  }
   for (const edit of edits) {
     const entry = edited(after, edit, tree);
     if (!entry.ok) return entry;
@@ -21,7 +30,7 @@ export function applyEdits(tree: Tree, edits: readonly Edit[]): Result<readonly 
     else after.set(edit.path, entry.value);
   }
   return ok(
-    [...new Set(edits.map(({ path }) => path))]
+    paths
       .filter((path) => !isSameEntry(tree.get(path), after.get(path)))
       .map((path) => ({ path, entry: after.get(path) ?? null })),
   );

@@ -1,7 +1,8 @@
 // Which paths are tests, and which ones Quorum never writes.
 import { anyOf, wordSet } from "../language/red-flags.ts";
 import { patternsOf, supported } from "../language/table.ts";
-import { parseStoredPath, textAt, type Tree } from "../tree.ts";
+import { memoizeByPath } from "../memo.ts";
+import { selectPaths, parseStoredPath, textAt, type Tree } from "../tree.ts";
 
 const testFolders = new Set([
   "__mocks__",
@@ -42,6 +43,25 @@ const testing = anyOf([
  * named like a test and holds none is source.
  */
 export function isTestPath(path: string, tree?: Tree): boolean {
+  const { isNamedSo, mayBeSource } = readName(path);
+  return tree && mayBeSource ? isTestIn(path, tree) : isNamedSo;
+}
+
+/** Most paths are decided by their name, and are asked about for every change to their tree. */
+const readName = memoizeByPath((path) => {
+  const isNamedSo = isTestIn(path);
+  const name = path.slice(path.lastIndexOf("/") + 1);
+  const isDoubtful = /\.v$|(?:^|\/)specs?\//iu.test(path) || ambiguous.test(name);
+  return { isNamedSo, mayBeSource: isNamedSo && isDoubtful };
+});
+
+/** All tests, and the source that only its content tells from them. */
+export const namedLikeTests = selectPaths((path) => readName(path).isNamedSo);
+
+/** Those of them that may be source. */
+export const doubtfulTests = selectPaths((path) => readName(path).mayBeSource);
+
+function isTestIn(path: string, tree?: Tree): boolean {
   const parts = path.split("/");
   const name = parts.pop() ?? "";
   if (tree && isCoqSpecification(path, tree)) return false;

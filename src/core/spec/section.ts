@@ -110,9 +110,11 @@ export function sectionsFor(
   refs: readonly string[] = [],
 ): readonly SpecSection[] {
   const ids = new Set(
-    sectionsNamed(all, refs).flatMap(({ id }) =>
-      id.split(".").map((_, i, parts) => parts.slice(0, i + 1).join(".")),
-    ),
+    sectionsNamed(all, refs).flatMap(({ id }) => [
+      ...id.split(".").map((_, i, parts) => parts.slice(0, i + 1).join(".")),
+      // One of several documents is introduced by the text before its first section.
+      ...(/^d\d+\./u.exec(id)?.map((document) => `${document}0`) ?? []),
+    ]),
   );
   return all.filter(({ id }) => ids.has(id));
 }

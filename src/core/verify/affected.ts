@@ -1,5 +1,4 @@
 // The test files that a change can touch, by the imports that the index knows.
-import { positionOf } from "../context/facts.ts";
 import type { Index } from "../context/index.ts";
 import { stemOf } from "../context/look.ts";
 import { nameHash } from "../context/words.ts";
@@ -7,14 +6,15 @@ import { isDocument } from "../context/places.ts";
 import { folderOf } from "../language/modules.ts";
 import { supportAt } from "../language/table.ts";
 import { anyFile, anyProgram, moduleName } from "../language/testing.ts";
+import { memoizeByPath, memoizeWeakly } from "../memo.ts";
 import { isTestPath } from "../redflag/paths.ts";
-import { textAt, type Path, type Tree } from "../tree.ts";
+import { selectPaths, textAt, type Path, type Tree } from "../tree.ts";
 import { caseFilesIn } from "./narrow.ts";
 
 /** Runners load these files before every test, without an import. */
 const sharedSetup = /(?:^|\/)(?:conftest\.py|[^/]{0,40}setup[^/]{0,40}\.[cm]?[jt]sx?)$/iu;
 
-const hasImports = (path: string): boolean => supportAt(path)?.testing.importsIn !== undefined;
+const hasImports = memoizeByPath((path) => supportAt(path)?.testing.importsIn !== undefined);
 
 /**
  * Imports are matched by name, so that aliases need no resolving, and files with equal names count
@@ -35,58 +35,69 @@ export function affectedTests(
   const tests = new Set(caseFilesIn(tree));
   if ([...reached].some((path) => !tests.has(path) && sharedSetup.test(path))) return null;
   if (![...reached].some((path) => tests.has(path))) return null;
-  const sources = index.files.filter(({ path }) => hasImports(path) && !tests.has(path));
-  const known = new Set(sources.flatMap(({ path }) => namesOf(path)));
-  const untouched = index.files.filter(
-    ({ path, facts }) => !reached.has(path) && facts.imports.some((name) => known.has(name)),
-  );
-  for (const { path } of untouched) tests.delete(path);
+  const sources = index.files.filter(({ path }) => !tests.has(path) && hasImports(path));
+  const known = new Set<number>();
+  for (const { path } of sources) for (const name of namesOf(path)) known.add(name);
+  for (const { path, facts } of index.files) {
+    if (!reached.has(path) && facts.imports.some((name) => known.has(name))) tests.delete(path);
+  }
   return [...tests];
 }
 
-/** The files themselves, and all that import one of them, directly or through others. */
-function importersOf(
-  paths: readonly Path[],
-  { files }: Index,
-  tree: Tree,
-  namesOf: (path: Path) => readonly number[],
-): ReadonlySet<Path> {
-  const reached = new Set(paths);
+/** The files that import each name. All tries on one commit share it. */
+const importersByName = memoizeWeakly(({ files }: Index) => {
   const importers = new Map<number, Path[]>();
-  const [file, program] = [nameHash(anyFile), nameHash(anyProgram)];
   for (const { path, facts } of files) {
-    const has = (name: number): boolean => positionOf(name, facts.imports) >= 0;
-    if (has(file) || (has(program) && isTestPath(path, tree))) reached.add(path);
     for (const name of facts.imports) {
       const list = importers.get(name) ?? [];
       importers.set(name, list);
       list.push(path);
     }
   }
+  return importers;
+});
+
+/** The files themselves, and all that import one of them, directly or through others. */
+function importersOf(
+  paths: readonly Path[],
+  index: Index,
+  tree: Tree,
+  namesOf: (path: Path) => readonly number[],
+): ReadonlySet<Path> {
+  const importing = (name: number) => importersByName(index).get(name) ?? [];
+  const runners = importing(nameHash(anyProgram)).filter((path) => isTestPath(path, tree));
+  const reached = new Set([...paths, ...importing(nameHash(anyFile)), ...runners]);
+  const seen = new Set<number>();
   // A set's iterator also visits what is added meanwhile.
   for (const path of reached) {
-    for (const name of namesOf(path)) {
-      for (const importer of importers.get(name) ?? []) reached.add(importer);
-      importers.delete(name);
+    for (const name of namesOf(path).filter((one) => !seen.has(one))) {
+      seen.add(name);
+      for (const importer of importing(name)) reached.add(importer);
     }
   }
   return reached;
 }
 
+const manifestsIn = selectPaths((path) => /(?:^|\/)package\.json$/u.test(path));
+
 /** The names by which a file may be imported: its own, its folder's, and its package's. */
 function naming(tree: Tree): (path: Path) => readonly number[] {
-  const packages = new Map<string, string>();
-  for (const path of tree.keys()) {
-    if (!/(?:^|\/)package\.json$/u.test(path)) continue;
+  const packages = new Map<string, number>();
+  for (const path of manifestsIn(tree)) {
     const name = /"name": ?"([^"]{1,214})"/u.exec(textAt(tree, path) ?? "")?.[1];
-    if (name) packages.set(folderOf(path), moduleName(name));
+    if (name) packages.set(folderOf(path), nameHash(moduleName(name)));
   }
   return (path) => {
-    // It has the name of the file that it tests.
-    if (/\.(?:test|spec)\.\w+$/u.test(path)) return [];
+    const names = ownNames(path);
+    if (names.length === 0 || packages.size === 0 || isTestPath(path, tree)) return names;
     let folder = folderOf(path);
     while (folder !== "" && !packages.has(folder)) folder = folderOf(folder);
-    const own = isTestPath(path, tree) ? undefined : packages.get(folder);
-    return [moduleName(path), stemOf(path), ...(own ? [own] : [])].map(nameHash);
+    const own = packages.get(folder);
+    return own === undefined ? names : [...names, own];
   };
 }
+
+/** A test has the name of the file that it tests, and so none of its own. */
+const ownNames = memoizeByPath((path): readonly number[] =>
+  /\.(?:test|spec)\.\w+$/u.test(path) ? [] : [moduleName(path), stemOf(path)].map(nameHash),
+);

@@ -56,7 +56,7 @@ const kinds: readonly TestCandidate["kind"][] = [
 export const makefile = /^(?:GNUm|M|m)akefile$/u;
 const candidatesMax = 8;
 const foreign =
-  /(?:^|\/)(?:vendor|third.party|docs?|documents?|documentation|website|examples?|fixtures|testdata|dist)\//u;
+  /(?:^|\/)(?:vendor|third.party|doc(?:ument)?s?|website|examples?|fixtures|testdata|dist)\//u;
 
 /** The languages of a tree's own source files, the most frequent first. */
 export function languagesIn(tree: Tree): readonly { name: Language; files: number }[] {

@@ -2,7 +2,7 @@
 import { supportAt } from "../language/table.ts";
 import { isTestPath } from "../redflag/paths.ts";
 import type { Report } from "../runner/reader.ts";
-import type { Tree } from "../tree.ts";
+import { withChanges, type Tree, type Change, type Entry } from "../tree.ts";
 
 /** What a run of the test command came to. */
 export interface Ran extends Report {
@@ -16,19 +16,27 @@ export interface Ran extends Report {
  * @returns null when no file is known to hold tests that can be added to.
  */
 export function controlTree(tree: Tree): Tree | null {
-  const control = new Map(tree);
-  let n = 0;
-  for (const [path, entry] of tree) {
+  const changes: Change[] = [];
+  tree.forEach((entry, path) => {
     const testing = supportAt(path)?.testing;
-    if (!testing?.withFailingTest || typeof entry.content !== "string") continue;
-    if (!testing.hasInlineTests && !isTestPath(path, tree)) continue;
-    const content = testing.withFailingTest(entry.content, n + 1);
-    if (content === null) continue;
-    n += 1;
-    control.set(path, { ...entry, content });
-  }
-  return n === 0 ? null : control;
+    if (!testing?.withFailingTest || typeof entry.content !== "string") return;
+    if (!testing.hasInlineTests && !isTestPath(path, tree)) return;
+    const n = changes.length + 1;
+    let known = controls.get(entry);
+    if (known?.n !== n || known.path !== path) {
+      const content = testing.withFailingTest(entry.content, n);
+      controls.set(
+        entry,
+        (known = { n, path, entry: content === null ? null : { ...entry, content } }),
+      );
+    }
+    if (known.entry) changes.push(known);
+  });
+  return changes.length === 0 ? null : withChanges(tree, changes);
 }
+
+/** Most files get the same failing test as last time, and then need not be hashed again. */
+const controls = new WeakMap<Entry, Change & { readonly n: number }>();
 
 /** Whether the control's failing tests can be seen: beside the same run without them. */
 export function seesFailure(plain: Ran, control: Ran): boolean {

@@ -1,4 +1,5 @@
 // Evidence from a test command that names no tests: its exit code counts as one test.
+import { memoizeWeakly } from "../memo.ts";
 import { isTestPath, protectedPath } from "../redflag/paths.ts";
 import type { Report } from "../runner/reader.ts";
 import type { Tree } from "../tree.ts";
@@ -8,12 +9,15 @@ import type { SandboxOutcome } from "./sandboxing.ts";
 /** The runner of such a report. */
 export const exitCode = "exit code";
 
+/** Every try of a unit is compared with one outcome of the base, which lists the whole suite. */
+const reportOf = memoizeWeakly(({ output }: { readonly output: string }) => readReport(output));
+
 /** What a run of the test command says, by the evidence that the base allowed. */
 export function readOutcome(
   outcome: Exclude<SandboxOutcome, { readonly kind: "unavailable" }>,
   byExitCode = false,
 ): Report {
-  if (!byExitCode) return readReport(outcome.output);
+  if (!byExitCode) return reportOf(outcome);
   if (outcome.kind === "limit") return { runner: exitCode, tests: new Map(), complete: false };
   const status = outcome.code === 0 ? "passed" : "failed";
   return { runner: exitCode, tests: new Map([["the test command", status]]), complete: true };

@@ -1,19 +1,59 @@
 // Running a few test files with any runner's unchanged command: the others are left out.
 import { anyOf } from "../language/red-flags.ts";
 import { supportAt, supported } from "../language/table.ts";
-import { isTestPath } from "../redflag/paths.ts";
-import { textAt, type Change, type Path, type Tree } from "../tree.ts";
+import { layersOf } from "../layered.ts";
+import { memoizeByPath, memoizeWeakly } from "../memo.ts";
+import { doubtfulTests, isTestPath } from "../redflag/paths.ts";
+import { selectPaths, textAt, withChanges, type Change, type Path, type Tree } from "../tree.ts";
 
 /** Files that hold nothing but test cases. */
 const caseFile = anyOf(supported.flatMap(({ testing }) => testing.standalonePaths ?? []));
 
+const isCaseFile = memoizeByPath((path) => caseFile.test(path));
+const stemOf = memoizeByPath((path) =>
+  path.slice(path.lastIndexOf("/") + 1, path.lastIndexOf(".")),
+);
+
+const standaloneIn = selectPaths(
+  (path, { mode, content }) =>
+    isTestPath(path) &&
+    (isCaseFile(path) ||
+      supportAt(path)?.testing.isStandalone?.(
+        path,
+        typeof content === "string" && mode.startsWith("100") ? content : "",
+      ) === true),
+);
+
 /** The test files that a run can do without. */
-export function caseFilesIn(tree: Tree): readonly Path[] {
-  const declares = (path: Path): boolean =>
-    supportAt(path)?.testing.isStandalone?.(path, textAt(tree, path) ?? "") === true;
-  return [...tree.keys()].filter(
-    (path) => isTestPath(path, tree) && (caseFile.test(path) || declares(path)),
-  );
+export const caseFilesIn = memoizeWeakly((tree: Tree): readonly Path[] => {
+  const sources = new Set(doubtfulTests(tree).filter((path) => !isTestPath(path, tree)));
+  return sources.size === 0
+    ? standaloneIn(tree)
+    : standaloneIn(tree).filter((path) => !sources.has(path));
+});
+
+const bareOf = memoizeWeakly((base: Tree): Tree =>
+  withChanges(
+    base,
+    caseFilesIn(base).map((path) => ({ path, entry: null })),
+  ),
+);
+
+const pathsOf = memoizeWeakly((all: readonly Change[]) => new Set(all.map(({ path }) => path)));
+
+/**
+ * The tree after deletions such as those of `narrowing`. They are most of the suite, so the result
+ * is made from a tree without any case file, which all changes to one commit share.
+ */
+export function withoutCases(tree: Tree, deletions: readonly Change[]): Tree {
+  const [{ base, changes }, deleted] = [layersOf(tree), pathsOf(deletions)];
+  const cases = caseFilesIn(base);
+  const kept = cases.filter((path) => !deleted.has(path));
+  const changed = [...changes.keys()].filter((path) => !deleted.has(path));
+  const restored = [...kept, ...changed].map((path) => ({ path, entry: tree.get(path) ?? null }));
+  const bare = bareOf(base);
+  const rest = deleted.size === cases.length - kept.length ? [] : deletions;
+  return withChanges(bare, [...restored, ...rest.filter(({ path }) => bare.has(path))]);
 }
 
 /**
@@ -32,7 +72,7 @@ export function narrowing(
   const containing = (text: string) =>
     files.filter((path) => [tree, base].some((one) => textAt(one, path)?.includes(text)));
   const reading = wanted
-    .filter((path) => !caseFile.test(path) && !files.some((one) => one === path))
+    .filter((path) => !isCaseFile(path) && !files.some((one) => one === path))
     .map((path) => containing(path.slice(path.lastIndexOf("/") + 1)));
   const holding = outdated.map((name) => {
     const title =
@@ -46,9 +86,7 @@ export function narrowing(
   if (found.some(({ length }) => length === 0)) return [];
   const kept = [...files.filter((path) => wanted.includes(path)), ...found.flat()];
   const naming = [command, ...kept.map((path) => textAt(tree, path))].join("\n");
-  const stem = (path: string): string =>
-    path.slice(path.lastIndexOf("/") + 1, path.lastIndexOf("."));
   return files
-    .filter((path) => !kept.includes(path) && !naming.includes(stem(path)))
+    .filter((path) => !kept.includes(path) && !naming.includes(stemOf(path)))
     .map((path) => ({ path, entry: null }));
 }

@@ -16,7 +16,7 @@ import type { Tree } from "../../core/tree.ts";
 import { commandLimitMs } from "../../core/verify/time-limits.ts";
 import { messagesOf } from "../budget/tokens.ts";
 import { OutsideError } from "../ports.ts";
-import { treeDigest } from "../tree/trees.ts";
+import { publicFingerprint } from "../tree/digest.ts";
 import { tooLong, type Call, type Workplace } from "./agents.ts";
 import { guideSection, malformed, type Checked, type Context, type Job } from "./job.ts";
 import { openDraft, type Draft } from "./draft.ts";
@@ -192,7 +192,7 @@ async function begin(job: Dialogue, context: Surroundings, terms: OwnTerms) {
   // An author's work holds however much of the code is shown. Others refer to what they were shown.
   const question = job.draft ? job.asked.task + job.asked.form : first.system + first.user;
   const fresh: Progress = {
-    subject: digest(treeDigest(draft.first) + question),
+    subject: digest(publicFingerprint(draft.first) + question),
     turns: [],
     pending: null,
     last: null,

@@ -13,7 +13,7 @@ import type { Proposed } from "../../core/redflag/flag.ts";
 import type { Run } from "../../core/run/state.ts";
 import { isCreated, isModular, providedBy } from "../../core/run/unit/interfaces.ts";
 import { verifiesWhole } from "../../core/run/whole/scope.ts";
-import type { Tree } from "../../core/tree.ts";
+import { withChanges, type Tree, type Change } from "../../core/tree.ts";
 import { languagesIn } from "../../core/verify/candidates.ts";
 import type { Context, Job, UnitContext } from "./job.ts";
 import { isSlip } from "./scripts.ts";
@@ -85,12 +85,12 @@ export function comparable(cells: readonly Cell[], run: Run, unit: Unit): readon
  * check reads them. Null for any other patch.
  */
 export function typesControl({ edits }: Patch, after: Tree, { unit, syntax }: UnitContext) {
-  const control = new Map(after);
+  const faults: Change[] = [];
   for (const { path } of edits.filter((edit) => !isDocument(edit.path))) {
     const check = supportAt(path)?.testing.typeCheck;
     const parsed = unit.creates?.includes(path) ? parsedAt(after, path, syntax) : null;
     if (!parsed || !check?.declaresOnlyTypes(parsed)) return null;
-    control.set(path, { mode: "100644", content: `${parsed.text}\n${check.mistake}\n` });
+    faults.push({ path, entry: { mode: "100644", content: `${parsed.text}\n${check.mistake}\n` } });
   }
-  return edits.every(({ path }) => isDocument(path)) ? null : control;
+  return edits.every(({ path }) => isDocument(path)) ? null : withChanges(after, faults);
 }

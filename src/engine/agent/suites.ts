@@ -24,7 +24,7 @@ import {
   tailOf,
   type Cases,
 } from "../../core/verify/cases.ts";
-import { narrowing } from "../../core/verify/narrow.ts";
+import { narrowing, withoutCases } from "../../core/verify/narrow.ts";
 import { causeIn } from "../../core/verify/cause.ts";
 import { exitCode, readOutcome } from "../../core/verify/exit-code.ts";
 import { combineEdits } from "../../core/verify/regenerate.ts";
@@ -93,7 +93,7 @@ export async function tryTests(
       ? []
       : narrowing({ base: tree, tree: edited(tree, tests) }, wanted, outdated, commandOf(run));
   const part = (of: Tree, time = 1) =>
-    reportOf(sandbox, withChanges(of, others), time, "part", tree);
+    reportOf(sandbox, withoutCases(of, others), time, "part", tree);
   if (others.length > 0 && tests.length === 0) {
     const clean = asOnBase(await reportOf(sandbox, tree), await part(changed));
     if (clean) return clean;

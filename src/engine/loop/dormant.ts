@@ -8,7 +8,7 @@ import { NotLoaded } from "../journal/not-loaded.ts";
 import type { Clock } from "../ports.ts";
 import type { LoadedRun } from "./loaded-run.ts";
 
-export interface DormantRun {
+interface DormantRun {
   readonly snapshot: RunSnapshot;
   /** When this process took it over; null if it has been loaded since. */
   readonly resumedAt: Instant | null;

@@ -1,8 +1,10 @@
-// The digest of a file, which is the same whether a tree holds it as text or as bytes.
+// Digests of files and fingerprints of trees, the same for content held as text or as bytes.
 import { sha256 } from "@noble/hashes/sha2.js";
-import { bytesToHex } from "@noble/hashes/utils.js";
+import { bytesToHex, randomBytes } from "@noble/hashes/utils.js";
 import { toBytes } from "../../core/encoding.ts";
-import type { Entry } from "../../core/tree.ts";
+import { layersOf } from "../../core/layered.ts";
+import { memoizeWeakly } from "../../core/memo.ts";
+import type { Entry, Tree } from "../../core/tree.ts";
 
 /** Kept while a tree holds the file: a patched tree shares most with its base. */
 const digests = new WeakMap<Entry | Uint8Array, string>();
@@ -15,3 +17,44 @@ export function digestOf(entry: Entry): string {
   digests.set(key, digest);
   return `${mode} ${digest}`;
 }
+
+/**
+ * Names trees by the sum of their files' hashes. Unlike a digest of the whole listing, that hashes
+ * only the files that it has not seen, so a change to a large tree stays cheap.
+ * @param key whoever knows it can construct two trees with one fingerprint.
+ */
+function openFingerprints(key: string): (tree: Tree) => string {
+  const ofFiles = new WeakMap<Entry, { readonly path: string; readonly words: Int32Array }>();
+
+  function add(sum: Int32Array, path: string, entry: Entry, sign: 1 | -1): void {
+    let known = ofFiles.get(entry);
+    if (known?.path !== path) {
+      const hash = sha256(toBytes(`${key}\0${path}\0${digestOf(entry)}`));
+      ofFiles.set(entry, (known = { path, words: new Int32Array(hash.buffer, 0, sum.length) }));
+    }
+    for (let i = 0; i < sum.length; i += 1) sum[i] = (sum[i] ?? 0) + sign * (known.words[i] ?? 0);
+  }
+
+  const sumOf = memoizeWeakly((base: Tree) => {
+    const sum = new Int32Array(4);
+    base.forEach((entry, path) => add(sum, path, entry, 1));
+    return sum;
+  });
+
+  return memoizeWeakly((tree: Tree) => {
+    const { base, changes } = layersOf(tree);
+    const sum = sumOf(base).slice();
+    for (const [path, entry] of changes) {
+      const old = base.get(path);
+      if (old) add(sum, path, old, -1);
+      if (entry) add(sum, path, entry, 1);
+    }
+    return bytesToHex(new Uint8Array(sum.buffer));
+  });
+}
+
+/** The same in every process. It tells trees apart, but is no evidence that two are equal. */
+export const publicFingerprint = openFingerprints("");
+
+/** Nobody can make two trees agree in it, since its key never leaves this process. */
+export const secretFingerprint = openFingerprints(bytesToHex(randomBytes(16)));

@@ -3,7 +3,7 @@ import { isChild } from "../../core/brief/plan.ts";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { assert, no, ok, type Result, type Sha } from "../../core/kernel.ts";
-import { withChanges, type Change, type Entry, type Tree } from "../../core/tree.ts";
+import { pathsReplaced, withChanges, type Change, type Entry, type Tree } from "../../core/tree.ts";
 import type { Won } from "../../core/election/won.ts";
 import { branchOf } from "../../core/run/children/parent.ts";
 import type { Manual } from "../../core/run/unit/manual.ts";
@@ -162,7 +162,7 @@ const same = (a: Entry, b: Entry): boolean =>
 
 /** The changes that turn one tree into the other. */
 export function changesBetween(before: Tree, after: Tree): readonly Change[] {
-  return [...new Set([...before.keys(), ...after.keys()])].flatMap((path) => {
+  return pathsReplaced(before, after).flatMap((path) => {
     const [old, entry = null] = [before.get(path), after.get(path)];
     return old && entry && same(old, entry) ? [] : [{ path, entry }];
   });

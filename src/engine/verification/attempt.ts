@@ -1,7 +1,8 @@
 // One run of the test command for a verification, and what its report says.
-import { withChanges, type Change, type Tree } from "../../core/tree.ts";
+import type { Change, Tree } from "../../core/tree.ts";
 import type { Ran } from "../../core/verify/control.ts";
 import { readOutcome } from "../../core/verify/exit-code.ts";
+import { withoutCases } from "../../core/verify/narrow.ts";
 import type { SandboxOutcome } from "../../core/verify/sandboxing.ts";
 import { limitText } from "../../core/verify/trial.ts";
 import type { Scope, Tested } from "./sandbox.ts";
@@ -11,7 +12,9 @@ export type Tests = (tree: Tree, time: number, scope?: Scope) => Promise<Tested>
 
 /** The same tests without some of their files; null where none is deleted. */
 export const without = (tests: Tests, deletions: readonly Change[] = []): Tests | null =>
-  deletions.length === 0 ? null : (tree, time) => tests(withChanges(tree, deletions), time, "part");
+  deletions.length === 0
+    ? null
+    : (tree, time) => tests(withoutCases(tree, deletions), time, "part");
 
 export interface Attempt {
   readonly kind: "ran";

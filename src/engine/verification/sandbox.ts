@@ -9,6 +9,7 @@ import { commandsOf } from "../../core/run/tests.ts";
 import type { Project, Sandbox, SandboxJob, SandboxOutcome } from "../../core/verify/sandboxing.ts";
 import { Aborted } from "../loop/abort.ts";
 import { OutsideError } from "../ports.ts";
+import { secretFingerprint } from "../tree/digest.ts";
 import { treeDigest } from "../tree/trees.ts";
 import { withoutMachineFaults } from "./machine.ts";
 import { openOutcomes, type Kept } from "./outcomes.ts";
@@ -97,7 +98,7 @@ export function openRunSandboxes(
   function once(job: SandboxJob, time: number, use: Use, start = runJob): Promise<SandboxOutcome> {
     if (sandbox === null) return Promise.reject(noSandbox());
     if (job.signal?.aborted) return Promise.reject(new Aborted());
-    const [key, isBase] = [`${time} ${jobKey(job)}`, use.scope === "base"];
+    const [key, isBase] = [`${time} ${ownKey(job)}`, use.scope === "base"];
     const known = outcomes.find(key, isBase);
     if (known) {
       // The job may belong to another run, whose stop does not concern this one.
@@ -128,7 +129,7 @@ export function openRunSandboxes(
           ...use,
           scope: use.scope === "part" ? "part" : "base",
         });
-      const isFirstOfBase = time === 1 && jobKey(job) === jobKey(base);
+      const isFirstOfBase = time === 1 && ownKey(job) === ownKey(base);
       return withoutMachineFaults({
         outcome: await again((slow.has(use.owner) ? patience : 1) * usualMs),
         limitMs: usualMs,
@@ -236,7 +237,7 @@ export const testsOn =
     sandbox.tests(tree, time, scope, base);
 
 /** Equal for jobs that run the same thing. */
-export function jobKey(job: SandboxJob): string {
+export function jobKey(job: SandboxJob, identify = treeDigest): string {
   const { command, setup, limitMs, tree, project } = job;
   const given = project && [
     project.id,
@@ -244,11 +245,14 @@ export function jobKey(job: SandboxJob): string {
     project.install,
     project.folder,
     project.recipe,
-    treeDigest(project.manifests),
+    identify(project.manifests),
   ];
   const maySkipSetup = Boolean(setup && job.buildsOnDemand);
-  return JSON.stringify([command, setup, maySkipSetup, limitMs, treeDigest(tree), given]);
+  return JSON.stringify([command, setup, maySkipSetup, limitMs, identify(tree), given]);
 }
+
+/** A quicker key, which holds only within this process. */
+const ownKey = (job: SandboxJob): string => jobKey(job, secretFingerprint);
 
 /** Throws Aborted for a job that its signal ended, which says nothing about the tree. */
 export async function runJob(sandbox: Sandbox, job: SandboxJob): Promise<SandboxOutcome> {

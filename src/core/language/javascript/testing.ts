@@ -1,6 +1,6 @@
 // How tests in JavaScript and TypeScript are found, run and read.
 import { readTap, whyTap } from "../../runner/tap.ts";
-import type { Tree } from "../../tree.ts";
+import { parsePath, type Tree } from "../../tree.ts";
 import { appended, type Testing } from "../testing.ts";
 import { importsIn } from "./imports.ts";
 import { readAva, whyAva } from "./runners/ava.ts";
@@ -120,7 +120,8 @@ function withFailingTest(text: string): string | null {
 /** The command that checks a tree's types with its own compiler; null where none is needed. */
 function typeCommand(tree: Tree, changed: readonly string[]): string | null {
   const typed = changed.some((path) => /\.[cm]?tsx?$/u.test(path));
-  const configured = [...tree.keys()].some((path) => path === "tsconfig.json");
+  const settings = parsePath("tsconfig.json");
+  const configured = settings !== null && tree.has(settings);
   const tsc = "node_modules/.bin/tsc";
   return typed && configured
     ? `[ ! -x ${tsc} ] || ${tsc} --noEmit --skipLibCheck --pretty false`

@@ -2,13 +2,17 @@
 import { resolveLinks } from "../../checkout/files.ts";
 import { lfsPointer } from "../../checkout/lfs.ts";
 import { isScript } from "../../patch/mode.ts";
+import { layersOf } from "../../layered.ts";
+import { memoizeByPath, memoizeWeakly } from "../../memo.ts";
 import {
+  hasFolder,
+  parseStoredPath,
   isSameEntry,
   parsePath,
-  parseStoredPath,
   textAt,
   type Entry,
   type Path,
+  type Tree,
 } from "../../tree.ts";
 import type { Reading, RedFlag } from "../flag.ts";
 import { isTestPath } from "../paths.ts";
@@ -81,17 +85,24 @@ function isBuilt({ before, path, oldText }: Reading): boolean {
   const file = parsePath(".gitignore");
   const ignored = new RegExp(`^(?:\\*\\*/|/)?${name}/?\\*?$`, "m");
   if (name === "dist" || ignored.test((file && textAt(before, file)) ?? "")) return true;
-  return ![...before.keys()].some((other) => other.startsWith(folder));
+  return !hasFolder(before, folder.slice(0, -1));
 }
 
+const foldCase = memoizeByPath((path) => path.normalize().toLowerCase());
+const byFoldedName = memoizeWeakly((base: Tree) => Map.groupBy(base.keys(), foldCase));
+
 /** A new name that a file system without case would take for another. */
-function clash(tree: Reading["before"], path: Path): string | null {
-  const lower = path.normalize().toLowerCase();
-  for (const other of tree.keys()) {
-    const same = other !== path && other.normalize().toLowerCase() === lower;
-    if (same) return `clashes with ${other}`;
-    if (path.startsWith(`${other}/`)) return `is below the file ${other}`;
-    if (other.startsWith(`${path}/`)) return `is above the file ${other}`;
-  }
-  return null;
+function clash(tree: Tree, path: Path): string | null {
+  const { base, changes } = layersOf(tree);
+  const alike = [...(byFoldedName(base).get(foldCase(path)) ?? []), ...changes.keys()].find(
+    (other) => other !== path && tree.has(other) && foldCase(other) === foldCase(path),
+  );
+  if (alike) return `clashes with ${alike}`;
+  const folders = [...path.matchAll(/\//gu)].map(({ index }) =>
+    parseStoredPath(path.slice(0, index)),
+  );
+  const above = folders.find((folder) => folder && tree.has(folder));
+  if (above) return `is below the file ${above}`;
+  const below = hasFolder(tree, path) && [...tree.keys()].find((one) => one.startsWith(`${path}/`));
+  return below ? `is above the file ${below}` : null;
 }

@@ -17,7 +17,7 @@ export const designSection = (run: Run): Section => [
 export const addDesign = (plan: Plan, notes: readonly DesignNote[] = []): Plan =>
   notes.length === 0 ? plan : { ...plan, design: mergeDesign(plan.design, notes) };
 
-/** What the parent of a finished child run is told: the notes of its own that the child replaced. */
+/** What the parent of a finished child run is told: those of its notes that the child replaced. */
 export function replacedDesign({ started, plan }: Run): Pick<ChildView, "design"> {
   const given = new Set(started.parent?.design?.map(({ topic }) => topic));
   const design = plan.design?.filter(({ topic }) => given.has(topic)) ?? [];

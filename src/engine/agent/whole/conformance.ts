@@ -15,6 +15,7 @@ import { editForm, readEdits } from "../../../core/patch/format.ts";
 import { isTestPath } from "../../../core/redflag/paths.ts";
 import { shownTestCommand } from "../../../core/run/tests.ts";
 import { entryOf, scripted, testBatches } from "../../../core/run/whole/scope.ts";
+import { outlineText } from "../../../core/spec/outline.ts";
 import { requirementsIn, sectionsText } from "../../../core/spec/section.ts";
 import { textAt, type Tree } from "../../../core/tree.ts";
 import { listed } from "../../../core/verify/verdict.ts";
@@ -42,10 +43,9 @@ export async function conformanceJob(task: Task, context: UnitContext): Promise<
   ];
   if (task.role === "script") return measureJob(task, general, context);
   const batch = testBatches(run)[task.round] ?? [];
-  const outline = (run.spec?.sections ?? []).map(({ id, title }) => `§${id} ${title}`);
   const sections: Section[] = [
     ...general,
-    ["all sections, to look up as in READ §2.1", clipped(outline.join("\n"), 4000)],
+    ["all sections, to look up as in READ §2.1", outlineText(run.spec?.sections ?? [], 6000)],
     ["specification", sectionsText(batch)],
   ];
   if (task.role === "review") return ballotJob(task, sections, context);
