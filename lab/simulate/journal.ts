@@ -2,6 +2,7 @@
 import { no, ok } from "../../src/core/kernel.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { issuePrefix, prefixOf, type RunId } from "../../src/core/run/names.ts";
+import type { RunSnapshot } from "../../src/core/run/snapshot.ts";
 import { OutsideError, type Journal } from "../../src/engine/ports.ts";
 
 export interface MemoryJournal extends Journal {
@@ -21,6 +22,8 @@ interface Kept {
   /** Replaced on every change, so that a flush can hold on to it. */
   conversations: ReadonlyMap<string, string>;
   safeConversations: ReadonlyMap<string, string>;
+  /** Lost in a crash, unless its events were flushed. */
+  snapshot?: { readonly version: number; readonly taken: RunSnapshot } | undefined;
 }
 
 const none: ReadonlyMap<string, string> = new Map();
@@ -98,6 +101,16 @@ export function memoryJournal(sync: () => Promise<void> = async () => {}): Memor
         kept.conversations = changed;
       },
     },
+    snapshots: {
+      read(run) {
+        const { snapshot, version, over } = runs.get(run) ?? {};
+        return snapshot && snapshot.version === version && !over ? snapshot.taken : null;
+      },
+      save(version, taken) {
+        const kept = runs.get(taken.id);
+        if (kept) kept.snapshot = { version, taken };
+      },
+    },
     read: (run) => [...(runs.get(run)?.chunks ?? [])],
     live: () => [...runs].filter(([, k]) => !k.over).map(([id]) => id),
     all: () => [...runs.keys()].reverse(),
@@ -117,6 +130,7 @@ export function memoryJournal(sync: () => Promise<void> = async () => {}): Memor
         kept.chunks.length = kept.safeChunks;
         kept.version = kept.safeVersion;
         kept.conversations = kept.safeConversations;
+        if (kept.snapshot?.version !== kept.version) kept.snapshot = undefined;
         if (kept.version === 0) forget(id);
       }
     },

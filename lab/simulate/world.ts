@@ -141,6 +141,8 @@ function lives(scene: Scene): Life {
         },
       ),
       repository: () => repository,
+      // Every idle run leaves memory, as in an App with very many.
+      ...(scene.seed % 10 === 9 && { loadedMax: 0 }),
     };
   }
 

@@ -3,9 +3,11 @@ import * as fc from "fast-check";
 import { beforeEach, describe, expect, it } from "vitest";
 import type { Event } from "../../src/core/run/event.ts";
 import { parseRunId, type RunId } from "../../src/core/run/names.ts";
+import { takeSnapshot } from "../../src/core/run/snapshot.ts";
 import { loading } from "../../src/engine/journal/not-loaded.ts";
 import type { Journal } from "../../src/engine/ports.ts";
 import { openSetups } from "../../src/engine/setup/known.ts";
+import { opened, planOf, unit } from "../core/run/facts.ts";
 
 export interface Kept {
   readonly journal: Journal;
@@ -156,6 +158,22 @@ export function journalContract(name: string, open: () => Kept | Promise<Kept>):
       await kept.journal.flush();
       kept = await kept.reopened();
       expect([a, b].map((run) => kept.journal.conversations.keys(run))).toEqual([[], ["written"]]);
+    });
+
+    it("keeps the snapshot of an open run for as long as no event follows it", async () => {
+      const snapshotOf = (id: RunId) => ({ ...takeSnapshot(opened(planOf(unit("u1")))), id });
+      for (const run of [a, b, c]) {
+        kept.journal.append(run, 0, facts(0, 2));
+        kept.journal.snapshots?.save(2, snapshotOf(run));
+      }
+      await kept.journal.flush();
+      kept.journal.append(b, 2, facts(2, 1));
+      kept.journal.end(c);
+      await kept.journal.flush();
+      kept = await kept.reopened();
+      const found = [a, b, c].map((run) => kept.journal.snapshots?.read(run));
+      expect(found).toEqual([snapshotOf(a), null, null]);
+      expect(await loading(() => told(kept.journal, a))).toEqual(facts(0, 2));
     });
 
     it("does what a list for each run does, whatever the order", async () => {

@@ -40,6 +40,7 @@ export interface Play extends Partial<Problem> {
   readonly odds?: Odds;
   readonly config?: Partial<Config>;
   readonly days?: DayStore;
+  readonly loadedMax?: number;
   /** Stands between the engine and the journal, the model, the sandbox, the clock, GitHub. */
   readonly journal?: (journal: MemoryJournal) => Journal;
   readonly model?: (model: Model) => Model;
@@ -214,6 +215,7 @@ export function stage(play: Play = {}): Stage {
     const clock = { now: time.now, at };
     return {
       ...(play.days ? { days: play.days } : {}),
+      ...(play.loadedMax !== undefined && { loadedMax: play.loadedMax }),
       clock: play.clock?.(clock) ?? clock,
       journal: {
         ...inner,

@@ -2,7 +2,10 @@
 
 /** The rooms of core by floor: a room imports lower floors, and its own without a circle. */
 export const floors: readonly (readonly string[])[] = [
-  "kernel tree encoding digest sanitize blocks spelling clip redact nearest terminal-codes layered memo"
+  (
+    "kernel tree layered memo encoding digest sanitize blocks spelling clip redact nearest " +
+    "terminal-codes"
+  )
     .split(" ")
     .map((name) => `${name}.ts`),
   ["checkout", "language", "runner", "project", "proof", "recipe"],

@@ -177,9 +177,14 @@ function withFlagsTold(checked: Checked): Checked {
   const { answer, feedback } = checked;
   if (feedback || !("flags" in answer)) return checked;
   // Size was decided in the plan, so nobody pays for a shorter version.
-  const raised = allFlags
-    .filter(({ id }) => id !== "large" && answer.flags.includes(id))
-    .map(({ id, rule }) => `${id}: ${rule}${linesText(id, answer.flagged)}`);
+  const raised = [
+    answer,
+    ...(answer.kind === "code" && answer.suite ? [answer.suite] : []),
+  ].flatMap(({ flags, flagged }) =>
+    allFlags
+      .filter(({ id }) => id !== "large" && flags.includes(id))
+      .map(({ id, rule }) => `${id}: ${rule}${linesText(id, flagged)}`),
+  );
   if (raised.length === 0) return checked;
   return failed(
     answer,

@@ -19,7 +19,6 @@ interface DormantRun {
 
 interface Parts {
   readonly clock: Clock;
-  /** Longest loaded first. */
   readonly runs: ReadonlyMap<RunId, LoadedRun>;
   /** Idle runs beyond so many become dormant. */
   readonly loadedMax: number;
@@ -109,9 +108,10 @@ export function openDormantRuns({ clock, runs, loadedMax, resume, unload, pause 
   }
 
   function evictIdle(): void {
-    for (const loaded of runs.values()) {
+    const idle = [...runs.values()].filter((one) => one.inFlight.size + one.noted.length === 0);
+    // Those that are due last go first, since each return costs a fold.
+    for (const loaded of idle.toSorted((a, b) => b.timerAt - a.timerAt || 0)) {
       if (runs.size <= loadedMax) return;
-      if (loaded.inFlight.size + loaded.noted.length > 0) continue;
       const snapshot = takeSnapshot(loaded.run);
       const dueAt = Math.min(snapshot.dueAt ?? Infinity, loaded.timerAt);
       if (dueAt <= clock.now()) continue;

@@ -2,7 +2,9 @@
 import { describe, expect, it } from "vitest";
 import { sectionsIn } from "../../../src/core/spec/cut.ts";
 import { specificationIn } from "../../../src/core/spec/find.ts";
+import { outlineText } from "../../../src/core/spec/outline.ts";
 import { pointersIn } from "../../../src/core/spec/pointers.ts";
+import { sectionsFor } from "../../../src/core/spec/section.ts";
 import { treeOf } from "../patch/trees.ts";
 
 const bytes = (content: Uint8Array) => ({ mode: "100644", content }) as const;
@@ -97,6 +99,29 @@ describe("sections", () => {
       "3.x1 3.2 C",
       "A D",
     ]);
+  });
+
+  it("follow the underlines of reStructuredText, each with the labels above it", () => {
+    const text =
+      "#####\nTitle\n#####\n\nText\nnot a title\n~~~\n\n.. index:: one\n   pair: a\n.. _one:\n\n" +
+      "One\n~~~\n\n.. code::\n\n   quoted\n   ------\n\nInner\n.....\n\nTwo\n~~~\n";
+    expect(heads(text, "a.rst")).toEqual(["0 Title", "1 One", "1.1 Inner", "2 Two"]);
+    expect(cut(text, "a.rst")[1]?.text).toMatch(/^\.\. index:: one/u);
+  });
+
+  it("follow the headings of AsciiDoc outside its blocks", () => {
+    const text = "= Title\n\n== One\n\n----\n== quoted\n----\n\n=== Inner\n\n== Two\n";
+    expect(heads(text, "a.adoc")).toEqual(["0 Title", "1 One", "1.1 Inner", "2 Two"]);
+  });
+
+  it("of several documents are outlined under their paths, and have their introduction", () => {
+    const text = "# Types\nAbout.\n## A\n### Deep\n## B\n";
+    const paths = ["binary.md", "text.md"];
+    const reading = { summary: "Long. ".repeat(20), requirements: [] };
+    const all = sectionsIn(treeOf({ "binary.md": text, "text.md": text }), paths, 8000);
+    const outline = outlineText(all.map((one) => ({ ...one, reading })), 400);
+    expect(outline).toMatch(/^\[binary.md\]\nd1.0 Types .*\[text.md\].*\nd2.1.1 Deep /su);
+    expect(sectionsFor(all, ["d2.1.1"]).map(({ id }) => id)).toEqual(["d2.0", "d2.1", "d2.1.1"]);
   });
 
   it("follow an RFC's numbers across its pages", () => {

@@ -4,7 +4,18 @@ import { writeEdits } from "../../../src/core/patch/format.ts";
 import { edited } from "../../../src/engine/agent/suites.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { pathAt, treeOf } from "../../core/patch/trees.ts";
-import { ask, coding, fenced, source, suite, workplace } from "./workplace.ts";
+import {
+  append,
+  ask,
+  coding,
+  fenced,
+  right,
+  source,
+  suite,
+  swap,
+  testCase,
+  workplace,
+} from "./workplace.ts";
 
 it("moves a long file with its mode, and counts no line", async () => {
   const entry = { mode: "100755", content: "echo a\n".repeat(500) } as const;
@@ -69,4 +80,19 @@ it.each([
   const place = workplace({ unit: { creates: [source] }, config: { redFlags } });
   const move = `@@ ${source} move to src/b.mjs`;
   expect((await ask(place, coding, move, "ANSWER as it is")).answer).toMatchObject({ flags });
+});
+
+it("tells the author of a module about a red flag in its tests, which would wait for a person", async () => {
+  const place = workplace({ unit: { creates: ["src/new.mjs"] } });
+  const tests = append(`// prettier-ignore\n${testCase("rounds -2.5", -2.5, -3)}`);
+  const task = { ...coding, withTests: true } as const;
+  const { told } = await ask(place, task, swap(right) + tests, "ANSWER as it is");
+  expect(told[0]).toMatch(/would delay the merge:\nsuppression: .*prettier-ignore/su);
+});
+
+it("shows the design notes to the author of a unit", async () => {
+  const place = workplace();
+  const plan = { ...place.run.plan, design: [{ topic: "errors", says: "Throw RangeError." }] };
+  const { prompts } = await ask({ ...place, run: { ...place.run, plan } }, coding, swap(right));
+  expect(prompts[0]?.user).toContain("errors => Throw RangeError.");
 });

@@ -1,0 +1,97 @@
+// Open runs that are not in memory: they are listed, and loaded when due, woken or told something.
+import { expect, it } from "vitest";
+import { unit } from "../../../lab/simulate/plans.ts";
+import { runId } from "../../../src/core/run/names.ts";
+import { maintainer, planOf } from "../../core/run/facts.ts";
+import { inner, parted } from "../parted.ts";
+import { minute, stage, type Play, type Stage } from "../stage.ts";
+
+const hour = 60 * minute;
+const kinds = (one: Stage) => [...one.journal.read(one.started.run)].flat().map(({ kind }) => kind);
+const approve = (one: Stage) =>
+  one.engine().tell(one.started.run, { kind: "approved", at: one.time.now(), by: maintainer });
+
+/** A run that waits for approval, in an engine that keeps no idle run. */
+async function waiting(play: Play = {}) {
+  const reads = { count: 0 };
+  const one = stage({
+    loadedMax: 0,
+    commitMs: 20,
+    terms: { mode: "plan" },
+    journal: (kept) => ({ ...kept, read: (run) => ((reads.count += 1), kept.read(run)) }),
+    ...play,
+  });
+  await one.play(10 * minute);
+  return { one, reads };
+}
+
+it.each([
+  ["units", planOf(unit("u1"), unit("u2", ["u1"]))],
+  ["child runs", parted],
+])("ends a plan of %s as an engine does that keeps every run", async (_, plan) => {
+  const [kept, dormant] = [stage({ plan, inner }), stage({ plan, inner, loadedMax: 0 })];
+  await kept.play();
+  await dormant.play();
+  expect(dormant.summary()).toEqual(kept.summary());
+  expect(dormant.violations()).toEqual([]);
+  expect(kinds(dormant)).not.toContain("resumed");
+});
+
+it("lists a waiting run after a restart without reading its events, and obeys a command", async () => {
+  const { one, reads } = await waiting();
+  one.die();
+  reads.count = 0;
+  await one.play(hour);
+  expect([reads.count, one.engine().live()]).toEqual([0, []]);
+  expect(one.engine().snapshots(1)).toMatchObject([{ id: one.started.run, phase: "approval" }]);
+  expect(one.engine().snapshots(2)).toEqual([]);
+  await Promise.all([approve(one), one.play()]);
+  expect(one.summary().merged).toBe(2);
+  expect(kinds(one).filter((kind) => kind === "resumed")).toHaveLength(1);
+});
+
+it("makes a snapshot again from the journal where it is older than the last event", async () => {
+  const { one } = await waiting();
+  const at = one.time.now();
+  one.journal.append(one.started.run, kinds(one).length, [
+    { kind: "approved", at, by: maintainer },
+  ]);
+  await Promise.all([one.journal.flush(), one.play(1000)]);
+  one.die();
+  await one.play(hour);
+  expect(one.summary().merged).toBe(2);
+});
+
+it("loads a run when it is woken, and otherwise once a day", async () => {
+  const { one, reads } = await waiting();
+  reads.count = 0;
+  one.engine().wake({ repositoryId: 1, issue: 8 });
+  await one.play(hour);
+  expect(reads.count).toBe(0);
+  one.engine().wake({ repositoryId: 1, issue: 7 });
+  await one.play(hour);
+  expect(reads.count).toBe(1);
+  await one.play(25 * hour);
+  expect(reads.count).toBe(2);
+});
+
+it("keeps few of many due runs in memory after a restart, and finishes all", async () => {
+  let most = 0;
+  const one: Stage = stage({
+    loadedMax: 4,
+    terms: { mode: "plan" },
+    watch: () => void (most = Math.max(most, one.engine().live().length)),
+  });
+  const { repository, issue } = one.started;
+  for (let number = 10; repository && number < 40; number += 1) {
+    const run = runId(repository, number, "many");
+    one.journal.append(run, 0, [{ ...one.started, run, issue: { ...issue, number } }]);
+  }
+  await Promise.all([one.journal.flush(), one.play(1000)]);
+  one.die();
+  await one.play(2 * hour);
+  const phases = one.engine().snapshots();
+  expect(phases.map(({ phase }) => phase)).toEqual(Array(30).fill("approval"));
+  expect(most).toBeGreaterThan(1);
+  expect(most).toBeLessThanOrEqual(7);
+});
