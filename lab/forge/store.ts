@@ -298,10 +298,19 @@ export const same = (a: string, b: string): boolean => a.toLowerCase() === b.toL
 export const userByLogin = (store: Store, login: string): User | null =>
   [...store.users.values()].find((user) => same(user.login, login)) ?? null;
 
-export const repositoryByName = (store: Store, owner: string, name: string): Repository | null =>
-  [...store.repositories.values()].find(
-    (one) => same(one.owner.login, owner) && same(one.name, name),
-  ) ?? null;
+/** Ids by name, as they were when a name was last not found. */
+let idsByName = new Map<string, number>();
+
+export function repositoryByName(store: Store, owner: string, name: string): Repository | null {
+  const nameOf = (one: Repository): string => `${one.owner.login}/${one.name}`.toLowerCase();
+  const wanted = `${owner}/${name}`.toLowerCase();
+  const find = (): Repository | null => {
+    const found = store.repositories.get(idsByName.get(wanted) ?? -1);
+    return found && nameOf(found) === wanted ? found : null;
+  };
+  if (!find()) idsByName = new Map([...store.repositories].map(([id, one]) => [nameOf(one), id]));
+  return find();
+}
 
 /** What a user may do: their grant, everything as the owner, reading when it is public. */
 export function levelOf(repository: Repository, user: User): Level {

@@ -2,6 +2,7 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Event } from "../core/run/event.ts";
+import type { RunId } from "../core/run/names.ts";
 import type { Run } from "../core/run/state.ts";
 import { questionText } from "../core/report/blocked.ts";
 import { areChildrenIdle } from "../core/report/child-view.ts";
@@ -66,13 +67,21 @@ export async function workLocally(work: LocalWork, host: Host): Promise<LocalRes
   // Later runs are children of the oldest.
   const known = journal.all().at(-1) ?? null;
   const ended = awaitIdle();
+  const read = (id: RunId): Run | null => opened.engine.read(id);
+  const reviews = openReviews(read, host.approve);
+  const show = watching(
+    work,
+    host,
+    (run) => void (areChildrenIdle(run, read) && ended.onIdle(run)),
+  );
   const opened = await openLocalEngine(work, (ref) => host.repository(ref), journal, {
-    watch: watching(work, host, (run): void => {
-      if (areChildrenIdle(run, (id) => opened.engine.read(id))) ended.onIdle(run);
-    }),
+    watch(event, run) {
+      show(event, run);
+      reviews.watch(event, run);
+    },
     broken: ended.fail,
   });
-  const app = { ...opened, reviews: openReviews((id) => opened.engine.read(id), host.approve) };
+  const app = { ...opened, reviews };
   const close = async (): Promise<void> => {
     await Promise.all([app.engine.stop(), host.close?.()]);
     journal.close();
