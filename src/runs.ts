@@ -37,7 +37,7 @@ interface Frame {
   readonly seed: string | null;
   /** Whether code that no sandbox ran may be pushed; absent where nothing is refused for that. */
   readonly pushUnverified?: boolean;
-  /** Whether the model can set a repository up, which no answer book can. */
+  /** Whether the model can set a repository up or review it, which no answer book can. */
   readonly hasSetupAgent?: boolean;
   readonly watch?: Watcher;
   /** Earlier runs for the estimate, newest first; by default those of the journal. */
@@ -65,7 +65,7 @@ export function openRuns(frame: Frame): { readonly engine: Engine; readonly runs
       return {
         sandboxed,
         ...(sandboxed && config.test === null && { detectsTests: true }),
-        ...(sandboxed && frame.hasSetupAgent && { hasSetupAgent: true }),
+        ...(sandboxed && frame.hasSetupAgent && { hasSetupAgent: true, reviewsStructure: true }),
         strata: strataOf(used.length),
         models: used,
         ...(unitCosts.length > 0 ? { unitCosts } : {}),

@@ -19,6 +19,7 @@ interface Terms {
   readonly sandboxed: boolean;
   readonly detectsTests?: true;
   readonly hasSetupAgent?: true;
+  readonly reviewsStructure?: true;
   readonly strata: number;
   readonly models: readonly ModelTerm[];
   readonly unitCosts?: readonly UnitCost[];

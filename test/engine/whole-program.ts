@@ -31,7 +31,22 @@ const setup = 'import { round, banner } from "./src/index.mjs";';
 const readme = (result: number): string =>
   `@@ README.md new\n\`\`\`\`\n${fenced(`${setup}\nround(1.5); // => ${result}`)}\`\`\`\``;
 
+const refactoring = (files: string): string =>
+  `unit: Move round to numbers.mjs\ndoes: Rename the file.\nlines: 2\nfiles: ${files}\n`;
+const plan = `${refactoring("src/round.mjs, src/numbers.mjs")}unit: Shorten round\nfiles: src/numbers.mjs`;
+const moved =
+  "@@ src/round.mjs move to src/numbers.mjs\n" +
+  swap("./numbers.mjs", "./round.mjs", "src/index.mjs");
+
+/** The move is right once the tests follow it. The second refactoring changes a result. */
+function refactor({ about: { unit }, turns = [] }: Prompt): string {
+  if (unit?.title === "Shorten round")
+    return `ANSWER anew\n${swap("", "Math.sign(x) * ", "src/numbers.mjs")}`;
+  return turns.length === 0 ? moved : swap("numbers.mjs", "round.mjs", "test/round.test.mjs");
+}
+
 function conformance({ about: { task }, turns = [] }: Prompt): string {
+  if (task.role === "brief") return turns.length === 0 ? refactoring("test/setup.mjs") : plan;
   if (task.role === "script") return fenced(`${setup}\nshow("chars", () => banner().length);`);
   if (task.role === "review") return "code: 1 - src/round.mjs: rounds up\ntest: 2 - it is no half";
   if (task.role === "amend") return swap("0.1, 0", "0.1, 1", file);
@@ -47,9 +62,13 @@ export function replyTo(prompt: Prompt): string {
   if (task.role === "review") return `fine: 1-${task.findings.length}`;
   if (task.role === "tests") {
     if (!isFirst) return "ANSWER as it is";
-    return create(
-      "test/round.test.mjs",
-      `${imports}test("up", () => assert.equal(round(1.6), 2));`,
+    return (
+      create(
+        "test/round.test.mjs",
+        `${imports.replace("index", "round")}test("up", () => assert.equal(round(1.6), 2));`,
+      ) +
+      create("test/support.mjs", 'export * as program from "../src/index.mjs";') +
+      create("test/inner.mjs", 'export * as secret from "../src/round.mjs";')
     );
   }
   switch (duty) {
@@ -59,6 +78,8 @@ export function replyTo(prompt: Prompt): string {
       const fixed = isFirst ? "Math.round(x + 0)" : "Math.sign(x) * Math.round(Math.abs(x))";
       return `ANSWER anew\n${swap(fixed)}`;
     }
+    case "refactoring":
+      return refactor(prompt);
     case "cleanup":
       return "@@ src/spare.mjs delete";
     case "threshold":

@@ -8,12 +8,12 @@ import { treeOf } from "../core/patch/trees.ts";
 import { requirement, unit } from "../core/run/facts.ts";
 import { isolates } from "../sandbox/opened.ts";
 import { agents, usage } from "./agent/workplace.ts";
-import { minute, stage } from "./stage.ts";
+import { minute, stage, type Play } from "./stage.ts";
 import { baseFiles, replyTo, rule } from "./whole-program.ts";
 import { realSandbox } from "./real-sandbox.ts";
 
 const paths = {
-  files: ["src/index.mjs"],
+  files: ["src/index.mjs", "src/round.mjs"],
   tests: ["test/round.test.mjs"],
 };
 const brief: Answer = {
@@ -25,16 +25,18 @@ const brief: Answer = {
       requirement("R2", { measure: { metric: "chars", op: "<=", value: 5 } }),
     ],
     units: [{ ...unit("u1"), ...paths, requirements: ["R1", "R2"], sections: ["1"] }],
+    entry: ["src/index.mjs"],
   },
 };
 
-async function played() {
+async function played(terms: Play["terms"] = {}) {
   const prompts: Prompt[] = [];
   const { vote, limits } = stage().started.config;
   const one = stage({
     base: treeOf(baseFiles),
     terms: {
       issue: { number: 7, title: "Rounding", body: "Implement the specification in spec.md." },
+      ...terms,
     },
     config: {
       test: "node --test --test-isolation=none test/*.test.mjs",
@@ -46,7 +48,7 @@ async function played() {
       ...agents,
       models: usual.models,
       async sample(action, place, call) {
-        if (action.task.role === "brief") return brief;
+        if (action.task.role === "brief" && action.unit === null) return brief;
         if (action.task.role === "approval") return usual.sample(action, place, call);
         return agents.sample(action, place, async (prompt) => {
           prompts.push(prompt);
@@ -83,7 +85,8 @@ it.skipIf(!isolates)(
       .join();
     expect(seen).toContain(rule);
     expect(seen).toContain("function round(x)");
-    expect(seen).not.toMatch(/Math\.round|spare/u);
+    expect(seen).toContain("test/support.mjs\nexport * as program");
+    expect(seen).not.toMatch(/Math\.round|spare|secret|import .*round\.mjs/u);
 
     const { body } = finalPull(run);
     expect(body).toContain("3 conformance tests passed");
@@ -91,6 +94,30 @@ it.skipIf(!isolates)(
     expect(body).toContain("1 cited by a test that passed");
     expect(body).toContain("measured 5");
     expect(body).not.toMatch(/read, not run/iu);
+  },
+  300_000,
+);
+
+it.skipIf(!isolates)(
+  "merges a refactoring with the tests that follow it, and drops one that changes a result",
+  async () => {
+    const { one, prompts } = await played({ reviewsStructure: true });
+    const run = one.run();
+    expect(blockedUnits(run)).toEqual([]);
+    expect(run.phase).toEqual({ kind: "done" });
+    expect(run.plan.units.flatMap(({ duty }) => duty?.kind ?? []).join(" ")).toBe(
+      "conformance fix threshold refactoring refactoring readme cleanup",
+    );
+    const files = Object.fromEntries(one.summary().files);
+    expect(files["src/round.mjs"]).toBeUndefined();
+    expect(files["src/numbers.mjs"]).toContain("Math.sign");
+    expect(files["test/round.test.mjs"]).toContain("numbers.mjs");
+    const told = prompts.flatMap(({ turns = [] }) => turns.map(({ feedback }) => feedback)).join();
+    expect(told).toContain("Unit 1: it needs source files");
+    expect(told).toContain("Existing tests fail with your edits");
+    expect(finalPull(run).body).toMatch(
+      /Refactorings \(2\).*\n- Move round.*\n- Not done: Shorten/u,
+    );
   },
   300_000,
 );

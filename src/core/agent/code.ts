@@ -15,6 +15,11 @@ const rules =
 
 const noTests = "Change no test, even if the issue asks for tests: others write them.";
 
+const refactoring =
+  "This is a refactoring: carry out all of it, and keep behaviour, speed and the public " +
+  "interface. Adapt existing tests only where they use what you move or rename. Every test keeps " +
+  "its title and its assertions, and you add none.";
+
 const withTests =
   "Write the unit's tests with it, in the same answer: a few cases for what must hold " +
   "afterwards (they fail today), and for what stays if no test covers it. They also run on other " +
@@ -50,13 +55,14 @@ export function askCode(
   task: TaskOf<"code" | "repair">,
   filesMax: number,
   duties: TestDuties | null = null,
+  refactors = false,
 ): Asked {
   const repairs = task.role === "repair";
   const files = `Change at most ${filesMax} files`;
   const tests =
     !repairs && task.withTests
       ? [`${files} besides tests.`, withTests, testStyle(duties !== null), duties?.rule ?? []]
-      : [noTests, `${files}.`];
+      : [refactors ? refactoring : noTests, `${files}.`];
   return {
     task: [repairs ? repair : write, rules, ...tests.flat()].join(" "),
     form: editForm,

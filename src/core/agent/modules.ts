@@ -25,7 +25,7 @@ const design =
   "- Before the first unit, write a line `design: topic => decision` for each thing that authors " +
   "of different units would otherwise decide differently: how data is represented, where a " +
   "table or helper lives so that it exists once, how errors and limits are handled, what must " +
-  "be fast and how, naming, and the form of tests. Every later agent reads these notes.";
+  "be fast and how, style and naming, and the form of tests. Every later agent reads these notes.";
 
 const designContinued =
   "- The design notes stay in force. Add `design: topic => decision` only for a new thing that " +
@@ -46,12 +46,16 @@ export function modulesRule(bounds: Bounds, modules: ModuleBounds): string {
     `- Plan few units, of about ${Math.round(linesMax * 0.7)} formatted lines without tests, ` +
       `never over ${linesMax} lines or ${filesMax} files. Each has its own files and test file, ` +
       "and is complete and testable when merged: no stubs.",
+    "- Draw files and folders as a maintainer wants them for good: one subject a file, named " +
+      "after it, and plain imports. A unit may have several files. Only where two modules would " +
+      "import each other does one take the other's function as a parameter.",
     "- after: the numbers of the earlier units that it imports from; your first is 1. Units run " +
-      "side by side unless one is after another or they share a file, so keep the longest chain " +
-      "to 3 or 4 units. Depend on shared data types rather than on each other. Where modules " +
-      "would import each other, one takes the other's function as a parameter.",
+      "side by side unless one is after another or they share a file.",
     "- Put shared types, errors and every helper that two modules need in one first unit. A unit " +
       "of only types has `tests: none`.",
+    "- Helpers that several tests need go in a file under `tests:` of the first unit that can " +
+      "write it, without an interface. The unit with the public entry adds one for tests of the " +
+      "whole program, which imports nothing else.",
     `- The brief may have at most ${unitsMax} units${parts ? " and parts" : ""}.`,
     "- Put each must below the unit that completes it.",
     "- Write no call, gives or stays for new modules. Avoid `check: read`: it waits for a person.",
@@ -83,8 +87,8 @@ export const approvalRule =
 
 /** @param mayObject whether the unit can still get a new brief. */
 export const codeRule = (mayObject: boolean): string =>
-  'Export exactly the "interface to provide", if one is shown, and import what exists instead of ' +
-  "writing it again." +
+  'Export exactly the "interface to provide", if one is shown. Follow the style of the existing ' +
+  "files, and import what exists instead of writing it again, also in tests." +
   (mayObject
     ? " Only if no correct code is possible with these interfaces and design notes, answer with " +
       "one line in place of edits: `wrong interface: the path or topic, and what must change`."

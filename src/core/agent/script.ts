@@ -25,8 +25,8 @@ export const rowsRule =
 export const nextScript = {
   corrected: "Send the corrected script, whole.",
   wider:
-    "Send the whole script again, with more rows that run these lines. If no caller can reach " +
-    "them, answer `none`.",
+    "Send the whole script again, with as many more rows as run these lines. If no caller can " +
+    "reach them, answer `none`.",
 } as const;
 
 const angles = [

@@ -1,6 +1,8 @@
 // What agents are told in a repository without code.
 import { starterOf, starters } from "../brief/starter.ts";
 import type { Plan } from "../brief/plan.ts";
+import { readText } from "../project/read.ts";
+import type { Tree } from "../tree.ts";
 import type { Section } from "./question.ts";
 
 export const starterRule = [
@@ -20,6 +22,13 @@ export const starterRule = [
 export function importSection({ units }: Plan): Section {
   const choice = units[0]?.starter;
   return ["the project's import form", (choice && starterOf(choice).imports) ?? ""];
+}
+
+/** Empty unless the plan starts a project whose compiler has settings. */
+export function settingsSection({ units }: Plan, tree: Tree): Section {
+  const choice = units[0]?.starter;
+  const path = choice && starterOf(choice).settings;
+  return ["the compiler's settings", (path && readText(tree, path)) ?? ""];
 }
 
 /** An import of a new project's public entry, as its users write it. */

@@ -5,7 +5,7 @@ import type { DesignNote } from "./design.ts";
 
 /** What a unit has to achieve that Quorum adds to verify and finish the whole program. */
 export type Duty =
-  | { readonly kind: "conformance" | "readme" }
+  | { readonly kind: "conformance" | "readme" | "refactoring" }
   /** Names of the conformance tests that must pass. */
   | { readonly kind: "fix"; readonly cases: readonly string[] }
   | { readonly kind: "threshold"; readonly requirement: string }

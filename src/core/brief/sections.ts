@@ -25,7 +25,8 @@ export const sectionsRule = ({ inherited, unitCharsMax }: Scope): string =>
   "Give each unit or part a line such as `sections: 2.3, 2.5.1, 4-6` with the sections of the " +
   "specification that it implements or must know, their examples included. An id includes its " +
   "subsections and the introductions above it, and a section may serve several units. The " +
-  `unit's authors are shown that text in full, at most ${unitCharsMax} chars a unit, and its ` +
+  `unit's authors are shown that text, in full up to ${unitCharsMax} chars. They can look up as ` +
+  "much again, so never give a section to another unit only to make room. Its " +
   "requirements become the unit's. So do not restate it in does or as a must, and do not list " +
   "the document under context. Give examples to a unit after which they can run. " +
   "Introductions count toward the limit: 2.3.1 also costs the chars of 2 and 2.3 themselves, " +
@@ -90,11 +91,11 @@ export function sectionMistakes(brief: Brief, scope?: Scope): readonly string[] 
     ...brief.units.flatMap((unit, i) => {
       const shown = sectionsFor(all, unit.sections);
       const chars = charsIn(shown);
-      if (isChild(unit) || unit.sections === inherited || chars <= unitCharsMax) return [];
+      if (isChild(unit) || unit.sections === inherited || chars <= 2 * unitCharsMax) return [];
       const sizes = shown.map(({ id, text }) => `${id} (${text.length})`).join(", ");
       return (
-        `Unit ${i + 1}: its sections have ${chars} chars, and its authors can be shown ` +
-        `${unitCharsMax}. Name only the subsections that it needs, or split it. ` +
+        `Unit ${i + 1}: its sections have ${chars} chars, and its authors can read ` +
+        `${2 * unitCharsMax}. Name only the subsections that it needs, or split it. ` +
         `Counted, with introductions: ${clipped(sizes, 800)}.`
       );
     }),

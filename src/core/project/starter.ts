@@ -19,6 +19,8 @@ export interface Starter {
   /** The import path for which users write the package's name. */
   readonly entry?: string;
   readonly manifest: string;
+  /** The file of the compiler's settings, which decide how code must be written. */
+  readonly settings?: string;
   /** Development packages, each as `NAME [VERSION]`. */
   readonly packages: readonly string[];
   readonly test: { readonly command: string; readonly shown?: string };

@@ -41,6 +41,10 @@ function results(
   const fixed = upheld.filter((one) => !isIn(rejected, one) && !isIn(last.upheld, one));
   const { leftovers, readme } = last.survey;
   const isChecked = runsScripts(run) && readme.length === 0 && run.merged === run.units.length;
+  const refactorings = run.plan.units.flatMap(({ duty, title }, i) => {
+    const skipped = run.units[i]?.skipped;
+    return duty?.kind === "refactoring" ? [skipped ? `Not done: ${title}; ${skipped}` : title] : [];
+  });
   const summary = [
     `- ${many(passed.size, "conformance test")} passed. Their authors did not see the code.`,
     ...(isChecked ? ["- The README's examples ran and gave the results that it states."] : []),
@@ -58,6 +62,7 @@ function results(
       "Wrong tests, corrected or removed",
       rejected.filter((one) => !isIn(upheld, one)).map(caseText),
     ),
+    ...list("Refactorings", refactorings),
     ...list("Remaining repeated helpers and dead code", leftovers.map(leftoverText)),
     ...list(
       "Measurements",

@@ -94,6 +94,8 @@ export interface Started {
   readonly acceptsGuesses?: true;
   /** In a large unit, ballots settle what they can. Older runs buy votes on every difference. */
   readonly settlesByBallot?: true;
+  /** An agent plans refactorings for a whole program. Not in older runs, or with an answer book. */
+  readonly reviewsStructure?: true;
   readonly ciRoute: CiRoute;
   /** The CI systems besides GitHub Actions that the base showed; absent for none. */
   readonly otherCi?: readonly string[];

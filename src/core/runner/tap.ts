@@ -4,7 +4,8 @@ import { inTurn, rangesOf } from "./in-turn.ts";
 import { collect, lineMax, type Report, type Status } from "./reader.ts";
 import { endsWithDuration, titled, withoutPrinted } from "./tap-dialects.ts";
 
-const point = /^( *)(ok|not ok) (\d+)(?: -)? ?(.*)$/u;
+/** A title may hold U+2028 or U+2029, which a dot would not match. */
+const point = /^( *)(ok|not ok) (\d+)(?: -)? ?([^\n\r]*)$/u;
 const plan = /^( *)1\.\.(\d+)(?: #.*)?$/u;
 const indentOf = 4;
 /**
@@ -64,7 +65,7 @@ function readDocument(lines: readonly string[]): Report | null {
       if (text === `${yamlIndent}...`) yamlIndent = null;
       continue;
     }
-    const title = /^# Subtest: (.*)$/u.exec(text)?.[1];
+    const title = /^# Subtest: ([^\n\r]*)$/u.exec(text)?.[1];
     if (title !== undefined) announced.add(described(title, true).name);
     yamlIndent = /^( *)---$/u.exec(text)?.[1] ?? null;
     const planned = plan.exec(text);
@@ -112,7 +113,7 @@ function addPoint(levels: Level[], depth: number, match: RegExpExecArray): boole
 }
 
 function described(rest: string, ok: boolean): { readonly name: string; readonly status: Status } {
-  const match = /^(.*?)(?<!\\)\s?# (?:(SKIP|TODO|time)\b.*)$/iu.exec(rest);
+  const match = /^(.*?)(?<!\\)\s?# (?:(SKIP|TODO|time)\b.*)$/isu.exec(rest);
   const name = (match ? (match[1] ?? "") : rest).replace(/\\([\\#])/gu, "$1").trim();
   const directive = match?.[2]?.toUpperCase();
   if (directive === "SKIP" || directive === "TODO") return { name, status: "skipped" };
@@ -127,7 +128,7 @@ function closed(levels: readonly Level[], garbled: boolean) {
   return { runner: "tap" as const, tests: found.tests, complete: numbered && !garbled };
 }
 
-const failedPoint = /^( *)not ok \d+(?: -)? ?(.*)$/u;
+const failedPoint = /^( *)not ok \d+(?: -)? ?([^\n\r]*)$/u;
 
 /** A point's own lines are deeper than it: Node's as YAML, mocha's as they are. */
 export const whyTap: FailureReader = (all, whole) =>

@@ -48,3 +48,26 @@ export const measureTask = (measure: Measure): string =>
   "requirement names, or else a realistic one, and fail if the program's result is wrong. For a " +
   "time, take the best of three runs and leave building the input out. Show exactly one row, " +
   `labelled ${measure.metric}, whose value is the plain number. Do not compare it with the limit.`;
+
+export const refactoringLimits = { unitsMax: 8, filesMax: 12 };
+
+export const structureTask =
+  "You will maintain this program for years. Its authors each wrote one part without seeing the " +
+  "others. Read all of its source, and plan the refactorings that it needs before you would " +
+  "accept it: logic, tables or constants that exist more than once, also in other words; one " +
+  "thing done in several styles; code in a file or folder where nobody would look for it; " +
+  "parameters and layers that exist only because the authors worked apart; types that let " +
+  "mistakes through. Behaviour, speed and the public interface stay as they are. Plan no " +
+  "features, fixes or documents, and nothing that is only a matter of taste.";
+
+export const structureForm = `kind: change
+unit: Keep the rounding of amounts in one place
+does: Move roundHalf from src/tax.ts to src/money.ts, and use it in src/invoice.ts#total too.
+lines: 40
+files: src/money.ts, src/tax.ts, src/invoice.ts
+
+Repeat from \`unit:\`, for at most ${refactoringLimits.unitsMax} units, with \`after: 1\` where one needs unit 1. \
+does: exactly what moves where, and the new names. files: every source file that changes, also \
+new ones, at most ${refactoringLimits.filesMax}. Units that share a file run one after another. Each must leave the \
+program working, and its authors adapt the tests. If nothing is worth its cost, write only \
+\`kind: holds\` and \`reply:\` with one sentence.`;

@@ -1,5 +1,6 @@
 // One round of verifying the whole program. Each batch of the specification advances by itself:
 // its tests are written and run, ballots judge the failures, and wrong cases are corrected.
+import type { Unit } from "../brief/plan.ts";
 import { collect } from "../election/collect.ts";
 import { observationOf, type AnswerOf, type Election } from "../election/election.ts";
 import type { Patch, Survey } from "../election/election.ts";
@@ -28,6 +29,8 @@ export interface Round {
   /** The test was wrong, and was corrected or removed. */
   readonly rejected: readonly JudgedCase[];
   readonly survey: Survey;
+  /** What the reviewer of the program's structure planned, in the first round. */
+  readonly refactorings: readonly Unit[];
   /** Why a batch could not be finished. */
   readonly stuck: readonly string[];
 }
@@ -36,6 +39,7 @@ interface RoundTerms {
   readonly batches: number;
   readonly measures: number;
   readonly ballots: number;
+  readonly reviewsStructure: boolean;
   /** Its tests and scripts are used again. */
   readonly last: Round | undefined;
 }
@@ -54,7 +58,8 @@ export function decideRound(election: Election, terms: RoundTerms): Open | Block
   const batches = Array.from({ length: terms.batches }, (_, n) => batchOf(election, n, terms));
   const surveyed = surveyOf(election, terms);
   if (surveyed.kind === "blocked") return surveyed;
-  const pending = [...batches, surveyed].filter((one) => one.kind === "open");
+  // The reviewer of the structure takes longest, so it is asked first.
+  const pending = [surveyed, ...batches].filter((one) => one.kind === "open");
   if (pending.length > 0 || surveyed.kind === "open") {
     const tasks = pending.flatMap((one) => one.tasks);
     return open(
@@ -123,11 +128,13 @@ function batchOf(election: Election, batch: number, { last, ballots }: RoundTerm
   return { ...empty, suite, upheld, stuck: [`wrong test cases could not be removed: ${cause}`] };
 }
 
-function surveyOf(election: Election, { measures, last }: RoundTerms) {
+function surveyOf(election: Election, { measures, last, reviewsStructure }: RoundTerms) {
+  const reviews = Number(reviewsStructure && !last);
+  const reviewer = collect(election, "brief", { role: "brief", faults: [] }, 0, reviews);
   const authors = Array.from({ length: last ? 0 : measures }, (_, n) =>
     collect(election, "script", { role: "script", versions: [] }, n, 1),
   );
-  const tasks = authors.flatMap((one) => one.tasks);
+  const tasks = [reviewer, ...authors].flatMap((one) => one.tasks);
   if (tasks.length > 0) return open(tasks);
   const scripts = last?.scripts ?? authors.map(({ answers }) => answers[0]?.text ?? "");
   const version = branchVersion("survey");
@@ -135,5 +142,8 @@ function surveyOf(election: Election, { measures, last }: RoundTerms) {
   if (!observed) return open([], [{ version, scripts, suites: [] }]);
   const { survey } = observed;
   if (!survey) return blocked("the checks of the whole program gave no result");
-  return { kind: "surveyed", scripts, survey } as const;
+  const refactorings = reviewer.answers.flatMap(({ brief }) =>
+    brief.kind === "change" ? brief.units : [],
+  );
+  return { kind: "surveyed", scripts, survey, refactorings } as const;
 }

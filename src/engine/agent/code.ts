@@ -13,7 +13,7 @@ import type { Lessons, TaskOf } from "../../core/election/task.ts";
 import { isTestPath } from "../../core/redflag/paths.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
 import type { Tree } from "../../core/tree.ts";
-import { dutySections, tryDuty } from "./whole/duty.ts";
+import { dutySections, joinPatches, tryDuty } from "./whole/duty.ts";
 import { affectedTests } from "../../core/verify/affected.ts";
 import { changesBetween } from "../tree/trees.ts";
 import { isOutdated } from "../../core/verify/cases.ts";
@@ -39,7 +39,7 @@ import { reviewedEdits } from "./revision.ts";
 import { cellsOf, examplesScript, harnessOf } from "./scripts.ts";
 import { withSummary } from "./summary.ts";
 import { checksOf, edited, failuresIn, failuresText, leavesIn, tryTests } from "./suites.ts";
-import { importSection } from "../../core/agent/starter.ts";
+import { importSection, settingsSection } from "../../core/agent/starter.ts";
 import { testDuties } from "../../core/run/spec/shown.ts";
 import { testSections, trySuite } from "./tests.ts";
 import { contractTries } from "./contracts.ts";
@@ -65,7 +65,10 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
     .flatMap((role) => reviewedEdits(context, role));
   const start = task.role === "repair" ? task.version.edits : reviewed;
   const { check: tryContracts, finish, found } = contractTries(context);
-  const patches = patching(context, withTests ? "both" : "code", start, async (patch, tests) => {
+  const refactors = unit.duty?.kind === "refactoring";
+  const writes = withTests || refactors ? "both" : "code";
+  const patches = patching(context, writes, start, async (own, added) => {
+    const [patch, tests] = refactors && added ? [joinPatches(own, added)] : [own, added];
     const tried = await tryContracts(await tryCode(patch, task, context, tests));
     const whole = await tryDuty(await tryProofs(tried, context), context);
     return trySuite(await tryDocumentation(whole, context), tests, context);
@@ -82,6 +85,7 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
   const sections = [
     ...unitSections(context),
     importSection(context.run.plan),
+    settingsSection(context.run.plan, context.tree),
     ...evidenceSections(context),
     ["the change that CI ran on", red],
     ["the change that failed", missed],
@@ -94,7 +98,10 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
   ] as const;
   const filesPerUnitMax = filesMaxOf(unit, context.run.started.config.limits.filesPerUnitMax);
   const duties = withTests ? testDuties(context.run, unit) : null;
-  const asked = withDocumentation(askCode(sections, task, filesPerUnitMax, duties), context);
+  const asked = withDocumentation(
+    askCode(sections, task, filesPerUnitMax, duties, refactors),
+    context,
+  );
   const form = asked.form + moveForm(`${unit.title} ${unit.does}`);
   const note = missed === "" ? (red === "" ? "" : notApplied) : missedNote;
   const told = asked.task + (start.length === 0 ? note : "");

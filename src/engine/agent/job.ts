@@ -169,7 +169,7 @@ export const goalsOf = (context: UnitContext): string =>
 /** What every agent of a unit reads first. */
 export function unitSections(context: UnitContext, words = wordsOf(context)): readonly Section[] {
   const { run, index } = context;
-  const others = run.plan.units.filter((_, i) => i !== index).slice(0, 12);
+  const others = run.plan.units.filter((_, i) => i !== index).slice(0, 40);
   return [
     ...issueSections(run),
     projectSection(run),

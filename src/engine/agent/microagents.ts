@@ -91,13 +91,13 @@ export function openAgents(
 
 function jobOf(task: Task, context: Context): Job | Promise<Job | null> {
   if (task.role === "reading") return readingJob(task, context);
+  const { index, unit } = context;
+  const own = index !== null && unit !== null ? { ...context, index, unit } : null;
+  if (own?.unit.duty?.kind === "conformance") return conformanceJob(task, own);
   if (task.role === "brief")
     return (mayStartProject(context.run) && !context.unit ? starterJob : briefJob)(task, context);
   if (task.role === "approval") return approvalJob(task, context);
-  const { index, unit } = context;
-  assert(index !== null && unit !== null, `${task.role} is asked for without a unit`);
-  const own = { ...context, index, unit };
-  if (unit.duty?.kind === "conformance") return conformanceJob(task, own);
+  assert(own !== null, `${task.role} is asked for without a unit`);
   switch (task.role) {
     case "code":
     case "repair":

@@ -44,7 +44,7 @@ it("ids are read as agents write them", () => {
 
 describe("a brief", () => {
   function mistakes(lines: string, inherited: readonly string[] | null = null): string {
-    const scope = { all, inherited, unitCharsMax: 100 };
+    const scope = { all, inherited, unitCharsMax: 50 };
     const brief = readBrief(`unit: A\n${lines}`, [], scope);
     return brief.ok ? sectionMistakes(brief.value, scope).join() : brief.error;
   }

@@ -55,6 +55,7 @@ const typescript: Starter = {
   runner: "node:test",
   layout: () => "code in src/, public entry src/index.ts, tests in test/*.test.ts",
   imports: 'relative imports end in .js, as in "./a.js" for a.ts',
+  settings: "tsconfig.json",
   entry: "./src/index.ts",
   manifest: "package.json",
   packages: ["typescript 7", "tsx 4", "@types/node 20"],

@@ -54,7 +54,9 @@ export function answered(before: Run, event: EventOf<"answered">): Run {
     return briefed({ ...run, briefing: { ...run.briefing, election } });
   }
   if (run.units[unit]?.attempt !== attempt) return run;
-  const enter = role === "brief" || role === "approval" ? rebriefed : entered;
+  // The brief of a conformance unit is the review of the program's structure.
+  const isReview = run.plan.units[unit]?.duty?.kind === "conformance";
+  const enter = (role === "brief" && !isReview) || role === "approval" ? rebriefed : entered;
   const noted = withUnit(run, unit, (state) => withBreaches(state, breachesOf(answer)));
   return evenIfPaused(noted, unit, (open) => enter(open, unit, sample));
 }

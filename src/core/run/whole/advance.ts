@@ -18,7 +18,8 @@ const roundsMax = 3;
 export function advanced(run: Run, i: number): Run {
   const [duty, phase] = [run.plan.units[i]?.duty, run.units[i]?.phase];
   if (!duty || !phase) return run;
-  if (duty.kind === "cleanup" && phase.kind === "blocked") return skipped(run, i, phase.cause);
+  const isOptional = duty.kind === "cleanup" || duty.kind === "refactoring";
+  if (isOptional && phase.kind === "blocked") return skipped(run, i, phase.cause);
   if (phase.kind !== "voting") return run;
   if (isFixed(duty, phase.election)) return skipped(run, i, "another unit fixed its failures");
   const round = duty.kind === "conformance" ? roundOf(run, phase.election) : null;

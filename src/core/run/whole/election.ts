@@ -4,6 +4,8 @@ import { panelOf } from "../../election/collect.ts";
 import { decideUnit, type Decided } from "../../election/decide.ts";
 import { observationOf, type Election } from "../../election/election.ts";
 import { open } from "../../election/task.ts";
+import type { Won } from "../../election/won.ts";
+import { isTestPath } from "../../redflag/paths.ts";
 import { branchVersion, decideRound } from "../../whole/round.ts";
 import type { Run } from "../state.ts";
 import type { TransitionContext } from "../unit/state.ts";
@@ -14,6 +16,7 @@ export const roundOf = (run: Run, election: Election) =>
     batches: testBatches(run).length,
     measures: scripted(run).length,
     ballots: panelOf(run.started.config.vote.ballots),
+    reviewsStructure: run.started.reviewsStructure === true,
     last: run.whole?.last,
   });
 
@@ -33,11 +36,19 @@ export const suitesWith = ({ whole }: Run, cases: readonly string[]) =>
       : [],
   );
 
+/** A refactoring adapts the tests in the same patch, and is verified with them. */
+function withTestsApart(won: Won): Won {
+  const { code = [], tests = [] } = Object.groupBy(won.code, ({ path }) =>
+    isTestPath(path) ? "tests" : "code",
+  );
+  return { ...won, code, tests };
+}
+
 /** The context of unit `i`, unchanged if it has no duty. */
 export function withDuty(run: Run, i: number, context: TransitionContext): TransitionContext {
   const duty = dutyOf(run, context.unit);
   if (!duty) return context;
-  const keepsBehaviour = duty.kind === "cleanup" || duty.kind === "threshold";
+  const keepsBehaviour = ["cleanup", "refactoring", "threshold"].includes(duty.kind);
   const rules = { ...context.rules, examples: [], ...(!keepsBehaviour && { scripts: 0 }) };
   const decide = (election: Election): Decided => {
     if (duty.kind === "conformance") {
@@ -52,7 +63,8 @@ export function withDuty(run: Run, i: number, context: TransitionContext): Trans
     const result = decideUnit(election, rules);
     if (result.kind !== "elected") return result;
     // Every solution that counts has shown in its try that it fulfils the duty.
-    return { ...result, won: { ...result.won, read: duty.kind === "readme" && !runsScripts(run) } };
+    const won = { ...result.won, read: duty.kind === "readme" && !runsScripts(run) };
+    return { ...result, won: duty.kind === "refactoring" ? withTestsApart(won) : won };
   };
   // A fix may need a brief that declares existing tests outdated.
   return { ...context, rules, decide, rebriefs: context.rebriefs && duty.kind === "fix" };

@@ -4,6 +4,7 @@ import { clipped } from "../../clip.ts";
 import type { Leftover } from "../../election/election.ts";
 import { languageOf } from "../../language/table.ts";
 import { isRemovable, leftoverText } from "../../whole/leftovers.ts";
+import { refactoringLimits } from "../../whole/questions.ts";
 import { readmePath } from "../../whole/readme.ts";
 import type { JudgedCase, Round } from "../../whole/round.ts";
 import type { Run } from "../state.ts";
@@ -35,7 +36,9 @@ export function closingUnits(run: Run): readonly Unit[] {
     title: "Add conformance tests",
     does: "Test the public interface, without having seen the implementation.",
   };
-  return numbered(run, duties.includes("readme") ? [tests] : [tests, readme(run, [])]);
+  // After a review of the structure, the README waits for the refactorings that it has to describe.
+  const isWrittenElsewhere = duties.includes("readme") || run.started.reviewsStructure;
+  return numbered(run, isWrittenElsewhere ? [tests] : [tests, readme(run, [])]);
 }
 
 const readme = (run: Run, problems: readonly string[]): Draft => ({
@@ -44,15 +47,46 @@ const readme = (run: Run, problems: readonly string[]): Draft => ({
   does:
     problems.join("\n") ||
     `In ${readmePath} alone, say what the program is for, how to use its public interface, with ` +
-      "a few short examples, and how to run its tests. Add at most 100 lines. Keep existing text " +
-      "that is still true. Its examples are run, and their results are checked.",
+      "a few short examples, its limits, and how to run its tests. For maintainers, say what each " +
+      "source folder does, which design decisions hold across them, and what the ids in titles " +
+      "of tests cite, if they have any. Add at most 130 lines. Keep existing text that is still " +
+      "true. Its examples are run, and their results are checked.",
   requirements: run.requirements.filter(isAboutReadme).map(({ id }) => id),
   files: [readmePath],
   context: entryOf(run),
 });
 
 /** A unit for each finding of a round. Causes in one file share a unit, to avoid conflicts. */
-export function followUps(run: Run, { upheld, survey }: Round): readonly Unit[] {
+export function followUps(run: Run, round: Round): readonly Unit[] {
+  const repairs = numbered(run, repairsFor(run, round));
+  const refactorings = refactoringUnits(run, round.refactorings, repairs);
+  const added = [...repairs, ...refactorings];
+  const hasReadme = run.plan.units.some((unit) => dutyOf(run, unit)?.kind === "readme");
+  if (hasReadme) return added;
+  const id = `u${lastNumber([...run.plan.units, ...added]) + 1}`;
+  return [...added, { ...blank, ...readme(run, []), id, needs: added.map((unit) => unit.id) }];
+}
+
+/** They follow the repairs, whose authors were told where the code is now. */
+function refactoringUnits(run: Run, planned: readonly Unit[], repairs: readonly Unit[]) {
+  const last = lastNumber([...run.plan.units, ...repairs]);
+  const renumber = (id: string): string => `u${last + Number(id.slice(1))}`;
+  return planned.map(({ id, title, does, files, lines, needs }): Unit => ({
+    ...blank,
+    id: renumber(id),
+    duty: { kind: "refactoring" },
+    title,
+    does: `${does}\nOnly the public interface keeps its names, so compare calls of that.`,
+    files,
+    context: entryOf(run),
+    lines,
+    // Imports and tests follow in files that the reviewer may not have listed.
+    mechanical: refactoringLimits.filesMax,
+    needs: [...repairs.map((unit) => unit.id), ...needs.map(renumber)],
+  }));
+}
+
+function repairsFor(run: Run, { upheld, survey, refactorings }: Round): readonly Draft[] {
   const fileOf = ({ why }: JudgedCase) =>
     why.match(/[\w./@-]+\.\w+/gu)?.find((one) => languageOf(one));
   const missed = measurements(run).filter(({ holds, script }) => !holds && script !== "");
@@ -60,7 +94,7 @@ export function followUps(run: Run, { upheld, survey }: Round): readonly Unit[] 
   const fresh = survey.leftovers.filter(
     (one) => isRemovable(one) && one.refs.some((ref) => !tried.includes(ref)),
   );
-  return numbered(run, [
+  return [
     ...[...Map.groupBy(upheld, fileOf)].map(([file, cases]) => fix(run, file, cases)),
     ...missed.map(({ id, text }): Draft => {
       const serving = run.plan.units.filter((unit) => unit.requirements.includes(id));
@@ -72,9 +106,10 @@ export function followUps(run: Run, { upheld, survey }: Round): readonly Unit[] 
         files: [...new Set([...serving.flatMap(({ files }) => files), ...entryOf(run)])],
       };
     }),
-    ...(fresh.length > 0 ? [cleanup(run, fresh)] : []),
+    // The next round finds what the refactorings leave.
+    ...(fresh.length > 0 && refactorings.length === 0 ? [cleanup(run, fresh)] : []),
     ...(survey.readme.length > 0 ? [readme(run, survey.readme)] : []),
-  ]);
+  ];
 }
 
 function fix(run: Run, file: string | undefined, cases: readonly JudgedCase[]): Draft {
@@ -118,5 +153,7 @@ function cleanup(run: Run, all: readonly Leftover[]): Draft {
       "Keep one copy of each repeated function and import it elsewhere. Remove what is never " +
       `used. Change no behaviour and no public interface.\n${taken.map(leftoverText).join("\n")}`,
     files: filesOf(taken),
+    // The one copy may belong in a file that has none of them.
+    mechanical: filesOf(taken).length,
   };
 }

@@ -12,12 +12,14 @@ import { assert } from "../../../core/kernel.ts";
 import { timedOut } from "../../../core/language/harness.ts";
 import { supportAt } from "../../../core/language/table.ts";
 import { editForm, readEdits } from "../../../core/patch/format.ts";
-import { isTestPath } from "../../../core/redflag/paths.ts";
+import { isTestPath, namedLikeTests } from "../../../core/redflag/paths.ts";
 import { shownTestCommand } from "../../../core/run/tests.ts";
 import { entryOf, scripted, testBatches } from "../../../core/run/whole/scope.ts";
 import { outlineText } from "../../../core/spec/outline.ts";
 import { requirementsIn, sectionsText } from "../../../core/spec/section.ts";
 import { textAt, type Tree } from "../../../core/tree.ts";
+import { caseFilesIn } from "../../../core/verify/narrow.ts";
+import { stemOf } from "../../../core/context/look.ts";
 import { listed } from "../../../core/verify/verdict.ts";
 import { interfaceText, sourcePaths, withoutSource } from "../../../core/whole/interface.ts";
 import {
@@ -32,9 +34,11 @@ import { failed, patching } from "../patching.ts";
 import { edited, failuresText } from "../suites.ts";
 import { entryHarness, measureWith, runSuites } from "./checks.ts";
 import { onlyWarned } from "./duty.ts";
+import { structureJob } from "./structure.ts";
 
 /** Null for a measurement in a language without scripts. */
 export async function conformanceJob(task: Task, context: UnitContext): Promise<Job | null> {
+  if (task.role === "brief") return structureJob(task, context);
   const { run, tree, read } = context;
   const offered = await read(tree, (sources) => interfaceText(entryOf(run), sources));
   const general: Section[] = [
@@ -59,7 +63,8 @@ const visible = (tree: Tree, { run }: UnitContext, own?: string): Tree =>
   new Map([...tree].filter(([path]) => path === own || run.spec?.paths.includes(path)));
 
 /** A new path beside an existing test file, and the lines by which that one loads its framework. */
-function placeOf(batch: number, { run, tree }: UnitContext) {
+function placeOf(batch: number, context: UnitContext) {
+  const { run, tree } = context;
   const [entry = ""] = entryOf(run);
   const named = /(?<=^|\/)(?:(test_)[^/]+(\.\w+)|[^/]+?((?:[._-](?:test|spec)|Tests?)\.\w+))$/u;
   const tests = [...tree.keys()]
@@ -75,7 +80,32 @@ function placeOf(batch: number, { run, tree }: UnitContext) {
   const head = ((model && textAt(tree, model)) ?? "").match(
     /^(?:import|from|use|package|require|#include)\b.*[^{(\n]$/gmu,
   );
-  return { path, group, head: (head ?? []).slice(0, 8).join("\n") };
+  const lines = (head ?? []).filter((line) => !importsInternals(path, line, context));
+  return { path, group, head: lines.slice(0, 8).join("\n") };
+}
+
+/** Whether the text names any source file but the public entry in an import. */
+function importsInternals(path: string, text: string, { run, tree }: UnitContext): boolean {
+  const entry = entryOf(run);
+  const inner = new Set(
+    sourcePaths(tree).flatMap((one) => (entry.includes(one) ? [] : stemOf(one))),
+  );
+  return (
+    supportAt(path)
+      ?.testing.importsIn?.(text)
+      .some((name) => inner.has(name)) === true
+  );
+}
+
+/** The files that tests share, as far as they are known to use only the public interface. */
+function helpersOf(context: UnitContext): string {
+  const { run, tree } = context;
+  const [support, cases] = [supportAt(entryOf(run)[0] ?? ""), new Set(caseFilesIn(tree))];
+  const helpers = (support?.testing.importsIn ? namedLikeTests(tree) : [])
+    .filter((path) => !cases.has(path) && supportAt(path) === support)
+    .map((path) => ({ path, text: textAt(tree, path) ?? "" }))
+    .filter(({ path, text }) => !importsInternals(path, text, context));
+  return clipped(helpers.map(({ path, text }) => `${path}\n${text}`).join("\n"), 8000);
 }
 
 const fileOf = ({ edits }: Patch, tree: Tree): string =>
@@ -116,6 +146,7 @@ function authorJob(
             ...shown,
             ["test command", shownTestCommand(run)],
             ["imports of a neighbouring test, for framework and style", head],
+            ["helpers of the tests; import them instead of writing your own", helpersOf(context)],
             ["your new file", path],
           ],
         };

@@ -4,6 +4,8 @@ import { spoiled } from "../../../core/agent/reply.ts";
 import { reaches } from "../../../core/brief/measured.ts";
 import type { Duty } from "../../../core/brief/plan.ts";
 import { clipped } from "../../../core/clip.ts";
+import { digest } from "../../../core/digest.ts";
+import { flaggedField, linesText } from "../../../core/redflag/flagged-line.ts";
 import type { Patch } from "../../../core/election/election.ts";
 import { shownTestCommand } from "../../../core/run/tests.ts";
 import { suitesWith } from "../../../core/run/whole/election.ts";
@@ -91,9 +93,28 @@ export async function tryDuty(usual: Checked, context: UnitContext): Promise<Che
   if (!duty || answer.kind !== "code") return usual;
   const problem = (await unmet(duty, answer, context)) || (await failing(duty, answer, context));
   if (problem) return failed({ ...spoiled("check", problem), draft: answer.diff }, problem);
-  if (!answer.flags.includes("api-broken") || !(await isInternal(answer, context))) return usual;
-  return { ...usual, answer: onlyWarned(answer, "api-broken", context) };
+  const isExcused = answer.flags.includes("api-broken") && (await isInternal(answer, context));
+  const judged = isExcused ? onlyWarned(answer, "api-broken", context) : answer;
+  if (duty.kind !== "refactoring" || judged.flags.length === 0) return { ...usual, answer: judged };
+  // The program is right without it, so it is not worth a person's review.
+  const lines = judged.flags.map((id) => id + linesText(id, judged.flagged)).join("\n");
+  const cause = `a refactoring may raise no red flag: ${judged.flags.join(", ")}`;
+  return failed(
+    { ...spoiled("check", cause), draft: answer.diff },
+    `Avoid these red flags:\n${lines}`,
+  );
 }
+
+/** A refactoring and the tests that follow it, which are tried and elected as one. */
+export const joinPatches = (code: Patch, tests: Patch): Patch => ({
+  ...code,
+  key: digest(code.key + tests.key),
+  edits: [...code.edits, ...tests.edits],
+  diff: code.diff + tests.diff,
+  flags: [...new Set([...code.flags, ...tests.flags])],
+  warned: [...new Set([...code.warned, ...tests.warned])],
+  ...flaggedField(code.flagged, tests.flagged),
+});
 
 /** The patch with a flag that is shown and needs no approval, unless the settings name it. */
 export const onlyWarned = <P extends Patch>(patch: P, flag: string, { run }: UnitContext): P =>
@@ -141,9 +162,13 @@ async function unmet(duty: Duty, { edits }: Patch, context: UnitContext): Promis
 
 /** The conformance tests that the patch has to fix and does not, or that it breaks. */
 async function failing(duty: Duty, { edits }: Patch, context: UnitContext): Promise<string> {
-  const { run } = context;
+  const { run, unit } = context;
   if (duty.kind === "readme" || !run.whole) return "";
-  const own = duty.kind === "fix" ? duty.cases : [];
+  // What the units before this one have fixed must stay fixed, although the round saw it fail.
+  const fixers = run.plan.units.filter(({ id }) => unit.needs.includes(id));
+  const own = [duty, ...fixers.map((one) => one.duty)].flatMap((one) =>
+    one?.kind === "fix" ? one.cases : [],
+  );
   // A file in which nothing passes may hang, so only the unit that fixes it runs it.
   const working = run.whole.last.suites.flatMap((one) => (one?.cases.length ? [one] : []));
   const suites = [...new Set([...working, ...suitesWith(run, own)])];
