@@ -2,6 +2,7 @@
 import type { Prompt } from "../../src/core/agent/prompt.ts";
 import { letterOf } from "../../src/core/brief/brief.ts";
 import { mark } from "../../src/core/language/harness.ts";
+import { memoizeByText } from "../../src/core/memo.ts";
 import { selectPaths, type Tree } from "../../src/core/tree.ts";
 import type { SandboxJob, SandboxOutcome } from "../../src/core/verify/sandboxing.ts";
 
@@ -90,9 +91,17 @@ function textOf(files: ReadonlyMap<string, { content: unknown }>, path = ""): st
   return typeof content === "string" ? content : undefined;
 }
 
+/** Every run of the suite asks about every test, which would count as time of the engine. */
+const readText = memoizeByText((text) => ({
+  imports: /src\/[^"]+/u.exec(text)?.[0],
+  tests: /add(\d+)/u.exec(text)?.[1],
+  adds: /x \+ (\d+)/u.exec(text)?.[1],
+  isControl: text.includes("quorum control"),
+}));
+
 /** What the module that a test or script imports adds; undefined where it does not exist. */
 const addedBy = (tree: Tree, text: string): string | undefined =>
-  /x \+ (\d+)/u.exec(textOf(tree, /src\/[^"]+/u.exec(text)?.[0]) ?? "")?.[1];
+  readText(textOf(tree, readText(text).imports) ?? "").adds;
 
 const testsIn = selectPaths((path) => path.startsWith("test/"));
 
@@ -107,9 +116,9 @@ export function outcomeOf({ tree, command }: SandboxJob): SandboxOutcome {
   const results: (readonly [string, boolean])[] = [];
   for (const path of testsIn(tree)) {
     const content = textOf(tree, path) ?? "";
-    const n = /add(\d+)/u.exec(content)?.[1];
+    const { tests: n, isControl } = readText(content);
     results.push([`add${n}`, addedBy(tree, content) === n]);
-    if (content.includes("quorum control")) results.push(["quorum control", false]);
+    if (isControl) results.push(["quorum control", false]);
   }
   const [all, failed] = [results.length, results.filter(([, passed]) => !passed).length];
   const output = [

@@ -10,19 +10,19 @@ export function memoizeWeakly<Key extends object, Value>(compute: (key: Key) => 
 }
 
 /** Above the 50,000 files of the largest repository, whose paths would otherwise never stay. */
-const pathsMax = 60_000;
+const textsMax = 60_000;
 
 /** All results are dropped when there are too many. */
-export function memoizeByPath<Value extends object | string | boolean | null>(
-  compute: (path: string) => Value,
+export function memoizeByText<Value extends object | string | boolean | null>(
+  compute: (text: string) => Value,
 ) {
   const known = new Map<string, Value>();
-  return (path: string): Value => {
-    const found = known.get(path);
+  return (text: string): Value => {
+    const found = known.get(text);
     if (found !== undefined) return found;
-    if (known.size >= pathsMax) known.clear();
-    const value = compute(path);
-    known.set(path, value);
+    if (known.size >= textsMax) known.clear();
+    const value = compute(text);
+    known.set(text, value);
     return value;
   };
 }

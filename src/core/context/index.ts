@@ -1,5 +1,5 @@
 // An index of a repository at one commit: which files mention, define or use a name.
-import { memoizeByPath } from "../memo.ts";
+import { memoizeByText } from "../memo.ts";
 import type { Path } from "../tree.ts";
 import { positionOf, wordsOf, type Facts } from "./facts.ts";
 import { nameHash } from "./words.ts";
@@ -18,7 +18,7 @@ export interface Index<P extends string = Path> {
   readonly unread: number;
 }
 
-const wordsOfPath = memoizeByPath(wordsOf);
+const wordsOfPath = memoizeByText(wordsOf);
 
 export const indexOf = <P extends string>(
   files: Iterable<readonly [P, Facts]>,

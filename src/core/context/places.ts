@@ -1,12 +1,12 @@
 // Tells a repository's own source from vendored, generated and auxiliary files.
 import { supported } from "../language/table.ts";
-import { memoizeByPath } from "../memo.ts";
+import { memoizeByText } from "../memo.ts";
 
 const vendored = new Set(["node_modules", "vendor", "third_party", "dist", "build", "out"]);
 const locks = new Set(supported.flatMap(({ navigation }) => navigation.lockfiles ?? []));
 
 /** True for what was copied, generated or built: it is known by its path alone. */
-export const isVendored = memoizeByPath((path): boolean => {
+export const isVendored = memoizeByText((path): boolean => {
   const parts = path.toLowerCase().split("/");
   const name = parts.pop() ?? "";
   if (parts.some((part) => vendored.has(part))) return true;

@@ -1,7 +1,7 @@
 // Which paths are tests, and which ones Quorum never writes.
 import { anyOf, wordSet } from "../language/red-flags.ts";
 import { patternsOf, supported } from "../language/table.ts";
-import { memoizeByPath } from "../memo.ts";
+import { memoizeByText } from "../memo.ts";
 import { selectPaths, parseStoredPath, textAt, type Tree } from "../tree.ts";
 
 const testFolders = new Set([
@@ -48,7 +48,7 @@ export function isTestPath(path: string, tree?: Tree): boolean {
 }
 
 /** Most paths are decided by their name, and are asked about for every change to their tree. */
-const readName = memoizeByPath((path) => {
+const readName = memoizeByText((path) => {
   const isNamedSo = isTestIn(path);
   const name = path.slice(path.lastIndexOf("/") + 1);
   const isDoubtful = /\.v$|(?:^|\/)specs?\//iu.test(path) || ambiguous.test(name);

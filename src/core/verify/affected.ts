@@ -6,7 +6,7 @@ import { isDocument } from "../context/places.ts";
 import { folderOf } from "../language/modules.ts";
 import { supportAt } from "../language/table.ts";
 import { anyFile, anyProgram, moduleName } from "../language/testing.ts";
-import { memoizeByPath, memoizeWeakly } from "../memo.ts";
+import { memoizeByText, memoizeWeakly } from "../memo.ts";
 import { isTestPath } from "../redflag/paths.ts";
 import { selectPaths, textAt, type Path, type Tree } from "../tree.ts";
 import { caseFilesIn } from "./narrow.ts";
@@ -14,7 +14,7 @@ import { caseFilesIn } from "./narrow.ts";
 /** Runners load these files before every test, without an import. */
 const sharedSetup = /(?:^|\/)(?:conftest\.py|[^/]{0,40}setup[^/]{0,40}\.[cm]?[jt]sx?)$/iu;
 
-const hasImports = memoizeByPath((path) => supportAt(path)?.testing.importsIn !== undefined);
+const hasImports = memoizeByText((path) => supportAt(path)?.testing.importsIn !== undefined);
 
 /**
  * Imports are matched by name, so that aliases need no resolving, and files with equal names count
@@ -98,6 +98,6 @@ function naming(tree: Tree): (path: Path) => readonly number[] {
 }
 
 /** A test has the name of the file that it tests, and so none of its own. */
-const ownNames = memoizeByPath((path): readonly number[] =>
+const ownNames = memoizeByText((path): readonly number[] =>
   /\.(?:test|spec)\.\w+$/u.test(path) ? [] : [moduleName(path), stemOf(path)].map(nameHash),
 );

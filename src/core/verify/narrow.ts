@@ -2,15 +2,15 @@
 import { anyOf } from "../language/red-flags.ts";
 import { supportAt, supported } from "../language/table.ts";
 import { layersOf } from "../layered.ts";
-import { memoizeByPath, memoizeWeakly } from "../memo.ts";
+import { memoizeByText, memoizeWeakly } from "../memo.ts";
 import { doubtfulTests, isTestPath } from "../redflag/paths.ts";
 import { selectPaths, textAt, withChanges, type Change, type Path, type Tree } from "../tree.ts";
 
 /** Files that hold nothing but test cases. */
 const caseFile = anyOf(supported.flatMap(({ testing }) => testing.standalonePaths ?? []));
 
-const isCaseFile = memoizeByPath((path) => caseFile.test(path));
-const stemOf = memoizeByPath((path) =>
+const isCaseFile = memoizeByText((path) => caseFile.test(path));
+const stemOf = memoizeByText((path) =>
   path.slice(path.lastIndexOf("/") + 1, path.lastIndexOf(".")),
 );
 
@@ -39,21 +39,28 @@ const bareOf = memoizeWeakly((base: Tree): Tree =>
   ),
 );
 
-const pathsOf = memoizeWeakly((all: readonly Change[]) => new Set(all.map(({ path }) => path)));
+/** What deletions mean for a base: the case files that stay, and the other files that go. */
+const splitDeletions = memoizeWeakly((deletions: readonly Change[]) => {
+  const deleted = new Set(deletions.map(({ path }) => path));
+  return memoizeWeakly((base: Tree) => {
+    const cases = caseFilesIn(base);
+    const kept = cases.filter((path) => !deleted.has(path));
+    const areAllCases = deleted.size === cases.length - kept.length;
+    const others = areAllCases ? [] : deletions.filter(({ path }) => bareOf(base).has(path));
+    return { deleted, kept, others };
+  });
+});
 
 /**
  * The tree after deletions such as those of `narrowing`. They are most of the suite, so the result
  * is made from a tree without any case file, which all changes to one commit share.
  */
 export function withoutCases(tree: Tree, deletions: readonly Change[]): Tree {
-  const [{ base, changes }, deleted] = [layersOf(tree), pathsOf(deletions)];
-  const cases = caseFilesIn(base);
-  const kept = cases.filter((path) => !deleted.has(path));
+  const { base, changes } = layersOf(tree);
+  const { deleted, kept, others } = splitDeletions(deletions)(base);
   const changed = [...changes.keys()].filter((path) => !deleted.has(path));
   const restored = [...kept, ...changed].map((path) => ({ path, entry: tree.get(path) ?? null }));
-  const bare = bareOf(base);
-  const rest = deleted.size === cases.length - kept.length ? [] : deletions;
-  return withChanges(bare, [...restored, ...rest.filter(({ path }) => bare.has(path))]);
+  return withChanges(bareOf(base), [...restored, ...others]);
 }
 
 /**

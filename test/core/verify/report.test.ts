@@ -169,3 +169,9 @@ describe("what is not a whole report is not complete", () => {
     expect(readReport(`${none}# tests 0\n# duration_ms 5.1\n`).complete).toBe(true);
   });
 });
+
+it("reads a title that holds a line separator of Unicode", () => {
+  const title = "rejects a\u2028b";
+  const { tests, complete } = readReport(`TAP version 13\nok 1 - ${title}\n1..1\n`);
+  expect([[...tests], complete]).toEqual([[[title, "passed"]], true]);
+});

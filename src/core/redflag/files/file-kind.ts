@@ -3,7 +3,7 @@ import { resolveLinks } from "../../checkout/files.ts";
 import { lfsPointer } from "../../checkout/lfs.ts";
 import { isScript } from "../../patch/mode.ts";
 import { layersOf } from "../../layered.ts";
-import { memoizeByPath, memoizeWeakly } from "../../memo.ts";
+import { memoizeByText, memoizeWeakly } from "../../memo.ts";
 import {
   hasFolder,
   parseStoredPath,
@@ -88,7 +88,7 @@ function isBuilt({ before, path, oldText }: Reading): boolean {
   return !hasFolder(before, folder.slice(0, -1));
 }
 
-const foldCase = memoizeByPath((path) => path.normalize().toLowerCase());
+const foldCase = memoizeByText((path) => path.normalize().toLowerCase());
 const byFoldedName = memoizeWeakly((base: Tree) => Map.groupBy(base.keys(), foldCase));
 
 /** A new name that a file system without case would take for another. */
