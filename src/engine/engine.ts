@@ -5,7 +5,7 @@ import { actions, laneOf } from "../core/run/action-table.ts";
 import type { Event } from "../core/run/event.ts";
 import type { Started } from "../core/run/started.ts";
 import { evolve } from "../core/run/evolve.ts";
-import type { News } from "../core/run/news.ts";
+import { isAbout, type News } from "../core/run/news.ts";
 import { allDue } from "../core/run/next.ts";
 import type { RunId } from "../core/run/names.ts";
 import { isOver, type Run } from "../core/run/state.ts";
@@ -109,8 +109,9 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
       if (!isWanted(loaded.run.started.issue.number)) continue;
       failOnBug(loaded, () => hear(loaded, news) && launchDue(loaded));
     }
-    for (const { id, issue } of dormant.list(scope?.repositoryId)) {
-      if (isWanted(issue)) dormant.wake(id, (loaded) => hear(loaded, news));
+    for (const { id, issue, subjects } of dormant.list(scope?.repositoryId)) {
+      if (!isWanted(issue) || (news && !isAbout(subjects, news))) continue;
+      dormant.wake(id, (loaded) => hear(loaded, news));
     }
   }
 
@@ -306,7 +307,8 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     const appended = ports.journal.append(event.run, 0, [event]);
     if (!appended.ok) return "exists";
     await ports.journal.flush();
-    // A resume during the flush has found the run in the journal.
+    // A resume during the flush may have found the run in the journal.
+    if (runs.has(event.run)) return "started";
     dormant.remove(event.run);
     const loaded = load(evolve(null, event), appended.value, conversationsOf(event.run));
     runs.set(event.run, loaded);

@@ -48,7 +48,9 @@ export function openJournal(parts: ShardParts): Journal & Sharded {
       await writer.flush();
       const records = await member.persist(() => loadRecords(db, [entry.id]));
       // The run was forgotten since its shard was loaded.
-      if (!records.has(entry.id)) version = entry.version = 0;
+      if (!records.has(entry.id)) {
+        Object.assign(entry, { version: (version = 0), ended: true, snapshot: null });
+      }
       if (version === entry.version) entry.records ??= records.get(entry.id) ?? [];
     }
     expire(entry);

@@ -33,13 +33,19 @@ const readme = (result: number): string =>
 
 const refactoring = (files: string): string =>
   `unit: Move round to numbers.mjs\ndoes: Rename the file.\nlines: 2\nfiles: ${files}\n`;
-const plan = `${refactoring("src/round.mjs, src/numbers.mjs")}unit: Shorten round\nfiles: src/numbers.mjs`;
+const plan = [
+  refactoring("src/round.mjs, src/numbers.mjs"),
+  "unit: Shorten round\nfiles: src/numbers.mjs",
+  "unit: Round texts\nfiles: src/numbers.mjs",
+].join("\n");
 const moved =
   "@@ src/round.mjs move to src/numbers.mjs\n" +
   swap("./numbers.mjs", "./round.mjs", "src/index.mjs");
 
-/** The move is right once the tests follow it. The second refactoring changes a result. */
+/** The move is right once the tests follow it. The others change results, one of them tested. */
 function refactor({ about: { unit }, turns = [] }: Prompt): string {
+  if (unit?.title === "Round texts")
+    return swap('typeof x === "string" ? 0 : Math.sign(x)', "Math.sign(x)", "src/numbers.mjs");
   if (unit?.title === "Shorten round")
     return `ANSWER anew\n${swap("", "Math.sign(x) * ", "src/numbers.mjs")}`;
   return turns.length === 0 ? moved : swap("numbers.mjs", "round.mjs", "test/round.test.mjs");
@@ -59,6 +65,9 @@ export function replyTo(prompt: Prompt): string {
   const duty = unit?.duty?.kind;
   if (task.role === "reading") return `section: 1\nsummary: Halves.\nmust: ${rule}\nquote: ${rule}`;
   if (duty === "conformance") return conformance(prompt);
+  if (task.role === "script") {
+    return isFirst ? fenced(`${setup}\nshow(() => round("2.4"));`) : "ANSWER none";
+  }
   if (task.role === "review") return `fine: 1-${task.findings.length}`;
   if (task.role === "tests") {
     if (!isFirst) return "ANSWER as it is";

@@ -40,7 +40,7 @@ async function played(terms: Play["terms"] = {}) {
     },
     config: {
       test: "node --test --test-isolation=none test/*.test.mjs",
-      vote: { ...vote, scripts: 0 },
+      vote: { ...vote, scripts: terms.reviewsStructure ? 1 : 0 },
       limits: { ...limits, testRuns: 1 },
     },
     ...(await realSandbox()),
@@ -99,14 +99,14 @@ it.skipIf(!isolates)(
 );
 
 it.skipIf(!isolates)(
-  "merges a refactoring with the tests that follow it, and drops one that changes a result",
+  "merges a refactoring with the tests that follow it, and drops those that change a result",
   async () => {
     const { one, prompts } = await played({ reviewsStructure: true });
     const run = one.run();
     expect(blockedUnits(run)).toEqual([]);
     expect(run.phase).toEqual({ kind: "done" });
     expect(run.plan.units.flatMap(({ duty }) => duty?.kind ?? []).join(" ")).toBe(
-      "conformance fix threshold refactoring refactoring readme cleanup",
+      "conformance fix threshold refactoring refactoring refactoring readme cleanup",
     );
     const files = Object.fromEntries(one.summary().files);
     expect(files["src/round.mjs"]).toBeUndefined();
@@ -115,9 +115,9 @@ it.skipIf(!isolates)(
     const told = prompts.flatMap(({ turns = [] }) => turns.map(({ feedback }) => feedback)).join();
     expect(told).toContain("Unit 1: it needs source files");
     expect(told).toContain("Existing tests fail with your edits");
-    expect(finalPull(run).body).toMatch(
-      /Refactorings \(2\).*\n- Move round.*\n- Not done: Shorten/u,
-    );
+    const { body } = finalPull(run);
+    expect(body).toMatch(/Refactorings \(3\).*\n- Move round.*\n- Not done: Shorten/u);
+    expect(body).toContain("Not done: Round texts; it changes the result of round(");
   },
   300_000,
 );

@@ -2,8 +2,11 @@
 import { afterAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { parseRunId } from "../../src/core/run/names.ts";
 import { chained, chainStart } from "../../src/engine/journal/chain.ts";
+import { loading, NotLoaded } from "../../src/engine/journal/not-loaded.ts";
 import { OutsideError } from "../../src/engine/ports.ts";
 import { openDatabase, type Database } from "../../src/postgres/database.ts";
+import { eraserOf } from "../../src/postgres/forget.ts";
+import { opened, planOf, unit } from "../core/run/facts.ts";
 import { inboxContract, one, type KeptInbox } from "../contract/inbox.ts";
 import { facts, journalContract, runNamed, told, type Kept } from "../contract/journal.ts";
 import { owner } from "./owner.ts";
@@ -39,6 +42,22 @@ describe.skipIf(!hasPostgres)(`PostgreSQL${needsPostgres}`, () => {
 });
 
 describe.skipIf(!hasPostgres)(`workers on one database${needsPostgres}`, () => {
+  it("make the snapshots that are missing, and fetch a run's events only when asked", async () => {
+    const db = await connect(await postgres.create());
+    const { started } = opened(planOf(unit("u1")));
+    const first = await owner(db);
+    first.journal.append(started.run, 0, [started]);
+    await first.journal.flush().then(first.leave);
+    const { journal } = await joined(db);
+    expect(journal.snapshots?.read(started.run)).toMatchObject({ phase: "briefing" });
+    expect(() => told(journal, started.run)).toThrow(NotLoaded);
+    expect(await loading(() => told(journal, started.run))).toEqual([started]);
+    await journal.flush();
+    expect(await db.query("select version from quorum.snapshot")).toEqual([{ version: 1 }]);
+    await eraserOf(db).erase([started.run], 1);
+    expect(await db.query("table quorum.snapshot")).toEqual([]);
+  });
+
   it("hand over only shards that are idle, with their runs and deliveries", async () => {
     const db = await connect(await postgres.create());
     const first = await joined(db);
@@ -158,6 +177,7 @@ describe.skipIf(!hasPostgres)(`saved conversations${needsPostgres}`, () => {
     const db = await connect(url);
     await db.query(
       "drop table quorum.conversation; drop function quorum.remove_conversations cascade; " +
+        "drop table quorum.snapshot; drop function quorum.remove_snapshot cascade; " +
         "delete from quorum.migration where number > 1",
     );
     await (await openDatabase(url, { isGuest: true })).close();

@@ -45,6 +45,7 @@ import { specLoaded } from "./spec/progress.ts";
 import { issueEdited } from "./planning/anew.ts";
 import { withBriefTime } from "./planning/seen.ts";
 import { withChildContracts } from "./contracts/edits.ts";
+import { skipBlockedRefactorings } from "./whole/advance.ts";
 import { recordResult } from "./check.ts";
 
 /**
@@ -61,7 +62,8 @@ function current(run: Run | null, event: Event): Run {
   if (run.phase.kind === "failed" && !countsAfterFailure(event)) return run;
   const noted = settledBy("ci" in event ? withReruns(run, event) : run, event);
   const unit = "unit" in event && typeof event.unit === "number" ? event.unit : null;
-  const stepped = withUnitsAhead(noted, withRounds(step(noted, event)), unit);
+  const moved = skipBlockedRefactorings(withRounds(step(noted, event)));
+  const stepped = withUnitsAhead(noted, moved, unit);
   const after = withBriefTime(run, stepped, event.at);
   return after === run || after.at >= event.at ? after : { ...after, at: event.at };
 }

@@ -32,6 +32,33 @@ export function placesOf(run: Run, { head, branch, pull, ci }: News): readonly P
   return isWatched || (ci && run.branch.head === head) ? ["run", ...units] : units;
 }
 
+/** All that `placesOf` looks at: news about anything else concerns no place of the run. */
+export interface Subjects {
+  readonly heads: readonly string[];
+  readonly branches: readonly string[];
+  readonly pulls: readonly number[];
+}
+
+export function subjectsOf(run: Run): Subjects {
+  const watched = watchedPull(run);
+  const pushed = run.active.flatMap((i) => {
+    const { phase, pull = null } = run.units[i] ?? {};
+    const head = phase?.kind === "elected" ? phase.push?.head : undefined;
+    return head ? [{ head, branch: branchOf(run, i), pull }] : [];
+  });
+  const own = watched === null ? [] : [run.branch.name, run.started.base.branch];
+  return {
+    heads: [run.branch.head, ...pushed.map(({ head }) => head)].flatMap((head) => head ?? []),
+    branches: [...own, ...pushed.map(({ branch }) => branch)],
+    pulls: [watched, ...pushed.map(({ pull }) => pull)].flatMap((pull) => pull ?? []),
+  };
+}
+
+export const isAbout = ({ heads, branches, pulls }: Subjects, news: News): boolean =>
+  heads.includes(news.head ?? "") ||
+  branches.includes(news.branch ?? "") ||
+  pulls.includes(news.pull ?? 0);
+
 /**
  * Whether a poll could decide differently than the last one did.
  * @param hasPassed whether a webhook said that a check on this head has passed.

@@ -4,7 +4,7 @@ import type { Instant } from "../kernel.ts";
 import { actions } from "./action-table.ts";
 import { costInReview, type CostRecord } from "./history/past.ts";
 import type { RepositoryRef, RunId } from "./names.ts";
-import { gatedBy, type Gated } from "./news.ts";
+import { gatedBy, subjectsOf, type Gated, type Subjects } from "./news.ts";
 import { allDue } from "./next.ts";
 import { isOver, type Phase, type Run } from "./state.ts";
 import { completingPull } from "./unit/completing.ts";
@@ -26,7 +26,7 @@ export interface RunSnapshot {
   readonly unitPhases: readonly UnitState["phase"]["kind"][];
   /** When its next action is due; null if none is. */
   readonly dueAt: Instant | null;
-  /** One of its actions waits for a model or a sandbox, and not only for GitHub. */
+  /** What is due then needs a model or a sandbox, and not only GitHub. */
   readonly computes: boolean;
   readonly isInReview: boolean;
   /** GitHub refused its status comment or its leaving the merge queue. */
@@ -36,6 +36,7 @@ export interface RunSnapshot {
   readonly completingPull: number | null;
   readonly cost: CostRecord | null;
   readonly gated: Gated | null;
+  readonly subjects: Subjects;
 }
 
 export function takeSnapshot(run: Run): RunSnapshot {
@@ -60,18 +61,22 @@ export function takeSnapshot(run: Run): RunSnapshot {
 }
 
 /** A bug must fail only its own run, which the engine does once it has loaded that. */
-function prospectsOf(run: Run): Pick<RunSnapshot, "dueAt" | "computes" | "gated"> {
+function prospectsOf(run: Run): Pick<RunSnapshot, "dueAt" | "computes" | "gated" | "subjects"> {
   try {
     const timed = allDue(run).filter(({ due }) => due < Infinity);
     // A run that is over has yet to be ended in the journal.
     const idle = isOver(run) ? 0 : null;
+    const dueAt = timed.length === 0 ? idle : Math.min(...timed.map(({ due }) => due));
+    const first = timed.filter(({ due }) => due <= Math.max(dueAt ?? 0, run.at));
     return {
-      dueAt: timed.length === 0 ? idle : Math.min(...timed.map(({ due }) => due)),
-      computes: timed.some(({ action }) => actions[action.kind].access === "compute"),
+      dueAt,
+      computes: first.some(({ action }) => actions[action.kind].access === "compute"),
+      subjects: subjectsOf(run),
       gated: gatedBy(run),
     };
   } catch {
-    return { dueAt: 0, computes: false, gated: null };
+    const subjects = { heads: [], branches: [], pulls: [] };
+    return { dueAt: 0, computes: false, gated: null, subjects };
   }
 }
 

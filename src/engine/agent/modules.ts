@@ -72,7 +72,10 @@ export function allowances({ run, unit }: UnitContext, role: Proposed["role"]): 
 
 /** Independent authors word errors differently. In new code, only tests compare the wording. */
 export function comparable(cells: readonly Cell[], run: Run, unit: Unit): readonly Cell[] {
-  if (!isModular(run) || !codePathsOf(unit).every((path) => isCreated(run, path))) return cells;
+  // A refactoring changes only files of this run, also those that no plan of modules names.
+  const isNew =
+    unit.duty?.kind === "refactoring" || codePathsOf(unit).every((path) => isCreated(run, path));
+  if (!isModular(run) || !isNew) return cells;
   return cells.map((cell) => {
     // The message of a crash tells ballots that the error was not intended.
     const thrown = /^throws (?!TypeError|AttributeError)[\w.:]+(?=: )/u.exec(cell.result ?? "");

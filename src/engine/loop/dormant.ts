@@ -31,7 +31,7 @@ interface Parts {
 
 /** Due runs of one kind, which are loaded in turn so that few are busy at once. */
 interface Queue {
-  /** Those that a webhook or a child run concerns go first. */
+  /** Those that a webhook or a child run concerns get every other place. */
   readonly woken: Set<RunId>;
   readonly due: Set<RunId>;
   /** Loaded from this queue, and still busy. */
@@ -51,6 +51,13 @@ const isComputing = ({ steps }: LoadedRun): boolean =>
 
 const repositoryIn = (id: RunId): number => Number.parseInt(id, 10) || 0;
 
+/** The first whose repository has no place yet, or else the first. */
+function pickFairly(ids: ReadonlySet<RunId>, admitted: ReadonlySet<RunId>): RunId | undefined {
+  const served = new Set([...admitted].map(repositoryIn));
+  for (const id of ids) if (!served.has(repositoryIn(id))) return id;
+  return ids.values().next().value;
+}
+
 export function openDormantRuns({ clock, runs, loadedMax, resume, unload, pause }: Parts) {
   const byRepository = new Map<number, Map<RunId, DormantRun>>();
   const fetching = new Set<RunId>();
@@ -67,7 +74,7 @@ export function openDormantRuns({ clock, runs, loadedMax, resume, unload, pause 
   const queues = [talk, work];
   const queueOf = ({ computes }: RunSnapshot): Queue => (computes ? work : talk);
   let cancelRound: (() => void) | null = null;
-  let isStopped = false;
+  let [isStopped, turns] = [false, 0];
 
   const find = (id: RunId): DormantRun | undefined => byRepository.get(repositoryIn(id))?.get(id);
 
@@ -129,10 +136,11 @@ export function openDormantRuns({ clock, runs, loadedMax, resume, unload, pause 
       if (!fetching.has(id) && !(loaded && isBusy(loaded))) admitted.delete(id);
     }
     for (let loads = 0; admitted.size < admittedMax; loads += 1) {
-      const [id] = woken.size > 0 ? woken : due;
+      const ids = due.size === 0 || (woken.size > 0 && (turns += 1) % 2 === 0) ? woken : due;
+      const id = pickFairly(ids, admitted);
       if (id === undefined) return false;
       if (loads === loadsPerRound) return true;
-      [woken, due].forEach((ids) => ids.delete(id));
+      [woken, due].forEach((one) => one.delete(id));
       admitted.add(id);
       load(id);
     }

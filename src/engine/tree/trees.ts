@@ -3,15 +3,7 @@ import { isChild } from "../../core/brief/plan.ts";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { assert, no, ok, type Result, type Sha } from "../../core/kernel.ts";
-import { layersOf } from "../../core/layered.ts";
-import {
-  isSameEntry,
-  pathsReplaced,
-  withChanges,
-  type Change,
-  type Entry,
-  type Tree,
-} from "../../core/tree.ts";
+import { pathsReplaced, withChanges, type Change, type Entry, type Tree } from "../../core/tree.ts";
 import type { Won } from "../../core/election/won.ts";
 import { branchOf } from "../../core/run/children/parent.ts";
 import type { Manual } from "../../core/run/unit/manual.ts";
@@ -66,28 +58,9 @@ function withWinners(start: Tree, ahead: Ahead): Tree {
   return tree;
 }
 
-/** Every later change copies these, so beyond some dozens a base of its own costs less. */
-const sharedChangesMax = 32;
-
-/** A commit's tree as a change to an earlier one, so that all that is known of that one holds. */
-function shareBase(earlier: Tree, tree: Tree): Tree {
-  const { base } = layersOf(earlier);
-  const changes: Change[] = [];
-  let found = 0;
-  for (const [path, entry] of tree) {
-    const old = base.get(path);
-    if (old) found += 1;
-    const isKept = old?.submodule === entry.submodule && old?.lfs === entry.lfs;
-    if (old === entry || (isKept && isSameEntry(old, entry))) continue;
-    if (changes.push({ path, entry }) > sharedChangesMax) return tree;
-  }
-  return found === base.size ? withChanges(base, changes) : tree;
-}
-
 /** Keeps the last few trees; concurrent readers of one commit share one request. */
 export function openTrees(ports: Pick<Ports, "repository">): Trees {
   const kept = new Map<string, Promise<Tree>>();
-  const arrived = new WeakMap<Promise<Tree>, Tree>();
 
   const trees: Trees = {
     at(run, commit) {
@@ -100,16 +73,7 @@ export function openTrees(ports: Pick<Ports, "repository">): Trees {
         kept.set(key, known);
         return known;
       }
-      const tree: Promise<Tree> = ports
-        .repository(repository)
-        .tree(commit)
-        .then((read) => {
-          const others = [...kept].filter(([other]) => other.startsWith(`${repository.id}@`));
-          const newest = others.flatMap(([, one]) => arrived.get(one) ?? []).at(-1);
-          const shared = newest ? shareBase(newest, read) : read;
-          arrived.set(tree, shared);
-          return shared;
-        });
+      const tree = ports.repository(repository).tree(commit);
       kept.set(key, tree);
       tree.catch(() => kept.delete(key));
       const hasParts = run.started.parent !== undefined || run.plan.units.some(isChild);

@@ -23,7 +23,7 @@ function read(text: string): Extract<Brief, { kind: "change" }> {
 it.each([
   "design: errors => Throw ParseError.\ndesign: Tests => Tables of cases.",
   "**design:**\n- errors => Throw ParseError.\n- tests => Tables of cases.",
-  "design: errors => Return null.\ndesign: tests=>Tables of cases.\ndesign: errors => Throw ParseError.",
+  "design: errors => No.\ndesign: tests=>Tables of cases.\ndesign: errors => Throw ParseError.",
 ])("reads one note for each topic: %j", (text) => {
   const brief = read(`${text}\nunit: A\nfiles: a.js`);
   expect(brief.design).toEqual([errors, tests]);

@@ -82,7 +82,7 @@ it.each([
   expect((await ask(place, coding, move, "ANSWER as it is")).answer).toMatchObject({ flags });
 });
 
-it("tells the author of a module about a red flag in its tests, which would wait for a person", async () => {
+it("tells the author of a module about a red flag in its tests", async () => {
   const place = workplace({ unit: { creates: ["src/new.mjs"] } });
   const tests = append(`// prettier-ignore\n${testCase("rounds -2.5", -2.5, -3)}`);
   const task = { ...coding, withTests: true } as const;

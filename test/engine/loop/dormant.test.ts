@@ -1,7 +1,11 @@
 // Open runs that are not in memory: they are listed, and loaded when due, woken or told something.
 import { expect, it } from "vitest";
 import { unit } from "../../../lab/simulate/plans.ts";
-import { runId } from "../../../src/core/run/names.ts";
+import { schedule } from "../../../lab/simulate/schedule.ts";
+import { runId, type RunId } from "../../../src/core/run/names.ts";
+import type { RunSnapshot } from "../../../src/core/run/snapshot.ts";
+import { openDormantRuns } from "../../../src/engine/loop/dormant.ts";
+import type { LoadedRun } from "../../../src/engine/loop/loaded-run.ts";
 import { maintainer, planOf } from "../../core/run/facts.ts";
 import { inner, parted } from "../parted.ts";
 import { minute, stage, type Play, type Stage } from "../stage.ts";
@@ -37,7 +41,7 @@ it.each([
   expect(kinds(dormant)).not.toContain("resumed");
 });
 
-it("lists a waiting run after a restart without reading its events, and obeys a command", async () => {
+it("lists a waiting run after a restart without reading it, and obeys a command", async () => {
   const { one, reads } = await waiting();
   one.die();
   reads.count = 0;
@@ -66,6 +70,7 @@ it("loads a run when it is woken, and otherwise once a day", async () => {
   const { one, reads } = await waiting();
   reads.count = 0;
   one.engine().wake({ repositoryId: 1, issue: 8 });
+  one.engine().wake({ repositoryId: 1 }, { head: "other", branch: "main", pull: 3 });
   await one.play(hour);
   expect(reads.count).toBe(0);
   one.engine().wake({ repositoryId: 1, issue: 7 });
@@ -94,4 +99,48 @@ it("keeps few of many due runs in memory after a restart, and finishes all", asy
   expect(phases.map(({ phase }) => phase)).toEqual(Array(30).fill("approval"));
   expect(most).toBeGreaterThan(1);
   expect(most).toBeLessThanOrEqual(7);
+});
+
+it("hears of CI on a dormant run's pull request at once", async () => {
+  const one = stage({
+    loadedMax: 0,
+    repository: (inner) => ({ ...inner, checks: async () => [] }),
+  });
+  await one.play(30 * minute);
+  const polls = () => kinds(one).filter((kind) => kind === "looked").length;
+  const [before, pull] = [polls(), one.github.pulls[0]?.number ?? 0];
+  expect(one.engine().live()).toEqual([]);
+  one.engine().wake({ repositoryId: 1 }, { pull });
+  await one.play(5000);
+  expect(polls()).toBe(before + 1);
+});
+
+it("finishes a run that is resumed while its first event is being flushed", async () => {
+  const one: Stage = stage({
+    loadedMax: 4,
+    journal: (kept) => ({
+      ...kept,
+      async flush() {
+        one.engine().resume();
+        await new Promise<void>((resolve) => one.time.at(one.time.now() + 50, resolve));
+        await kept.flush();
+      },
+    }),
+  });
+  await one.play(2 * hour);
+  expect(one.summary().merged).toBe(2);
+});
+
+it("gives every repository a place before one gets a second", async () => {
+  const time = schedule(0);
+  const [runs, order] = [new Map<RunId, LoadedRun>(), new Array<RunId>()];
+  const busy = { inFlight: new Set(["sample"]), noted: [] } as unknown as LoadedRun;
+  const resume = (id: RunId): void => void (order.push(id), runs.set(id, busy));
+  const parts = { clock: time, runs, loadedMax: 6, resume, unload() {}, pause() {} };
+  const dormant = openDormantRuns(parts);
+  for (const id of ["1/1-a", "1/2-a", "1/3-a", "1/4-a", "2/1-a"] as RunId[]) {
+    dormant.add({ id, dueAt: 0, computes: true } as RunSnapshot, null);
+  }
+  await time.run(() => false, 1000);
+  expect(order).toEqual(["1/1-a", "2/1-a", "1/2-a"]);
 });

@@ -1,11 +1,7 @@
-// What makes two trees the same one to verify, and what the trees of commits share.
+// Digests of trees: what makes two trees the same one to verify.
 import { expect, it } from "vitest";
 import { parsePath, type Entry, type Path, type Tree } from "../../../src/core/tree.ts";
-import type { Sha } from "../../../src/core/kernel.ts";
-import { layersOf } from "../../../src/core/layered.ts";
-import type { Repository } from "../../../src/engine/ports.ts";
-import { openTrees, treeDigest } from "../../../src/engine/tree/trees.ts";
-import { opened, planOf, unit } from "../../core/run/facts.ts";
+import { treeDigest } from "../../../src/engine/tree/trees.ts";
 
 const file = (content: Entry["content"], mode: Entry["mode"] = "100644"): Entry => ({
   mode,
@@ -42,23 +38,4 @@ it("differs by name, mode, bytes, number and place of files", () => {
     treeOf({ a: file("") }),
   ];
   expect(new Set(trees.map(treeDigest)).size).toBe(trees.length);
-});
-
-it("reads each commit with its own files, also where it shares most with the one before", async () => {
-  const submodule = (text: string): Entry => ({
-    ...file("1", "160000"),
-    submodule: treeOf({ a: file(text) }),
-  });
-  const commits = [
-    treeOf({ a: file("x"), b: file("x"), s: submodule("x") }),
-    treeOf({ a: file("x"), b: file("y"), c: file("x"), s: submodule("y") }),
-    treeOf({ a: file("x", "100755"), s: submodule("y") }),
-  ];
-  const tree = async (sha: string) => commits[Number(sha)];
-  const trees = openTrees({ repository: () => ({ tree }) as unknown as Repository });
-  const run = opened(planOf(unit("u1")));
-  const read: Tree[] = [];
-  for (const sha of commits.keys()) read.push(await trees.at(run, String(sha) as Sha));
-  expect(read).toEqual(commits);
-  expect(read.map((one) => layersOf(one).base === commits[0])).toEqual([true, true, false]);
 });

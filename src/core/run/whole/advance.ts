@@ -18,12 +18,20 @@ const roundsMax = 3;
 export function advanced(run: Run, i: number): Run {
   const [duty, phase] = [run.plan.units[i]?.duty, run.units[i]?.phase];
   if (!duty || !phase) return run;
-  const isOptional = duty.kind === "cleanup" || duty.kind === "refactoring";
-  if (isOptional && phase.kind === "blocked") return skipped(run, i, phase.cause);
+  if (duty.kind === "cleanup" && phase.kind === "blocked") return skipped(run, i, phase.cause);
   if (phase.kind !== "voting") return run;
   if (isFixed(duty, phase.election)) return skipped(run, i, "another unit fixed its failures");
   const round = duty.kind === "conformance" ? roundOf(run, phase.election) : null;
   return round?.kind === "round" ? concluded(run, i, round) : run;
+}
+
+/** The program is right without a refactoring, so whatever blocks one only ends it. */
+export function skipBlockedRefactorings(run: Run): Run {
+  if (!run.whole || run.phase.kind !== "units") return run;
+  return run.active.reduce((now, i) => {
+    const phase = now.plan.units[i]?.duty?.kind === "refactoring" ? now.units[i]?.phase : undefined;
+    return phase?.kind === "blocked" ? skipped(now, i, phase.cause) : now;
+  }, run);
 }
 
 function concluded(before: Run, i: number, last: Round): Run {

@@ -3,7 +3,8 @@ import type { Duty } from "../../brief/plan.ts";
 import { panelOf } from "../../election/collect.ts";
 import { decideUnit, type Decided } from "../../election/decide.ts";
 import { observationOf, type Election } from "../../election/election.ts";
-import { open } from "../../election/task.ts";
+import { clipped } from "../../clip.ts";
+import { blocked, open } from "../../election/task.ts";
 import type { Won } from "../../election/won.ts";
 import { isTestPath } from "../../redflag/paths.ts";
 import { branchVersion, decideRound } from "../../whole/round.ts";
@@ -36,12 +37,15 @@ export const suitesWith = ({ whole }: Run, cases: readonly string[]) =>
       : [],
   );
 
-/** A refactoring adapts the tests in the same patch, and is verified with them. */
-function withTestsApart(won: Won): Won {
+/** No ballot can excuse a change of behaviour. The tests in its patch are verified with it. */
+function acceptRefactoring(won: Won): Decided {
+  const [changed] = won.changed;
+  if (changed) return blocked(`it changes the result of ${clipped(changed.input, 200)}`, won.diff);
+  if (won.flags.length > 0) return blocked(`it has the red flag ${won.flags[0]}`, won.diff);
   const { code = [], tests = [] } = Object.groupBy(won.code, ({ path }) =>
     isTestPath(path) ? "tests" : "code",
   );
-  return { ...won, code, tests };
+  return { kind: "elected", won: { ...won, code, tests } };
 }
 
 /** The context of unit `i`, unchanged if it has no duty. */
@@ -64,7 +68,7 @@ export function withDuty(run: Run, i: number, context: TransitionContext): Trans
     if (result.kind !== "elected") return result;
     // Every solution that counts has shown in its try that it fulfils the duty.
     const won = { ...result.won, read: duty.kind === "readme" && !runsScripts(run) };
-    return { ...result, won: duty.kind === "refactoring" ? withTestsApart(won) : won };
+    return duty.kind === "refactoring" ? acceptRefactoring(won) : { ...result, won };
   };
   // A fix may need a brief that declares existing tests outdated.
   return { ...context, rules, decide, rebriefs: context.rebriefs && duty.kind === "fix" };

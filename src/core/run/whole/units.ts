@@ -47,10 +47,10 @@ const readme = (run: Run, problems: readonly string[]): Draft => ({
   does:
     problems.join("\n") ||
     `In ${readmePath} alone, say what the program is for, how to use its public interface, with ` +
-      "a few short examples, its limits, and how to run its tests. For maintainers, say what each " +
-      "source folder does, which design decisions hold across them, and what the ids in titles " +
-      "of tests cite, if they have any. Add at most 130 lines. Keep existing text that is still " +
-      "true. Its examples are run, and their results are checked.",
+      "a few short examples, its limits, and how to run its tests. For maintainers, say what " +
+      "each source folder does, which design decisions hold across them, and what the ids in " +
+      "titles of tests cite, if they have any. Add at most 130 lines. Keep existing text that " +
+      "is still true. Its examples are run, and their results are checked.",
   requirements: run.requirements.filter(isAboutReadme).map(({ id }) => id),
   files: [readmePath],
   context: entryOf(run),
