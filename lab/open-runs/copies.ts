@@ -1,12 +1,12 @@
 // Copies of the template's run, each in a repository of its own, on the forge and in a journal.
-import { mkdirSync } from "node:fs";
-import { join } from "node:path";
 import { assert } from "../../src/core/kernel.ts";
 import type { Event } from "../../src/core/run/event.ts";
+import { evolve } from "../../src/core/run/evolve.ts";
 import { runId, type RepositoryRef } from "../../src/core/run/names.ts";
 import { takeSnapshot, type RunSnapshot } from "../../src/core/run/snapshot.ts";
-import { fold } from "../../src/engine/journal/fold.ts";
-import { openJournal } from "../../src/sqlite/journal.ts";
+import type { Run } from "../../src/core/run/state.ts";
+import { chained, chainStart } from "../../src/engine/journal/chain.ts";
+import type { StoredRun } from "../../src/engine/journal/stored.ts";
 import { addUser } from "../forge/accounts.ts";
 import type { Forge } from "../forge/forge.ts";
 import type { Repository } from "../forge/store.ts";
@@ -57,35 +57,38 @@ export function copyRepositories({ world }: Forge, template: Template, count: nu
   });
 }
 
-/** @param withSnapshots false for the journal that an earlier version leaves. */
-export function copyJournals(
-  data: string,
-  template: Template,
-  copies: readonly Copy[],
-  withSnapshots: boolean,
-) {
+/** One copy as a store holds it. */
+export interface StoredCopy {
+  readonly stored: StoredRun;
+  readonly snapshot: RunSnapshot;
+}
+
+/** Each event is a record of its own. They are made one run at a time, since all take gigabytes. */
+export function* copyJournals(template: Template, copies: readonly Copy[]): Generator<StoredCopy> {
   const { run: old, issue, at: began } = template.started;
   const earlier = (_: string, value: unknown): unknown =>
     typeof value === "number" && value >= began && value <= Date.now() ? value - downMs : value;
-  const cuts = Object.entries(template.cuts);
-  const texts = new Map(cuts.map(([phase, all]) => [phase, JSON.stringify(all, earlier)]));
-  mkdirSync(data, { recursive: true });
-  const journal = openJournal(join(data, "journal.db"));
-  const snapshots: { version: number; snapshot: RunSnapshot }[] = [];
-  let written = 0;
-  for (const { ref, phase } of copies) {
-    const run = runId(ref, issue.number, old.slice(old.lastIndexOf("-") + 1));
-    const events: Event[] = JSON.parse((texts.get(phase) ?? "").replaceAll(old, run));
-    for (const [seen, event] of events.entries()) {
-      const models = [{ name: "held", weight: 1 }];
-      const own = event.kind === "started" ? { ...event, repository: ref, models } : event;
-      journal.append(run, seen, [own]);
-    }
-    const folded = withSnapshots ? fold(journal, run).run : null;
-    if (folded) snapshots.push({ version: events.length, snapshot: takeSnapshot(folded) });
-    written += events.length;
+  const originals = new Map(
+    Object.entries(template.cuts).map(([phase, all]) => {
+      const events: Event[] = JSON.parse(JSON.stringify(all, earlier));
+      const run = events.reduce<Run | null>(evolve, null);
+      assert(run !== null, "a cut has events");
+      const bodies = events.slice(1).map((event) => JSON.stringify([event]));
+      return [phase, { first: events[0], bodies, snapshot: takeSnapshot(run) }];
+    }),
+  );
+  for (const { ref: repository, phase } of copies) {
+    const original = originals.get(phase);
+    assert(original !== undefined, "every phase has a cut");
+    const run = runId(repository, issue.number, old.slice(old.lastIndexOf("-") + 1));
+    const first = { ...original.first, repository, models: [{ name: "held", weight: 1 }] };
+    let hash = chainStart;
+    const records = [JSON.stringify([first]), ...original.bodies].map((text, i) => {
+      const body = text.replaceAll(old, run);
+      return { version: i + 1, body, hash: (hash = chained(hash, run, i + 1, body)) };
+    });
+    const chain = { version: records.length, hash, late: "", forgottenAt: null };
+    const stored = { run, version: records.length, ended: false, chain, records };
+    yield { stored, snapshot: { ...original.snapshot, id: run, repository } };
   }
-  for (const { version, snapshot } of snapshots) journal.snapshots?.save(version, snapshot);
-  journal.close();
-  return { events: written, snapshots };
 }

@@ -1,21 +1,15 @@
 // Starts the App on a journal of many open runs, and measures it until all have done what is due.
-import { execFile } from "node:child_process";
 import { randomBytes } from "node:crypto";
-import { statSync } from "node:fs";
 import { createServer, type ServerResponse } from "node:http";
 import { join } from "node:path";
-import { promisify } from "node:util";
 import { Refusal } from "../../src/cli/verb.ts";
 import { webhookPath } from "../../src/github/ingress.ts";
-import { packageFile } from "../../src/package.ts";
-import { openDatabase } from "../../src/postgres/database.ts";
-import { storeSnapshots } from "../../src/postgres/snapshots.ts";
 import { freePort, listen } from "../cluster/ports.ts";
 import { startQuorum, textAt, totalOf, until, type Quorum } from "../cluster/process.ts";
 import type { Scope } from "../cluster/scope.ts";
 import { startForge, type Forge } from "../forge/forge.ts";
-import { postgresPrograms, startPostgres } from "../postgres/server.ts";
 import { copyJournals, copyRepositories, type Copy } from "./copies.ts";
+import { fillDatabase, fillFolder } from "./stores.ts";
 import type { Template } from "./template.ts";
 
 interface Setting {
@@ -33,11 +27,10 @@ export async function measure(setting: Setting, scope: Scope) {
   const forge = await startForge({ dir: join(folder, "forge") });
   atEnd(() => forge.close());
   const copies = copyRepositories(forge, template, runs);
-  const data = join(folder, "app", "data");
-  const { events, snapshots } = copyJournals(data, template, copies, withSnapshots);
-  const journalMb = Math.round(statSync(join(data, "journal.db")).size / 1e6);
-  const database = isOnPostgres ? { QUORUM_DATABASE_URL: await move(data, scope) } : null;
-  if (database) await addSnapshots(database.QUORUM_DATABASE_URL, snapshots);
+  const journals = copyJournals(template, copies);
+  const url = isOnPostgres ? await fillDatabase(scope, journals, withSnapshots) : null;
+  if (url === null) fillFolder(join(folder, "app", "data"), journals, withSnapshots);
+  const events = copies.reduce((sum, { phase }) => sum + template.cuts[phase].length, 0);
   const model = await openHeldModel();
   atEnd(model.close);
   const [port, metricsPort] = [await freePort(), await freePort()];
@@ -45,7 +38,7 @@ export async function measure(setting: Setting, scope: Scope) {
   const webhookUrl = `http://127.0.0.1:${port}${webhookPath}`;
   const app = await forge.admin.renewApp("quorum", { webhookUrl, webhookSecret });
   const quorum = startQuorum(join(folder, "app"), {
-    ...database,
+    ...(url !== null && { QUORUM_DATABASE_URL: url }),
     APP_ID: String(app.appId),
     PRIVATE_KEY: app.privateKeyPem,
     WEBHOOK_SECRET: webhookSecret,
@@ -57,25 +50,7 @@ export async function measure(setting: Setting, scope: Scope) {
   });
   atEnd(quorum.kill);
   const stages = await watch({ forge, quorum, copies, metricsPort, model, stop });
-  return { runs, events, journalMb, stages };
-}
-
-/** @returns the URL of a new database with the folder's data. */
-async function move(data: string, { folder, atEnd, stop }: Scope): Promise<string> {
-  if (postgresPrograms === null) throw new Refusal("Install PostgreSQL: apt install postgresql");
-  const server = await startPostgres();
-  atEnd(() => server.remove());
-  const url = await server.create();
-  const args = [packageFile("bin/quorum.js"), "move", "--from", data, "--to", "postgres"];
-  const options = { cwd: folder, env: { QUORUM_DATABASE_URL: url }, signal: stop };
-  await promisify(execFile)(process.execPath, args, options);
-  return url;
-}
-
-/** A move leaves them out, and a worker that had the runs before would have stored them. */
-async function addSnapshots(url: string, rows: Parameters<typeof storeSnapshots>[1]) {
-  const db = await openDatabase(url);
-  await db.transaction((query) => storeSnapshots(query, rows)).finally(() => db.close());
+  return { events, stages };
 }
 
 interface Watched {

@@ -13,18 +13,18 @@ export const verb: Verb = {
   options: {
     runs: { type: "string", value: "N", help: "open runs, one a repository, 10 to 20000; 2000" },
     kb: { type: "string", value: "N", help: "kilobytes of source in each repository; 300" },
-    postgres: { type: "boolean", help: "move the data to a private PostgreSQL server first" },
+    postgres: { type: "boolean", help: "keep the data on a private PostgreSQL server" },
     upgrade: { type: "boolean", help: "start without snapshots, as after an upgrade" },
   },
   async run(values) {
     const runs = numberOf(values, "runs", { min: 10, max: 20_000, whole: true }, 2000);
     const treeBytes = 1000 * numberOf(values, "kb", { min: 0, max: 50_000 }, 300);
-    const { stages, events, journalMb } = await inScope(async (scope) => {
+    const { stages, events } = await inScope(async (scope) => {
       const template = await playTemplate(join(scope.folder, "template"), treeBytes, scope.stop);
       const [isOnPostgres, withSnapshots] = [values["postgres"] === true, !values["upgrade"]];
       return await measure({ runs, template, isOnPostgres, withSnapshots }, scope);
     });
-    console.log(`${runs} open runs with ${events} events, ${journalMb} MB of journal\n`);
+    console.log(`${runs} open runs with ${events} events\n`);
     console.log("| Until | Seconds | Processor seconds | Peak memory, MB |\n|---|---|---|---|");
     for (const one of Object.values(stages)) console.log(`| ${Object.values(one).join(" | ")} |`);
     if (stages.read.peakMb <= bar.peakMb && stages.answered.seconds <= bar.seconds) return 0;

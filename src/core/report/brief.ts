@@ -24,9 +24,16 @@ export function briefMarkdown(run: Run, charsMax: number): string {
     return [head, ...unitLines(unit)].join("\n  ");
   });
   const rest = (left: number): string => `- … and ${many(left, "more unit")}`;
+  const notes = (run.plan.design ?? []).map(
+    ({ topic, says }) => `- ${prose(topic, 40)}: ${sentence(says, 400)}`,
+  );
+  const more = (left: number): string => `- … and ${many(left, "more note")}`;
+  const design =
+    notes.length === 0 ? "" : ["**Design**", ...fit(notes, charsMax / 5, more)].join("\n");
   return [
     ...specSummary(run),
-    ...requirementLists(run, run.requirements, charsMax / 2),
+    ...requirementLists(run, run.requirements, charsMax / 2 - design.length),
+    ...(design === "" ? [] : [design]),
     ["**Units**", ...fit(units, charsMax / 2, rest)].join("\n"),
   ].join("\n\n");
 }

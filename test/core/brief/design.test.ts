@@ -4,6 +4,7 @@ import type { Brief } from "../../../src/core/brief/brief.ts";
 import { readBrief } from "../../../src/core/brief/read.ts";
 import { briefText } from "../../../src/core/brief/text.ts";
 import { assert } from "../../../src/core/kernel.ts";
+import { briefMarkdown } from "../../../src/core/report/brief.ts";
 import type { Parent } from "../../../src/core/run/children/event.ts";
 import { addDesign, designOf, replacedDesign } from "../../../src/core/run/unit/design.ts";
 import { released } from "../../../src/core/run/unit/plan.ts";
@@ -49,4 +50,5 @@ it("passes up only the notes that a part replaced, once it is merged", () => {
   const state = { phase: { kind: "merged" }, child: { view: replacedDesign(child) } } as UnitState;
   const after = released({ ...top, units: top.units.with(0, state) }, 0, line);
   expect(designOf(after)).toEqual([results, tests]);
+  expect(briefMarkdown(after, 5000)).toContain("**Design**\n- errors: Return a result.");
 });
