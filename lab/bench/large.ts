@@ -111,7 +111,7 @@ try {
     tests: {
       recorded: tests.length,
       notPassing: tests.filter((name) => trial.report.tests.get(name) !== "passed"),
-      atTheEnd: trial.counts,
+      atTheEnd: { ...trial.counts, seconds: Math.round(trial.outcome.ms / 1000) },
     },
     calls: {
       recorded: new Set(
