@@ -24,7 +24,9 @@ const limitMs = 1_800_000;
 export async function measure(setting: Setting, scope: Scope) {
   const { runs, template, isOnPostgres, withSnapshots } = setting;
   const { folder, stop, atEnd } = scope;
-  const forge = await startForge({ dir: join(folder, "forge") });
+  // GitHub's own limit would spread the tokens of so many repositories over more than an hour.
+  const rateLimit = { requests: 1_000_000, windowMs: 3_600_000 };
+  const forge = await startForge({ dir: join(folder, "forge"), rateLimit });
   atEnd(() => forge.close());
   const copies = copyRepositories(forge, template, runs);
   const journals = copyJournals(template, copies);

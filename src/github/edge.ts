@@ -128,7 +128,7 @@ export function githubEdge(
   let state: "new" | "started" | "draining" = "new";
   const shared = { gates, checks, takeovers, inbox, runs, clock, log, labels, arrived, share };
   const findLost = makeSweep({ ...outside, ...shared, learn: places.learn, relay });
-  const sweep = () => findLost().then(() => lifecycle.check(() => true));
+  const sweep = () => findLost().then(() => lifecycle.sweep());
   let stopSweeping = (): Promise<void> => Promise.resolve();
 
   return {

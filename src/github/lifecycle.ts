@@ -25,11 +25,16 @@ interface Parts {
 export interface Lifecycle {
   /** Checks the repositories that have live runs and match the filter. Never throws. */
   check(wanted: (ref: RepositoryRef) => boolean): Promise<void>;
+  /** Checks some of them, and others the next time. Never throws. */
+  sweep(): Promise<void>;
   /** Why a request to this address was refused; null when the repository is accessible there. */
   readonly explain: (ref: RepositoryRef) => Promise<OutsideError | null>;
   /** The same repository, whose missing base branch is first checked for a rename. */
   following(ref: RepositoryRef, repository: Repository): Repository;
 }
+
+/** Each takes two of the app's own requests, of which every token takes one too. */
+const sweptMax = 50;
 
 export function makeLifecycle(parts: Parts): Lifecycle {
   const { places, runs, log } = parts;
@@ -48,14 +53,31 @@ export function makeLifecycle(parts: Parts): Lifecycle {
     }
   };
 
+  const checkAll = async (refs: readonly RepositoryRef[]): Promise<void> => {
+    for (const ref of refs) {
+      await checkOne(ref).catch((error: unknown) => {
+        log.warn({ repository: ref.id, because: causeOf(error) }, "repository not checked");
+      });
+    }
+  };
+
+  const liveRepositories = (): readonly RepositoryRef[] => {
+    const refs = runs.live().map((run) => places.current(run.repository));
+    return [...new Map(refs.map((one) => [one.id, one])).values()];
+  };
+  let lastSwept = 0;
+
   return {
-    async check(wanted) {
-      const refs = runs.live().map((run) => places.current(run.repository));
-      for (const ref of new Map(refs.filter(wanted).map((one) => [one.id, one])).values()) {
-        await checkOne(ref).catch((error: unknown) => {
-          log.warn({ repository: ref.id, because: causeOf(error) }, "repository not checked");
-        });
-      }
+    check: (wanted) => checkAll(liveRepositories().filter(wanted)),
+    sweep() {
+      const all = liveRepositories().toSorted((a, b) => a.id - b.id);
+      const from = Math.max(
+        0,
+        all.findIndex(({ id }) => id > lastSwept),
+      );
+      const next = [...all.slice(from), ...all.slice(0, from)].slice(0, sweptMax);
+      lastSwept = next.at(-1)?.id ?? 0;
+      return checkAll(next);
     },
     async explain(ref) {
       const found = await locate(ref);
