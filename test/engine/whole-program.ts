@@ -40,6 +40,7 @@ const plan = [
 ].join("\n");
 const moved =
   "@@ src/round.mjs move to src/numbers.mjs\n" +
+  swap("round(x = NaN)", "round(x)", "src/numbers.mjs") +
   swap("./numbers.mjs", "./round.mjs", "src/index.mjs");
 
 /** The move is right once the tests follow it. The others change results, one of them tested. */

@@ -3,7 +3,12 @@ import { ok } from "../../core/kernel.ts";
 import type { GeneratorJob } from "../../core/verify/regenerate.ts";
 import type { Run } from "../../core/run/state.ts";
 import { samplePart } from "../../core/verify/part.ts";
-import { commandLimitMs, patience, testLimitMs } from "../../core/verify/time-limits.ts";
+import {
+  baseLimitMs,
+  commandLimitMs,
+  patience,
+  testLimitMs,
+} from "../../core/verify/time-limits.ts";
 import { withChanges, type Change, type Tree } from "../../core/tree.ts";
 import { commandsOf } from "../../core/run/tests.ts";
 import type { Project, Sandbox, SandboxJob, SandboxOutcome } from "../../core/verify/sandboxing.ts";
@@ -146,7 +151,9 @@ export function openRunSandboxes(
     const { test: command, setup } = commandsOf(run);
     const { limits } = run.started.config;
     const test = run.findings?.test;
-    const [testMs, commandMs] = [testLimitMs(limits, test), commandLimitMs(limits)];
+    // Conformance tests can take many times as long as the suite that the run began with.
+    const testMs = Math.max(testLimitMs(limits, test), run.whole ? baseLimitMs(limits, true) : 0);
+    const commandMs = commandLimitMs(limits);
     const shared = async (tree: Tree) => ({
       tree,
       setup,

@@ -15,7 +15,8 @@ export function answeredLine(event: EventOf<"answered">, run: Run): string {
   const step = role === "script" ? "measurement" : "batch";
   const later = round > 0 ? ` of round ${round + 1}` : "";
   const place = isConformance(run, event.unit) ? ` for ${step} ${round + 1}` : later;
-  const name = `${sampleNames[role]} ${n + 1}${place}`;
+  const isOfStructure = role === "brief" && isConformance(run, event.unit);
+  const name = isOfStructure ? "review of the structure" : `${sampleNames[role]} ${n + 1}${place}`;
   // Usable tests end no election, and may arrive after it has ended.
   const decides = role !== "tests" || answer.kind === "spoiled";
   return line(event, run, `${name}: ${flat(answerSummary(answer), 160)}`, decides);

@@ -126,11 +126,17 @@ export const onlyWarned = <P extends Patch>(patch: P, flag: string, { run }: Uni
         warned: [...patch.warned, ...patch.flags.filter((one) => one === flag)],
       };
 
-/** Whether a patch changes only files that the run created, and keeps the public interface. */
-async function isInternal({ edits }: Patch, { run, tree, base = tree, read }: UnitContext) {
+/**
+ * Whether a patch changes only files that the run created, and keeps the public interface. A
+ * refactoring may spell its declarations anew, since the conformance tests call them.
+ */
+async function isInternal({ edits }: Patch, context: UnitContext) {
+  const { run, unit, tree, base = tree, read } = context;
   if (edits.some(({ path }) => base.has(path))) return false;
+  const identify: typeof declarationOf =
+    unit.duty?.kind === "refactoring" ? ({ symbol }) => symbol.name : declarationOf;
   const declared = (of: Tree) =>
-    read(of, (sources) => publicSymbols(entryOf(run), sources).map(declarationOf));
+    read(of, (sources) => publicSymbols(entryOf(run), sources).map(identify));
   const after = await declared(edited(tree, edits));
   return (await declared(tree)).every((one) => after.includes(one));
 }
