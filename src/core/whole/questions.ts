@@ -66,8 +66,8 @@ does: Move roundHalf from src/tax.ts to src/money.ts, and use it in src/invoice.
 lines: 40
 files: src/money.ts, src/tax.ts, src/invoice.ts
 
-Repeat from \`unit:\`, for at most ${refactoringLimits.unitsMax} units, with \`after: 1\` where one \
-needs unit 1. does: exactly what moves where, and the new names. files: every source file that \
+Repeat from \`unit:\`, for at most ${refactoringLimits.unitsMax} units, with \`after: 1\` where \
+one needs unit 1. does: exactly what moves where, and the new names. files: every source file that \
 changes, also new ones, at most ${refactoringLimits.filesMax}. Units that share a file run one \
 after another. Each must leave the program working, and its authors adapt the tests. If nothing is \
 worth its cost, write only \`kind: holds\` and \`reply:\` with one sentence.`;

@@ -62,7 +62,7 @@ export function followUps(run: Run, round: Round): readonly Unit[] {
   const refactorings = refactoringUnits(run, round.refactorings, repairs);
   const added = [...repairs, ...refactorings];
   const hasReadme = run.plan.units.some((unit) => dutyOf(run, unit)?.kind === "readme");
-  if (hasReadme) return added;
+  if (hasReadme || !run.started.reviewsStructure) return added;
   const id = `u${lastNumber([...run.plan.units, ...added]) + 1}`;
   return [...added, { ...blank, ...readme(run, []), id, needs: added.map((unit) => unit.id) }];
 }
