@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import { unit } from "../../../lab/simulate/plans.ts";
 import { schedule } from "../../../lab/simulate/schedule.ts";
+import { assert } from "../../../src/core/kernel.ts";
 import { runId, type RunId } from "../../../src/core/run/names.ts";
 import type { RunSnapshot } from "../../../src/core/run/snapshot.ts";
 import { openDormantRuns } from "../../../src/engine/loop/dormant.ts";
@@ -88,7 +89,8 @@ it("keeps few of many due runs in memory after a restart, and finishes all", asy
     watch: () => void (most = Math.max(most, one.engine().live().length)),
   });
   const { repository, issue } = one.started;
-  for (let number = 10; repository && number < 40; number += 1) {
+  assert(repository !== null, "the stage has a repository");
+  for (let number = 10; number < 40; number += 1) {
     const run = runId(repository, number, "many");
     one.journal.append(run, 0, [{ ...one.started, run, issue: { ...issue, number } }]);
   }
