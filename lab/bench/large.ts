@@ -101,10 +101,15 @@ try {
   const refused = history.filter(
     ({ event }) => event.kind === "verified" && event.verdict === "failed",
   );
+  const reviewed = history.flatMap(({ event, run }) =>
+    event.kind === "gatePosted" && event.conclusion === "action_required"
+      ? [`${run.started.run} ${event.unit}`]
+      : [],
+  );
   const result = {
     units: count("merged"),
     unitsAtOnce: countAtOnce(),
-    approvals: count("approved"),
+    approvals: count("approved") + new Set(reviewed).size,
     answers: count("chosen"),
     failedVerifications: refused.length,
     outdatedTests: merged.flatMap(({ unit }) => unit.outdated),
