@@ -8,7 +8,8 @@ export interface DesignNote {
   readonly says: string;
 }
 
-const notesMax = 20;
+/** Every agent reads all notes. */
+const [notesMax, noteCharsMax] = [20, 1500];
 
 /** Reads the values of `design:` lines. Without `topic =>`, the first words are the topic. */
 export function readDesign(values: readonly string[]): readonly DesignNote[] {
@@ -19,10 +20,18 @@ export function readDesign(values: readonly string[]): readonly DesignNote[] {
     .map((value): DesignNote => {
       const [, topic = value.split(/\s+/u, 3).join(" "), says = value] =
         /^([^\n=]{1,40}?) *=> *([^]+)/u.exec(value) ?? [];
-      return { topic: clipped(topic.toLowerCase(), 40), says: clipped(says, 1500) };
+      return { topic: clipped(topic.toLowerCase(), 40), says };
     });
-  return mergeDesign([], notes).slice(0, notesMax);
+  return mergeDesign([], notes);
 }
+
+/** Sentences for the brief's author. */
+export const designMistakes = (notes: readonly DesignNote[] = []): readonly string[] => [
+  ...(notes.length > notesMax ? [`There may be at most ${notesMax} \`design:\` lines.`] : []),
+  ...notes
+    .filter(({ says }) => says.length > noteCharsMax)
+    .map(({ topic }) => `Shorten the design note "${topic}" to ${noteCharsMax} chars.`),
+];
 
 /** The notes in force after later ones, each in the place where its topic first stood. */
 export const mergeDesign = (

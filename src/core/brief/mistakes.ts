@@ -6,6 +6,7 @@ import { isQuoted } from "./issue.ts";
 import { exemptFiles, filesMaxOf, isChild, pathsOf, type Unit } from "./plan.ts";
 import type { Requirement } from "./requirement.ts";
 import type { Package } from "../project/packages.ts";
+import { designMistakes } from "./design.ts";
 import { isSpecRequirement, sectionMistakes, type Scope } from "./sections.ts";
 
 /** What a brief has to keep to. */
@@ -62,6 +63,7 @@ export function briefMistakes(brief: Brief, bounds: Bounds): readonly string[] {
       .filter(({ quote }) => !bounds.spec?.all.some(({ text }) => isQuoted(quote, text)))
       .map(({ says }) => `The \`quote:\` for "${says}" is missing, or not copied from the issue.`),
     ...sectionMistakes(brief, bounds.spec),
+    ...designMistakes(brief.design),
     ...(bounds.modules ? moduleMistakes(units, bounds.modules, bounds.linesMax) : []),
     ...(bounds.modules ? entryMistakes(brief, bounds.modules) : []),
     ...uncovered.map(({ id }) => `No unit covers ${id}.`),

@@ -140,9 +140,9 @@ export function batchesOf(
 export function sectionsText(sections: readonly SpecSection[], charsMax = Infinity): string {
   const needs = sections.map(({ text }) => text.length);
   const shares = charsIn(sections) <= charsMax ? needs : sharesOf(needs, charsMax);
-  const texts = sections.map(({ id, text }, i) => {
+  const texts = sections.map(({ id, path, line, text }, i) => {
     const share = shares[i] ?? 0;
-    const note = share < text.length ? `\n[cut; READ §${id} shows all]` : "";
+    const note = share < text.length ? `\n[cut; READ §${id}, or see ${path}:${line}]` : "";
     return `[§${id}]\n${text.slice(0, share).toWellFormed().trimEnd()}${note}`;
   });
   return clipped(texts.join("\n\n"), Math.ceil(charsMax * 1.25));

@@ -121,6 +121,8 @@ describe("the mistakes of a brief", () => {
     [unit("test/a.js") + must, "files:"],
     [unit("none") + must, "files:"],
     [plain.replace("unit:", "part:"), "part:"],
+    [`design: errors => ${"Throw. ".repeat(300)}\n${plain}`, 'note "errors" to 1500'],
+    [Array.from({ length: 21 }, (_, i) => `design: t${i} => So.\n`).join("") + plain, "at most 20"],
   ])("are named one by one: %#", (text, named) => {
     expect(briefMistakes(read(text), bounds)).toEqual([expect.stringContaining(named)]);
   });

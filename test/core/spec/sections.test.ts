@@ -5,7 +5,7 @@ import { sectionMistakes } from "../../../src/core/brief/sections.ts";
 import { citedIn } from "../../../src/core/spec/citations.ts";
 import { lookUpSections, outlineText, refsIn } from "../../../src/core/spec/outline.ts";
 import { readReadings, wholeReading } from "../../../src/core/agent/reading.ts";
-import { sectionsNamed, type SpecSection } from "../../../src/core/spec/section.ts";
+import { sectionsNamed, sectionsText, type SpecSection } from "../../../src/core/spec/section.ts";
 
 function section(id: string): SpecSection {
   const unread = { id, title: "Title", path: "a.md", line: 1, text: "Months have two digits." };
@@ -32,6 +32,13 @@ it.each([(i: number) => `${i}`, (i: number) => `1.${i}`, (i: number) => `${i >> 
     expect(lookUpSections(["READ §1"], many, 1000).length).toBeLessThan(1100);
   },
 );
+
+it("a section that is cut names its place for an agent with a shell", () => {
+  const long = { ...section("2"), line: 70, text: "Days too. ".repeat(100) };
+  expect(sectionsText([section("1"), long], 400)).toMatch(
+    /^\[§1\]\nMonths have two digits\.\n\n[^]*\[cut; READ §2, or see a\.md:70\]$/u,
+  );
+});
 
 it("ids are read as agents write them", () => {
   expect(refsIn("§2.3 (Names, 7), `A.1`, 4 – 6 and d2.x1.")).toEqual([

@@ -59,10 +59,7 @@ const typescript: Starter = {
   entry: "./src/index.ts",
   manifest: "package.json",
   packages: ["typescript 7", "tsx 4", "@types/node 20"],
-  test: {
-    command: `node --import tsx --test --test-reporter=tap ${testFiles("ts")}`,
-    shown: "node --import tsx --test 'test/**/*.test.ts'",
-  },
+  test: { command: `node --import tsx --test --test-reporter=tap ${testFiles("ts")}` },
   testPaths: /^(?:src|test)\/\S+(?:\.test\.ts|\/)$/u,
   files: (name) => ({
     ...manifests(name, {
@@ -94,10 +91,7 @@ const javascript: Starter = {
   entry: "./src/index.js",
   manifest: "package.json",
   packages: [],
-  test: {
-    command: `node --test --test-reporter=tap ${testFiles("js")}`,
-    shown: "node --test 'test/**/*.test.js'",
-  },
+  test: { command: `node --test --test-reporter=tap ${testFiles("js")}` },
   testPaths: /^(?:src|test)\/\S+(?:\.test\.js|\/)$/u,
   files: (name) => ({
     ...manifests(name, {
