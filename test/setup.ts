@@ -18,15 +18,19 @@ Object.assign(process.env, offline);
 /** A property that fails fails again. */
 fc.configureGlobal({ seed: 251109030 });
 
-/** A changed tree equals the Map with the same files. */
-expect.addEqualityTesters([
-  function (a: unknown, b: unknown, testers) {
-    const [one, other] = [a, b].map((x) =>
-      x && layersOf(x as Tree).base !== x ? new Map(x as Tree) : x,
-    );
-    return one === a && other === b ? undefined : this.equals(one, other, testers);
-  },
-]);
+/** A changed tree equals the Map with the same files. Testers outlive a file, so add it once. */
+const treesEqual = Symbol.for("quorum.test.treesEqual");
+if (!(treesEqual in globalThis)) {
+  Object.assign(globalThis, { [treesEqual]: true });
+  expect.addEqualityTesters([
+    function (a: unknown, b: unknown, testers) {
+      const [one, other] = [a, b].map((x) =>
+        x && layersOf(x as Tree).base !== x ? new Map(x as Tree) : x,
+      );
+      return one === a && other === b ? undefined : this.equals(one, other, testers);
+    },
+  ]);
+}
 
 afterEach(() => {
   expect(takeObjections()).toEqual([]);

@@ -103,6 +103,8 @@ function portsOf({
   let inFlight = 0;
   return {
     clock: { now: time.now, at },
+    // As in the App, which takes snapshots.
+    loadedMax: 200,
     journal: { ...journal, flush: () => sleep(2).then(() => journal.flush()) },
     sandbox: { run: (job) => sleep(500).then(() => outcomeOf(job)) },
     repository: () => ({

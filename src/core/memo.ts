@@ -1,4 +1,4 @@
-// Remembers the results of pure functions that are asked about every file, for every change.
+// Remembers the results of pure functions that are asked the same thing very often.
 
 /** Each result is kept for as long as its argument. */
 export function memoizeWeakly<Key extends object, Value>(compute: (key: Key) => Value) {

@@ -43,10 +43,13 @@ const moved =
   swap("round(x = NaN)", "round(x)", "src/numbers.mjs") +
   swap("./numbers.mjs", "./round.mjs", "src/index.mjs");
 
-/** The move is right once the tests follow it. The others change results, one of them tested. */
+/** The move is right once the tests follow it. The others drop an export or change results. */
 function refactor({ about: { unit }, turns = [] }: Prompt): string {
-  if (unit?.title === "Round texts")
-    return swap('typeof x === "string" ? 0 : Math.sign(x)', "Math.sign(x)", "src/numbers.mjs");
+  if (unit?.title === "Round texts") {
+    if (turns.length === 0) return swap("", 'export * from "./name.mjs";', "src/index.mjs");
+    const zero = 'typeof x === "string" ? 0 : Math.sign(x)';
+    return `ANSWER anew\n${swap(zero, "Math.sign(x)", "src/numbers.mjs")}`;
+  }
   if (unit?.title === "Shorten round")
     return `ANSWER anew\n${swap("", "Math.sign(x) * ", "src/numbers.mjs")}`;
   return turns.length === 0 ? moved : swap("numbers.mjs", "round.mjs", "test/round.test.mjs");

@@ -115,6 +115,7 @@ it.skipIf(!isolates)(
     const told = prompts.flatMap(({ turns = [] }) => turns.map(({ feedback }) => feedback)).join();
     expect(told).toContain("Unit 1: it needs source files");
     expect(told).toContain("Existing tests fail with your edits");
+    expect(told).toContain("Keep every public export");
     const { body } = finalPull(run);
     expect(body).toMatch(/Refactorings \(3\).*\n- Move round.*\n- Not done: Shorten/u);
     expect(body).toContain("Not done: Round texts; it changes the result of round(");

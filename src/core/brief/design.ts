@@ -11,18 +11,24 @@ export interface DesignNote {
 /** Every agent reads all notes. */
 const [notesMax, noteCharsMax] = [20, 1500];
 
-/** Reads the values of `design:` lines. Without `topic =>`, the first words are the topic. */
+/**
+ * Reads the values of `design:` lines, and joins those on one topic. Without `topic =>`, the first
+ * words are the topic.
+ */
 export function readDesign(values: readonly string[]): readonly DesignNote[] {
   const notes = values
-    .flatMap((value) => value.split(/\n(?=[-* ]*[\w -]{1,40}=>)/u))
+    .flatMap((value) => value.split(/\n(?=(?: *[-*] +)?\w[\w -]{0,79}=>)/u))
     .map((value) => value.replace(/^[-* ]+/u, "").trim())
     .filter((value) => value !== "")
     .map((value): DesignNote => {
       const [, topic = value.split(/\s+/u, 3).join(" "), says = value] =
-        /^([^\n=]{1,40}?) *=> *([^]+)/u.exec(value) ?? [];
-      return { topic: clipped(topic.toLowerCase(), 40), says };
+        /^([^\n=]{1,80}?) *=> *([^]+)/u.exec(value) ?? [];
+      return { topic: clipped(topic.toLowerCase(), 80), says };
     });
-  return mergeDesign([], notes);
+  return [...Map.groupBy(notes, ({ topic }) => topic)].map(([topic, same]) => ({
+    topic,
+    says: same.map(({ says }) => says).join("\n"),
+  }));
 }
 
 /** Sentences for the brief's author. */

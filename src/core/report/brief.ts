@@ -25,7 +25,7 @@ export function briefMarkdown(run: Run, charsMax: number): string {
   });
   const rest = (left: number): string => `- … and ${many(left, "more unit")}`;
   const notes = (run.plan.design ?? []).map(
-    ({ topic, says }) => `- ${prose(topic, 40)}: ${sentence(says, 400)}`,
+    ({ topic, says }) => `- ${prose(topic, 80)}: ${sentence(says, 400)}`,
   );
   const more = (left: number): string => `- … and ${many(left, "more note")}`;
   const design =

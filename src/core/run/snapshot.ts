@@ -1,6 +1,7 @@
 // What is known of an open run while it is not in memory. It is derived from the run alone, so a
 // snapshot that is missing or outdated is made again from the journal.
 import type { Instant } from "../kernel.ts";
+import { memoizeWeakly } from "../memo.ts";
 import { actions } from "./action-table.ts";
 import { costInReview, type CostRecord } from "./history/past.ts";
 import type { RepositoryRef, RunId } from "./names.ts";
@@ -39,7 +40,7 @@ export interface RunSnapshot {
   readonly subjects: Subjects;
 }
 
-export function takeSnapshot(run: Run): RunSnapshot {
+export const takeSnapshot = memoizeWeakly((run: Run): RunSnapshot => {
   const { started, phase, retries } = run;
   return {
     format,
@@ -58,7 +59,7 @@ export function takeSnapshot(run: Run): RunSnapshot {
     cost: costInReview(run),
     ...prospectsOf(run),
   };
-}
+});
 
 /** A bug must fail only its own run, which the engine does once it has loaded that. */
 function prospectsOf(run: Run): Pick<RunSnapshot, "dueAt" | "computes" | "gated" | "subjects"> {

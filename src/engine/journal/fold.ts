@@ -6,7 +6,7 @@ import { blocked } from "../../core/run/control.ts";
 import type { Run } from "../../core/run/state.ts";
 import { OutsideError, type Journal, type Version } from "../ports.ts";
 
-interface Folded {
+export interface Folded {
   /** Null for a run that the journal does not know, or whose first event cannot be read. */
   readonly run: Run | null;
   readonly version: Version;

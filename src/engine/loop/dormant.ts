@@ -29,14 +29,18 @@ interface Parts {
   pause(error: unknown): void;
 }
 
+/** Runs with their owners: the repository or installation behind whose backlog they would wait. */
+type Owned = Map<RunId, number>;
+
 /** Due runs of one kind, which are loaded in turn so that few are busy at once. */
 interface Queue {
   /** Those that a webhook or a child run concerns get every other place. */
-  readonly woken: Set<RunId>;
-  readonly due: Set<RunId>;
+  readonly woken: Owned;
+  readonly due: Owned;
   /** Loaded from this queue, and still busy. */
-  readonly admitted: Set<RunId>;
+  readonly admitted: Owned;
   readonly admittedMax: number;
+  turns: number;
   isBusy(loaded: LoadedRun): boolean;
 }
 
@@ -51,21 +55,31 @@ const isComputing = ({ steps }: LoadedRun): boolean =>
 
 const repositoryIn = (id: RunId): number => Number.parseInt(id, 10) || 0;
 
-/** The first whose repository has no place yet, or else the first. */
-function pickFairly(ids: ReadonlySet<RunId>, admitted: ReadonlySet<RunId>): RunId | undefined {
-  const served = new Set([...admitted].map(repositoryIn));
-  for (const id of ids) if (!served.has(repositoryIn(id))) return id;
-  return ids.values().next().value;
+const ownerOf = ({ id, computes, repository }: RunSnapshot): number =>
+  computes ? repositoryIn(id) : (repository?.installation ?? 0);
+
+/** The first whose repository has no place yet, or else the first. No owner gets over half. */
+function pickFairly(waiting: Owned, { admitted, admittedMax }: Queue) {
+  const served = new Set([...admitted.keys()].map(repositoryIn));
+  const held = Map.groupBy(admitted.values(), (owner) => owner);
+  let first: readonly [RunId, number] | undefined;
+  for (const [id, owner] of waiting) {
+    if ((held.get(owner)?.length ?? 0) >= admittedMax / 2) continue;
+    if (!served.has(repositoryIn(id))) return [id, owner] as const;
+    first ??= [id, owner];
+  }
+  return first;
 }
 
 export function openDormantRuns({ clock, runs, loadedMax, resume, unload, pause }: Parts) {
   const byRepository = new Map<number, Map<RunId, DormantRun>>();
   const fetching = new Set<RunId>();
   const openQueue = (share: number, isBusy: Queue["isBusy"]): Queue => ({
-    woken: new Set(),
-    due: new Set(),
-    admitted: new Set(),
+    woken: new Map(),
+    due: new Map(),
+    admitted: new Map(),
     admittedMax: Math.max(1, Math.floor(loadedMax * share)),
+    turns: 0,
     isBusy,
   });
   // Work can hold its place for hours, so polls and comments have places of their own.
@@ -74,7 +88,7 @@ export function openDormantRuns({ clock, runs, loadedMax, resume, unload, pause 
   const queues = [talk, work];
   const queueOf = ({ computes }: RunSnapshot): Queue => (computes ? work : talk);
   let cancelRound: (() => void) | null = null;
-  let [isStopped, turns] = [false, 0];
+  let isStopped = false;
 
   const find = (id: RunId): DormantRun | undefined => byRepository.get(repositoryIn(id))?.get(id);
 
@@ -82,7 +96,7 @@ export function openDormantRuns({ clock, runs, loadedMax, resume, unload, pause 
     const { id } = snapshot;
     const dueAt = Math.min(snapshot.dueAt ?? Infinity, clock.now() + dormantMsMax);
     const enqueue = (): void => {
-      queueOf(snapshot).due.add(id);
+      queueOf(snapshot).due.set(id, ownerOf(snapshot));
       schedule();
     };
     const dormant: DormantRun = { snapshot, resumedAt, waiting: [], cancelTimer: () => {} };
@@ -130,18 +144,21 @@ export function openDormantRuns({ clock, runs, loadedMax, resume, unload, pause 
   }
 
   /** @returns whether it stopped only to let other work have its turn. */
-  function admit({ woken, due, admitted, admittedMax, isBusy }: Queue): boolean {
-    for (const id of admitted) {
+  function admit(queue: Queue): boolean {
+    const { woken, due, admitted, admittedMax, isBusy } = queue;
+    for (const id of admitted.keys()) {
       const loaded = runs.get(id);
       if (!fetching.has(id) && !(loaded && isBusy(loaded))) admitted.delete(id);
     }
     for (let loads = 0; admitted.size < admittedMax; loads += 1) {
-      const ids = due.size === 0 || (woken.size > 0 && (turns += 1) % 2 === 0) ? woken : due;
-      const id = pickFairly(ids, admitted);
-      if (id === undefined) return false;
+      const [first, second] = queue.turns % 2 === 0 ? [due, woken] : [woken, due];
+      const next = pickFairly(first, queue) ?? pickFairly(second, queue);
+      if (!next) return false;
       if (loads === loadsPerRound) return true;
+      const [id, owner] = next;
       [woken, due].forEach((one) => one.delete(id));
-      admitted.add(id);
+      admitted.set(id, owner);
+      queue.turns += 1;
       load(id);
     }
     return false;
@@ -177,7 +194,8 @@ export function openDormantRuns({ clock, runs, loadedMax, resume, unload, pause 
       const dormant = find(id);
       if (!dormant) return;
       dormant.waiting.push(then);
-      if (!fetching.has(id)) queueOf(dormant.snapshot).woken.add(id);
+      const { snapshot } = dormant;
+      if (!fetching.has(id)) queueOf(snapshot).woken.set(id, ownerOf(snapshot));
       schedule();
     },
     clear(): void {

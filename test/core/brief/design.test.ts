@@ -24,11 +24,30 @@ function read(text: string): Extract<Brief, { kind: "change" }> {
 it.each([
   "design: errors => Throw ParseError.\ndesign: Tests => Tables of cases.",
   "**design:**\n- errors => Throw ParseError.\n- tests => Tables of cases.",
-  "design: errors => No.\ndesign: tests=>Tables of cases.\ndesign: errors => Throw ParseError.",
+  "design: errors=>Throw ParseError.\ntests=>Tables of cases.",
 ])("reads one note for each topic: %j", (text) => {
   const brief = read(`${text}\nunit: A\nfiles: a.js`);
   expect(brief.design).toEqual([errors, tests]);
   expect(briefText(brief)).toContain("errors => Throw ParseError.\ntests => Tables of cases.");
+});
+
+it("loses nothing of notes with the same topic, a long topic or an arrow in their text", () => {
+  const [stack, memory] = ["on the operand stack", "in linear memory and tables"].map(
+    (where) => `how values are represented ${where}`,
+  );
+  const lines = [
+    "errors => Throw.",
+    `${stack} => Words.`,
+    `${memory} => Bytes.`,
+    "errors => Once.",
+  ];
+  const text = [...lines, "keys => Map with\n  item => item.id"].join("\ndesign: ");
+  expect(read(`design: ${text}\nunit: A\nfiles: a.js`).design).toEqual([
+    { topic: "errors", says: "Throw.\nOnce." },
+    { topic: stack, says: "Words." },
+    { topic: memory, says: "Bytes." },
+    { topic: "keys", says: "Map with\n  item => item.id" },
+  ]);
 });
 
 it("leaves a sentence that begins with the word in the unit's description", () => {

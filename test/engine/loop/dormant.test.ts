@@ -133,16 +133,49 @@ it("finishes a run that is resumed while its first event is being flushed", asyn
   expect(one.summary().merged).toBe(2);
 });
 
-it("gives every repository a place before one gets a second", async () => {
+it("reads a dormant run once for a command", async () => {
+  const { one, reads } = await waiting();
+  reads.count = 0;
+  expect(one.engine().read(one.started.run)?.phase.kind).toBe("approval");
+  expect(one.engine().unreadable(one.started.run)).toBeNull();
+  const told = approve(one);
+  expect(reads.count).toBe(1);
+  await Promise.all([told, one.play()]);
+  expect(one.summary().merged).toBe(2);
+});
+
+/** Adds due runs in waves, and says which were loaded. Every loaded run stays busy. */
+async function admitted(loadedMax: number, computes: boolean, ...waves: string[][]) {
   const time = schedule(0);
   const [runs, order] = [new Map<RunId, LoadedRun>(), new Array<RunId>()];
-  const busy = { inFlight: new Set(["sample"]), noted: [] } as unknown as LoadedRun;
+  const busy = { inFlight: new Set(["one"]), steps: new Map(), noted: [] } as unknown as LoadedRun;
   const resume = (id: RunId): void => void (order.push(id), runs.set(id, busy));
-  const parts = { clock: time, runs, loadedMax: 6, resume, unload() {}, pause() {} };
-  const dormant = openDormantRuns(parts);
-  for (const id of ["1/1-a", "1/2-a", "1/3-a", "1/4-a", "2/1-a"] as RunId[]) {
-    dormant.add({ id, dueAt: 0, computes: true } as RunSnapshot, null);
+  const dormant = openDormantRuns({
+    clock: time,
+    runs,
+    loadedMax,
+    resume,
+    unload() {},
+    pause() {},
+  });
+  for (const wave of waves) {
+    for (const id of wave) {
+      const repository = { installation: Math.floor(Number.parseInt(id, 10) / 10) };
+      dormant.add({ id, dueAt: 0, computes, repository } as RunSnapshot, null);
+    }
+    await time.run(() => false, time.now() + 1000);
   }
-  await time.run(() => false, 1000);
+  return order;
+}
+
+it("gives every repository a place before one gets a second", async () => {
+  const order = await admitted(6, true, ["1/1-a", "1/2-a", "1/3-a", "1/4-a", "2/1-a"]);
   expect(order).toEqual(["1/1-a", "2/1-a", "1/2-a"]);
+});
+
+it("keeps places free of one repository's work, and of one installation's polls", async () => {
+  const work = await admitted(8, true, ["1/1-a", "1/2-a", "1/3-a", "1/4-a"], ["2/1-a"]);
+  expect(work).toEqual(["1/1-a", "1/2-a", "2/1-a"]);
+  const polls = await admitted(16, false, ["11/1-a", "12/1-a", "13/1-a", "14/1-a"], ["21/1-a"]);
+  expect(polls).toEqual(["11/1-a", "12/1-a", "21/1-a"]);
 });

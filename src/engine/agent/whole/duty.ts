@@ -141,7 +141,12 @@ async function isInternal({ edits }: Patch, context: UnitContext) {
   return (await declared(tree)).every((one) => after.includes(one));
 }
 
-async function unmet(duty: Duty, { edits }: Patch, context: UnitContext): Promise<string> {
+async function unmet(duty: Duty, patch: Patch, context: UnitContext): Promise<string> {
+  if (duty.kind === "refactoring") {
+    const rule = "Keep every public export, and change no file that existed before this run.";
+    return (await isInternal(patch, context)) ? "" : rule;
+  }
+  const { edits } = patch;
   const after = { ...context, tree: edited(context.tree, edits) };
   if (duty.kind === "readme") {
     const { run, tree, base = tree } = context;
