@@ -98,6 +98,13 @@ try {
     }
   }
   const tests = merged.flatMap((one) => one.tests);
+  const passing = new Set(
+    [...trial.report.tests].flatMap(([name, result]) => (result === "passed" ? name : [])),
+  );
+  // The journal keeps only the end of a long name.
+  const isPassing = (name: string): boolean =>
+    passing.has(name) ||
+    (name.startsWith("…") && [...passing].some((one) => one.endsWith(name.slice(1))));
   const refused = history.filter(
     ({ event }) => event.kind === "verified" && event.verdict === "failed",
   );
@@ -115,7 +122,7 @@ try {
     outdatedTests: merged.flatMap(({ unit }) => unit.outdated),
     tests: {
       recorded: tests.length,
-      notPassing: tests.filter((name) => trial.report.tests.get(name) !== "passed"),
+      notPassing: tests.filter((name) => !isPassing(name)),
       atTheEnd: { ...trial.counts, seconds: Math.round(trial.outcome.ms / 1000) },
     },
     calls: {
