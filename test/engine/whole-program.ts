@@ -20,12 +20,22 @@ const code =
   create("src/name.mjs", 'export function banner() {\n  return "a long banner";\n}') +
   create("src/spare.mjs", dead);
 
-const file = "test/conformance_1.test.mjs";
 const table = `${imports}describe("conformance_1", () => { for (const [title, x, result] of [
   ["positive half (spec 1a)", 2.5, 3],
   ["negative half", -2.5, -3],
   ["small fraction", 0.1, 1],
 ]) test(title, () => assert.equal(round(x), result)); });`;
+
+/** With a second document, the first author writes a helper, and the second has a wrong case. */
+export const zeroRule = "Zero MUST stay zero.";
+const helper = create(
+  "test/rounds.mjs",
+  `${imports}export const rounds = (title, x, result) =>
+  test(title, () => assert.equal(round(x), result));`,
+);
+const zeros = `import { rounds } from "./rounds.mjs";
+rounds("zero (spec d2.1a)", 0, 0);
+rounds("small fraction of zero", 0.1, 1);`;
 
 const setup = 'import { round, banner } from "./src/index.mjs";';
 const readme = (result: number): string =>
@@ -55,19 +65,29 @@ function refactor({ about: { unit }, turns = [] }: Prompt): string {
   return turns.length === 0 ? moved : swap("numbers.mjs", "round.mjs", "test/round.test.mjs");
 }
 
-function conformance({ about: { task }, turns = [] }: Prompt): string {
+function conformance({ about: { task }, user, turns = [] }: Prompt): string {
   if (task.role === "brief") return turns.length === 0 ? refactoring("test/setup.mjs") : plan;
   if (task.role === "script") return fenced(`${setup}\nshow("chars", () => banner().length);`);
-  if (task.role === "review") return "code: 1 - src/round.mjs: rounds up\ntest: 2 - it is no half";
-  if (task.role === "amend") return swap("0.1, 0", "0.1, 1", file);
-  return turns.length === 0 ? "READ src/round.mjs\nREAD spec.md" : create(file, table);
+  if (task.role === "review") {
+    const wrong = `test: ${task.findings.length} - it is no half`;
+    return task.round === 0 ? `code: 1 - src/round.mjs: rounds up\n${wrong}` : wrong;
+  }
+  if (task.role === "amend") return swap("0.1, 0", "0.1, 1", task.suite.edits[0]?.path);
+  const file = user.match(/test\/conformance_\w+\.test\.mjs/gu)?.at(-1) ?? "";
+  if (task.round > 0) return create(file, zeros);
+  if (turns.length === 0) return "READ src/round.mjs\nREAD spec.md";
+  return (user.includes("d2.1") ? helper : "") + create(file, table);
 }
 
 export function replyTo(prompt: Prompt): string {
   const { task, unit } = prompt.about;
   const isFirst = (prompt.turns ?? []).length === 0;
   const duty = unit?.duty?.kind;
-  if (task.role === "reading") return `section: 1\nsummary: Halves.\nmust: ${rule}\nquote: ${rule}`;
+  if (task.role === "reading") {
+    const ids = prompt.user.includes(zeroRule) ? ["d1.1", "d2.1"] : ["1"];
+    const rules = [rule, zeroRule].map((one) => `summary: A rule.\nmust: ${one}\nquote: ${one}`);
+    return ids.map((id, i) => `section: ${id}\n${rules[i]}`).join("\n");
+  }
   if (duty === "conformance") return conformance(prompt);
   if (task.role === "script") {
     return isFirst ? fenced(`${setup}\nshow(() => round("2.4"));`) : "ANSWER none";

@@ -9,7 +9,7 @@ import { requirement, unit } from "../core/run/facts.ts";
 import { isolates } from "../sandbox/opened.ts";
 import { agents, usage } from "./agent/workplace.ts";
 import { minute, stage, type Play } from "./stage.ts";
-import { baseFiles, replyTo, rule } from "./whole-program.ts";
+import { baseFiles, replyTo, rule, zeroRule } from "./whole-program.ts";
 import { realSandbox } from "./real-sandbox.ts";
 
 const paths = {
@@ -29,11 +29,11 @@ const brief: Answer = {
   },
 };
 
-async function played(terms: Play["terms"] = {}) {
+async function played(terms: Play["terms"] = {}, files: Record<string, string> = {}) {
   const prompts: Prompt[] = [];
   const { vote, limits } = stage().started.config;
   const one = stage({
-    base: treeOf(baseFiles),
+    base: treeOf({ ...baseFiles, ...files }),
     terms: {
       issue: { number: 7, title: "Rounding", body: "Implement the specification in spec.md." },
       ...terms,
@@ -119,6 +119,37 @@ it.skipIf(!isolates)(
     const { body } = finalPull(run);
     expect(body).toMatch(/Refactorings \(3\).*\n- Move round.*\n- Not done: Shorten/u);
     expect(body).toContain("Not done: Round texts; it changes the result of round(");
+  },
+  300_000,
+);
+
+it.skipIf(!isolates)(
+  "names conformance tests by topic, and gives all authors the helpers of the first",
+  async () => {
+    const issue = { number: 7, title: "Rounding", body: "Specification: spec.md, zero.md" };
+    const zero = { "zero.md": `# The neutral element\n\n${zeroRule}\n` };
+    const { one, prompts } = await played({ reviewsStructure: true, issue }, zero);
+    expect(blockedUnits(one.run())).toEqual([]);
+    expect(one.run().phase).toEqual({ kind: "done" });
+    const files = Object.fromEntries(one.summary().files);
+    expect(
+      Object.keys(files)
+        .filter((path) => /conformance|rounds/u.test(path))
+        .toSorted(),
+    ).toEqual([
+      "test/conformance_spec_rounding_1.test.mjs",
+      "test/conformance_zero_the_neutral_element_2.test.mjs",
+      "test/rounds.mjs",
+    ]);
+    expect(finalPull(one.run()).body).toContain("5 conformance tests passed");
+    const second = prompts.filter(
+      ({ about }) => about.unit?.duty?.kind === "conformance" && about.task.round === 1,
+    );
+    expect(new Set(second.map(({ about }) => about.task.role))).toEqual(
+      new Set(["tests", "review", "amend"]),
+    );
+    for (const { user } of second) expect(user).toContain("export const rounds");
+    expect(second[0]?.user).toContain("negative half");
   },
   300_000,
 );

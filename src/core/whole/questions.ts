@@ -15,12 +15,24 @@ export const writeTask = (group: string, cites: boolean): string =>
   "largest, just beyond, empty, other types, unusual characters), each alternative and optional " +
   "element of a grammar, and input that must be rejected, above all what is nearly valid. Prefer " +
   "what an implementer would overlook. Where several results or orders are allowed, accept each; " +
-  "assert no wording of errors. Write compact tables, one row a line, up to about 100 rows and " +
+  "assert no wording of errors. Write compact tables, one row a line where that stays under 120 columns, up to about 100 rows and " +
   "12,000 characters. Each row runs as a test of its own, with a short title in plain words that " +
   "no other row has and that is not its position. " +
-  (cites ? "End each title in the id of its requirement, as in `(spec 2.1a)`. " : "") +
+  (cites
+    ? "End each title in the id of its requirement, as in `(spec 2.1a)`, and begin the file with " +
+      "a comment that gives the document's path and the ids and titles of its sections. "
+    : "") +
   `Put all in one group named "${group}", or put that in each top-level name. Write unusual ` +
   "characters as escapes. Skip no test. Look-ups show only the specification and your own file.";
+
+/** What the first of several authors writes besides. */
+export const leadTask = (authors: number): string =>
+  `After you, ${authors - 1} authors test the other sections of the outline, each without seeing ` +
+  "the others. They will copy the form of your file. So also create one file of helpers for all, " +
+  "of up to 7,000 characters, named and placed so that the runner does not take it for tests. " +
+  "Read the outline, and put in it what several of them would otherwise each write: one way to " +
+  "run a table of cases, and the builders of inputs and values, each with a line of comment. " +
+  "Leave out what the helpers shown already do.";
 
 export const amendTask =
   "The tests shown are already applied to the file that you edit. Reviewers found the " +

@@ -40,6 +40,8 @@ interface RoundTerms {
   readonly measures: number;
   readonly ballots: number;
   readonly reviewsStructure: boolean;
+  /** The first batch's author also writes the helpers, so the others wait for it. */
+  readonly hasLead: boolean;
   /** Its tests and scripts are used again. */
   readonly last: Round | undefined;
 }
@@ -86,14 +88,19 @@ interface Batch extends Pick<Round, "upheld" | "rejected" | "stuck"> {
   readonly suite: Suite | null;
 }
 
-const authorOf = (election: Election, batch: number) =>
+export const authorOf = (election: Election, batch: number) =>
   collect(election, "tests", { role: "tests" }, batch, 1);
 
-function batchOf(election: Election, batch: number, { last, ballots }: RoundTerms): Open | Batch {
+function batchOf(election: Election, batch: number, terms: RoundTerms): Open | Batch {
+  const { last, ballots, hasLead } = terms;
   const empty = { kind: "batch", suite: null, upheld: [], rejected: [], stuck: [] } as const;
   const author = authorOf(election, batch);
   const written = last?.suites[batch] ?? author.answers[0];
-  if (!written) return author.tasks.length > 0 ? open(author.tasks) : empty;
+  if (!written) {
+    const follows = hasLead && batch > 0 && !last?.suites[0];
+    if (follows && authorOf(election, 0).tasks.length > 0) return open([]);
+    return author.tasks.length > 0 ? open(author.tasks) : empty;
+  }
   const version = branchVersion(batch);
   const observed = observationOf(election, version.key);
   if (!observed) return open([], [{ version, scripts: [], suites: [written] }]);

@@ -2,15 +2,16 @@
 import type { Duty } from "../../brief/plan.ts";
 import { panelOf } from "../../election/collect.ts";
 import { decideUnit, type Decided } from "../../election/decide.ts";
-import { observationOf, type Election } from "../../election/election.ts";
+import { observationOf, type Election, type Patch } from "../../election/election.ts";
 import { clipped } from "../../clip.ts";
 import { blocked, open } from "../../election/task.ts";
 import type { Won } from "../../election/won.ts";
+import type { Edit } from "../../patch/edit.ts";
 import { isTestPath } from "../../redflag/paths.ts";
-import { branchVersion, decideRound } from "../../whole/round.ts";
+import { authorOf, branchVersion, decideRound } from "../../whole/round.ts";
 import type { Run } from "../state.ts";
 import type { TransitionContext } from "../unit/state.ts";
-import { dutyOf, runsScripts, scripted, testBatches } from "./scope.ts";
+import { dutyOf, hasLeadAuthor, runsScripts, scripted, testBatches } from "./scope.ts";
 
 export const roundOf = (run: Run, election: Election) =>
   decideRound(election, {
@@ -18,8 +19,28 @@ export const roundOf = (run: Run, election: Election) =>
     measures: scripted(run).length,
     ballots: panelOf(run.started.config.vote.ballots),
     reviewsStructure: run.started.reviewsStructure === true,
+    hasLead: hasLeadAuthor(run),
     last: run.whole?.last,
   });
+
+/** The first batch's own test file, and the helpers that its author wrote for all batches. */
+export function leadTests({ plan, units, whole }: Run) {
+  const phase = units[plan.units.findIndex(({ duty }) => duty?.kind === "conformance")]?.phase;
+  const written = phase?.kind === "voting" ? authorOf(phase.election, 0).answers[0] : undefined;
+  const { edits = [] } = whole?.last.suites[0] ?? written ?? {};
+  const { own = [], helpers = [] } = Object.groupBy(edits, ({ path }) =>
+    path === edits[0]?.path ? "own" : "helpers",
+  );
+  return { own, helpers };
+}
+
+/** The edits of conformance tests, with the helpers that they import. */
+export function withHelpers(run: Run, suites: readonly Patch[]): readonly Edit[] {
+  const edits = suites.flatMap((suite) => suite.edits);
+  const { helpers } = leadTests(run);
+  const isMissing = ({ path }: Edit): boolean => edits.every((one) => one.path !== path);
+  return edits.length === 0 ? [] : [...edits, ...helpers.filter(isMissing)];
+}
 
 const recheck = branchVersion("recheck");
 

@@ -34,8 +34,37 @@ export function testBatches({ spec, started }: Run): readonly (readonly SpecSect
   const all = spec?.sections ?? [];
   const left = new Set(sectionsNamed(all, spec?.unassigned?.flatMap((one) => one.sections) ?? []));
   const tested = all.filter((one) => isNormative(one) && !left.has(one));
+  if (tested.length === 0) return [[]];
+  const documents = Map.groupBy(tested, ({ path }) => (started.reviewsStructure ? path : ""));
   // Thorough tests are longer than their text, and have to fit into one reply.
-  return tested.length === 0 ? [[]] : batchesOf(tested, specLimits(started.config).batch * 0.6);
+  const charsMax = specLimits(started.config).batch * 0.6;
+  return [...documents.values()].flatMap((sections) => batchesOf(sections, charsMax));
+}
+
+/** Whether the first test author writes helpers for the others. */
+export const hasLeadAuthor = (run: Run): boolean =>
+  run.started.reviewsStructure === true && testBatches(run).length > 1;
+
+/**
+ * What a batch is about, as a part of a name in any language: `text_modules_imports_55`. The number
+ * is last, since Go leaves out a file whose name ends in that of a platform.
+ */
+export function batchName(run: Run, batch: number): string {
+  const [first] = run.started.reviewsStructure ? (testBatches(run)[batch] ?? []) : [];
+  const isOneOfMany = (run.spec?.paths.length ?? 0) > 1;
+  const place =
+    first && isOneOfMany
+      ? first.path
+          .replace(/\.\w+$/u, "")
+          .split("/")
+          .slice(-2)
+      : [];
+  const words =
+    [...place, first?.title]
+      .join(" ")
+      .toLowerCase()
+      .match(/[a-z][a-z\d]+/gu) ?? [];
+  return [...[...new Set(words)].slice(0, 5), batch + 1].join("_");
 }
 
 /** Requirements with a threshold that no command of the settings measures. */

@@ -4,6 +4,7 @@ import { clipped } from "../../../core/clip.ts";
 import type { Observation, Patch } from "../../../core/election/election.ts";
 import type { Observing } from "../../../core/election/task.ts";
 import type { Edit } from "../../../core/patch/edit.ts";
+import { withHelpers } from "../../../core/run/whole/election.ts";
 import { dutyOf, entryOf, runsScripts, scripted } from "../../../core/run/whole/scope.ts";
 import { harnessFor } from "../../../core/script/harness.ts";
 import type { Tree } from "../../../core/tree.ts";
@@ -15,7 +16,10 @@ import type { Context } from "../job.ts";
 import { runProbe } from "../../comparison/probes.ts";
 import { failuresIn, leavesIn, tryTests } from "../suites.ts";
 
-/** Runs test files together. `failed` holds every failing case, without their groups. */
+/**
+ * Runs test files together, with their shared helpers. The first edit of a suite is to its test
+ * file. `failed` holds every failing case, without their groups.
+ */
 export async function runSuites(
   place: Workplace,
   suites: readonly Patch[],
@@ -23,8 +27,9 @@ export async function runSuites(
 ) {
   const { sandbox } = place;
   if (sandbox === null) throw noSandbox();
-  const tests = suites.flatMap(({ edits }) => edits);
-  const tried = await tryTests({ ...place, sandbox }, { outdated: [] }, code, tests);
+  const wanted = suites.flatMap(({ edits }) => edits[0]?.path ?? []);
+  const tests = withHelpers(place.run, suites);
+  const tried = await tryTests({ ...place, sandbox }, { outdated: [] }, code, tests, wanted);
   if (tried.broken !== null) return { ...tried, passed: [], failed: failuresIn(tried) };
   const names = tried.failed.map(({ name }) => name);
   return {

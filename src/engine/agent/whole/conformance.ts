@@ -14,7 +14,14 @@ import { supportAt } from "../../../core/language/table.ts";
 import { editForm, readEdits } from "../../../core/patch/format.ts";
 import { isTestPath, namedLikeTests } from "../../../core/redflag/paths.ts";
 import { shownTestCommand } from "../../../core/run/tests.ts";
-import { entryOf, scripted, testBatches } from "../../../core/run/whole/scope.ts";
+import { leadTests, withHelpers } from "../../../core/run/whole/election.ts";
+import {
+  batchName,
+  entryOf,
+  hasLeadAuthor,
+  scripted,
+  testBatches,
+} from "../../../core/run/whole/scope.ts";
 import { outlineText } from "../../../core/spec/outline.ts";
 import { requirementsIn, sectionsText } from "../../../core/spec/section.ts";
 import { textAt, type Tree } from "../../../core/tree.ts";
@@ -26,6 +33,7 @@ import {
   amendTask,
   ballotForm,
   ballotTask,
+  leadTask,
   measureTask,
   writeTask,
 } from "../../../core/whole/questions.ts";
@@ -72,7 +80,8 @@ function placeOf(batch: number, context: UnitContext) {
     .toSorted((a, b) => a.split("/").length - b.split("/").length);
   const model = tests.find((path) => named.test(path)) ?? tests[0];
   const isTaken = tests.some((path) => path.includes("conformance_"));
-  const group = `conformance_${isTaken ? `${run.started.issue.number}_` : ""}${batch + 1}`;
+  const issue = isTaken ? `${run.started.issue.number}_` : "";
+  const group = `conformance_${issue}${batchName(run, batch)}`;
   const like = model ?? `tests/${entry.split("/").at(-1)}`;
   const path = named.test(like)
     ? like.replace(named, `$1${group}$2$3`)
@@ -105,10 +114,12 @@ function helpersOf(context: UnitContext): string {
     .filter((path) => !cases.has(path) && supportAt(path) === support)
     .map((path) => ({ path, text: textAt(tree, path) ?? "" }))
     .filter(({ path, text }) => !importsInternals(path, text, context));
-  return clipped(helpers.map(({ path, text }) => `${path}\n${text}`).join("\n"), 8000);
+  const merged = clipped(helpers.map(({ path, text }) => `${path}\n${text}`).join("\n"), 8000);
+  const { helpers: edits } = leadTests(run);
+  return `${merged}\n${clipped(fileOf({ edits }, tree), 12_000)}`.trim();
 }
 
-const fileOf = ({ edits }: Patch, tree: Tree): string =>
+const fileOf = ({ edits }: Pick<Patch, "edits">, tree: Tree): string =>
   edits[0] ? `${edits[0].path}\n${textAt(edited(tree, edits), edits[0].path)}` : "";
 
 function authorJob(
@@ -120,7 +131,22 @@ function authorJob(
   const start = task.role === "amend" ? task.suite.edits : [];
   const { group, head, ...place } = placeOf(task.round, context);
   const path = start[0]?.path ?? place.path;
-  const patches = patching(context, "tests", start, (patch) => tryFile(patch, task, context));
+  const lead = leadTests(run);
+  // Imports of the helpers must resolve. The first batch has them among its own edits.
+  const helped = task.round === 0 ? context : { ...context, tree: edited(tree, lead.helpers) };
+  const patches = patching(helped, "tests", start, (patch) => {
+    const edits = patch.edits.toSorted((a, b) => Number(b.path === path) - Number(a.path === path));
+    return edits[0]?.path === path
+      ? tryFile({ ...patch, edits }, task, context)
+      : Promise.resolve(malformed(`Write ${path}.`));
+  });
+  const leads = task.role === "tests" && task.round === 0 && hasLeadAuthor(run);
+  const files = leads ? leadTask(testBatches(run).length) : "Create only the file named below.";
+  const pattern = clipped(fileOf({ edits: lead.own }, tree), 2000);
+  const helpers: Section = [
+    "helpers of the tests; import them instead of writing your own",
+    helpersOf(context),
+  ];
   const asked: Job["asked"] =
     task.role === "amend"
       ? {
@@ -128,6 +154,7 @@ function authorJob(
           form: editForm,
           sections: [
             ...shown,
+            helpers,
             ["test file", fileOf(task.suite, tree)],
             [
               "rejected",
@@ -140,13 +167,15 @@ function authorJob(
           ],
         }
       : {
-          task: `${writeTask(group, run.spec !== undefined)} Create only the file named below.`,
+          task: `${writeTask(group, run.spec !== undefined)} ${files}`,
           form: editForm,
           sections: [
             ...shown,
             ["test command", shownTestCommand(run)],
-            ["imports of a neighbouring test, for framework and style", head],
-            ["helpers of the tests; import them instead of writing your own", helpersOf(context)],
+            pattern
+              ? ["the start of the first file of these tests; keep to its form", pattern]
+              : ["imports of a neighbouring test, for framework and style", head],
+            helpers,
             ["your new file", path],
           ],
         };
@@ -159,8 +188,10 @@ function authorJob(
     tree: () => visible(patches.tree(), context, path),
     check(reply) {
       const edits = readEdits(reply.body, tree);
-      const strays = edits.ok && edits.value.some((edit) => edit.path !== path);
-      return strays ? malformed(`Write only ${path}.`) : patches.check(reply);
+      const paths = new Set(edits.ok ? edits.value.map((edit) => edit.path) : []);
+      const [other, ...more] = [...paths].filter((one) => one !== path);
+      if (!other || (leads && more.length === 0 && !tree.has(other))) return patches.check(reply);
+      return malformed(`Write only ${path}${leads ? " and one new file of helpers" : ""}.`);
     },
   };
 }
@@ -209,8 +240,9 @@ async function tryFile(
 async function ballotJob(
   task: TaskOf<"review">,
   shown: readonly Section[],
-  { tree, read }: UnitContext,
+  context: UnitContext,
 ): Promise<Job> {
+  const { run, tree, read } = context;
   const paths = sourcePaths(tree);
   const chars = Math.min(700, Math.floor(16_000 / task.findings.length));
   const cases = task.findings.map((one, i) =>
@@ -219,6 +251,7 @@ async function ballotJob(
   const sections: Section[] = [
     ...shown,
     ["source files", await read(tree, (sources) => signatures(paths.slice(0, 60), sources, 6000))],
+    ["helpers of the tests", helpersOf(context)],
     ...task.suites.map((suite): Section => ["test file", fileOf(suite, tree)]),
     ["findings", cases.join("\n")],
   ];
@@ -226,7 +259,7 @@ async function ballotJob(
     task,
     asked: { task: ballotTask, form: ballotForm, sections },
     effort: 1 / 2,
-    tree: () => edited(tree, task.suites[0]?.edits ?? []),
+    tree: () => edited(tree, withHelpers(run, task.suites)),
     check({ body }) {
       const text = body
         .replace(/^[-*` ]*code[*`]*:/gimu, "misses:")
