@@ -40,7 +40,9 @@ export function unitText(unit: Unit): string {
     unit.onlyTests && "Only tests change. They must pass on today's code, and fail if it breaks.",
     generate &&
       `Quorum runs this after each answer, and adds the files that it writes: ${generate}`,
-    mechanical && `A mechanical change of about ${mechanical} files.`,
+    unit.duty?.kind === "refactoring"
+      ? "Adapt the imports and tests in other files too."
+      : mechanical && `A mechanical change of about ${mechanical} files.`,
   ].filter((line) => typeof line === "string");
   return [`${title}. ${does}`, ...kinds, ...added, ...tests].join("\n");
 }

@@ -51,7 +51,9 @@ export function unitLines(unit: Unit): readonly string[] {
   return [
     ...(unit.does === "" ? [] : [`- ${sentence(unit.does, 1000)}`]),
     ...(isChild(unit) ? ["- A child run splits it further."] : list("Files", pathsOf(unit))),
-    ...(unit.mechanical ? [`- The same change in about ${many(unit.mechanical, "file")}.`] : []),
+    ...(unit.mechanical && unit.duty?.kind !== "refactoring"
+      ? [`- The same change in about ${many(unit.mechanical, "file")}.`]
+      : []),
     ...(unit.generate ? [`- Generator, run in the sandbox: ${code(unit.generate, 1000)}`] : []),
     ...list("Sections", unit.sections ?? []),
     ...list("**New packages**", (unit.packages ?? []).map(packageText)),

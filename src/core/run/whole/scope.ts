@@ -5,6 +5,7 @@ import { measureLine, type Requirement } from "../../brief/requirement.ts";
 import { languageOf, supportAt } from "../../language/table.ts";
 import { batchesOf, isNormative, sectionsNamed, specLimits } from "../../spec/section.ts";
 import type { SpecSection } from "../../spec/section.ts";
+import { topicOf } from "../../spec/topic.ts";
 import { isReadme, readmePath } from "../../whole/readme.ts";
 import type { Run } from "../state.ts";
 
@@ -45,26 +46,10 @@ export function testBatches({ spec, started }: Run): readonly (readonly SpecSect
 export const hasLeadAuthor = (run: Run): boolean =>
   run.started.reviewsStructure === true && testBatches(run).length > 1;
 
-/**
- * What a batch is about, as a part of a name in any language: `text_modules_imports_55`. The number
- * is last, since Go leaves out a file whose name ends in that of a platform.
- */
+/** The number is last, since Go leaves out a file whose name ends in that of a platform. */
 export function batchName(run: Run, batch: number): string {
-  const [first] = run.started.reviewsStructure ? (testBatches(run)[batch] ?? []) : [];
-  const isOneOfMany = (run.spec?.paths.length ?? 0) > 1;
-  const place =
-    first && isOneOfMany
-      ? first.path
-          .replace(/\.\w+$/u, "")
-          .split("/")
-          .slice(-2)
-      : [];
-  const words =
-    [...place, first?.title]
-      .join(" ")
-      .toLowerCase()
-      .match(/[a-z][a-z\d]+/gu) ?? [];
-  return [...[...new Set(words)].slice(0, 5), batch + 1].join("_");
+  const sections = run.started.reviewsStructure ? (testBatches(run)[batch] ?? []) : [];
+  return [...topicOf(sections, run.spec?.sections ?? []), batch + 1].join("_");
 }
 
 /** Requirements with a threshold that no command of the settings measures. */
