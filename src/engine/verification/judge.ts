@@ -8,7 +8,7 @@ import {
 import { controlTree, seesFailure, type Ran } from "../../core/verify/control.ts";
 import { casesOf, errorsOf, retiredIn, tailOf } from "../../core/verify/cases.ts";
 import { exitCode } from "../../core/verify/exit-code.ts";
-import { caseFilesIn } from "../../core/verify/narrow.ts";
+import { caseFilesIn, withoutCases } from "../../core/verify/narrow.ts";
 import { protect } from "../../core/verify/protect.ts";
 import { listed, verdict, type Verdict } from "../../core/verify/verdict.ts";
 import type { EventOf } from "../../core/run/event.ts";
@@ -88,7 +88,7 @@ export async function judge(candidate: Candidate, given: Tests): Promise<Judged>
   const unsteady = await repeat(candidate, tree, fresh, tests, own);
   if (unsteady)
     return { ...unsteady, tests: unsteady.verdict === "failed" ? after.ran.tests.size : 0 };
-  const control = controlled(base, tree, runs, tests, near);
+  const control = controlled(base, tree, runs, tests, near && { near, unaffected });
   const script = candidate.script && brokenStep(candidate.script, base, tree);
   // They run side by side. Both end before one decides, so that no job outlives the verification.
   await Promise.allSettled([control, script]);
@@ -249,13 +249,19 @@ interface Runs {
   readonly baseline: Baseline;
 }
 
+/** The tests that a change can touch, and the deletions that leave only those. */
+interface Affected {
+  readonly near: Tests;
+  readonly unaffected: readonly Change[];
+}
+
 /** The control: a report that stays the same whatever the tests are does not come from them. */
 async function controlled(
   base: Tree,
   tree: Tree,
   runs: Runs,
   tests: Tests,
-  near: Tests | null,
+  affected: Affected | null,
 ): Promise<Said> {
   const { before, after, baseline } = runs;
   const size = [...after.ran.tests.values()].filter((status) => status !== "skipped").length;
@@ -263,9 +269,9 @@ async function controlled(
     after.ran.runner === exitCode
       ? said("passed", "the test command exited with 0", 0)
       : said("passed", `${many(size, "named test")}${flakyNote(baseline)}`, size);
+  if (affected && (await isControlledIn(affected, tree, after))) return passed;
   const control = controlTree(tree);
-  if (control === null || (near && (await isControlledIn(near, tree, control, after))))
-    return passed;
+  if (control === null) return passed;
   const own = await attempt(tests, control, 1);
   if (own.kind === "unavailable") return said("inconclusive", own.because, 0);
   if (own.kind === "limit" || seesFailure(after.ran, own.ran)) return passed;
@@ -282,7 +288,9 @@ async function controlled(
  * The affected tests suffice if they report a true part of the whole. Fewer do not: code may forge
  * the report only when the test that it breaks calls it.
  */
-async function isControlledIn(near: Tests, tree: Tree, control: Tree, { ran: whole }: Attempt) {
+async function isControlledIn({ near, unaffected }: Affected, tree: Tree, { ran: whole }: Attempt) {
+  const control = controlTree(withoutCases(tree, unaffected));
+  if (control === null) return false;
   const part = await attempt(near, tree, 1);
   if (part.kind !== "ran" || !part.ran.complete) return false;
   const { tests } = part.ran;
