@@ -119,9 +119,8 @@ export function selectPaths(test: (path: Path, entry: Entry) => boolean) {
       if (is && !was) added.push(path);
       if (was && !is) left.add(path);
     }
-    return ofBase(base)
-      .filter((path) => left.size === 0 || !left.has(path))
-      .concat(added);
+    const kept = left.size === 0 ? ofBase(base) : ofBase(base).filter((path) => !left.has(path));
+    return added.length === 0 ? kept : kept.concat(added);
   };
 }
 

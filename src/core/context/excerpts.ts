@@ -242,7 +242,9 @@ function neighbourOf(path: Path, sources: Sources): File | null {
   const isAlike = (one: Path): boolean => lastPart(one) === lastPart(path);
   const folders = [...path.matchAll(/\//gu)].map(({ index }) => path.slice(0, index + 1));
   // The nearest lies in the deepest folder that has any, so the others need no ranking.
-  const tests = testsBelow(folders.findLast((one) => testsBelow(one).some(isAlike)) ?? "");
+  const hasAlike = (folder: string): boolean =>
+    named.some((one) => one.startsWith(folder) && isAlike(one) && sources.isTest(one));
+  const tests = testsBelow(folders.findLast(hasAlike) ?? "");
   const alike = tests.filter(isAlike);
   const code = alike.length > 0 ? alike : tests.filter((one) => languageOf(one));
   const folder = nearestFirst(code, path)[0]?.replace(/[^/]*$/, "") ?? "";
