@@ -65,7 +65,12 @@ export function openRuns(frame: Frame): { readonly engine: Engine; readonly runs
       return {
         sandboxed,
         ...(sandboxed && config.test === null && { detectsTests: true }),
-        ...(sandboxed && frame.hasSetupAgent && { hasSetupAgent: true, reviewsStructure: true }),
+        ...(sandboxed &&
+          frame.hasSetupAgent && {
+            hasSetupAgent: true,
+            reviewsStructure: true,
+            testsByTopic: true,
+          }),
         strata: strataOf(used.length),
         models: used,
         ...(unitCosts.length > 0 ? { unitCosts } : {}),

@@ -17,7 +17,7 @@ import { openConversations } from "./loop/conversations.ts";
 import { failure } from "./loop/failure.ts";
 import { listWorking, openHeartbeat } from "./loop/heartbeat.ts";
 import type { Engine, Scope } from "./interface.ts";
-import { fold, type Folded } from "./journal/fold.ts";
+import { openFolds } from "./journal/fold.ts";
 import type { Log, Watcher } from "./log.ts";
 import {
   concernsParent,
@@ -44,7 +44,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   const ports: Ports = { days: memoryDays(), ...given, clock, journal: recovery.journal };
   const runs = new Map<RunId, LoadedRun>();
   const adopted = new Set<RunId>();
-  const folds = new Map<RunId, Folded>();
+  const folds = openFolds(ports.journal, (id) => dormant.find(id) !== undefined);
   let stopping = false;
   const running = trackRunning(clock, log);
   const schedulePolls = openWakes();
@@ -244,18 +244,8 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     if (events.length === 0 && !stopping) setTimer(loaded, clock.now() + 1);
   }
 
-  /** A command reads a dormant run several times before it loads it, all in one turn. */
-  function foldOnce(id: RunId): Folded {
-    if (!dormant.find(id)) return fold(ports.journal, id);
-    if (folds.size === 0) queueMicrotask(() => folds.clear());
-    const folded = folds.get(id) ?? fold(ports.journal, id);
-    folds.set(id, folded);
-    return folded;
-  }
-
   function foldOpen(id: RunId): { run: Run; version: Version } | null {
-    const { run, version, unreadable } = foldOnce(id);
-    folds.delete(id);
+    const { run, version, unreadable } = folds.take(id);
     ports.journal.folded?.(id);
     if (unreadable) log.error({ run: id, because: unreadable }, "a run cannot be read; left alone");
     return run === null || unreadable !== null ? null : { run, version };
@@ -279,7 +269,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   }
 
   function read(id: RunId): Run | null {
-    return runs.get(id)?.run ?? foldOnce(id).run;
+    return runs.get(id)?.run ?? folds.read(id).run;
   }
 
   function resumeRun(id: RunId): void {
@@ -356,7 +346,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     adopt: () => ports.journal.live().forEach((id) => adopted.add(id)),
     workAt: () => Math.min(...[...runs.values()].map((one) => workAt(one, clock.now()))),
     read,
-    unreadable: (id) => (runs.has(id) ? null : foldOnce(id).unreadable),
+    unreadable: (id) => (runs.has(id) ? null : folds.read(id).unreadable),
     live: () => [...runs.values()].map((o) => o.run),
     snapshots: (repository) => [
       ...loadedIn(repository).map(({ run }) => takeSnapshot(run)),

@@ -20,6 +20,7 @@ interface Terms {
   readonly detectsTests?: true;
   readonly hasSetupAgent?: true;
   readonly reviewsStructure?: true;
+  readonly testsByTopic?: true;
   readonly strata: number;
   readonly models: readonly ModelTerm[];
   readonly unitCosts?: readonly UnitCost[];

@@ -54,7 +54,7 @@ const moved =
   swap("./numbers.mjs", "./round.mjs", "src/index.mjs");
 
 /** The move is right once the tests follow it. The others drop an export or change results. */
-function refactor({ about: { unit }, turns = [] }: Prompt): string {
+function refactor({ about: { unit }, user, turns = [] }: Prompt): string {
   if (unit?.title === "Round texts") {
     if (turns.length === 0) return swap("", 'export * from "./name.mjs";', "src/index.mjs");
     const zero = 'typeof x === "string" ? 0 : Math.sign(x)';
@@ -62,7 +62,9 @@ function refactor({ about: { unit }, turns = [] }: Prompt): string {
   }
   if (unit?.title === "Shorten round")
     return `ANSWER anew\n${swap("", "Math.sign(x) * ", "src/numbers.mjs")}`;
-  return turns.length === 0 ? moved : swap("numbers.mjs", "round.mjs", "test/round.test.mjs");
+  // Where there are conformance helpers, its first reply takes their path.
+  const early = user.includes("zero.md") ? [helper] : [];
+  return [...early, moved][turns.length] ?? swap("numbers.mjs", "round.mjs", "test/round.test.mjs");
 }
 
 function conformance({ about: { task }, user, turns = [] }: Prompt): string {

@@ -127,8 +127,16 @@ it.skipIf(!isolates)(
   "names conformance tests by topic, and gives all authors the helpers of the first",
   async () => {
     const issue = { number: 7, title: "Rounding", body: "Specification: spec.md, zero.md" };
-    const zero = { "zero.md": `# The neutral element\n\n${zeroRule}\n` };
-    const { one, prompts } = await played({ reviewsStructure: true, issue }, zero);
+    // Together they exceed a batch.
+    const filler = "So it is. ".repeat(500);
+    const zero = {
+      "spec.md": baseFiles["spec.md"] + filler,
+      "zero.md": `# The neutral element\n\n${zeroRule}\n${filler}`,
+    };
+    const { one, prompts } = await played(
+      { reviewsStructure: true, testsByTopic: true, issue },
+      zero,
+    );
     expect(blockedUnits(one.run())).toEqual([]);
     expect(one.run().phase).toEqual({ kind: "done" });
     const files = Object.fromEntries(one.summary().files);
@@ -142,6 +150,8 @@ it.skipIf(!isolates)(
       "test/rounds.mjs",
     ]);
     expect(finalPull(one.run()).body).toContain("5 conformance tests passed");
+    const told = prompts.flatMap(({ turns = [] }) => turns.map(({ feedback }) => feedback)).join();
+    expect(told).toContain("test/rounds.mjs is not yours to change");
     const second = prompts.filter(
       ({ about }) => about.unit?.duty?.kind === "conformance" && about.task.round === 1,
     );

@@ -17,7 +17,7 @@ const [notesMax, noteCharsMax] = [20, 1500];
  */
 export function readDesign(values: readonly string[]): readonly DesignNote[] {
   const notes = values
-    .flatMap((value) => value.split(/\n(?=(?: *[-*] +)?\w[\w -]{0,79}=>)/u))
+    .flatMap((value) => value.split(/\n(?=[-* ]{0,20}\w[\w -]{0,79}=>)/u))
     .map((value) => value.replace(/^[-* ]+/u, "").trim())
     .filter((value) => value !== "")
     .map((value): DesignNote => {

@@ -94,11 +94,10 @@ export interface Started {
   readonly acceptsGuesses?: true;
   /** In a large unit, ballots settle what they can. Older runs buy votes on every difference. */
   readonly settlesByBallot?: true;
-  /**
-   * An agent plans refactorings for a whole program, and its conformance tests are named by topic
-   * and share helpers. Not in older runs, or with an answer book.
-   */
+  /** An agent plans refactorings for a whole program. Not in older runs, or with an answer book. */
   readonly reviewsStructure?: true;
+  /** Conformance tests are divided and named by topic, and share helpers. The same holds. */
+  readonly testsByTopic?: true;
   readonly ciRoute: CiRoute;
   /** The CI systems besides GitHub Actions that the base showed; absent for none. */
   readonly otherCi?: readonly string[];

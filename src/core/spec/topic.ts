@@ -1,5 +1,16 @@
-// What consecutive sections of one document are about, in words that fit a name in any language.
-import type { SpecSection } from "./section.ts";
+// Divides a specification by topic, and names each in words that fit a name in any language.
+import { charsIn, type SpecSection } from "./section.ts";
+
+/** The sections of each document. Neighbours that fit into `charsMax` together are joined. */
+export function documentsOf(sections: readonly SpecSection[], charsMax: number) {
+  const groups: SpecSection[][] = [];
+  for (const own of Map.groupBy(sections, ({ path }) => path).values()) {
+    const last = groups.at(-1);
+    if (last && charsIn(last) + charsIn(own) <= charsMax) last.push(...own);
+    else groups.push(own);
+  }
+  return groups;
+}
 
 /** Roles and link targets of reStructuredText, and the mark of a long section's later pieces. */
 const markup = /:\w+:|<[^<>]{0,200}>|\(continued\)/gu;
@@ -9,6 +20,14 @@ const wordsIn = (text = ""): readonly string[] =>
     .replaceAll(markup, "")
     .toLowerCase()
     .match(/[a-z][a-z\d]+/gu) ?? [];
+
+function documentName({ path }: SpecSection): readonly string[] {
+  const place = path
+    .replace(/\.\w+$/u, "")
+    .split("/")
+    .slice(-2);
+  return [...new Set(wordsIn(place.join(" ")))].slice(-3);
+}
 
 /**
  * The document, if there are several, and the section that contains them all: `text modules
@@ -20,14 +39,8 @@ export function topicOf(
 ): readonly string[] {
   const [first, last] = [sections[0], sections.at(-1)];
   if (!first || !last) return [];
-  const isOneOfMany = all.some(({ path }) => path !== first.path);
-  const place = isOneOfMany
-    ? first.path
-        .replace(/\.\w+$/u, "")
-        .split("/")
-        .slice(-2)
-    : [];
-  const document = [...new Set(wordsIn(place.join(" ")))].slice(-3);
+  if (first.path !== last.path) return [...documentName(first), "to", ...documentName(last)];
+  const document = all.some(({ path }) => path !== first.path) ? documentName(first) : [];
   const title = (section?: SpecSection) =>
     wordsIn(section?.title)
       .filter((word) => !document.includes(word))

@@ -15,8 +15,9 @@ export const writeTask = (group: string, cites: boolean): string =>
   "largest, just beyond, empty, other types, unusual characters), each alternative and optional " +
   "element of a grammar, and input that must be rejected, above all what is nearly valid. Prefer " +
   "what an implementer would overlook. Where several results or orders are allowed, accept each; " +
-  "assert no wording of errors. Write compact tables, one row a line where that stays under 120 columns, up to about 100 rows and " +
-  "12,000 characters. Each row runs as a test of its own, with a short title in plain words that " +
+  "assert no wording of errors. Write compact tables, one row a line where that stays under " +
+  "120 columns, up to about 100 rows and 12,000 characters. " +
+  "Each row runs as a test of its own, with a short title in plain words that " +
   "no other row has and that is not its position. " +
   (cites
     ? "End each title in the id of its requirement, as in `(spec 2.1a)`, and begin the file with " +

@@ -78,6 +78,10 @@ export function patching(
     if (run.spec?.paths.includes(path) && !isAppended) return "protected";
     if (isOffLimits(path, pathsOf(context.unit)) || isOthers(run, path, context.index))
       return "protected";
+    // Conformance tests and their helpers are merged last, and their paths must stay free.
+    const waiting = context.unit.duty?.kind === "conformance" ? [] : (run.whole?.last.suites ?? []);
+    if (waiting.some((suite) => suite?.edits.some((edit) => edit.path === path)))
+      return "protected";
     return role === "both" || isTestPath(path, tree) === (role === "tests") ? null : "test-touched";
   };
   const forbidden = (path: Path) => flagOn(path) && `${path} is not yours to change.`;

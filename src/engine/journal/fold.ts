@@ -6,7 +6,7 @@ import { blocked } from "../../core/run/control.ts";
 import type { Run } from "../../core/run/state.ts";
 import { OutsideError, type Journal, type Version } from "../ports.ts";
 
-export interface Folded {
+interface Folded {
   /** Null for a run that the journal does not know, or whose first event cannot be read. */
   readonly run: Run | null;
   readonly version: Version;
@@ -43,4 +43,24 @@ export function fold(journal: Pick<Journal, "read">, id: RunId, visit?: Visitor)
       "that wrote it, or restore the journal from a backup; the run then resumes automatically";
     return { run: run === null ? null : blocked(run, unreadable), version, unreadable };
   }
+}
+
+/** A command reads a dormant run several times and then loads it, all in one turn and one fold. */
+export function openFolds(journal: Pick<Journal, "read">, isDormant: (id: RunId) => boolean) {
+  const known = new Map<RunId, Folded>();
+  return {
+    read(id: RunId): Folded {
+      if (!isDormant(id)) return fold(journal, id);
+      if (known.size === 0) queueMicrotask(() => known.clear());
+      const folded = known.get(id) ?? fold(journal, id);
+      known.set(id, folded);
+      return folded;
+    },
+    /** For a run that is about to change. */
+    take(id: RunId): Folded {
+      const folded = known.get(id) ?? fold(journal, id);
+      known.delete(id);
+      return folded;
+    },
+  };
 }

@@ -1,6 +1,6 @@
 // The words by which a file of conformance tests is named.
 import { expect, it } from "vitest";
-import { topicOf } from "../../../src/core/spec/topic.ts";
+import { documentsOf, topicOf } from "../../../src/core/spec/topic.ts";
 
 const titles = {
   "d1.1": "Table Instructions",
@@ -28,4 +28,19 @@ it.each([
 
 it("leaves out the document where there is only one", () => {
   expect(topicOf(own.slice(4, 6), own)).toEqual(["memory", "instructions"]);
+});
+
+it("joins small documents, and names the first and the last", () => {
+  const all = [40, 50, 60, 300, 10].map((chars, i) => ({
+    ...other,
+    id: `d${i}.1`,
+    path: `part${i}.md`,
+    text: "x".repeat(chars),
+  }));
+  expect(documentsOf(all, 100).map((one) => topicOf(one, all).join(" "))).toEqual([
+    "part0 to part1",
+    "part2 other",
+    "part3 other",
+    "part4 other",
+  ]);
 });

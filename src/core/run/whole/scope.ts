@@ -5,7 +5,7 @@ import { measureLine, type Requirement } from "../../brief/requirement.ts";
 import { languageOf, supportAt } from "../../language/table.ts";
 import { batchesOf, isNormative, sectionsNamed, specLimits } from "../../spec/section.ts";
 import type { SpecSection } from "../../spec/section.ts";
-import { topicOf } from "../../spec/topic.ts";
+import { documentsOf, topicOf } from "../../spec/topic.ts";
 import { isReadme, readmePath } from "../../whole/readme.ts";
 import type { Run } from "../state.ts";
 
@@ -36,19 +36,19 @@ export function testBatches({ spec, started }: Run): readonly (readonly SpecSect
   const left = new Set(sectionsNamed(all, spec?.unassigned?.flatMap((one) => one.sections) ?? []));
   const tested = all.filter((one) => isNormative(one) && !left.has(one));
   if (tested.length === 0) return [[]];
-  const documents = Map.groupBy(tested, ({ path }) => (started.reviewsStructure ? path : ""));
   // Thorough tests are longer than their text, and have to fit into one reply.
   const charsMax = specLimits(started.config).batch * 0.6;
-  return [...documents.values()].flatMap((sections) => batchesOf(sections, charsMax));
+  const topics = started.testsByTopic ? documentsOf(tested, charsMax) : [tested];
+  return topics.flatMap((sections) => batchesOf(sections, charsMax));
 }
 
 /** Whether the first test author writes helpers for the others. */
 export const hasLeadAuthor = (run: Run): boolean =>
-  run.started.reviewsStructure === true && testBatches(run).length > 1;
+  run.started.testsByTopic === true && testBatches(run).length > 1;
 
 /** The number is last, since Go leaves out a file whose name ends in that of a platform. */
 export function batchName(run: Run, batch: number): string {
-  const sections = run.started.reviewsStructure ? (testBatches(run)[batch] ?? []) : [];
+  const sections = run.started.testsByTopic ? (testBatches(run)[batch] ?? []) : [];
   return [...topicOf(sections, run.spec?.sections ?? []), batch + 1].join("_");
 }
 

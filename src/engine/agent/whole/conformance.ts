@@ -122,6 +122,45 @@ function helpersOf(context: UnitContext): string {
 const fileOf = ({ edits }: Pick<Patch, "edits">, tree: Tree): string =>
   edits[0] ? `${edits[0].path}\n${textAt(edited(tree, edits), edits[0].path)}` : "";
 
+const helpersSection = (context: UnitContext): Section => [
+  "helpers of the tests; import them instead of writing your own",
+  helpersOf(context),
+];
+
+function askTests(batch: number, leads: boolean, context: UnitContext): Job["asked"] {
+  const { run, tree } = context;
+  const { group, head, path } = placeOf(batch, context);
+  const files = leads ? leadTask(testBatches(run).length) : "Create only the file named below.";
+  const first = hasLeadAuthor(run) ? fileOf({ edits: leadTests(run).own }, tree) : "";
+  return {
+    task: `${writeTask(group, run.spec !== undefined)} ${files}`,
+    form: editForm,
+    sections: [
+      ["test command", shownTestCommand(run)],
+      first
+        ? ["the start of the first file of these tests; keep to its form", clipped(first, 2000)]
+        : ["imports of a neighbouring test, for framework and style", head],
+      helpersSection(context),
+      ["your new file", path],
+    ],
+  };
+}
+
+function askAmendment({ suite, wrong }: TaskOf<"amend">, context: UnitContext): Job["asked"] {
+  const rejected = wrong.map(
+    (one) => `- ${"name" in one ? one.name : ""}\n  ${withoutSource(one.why, context.tree)}`,
+  );
+  return {
+    task: amendTask,
+    form: editForm,
+    sections: [
+      helpersSection(context),
+      ["test file", fileOf(suite, context.tree)],
+      ["rejected", rejected.join("\n")],
+    ],
+  };
+}
+
 function authorJob(
   task: TaskOf<"tests" | "amend">,
   shown: readonly Section[],
@@ -129,11 +168,10 @@ function authorJob(
 ): Job {
   const { run, tree } = context;
   const start = task.role === "amend" ? task.suite.edits : [];
-  const { group, head, ...place } = placeOf(task.round, context);
-  const path = start[0]?.path ?? place.path;
-  const lead = leadTests(run);
+  const path = start[0]?.path ?? placeOf(task.round, context).path;
+  const { helpers } = leadTests(run);
   // Imports of the helpers must resolve. The first batch has them among its own edits.
-  const helped = task.round === 0 ? context : { ...context, tree: edited(tree, lead.helpers) };
+  const helped = task.round === 0 ? context : { ...context, tree: edited(tree, helpers) };
   const patches = patching(helped, "tests", start, (patch) => {
     const edits = patch.edits.toSorted((a, b) => Number(b.path === path) - Number(a.path === path));
     return edits[0]?.path === path
@@ -141,47 +179,11 @@ function authorJob(
       : Promise.resolve(malformed(`Write ${path}.`));
   });
   const leads = task.role === "tests" && task.round === 0 && hasLeadAuthor(run);
-  const files = leads ? leadTask(testBatches(run).length) : "Create only the file named below.";
-  const pattern = clipped(fileOf({ edits: lead.own }, tree), 2000);
-  const helpers: Section = [
-    "helpers of the tests; import them instead of writing your own",
-    helpersOf(context),
-  ];
-  const asked: Job["asked"] =
-    task.role === "amend"
-      ? {
-          task: amendTask,
-          form: editForm,
-          sections: [
-            ...shown,
-            helpers,
-            ["test file", fileOf(task.suite, tree)],
-            [
-              "rejected",
-              task.wrong
-                .map(
-                  (one) => `- ${"name" in one ? one.name : ""}\n  ${withoutSource(one.why, tree)}`,
-                )
-                .join("\n"),
-            ],
-          ],
-        }
-      : {
-          task: `${writeTask(group, run.spec !== undefined)} ${files}`,
-          form: editForm,
-          sections: [
-            ...shown,
-            ["test command", shownTestCommand(run)],
-            pattern
-              ? ["the start of the first file of these tests; keep to its form", pattern]
-              : ["imports of a neighbouring test, for framework and style", head],
-            helpers,
-            ["your new file", path],
-          ],
-        };
+  const { sections, ...question } =
+    task.role === "amend" ? askAmendment(task, context) : askTests(task.round, leads, context);
   return {
     task,
-    asked,
+    asked: { ...question, sections: [...shown, ...sections] },
     effort: 2 / 3,
     readsOnly: true,
     memory: patches.memory,
