@@ -96,7 +96,7 @@ export interface Started {
   readonly settlesByBallot?: true;
   /** An agent plans refactorings for a whole program. Not in older runs, or with an answer book. */
   readonly reviewsStructure?: true;
-  /** Conformance tests are divided and named by topic, and share helpers. The same holds. */
+  /** Conformance tests go by topic and share helpers. Not in older runs, or with an answer book. */
   readonly testsByTopic?: true;
   readonly ciRoute: CiRoute;
   /** The CI systems besides GitHub Actions that the base showed; absent for none. */

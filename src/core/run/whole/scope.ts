@@ -46,7 +46,7 @@ export function testBatches({ spec, started }: Run): readonly (readonly SpecSect
 export const hasLeadAuthor = (run: Run): boolean =>
   run.started.testsByTopic === true && testBatches(run).length > 1;
 
-/** The number is last, since Go leaves out a file whose name ends in that of a platform. */
+/** Its topic and number. The number is last, since Go skips files that end in a platform's name. */
 export function batchName(run: Run, batch: number): string {
   const sections = run.started.testsByTopic ? (testBatches(run)[batch] ?? []) : [];
   return [...topicOf(sections, run.spec?.sections ?? []), batch + 1].join("_");
