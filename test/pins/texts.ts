@@ -1,0 +1,50 @@
+// Renders what Quorum would write about a run.
+import { commitMessage } from "../../src/core/report/commit.ts";
+import { gateCheck } from "../../src/core/report/gate.ts";
+import { noticesOf } from "../../src/core/report/notices.ts";
+import { finalPull, unitPull } from "../../src/core/report/pull.ts";
+import { statusComment } from "../../src/core/report/status.ts";
+import { ending } from "../../src/core/report/terminal/ending.ts";
+import { explain } from "../../src/core/report/why.ts";
+import type { Event } from "../../src/core/run/event.ts";
+import { evolve } from "../../src/core/run/evolve.ts";
+import type { Run } from "../../src/core/run/state.ts";
+
+type Text = readonly [title: string, text: string];
+
+const place = {
+  repo: "repo",
+  git: "git",
+  journal: "journal",
+  seed: "1",
+  folder: "run",
+  kept: true,
+};
+const json = (value: unknown): string => JSON.stringify(value, null, 1).replaceAll("\\n", "\n");
+const pullText = ({ title, body }: { title: string; body: string }): string => `${title}\n${body}`;
+
+function textsOf(run: Run, { at }: Event): readonly Text[] {
+  const notices = noticesOf(run, "LINK");
+  const units = run.units.flatMap(({ phase }, i): Text[] =>
+    phase.kind === "elected"
+      ? [
+          [`pull request of unit ${i}`, pullText(unitPull(run, i))],
+          [`commit of unit ${i}`, commitMessage(run, i)],
+          [`gate of unit ${i}`, json(gateCheck(run, i))],
+        ]
+      : [],
+  );
+  return [
+    [`status comment (${run.phase.kind})`, statusComment(run)],
+    [`why (${run.phase.kind})`, explain(run, at)],
+    ...(notices ? [["notices", json(notices)] as const] : []),
+    ...units,
+    ...(run.final ? [["final pull request", pullText(finalPull(run))] as const] : []),
+    ["terminal", ending(run, place)],
+  ];
+}
+
+export function textsAfterEachEvent(events: readonly Event[]): readonly (readonly Text[])[] {
+  let run: Run | null = null;
+  return events.map((event) => textsOf((run = evolve(run, event)), event));
+}
